@@ -18,12 +18,12 @@ export function isBrief(args: unknown, hasPage: boolean): boolean {
 }
 
 export function briefAnswer(tool: AnyTool, input: Fields, answer: ToolAnswer): ToolAnswer {
-  const { summary, verdict, evidence: _, reproduce: __, ...rest } = answer;
+  const { summary, verdict, basis, exercised, evidence: _, reproduce: __, ...rest } = answer;
   const { assumptions, references, next_steps, run, ...own } = rest;
   const kept: Fields = tool.brief?.(answer, input) ?? own;
   const closing = { assumptions, references: idsOf(references), next_steps, run };
   // The tool's own fields come first, and replace closing fields of the same name.
-  return withoutGaps({ summary, verdict, ...kept, ...closing, ...kept }, closing);
+  return withoutGaps({ summary, verdict, basis, exercised, ...kept, ...closing, ...kept }, closing);
 }
 
 /** `quorate://references/{id}` has the rest. */

@@ -3,6 +3,7 @@
  */
 import * as z from 'zod';
 import { TIME_LIMIT_MS_DEFAULT } from '../kernel/limits.ts';
+import { BASES, VERDICT_STATUSES } from '../kernel/verdict.ts';
 import { unlisted } from './unlisted.ts';
 
 export const TIME_LIMIT_MS_MAX = 45_000;
@@ -56,7 +57,17 @@ export const runReferenceSchema = z.object({
   uri: z.string().describe('Resource address, quorate://runs/{id}.'),
 });
 
-export const verdictSchema = z.enum(['holds', 'violated', 'unknown']);
+export const verdictSchema = z.enum(VERDICT_STATUSES);
+
+/** The fields that follow `verdict` in every answer that has one; `src/kernel/verdict.ts` fills them. */
+export const basisFields = {
+  basis: z
+    .enum(BASES)
+    .describe(
+      'Method behind the verdict. proof: a theorem or exact computation; exhaustive: every case within the bounds; sampled: some runs; observed: a recording of a real system.',
+    ),
+  exercised: z.record(z.string(), z.number()).describe('Counts of what the check exercised.'),
+};
 
 /** The first field of every answer. */
 export const summaryField = z.string().describe('The answer in one to three sentences.');
