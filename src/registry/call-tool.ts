@@ -5,11 +5,13 @@
  */
 import { fingerprint } from '../kernel/canonical-json.ts';
 import { type Failure, FailureError, type Result, renderFailure } from '../kernel/failure.ts';
+import { withNotes } from '../kernel/verdict.ts';
 import { boundAnswer } from './bound-answer.ts';
 import { briefAnswer, isBrief } from './brief-answer.ts';
 import { reproduceCommand } from './call-command.ts';
 import { checkInput } from './check-input.ts';
 import type { ToolContext } from './define-tool.ts';
+import { describeIgnored } from './ignored-arguments.ts';
 import { runWithPage } from './person-page.ts';
 import type { AnyTool } from './tool-registry.ts';
 
@@ -30,7 +32,9 @@ export async function callTool(
     // The input as sent, without defaults, gives a shorter command with the same meaning.
     const reproduce = reproduceCommand(tool.name, args);
     const output = tool.output.parse({ ...(await runWithPage(tool, input, context)), reproduce }) as ToolAnswer;
-    const answer = isBrief(args, context.showPage !== undefined) ? briefAnswer(tool, input, output) : output;
+    const shaped = isBrief(args, context.showPage !== undefined) ? briefAnswer(tool, input, output) : output;
+    const ignored = describeIgnored(args, (isGiven) => tool.ignored?.(input, isGiven) ?? []);
+    const answer = withNotes({ ...shaped, summary: String(shaped.summary) }, ignored);
     return { ok: true, value: await boundAnswer({ tool, input, reproduce }, answer, context.runs) };
   } catch (error) {
     if (error instanceof FailureError) return { ok: false, failure: error.failure };

@@ -11,6 +11,7 @@ import type { CheckpointStore, PartsRunner, TextFiles } from '../kernel/call-ser
 import type { FailureCode } from '../kernel/failure.ts';
 import type { Programs } from '../kernel/programs.ts';
 import type { Seed } from '../kernel/units.ts';
+import type { IgnoredArgument, IsGiven } from './ignored-arguments.ts';
 import type { DrawnField } from './person-page.ts';
 
 /** Stores results that are too large for an answer. */
@@ -128,6 +129,8 @@ interface ToolDraft<Input extends z.ZodObject, Output extends z.ZodObject> {
   /** Executed by the contract test and printed in the reference; the first is quoted in messages about bad input. */
   readonly examples: readonly ToolExample<z.input<Input>>[];
   readonly run: (input: z.output<Input>, context: ToolContext) => Promise<AnswerBody<Output>> | AnswerBody<Output>;
+  /** The arguments that this input leaves without effect. The summary names those that the caller sent. */
+  readonly ignored?: (input: z.output<Input>, isGiven: IsGiven) => readonly IgnoredArgument[];
   /**
    * The fields that a brief answer keeps besides summary, verdict, assumptions, ids of references and next steps, or in
    * place of them. It may drop parts of fields but add nothing. By default, all of the tool's own fields.

@@ -1,0 +1,43 @@
+/**
+ * Arguments that a caller sent but that cannot affect the answer, e.g. `walks` without a random walk. The summary names
+ * each of them, so that nothing is ignored silently.
+ */
+import { listed } from '../kernel/format.ts';
+import { groupBy } from '../kernel/group-by.ts';
+
+export interface IgnoredArgument {
+  /** The dotted path in the input, e.g. `bounds.max_term`. */
+  readonly path: string;
+  /** A clause without a full stop, e.g. "a reference model has no terms". */
+  readonly reason: string;
+}
+
+/** Whether the caller sent the argument at a dotted path, as opposed to the schema supplying its default. */
+export type IsGiven = (path: string) => boolean;
+
+/**
+ * One sentence for each reason. A tool may list every argument that its mode ignores: those that the caller did not send
+ * are dropped here, and of two entries for one path the first counts.
+ */
+export function describeIgnored(
+  args: unknown,
+  listIgnored: (isGiven: IsGiven) => readonly IgnoredArgument[],
+): string[] {
+  const isGiven: IsGiven = (path) => valueAt(args, path) !== undefined;
+  const ignored = listIgnored(isGiven).filter(
+    ({ path }, index, all) => isGiven(path) && all.findIndex((other) => other.path === path) === index,
+  );
+  return [...groupBy(ignored, ({ reason }) => reason)].map(
+    ([reason, group]) => `${listed(group.map(({ path }) => path))} had no effect: ${reason}.`,
+  );
+}
+
+/** `nodes[0].id` and `nodes.0.id` are the same path. */
+function valueAt(root: unknown, path: string): unknown {
+  let value = root;
+  for (const key of path.match(/[^.[\]]+/g) ?? []) {
+    if (typeof value !== 'object' || value === null) return undefined;
+    value = (value as Readonly<Record<string, unknown>>)[key];
+  }
+  return value;
+}
