@@ -26,7 +26,8 @@ import { createPooledExecutor } from '../runs/worker-pool.ts';
 const BYTES_BEFORE_COMPILING = 800_000;
 
 export function commandLineOfProcess(program: string): CommandLine {
-  setFlagsFromString(`--interrupt-budget=${BYTES_BEFORE_COMPILING}`);
+  // V8 prints an error for a flag that it does not know, and this one was removed after Node 20.
+  if (process.versions.node.startsWith('20.')) setFlagsFromString(`--interrupt-budget=${BYTES_BEFORE_COMPILING}`);
   const state = stateDirectory(process.env);
   const nowMs = (): number => performance.now();
   const runs = createFileRunStore({ directory: runDirectory(state), nowMs: Date.now });
