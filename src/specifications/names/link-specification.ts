@@ -67,6 +67,7 @@ function link({ root, textOf, configuration }: SpecificationTexts, problems: Pro
     definitions,
     checked,
     notes: source.notes,
+    warnings: [],
     appearance: wordsInOrder(configuration === undefined ? [] : tokensOf(configuration), root.name, source.tokens),
   };
 }

@@ -20,6 +20,8 @@ export interface Specification {
   readonly appearance: readonly string[];
   /** What was done to read it and should be told, such as labels added to an algorithm. */
   readonly notes: readonly Problem[];
+  /** Input that had no effect, or probably not the intended one. The summary names each. */
+  readonly warnings: readonly Problem[];
 }
 
 /** What the configuration asks to check. The definitions have no parameters. */
