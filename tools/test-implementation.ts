@@ -27,14 +27,23 @@ export const testImplementation = defineTool({
     },
   ],
   run: (request, context) => answerTrials(request, context),
-  brief: ({ history, findings, faults, statistics, repeats }) => ({
+  brief: ({ history, findings, faults, statistics, repeats, recorded, log, timeline_svg, page_html }) => ({
     history,
-    findings: findings.slice(0, 3).map(({ kind, text, operation, nodes, log_lines: lines }) => ({
-      ...{ kind, text, operation, nodes },
+    findings: findings.slice(0, 3).map(({ kind, blame, text, operation, nodes, log_lines: lines }) => ({
+      kind,
+      blame,
+      text,
+      operation,
+      nodes,
       log_lines: lines.slice(-2),
     })),
     faults: faults.map(({ what, messages_struck: struck }) => ({ what, messages_struck: struck })),
     statistics: { ok: statistics.ok, failed: statistics.failed, unknown: statistics.unknown },
     repeats,
+    // Present only if `include` names them.
+    recorded,
+    log,
+    timeline_svg,
+    page_html,
   }),
 });

@@ -21,9 +21,7 @@ export function simulatingTrials(create: (programs?: StartedPrograms) => ToolExe
       };
       const programs = new SimulatedPrograms(SEED, { [program]: withWrittenDisk(createNode) });
       const executor = create(Object.assign(programs, { close: () => {} }));
-      // Trials have one form of answer.
-      const asked = Object.fromEntries(Object.entries(input as object).filter(([name]) => name !== 'response_format'));
-      return programs.run(executor.call(tool, asked, options));
+      return programs.run(executor.call(tool, input, options));
     },
     close: () => usual.close(),
   };

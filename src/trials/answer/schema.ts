@@ -3,7 +3,7 @@
  */
 import * as z from 'zod';
 import { historyRequestSchema } from '../../histories/answer/schema.ts';
-import { closingFields, seedField, summaryField, verdictSchema } from '../../schemas/answer.ts';
+import { closingFields, responseFormatField, seedField, summaryField, verdictSchema } from '../../schemas/answer.ts';
 import { unlisted } from '../../schemas/unlisted.ts';
 import { FAULT_KINDS } from '../faults.ts';
 import { STORE_NAMES } from '../known-stores.ts';
@@ -139,6 +139,7 @@ export const trialRequestSchema = z.strictObject({
   writes_per_key_max: unlisted(z.int().min(1).max(10_000).optional().describe('For transactions.')),
   first_node: unlisted(z.int().min(0).max(1).default(0).describe('Number in the name of the first node: n0 or n1.')),
   seed: seedField,
+  response_format: responseFormatField,
 });
 
 const count = z.int().min(0).max(Number.MAX_SAFE_INTEGER);
