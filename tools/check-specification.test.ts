@@ -98,7 +98,7 @@ Late == x > 500 /\\ UNCHANGED <<x, y>>
 Next == Left \\/ Right \\/ Late`;
   const ask = { specification, max_states: 200 };
   const { summary, next_steps } = await check({ ...ask, invariants: ['x + y < 1000'] });
-  const steps = Number(/no behaviour of up to (\d+) steps breaks an invariant/.exec(String(summary))?.[1]);
+  const steps = Number(/no behavior of up to (\d+) steps violates an invariant/.exec(String(summary))?.[1]);
   expect(next_steps).toContain('Nothing is known of what follows Late: not reached so far.');
   // Within the same limit, a breach in that step is found.
   expect(await check({ ...ask, invariants: [`x < ${steps} /\\ y < ${steps}`] })).toMatchObject({ verdict: 'violated' });

@@ -50,7 +50,7 @@ test('a property that fails because no step is obliged to happen gets the advice
     properties: ['<>(g = 1)'],
   };
   const { summary, next_steps } = await check(draft);
-  expect(summary).toContain('nothing may ever change again');
+  expect(summary).toContain('can stutter forever');
   expect(next_steps[0]).toContain('WF_vars(Next)');
 });
 

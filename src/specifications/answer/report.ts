@@ -1,27 +1,29 @@
 /** The answer of `check_specification` in words: verdict, what broke and how, or what is wrong with the text. */
 import { defined } from '../../kernel/defined.ts';
 import { SPECIFICATION_MEMORY_MB_MAX, SPECIFICATION_STATES_MAX } from '../../kernel/limits.ts';
+import { unknown, withNotes } from '../../kernel/verdict.ts';
 import type { CheckOutcome, Finding, SpecificationCheck } from '../check/check-specification.ts';
 import type { SearchLimits } from '../check/search.ts';
 import type { TraceStep } from '../check/trace.ts';
 import type { Machine } from '../compile/machine.ts';
 import type { Specification } from '../names/specification.ts';
 import type { Problem } from '../syntax/problem.ts';
-import { type Place, positionOf, textAt } from '../syntax/source.ts';
+import { type Place, positionOf } from '../syntax/source.ts';
 import type { SpecificationReport } from './schema.ts';
+import { QUOTED_MAX, quoted, sentence, verdictOf, warningNotes, warningText } from './summary.ts';
 
 const ERRORS_MAX = 20;
-const QUOTED_MAX = 300;
 
+const NOTHING_EXERCISED = { basis: 'exhaustive', exercised: {} } as const;
 const NOTHING_CLAIMED = { evidence: [], assumptions: [], references: [] };
 
 export function reportOnProblems(problems: readonly Problem[]): SpecificationReport {
   const [first] = problems;
-  const where = first === undefined ? '' : ` The first is in line ${positionOf(first.at).line}: ${first.message}.`;
+  const where =
+    first === undefined ? '' : sentence(` The first is in line ${positionOf(first.at).line}: ${first.message}`);
   const count = problems.length === 1 ? 'an error' : `${problems.length} errors`;
   return {
-    summary: `The specification has ${count}, so nothing was checked.${where}`,
-    verdict: 'unknown',
+    ...unknown({ ...NOTHING_EXERCISED, summary: `The specification has ${count}, so nothing was checked.${where}` }),
     errors: problems.slice(0, ERRORS_MAX).map(errorOf),
     ...NOTHING_CLAIMED,
     next_steps: ['Correct these places, then call again; parse_only=true only reads the text.'],
@@ -43,13 +45,20 @@ function lineText(at: Place): string {
   return `${text}\n${' '.repeat(column - 1)}^`;
 }
 
-export function reportOnReading({ name, variables, definitions, checked }: Specification): SpecificationReport {
-  const behavior = checked.behavior === undefined ? 'no behaviour to check' : 'a behaviour to check';
+export function reportOnReading({
+  name,
+  variables,
+  definitions,
+  checked,
+  warnings,
+}: Specification): SpecificationReport {
+  const behavior = checked.behavior === undefined ? 'no behavior to check' : 'a behavior to check';
+  const summary = `${name} can be read: ${variables.length} variables, ${definitions.size} definitions, ${behavior}.`;
   return {
-    summary: `${name} can be read: ${variables.length} variables, ${definitions.size} definitions, ${behavior}.`,
-    verdict: 'unknown',
+    ...withNotes(unknown({ ...NOTHING_EXERCISED, summary }), warningNotes(warnings)),
     stopped_by: 'only reading was asked for',
     ...NOTHING_CLAIMED,
+    assumptions: warnings.map(warningText),
     next_steps: ['Call again without parse_only to check it.'],
   };
 }
@@ -66,16 +75,16 @@ export function reportOf(
   outcome: CheckOutcome,
   { checkpoint, notes }: Continuing,
 ): SpecificationReport {
-  const { verdict, counts, finding, reason, neverFired } = outcome;
+  const { counts, finding, reason, neverFired } = outcome;
+  const verdict = verdictOf(specification, outcome);
   const { distinct, generated, depth, waiting } = counts;
   const isExplored = waiting === 0 && distinct > 0;
   return {
-    summary: summaryOf(specification, outcome),
-    verdict,
+    ...withNotes(verdict, [...warningNotes(specification.warnings), ...notes]),
     states: { distinct, generated, depth, waiting },
     properties: outcome.properties.map((each) => ({ ...each })),
     ...(finding === undefined &&
-      waiting === 0 && {
+      isExplored && {
         never_fired: neverFired.map(({ name, at }) => ({ action: name, ...placeOf(at) })),
       }),
     ...defined({
@@ -87,14 +96,14 @@ export function reportOf(
     evidence: [
       {
         kind: 'exploration',
-        claim: verdict === 'holds' ? 'Everything that was asked for holds.' : summaryOf(specification, outcome),
+        claim: verdict.verdict === 'holds' ? 'Everything that was asked for holds.' : verdict.summary,
         method: 'breadth-first exploration of every state, compared whole',
         result: `${distinct} distinct states, ${generated} generated, depth ${depth}${isExplored ? '' : `, ${waiting} not explored`}`,
       },
     ],
     assumptions: [
       ...assumptionsOf(specification),
-      ...(check.search.model.machine.isSampled
+      ...(outcome.isSampled
         ? ['Random operators gave one value in each state: what other values lead to was not checked.']
         : []),
     ],
@@ -110,54 +119,6 @@ function errorsOf({ text = '', advice, others = [] }: Finding, at: Place): NonNu
   );
 }
 
-function summaryOf({ name, checked }: Specification, outcome: CheckOutcome): string {
-  const { verdict, counts, isWhole, finding, reason } = outcome;
-  const explored = counts.distinct === 1 ? '1 distinct state' : `${counts.distinct} distinct states`;
-  if (finding !== undefined)
-    return `${breachOf(finding)} ${isWhole ? `There are ${explored} in all` : `Until then, ${explored} had been reached`}.`;
-  if (verdict === 'unknown')
-    return `Undecided: ${reason ?? 'it ended early'}. ${explored} were reached, without a breach${boundOf(checked, outcome)}.`;
-  if (checked.behavior === undefined) return `The assumptions of ${name} hold; it has no behaviour to explore.`;
-  const asked = outcome.properties.length;
-  if (asked === 0) return `${name} has ${explored} and no deadlock; no property was asked for.`;
-  return `${asked === 1 ? 'The property holds' : `All ${asked} properties hold`} in every behaviour of ${name}: ${explored}.`;
-}
-
-/** What an unfinished check has shown: every state of a level is judged before the next level begins. */
-function boundOf({ invariants }: Specification['checked'], { counts, isWhole }: CheckOutcome): string {
-  const steps = counts.depth - 1;
-  if (invariants.length === 0 || isWhole || steps < 1) return '';
-  return `: no behaviour of ${steps === 1 ? 'one step' : `up to ${steps} steps`} breaks an invariant`;
-}
-
-function breachOf({ kind, property, text, at, trace, backTo, isInStep }: Finding): string {
-  const taken = Math.max(0, trace.length - 1);
-  const steps = taken === 0 ? 'in an initial state' : `after ${taken === 1 ? 'one step' : `${taken} steps`}`;
-  const place = isInStep === true ? `in step ${trace.length}` : steps;
-  switch (kind) {
-    case 'invariant':
-      return `The invariant ${property} is violated ${steps}.`;
-    case 'step':
-      return `The last of ${trace.length - 1} steps violates ${property}.`;
-    case 'initial':
-      return `An initial state violates ${property}.`;
-    case 'deadlock':
-      return `Deadlock: ${steps} no action is possible.`;
-    case 'assertion':
-      return `An assertion fails ${place}: ${text}.`;
-    case 'temporal':
-      return backTo === trace.length - 1
-        ? `${property} is violated: ${steps} nothing may ever change again.`
-        : `${property} is violated: from step ${backTo} on, the behaviour may repeat forever.`;
-    case 'assumption':
-      return `The assumption ${property ?? (at === undefined ? '' : quoted(at))} is false.`;
-    case 'postcondition':
-      return `The postcondition ${property} is false.`;
-    case 'error':
-      return `It cannot be evaluated ${place}: ${text}.`;
-  }
-}
-
 function counterexampleOf(finding: Finding): NonNullable<SpecificationReport['counterexample']> {
   const { kind, property, text, at, values = {}, trace, backTo } = finding;
   const isFor = Object.keys(values).length > 0 ? { for: { ...values } } : {};
@@ -167,11 +128,6 @@ function counterexampleOf(finding: Finding): NonNullable<SpecificationReport['co
     ...(at === undefined ? {} : { broken: { text: quoted(at), ...isFor, ...placeOf(at) } }),
     steps: trace.map(stepOf),
   };
-}
-
-function quoted(at: Place): string {
-  const text = textAt(at).replace(/\s+/g, ' ');
-  return text.length <= QUOTED_MAX ? text : `${text.slice(0, QUOTED_MAX)}…`;
 }
 
 function stepOf({ action, arguments: bound, changes, alias }: TraceStep, index: number) {
@@ -184,9 +140,10 @@ function stepOf({ action, arguments: bound, changes, alias }: TraceStep, index: 
   };
 }
 
-function assumptionsOf({ checked, notes }: Specification): string[] {
+function assumptionsOf({ checked, notes, warnings }: Specification): string[] {
   const { constraints, symmetry, view, properties } = checked;
   return [
+    ...warnings.map(warningText),
     ...notes.map(({ at, message }) => `Line ${positionOf(at).line}: ${message}.`),
     ...(constraints.length > 0
       ? [`States outside ${constraints.map(({ name }) => name).join(', ')} were not explored further.`]
@@ -194,7 +151,7 @@ function assumptionsOf({ checked, notes }: Specification): string[] {
     ...(symmetry === undefined ? [] : [`${symmetry.name} names a true symmetry of the specification.`]),
     ...(view === undefined ? [] : ['States with the same view behave alike.']),
     ...(constraints.length > 0 && properties.length > 0
-      ? ['What must come true is judged only on behaviours that stay within the constraints.']
+      ? ['Liveness is checked only on behaviors that stay within the constraints.']
       : []),
   ];
 }
@@ -217,7 +174,7 @@ function adviceOn(
     steps.push(
       'Nothing obliges a step to be taken, so any may be put off forever. Demand it: "fair process" in PlusCal, or Spec == … /\\ WF_vars(Next).',
     );
-  if (verdict === 'unknown' && finding === undefined && counts.distinct > 0) {
+  if (reason !== undefined && counts.distinct > 0) {
     const { position, values } = search.mostVaried();
     const name = variables[position]?.name ?? '';
     steps.push(

@@ -6,7 +6,9 @@ import {
   SPECIFICATION_MEMORY_MB_MAX as MEMORY_MB_MAX,
   SPECIFICATION_STATES_MAX as STATES_MAX,
 } from '../../kernel/limits.ts';
+import type { WithVerdict } from '../../kernel/verdict.ts';
 import {
+  basisFields,
   closingFields,
   responseFormatField,
   summaryField,
@@ -94,6 +96,7 @@ const stepSchema = z.object({
 export const specificationAnswerSchema = z.object({
   summary: summaryField,
   verdict: verdictSchema.describe('Of everything that was asked for.'),
+  ...basisFields,
   states: z
     .object({
       distinct: count.describe('States reached.'),
@@ -169,5 +172,5 @@ export const specificationAnswerSchema = z.object({
 });
 
 export type SpecificationRequest = z.output<typeof specificationRequestSchema>;
-export type SpecificationReport = Omit<z.input<typeof specificationAnswerSchema>, 'reproduce'>;
+export type SpecificationReport = WithVerdict<Omit<z.input<typeof specificationAnswerSchema>, 'reproduce'>>;
 export type SpecificationAnswer = z.output<typeof specificationAnswerSchema>;

@@ -4,6 +4,7 @@
  */
 import type { Budget } from '../../kernel/budget.ts';
 import { defined } from '../../kernel/defined.ts';
+import type { VerdictStatus } from '../../kernel/verdict.ts';
 import type { ByteReader, ByteWriter } from '../../model-checking/explore/saved-bytes.ts';
 import type { Specification } from '../names/specification.ts';
 import type { Place } from '../syntax/source.ts';
@@ -14,12 +15,11 @@ import { compileAssumptions, compileTraced, INITIAL, NO_STATE_SCOPE } from './mo
 import { brokenConjunct, testOf } from './properties.ts';
 import { type Breach, type Counts, Search, type SearchLimits } from './search.ts';
 import { type TraceStep, traceTo } from './trace.ts';
-
-export type Verdict = 'holds' | 'violated' | 'unknown';
+import { type Requirements, requirementsOf } from './vacuity.ts';
 
 export interface PropertyOutcome {
   readonly name: string;
-  readonly status: Verdict;
+  readonly status: VerdictStatus;
 }
 
 /** What ended the check: a broken property, or an expression that has no value. */
@@ -27,6 +27,8 @@ export interface Finding {
   readonly kind: Breach['kind'] | 'assumption' | 'temporal' | 'postcondition';
   /** The name of the property that is broken. */
   readonly property?: string;
+  /** For an error outside any behavior: what was being evaluated, e.g. "The postcondition Accepted". */
+  readonly subject?: string;
   /** What is wrong, e.g. why an expression has no value. */
   readonly text?: string;
   /** What is likely meant by an expression that has no value. */
@@ -45,7 +47,7 @@ export interface Finding {
 }
 
 export interface CheckOutcome {
-  readonly verdict: Verdict;
+  readonly verdict: VerdictStatus;
   readonly counts: Counts;
   /** Whether every state was explored. */
   readonly isWhole: boolean;
@@ -53,8 +55,12 @@ export interface CheckOutcome {
   /** Actions that no step was made by: the model says less than it seems to. */
   readonly neverFired: readonly { readonly name: string; readonly at: Place }[];
   readonly finding?: Finding;
-  /** Why it is unknown. */
+  /** The limit that ended the check early. */
   readonly reason?: string;
+  /** A finished check without a finding is `holds` only if these are met. */
+  readonly requirements: Requirements;
+  /** Whether random operators decided what was explored. */
+  readonly isSampled: boolean;
 }
 
 export class SpecificationCheck {
@@ -93,18 +99,13 @@ export class SpecificationCheck {
       try {
         this.judgeWhole(budget);
       } catch (error) {
-        this.finding = errorFinding(error);
+        this.finding = { ...errorFinding(error), subject: 'A temporal formula' };
       }
     return this.outcome;
   }
 
   private judgeWhole(budget: Budget): void {
-    const { behavior, invariants, properties } = this.specification.checked;
-    if (behavior === undefined && invariants.length + properties.length > 0) {
-      this.reason = 'there is no behaviour to judge properties in: name SPECIFICATION, or INIT and NEXT';
-      return;
-    }
-    this.temporal ??= judgeTemporal(this.search, this.limits, budget);
+    this.temporal = judgeTemporal(this.search, this.limits, budget);
     const broken = this.temporal.find((result) => result.status === 'violated');
     if (broken?.status === 'violated') {
       const { property, trace, backTo } = broken;
@@ -121,7 +122,9 @@ export class SpecificationCheck {
     for (const [index, holds] of compileAssumptions(model).entries()) {
       const { name, body } = this.specification.assumptions[index] as Specification['assumptions'][number];
       const finding = judged('assumption', holds, body.at);
-      if (finding !== undefined) return name === undefined ? finding : { ...finding, property: name };
+      if (finding?.kind === 'error')
+        return { ...finding, subject: `The assumption${name === undefined ? '' : ` ${name}`}` };
+      if (finding !== undefined) return { ...finding, ...defined({ property: name }) };
     }
     return undefined;
   }
@@ -133,6 +136,7 @@ export class SpecificationCheck {
     const { distinct, generated, depth, waiting } = this.search.counts;
     Object.assign(machine.measures, { distinct, generated, diameter: depth, level: depth, queue: waiting });
     const finding = judged('postcondition', testOf(machine, partOf(postcondition), NO_STATE_SCOPE), postcondition.at);
+    if (finding?.kind === 'error') return { ...finding, subject: `The postcondition ${postcondition.name}` };
     return finding === undefined ? undefined : { ...finding, property: postcondition.name };
   }
 
@@ -158,40 +162,37 @@ export class SpecificationCheck {
 
   private get outcome(): CheckOutcome {
     const { finding, reason, search } = this;
-    const isDone = search.ending?.kind === 'exhausted' && reason === undefined;
+    const requirements = requirementsOf(search, this.temporal ?? []);
+    const isDone =
+      search.ending?.kind === 'exhausted' && reason === undefined && requirements.every(({ isMet }) => isMet);
     const isBroken = finding !== undefined && finding.kind !== 'error';
     const verdict = isBroken ? 'violated' : isDone && finding === undefined ? 'holds' : 'unknown';
     return {
       verdict,
       counts: search.counts,
       isWhole: search.ending?.kind === 'exhausted',
-      properties: this.properties(verdict),
+      requirements,
+      isSampled: search.model.machine.isSampled,
+      properties: this.properties,
       neverFired: this.neverFired,
       ...(finding === undefined ? {} : { finding }),
       ...(reason === undefined || finding !== undefined ? {} : { reason }),
     };
   }
 
-  private properties(verdict: Verdict): readonly PropertyOutcome[] {
+  private get properties(): readonly PropertyOutcome[] {
     const { invariants, properties } = this.specification.checked;
-    return [...invariants, ...properties].map(({ name }): PropertyOutcome => {
-      if (this.finding?.property === name || this.search.broken.has(name)) return { name, status: 'violated' };
-      if (verdict === 'holds' || this.isHeldEverywhere(name)) return { name, status: 'holds' };
-      return { name, status: this.isJudged(name) ? 'holds' : 'unknown' };
-    });
+    return [...invariants, ...properties].map(({ name }) => ({ name, status: this.statusOf(name) }));
   }
 
-  /** An invariant that no state broke, where the search went on after a breach of another. */
-  private isHeldEverywhere(name: string): boolean {
-    const { ending, breach, model } = this.search;
-    const isWhole = ending?.kind === 'exhausted' && breach !== undefined;
-    return isWhole && model.properties.invariants.some((each) => each.name === name);
-  }
-
-  /** After a breach of one temporal property, the others were judged too. */
-  private isJudged(name: string): boolean {
-    if (this.temporal === undefined) return false;
-    return this.temporal.every(({ property, status }) => property !== name || status === 'holds');
+  /** A property may have safety and liveness conjuncts; it holds only if all of them were checked to the end. */
+  private statusOf(name: string): VerdictStatus {
+    const { broken, ending, initialStates, model } = this.search;
+    const results = (this.temporal ?? []).filter(({ property }) => property === name);
+    if (broken.has(name) || results.some(({ status }) => status === 'violated')) return 'violated';
+    if (ending?.kind !== 'exhausted' || initialStates === 0) return 'unknown';
+    const conjuncts = model.properties.temporal.filter((each) => each.name === name);
+    return results.filter(({ status }) => status === 'holds').length === conjuncts.length ? 'holds' : 'unknown';
   }
 
   private get neverFired(): CheckOutcome['neverFired'] {

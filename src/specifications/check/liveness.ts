@@ -148,7 +148,8 @@ class LoopSearch {
 }
 
 export type TemporalResult =
-  | { readonly property: string; readonly status: 'holds' }
+  /** `vacuous`: no fair behavior exists, so every liveness property is true. */
+  | { readonly property: string; readonly status: 'holds' | 'vacuous' }
   | { readonly property: string; readonly status: 'unknown'; readonly reason: string }
   | {
       readonly property: string;
@@ -174,6 +175,7 @@ export function judgeTemporal(search: Search, limits: SearchLimits, budget: Budg
   const negations = temporal.map(({ part }) => reader.read(part, false));
   const graph = new StepGraph(search, reader.atoms);
   const isComplete = graph.build(limits, budget);
+  let fairBehavior: ReturnType<typeof findFairLoop> | undefined;
   return temporal.map(({ name }, index): TemporalResult => {
     if (!isComplete)
       return {
@@ -183,8 +185,12 @@ export function judgeTemporal(search: Search, limits: SearchLimits, budget: Budg
       };
     const negation: Formula = { kind: 'and', parts: [negations[index] as Formula, ...assumed] };
     const found = findFairLoop(graph, automatonOf(negation), fair, budget);
-    if (found === 'none') return { property: name, status: 'holds' };
-    if (found === 'unfinished')
+    if (found === 'none') {
+      fairBehavior ??= findFairLoop(graph, automatonOf({ kind: 'and', parts: assumed }), fair, budget);
+      if (fairBehavior !== 'unfinished')
+        return { property: name, status: fairBehavior === 'none' ? 'vacuous' : 'holds' };
+    }
+    if (typeof found === 'string')
       return { property: name, status: 'unknown', reason: budget.exhausted ?? 'it took too long' };
     const { stem, loop } = withoutPauses(found);
     const states = [...stem, ...loop].map((state) => graph.wordsOf(state));

@@ -26,4 +26,5 @@ Agree ==
 
 Next == Vote \/ Agree
 Spec == Init /\ [][Next]_<<best, seen, votes>>
+Bounded == best <= 4
 ====

@@ -1,0 +1,126 @@
+/** The verdict of `check_specification` and its summary. */
+import { type Exercised, holdsIfExercised, unknown, type Verdict, violated } from '../../kernel/verdict.ts';
+import type { CheckOutcome, Finding } from '../check/check-specification.ts';
+import type { Specification } from '../names/specification.ts';
+import type { Problem } from '../syntax/problem.ts';
+import { type Place, positionOf, textAt } from '../syntax/source.ts';
+
+export const QUOTED_MAX = 300;
+const WARNINGS_MAX = 3;
+
+export function verdictOf(specification: Specification, outcome: CheckOutcome): Verdict {
+  const { finding, reason, isWhole, isSampled, requirements } = outcome;
+  const evidence = {
+    basis: isSampled ? 'sampled' : 'exhaustive',
+    exercised: exercisedBy(specification, outcome),
+  } as const;
+  const states = statesOf(outcome);
+  if (finding !== undefined) {
+    const extent = isWhole ? ` There are ${states} in all.` : ` Until then, ${states} had been reached.`;
+    const summary = `${sentence(findingText(finding))}${specification.checked.behavior === undefined ? '' : extent}`;
+    return (finding.kind === 'error' ? unknown : violated)({ ...evidence, summary });
+  }
+  if (reason !== undefined) {
+    const reached = `${states} ${outcome.counts.distinct === 1 ? 'was' : 'were'} reached`;
+    const summary = `Undecided: ${reason}. ${reached}, without a violation${boundOf(specification, outcome)}.`;
+    return unknown({ ...evidence, summary });
+  }
+  return holdsIfExercised({ ...evidence, summary: holdsText(specification, outcome), requires: requirements });
+}
+
+function exercisedBy({ assumptions }: Specification, { counts, properties }: CheckOutcome): Exercised {
+  return {
+    states: counts.distinct,
+    properties: properties.filter(({ status }) => status !== 'unknown').length,
+    ...(assumptions.length > 0 && { assumptions: assumptions.length }),
+  };
+}
+
+function statesOf({ counts: { distinct } }: CheckOutcome): string {
+  return distinct === 1 ? '1 distinct state' : `${distinct} distinct states`;
+}
+
+function holdsText({ name, checked }: Specification, outcome: CheckOutcome): string {
+  const { properties, isSampled } = outcome;
+  const sampling = isSampled ? ' Random operators chose one value each time; other values were not checked.' : '';
+  if (checked.behavior === undefined)
+    return `The assumptions of ${name} hold; it has no behavior to explore.${sampling}`;
+  const constraints = [...checked.constraints, ...checked.actionConstraints].map((each) => each.name);
+  const within = constraints.length === 0 ? '' : ` within the constraint ${constraints.join(', ')}`;
+  const states = statesOf(outcome);
+  const [only, second] = properties;
+  if (only === undefined) {
+    const absent = checked.checkDeadlock ? 'no deadlock' : 'no failing assertion';
+    const rest =
+      checked.postcondition === undefined
+        ? 'no property was asked for'
+        : `the postcondition ${checked.postcondition.name} holds`;
+    return `${name} has ${states}${within} and ${absent}; ${rest}.${sampling}`;
+  }
+  const subject = second === undefined ? `${shortened(only.name)} holds` : `All ${properties.length} properties hold`;
+  return `${subject} in every ${isSampled ? 'sampled ' : ''}behavior of ${name}${within}: ${states}.${sampling}`;
+}
+
+/** An unfinished search is breadth-first, so it has checked every state up to the last complete level. */
+function boundOf({ checked }: Specification, { counts, isWhole }: CheckOutcome): string {
+  const steps = counts.depth - 1;
+  if (checked.invariants.length === 0 || isWhole || steps < 1) return '';
+  return `: no behavior of ${steps === 1 ? 'one step' : `up to ${steps} steps`} violates an invariant`;
+}
+
+function findingText({ kind, property, subject, text, at, trace, backTo, isInStep }: Finding): string {
+  const taken = Math.max(0, trace.length - 1);
+  const steps = taken === 0 ? 'in an initial state' : `after ${taken === 1 ? 'one step' : `${taken} steps`}`;
+  const place = isInStep === true ? `in step ${trace.length}` : steps;
+  switch (kind) {
+    case 'invariant':
+      return `The invariant ${property} is violated ${steps}`;
+    case 'step':
+      return `The last of ${trace.length - 1} steps violates ${property}`;
+    case 'initial':
+      return `An initial state violates ${property}`;
+    case 'deadlock':
+      return `Deadlock: ${steps} no action is possible`;
+    case 'assertion':
+      return `An assertion fails ${place}: ${text}`;
+    case 'temporal':
+      return backTo === trace.length - 1
+        ? `${property} is violated: the behavior can stutter forever ${steps}`
+        : `${property} is violated: from step ${backTo} on, the behavior can repeat forever`;
+    case 'assumption':
+      return `The assumption ${property ?? (at === undefined ? '' : quoted(at))} is false`;
+    case 'postcondition':
+      return `The postcondition ${property} is false`;
+    case 'error':
+      return subject === undefined
+        ? `The specification cannot be evaluated ${place}: ${text}`
+        : `${subject} cannot be evaluated: ${text}`;
+  }
+}
+
+/** The first few warnings, as sentences for the summary. */
+export function warningNotes(warnings: readonly Problem[]): readonly string[] {
+  const more = warnings.length - WARNINGS_MAX;
+  return [
+    ...warnings.slice(0, WARNINGS_MAX).map(warningText),
+    ...(more > 0 ? [`${more} more ${more === 1 ? 'warning is' : 'warnings are'} listed under assumptions.`] : []),
+  ];
+}
+
+export function warningText({ at, message }: Problem): string {
+  return `Warning: ${message} (${at.source.name}, line ${positionOf(at).line}).`;
+}
+
+/** Adds a full stop, unless the text ends in one already, as the message of an assertion may. */
+export function sentence(text: string): string {
+  return /[.!?]$/.test(text) ? text : `${text}.`;
+}
+
+export function quoted(at: Place): string {
+  return shortened(textAt(at));
+}
+
+function shortened(text: string): string {
+  const line = text.replace(/\s+/g, ' ');
+  return line.length <= QUOTED_MAX ? line : `${line.slice(0, QUOTED_MAX)}…`;
+}
