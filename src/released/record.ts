@@ -1,14 +1,16 @@
 /**
- * npx tsx src/released/record.ts: records what the program of this checkout promises, when it is released. The calls in
- * `answers.yaml` are made again; to add one, write it there without `gives`.
+ * npx tsx src/released/record.ts COMMIT: records the public surface of this checkout into the folder COMMIT, and runs
+ * the calls in its `answers.yaml`. To add a call, write it there without `gives`.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { Document, isAlias, isCollection, isMap, isPair, isScalar, type Node, parse, visit } from 'yaml';
 import { type RecordedCall, recordCall } from './recorded-calls.ts';
 import { surfaceOfToday } from './surface.ts';
 
-const SURFACE = new URL('surface.yaml', import.meta.url);
-const ANSWERS = new URL('answers.yaml', import.meta.url);
+const [release] = process.argv.slice(2);
+if (release === undefined) throw new Error('usage: npx tsx src/released/record.ts COMMIT');
+const SURFACE = new URL(`${release}/surface.yaml`, import.meta.url);
+const ANSWERS = new URL(`${release}/answers.yaml`, import.meta.url);
 
 /** A shorter value is written out wherever it stands. */
 const SHARED_LENGTH_MIN = 100;

@@ -15,15 +15,20 @@ const PATIENCE_MS = 180_000;
 
 const read = <Content>(name: string): Content => parse(readFileSync(new URL(name, import.meta.url), 'utf8'));
 
-test('what a program uses of the released version is there, and means what it meant', {
-  timeout: PATIENCE_MS,
-}, async () => {
-  const accepted = read<{ readonly change: string; readonly because: string }[]>('accepted.yaml');
-  const changes = surfaceChanges(read<Surface>('surface.yaml'), await surfaceOfToday());
-  for (const call of read<RecordedCall[]>('answers.yaml')) changes.push(...(await callChanges(call)));
-  const isAccepted = (line: string): boolean => accepted.some(({ change }) => covers(change, line));
-  expect(changes.filter((line) => !isAccepted(line))).toEqual([]);
-  expect(accepted.filter(({ change }) => !changes.some((line) => covers(change, line)))).toEqual([]);
+/** Oldest first. */
+const RELEASES = ['20e7b5d', 'c8bd43fd'] as const;
+
+type Accepted = Record<(typeof RELEASES)[number], { readonly change: string; readonly because: string }[]>;
+
+test.each(RELEASES)('everything that release %s offered still works', { timeout: PATIENCE_MS }, async (release) => {
+  const accepted = read<Accepted>('accepted.yaml');
+  const changes = surfaceChanges(read<Partial<Surface>>(`${release}/surface.yaml`), await surfaceOfToday());
+  for (const call of read<RecordedCall[]>(`${release}/answers.yaml`)) changes.push(...(await callChanges(call)));
+  // A change since a later release is also a change since this one.
+  const applicable = RELEASES.slice(RELEASES.indexOf(release)).flatMap((each) => accepted[each]);
+  const unaccepted = changes.filter((line) => !applicable.some(({ change }) => covers(change, line)));
+  const obsolete = accepted[release].filter(({ change }) => !changes.some((line) => covers(change, line)));
+  expect({ unaccepted, obsolete }).toEqual({ unaccepted: [], obsolete: [] });
 });
 
 /** `*` stands for any part of a line. */

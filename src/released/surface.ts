@@ -6,15 +6,19 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Argument, Command, Option } from 'commander';
 import { registry } from '../../tools/index.ts';
+import { SERVER_LIMITS } from '../bin/server-limits.ts';
 import { type CommandLine, createProgram, runCommandLine } from '../cli/command-line.ts';
 import { exitCodeOf, exitCodeOfFailure } from '../cli/exit-code.ts';
+import { HOSTS } from '../hosts/host-table.ts';
 import { FAILURE_CODES, type FailureCode } from '../kernel/failure.ts';
 import { ENDPOINT_PATH, HEALTH_PATH } from '../mcp/http/answer-request.ts';
 import { METADATA_PATH } from '../mcp/http/resource-metadata.ts';
+import { VIEWER } from '../mcp/person-pages.ts';
 import { PROMPTS } from '../mcp/prompts.generated.ts';
 import { createResourceCatalogue } from '../mcp/resource-catalogue.ts';
 import type { ServerDependencies } from '../mcp/server-dependencies.ts';
 import { inputSchemaOf, outputSchemaOf } from '../registry/json-schema.ts';
+import { TOOL_GROUPS } from '../registry/tool-groups.ts';
 import { type Shape, type Side, shapeOf } from './shape.ts';
 import { shapeChanges } from './shape-changes.ts';
 
@@ -25,6 +29,7 @@ const SECTIONS = {
   arguments: 'input',
   answers: 'output',
   commands: 'input',
+  choices: 'input',
   prompts: 'input',
   resources: 'output',
   environment: 'output',
@@ -36,10 +41,10 @@ const SECTIONS = {
 export type Surface = Readonly<Record<keyof typeof SECTIONS, Readonly<Record<string, Shape>>>>;
 
 /** One line for each change that a program written against `recorded` would notice. */
-export function surfaceChanges(recorded: Surface, today: Surface): string[] {
+export function surfaceChanges(recorded: Partial<Surface>, today: Surface): string[] {
   return Object.entries(SECTIONS).flatMap(([section, side]) => {
     const now = today[section as keyof Surface];
-    return Object.entries(recorded[section as keyof Surface]).flatMap(([name, shape]) => {
+    return Object.entries(recorded[section as keyof Surface] ?? {}).flatMap(([name, shape]) => {
       const member = now[name];
       return member === undefined
         ? [`${section} ${name}: is gone`]
@@ -55,6 +60,7 @@ export async function surfaceOfToday(): Promise<Surface> {
     arguments: tools((tool) => shapeOf(inputSchemaOf(tool), 'input')),
     answers: tools((tool) => shapeOf(outputSchemaOf(tool), 'output')),
     commands: commandShapes(createProgram(SILENT, () => {})),
+    choices: choiceShapes(),
     prompts: Object.fromEntries(PROMPTS.map(({ name, arguments: taken }) => [name, namesOf(taken)])),
     resources: resourceShapes(),
     environment: Object.fromEntries(variablesRead().map((name) => [name, 'variable'])),
@@ -116,6 +122,20 @@ function valueShape(type: string, standard: unknown): string {
   return isSet ? `${type} = ${JSON.stringify(standard)}` : type;
 }
 
+/** Values of command-line arguments that are looked up in a table, which the parser does not know. */
+function choiceShapes(): Record<string, Shape> {
+  const groups = Object.entries(TOOL_GROUPS).map(([name, tools]) => [
+    `serve --tools ${name}`,
+    `word ${tools.join(' ')}`,
+  ]);
+  const limits = Object.entries(SERVER_LIMITS).map(([name, { range }]) => [`${name}?`, `integer ${range.join('..')}`]);
+  return {
+    'setup host': `word ${Object.keys(HOSTS).join(' ')}`,
+    'serve --limit': Object.fromEntries(limits),
+    ...Object.fromEntries(groups),
+  };
+}
+
 function namesOf(taken: readonly { readonly name: string; readonly required: boolean }[]): Shape {
   return Object.fromEntries(taken.map(({ name, required }) => [`${name}${required ? '' : '?'}`, 'string']));
 }
@@ -124,11 +144,13 @@ function resourceShapes(): Record<string, Shape> {
   const knowledge = { bibliography: [], glossary: [] };
   const catalogue = createResourceCatalogue({ registry, knowledge } as unknown as ServerDependencies);
   return Object.fromEntries([
-    ...catalogue.listed.map(({ uri, mimeType }) => [uri, String(mimeType)]),
+    ...[...catalogue.listed, VIEWER].map(({ uri, mimeType }) => [uri, String(mimeType)]),
     ...catalogue.templates.map(({ uriTemplate, mimeType }) => [uriTemplate, String(mimeType)]),
     ...[ENDPOINT_PATH, HEALTH_PATH, METADATA_PATH].map((path) => [path, 'http']),
   ]);
 }
+
+const VARIABLE_READ = /(?<=\benvironment\.|\bvariable\(')[A-Z_]+\b|(?<=')QUORATE_[A-Z_]+(?=')/g;
 
 /** Environment variables that the sources of the product read. */
 function variablesRead(): string[] {
@@ -137,9 +159,7 @@ function variablesRead(): string[] {
     (file) => file.endsWith('.ts') && !/\.test\.ts$|^(?:scripts|released)\/|\/testdata\//.test(file),
   );
   const names = product.flatMap((file) =>
-    [...readFileSync(`${ROOT}src/${file}`, 'utf8').matchAll(/\benvironment\.([A-Z_]+)\b|'(QUORATE_[A-Z_]+)'/g)].map(
-      ([, read, named]) => read ?? named ?? '',
-    ),
+    [...readFileSync(`${ROOT}src/${file}`, 'utf8').matchAll(VARIABLE_READ)].map(([name]) => name),
   );
   return [...new Set(names)].sort();
 }

@@ -22,6 +22,7 @@ const EXTENSIONS = new Set([
   'log',
   'tla',
   'cfg',
+  'checkpoint',
 ]);
 
 /** What peers in benchmarks and consumers of our settings are written in. */
