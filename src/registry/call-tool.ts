@@ -5,13 +5,13 @@
  */
 import { fingerprint } from '../kernel/canonical-json.ts';
 import { type Failure, FailureError, type Result, renderFailure } from '../kernel/failure.ts';
+import { describeIgnored } from '../kernel/ignored-arguments.ts';
 import { withNotes } from '../kernel/verdict.ts';
 import { boundAnswer } from './bound-answer.ts';
 import { briefAnswer, isBrief } from './brief-answer.ts';
 import { reproduceCommand } from './call-command.ts';
 import { checkInput } from './check-input.ts';
 import type { ToolContext } from './define-tool.ts';
-import { describeIgnored } from './ignored-arguments.ts';
 import { runWithPage } from './person-page.ts';
 import type { AnyTool } from './tool-registry.ts';
 

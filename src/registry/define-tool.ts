@@ -9,9 +9,9 @@ import type { BriefAnswer } from '../kernel/brief-answer.ts';
 import type { Budget } from '../kernel/budget.ts';
 import type { CheckpointStore, PartsRunner, TextFiles } from '../kernel/call-services.ts';
 import type { FailureCode } from '../kernel/failure.ts';
+import type { IgnoredArgument, IsGiven } from '../kernel/ignored-arguments.ts';
 import type { Programs } from '../kernel/programs.ts';
 import type { Seed } from '../kernel/units.ts';
-import type { IgnoredArgument, IsGiven } from './ignored-arguments.ts';
 import type { DrawnField } from './person-page.ts';
 
 /** Stores results that are too large for an answer. */

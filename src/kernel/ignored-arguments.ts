@@ -2,8 +2,8 @@
  * Arguments that a caller sent but that cannot affect the answer, e.g. `walks` without a random walk. The summary names
  * each of them, so that nothing is ignored silently.
  */
-import { listed } from '../kernel/format.ts';
-import { groupBy } from '../kernel/group-by.ts';
+import { listed } from './format.ts';
+import { groupBy } from './group-by.ts';
 
 export interface IgnoredArgument {
   /** The dotted path in the input, e.g. `bounds.max_term`. */
