@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest';
 import type { FailureError } from '../kernel/failure.ts';
 import { type AnthropicOptions, createAnthropicBackend } from './anthropic-backend.ts';
 import type { ModelTurn } from './conversation.ts';
+import { dropped, startMessagesApi, streamed as streamedOverHttp } from './testdata/messages-api.ts';
 
 type Event = Readonly<Record<string, unknown>> & { readonly type: string };
 type Reply = () => Response;
@@ -236,5 +237,20 @@ describe('trouble', () => {
 
   test('a missing key is reported before anything is sent', async () => {
     await expect(createAnthropicBackend({ model: 'm', apiKey: '', log: () => {} })).rejects.toThrow('agent/no_key');
+  });
+});
+
+describe('a connection that drops in the middle of a stream', () => {
+  test('is retried', async () => {
+    const { url } = await startMessagesApi(dropped, streamedOverHttp({ stop_reason: 'end_turn' }));
+    const { turn, remarks } = await exchange([], undefined, { baseUrl: url, fetch });
+    expect(turn?.stopReason).toBe('end_turn');
+    expect(remarks).toEqual([expect.stringContaining('the connection failed (terminated); attempt 2 of 6')]);
+  });
+
+  test('is reported as an unavailable API after six attempts', async () => {
+    const { url, requests } = await startMessagesApi(dropped);
+    const { failure } = await exchange([], undefined, { baseUrl: url, fetch });
+    expect([failure?.code, requests()]).toEqual(['agent/unavailable', 6]);
   });
 });

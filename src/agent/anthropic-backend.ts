@@ -8,7 +8,7 @@ import { setTimeout } from 'node:timers/promises';
 import type { MessageCreateParamsNonStreaming, ModelInfo } from '@anthropic-ai/sdk/resources';
 import { defined } from '../kernel/defined.ts';
 import { FailureError, fail } from '../kernel/failure.ts';
-import { type ApiProblem, delayOf, failureOf, mayPass, reasonOf } from './api-problem.ts';
+import { type ApiProblem, delayOf, failureOf, isDroppedConnection, mayPass, reasonOf } from './api-problem.ts';
 import type { ModelBackend, ModelRequest, TurnListener } from './backend.ts';
 import { createBatchedTurns, UnansweredTurn } from './batched-turns.ts';
 import type { ModelTurn } from './conversation.ts';
@@ -63,7 +63,7 @@ export async function createAnthropicBackend(options: AnthropicOptions): Promise
     ...defined({ fetch }),
   });
   const isOfApi = (error: unknown): boolean =>
-    [AnthropicError, SyntaxError, UnansweredTurn].some((kind) => error instanceof kind);
+    isDroppedConnection(error) || [AnthropicError, SyntaxError, UnansweredTurn].some((kind) => error instanceof kind);
   const takeTurn = batchLedger === undefined ? streamedTurns(client) : createBatchedTurns(client, batchLedger, sleep);
   let info: Promise<ModelInfo | undefined> | undefined;
   return {

@@ -26,6 +26,14 @@ export const STATUS_OF_TYPE: Readonly<Record<string, number>> = {
   overloaded_error: 529,
 };
 
+/**
+ * Whether the connection broke while a response body was read. Node's fetch reports that as `TypeError: terminated`,
+ * and the SDK passes it on unwrapped. Any other `TypeError` is a bug.
+ */
+export function isDroppedConnection(error: unknown): boolean {
+  return error instanceof TypeError && error.message === 'terminated';
+}
+
 /** The API's own advice comes first: it knows, for example, that a spend limit will not reset in a minute. */
 export function mayPass(problem: ApiProblem): boolean {
   const advice = problem.headers?.get('x-should-retry');

@@ -39,6 +39,12 @@ export function refused(status: number, type: string, message: string, headers: 
   };
 }
 
+/** A stream whose connection is closed after its first event. */
+export const dropped: Reply = (response) => {
+  response.writeHead(200, { 'content-type': 'text/event-stream' });
+  response.write('event: ping\ndata: {"type":"ping"}\n\n', () => response.socket?.end());
+};
+
 /** An empty turn that ends with these fields, or one that an error interrupts. */
 export function streamed(end: { readonly stop_reason: string; readonly stop_details?: object } | { error: object }): Reply {
   const usage = { input_tokens: 10, output_tokens: 1 };
