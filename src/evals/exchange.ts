@@ -8,6 +8,7 @@ import { mkdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
 import { fail } from '../kernel/failure.ts';
+import { writing } from '../runs/write-failure.ts';
 import type { Arm, ArmAnswer } from './arms/arm.ts';
 import type { AnswerFields } from './cases/case-schema.ts';
 import type { EvalCase } from './cases/eval-case.ts';
@@ -33,17 +34,16 @@ const answersSchema = z.object({
 
 export type HandedIn = z.output<typeof answersSchema>;
 
-/** The paths of all files that were written. */
+/** Writes into an existing folder, and returns the paths of the files. */
 export function handOut(cases: readonly EvalCase[], folder: string, isLarge: boolean): string[] {
   const paths: string[] = [];
   const write = (path: string, text: string): void => {
     writeCaseFile(path, text);
     paths.push(path);
   };
-  mkdirSync(folder, { recursive: true });
   const questions = cases.map(({ id, question, answer, files }) => {
     const names = Object.keys(files).map((name) => join(id, name));
-    if (names.length > 0) mkdirSync(join(folder, id), { recursive: true });
+    if (names.length > 0) writing(join(folder, id), () => mkdirSync(join(folder, id), { recursive: true }));
     for (const [name, text] of Object.entries(files)) write(join(folder, id, name), text);
     return { id, question, fields: formOf(answer), ...(names.length === 0 ? {} : { files: names }) };
   });

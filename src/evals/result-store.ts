@@ -6,6 +6,7 @@ import { appendFileSync, existsSync, readFileSync, truncateSync } from 'node:fs'
 import * as z from 'zod';
 import { fail } from '../kernel/failure.ts';
 import { isNewer, newerFormat } from '../kernel/newer-format.ts';
+import { writing } from '../runs/write-failure.ts';
 
 /** Written into every line; lines without it have format 1. */
 const FORMAT = 1;
@@ -64,7 +65,7 @@ export function openResultStore(path?: string): ResultStore {
   if (path !== undefined && existsSync(path)) {
     for (const result of readResults(path)) results.set(result.key, result);
     // New lines must not follow half a line.
-    truncateSync(path, readFileSync(path).lastIndexOf('\n') + 1);
+    writing(path, () => truncateSync(path, readFileSync(path).lastIndexOf('\n') + 1));
   }
   return {
     find: (key) => {
@@ -74,7 +75,8 @@ export function openResultStore(path?: string): ResultStore {
     },
     add: (result) => {
       results.set(result.key, result);
-      if (path !== undefined) appendFileSync(path, `${JSON.stringify({ ...result, format: FORMAT })}\n`);
+      if (path !== undefined)
+        writing(path, () => appendFileSync(path, `${JSON.stringify({ ...result, format: FORMAT })}\n`));
     },
   };
 }

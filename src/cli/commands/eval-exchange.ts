@@ -12,11 +12,14 @@ import { readNotedEffort } from '../../evals/noted-effort.ts';
 import { openResultStore } from '../../evals/result-store.ts';
 import { runEvals } from '../../evals/run-evals.ts';
 import { fail } from '../../kernel/failure.ts';
+import { createDirectory } from '../../runs/create-directory.ts';
+import { failOnWrite, writing } from '../../runs/write-failure.ts';
 import type { CommandLine, Session } from '../command-line.ts';
 import { addCommand } from '../help.ts';
 import { shippedPath } from '../input/shipped-path.ts';
 import { renderEvalOutcome } from '../render/eval-outcome.ts';
 import { pageFor } from '../render/page.ts';
+import { withoutControls } from '../render/wrap.ts';
 import { exitCodeOfOutcome } from './eval-exit-code.ts';
 import { CASES } from './eval-questions.ts';
 
@@ -31,12 +34,15 @@ export function addExportCommand(command: Command, { terminal }: CommandLine): v
     .argument('[name...]', 'topics, ids of cases, or headline; default all')
     .option('--large', 'include slow questions, and generated ones at their large size')
     .option('--cases <folder>', 'YAML files of cases', CASES)
-    .action((folder: string, names: string[], { large, cases }: { readonly large?: true; readonly cases: string }) => {
-      const isLarge = large === true;
-      const chosen = readCases(shippedPath(cases), { names, large: isLarge });
-      const paths = handOut(chosen, folder, isLarge);
-      terminal.out.write(`${chosen.length} questions and ${paths.length} files are in ${folder}.\n`);
-    });
+    .action(
+      async (folder: string, names: string[], { large, cases }: { readonly large?: true; readonly cases: string }) => {
+        const isLarge = large === true;
+        const chosen = readCases(shippedPath(cases), { names, large: isLarge });
+        await createDirectory(folder, 0o777).catch((error: unknown) => failOnWrite(folder, error));
+        const paths = handOut(chosen, folder, isLarge);
+        terminal.out.write(`${chosen.length} questions and ${paths.length} files are in ${folder}.\n`);
+      },
+    );
 }
 
 interface GradeFlags {
@@ -59,8 +65,9 @@ export function addGradeCommand(command: Command, { terminal, setExitCode }: Ses
       const large = sizeOf(files);
       const all = readCases(shippedPath(folder), { large });
       const ignored = [...new Set(files.flatMap((each) => strangersIn(each, all)))];
-      if (ignored.length > 0) terminal.err.write(`Ignored, because it was not asked: ${ignored.join(', ')}.\n`);
-      const directory = mkdtempSync(join(tmpdir(), 'quorate-eval-'));
+      if (ignored.length > 0)
+        terminal.err.write(`Ignored, because it was not asked: ${withoutControls(ignored.join(', '))}.\n`);
+      const directory = writing(tmpdir(), () => mkdtempSync(join(tmpdir(), 'quorate-eval-')));
       const outcome = await runEvals({
         ...{
           cases: casesOf(files, all),
@@ -79,7 +86,8 @@ export function addGradeCommand(command: Command, { terminal, setExitCode }: Ses
       const unread = outcome.results.flatMap(({ case: id, fields }) =>
         fields.flatMap(({ ignored: parts = [] }) => parts.map((part) => `${id}: ${part}`)),
       );
-      if (unread.length > 0) terminal.err.write(`Ignored, because it is given or not asked: ${unread.join(', ')}.\n`);
+      if (unread.length > 0)
+        terminal.err.write(`Ignored, because it is given or not asked: ${withoutControls(unread.join(', '))}.\n`);
       setExitCode(exitCodeOfOutcome(outcome));
     });
 }

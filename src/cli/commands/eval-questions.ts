@@ -1,12 +1,13 @@
 /**
  * `quorate eval list` and `quorate eval generate`: list the questions, and generate new ones of any size.
  */
-import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import { readCases } from '../../evals/cases/read-cases.ts';
 import { writeCaseFile } from '../../evals/cases/write-case-file.ts';
 import { FAMILIES, generateCase } from '../../evals/families/catalogue.ts';
+import { createDirectory } from '../../runs/create-directory.ts';
+import { failOnWrite } from '../../runs/write-failure.ts';
 import type { CommandLine } from '../command-line.ts';
 import { addCommand } from '../help.ts';
 import { shippedPath } from '../input/shipped-path.ts';
@@ -30,7 +31,7 @@ export function addGenerateCommand(command: Command, { terminal }: CommandLine):
     .option('--size <count>', 'size, in the unit of the family', '100')
     .option('--seed <number>', 'a different seed gives a different question', '0')
     .option('-o, --out <folder>', 'write the question, its answer and its files to this folder')
-    .action((family: string, { size, seed, out }: GenerateFlags) => {
+    .action(async (family: string, { size, seed, out }: GenerateFlags) => {
       const request = { family, size: wholeNumber('--size', size), seed: wholeNumber('--seed', seed, { min: 0 }) };
       const { question, answer, files } = generateCase(request);
       if (out === undefined) {
@@ -43,7 +44,7 @@ export function addGenerateCommand(command: Command, { terminal }: CommandLine):
         'answer.json': `${JSON.stringify(answer, null, 2)}\n`,
         ...files,
       };
-      mkdirSync(out, { recursive: true });
+      await createDirectory(out, 0o777).catch((error: unknown) => failOnWrite(out, error));
       for (const [name, text] of Object.entries(texts)) writeCaseFile(join(out, name), text);
       const paths = Object.keys(texts).map((name) => `${join(out, name)}\n`);
       terminal.out.write(paths.join(''));

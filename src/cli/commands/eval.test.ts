@@ -1,5 +1,14 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -169,4 +178,37 @@ test('an exported folder has a script that notes what commands wrote and read', 
   expect(printed).toBe('12345\n');
   const line = JSON.parse(readFileSync(join(out, 'effort.jsonl'), 'utf8'));
   expect(line).toEqual({ id: 'quorum-two-nodes', written: 10, read: 6, seconds: expect.any(Number) });
+});
+
+test.each([
+  ['export', (path: string) => ['export', path, 'quorum-two-nodes', ...CASES]],
+  ['generate', (path: string) => ['generate', 'cluster-incident', '--out', path]],
+  ['run', (path: string) => ['quorum-two-nodes', '--results', path, ...CASES]],
+])('eval %s reports a path that cannot be written', async (name, argsOf) => {
+  const file = join(folder, `not-a-folder-${name}`);
+  writeFileSync(file, '');
+  const { err, exitCode } = await evaluate(...argsOf(join(file, 'out')));
+  expect([err, exitCode]).toEqual([expect.stringMatching(/^file\/unwritable: .*a part of the path is a file/), 2]);
+});
+
+test.runIf(existsSync('/dev/full'))('eval export reports a full disk', async () => {
+  const out = join(folder, 'full');
+  mkdirSync(out);
+  symlinkSync('/dev/full', join(out, 'questions.jsonl'));
+  const { err, exitCode } = await evaluate('export', out, 'quorum-two-nodes', ...CASES);
+  expect([err, exitCode]).toEqual([expect.stringMatching(/^file\/unwritable: .*the disk is full/), 2]);
+});
+
+test('eval grade replaces the control characters of a file of answers', async () => {
+  const clear = '\u001b[2J';
+  const paths = ['a', 'b'].map((name) => {
+    const answers = { 'quorum-two-nodes': { quorum: clear, [`field${clear}`]: 1 }, [`id${clear}`]: {} };
+    const path = join(folder, `controls-${name}.json`);
+    writeFileSync(path, JSON.stringify({ agent: `${name}${clear}`, answers }));
+    return path;
+  });
+  const { out, err } = await evaluate('grade', ...paths, ...CASES);
+  expect(out).toContain('a\ufffd[2J');
+  expect(err).toContain('id\ufffd[2J');
+  expect(out + err).not.toContain('\u001b');
 });

@@ -20,6 +20,7 @@ import { openResultStore } from '../../evals/result-store.ts';
 import { type EvalOutcome, runEvals } from '../../evals/run-evals.ts';
 import { defined } from '../../kernel/defined.ts';
 import { fail } from '../../kernel/failure.ts';
+import { writing } from '../../runs/write-failure.ts';
 import type { CommandLine, Session } from '../command-line.ts';
 import type { ExitCode } from '../exit-code.ts';
 import { addCommand } from '../help.ts';
@@ -118,7 +119,7 @@ async function run(commandLine: CommandLine, names: readonly string[], flags: Ev
     spendUsdMax: amount(flags.spendUsd),
   };
   const cases = readCases(shippedPath(flags.cases), { names, large: flags.large === true });
-  const directory = mkdtempSync(join(tmpdir(), 'quorate-eval-'));
+  const directory = writing(tmpdir(), () => mkdtempSync(join(tmpdir(), 'quorate-eval-')));
   const bar = createProgressBar(terminal);
   const services = createServices(commandLine, directory, flags, bar.clear);
   const isLarge = flags.large === true;

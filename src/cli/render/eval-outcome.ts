@@ -7,7 +7,7 @@ import type { EvalResult } from '../../evals/result-store.ts';
 import type { EvalOutcome, LeftOut } from '../../evals/run-evals.ts';
 import { type ArmSummary, type Comparison, rateOf, summarize } from '../../evals/summary.ts';
 import type { Page } from './page.ts';
-import { renderTable } from './table.ts';
+import { renderTable, type Table } from './table.ts';
 import { withoutControls, wrapText } from './wrap.ts';
 
 export function renderEvalOutcome({ results, leftOut, spentUsd }: EvalOutcome, page: Page): string {
@@ -16,13 +16,18 @@ export function renderEvalOutcome({ results, leftOut, spentUsd }: EvalOutcome, p
   const wrap = (text: string): string[] => wrapText(withoutControls(text), page.columns);
   return `${[
     ...faultsOf(results).flatMap((fault) => wrap(fault).map((line) => page.paint('bad', line))),
-    ...(results.length === 0 ? [] : (renderTable(tableOf(summaries), page) ?? [])),
-    ...(paid.length === 0 ? [] : ['', ...(renderTable(ratesOf(paid), page) ?? [])]),
+    ...(results.length === 0 ? [] : tableLines(tableOf(summaries), page)),
+    ...(paid.length === 0 ? [] : ['', ...tableLines(ratesOf(paid), page)]),
     ...(summaries.length < 2 ? [] : ['', ...familyLines(results, page)]),
     ...summaries.flatMap(repeatsOf).flatMap(wrap),
     ...(spentUsd > 0 ? [`Spent $${spentUsd.toFixed(2)}.`] : []),
     ...leftOutTexts(leftOut).flatMap(wrap),
   ].join('\n')}\n`;
+}
+
+/** The names of arms come from files that others wrote, so they may contain terminal escape codes. */
+function tableLines({ head, rows }: Table, page: Page): readonly string[] {
+  return renderTable({ head, rows: rows.map((row) => row.map(withoutControls)) }, page) ?? [];
 }
 
 /** The arms side by side. What answers took stands first for right ones, then for wrong ones. */
@@ -38,7 +43,7 @@ function familyLines(results: readonly EvalResult[], page: Page): readonly strin
   });
   const head = ['family', 'arm', 'right', '95% interval', 'written', 'read', 'calls', 'seconds'];
   const note = 'Characters written and read, calls and seconds: the mean of right answers / of wrong ones.';
-  return [...(renderTable({ head, rows }, page) ?? []), ...wrapText(note, page.columns)];
+  return [...tableLines({ head, rows }, page), ...wrapText(note, page.columns)];
 }
 
 const FAULTS_SHOWN_MAX = 40;
@@ -145,7 +150,7 @@ export function renderComparison(
   const paid = sides
     .flatMap(({ name, results }) => summarize(results).map((summary) => ({ ...summary, arm: name })))
     .filter(({ spent }) => spent.tokens > 0);
-  const rates = paid.length === 0 ? [] : ['', ...(renderTable(ratesOf(paid), page) ?? [])];
+  const rates = paid.length === 0 ? [] : ['', ...tableLines(ratesOf(paid), page)];
   const named = sides.flatMap(({ name, results }) => results.map((result) => ({ ...result, arm: name })));
   const families = common === 0 ? [] : ['', ...familyLines(named, page)];
   return `${[...lines.flatMap((line) => wrapText(withoutControls(line), page.columns)), ...rates, ...families].join('\n')}\n`;

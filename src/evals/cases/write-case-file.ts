@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
+import { writing } from '../../runs/write-failure.ts';
 
 /** A file that a question refers to. Programs, which begin with `#!`, can be started. */
 export function writeCaseFile(path: string, text: string): void {
-  writeFileSync(path, text, text.startsWith('#!') ? { mode: 0o755 } : {});
+  writing(path, () => writeFileSync(path, text, text.startsWith('#!') ? { mode: 0o755 } : {}));
 }
