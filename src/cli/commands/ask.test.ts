@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { LLMock } from '@copilotkit/aimock';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { startMessagesApi, streamed } from '../../agent/testdata/messages-api.ts';
+import { refused, startMessagesApi, streamed } from '../../agent/testdata/messages-api.ts';
 import { runQuorate } from './testdata/run-quorate.ts';
 
 const api = new LLMock({ port: 0, strict: true });
@@ -134,6 +134,25 @@ describe('quorate ask', () => {
     const { exitCode, err } = await runQuorate(['ask', 'How?'], '', 80, { environment });
     expect(exitCode).toBe(3);
     expect(err).toContain('No answer: the model kept ending its turns without an answer (max_tokens).\n');
+  });
+
+  test('exits with the code that its help gives for an API that stays overloaded', async () => {
+    const { url, requests } = await startMessagesApi(
+      refused(529, 'overloaded_error', 'busy', { 'retry-after-ms': '1' }),
+    );
+    const environment = { ANTHROPIC_API_KEY: 'dummy', ANTHROPIC_BASE_URL: url };
+    const { exitCode } = await runQuorate(['ask', 'How?'], '', 80, { environment });
+    const help = (await runQuorate(['ask', '--help'])).out.replaceAll(/\s+/g, ' ');
+    expect(requests()).toBe(6);
+    expect(help).toMatch(new RegExp(` ${exitCode} [^0-9]*stayed unavailable`));
+  });
+
+  test('answers with a warning if the transcript cannot be written', async () => {
+    model([['final_answer', { answer: 'Three.' }]]);
+    const { exitCode, out, err } = await quorate(['How many?', '--transcript', join(folder, 'missing', 't.jsonl')]);
+    expect({ exitCode, out }).toEqual({ exitCode: 0, out: 'Three.\n' });
+    expect(err).toContain('could not be written because its folder does not exist');
+    expect(err).not.toContain('--resume');
   });
 
   test('says what to do about a key that is refused', async () => {

@@ -7,11 +7,13 @@ import type { Command } from 'commander';
 import { registryTools } from '../../agent/agent-tools.ts';
 import { ASK_LIMITS, type Asked, ask } from '../../agent/ask.ts';
 import type { ModelBackend } from '../../agent/backend.ts';
+import type { Entry } from '../../agent/conversation.ts';
 import { AGENT_TEXT } from '../../agent/persona.generated.ts';
 import { reopenTranscript, writeEntry } from '../../agent/transcript.ts';
 import { fail } from '../../kernel/failure.ts';
 import { ANSWER_FORMATS, answeringIn } from '../../runs/answer-format.ts';
 import { createDirectory } from '../../runs/create-directory.ts';
+import { writeErrorReason } from '../../runs/write-failure.ts';
 import type { CommandLine, Session } from '../command-line.ts';
 import { EXIT, type ExitCode, exitCodeOfFailure } from '../exit-code.ts';
 import { addCommand } from '../help.ts';
@@ -41,7 +43,8 @@ export function addAskCommand(program: Command, commandLine: Session): void {
     description:
       'Asks a model that has the tools. If it proposes a design, the tools review the design before you see the answer. ' +
       'Needs ANTHROPIC_API_KEY; `quorate solve` works without a model.\n\n' +
-      'Exit codes: 0 answered, 2 the input or the key was refused, 3 no answer; --resume continues from the transcript.',
+      'Exit codes: 0 answered, 2 bad input, or the API rejected the request or stayed unavailable, 3 the model gave no answer; ' +
+      '--resume continues from the transcript.',
     examples: [
       ['quorate ask "Do 4 Raft nodes survive 2 failures?"', 'a question'],
       [
@@ -87,7 +90,8 @@ async function runAsk(commandLine: CommandLine, asked: string | undefined, flags
   const timeLimitMs = countOf(flags.timeLimitMs, '--time-limit-ms', TIME_LIMIT_MS_DEFAULT);
   const history = resume === undefined ? [] : reopenTranscript(resume);
   const backend = await createBackend(commandLine, flags);
-  const transcript = flags.transcript ?? resume ?? (await newTranscript(commandLine));
+  const path = flags.transcript ?? resume ?? (await newTranscript(commandLine));
+  const transcript = transcriptWriter(path);
   const executor = answeringIn(answers, createPooledExecutor());
   const view = createAskView(terminal);
   const outcome = await ask(question, {
@@ -98,7 +102,7 @@ async function runAsk(commandLine: CommandLine, asked: string | undefined, flags
     limits,
     history,
     signal: AbortSignal.any([interruption(), AbortSignal.timeout(timeLimitMs)]),
-    record: (entry) => writeEntry(transcript, entry),
+    record: transcript.record,
     watch: view.show,
     nowMs: terminal.nowMs,
   });
@@ -107,7 +111,7 @@ async function runAsk(commandLine: CommandLine, asked: string | undefined, flags
   writeAnswer(commandLine, outcome, backend, json === true);
   const ending = endingText(outcome, limits);
   if (ending !== undefined) terminal.err.write(`${withoutControls(ending)}\n`);
-  terminal.err.write(`${reportText(outcome, backend.name)}\nTo continue: quorate ask --resume ${transcript}\n`);
+  terminal.err.write(`${reportText(outcome, backend.name)}\n${transcript.closingLine()}\n`);
   return exitCodeOf(outcome);
 }
 
@@ -123,8 +127,33 @@ async function createBackend({ terminal }: CommandLine, flags: AskFlags): Promis
 
 async function newTranscript({ stateDirectory }: CommandLine): Promise<string> {
   const directory = join(stateDirectory, 'conversations');
-  await createDirectory(directory);
+  // If this fails, so does the first write, which reports it.
+  await createDirectory(directory).catch(() => {});
   return join(directory, `${new Date().toISOString().replaceAll(/[:.]/g, '-')}.jsonl`);
+}
+
+interface TranscriptWriter {
+  readonly record: (entry: Entry) => void;
+  /** Says how to resume the conversation, or why that is not possible. */
+  readonly closingLine: () => string;
+}
+
+/** A write error does not end the conversation, which has been paid for. Writing stops, so that the file has no gap. */
+function transcriptWriter(path: string): TranscriptWriter {
+  let reason: string | undefined;
+  return {
+    record: (entry) => {
+      try {
+        if (reason === undefined) writeEntry(path, entry);
+      } catch (error) {
+        reason = writeErrorReason(error);
+      }
+    },
+    closingLine: () =>
+      reason === undefined
+        ? `To continue: quorate ask --resume ${path}`
+        : `Warning: the transcript ${path} could not be written because ${reason}. Choose another file with --transcript.`,
+  };
 }
 
 function writeAnswer({ terminal }: CommandLine, outcome: Asked, { name }: ModelBackend, json: boolean): void {
