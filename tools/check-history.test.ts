@@ -116,7 +116,8 @@ describe('what is weaker than linearizable', () => {
     expect(verdict).toBe('violated');
     expect(witness?.minimal_history.length).toBeGreaterThan(1);
     const own = await check({ history: stale.join('\n'), consistency: 'read-your-writes' });
-    expect(own.verdict).toBe('holds');
+    // The reader wrote nothing, so it had no writes of its own to miss.
+    expect(own).toMatchObject({ verdict: 'unknown', summary: expect.stringMatching(/^No process read a key after/) });
   });
 });
 

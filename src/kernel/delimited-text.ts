@@ -3,15 +3,22 @@
  * may be quoted and then hold separators and line ends. Rows without any text are left out.
  */
 
+import { plural } from './format.ts';
+
 export interface Row {
   /** Of its beginning, from 1. */
   readonly line: number;
   readonly cells: readonly string[];
+  /** The last cell opens a quote that is never closed, and so holds the rest of the text. */
+  readonly hasOpenQuote?: true;
 }
 
 export const SEPARATORS = [',', ';', '\t', '|'] as const;
 
-export function* readRows(lines: Iterable<{ readonly line: number; readonly text: string }>, separator: string) {
+export function* readRows(
+  lines: Iterable<{ readonly line: number; readonly text: string }>,
+  separator: string,
+): Generator<Row> {
   let cells: string[] = [];
   let quoted: string | undefined;
   let first = 0;
@@ -46,7 +53,32 @@ export function* readRows(lines: Iterable<{ readonly line: number; readonly text
     cells = [];
   }
   // A quote that is never closed ends with the text.
-  if (quoted !== undefined) yield { line: first, cells: [...cells, quoted] };
+  if (quoted !== undefined) yield { line: first, cells: [...cells, quoted], hasOpenQuote: true };
+}
+
+/**
+ * Why the cells of a row cannot be matched to the columns of its header, or undefined if they can. A missing or extra
+ * cell shifts every later value into the wrong column. Empty cells beyond the header are only a trailing separator.
+ */
+export function rowDefect({ cells, hasOpenQuote }: Row, titles: readonly string[]): RowDefect | undefined {
+  if (hasOpenQuote === true) {
+    const nextStep = 'close the quote, and double any quote inside a cell';
+    return { message: 'a quote is never closed', expected: 'a closing quote', nextStep };
+  }
+  const columns = titles.findLastIndex((title) => title !== '') + 1;
+  const isLong = cells.slice(titles.length).some((cell) => cell !== '');
+  if (!isLong && cells.length >= columns) return undefined;
+  return {
+    message: `the row has ${plural(cells.length, 'cell')}, but the header ${columns}`,
+    expected: `${columns} cells`,
+    nextStep: isLong ? 'put quotes around cells that hold the separator' : 'keep the separator of every empty cell',
+  };
+}
+
+interface RowDefect {
+  readonly message: string;
+  readonly expected: string;
+  readonly nextStep: string;
 }
 
 function endOfCell(text: string, from: number, separator: string): number {

@@ -28,3 +28,15 @@ test.each([
 test('a key that is called key is one', () => {
   expect(keysInText(['user-1', 'key', 'user-2']).keys).toEqual(['user-1', 'key', 'user-2']);
 });
+
+test.each([
+  ['a short row', 'id,key,size\n1,a,5\nb,6', /row 2 .* has 2 cells, but the header 3/],
+  ['a long row', 'key,size\na,5\nb,c,6', /row 2 .* has 3 cells, but the header 2/],
+  ['an open quote', 'size,key\n5,"a\n6,b', /row 1 .* a quote is never closed/],
+])('%s is refused, since the key would be taken from the wrong cell', (_, text, message) => {
+  expect(() => keysInText(text.split('\n'))).toThrow(message);
+});
+
+test('a short row is accepted if the key is in the first column', () => {
+  expect(keysInText(['key,size', 'a,5', 'b']).keys).toEqual(['a', 'b']);
+});

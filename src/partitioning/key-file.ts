@@ -2,7 +2,9 @@
  * The keys in a file: one a line, a JSON list, or the column of a table that its header calls key. Quotes around all of
  * them and blanks at the ends are the file's, not the keys'.
  */
-import { readRows, SEPARATORS } from '../kernel/delimited-text.ts';
+
+import { type Row, readRows, rowDefect, SEPARATORS } from '../kernel/delimited-text.ts';
+import { fail, renderReceived } from '../kernel/failure.ts';
 
 export interface KeysInFile {
   readonly keys: readonly string[];
@@ -33,7 +35,7 @@ interface Header {
   readonly index: number;
   readonly separator: string;
   readonly column: number;
-  readonly title: string;
+  readonly titles: readonly string[];
 }
 
 /** Titles and notes may stand above a header; a single word there is a key. */
@@ -43,20 +45,28 @@ function headerIn(lines: readonly string[]): Header | undefined {
       const [{ cells } = { cells: [] }] = readRows([{ line: 1, text }], separator);
       const column = cells.findIndex((title) => KEY_TITLE.test(title));
       if (column < 0 || (index > 0 && cells.length < 2)) continue;
-      return { index, separator, column, title: cells[column] ?? '' };
+      return { index, separator, column, titles: cells };
     }
   }
   return undefined;
 }
 
-function keysInTable(lines: readonly string[], { index, separator, column, title }: Header): KeysInFile {
+function keysInTable(lines: readonly string[], { index, separator, column, titles }: Header): KeysInFile {
   const rows = lines.slice(index + 1).map((text, row) => ({ line: row + 1, text }));
-  const keys = [...readRows(rows, separator)].map(({ cells }) => cells[column] ?? '');
+  const keys = [...readRows(rows, separator)].map((row) => keyOf(row, titles, column));
   const above = index === 0 ? 'the header is none' : 'neither the header nor what stands above it is one';
   return {
     keys: keys.filter((key) => key !== ''),
-    assumption: `The keys are those of the column ${title}; ${above}.`,
+    assumption: `The keys are those of the column ${titles[column]}; ${above}.`,
   };
+}
+
+function keyOf(row: Row, titles: readonly string[], column: number): string {
+  // A missing cell cannot shift the first column.
+  const defect = rowDefect(row, column === 0 ? titles.slice(0, row.cells.length) : titles);
+  if (defect === undefined) return row.cells[column] ?? '';
+  const message = `in row ${row.line} below the header of the key file, ${defect.message}`;
+  return fail('input/invalid', { ...defect, message, path: 'path', received: renderReceived(row.cells) });
 }
 
 /** Undefined where the text is no list of texts and numbers. */

@@ -7,6 +7,7 @@ import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { defined } from '../../kernel/defined.ts';
 import { FailureError, fail, renderFailure } from '../../kernel/failure.ts';
+import { plural } from '../../kernel/format.ts';
 import { renderOutcome, type ToolAnswer } from '../../registry/call-tool.ts';
 import { inputSchemaOf } from '../../registry/json-schema.ts';
 import type { ToolExecutor } from '../../runs/tool-executor.ts';
@@ -97,7 +98,8 @@ async function check(commandLine: CommandLine, sources: readonly string[], flags
     ...(drawings.length > 0 && { include: drawings.map(({ member }) => member) }),
     ...(flags.map.length > 0 && { map: flags.map.flatMap((entries) => entries.split(',')) }),
   };
-  const files = historyFiles(sources);
+  const { files, skipped } = historyFiles(sources);
+  if (skipped.length > 0) terminal.err.write(`${withoutControls(skippedNote(skipped))}\n`);
   if (drawings.length > 0 && files.length > 1) failOnDrawings(files.length);
   const folders = files.flatMap(({ path }) => (path === STANDARD_INPUT ? [] : [resolve(path)]));
   const limitMs = timeLimitMs(flags.timeLimitMs, Math.max(0, ...folders.map(fileBytes)));
@@ -114,6 +116,13 @@ async function check(commandLine: CommandLine, sources: readonly string[], flags
   } finally {
     await executor.close();
   }
+}
+
+const SKIPPED_NAMES_MAX = 5;
+
+function skippedNote(skipped: readonly string[]): string {
+  const names = [...skipped.slice(0, SKIPPED_NAMES_MAX), ...(skipped.length > SKIPPED_NAMES_MAX ? ['…'] : [])];
+  return `left out ${plural(skipped.length, 'file')} beside the history of a folder (name a file to check it): ${names.join(', ')}`;
 }
 
 async function withHistory(input: object, file: string, { stdin }: Terminal): Promise<object> {
@@ -143,7 +152,8 @@ async function checkEach(
   const { out, err } = commandLine.terminal;
   let worst: ExitCode = EXIT.done;
   let judged = 0;
-  for (const { path: file, isNamed } of files) {
+  let unread = 0;
+  for (const { path: file, isExpected } of files) {
     try {
       const answer = await answerFor(file, input, commandLine, executor);
       out.write(
@@ -155,14 +165,18 @@ async function checkEach(
       judged += 1;
     } catch (error) {
       if (!(error instanceof FailureError)) throw error;
-      if (!isNamed && NO_HISTORY.has(error.failure.code)) {
+      if (!isExpected && NO_HISTORY.has(error.failure.code)) {
         err.write(`${withoutControls(`${file}: left out, ${error.failure.message}`)}\n`);
         continue;
       }
       err.write(`${withoutControls(`${file}: ${renderFailure(error.failure)}`)}\n`);
       worst = worstOf(worst, exitCodeOfFailure(error.failure));
+      unread += 1;
     }
   }
+  // Standard output has only verdicts, so this explains an exit code that is worse than all of them.
+  if (judged === 0) err.write(`None of the ${files.length} files could be checked as a history.\n`);
+  else if (unread > 0) err.write(`${unread} of ${judged + unread} histories could not be checked.\n`);
   return judged === 0 ? worstOf(worst, EXIT.refused) : worst;
 }
 

@@ -3,29 +3,55 @@
  * text, the log and the results that lie beside it say the same again, or are none.
  */
 import { statSync } from 'node:fs';
-import { basename, dirname } from 'node:path';
+import { basename, dirname, extname } from 'node:path';
 import { expandFiles } from './expand-files.ts';
 import { STANDARD_INPUT } from './read-input.ts';
 
 export interface HistoryFile {
   readonly path: string;
-  /** Named by the user, and not just found in a folder, where other files may lie too. */
-  readonly isNamed: boolean;
+  /** The user named it, or its name marks it as a history. Other files of a folder may be skipped if they are none. */
+  readonly isExpected: boolean;
+}
+
+export interface HistoryFiles {
+  readonly files: readonly HistoryFile[];
+  /** Files beside or below the history of a Jepsen store folder, which are not read. */
+  readonly skipped: readonly string[];
 }
 
 /** The first that is there is the history of its folder. */
 const NAMES = ['history.edn', 'history.jsonl', 'history.json', 'history.csv', 'history.txt', 'jepsen.log'];
 
-export function historyFiles(sources: readonly string[]): readonly HistoryFile[] {
+const EXTENSIONS: ReadonlySet<string> = new Set(['.edn', '.jsonl', '.ndjson', '.csv', '.tsv']);
+/** Jepsen's verdict and test map. */
+const NOT_HISTORIES: ReadonlySet<string> = new Set(['results.edn', 'test.edn', 'results.json', 'test.json']);
+
+export function historyFiles(sources: readonly string[]): HistoryFiles {
   const found = new Map<string, HistoryFile>();
+  const seen = new Set<string>();
   for (const source of sources) {
     const isFolder = source !== STANDARD_INPUT && statSync(source, { throwIfNoEntry: false })?.isDirectory() === true;
     const files = expandFiles([source], 'histories');
+    for (const path of files) seen.add(path);
     for (const path of isFolder ? historiesAmong(files) : files) {
-      found.set(path, { path, isNamed: !isFolder || found.get(path)?.isNamed === true });
+      found.set(path, { path, isExpected: !isFolder || isHistoryName(path) || found.get(path)?.isExpected === true });
     }
   }
-  return [...found.values()];
+  return { files: [...found.values()], skipped: [...seen].filter((path) => !found.has(path)) };
+}
+
+function isHistoryName(path: string): boolean {
+  const name = nameOf(path);
+  return NAMES.includes(name) || (EXTENSIONS.has(extname(name)) && !NOT_HISTORIES.has(name));
+}
+
+function nameOf(path: string): string {
+  return basename(path).replace(/\.gz$/, '');
+}
+
+/** Another recording in the same format, such as `run2.jsonl` beside `history.jsonl`. */
+function isPeer(file: string, history: string): boolean {
+  return isHistoryName(file) && extname(nameOf(file)) === extname(nameOf(history));
 }
 
 export function historiesAmong(files: readonly string[]): readonly string[] {
@@ -33,14 +59,14 @@ export function historiesAmong(files: readonly string[]): readonly string[] {
   for (const name of NAMES) {
     for (const file of files) {
       const folder = dirname(file);
-      if (basename(file).replace(/\.gz$/, '') === name && !histories.has(folder)) histories.set(folder, file);
+      if (nameOf(file) === name && !histories.has(folder)) histories.set(folder, file);
     }
   }
   return files.filter((file) => {
     // Logs of the nodes lie in folders of their own below.
     for (let folder = dirname(file); ; folder = dirname(folder)) {
       const history = histories.get(folder);
-      if (history !== undefined) return history === file;
+      if (history !== undefined) return history === file || isPeer(file, history);
       if (dirname(folder) === folder) return true;
     }
   });

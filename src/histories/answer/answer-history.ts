@@ -10,12 +10,16 @@ import type { Budget, Progress } from '../../kernel/budget.ts';
 import type { TextFile, TextFiles } from '../../kernel/call-services.ts';
 import { defined } from '../../kernel/defined.ts';
 import { attempt, FailureError, fail } from '../../kernel/failure.ts';
+import { withNotes } from '../../kernel/verdict.ts';
 import { joinedByTime } from '../meaning/joined-files.ts';
 import { type OtherReading, understand } from '../meaning/understand.ts';
 import { namesOf } from '../readers/names.ts';
 import { type ReadHistory, type ReadOptions, readHistory } from '../readers/read-history.ts';
 import { withKnownTimes } from '../readers/times.ts';
 import { answerWithPriorValues } from './ask-prior-values.ts';
+import { Coverage } from './coverage.ts';
+import { withFinalVerdict } from './drawn-history.ts';
+import { type DraftReport, undecided, withVerdict } from './history-verdict.ts';
 import { judgeBank } from './judge-bank.ts';
 import { judgeLosses } from './judge-losses.ts';
 import { judgeMessages } from './judge-messages.ts';
@@ -23,10 +27,10 @@ import { judgeObject } from './judge-object.ts';
 import { judgeWhileReading } from './judge-stream.ts';
 import { judgeTransactions } from './judge-transactions.ts';
 import { judgeWeaker } from './judge-weaker.ts';
-import { type Question, settleQuestion } from './question.ts';
-import { operationCounts, remarksInShort, whatWasRead } from './reading.ts';
+import { type ObjectQuestion, type Question, settleQuestion, type TransactionsQuestion } from './question.ts';
+import { operationCounts, remarksInShort, skippedInputNotes, whatWasRead } from './reading.ts';
+import { type Exercise, readWriteExercise } from './requirements.ts';
 import type { HistoryReport, HistoryRequest } from './schema.ts';
-import { whyUnchecked } from './unchecked.ts';
 
 export interface HistoryContext {
   readonly budget: Budget;
@@ -38,7 +42,7 @@ export interface HistoryContext {
 
 /** What a judge adds to the report. */
 export type Judgement = Pick<
-  HistoryReport,
+  DraftReport,
   | 'summary'
   | 'verdict'
   | 'anomalies'
@@ -52,6 +56,15 @@ export type Judgement = Pick<
     readonly objects?: number;
     readonly draw: () => DrawnHistory;
   };
+
+/** A judgement of banks, sets, queues or logs, which count for themselves what was exercised. */
+export type CountedJudgement = Judgement & { readonly exercise: Exercise };
+
+/** A report that may still be revised, and so is not yet drawn. */
+export interface Assessment {
+  readonly report: HistoryReport;
+  readonly draw: () => DrawnHistory;
+}
 
 export interface HistoryCase<Asked extends Question = Question> {
   readonly history: ReadHistory;
@@ -104,6 +117,13 @@ function readOptions(input: HistoryRequest): ReadOptions {
 
 function answerText(input: HistoryRequest, chunks: Iterable<string>, context: HistoryContext): HistoryReport {
   const history = withKnownTimes(joinedByTime(readHistory(chunks, readOptions(input))));
+  const assessed = assess(history, input, context);
+  const report = withNotes(assessed.report, skippedInputNotes(assessed.report.remarks));
+  return { ...report, ...drawings(report, assessed.draw, input) };
+}
+
+/** Judges the history under each plausible interpretation of its replies and of the store's initial contents. */
+function assess(history: ReadHistory, input: HistoryRequest, context: HistoryContext): Assessment {
   if (input.table !== undefined || input.model === 'table') return answerRead(history, input, context);
   const { outcomes } = namesOf(input.map);
   const { read, others, assumptions, remarks } = understand(history.operations, outcomes);
@@ -112,16 +132,16 @@ function answerText(input: HistoryRequest, chunks: Iterable<string>, context: Hi
     remarks: [...history.remarks, ...remarks],
     operations: reader === undefined ? history.operations : history.operations.map(reader),
   });
-  const usual = answerWithPriorValues(readBy(read), input, (asked, recorded) =>
+  const { report: usual, draw } = answerWithPriorValues(readBy(read), input, (asked, recorded) =>
     answerRead(asked, input, context, recorded),
   );
-  const report = { ...usual, assumptions: [...(usual.assumptions ?? []), ...assumptions] };
-  if (usual.verdict !== 'violated') return report;
+  const report = { ...usual, assumptions: [...usual.assumptions, ...assumptions] };
+  if (usual.verdict !== 'violated') return { report, draw };
   const other = others.find((each) => {
-    const { verdict } = answerRead(readBy(each.read), input, context);
+    const { verdict } = answerRead(readBy(each.read), input, context).report;
     return verdict !== 'violated' && context.budget.exhausted === undefined;
   });
-  return other === undefined ? report : askedAbout(report, other);
+  return { report: other === undefined ? report : askedAbout(report, other), draw };
 }
 
 /** `recorded` is the history as it was read, where more is judged than that. */
@@ -130,13 +150,11 @@ function answerRead(
   input: HistoryRequest,
   context: HistoryContext,
   recorded = history,
-): HistoryReport {
+): Assessment {
   const question = settleQuestion(history, input);
-  const { objects, draw, ...judgement } = judge({ history, input, context }, question);
-  const report = {
+  const { objects, draw, exercise, ...judgement } = judge({ history, input, context }, question, recorded);
+  const draft: DraftReport = {
     ...judgement,
-    ...(context.isOwnRecording !== true && { summary: `${judgement.summary} ${whatWasRead(recorded)}` }),
-    ...drawings(draw, input),
     consistency: question.consistency,
     model: question.model,
     format: history.format,
@@ -144,57 +162,55 @@ function answerRead(
     remarks: remarksInShort(history.remarks),
     assumptions: [...question.assumptions],
   };
-  const why = judgement.verdict === 'holds' ? whyUnchecked(recorded.operations, question) : undefined;
-  return why === undefined ? report : nothingChecked(report, why);
+  const isDescribed = context.isOwnRecording !== true && recorded.operations.length > 0;
+  return { report: withNotes(withVerdict(draft, exercise), isDescribed ? [whatWasRead(recorded)] : []), draw };
 }
 
-function judge(given: Omit<HistoryCase, 'question'>, question: Question): Judgement {
+function judge(given: Omit<HistoryCase, 'question'>, question: Question, recorded: ReadHistory): CountedJudgement {
   if (question.kind === 'bank') return judgeBank({ ...given, question });
   if (question.kind === 'messages') return judgeMessages({ ...given, question });
   if (question.kind === 'losses') return judgeLosses({ ...given, question });
-  if (question.kind === 'transactions') return judgeTransactions({ ...given, question });
-  return question.consistency === 'linearizable'
-    ? judgeObject({ ...given, question })
-    : judgeWeaker({ ...given, question });
+  if (question.kind === 'transactions') {
+    return { ...judgeTransactions({ ...given, question }), exercise: exerciseOf(recorded, question) };
+  }
+  const judgeAs = question.consistency === 'linearizable' ? judgeObject : judgeWeaker;
+  return { ...judgeAs({ ...given, question }), exercise: exerciseOf(recorded, question) };
 }
 
-/** Nothing speaks against the store, and nothing for it. */
-function nothingChecked(report: HistoryReport, why: string): HistoryReport {
-  const { levels: _, ...others } = report;
-  return {
-    ...others,
-    verdict: 'unknown',
-    summary: `Nothing was checked: ${why}.`,
-    unknown: { because: [why], advice: 'record a run in which the store answers reads' },
-    evidence: [{ kind: 'history', claim: 'The history says nothing about the store.', method: 'count', result: why }],
-    next_steps: ['Check that the store was up and that the recorder writes down what it answered.'],
-  };
+function exerciseOf(
+  { operations, hasRealTime }: ReadHistory,
+  question: ObjectQuestion | TransactionsQuestion,
+): Exercise {
+  const coverage = new Coverage(question);
+  for (const operation of operations) coverage.add(operation);
+  return readWriteExercise(coverage, question, hasRealTime);
 }
 
 /** What the recording says can mean two things, and only one of them is a violation. */
 function askedAbout(report: HistoryReport, { line, says, insteadOf, entry, usualEntry }: OtherReading): HistoryReport {
-  const { witness: _, levels: __, ...others } = report;
   const why = `line ${line} can mean two things: if ${insteadOf}, the history is violated; if ${says}, it holds`;
-  return {
-    ...others,
-    verdict: 'unknown',
+  const asking = undecided(report, {
+    why,
     summary: `Undecided: ${why}. Which is it?`,
-    anomalies: [],
-    ruled_out: [],
-    unknown: { because: [why], advice: `say which: map ["${entry}"] or ["${usualEntry}"]` },
-    evidence: [{ kind: 'history', claim: 'The verdict depends on what a reply means.', method: 'both', result: why }],
-    next_steps: [`Check again with "map":["${entry}"] if ${says}, or "map":["${usualEntry}"] if ${insteadOf}.`],
-  };
+    advice: `say which: map ["${entry}"] or ["${usualEntry}"]`,
+    claim: 'The verdict depends on what a reply means.',
+    method: 'both',
+  });
+  const step = `Check again with "map":["${entry}"] if ${says}, or "map":["${usualEntry}"] if ${insteadOf}.`;
+  return { ...asking, next_steps: [step] };
 }
 
 function drawings(
+  report: HistoryReport,
   draw: () => DrawnHistory,
   { include, path }: HistoryRequest,
 ): Pick<HistoryReport, 'timeline_svg' | 'page_html'> {
+  if (!include.includes('timeline_svg') && !include.includes('page_html')) return {};
   const title = path ?? 'History';
+  const history = withFinalVerdict(draw(), report);
   return {
-    ...(include.includes('timeline_svg') ? { timeline_svg: renderHistoryTimeline(draw(), { title }).svg } : {}),
-    ...(include.includes('page_html') ? { page_html: renderHistoryPage({ title, history: draw() }) } : {}),
+    ...(include.includes('timeline_svg') && { timeline_svg: renderHistoryTimeline(history, { title }).svg }),
+    ...(include.includes('page_html') && { page_html: renderHistoryPage({ title, history }) }),
   };
 }
 

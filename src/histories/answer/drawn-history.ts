@@ -4,6 +4,7 @@
 import type { DrawnEffect, DrawnFinding, DrawnHistory } from '../../diagrams/drawn-history.ts';
 import { defined } from '../../kernel/defined.ts';
 import { grouped } from '../../kernel/time-text.ts';
+import type { Verdict } from '../../kernel/verdict.ts';
 import type { MinimalHistory } from '../explanation/minimise-history.ts';
 import type { History, Operation, Value } from '../history.ts';
 import type { Ruling } from '../lattice.ts';
@@ -15,13 +16,20 @@ import type { Model, PlacedAction } from '../models/model.ts';
 import type { Anomaly } from '../transactions/anomaly.ts';
 import type { TransactionResult } from '../transactions/check-transactions.ts';
 
+const NO_DETAILS = { proof: [], isMinimal: false, orders: [], states: [], edges: [], notes: [] };
+
 /** The history with what was found in it; what `found` leaves out is empty. */
 export function drawn(
   { processes, operations }: History,
   found: Pick<DrawnFinding, 'verdict' | 'sentence'> & Partial<DrawnFinding>,
 ): DrawnHistory {
-  const nothing = { proof: [], isMinimal: false, orders: [], states: [], edges: [], notes: [] };
-  return { processes, operations, finding: { ...nothing, ...found } };
+  return { processes, operations, finding: { ...NO_DETAILS, ...found } };
+}
+
+/** A checker's finding is replaced if the report overruled it, e.g. because the history exercised nothing. */
+export function withFinalVerdict(history: DrawnHistory, { verdict, summary }: Verdict): DrawnHistory {
+  if (history.finding.verdict === verdict) return history;
+  return { ...history, finding: { ...NO_DETAILS, verdict, sentence: summary } };
 }
 
 export function placesOf(operations: readonly Operation[]): DrawnFinding['proof'] {

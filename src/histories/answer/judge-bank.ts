@@ -5,14 +5,16 @@
 import { plural } from '../../kernel/format.ts';
 import type { Operation } from '../history.ts';
 import { type BankTotals, bankTotals, totalOf } from '../models/bank-totals.ts';
-import { lineOf } from '../values.ts';
-import type { HistoryCase, Judgement } from './answer-history.ts';
+import type { ReadHistory } from '../readers/read-history.ts';
+import { lineOf, sameValue } from '../values.ts';
+import type { CountedJudgement, HistoryCase } from './answer-history.ts';
 import { drawn, placesOf } from './drawn-history.ts';
 import type { BankQuestion } from './question.ts';
 import { reportedOperation } from './reading.ts';
+import { type Exercise, requireWrite } from './requirements.ts';
 import type { HistoryReport } from './schema.ts';
 
-export function judgeBank({ history, question }: HistoryCase<BankQuestion>): Judgement {
+export function judgeBank({ history, question }: HistoryCase<BankQuestion>): CountedJudgement {
   const found = bankTotals(history.operations);
   const sentence = violationOf(found, question);
   const culprit = found.wrong ?? found.overdrawn?.read;
@@ -24,6 +26,7 @@ export function judgeBank({ history, question }: HistoryCase<BankQuestion>): Jud
   return {
     summary: sentence === undefined ? `The total is ${found.total} in all ${found.reads} reads.` : `${sentence}.`,
     verdict,
+    exercise: exerciseOf(history, found),
     draw: () => drawn(history, { ...finding, proof: placesOf(proof) }),
     anomalies: sentence === undefined ? [] : [anomalyOf(found)],
     ...(sentence !== undefined &&
@@ -42,6 +45,31 @@ export function judgeBank({ history, question }: HistoryCase<BankQuestion>): Jud
     ],
     references: [],
     next_steps: nextSteps(found, sentence !== undefined),
+  };
+}
+
+function exerciseOf({ operations, hasRealTime }: ReadHistory, { reads }: BankTotals): Exercise {
+  const answered = operations.filter(({ outcome }) => outcome === 'ok');
+  const transfers = answered.filter(({ f }) => f === 'transfer');
+  const snapshots = answered.filter(({ f }) => f !== 'transfer');
+  const lastRead = snapshots.reduce((last, { completed }) => Math.max(last, completed), -1);
+  // Balances that differ show that a transfer took effect, even one that timed out or was not recorded.
+  const hasMoved = snapshots.some(({ output }) => !sameValue(output, snapshots[0]?.output ?? null));
+  return {
+    counts: { acknowledged_writes: transfers.length, reads },
+    requires: [
+      requireWrite(transfers.length > 0 || hasMoved, 'transfer'),
+      {
+        isMet: reads > 1,
+        missing: `${reads === 0 ? 'No read' : 'Only one read'} of the accounts was answered, so there are no totals to compare`,
+        remedy: 'read all accounts before, during and after the transfers',
+      },
+      {
+        isMet: hasMoved || !hasRealTime || transfers.some(({ invoked }) => invoked < lastRead),
+        missing: 'Every read finished before the first acknowledged transfer began',
+        remedy: 'read all accounts during and after the transfers',
+      },
+    ],
   };
 }
 

@@ -3,17 +3,19 @@
  */
 
 import { plural } from '../../kernel/format.ts';
+import type { VerdictStatus } from '../../kernel/verdict.ts';
 import type { Operation } from '../history.ts';
 import { findLosses, type Losses } from '../models/nothing-lost.ts';
 import { lineOf, show } from '../values.ts';
-import type { HistoryCase, Judgement } from './answer-history.ts';
+import type { CountedJudgement, HistoryCase } from './answer-history.ts';
 import { drawn, placesOf } from './drawn-history.ts';
 import type { LossQuestion } from './question.ts';
 import { reportedOperation } from './reading.ts';
+import { type Exercise, requireWrite } from './requirements.ts';
 
 const SHOWN_MAX = 10;
 
-export function judgeLosses({ history }: HistoryCase<LossQuestion>): Judgement {
+export function judgeLosses({ history }: HistoryCase<LossQuestion>): CountedJudgement {
   const found = findLosses(history.operations);
   const { lost, unexpected, openTakes, acknowledged, answered } = found;
   const culprits: readonly Operation[] = unexpected.length > 0 ? unexpected.map(({ operation }) => operation) : lost;
@@ -23,6 +25,7 @@ export function judgeLosses({ history }: HistoryCase<LossQuestion>): Judgement {
   return {
     summary: `${sentence}.`,
     verdict,
+    exercise: exerciseOf(found),
     draw: () => drawn(history, { verdict, sentence, proof: verdict === 'violated' ? placesOf(shown) : [] }),
     anomalies: [
       ...(lost.length > openTakes ? [anomaly('lost-element', lost.length)] : []),
@@ -48,9 +51,24 @@ export function judgeLosses({ history }: HistoryCase<LossQuestion>): Judgement {
   };
 }
 
+function exerciseOf({ acknowledged, answered, unverified }: Losses): Exercise {
+  const [first] = unverified;
+  return {
+    counts: { acknowledged_writes: acknowledged, reads: answered },
+    requires: [
+      requireWrite(acknowledged > 0),
+      {
+        isMet: first === undefined,
+        missing: `No final read covers ${unverified.length} of ${plural(acknowledged, 'acknowledged element')} (first: line ${lineOf(first)})`,
+        remedy: 'end the run with a read of the whole set, or a drain of the queue, after the last write',
+      },
+    ],
+  };
+}
+
 const ADVICE = 'drain the queue at the end of the test, and give every dequeue the time to be answered';
 
-function verdictOf({ lost, unexpected, openTakes, isDrained }: Losses): 'holds' | 'violated' | 'unknown' {
+function verdictOf({ lost, unexpected, openTakes, isDrained }: Losses): VerdictStatus {
   if (unexpected.length > 0 || lost.length > openTakes) return 'violated';
   return lost.length > 0 || !isDrained ? 'unknown' : 'holds';
 }

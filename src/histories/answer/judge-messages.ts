@@ -7,15 +7,16 @@ import { plural } from '../../kernel/format.ts';
 import { groupBy } from '../../kernel/group-by.ts';
 import { type Fault, findMessageFaults, type MessageFaults } from '../messages/find-faults.ts';
 import { lineOf } from '../values.ts';
-import type { HistoryCase, Judgement } from './answer-history.ts';
+import type { CountedJudgement, HistoryCase } from './answer-history.ts';
 import { drawn, placesOf } from './drawn-history.ts';
 import type { MessagesQuestion } from './question.ts';
 import { reportedOperation } from './reading.ts';
+import { requireWrite } from './requirements.ts';
 import type { HistoryReport } from './schema.ts';
 
 const SHOWN_MAX = 10;
 
-export function judgeMessages({ history }: HistoryCase<MessagesQuestion>): Judgement {
+export function judgeMessages({ history }: HistoryCase<MessagesQuestion>): CountedJudgement {
   const found = findMessageFaults(history.operations, history.hasRealTime);
   const { acknowledged, polled } = found;
   const certain = found.faults.filter(({ doubt }) => doubt === undefined);
@@ -28,6 +29,10 @@ export function judgeMessages({ history }: HistoryCase<MessagesQuestion>): Judge
   return {
     summary: `${sentence.charAt(0).toUpperCase()}${sentence.slice(1)}${othersIn(certain)}.`,
     verdict,
+    exercise: {
+      counts: { acknowledged_writes: acknowledged, polled_messages: polled },
+      requires: [requireWrite(acknowledged > 0, 'send')],
+    },
     draw: () => drawn(history, { verdict, sentence, proof: placesOf(proof) }),
     anomalies: anomaliesIn(certain),
     ...(first !== undefined && {

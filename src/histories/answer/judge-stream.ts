@@ -6,13 +6,17 @@
 import { defined } from '../../kernel/defined.ts';
 import { fail } from '../../kernel/failure.ts';
 import { plural } from '../../kernel/format.ts';
+import { withNotes } from '../../kernel/verdict.ts';
 import type { Operation } from '../history.ts';
 import { LinearizabilityStream, type StreamVerdict } from '../linearizability/linearizability-stream.ts';
 import { type HistoryStream, openHistory, type ReadOptions } from '../readers/read-history.ts';
 import type { HistoryContext } from './answer-history.ts';
+import { Coverage } from './coverage.ts';
+import { type DraftReport, withVerdict } from './history-verdict.ts';
 import { type ObjectQuestion, settleQuestion } from './question.ts';
-import { remarksInShort, reportedOperation } from './reading.ts';
+import { remarksInShort, reportedOperation, skippedInputNotes } from './reading.ts';
 import { cited } from './references.ts';
+import { readWriteExercise } from './requirements.ts';
 import type { HistoryReport, HistoryRequest } from './schema.ts';
 
 /** What the history is of is found out from its beginning. */
@@ -28,6 +32,7 @@ export function judgeWhileReading(
   const question = questionByBeginning(openHistory(chunks, options), input);
   const source = openHistory(chunks, options);
   const stream = new LinearizabilityStream(question.spec, context.budget);
+  const coverage = new Coverage(question);
   const counts = { total: 0, ok: 0, failed: 0, open: 0 };
   for (const { kind, operation } of source.events) {
     if (kind === 'invoked') {
@@ -36,6 +41,7 @@ export function judgeWhileReading(
     } else {
       counts[operation.outcome] += 1;
       stream.complete(operation);
+      coverage.add(operation);
     }
     if (stream.verdict.verdict === 'violated' || context.budget.exhausted !== undefined) break;
   }
@@ -45,7 +51,7 @@ export function judgeWhileReading(
   const verdict: StreamVerdict =
     exhausted !== undefined && found.verdict !== 'violated' ? { verdict: 'unknown', reason: exhausted } : found;
   counts.open = counts.total - counts.ok - counts.failed;
-  return {
+  const draft: DraftReport = {
     ...findingOf(verdict, counts.total, source, question),
     consistency: question.consistency,
     model: question.model,
@@ -54,6 +60,8 @@ export function judgeWhileReading(
     remarks: remarksInShort(source.remarks),
     assumptions: [...question.assumptions],
   };
+  const report = withVerdict(draft, readWriteExercise(coverage, question, source.hasRealTime));
+  return withNotes(report, skippedInputNotes(report.remarks));
 }
 
 function questionByBeginning({ events, ...known }: HistoryStream, input: HistoryRequest): ObjectQuestion {
@@ -73,7 +81,7 @@ function questionByBeginning({ events, ...known }: HistoryStream, input: History
 }
 
 type Finding = Omit<
-  HistoryReport,
+  DraftReport,
   'consistency' | 'model' | 'format' | 'operations' | 'remarks' | 'assumptions' | 'order' | 'outcomes'
 >;
 

@@ -1,6 +1,7 @@
 /**
  * Consistency levels by what is known of them, so that nobody has to work out which follows from which.
  */
+import type { VerdictStatus } from '../../kernel/verdict.ts';
 import type { Ruling } from '../lattice.ts';
 import { OBJECT_MODELS, type ObjectModel } from '../object-consistency/object-models.ts';
 import type { HistoryReport } from './schema.ts';
@@ -8,7 +9,7 @@ import type { HistoryReport } from './schema.ts';
 type Levels = NonNullable<HistoryReport['levels']>;
 
 /** `verdicts` has the weakest first, as the lists do. */
-export function levelsOf(verdicts: Iterable<readonly [name: string, verdict: HistoryReport['verdict']]>): Levels {
+export function levelsOf(verdicts: Iterable<readonly [name: string, verdict: VerdictStatus]>): Levels {
   const levels = { holds: [] as string[], violated: [] as string[], not_checked: [] as string[] };
   for (const [name, verdict] of verdicts) levels[verdict === 'unknown' ? 'not_checked' : verdict].push(name);
   return levels;

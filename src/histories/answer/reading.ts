@@ -111,3 +111,23 @@ export function remarksInShort(remarks: readonly Remark[]): HistoryReport['remar
   }
   return [...byKind.values()];
 }
+
+/** Remarks about input that the check did not see. The value completes "N lines …" in the summary. */
+const SKIPPED_INPUT: ReadonlyMap<string, string> = new Map([
+  ['line_not_recognised', 'skipped as not an operation'],
+  ['no_operation', 'skipped as not an operation'],
+  ['completion_without_invocation', 'skipped as a completion without an invocation'],
+  ['completion_of_another_operation', 'skipped as the completion of another operation'],
+  ['two_open_in_one_process', 'read as abandoning the open operation of the same process'],
+  ['result_without_end', 'read as unanswered, having a result but no end time'],
+]);
+
+/** Sentences for the summary, because a skipped line may be the one that shows a violation. */
+export function skippedInputNotes(remarks: HistoryReport['remarks']): string[] {
+  return remarks.flatMap(({ kind, count, line, text }) => {
+    if (kind === 'unused_members') return [`Fields ${text}.`];
+    const treatment = SKIPPED_INPUT.get(kind);
+    if (treatment === undefined) return [];
+    return [count === 1 ? `Line ${line} was ${treatment}.` : `${count} lines were ${treatment} (first: line ${line}).`];
+  });
+}

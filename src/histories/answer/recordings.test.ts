@@ -28,8 +28,8 @@ const lines = (...operations: readonly object[]): string =>
 
 describe('files', () => {
   test.each<[string, string, RegExp, Partial<HistoryRequest>?]>([
-    ['all-failed.edn', 'unknown', /^Nothing was checked: the only operation failed/],
-    ['nemesis-only.edn', 'unknown', /^Nothing was checked: the history has no operation of a client/],
+    ['all-failed.edn', 'unknown', /^Nothing was checked, because the only operation failed/],
+    ['nemesis-only.edn', 'unknown', /^Nothing was checked, because the history has no operation of a client/],
     ['cas-refused.jsonl', 'holds', /^Linearizable/],
     ['kv-cas3.edn', 'holds', /^Linearizable/],
     ['never-written.jsonl', 'violated', /read 9 \(line 2\), a value that nobody wrote/],
@@ -366,9 +366,9 @@ describe('times', () => {
 
 describe('nothing that was checked is never called good', () => {
   test.each<[string, string, RegExp]>([
-    ['writes alone', lines({ f: 'write', input: 1 }, { f: 'write', input: 2 }), /no read was answered/],
+    ['writes alone', lines({ f: 'write', input: 1 }, { f: 'write', input: 2 }), /^No read was answered/],
     ['nothing answered', '{"process":1,"f":"read","start_ns":1}', /1 operation began and none was answered/],
-    ['transactions that only write', 'w(x,1)|w(x,2)', /no read was answered/],
+    ['transactions that only write', 'w(x,1)|w(x,2)', /^No read was answered/],
   ])('%s', (_, history, summary) => {
     expect(check(history)).toMatchObject({ verdict: 'unknown', summary: expect.stringMatching(summary) });
   });

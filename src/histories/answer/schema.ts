@@ -2,7 +2,9 @@
  * What `check_history` takes and gives.
  */
 import * as z from 'zod';
+import type { WithVerdict } from '../../kernel/verdict.ts';
 import {
+  basisFields,
   closingFields,
   responseFormatField,
   summaryField,
@@ -133,6 +135,7 @@ export const historyReportSchema = z.object({
   verdict: verdictSchema.describe(
     'holds: this history satisfies the model; that proves nothing about other runs of the store.',
   ),
+  ...basisFields,
   consistency: z.string().describe('Consistency model that was checked.'),
   levels: z
     .object({
@@ -248,5 +251,5 @@ export const historyReportSchema = z.object({
 
 export type HistoryRequest = z.output<typeof historyRequestSchema>;
 /** What is computed; the registry adds how to repeat it. */
-export type HistoryReport = Omit<z.input<typeof historyReportSchema>, 'reproduce'>;
+export type HistoryReport = WithVerdict<Omit<z.input<typeof historyReportSchema>, 'reproduce'>>;
 export type ReportedOperation = z.input<typeof operationSchema>;

@@ -22,6 +22,8 @@ export interface Losses {
   /** Acknowledged elements, and how many of them are lost for certain. */
   readonly acknowledged: number;
   readonly lost: readonly Operation[];
+  /** Acknowledged elements that nobody saw, and after which no read or drain began: a loss would not show. */
+  readonly unverified: readonly Operation[];
   /** Reads or takes, each with an element that nobody put in. */
   readonly unexpected: readonly { readonly operation: Operation; readonly element: Value }[];
   /** Takes that were never answered: each may have taken one that seems lost. */
@@ -57,6 +59,7 @@ export function findLosses(operations: readonly Operation[]): Losses {
   return {
     acknowledged: acknowledged.length,
     lost,
+    unverified: unverifiedOf(acknowledged, seen, isSet),
     unexpected,
     openTakes: isSet ? 0 : takes.filter(({ outcome }) => outcome === 'open').length,
     answered: answered.length,
@@ -77,6 +80,17 @@ function elementsOf(operation: Operation): readonly Value[] {
     expected: 'a list of elements',
     nextStep: 'check which model the history is for',
   });
+}
+
+function unverifiedOf(acknowledged: Named, seen: Seen, isSet: boolean): Operation[] {
+  const lastRead = seen.reduce(
+    (last, { operation: { f, invoked } }) => (isSet || f === 'drain' ? Math.max(last, invoked) : last),
+    -1,
+  );
+  const late = acknowledged.filter(([, put]) => put.completed > lastRead);
+  if (late.length === 0) return [];
+  const shown = new Set(seen.flatMap(({ elements }) => elements.map((element) => canonicalJson(element))));
+  return late.flatMap(([name, put]) => (shown.has(name) ? [] : [put]));
 }
 
 function lostFromQueue(acknowledged: Named, seen: Seen): Operation[] {

@@ -10,19 +10,35 @@ import { clientEvent, isNemesis, typeOf } from './jepsen-event.ts';
 import { readLines } from './lines.ts';
 import { type Names, operationNamed } from './names.ts';
 import type { SourceEvent, SourceNotes } from './source-event.ts';
+import { excerpt, unreadable } from './source-failure.ts';
 
 /** Bounded repetitions keep it linear on lines made to be slow. */
 const EVENT =
   /(?:^[\s>]{0,20}|\bjepsen\.[\w.]{1,40}(?: -|:) )(:?[^\s:]{1,60})\s{1,20}:(invoke|ok|fail|info)\s{1,20}:(\S{1,60})(?:\s{1,20}(\S.*?))?\s{0,20}$/;
 
+/** The start of an event: a line that has it and is not a whole event was truncated or damaged. */
+const EVENT_START = /(?:^[\s>]{0,20}|\bjepsen\.[\w.]{1,40}(?: -|:) )\d{1,15}\s{1,20}:(?:invoke|ok|fail|info)\b/;
+
 export function isLogLine(text: string): boolean {
   return EVENT.test(text);
 }
 
-export function* jepsenLogEvents(chunks: Iterable<string>, names: Names, notes: SourceNotes): Generator<SourceEvent> {
+export function* jepsenLogEvents(
+  chunks: Iterable<string>,
+  names: Names,
+  notes: SourceNotes,
+  leaveOutBroken: boolean,
+): Generator<SourceEvent> {
   for (const { line, text } of readLines(chunks)) {
     if (text.trim() === '') continue;
     const match = EVENT.exec(text);
+    if (match === null && EVENT_START.test(text) && !leaveOutBroken) {
+      unreadable({ line }, 'the event is incomplete', {
+        received: excerpt(text),
+        expected: 'a process, a type, an operation and a value, such as 3 :ok :read 4',
+        nextStep: 'restore the line, or leave it out with skip_broken true',
+      });
+    }
     if (match === null) {
       notes.remark({ line }, 'line_not_recognised', 'left out: not an event of an operation');
       continue;

@@ -69,6 +69,10 @@ export class OperationReader {
     const { startNs, endNs } = operationTimes(line, of, columns, this.#notes);
     const outcome = this.#outcomeOf(line, of('outcome'), of('error'), endNs);
     const { input, output } = argumentsOf(f, of, outcome === 'ok' && of('outcome') === undefined);
+    const isUnexplained = outcome === 'open' && (of('outcome') ?? of('error') ?? null) === null;
+    if (isUnexplained && output !== null && RETURNING_WORDS.has(plainWord(f))) {
+      this.#notes.remark({ line }, 'result_without_end', 'counts as unanswered: it has a result but no end time');
+    }
     const type = TYPE_OF[outcome];
     const base = { line, process: processOf(line, of('process')), f, key: of('key') };
     const completed = { ...base, type, value: output, timeNs: endNs };

@@ -79,8 +79,8 @@ export function openHistory(chunks: Iterable<string>, options: ReadOptions = {})
   const notes = sourceNotes();
   const facts: SourceFacts = { hasRealTime: !ORDERED_BY_SESSION.has(format) };
   const processes: string[] = [];
-  const { operationsMax = OPERATIONS_MAX } = options;
-  const source = { chunks: resumed(head, iterator), head, names, notes, operationsMax };
+  const { operationsMax = OPERATIONS_MAX, leaveOutBroken = false } = options;
+  const source = { chunks: resumed(head, iterator), head, names, notes, operationsMax, leaveOutBroken };
   const settled = settledEvents(watchedEvents(READERS[format](source), notes), notes, facts);
   return {
     events: nonEmpty(pairEvents(settled, notes, processes, options), notes),
@@ -135,12 +135,13 @@ interface Source {
   readonly names: Names;
   readonly notes: SourceNotes;
   readonly operationsMax: number;
+  readonly leaveOutBroken: boolean;
 }
 
 const READERS: Readonly<Record<Format, (source: Source) => Iterable<SourceEvent>>> = {
   jepsen_edn: (source) => recordEvents(readRecords(source.chunks, 'edn'), source),
   event_json: (source) => recordEvents(readRecords(source.chunks, 'json'), source),
-  jepsen_log: ({ chunks, names, notes }) => jepsenLogEvents(chunks, names, notes),
+  jepsen_log: ({ chunks, names, notes, leaveOutBroken }) => jepsenLogEvents(chunks, names, notes, leaveOutBroken),
   operation_json: ({ chunks, names, notes, operationsMax }) =>
     operationEvents(readRecords(chunks, 'json'), names, notes, operationsMax),
   register_text: ({ chunks }) => registerTextEvents(chunks),

@@ -3,13 +3,13 @@
  * header is the first row that names what was done and when; a title above it is passed over. Cells hold JSON where
  * they look like it, and text otherwise.
  */
-import { type Row, readRows, SEPARATORS } from '../../kernel/delimited-text.ts';
+import { type Row, readRows, rowDefect, SEPARATORS } from '../../kernel/delimited-text.ts';
 import type { Value } from '../history.ts';
 import type { SourceRecord } from './edn.ts';
 import { readLines } from './lines.ts';
 import { type Columns, columnsOf, type Names } from './names.ts';
 import type { SourceNotes } from './source-event.ts';
-import { unreadable } from './source-failure.ts';
+import { excerpt, unreadable } from './source-failure.ts';
 
 /** A title and notes may stand above the header. */
 const HEADER_LINE_MAX = 20;
@@ -60,12 +60,13 @@ export function* tableRecords(chunks: Iterable<string>, names: Names, notes: Sou
   for (const row of readRows(rest, header.separator)) yield { line: row.line, value: recordOf(row, titles, header) };
 }
 
-function recordOf({ line, cells }: Row, titles: readonly string[], { separator, columns }: Header): Value {
-  if (cells.length > titles.length && cells.slice(titles.length).some((cell) => cell !== '')) {
-    unreadable({ line }, `the row has ${cells.length} cells, but the header ${titles.length}`, {
-      expected: `${titles.length} cells`,
-      nextStep: 'put quotes around cells that hold the separator',
-    });
+function recordOf(row: Row, titles: readonly string[], { separator, columns }: Header): Value {
+  const { line, cells } = row;
+  // A single cell, such as a footer, cannot shift a value; the operation reader reports it as skipped.
+  const defect = cells.length === 1 && row.hasOpenQuote !== true ? undefined : rowDefect(row, titles);
+  if (defect !== undefined) {
+    const { message, ...details } = defect;
+    unreadable({ line }, message, { received: excerpt(cells.join(separator)), ...details });
   }
   const times = new Set([columns.start, columns.end, columns.duration, columns.time].map((column) => column?.name));
   return Object.fromEntries(
