@@ -60,7 +60,7 @@ export type Judgement = Pick<
 /** A judgement of banks, sets, queues or logs, which count for themselves what was exercised. */
 export type CountedJudgement = Judgement & { readonly exercise: Exercise };
 
-/** A report that may still be revised, and so is not yet drawn. */
+/** A report, and the drawing of its history on demand. */
 export interface Assessment {
   readonly report: HistoryReport;
   readonly draw: () => DrawnHistory;
@@ -116,10 +116,16 @@ function readOptions(input: HistoryRequest): ReadOptions {
 }
 
 function answerText(input: HistoryRequest, chunks: Iterable<string>, context: HistoryContext): HistoryReport {
+  const { report, draw } = assessHistory(input, chunks, context);
+  return { ...report, ...drawings(draw, input) };
+}
+
+/** The final report without drawings, for callers that draw the history themselves. */
+export function assessHistory(input: HistoryRequest, chunks: Iterable<string>, context: HistoryContext): Assessment {
   const history = withKnownTimes(joinedByTime(readHistory(chunks, readOptions(input))));
   const assessed = assess(history, input, context);
   const report = withNotes(assessed.report, skippedInputNotes(assessed.report.remarks));
-  return { ...report, ...drawings(report, assessed.draw, input) };
+  return { report, draw: () => withFinalVerdict(assessed.draw(), report) };
 }
 
 /** Judges the history under each plausible interpretation of its replies and of the store's initial contents. */
@@ -201,13 +207,12 @@ function askedAbout(report: HistoryReport, { line, says, insteadOf, entry, usual
 }
 
 function drawings(
-  report: HistoryReport,
   draw: () => DrawnHistory,
   { include, path }: HistoryRequest,
 ): Pick<HistoryReport, 'timeline_svg' | 'page_html'> {
   if (!include.includes('timeline_svg') && !include.includes('page_html')) return {};
   const title = path ?? 'History';
-  const history = withFinalVerdict(draw(), report);
+  const history = draw();
   return {
     ...(include.includes('timeline_svg') && { timeline_svg: renderHistoryTimeline(history, { title }).svg }),
     ...(include.includes('page_html') && { page_html: renderHistoryPage({ title, history }) }),
