@@ -1,36 +1,105 @@
 /**
- * TLCGet and TLCSet: numbers about the search, and numbered registers that a specification keeps for itself. What they
- * give changes, so it is never taken for a constant.
+ * TLCGet and TLCSet: statistics of the search, and numbered registers that a specification keeps for itself. Their
+ * values depend on the order of exploration, not on the state, so they are never treated as constants, and are refused
+ * wherever this checker would not give them the value that TLC does.
  */
 import { told } from '../values/sets.ts';
 import { ValueError } from '../values/value-error.ts';
-import { FIRST_REFERENCE, KIND, NO_VALUE, type ValueStore } from '../values/value-store.ts';
+import { KIND, type ValueStore } from '../values/value-store.ts';
 import { argumentOf, type BuiltInCall } from './built-in.ts';
 import { CHANGES, type Evaluate, type Machine } from './machine.ts';
+import { UnsupportedError } from './unsupported.ts';
+
+/** These statistics are only known before and after the search. */
+const TOTALS: readonly string[] = ['diameter', 'distinct', 'generated', 'queue'];
+
+interface RegisterUse {
+  /** Registers written while a step was made or a state was checked. */
+  readonly volatile: Set<number>;
+  isFrozen: boolean;
+}
+
+const USES = new WeakMap<Machine, RegisterUse>();
+
+function useOf(machine: Machine): RegisterUse {
+  const use = USES.get(machine) ?? { volatile: new Set<number>(), isFrozen: false };
+  USES.set(machine, use);
+  return use;
+}
+
+/**
+ * Runs the liveness check, which evaluates steps again and in another order. Meanwhile TLCSet does nothing, and reading
+ * a value that depends on the order of exploration is an error.
+ */
+export function withFrozenRegisters<Result>(machine: Machine, run: () => Result): Result {
+  const use = useOf(machine);
+  use.isFrozen = true;
+  try {
+    return run();
+  } finally {
+    use.isFrozen = false;
+  }
+}
 
 export function readRegister(machine: Machine, call: BuiltInCall): Evaluate {
   const { store } = machine;
   const key = argumentOf(machine, call, 0);
+  const use = useOf(machine);
+  // Only the atoms of temporal formulas are compiled during the liveness check.
+  const isInTemporalFormula = use.isFrozen;
   machine.reads.add(CHANGES);
   return () => {
     const register = key();
-    const value = machine.registers.get(register) ?? NO_VALUE;
-    if (value !== NO_VALUE) return value;
-    if (register < FIRST_REFERENCE) throw new ValueError(`register ${register} was never set by TLCSet`);
-    const name = store.isKind(register, KIND.string) ? store.nameOf(register) : undefined;
-    if (name === 'config') return configuration(store);
-    const measure = name !== undefined && Object.hasOwn(machine.measures, name) ? machine.measures[name] : undefined;
-    if (measure === undefined) throw new ValueError(`TLCGet knows nothing under ${told(store, register)}`);
-    return store.integer(measure);
+    if (store.isKind(register, KIND.string) && !machine.registers.has(register))
+      return statistic(machine, store.nameOf(register), call, isInTemporalFormula);
+    if (use.isFrozen && use.volatile.has(register))
+      throw new UnsupportedError(
+        `TLCGet(${told(store, register)}) is not supported together with a temporal property, because TLCSet changes the register during the search`,
+        call.at,
+        'Keep the value in a variable, or check invariants only.',
+      );
+    const value = machine.registers.get(register);
+    if (value !== undefined) return value;
+    throw new ValueError(`register ${told(store, register)} was never set by TLCSet`, call.at);
   };
 }
 
+function statistic(machine: Machine, name: string, { scope, at }: BuiltInCall, isInTemporalFormula: boolean): number {
+  const { store, measures } = machine;
+  const refuse = (where: string, advice: string): never => {
+    throw new UnsupportedError(`TLCGet("${name}") is not supported${where}`, at, advice);
+  };
+  if (name === 'config') return configuration(store);
+  if (name === 'level') {
+    if (isInTemporalFormula)
+      refuse(' in a temporal property or a fairness condition', 'Count the steps in a variable.');
+  } else if (!TOTALS.includes(name)) {
+    refuse('', `The supported keys are "level", "config" and, in a POSTCONDITION, "${TOTALS.join('", "')}".`);
+  } else if (scope.current >= 0) {
+    refuse(' during the search', 'Read it in a POSTCONDITION. To bound the search, use TLCGet("level") or max_states.');
+  }
+  return store.integer(measures[name] as number);
+}
+
 export function writeRegister(machine: Machine, call: BuiltInCall): Evaluate {
+  const { store } = machine;
   const [key, value] = [argumentOf(machine, call, 0), argumentOf(machine, call, 1)];
+  const use = useOf(machine);
+  const isInSearch = call.scope.current >= 0 && call.scope.open?.isInitial !== true;
   machine.reads.add(CHANGES);
   return () => {
-    machine.registers.set(key(), value());
-    return machine.store.TRUE;
+    if (use.isFrozen) return store.TRUE;
+    const register = key();
+    const written = value();
+    if (written === store.TRUE && store.isKind(register, KIND.string) && store.nameOf(register) === 'exit')
+      throw new UnsupportedError(
+        'TLCSet("exit", TRUE) is not supported',
+        call.at,
+        'To bound the search, use a CONSTRAINT, max_states or time_limit_ms.',
+      );
+    machine.registers.set(register, written);
+    if (isInSearch) use.volatile.add(register);
+    return store.TRUE;
   };
 }
 

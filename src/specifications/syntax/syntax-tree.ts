@@ -96,6 +96,15 @@ export interface Variable extends Node {
   readonly name: string;
 }
 
+/**
+ * A variable of an instantiated module, one object per instance. A name that leads to it has the substituted expression
+ * as its only argument and means that expression, except when primed under an ENABLED that lists the variable.
+ */
+export interface InstanceVariable {
+  readonly kind: 'instance-variable';
+  readonly name: string;
+}
+
 /** Op(a, b) == body; also f[x \in S] == e, whose body is the function and may name f. */
 export interface Definition extends Node {
   readonly kind: 'definition';
@@ -196,7 +205,7 @@ interface Members {
   /** A list of /\, or the same written infix; never one inside another of its kind unless in parentheses. */
   and: { items: Expressions };
   or: { items: Expressions };
-  unary: { operator: UnaryOperator; operand: Expression };
+  unary: { operator: UnaryOperator; operand: Expression } & EnabledScope;
   binary: { operator: BinaryOperator; left: Expression; right: Expression };
   if: { condition: Expression; whenTrue: Expression; whenFalse: Expression };
   case: {
@@ -249,7 +258,13 @@ interface Members {
   /** [A]_v, a step of A or one that leaves v alone; `changing`: <<A>>_v, a step of A that changes v. */
   step: { changing: boolean; action: Expression; subscript: Expression };
   /** WF_v(A) or SF_v(A). */
-  fairness: { strong: boolean; subscript: Expression; action: Expression };
+  fairness: { strong: boolean; subscript: Expression; action: Expression } & EnabledScope;
+}
+
+/** Set by linking on ENABLED, WF and SF that came through instances. */
+interface EnabledScope {
+  /** ENABLED chooses the next values of these variables freely, whatever is substituted for them. */
+  instanceVariables?: readonly InstanceVariable[] | undefined;
 }
 
 export type Unary = ExpressionOf<'unary'>;
