@@ -5,6 +5,7 @@
 import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { fail } from '../../kernel/failure.ts';
+import { withNotes } from '../../kernel/verdict.ts';
 import type { ToolAnswer } from '../../registry/call-tool.ts';
 import type { ToolExecutor } from '../../runs/tool-executor.ts';
 import type { Terminal } from '../terminal.ts';
@@ -30,20 +31,29 @@ export function answerFiles<Flag extends string>(
   });
 }
 
-/** Writes them, and returns the rest of the answer. */
+/** Writes the files and returns the rest of the answer. Its summary names the files that the answer has no text for. */
 export async function writeAnswerFiles(
   answer: ToolAnswer,
   files: readonly AnswerFile[],
   executor: ToolExecutor,
   terminal: Pick<Terminal, 'err'>,
 ): Promise<ToolAnswer> {
-  const written = files.map(({ member }) => member);
-  const whole = await wholeAnswer(answer, executor, (part) => written.includes(part));
+  const isFile = (name: string): boolean => files.some(({ member }) => member === name);
+  const whole = await wholeAnswer(answer, executor, isFile);
+  const unwritten: string[] = [];
   for (const { path, member } of files) {
     const text = whole[member];
-    await writeText(path, typeof text === 'string' ? text : '', terminal);
+    if (typeof text === 'string') await writeText(path, text, terminal);
+    else unwritten.push(describeUnwritten(path));
   }
-  return Object.fromEntries(Object.entries(answer).filter(([name]) => !written.includes(name)));
+  const rest = Object.fromEntries(Object.entries(whole).filter(([name]) => !isFile(name)));
+  return withNotes({ ...rest, summary: String(answer.summary) }, unwritten);
+}
+
+/** A file left by an earlier run must not pass for the result of this one. */
+function describeUnwritten(path: string): string {
+  const stale = existsSync(path) ? '; the file that is there is from an earlier run' : '';
+  return `${path} was not written: this answer has nothing to show in it${stale}.`;
 }
 
 /** Reports the file, and whether it replaced one. */

@@ -6,7 +6,8 @@
  */
 import { join } from 'node:path';
 import { fail } from '../../kernel/failure.ts';
-import { ANSWER_BYTES_MAX, withoutNotice } from '../../registry/bound-answer.ts';
+import { withNotes } from '../../kernel/verdict.ts';
+import { ANSWER_BYTES_MAX } from '../../registry/bound-answer.ts';
 import type { ToolAnswer } from '../../registry/call-tool.ts';
 import type { JsonSchema, ObjectSchema } from '../../registry/json-schema.ts';
 import { createDirectory } from '../../runs/create-directory.ts';
@@ -57,7 +58,11 @@ export async function writeToFolder(
     await writeText(path, text, terminal);
     paths.set(place, path);
   }
-  const named = withoutNotice(withPaths(whole, '', paths) as ToolAnswer);
+  if (paths.size === 0) {
+    const note = `Nothing was written to ${folder}: this answer contains no settings, diagram or page.`;
+    return withNotes({ ...answer, summary: String(answer.summary) }, [note]);
+  }
+  const named = withPaths(whole, '', paths) as ToolAnswer;
   return JSON.stringify(named).length <= ANSWER_BYTES_MAX ? named : (withPaths(answer, '', paths) as ToolAnswer);
 }
 

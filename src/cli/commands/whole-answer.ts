@@ -3,6 +3,7 @@
  */
 import { defined } from '../../kernel/defined.ts';
 import { FailureError } from '../../kernel/failure.ts';
+import { withoutNotice } from '../../registry/bound-answer.ts';
 import type { ToolAnswer } from '../../registry/call-tool.ts';
 import type { ToolExecutor } from '../../runs/tool-executor.ts';
 
@@ -17,10 +18,11 @@ export async function wholeAnswer(
   const run = answer.run as { readonly id: string } | undefined;
   if (run === undefined) return answer;
   const { parts } = await readRun(executor, { run_id: run.id });
-  const names = (parts as readonly { readonly name: string }[]).map(({ name }) => name).filter(isWanted);
+  const names = (parts as readonly { readonly name: string }[]).map(({ name }) => name);
   const stored = new Map<string, readonly unknown[]>();
-  for (const name of names) stored.set(name, await readPart(executor, run.id, name));
-  return restored(answer, '', stored) as ToolAnswer;
+  for (const name of names.filter(isWanted)) stored.set(name, await readPart(executor, run.id, name));
+  const whole = restored(answer, '', stored) as ToolAnswer;
+  return stored.size === names.length ? withoutNotice(whole) : whole;
 }
 
 /** From the outside in, since the missing items of a list may have been shortened too. */
