@@ -1,5 +1,6 @@
 import { answerCheck } from '../src/model-checking/answer/answer-check.ts';
 import { briefCheck } from '../src/model-checking/answer/brief-check.ts';
+import { ignoredByCheck } from '../src/model-checking/answer/ignored.ts';
 import { modelCheckNames } from '../src/model-checking/answer/names.ts';
 import { modelCheckAnswerSchema, modelCheckRequestSchema } from '../src/model-checking/answer/schema.ts';
 import { checkPart } from '../src/model-checking/answer/sweep.ts';
@@ -51,5 +52,6 @@ export const checkModel = defineTool({
   run: (request, context) =>
     modelCheckNames(request) ?? answerCheck(request, context, (value) => modelCheckRequestSchema.safeParse(value).data),
   part: (part, { budget }) => checkPart(part, budget),
+  ignored: ignoredByCheck,
   brief: briefCheck,
 });

@@ -160,7 +160,9 @@ export class Check {
   }
 
   get properties(): readonly PropertyResult[] {
-    return this.subject.system.properties.map((property) => {
+    const { system, guards } = this.subject;
+    const reported = system.properties.filter(({ name }) => !guards.includes(name));
+    return reported.map((property) => {
       const { name, kind, statement, source } = property;
       return { ...defined({ name, kind, statement, source }), ...this.statusOf(property) };
     });

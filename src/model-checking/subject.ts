@@ -9,6 +9,7 @@ import { readSettings } from '../protocols/settings.ts';
 import { actorSystem } from './actors/actor-system.ts';
 import { PromptSystem } from './actors/prompt-system.ts';
 import type { CheckRequest, Subject } from './check-request.ts';
+import { CLIENT_GUARD, clientGuard } from './cluster/client-guard.ts';
 import { protocolCluster } from './cluster/protocol-cluster.ts';
 import { writtenProperty } from './expressions/compile-invariant.ts';
 import { afterSteps } from './first-steps.ts';
@@ -25,6 +26,8 @@ export interface PreparedSubject {
   readonly config?: unknown;
   /** Names of the subject's own properties. */
   readonly ownProperties: readonly string[];
+  /** Names of `sometimes` properties that are tracked to detect a vacuous search, but not reported. */
+  readonly guards: readonly string[];
   /** Names of properties that single states and steps cannot show: they need the memory of a whole run. */
   readonly notJudged: readonly string[];
   /** Simplifications that make the space smaller, in words. */
@@ -37,14 +40,20 @@ export function prepareSubject(request: CheckRequest): PreparedSubject {
   const { system } = prepared;
   const names = Object.keys(initialState(system));
   const written = request.properties.map((text, index) => writtenProperty(system, text, `properties[${index}]`, names));
-  const own = request.only === undefined ? system.properties : chosenFrom(system.properties, request.only);
-  const ownProperties = system.properties.map(({ name }) => name);
-  const judged = derivedSystem(system, { properties: [...own, ...written] });
+  const offered = system.properties.filter(({ name }) => name !== CLIENT_GUARD);
+  const own = request.only === undefined ? offered : chosenFrom(offered, request.only);
+  const guards = system.properties.filter((property) => property.kind === 'sometimes' && !own.includes(property));
+  const judged = derivedSystem(system, { properties: [...own, ...written, ...guards] });
   const { firstSteps = [] } = request;
-  return { ...prepared, ownProperties, system: firstSteps.length === 0 ? judged : afterSteps(judged, firstSteps) };
+  return {
+    ...prepared,
+    ownProperties: offered.map(({ name }) => name),
+    guards: guards.map(({ name }) => name),
+    system: firstSteps.length === 0 ? judged : afterSteps(judged, firstSteps),
+  };
 }
 
-type Prepared = Omit<PreparedSubject, 'ownProperties'>;
+type Prepared = Omit<PreparedSubject, 'ownProperties' | 'guards'>;
 
 function prepareModel({ model, config }: Subject & { readonly kind: 'model' }): Prepared {
   const definition = modelNamed(model);
@@ -60,7 +69,7 @@ function prepareCluster({ cluster }: Subject & { readonly kind: 'protocol' }): P
     ...(cluster.variant === undefined ? {} : { variant: cluster.variant }),
   });
   const model = protocolCluster(definition, config, cluster);
-  const whole = actorSystem(model);
+  const whole = actorSystem({ ...model, properties: [...model.properties, ...clientGuard(definition, cluster)] });
   const judged = new Set(model.properties.map(({ name }) => name));
   const all = definition.protocol.properties(config).map(({ name }) => name);
   return {

@@ -7,6 +7,7 @@ import { type Budget, type Progress, reservingTime } from '../../kernel/budget.t
 import type { CheckpointStore, PartsRunner } from '../../kernel/call-services.ts';
 import { defined } from '../../kernel/defined.ts';
 import { fail, renderReceived } from '../../kernel/failure.ts';
+import { withNotes } from '../../kernel/verdict.ts';
 import { Check } from '../check.ts';
 import type { Measures } from '../explore/explorer.ts';
 import { failForeign } from '../explore/saved-bytes.ts';
@@ -16,6 +17,7 @@ import { reportOf } from './report.ts';
 import { checkRequestFrom, withFirstBounds } from './request.ts';
 import type { ModelCheckReport, ModelCheckToolRequest } from './schema.ts';
 import { reportOnSweep } from './sweep.ts';
+import { withVariantDefaults } from './variant-defaults.ts';
 
 /** Of the time limit; storing what was explored takes a seventh of the time that it took to find. */
 const EXPLORING_SHARE = 0.9;
@@ -36,18 +38,25 @@ export async function answerCheck(
 ): Promise<ModelCheckReport> {
   if (input.continue !== undefined) return goOn(await continueCheck(input, context.checkpoints, readRequest), context);
   if (input.sweep !== undefined && input.sweep.length > 0) return reportOnSweep(input, context);
-  // The checkpoint keeps the bounds, so that it goes on within them whatever the defaults are by then.
-  const bounded = withFirstBounds(input);
-  return goOn({ check: new Check(checkRequestFrom(bounded)), input: bounded }, context);
+  // The checkpoint stores the completed input, so that it resumes within the same bounds if the defaults change.
+  const completed = withVariantDefaults(withFirstBounds(input));
+  const check = new Check(checkRequestFrom(completed.input));
+  return withNotes(await goOn({ check, input: completed.input }, context), [completed.note]);
 }
 
 async function goOn({ check, input, note }: Continued, context: CheckContext): Promise<ModelCheckReport> {
   const budget = reservingTime(context.budget, EXPLORING_SHARE);
   check.run(budget, progressOf(check, context));
-  const { finding } = check;
-  if (finding !== undefined) context.showPage?.(renderStepsPage(drawnSteps(check, finding)));
-  const report = reportOf(check, budget, await saveCheck(check, input, context.checkpoints));
+  const saved = await saveCheck(check, input, context.checkpoints);
+  const isPageIncluded = input.include?.includes('page_html') === true;
+  const page = isPageIncluded || context.showPage !== undefined ? counterexamplePage(check) : undefined;
+  if (page !== undefined) context.showPage?.(page);
+  const report = { ...reportOf(check, budget, saved), ...defined({ page_html: isPageIncluded ? page : undefined }) };
   return note === undefined ? report : { ...report, next_steps: [note, ...report.next_steps] };
+}
+
+function counterexamplePage(check: Check): string | undefined {
+  return check.finding && renderStepsPage(drawnSteps(check, check.finding));
 }
 
 function progressOf({ request, measures }: Check, { progress, elapsedMs }: CheckContext): (measures: Measures) => void {
@@ -66,7 +75,9 @@ const KIND: CheckpointKind = { tool: 'check_model', name: 'check', format: 1 };
 /** Call this before the findings of the check are reported: telling asks its system further questions. */
 async function saveCheck(check: Check, input: ModelCheckToolRequest, store: CheckpointStore): Promise<Saved> {
   if (!check.canGoOn) return noteOn(check);
-  return storeCheckpoint(store, KIND, { ...input, continue: undefined, sweep: undefined }, (into) => check.save(into));
+  return storeCheckpoint(store, KIND, { ...input, continue: undefined, sweep: undefined, include: undefined }, (into) =>
+    check.save(into),
+  );
 }
 
 interface Continued {
@@ -88,14 +99,14 @@ async function continueCheck(
 ): Promise<Continued> {
   refuseOthers(given, readRequest);
   const { header, from } = await loadCheckpoint(store, KIND, given.continue ?? '');
-  const { time_limit_ms, response_format, max_states } = given;
-  const limits = defined({ time_limit_ms, response_format, max_states });
+  const { time_limit_ms, response_format, max_states, include } = given;
+  const limits = defined({ time_limit_ms, response_format, max_states, include });
   const input = { ...(readRequest(header) ?? failForeign()), ...limits };
   const request = checkRequestFrom(input);
   return { ...restored((saved) => new Check(request, saved), from, 'exploration'), input };
 }
 
-const MAY_BE_GIVEN = new Set(['continue', 'time_limit_ms', 'max_states', 'response_format']);
+const MAY_BE_GIVEN = new Set(['continue', 'time_limit_ms', 'max_states', 'response_format', 'include']);
 
 function refuseOthers(given: ModelCheckToolRequest, readRequest: ReadRequest): void {
   const standard: Readonly<Record<string, unknown>> = { ...readRequest({}) };

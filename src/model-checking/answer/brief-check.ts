@@ -22,6 +22,7 @@ export function briefCheck(answer: ModelCheckAnswer): BriefAnswer<ModelCheckAnsw
     bounds: counterexample === undefined ? answer.bounds : undefined,
     sweep: answer.sweep && briefSweep(answer.sweep),
     checkpoint: answer.checkpoint,
+    page_html: answer.page_html,
     assumptions: assumptions.filter((text) => !reductions.includes(text)),
     references: [],
     next_steps: answer.exhaustive === false && counterexample === undefined ? answer.next_steps : [],
@@ -34,7 +35,11 @@ function briefCounterexample(example: Counterexample): BriefAnswer<Counterexampl
 }
 
 function briefSweep(rows: Sweep): BriefAnswer<Sweep> {
-  return rows.map(({ configuration, verdict, states, violated }) => ({
-    ...{ configuration, verdict, states: { unique: states.unique }, violated },
+  return rows.map(({ configuration, verdict, reason, states, violated }) => ({
+    configuration,
+    verdict,
+    reason,
+    states: { unique: states.unique },
+    violated,
   }));
 }

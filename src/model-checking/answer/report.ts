@@ -8,13 +8,13 @@ import type { Measures } from '../explore/explorer.ts';
 import type { Saved } from './checkpoints.ts';
 import { counterexampleFields } from './counterexample.ts';
 import type { ModelCheckReport } from './schema.ts';
+import { stopReasonOf, verdictOf } from './verdict.ts';
 import {
   boundsInWords,
   checkAssumptions,
   checkEvidence,
   checkNextSteps,
   checkReferences,
-  checkSummary,
   reductionsInWords,
 } from './wording.ts';
 
@@ -22,12 +22,9 @@ import {
 export function reportOf(check: Check, budget: Budget, { checkpoint, note }: Saved): ModelCheckReport {
   const { finding, measures } = check;
   const counterexample = finding === undefined ? undefined : counterexampleFields(check, finding);
-  const { ending } = check;
-  const stopReason = ending?.kind === 'stopped' ? ending.reason : undefined;
-  const stoppedBy = ending === undefined || check.lackedTime ? budget.exhausted : stopReason;
+  const stoppedBy = stopReasonOf(check, budget);
   return {
-    summary: checkSummary(check, stoppedBy),
-    verdict: verdictOf(check),
+    ...verdictOf(check, budget),
     subject: check.subject.title,
     states: statesOf(measures),
     exhaustive: check.isExhaustive,
@@ -50,13 +47,6 @@ function told(
 ): ModelCheckReport['properties'][number] {
   const isShown = property.name === counterexample?.property && property.status === 'violated';
   return defined({ ...property, ...(isShown && { text: counterexample?.values }) });
-}
-
-export function verdictOf(check: Check): ModelCheckReport['verdict'] {
-  if (check.finding !== undefined) return 'violated';
-  // Properties that were not requested are named in the answer, but do not affect the verdict.
-  const undecided = check.properties.some(({ status }) => status === 'unknown');
-  return check.isExhaustive && !undecided ? 'holds' : 'unknown';
 }
 
 /** The most useful step comes first. */

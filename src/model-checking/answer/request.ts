@@ -19,6 +19,12 @@ const STATES_MAX_BY_DEFAULT = 20_000_000;
 const NODES_BY_DEFAULT = 3;
 const DEPTH_MAX = 1_000_000;
 
+export const DEFAULT_BOUNDS = { max_term: 2, messages_per_link: 1, attempts: 1 } as const;
+
+export function defaultNodes({ nodes }: AnyDefinition): number {
+  return Math.max(nodes.min, Math.min(NODES_BY_DEFAULT, nodes.max));
+}
+
 export function checkRequestFrom(input: ModelCheckToolRequest): CheckRequest {
   const { properties, only, fairness, first_steps: firstSteps } = input;
   return defined({ subject: subjectFrom(input), search: searchFrom(input), properties, only, fairness, firstSteps });
@@ -91,7 +97,7 @@ function protocolSubject(input: ModelCheckToolRequest, protocol: string): Subjec
     });
   const definition = protocolNamed(protocol);
   const { variant, network } = input;
-  const nodes = input.nodes ?? Math.max(definition.nodes.min, Math.min(NODES_BY_DEFAULT, definition.nodes.max));
+  const nodes = input.nodes ?? defaultNodes(definition);
   const settings = readSettings(definition.name, definition.settings, settingTexts(input.settings ?? {}));
   const config = definition.configure(defined({ nodes, settings, variant }));
   return {
@@ -113,11 +119,11 @@ function protocolSubject(input: ModelCheckToolRequest, protocol: string): Subjec
 
 function boundsFrom(given: ModelCheckToolRequest['bounds']): ClusterBounds {
   return defined({
-    termMax: given?.max_term ?? 2,
-    messagesPerLinkMax: given?.messages_per_link ?? 1,
+    termMax: given?.max_term ?? DEFAULT_BOUNDS.max_term,
+    messagesPerLinkMax: given?.messages_per_link ?? DEFAULT_BOUNDS.messages_per_link,
     timeoutsMax: given?.timeouts,
     lateStepsMax: given?.late_steps,
-    attemptsMax: given?.attempts ?? 1,
+    attemptsMax: given?.attempts ?? DEFAULT_BOUNDS.attempts,
   });
 }
 

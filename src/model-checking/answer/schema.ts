@@ -2,7 +2,9 @@
  * What `check_model` takes and gives.
  */
 import * as z from 'zod';
+import type { WithVerdict } from '../../kernel/verdict.ts';
 import {
+  basisFields,
   closingFields,
   reproduceField,
   responseFormatField,
@@ -15,6 +17,8 @@ import { listedAs, unlisted } from '../../schemas/unlisted.ts';
 import { settingsSchema } from '../../simulation/answer/schema.ts';
 
 export const CHECKED_STATES_MAX = 100_000_000;
+export const MESSAGES_PER_LINK_MAX = 20;
+export const DEFAULT_NETWORK = 'unordered_non_duplicating';
 const NAME_LENGTH_MAX = 100;
 const NODES_MAX = 12;
 const CLIENTS_MAX = 6;
@@ -42,7 +46,7 @@ const commandSchema = z.strictObject({
 const boundsSchema = z.strictObject({
   max_term: whole(0, 20, 'Highest term, view, ballot or epoch, default 2.'),
   messages_per_link: unlisted(
-    whole(1, 20, 'Messages in flight from one node to another, default 1; any more are lost.'),
+    whole(1, MESSAGES_PER_LINK_MAX, 'Messages in flight from one node to another, default 1; any more are lost.'),
   ),
   timeouts: whole(0, 100, 'Timers that fire in total, default unbounded, e.g. 2.'),
   late_steps: whole(
@@ -81,7 +85,7 @@ export const modelCheckFields = {
   model: text.optional().describe('Or a reference model, e.g. two_phase_commit.'),
   ...variation,
   network: listedAs('string', z.enum(['unordered_non_duplicating', 'unordered_duplicating', 'ordered']))
-    .default('unordered_non_duplicating')
+    .default(DEFAULT_NETWORK)
     .describe('Default: unordered, no duplicates.'),
   operations: z
     .array(z.array(listedAs('object', commandSchema)).max(OPERATIONS_MAX))
@@ -117,6 +121,13 @@ export const modelCheckFields = {
     .optional()
     .describe('More configurations to compare, e.g. [{nodes: 5}].'),
   continue: z.string().max(NAME_LENGTH_MAX).optional().describe('Checkpoint to resume.'),
+  include: unlisted(
+    z
+      .array(z.enum(['page_html']))
+      .max(1)
+      .optional()
+      .describe('Adds a page that draws the counterexample.'),
+  ),
   time_limit_ms: timeLimitField,
   response_format: responseFormatField,
 };
@@ -140,7 +151,10 @@ const stepSchema = z.object({
 
 export const modelCheckReportSchema = z.object({
   summary: summaryField,
-  verdict: verdictSchema.describe('holds means: in every schedule within these bounds, and no more.'),
+  verdict: verdictSchema.describe(
+    'holds: in every schedule within these bounds, and no more; unknown: the search was cut short, or its bounds exercised too little. The worst of all configurations.',
+  ),
+  ...basisFields,
   subject: z.string().describe('What was explored.'),
   states: statesSchema.describe('How much was explored.'),
   exhaustive: z.boolean().describe('Whether every state within the bounds was explored.'),
@@ -185,6 +199,7 @@ export const modelCheckReportSchema = z.object({
       z.object({
         configuration: z.string().describe('What was varied.'),
         verdict: verdictSchema.describe('Its verdict.'),
+        reason: z.string().optional().describe('Why the verdict is unknown.'),
         states: statesSchema.describe('How much was explored.'),
         exhaustive: z.boolean().describe('Whether every state was explored.'),
         violated: z.array(z.string()).describe('Broken properties, with the values.'),
@@ -193,6 +208,7 @@ export const modelCheckReportSchema = z.object({
     .optional()
     .describe('The further configurations.'),
   checkpoint: z.string().optional().describe('Continues from here: check_model {"continue": …}.'),
+  page_html: z.string().optional().describe('The counterexample as a page.'),
   ...closingFields,
 });
 
@@ -219,4 +235,4 @@ export const modelCheckAnswerSchema = z.object({
 export type ModelCheckAnswer = z.output<typeof modelCheckAnswerSchema>;
 export type ModelCheckNames = Pick<z.input<typeof modelCheckAnswerSchema>, 'summary' | 'names'>;
 export type ModelCheckToolRequest = z.output<typeof modelCheckRequestSchema>;
-export type ModelCheckReport = Omit<z.input<typeof modelCheckReportSchema>, 'reproduce'>;
+export type ModelCheckReport = WithVerdict<Omit<z.input<typeof modelCheckReportSchema>, 'reproduce'>>;

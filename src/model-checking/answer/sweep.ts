@@ -7,11 +7,21 @@ import type { Budget, Progress } from '../../kernel/budget.ts';
 import type { PartsRunner } from '../../kernel/call-services.ts';
 import { attempt, fail, type Result } from '../../kernel/failure.ts';
 import { plural } from '../../kernel/format.ts';
+import {
+  holdsIfExercised,
+  unknown,
+  VERDICT_STATUSES,
+  type Verdict,
+  violated,
+  withNotes,
+} from '../../kernel/verdict.ts';
 import { Check } from '../check.ts';
 import { prepareSubject } from '../subject.ts';
-import { reportOf, statesOf, verdictOf } from './report.ts';
+import { reportOf, statesOf } from './report.ts';
 import { checkRequestFrom, withFirstBounds } from './request.ts';
 import type { ModelCheckReport, ModelCheckToolRequest } from './schema.ts';
+import { withVariantDefaults } from './variant-defaults.ts';
+import { verdictOf } from './verdict.ts';
 
 type SweepRow = NonNullable<ModelCheckReport['sweep']>[number];
 type Variation = NonNullable<ModelCheckToolRequest['sweep']>[number];
@@ -34,21 +44,21 @@ export async function reportOnSweep(
   { progress, inParts }: SweepContext,
 ): Promise<ModelCheckReport> {
   const share = 1 / (sweep.length + 1);
-  const parts: SweepPart[] = [
-    { input: withFirstBounds(base), share },
-    ...sweep.map((variation) => ({
-      input: withFirstBounds(laidOver(base, variation)),
-      share,
-      configuration: JSON.stringify(variation),
-    })),
-  ];
+  const completed = [base, ...sweep.map((variation) => laidOver(base, variation))].map((input) =>
+    withVariantDefaults(withFirstBounds(input)),
+  );
+  const parts = completed.map(
+    ({ input }, index): SweepPart =>
+      index === 0 ? { input, share } : { input, share, configuration: JSON.stringify(sweep[index - 1]) },
+  );
   for (const [index, { input }] of parts.entries()) refuseEarly(input, index - 1);
   const told = (done: number): void => progress(done, parts.length, `${done} of ${parts.length} configurations`);
   const answers = (await inParts(parts, told, 'evenly')) as readonly Result<ModelCheckReport | SweepRow>[];
   const [report, ...rows] = answers.map((answer) =>
     answer.ok ? answer.value : fail(answer.failure.code, answer.failure),
   );
-  return withRows(report as ModelCheckReport, rows as SweepRow[]);
+  const combined = withRows(report as ModelCheckReport, rows as SweepRow[]);
+  return withNotes(combined, [...new Set(completed.map(({ note }) => note))]);
 }
 
 /**
@@ -63,23 +73,24 @@ export function checkPart(part: unknown, budget: Budget): Result<ModelCheckRepor
       search: { ...request.search, bytesMax: Math.floor(request.search.bytesMax * share) },
     });
     check.run(budget);
-    if (configuration !== undefined) return rowOf(check, configuration);
+    if (configuration !== undefined) return rowOf(check, budget, configuration);
     return reportOf(check, budget, check.canGoOn ? NO_CHECKPOINT : {});
   });
 }
 
 const NO_CHECKPOINT = { note: 'A sweep gives no checkpoints: check a configuration on its own to continue it later.' };
 
-function rowOf(check: Check, configuration: string): SweepRow {
-  const violated = check.properties.flatMap(({ name, status, text }) =>
-    status === 'violated' ? [`${name}: ${text ?? ''}`] : [],
-  );
+function rowOf(check: Check, budget: Budget, configuration: string): SweepRow {
+  const { verdict, summary } = verdictOf(check, budget);
   return {
     configuration,
-    verdict: verdictOf(check),
+    verdict,
+    ...(verdict === 'unknown' && { reason: summary }),
     states: statesOf(check.measures),
     exhaustive: check.isExhaustive,
-    violated,
+    violated: check.properties.flatMap(({ name, status, text }) =>
+      status === 'violated' ? [`${name}: ${text ?? ''}`] : [],
+    ),
   };
 }
 
@@ -109,10 +120,34 @@ function refuseEarly(input: ModelCheckToolRequest, index: number): void {
 }
 
 function withRows(report: ModelCheckReport, rows: readonly SweepRow[]): ModelCheckReport {
-  const counted = (verdict: SweepRow['verdict']): number => rows.filter((row) => row.verdict === verdict).length;
-  const verdicts = (['holds', 'violated', 'unknown'] as const)
-    .filter((verdict) => counted(verdict) > 0)
-    .map((verdict) => `${counted(verdict)} ${verdict}`);
-  const summary = `${report.summary} Of ${plural(rows.length, 'further configuration')}: ${verdicts.join(', ')}.`;
-  return { ...report, summary, sweep: [...rows] };
+  const tally = VERDICT_STATUSES.flatMap((status) => {
+    const count = rows.filter(({ verdict }) => verdict === status).length;
+    return count === 0 ? [] : [`${count} ${status}`];
+  });
+  const verdict = withNotes(worstVerdict(report, rows), [
+    `Of ${plural(rows.length, 'further configuration')}: ${tally.join(', ')}.`,
+  ]);
+  return { ...report, ...verdict, sweep: [...rows] };
+}
+
+/** The call holds only if every configuration does, and its summary leads with the worst of them. */
+function worstVerdict(base: ModelCheckReport, rows: readonly SweepRow[]): Verdict {
+  const states = rows.reduce((sum, row) => sum + row.states.unique, base.states.unique);
+  const exercised = { ...base.exercised, states, configurations: rows.length + 1 };
+  const evidence = { summary: base.summary, basis: base.basis, exercised };
+  const ledBy = (lead: string): typeof evidence => ({
+    ...evidence,
+    summary: `${lead} Base configuration: ${base.summary}`,
+  });
+  if (base.verdict === 'violated') return violated(evidence);
+  const failed = rows.find(({ verdict }) => verdict === 'violated');
+  if (failed !== undefined) return violated(ledBy(`${failed.configuration} violates ${failed.violated.join('; ')}.`));
+  if (base.verdict === 'unknown') return unknown(evidence);
+  const undecided = rows.find(({ verdict }) => verdict === 'unknown');
+  const requirement = {
+    isMet: undecided === undefined,
+    missing: `${undecided?.configuration} is undecided`,
+    remedy: 'see its reason in sweep, and check it on its own',
+  };
+  return holdsIfExercised({ ...evidence, requires: [requirement] });
 }

@@ -9,25 +9,35 @@ import type { Evidence, Reference } from '../../schemas/answer.ts';
 import type { Check, PropertyResult } from '../check.ts';
 
 export function checkSummary(check: Check, stoppedBy: string | undefined): string {
-  const { subject, measures, finding, isExhaustive } = check;
+  const { subject, measures, finding, isExhaustive, properties, request } = check;
   const explored = `${plural(measures.unique, 'state')} (${measures.generated} generated, depth ${measures.depth})`;
   if (finding !== undefined) {
     const length = finding.actions.length - 1;
     const path = `${finding.isShortest ? 'a shortest path has' : 'a path of'} ${plural(length, 'step')}`;
     return `${subject.title}: ${finding.property} is broken: ${finding.complaint}; ${path}. Explored ${explored}.`;
   }
-  if (isExhaustive)
-    return `${subject.title}: explored everything within the bounds, ${explored}. ${verdictsInWords(check.properties)}`;
-  const reason = stoppedBy === undefined ? '' : `: ${stoppedBy}`;
-  return `${subject.title}: no violation in ${explored}, but not everything was explored${reason}; ${measures.frontier} states were left.`;
+  if (!isExhaustive) {
+    const reason = stoppedBy === undefined ? '' : `: ${stoppedBy}`;
+    return `${subject.title}: no violation in ${explored}, but not everything was explored${reason}; ${measures.frontier} states were left.`;
+  }
+  const undecided = properties.find(({ status }) => status === 'unknown');
+  const lead = undecided === undefined ? '' : `${undecided.name} is undecided: ${undecided.text}. `;
+  const faults = request.subject.kind === 'protocol' ? request.subject.cluster.faults : undefined;
+  const isFaultFree = faults !== undefined && Object.values(faults).every((count) => count === 0);
+  const bounds = isFaultFree ? 'the bounds, which allow no crash or partition' : 'the bounds';
+  return `${lead}${subject.title}: explored everything within ${bounds}, ${explored}. ${verdictsInWords(properties)}`;
 }
 
 function verdictsInWords(properties: readonly PropertyResult[]): string {
   const named = (status: PropertyResult['status']): string[] =>
     properties.filter((each) => each.status === status).map(({ name }) => name);
-  const [holding, vacuous, open] = [named('holds'), named('never_reached'), named('not_judged')];
+  const holding = named('holds');
+  const reached = named('reached');
+  const vacuous = named('never_reached');
+  const open = named('not_judged');
   return [
-    holding.length === 0 ? 'There was no property to judge.' : `Holds within these bounds: ${holding.join(', ')}.`,
+    ...(holding.length === 0 ? [] : [`Holds within these bounds: ${holding.join(', ')}.`]),
+    ...(holding.length === 0 && reached.length > 0 ? [`Reachable: ${reached.join(', ')}.`] : []),
     ...(vacuous.length === 0 ? [] : [`Never reached, so the bounds may be too small: ${vacuous.join(', ')}.`]),
     ...(open.length === 0 ? [] : [`Not judged: ${open.join(', ')}.`]),
   ].join(' ');
@@ -133,6 +143,10 @@ export function checkNextSteps(check: Check, stoppedBy: string | undefined): rea
     request.subject.kind === 'protocol'
       ? 'Widen one bound at a time: max_term, operations, messages_per_link, faults.'
       : 'Try a larger configuration.',
-    'A known mistake (variant) under the same bounds shows whether they are wide enough to find it.',
+    ...(request.subject.kind === 'protocol' && request.subject.cluster.variant === undefined
+      ? [
+          'Check a known bug (variant) under the same bounds and faults, to see whether they are wide enough to find it.',
+        ]
+      : []),
   ];
 }
