@@ -12,6 +12,7 @@ import type { CommandLine } from '../cli/command-line.ts';
 import type { Output, Terminal } from '../cli/terminal.ts';
 import { createFileCheckpointStore } from '../runs/checkpoint-store.ts';
 import { createInProcessExecutor } from '../runs/in-process-executor.ts';
+import { createInterruptibleExecutor } from '../runs/interruptible-executor.ts';
 import { createThreadedParts } from '../runs/parts.ts';
 import { createPrograms } from '../runs/programs.ts';
 import { createFileRunStore } from '../runs/run-store.ts';
@@ -48,22 +49,29 @@ export function commandLineOfProcess(program: string): CommandLine {
     stateDirectory: state,
     runs,
     interruption: interruptionOfProcess,
-    createExecutor: (fileRoots = [], timeLimitMs) => {
-      const files = createTextFiles([...workingRoots, ...fileRoots], process.cwd());
+    createExecutor: (namedRoots = [], timeLimitMs) => {
+      const fileRoots = [...workingRoots, ...namedRoots];
+      const files = createTextFiles(fileRoots, process.cwd());
       // Who can type a command can start programs anyway.
       const place = { directory: process.cwd(), isConfined: false, path: process.env.PATH ?? '' };
       // The command began when the process did, at 0.
       const programs = createPrograms(place, 0);
-      return createInProcessExecutor({ registry, runs, checkpoints, files, programs, nowMs, runParts, timeLimitMs });
+      return createInterruptibleExecutor(
+        { script: program, runDirectory: runDirectory(state), fileRoots, workingDirectory: process.cwd(), timeLimitMs },
+        createInProcessExecutor({ registry, runs, checkpoints, files, programs, nowMs, runParts, timeLimitMs }),
+      );
     },
     createPooledExecutor: (fileRoots = [], programsFolder) =>
       createPooledExecutor({
         ...{ workerScript: program, stateDirectory: state, programsFolder },
         fileRoots: [...workingRoots, ...fileRoots],
       }),
-    createJobRunner: async (threads) => {
+    createJobRunner: async (threads, access) => {
       const { createJobRunner } = await import('../sweeps/job-runner.ts');
-      return createJobRunner({ script: program, runDirectory: runDirectory(state), fileRoots: workingRoots }, threads);
+      return createJobRunner(
+        { script: program, runDirectory: runDirectory(state), fileRoots: workingRoots, ...access },
+        threads,
+      );
     },
     serve: async (options) => {
       const { serveInProcess } = await import('./serve.ts');

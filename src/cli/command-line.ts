@@ -10,6 +10,7 @@ import { FailureError, renderFailure } from '../kernel/failure.ts';
 import type { RunReader, RunWriter } from '../registry/define-tool.ts';
 import type { ToolRegistry } from '../registry/tool-registry.ts';
 import type { ToolExecutor } from '../runs/tool-executor.ts';
+import type { WorkerStart } from '../runs/tool-worker.ts';
 import type { JobRunner } from '../sweeps/job-runner.ts';
 import { addAskCommand } from './commands/ask.ts';
 import { addCallCommand } from './commands/call.ts';
@@ -40,15 +41,18 @@ export interface CommandLine {
   readonly registry: ToolRegistry;
   readonly terminal: Terminal;
   /**
-   * Calls tools in this thread: an interrupt ends the process, and the call with it. Calls may read files in the
+   * Calls tools in this thread, or in a worker if the call has an `interruption`. Calls may read files in the
    * working directory and in `fileRoots`, which the user named. They may take `timeLimitMs`, even if a host would not
    * wait that long.
    */
   readonly createExecutor: (fileRoots?: readonly string[], timeLimitMs?: number) => ToolExecutor;
   /** Calls tools as the server does, in threads. */
   readonly createPooledExecutor: (fileRoots?: readonly string[], programsFolder?: string) => ToolExecutor;
-  /** Does the jobs of sweeps, each on a thread. */
-  readonly createJobRunner: (threads: number) => Promise<JobRunner>;
+  /** Runs the jobs of sweeps, each on a thread. `access` says which files they may read and where programs start. */
+  readonly createJobRunner: (
+    threads: number,
+    access?: Pick<WorkerStart, 'fileRoots' | 'programPlace'>,
+  ) => Promise<JobRunner>;
   /** Stores what is too long for an answer. */
   readonly runs: RunWriter & RunReader;
   /** Aborted when the user interrupts; after this call, the first interrupt no longer ends the process. */

@@ -25,12 +25,17 @@ export interface BudgetOptions {
   readonly steps: number;
   /** Clock in milliseconds, and the reading at which to stop. */
   readonly deadline?: { readonly nowMs: () => number; readonly atMs: number; readonly limitMs: number };
+  /** Whether the caller asked the work to stop; polled together with the clock. */
+  readonly isInterrupted?: () => boolean;
 }
+
+/** The value of `Budget.exhausted` after an interrupt. */
+export const INTERRUPTED = 'interrupted';
 
 const STEPS_PER_CLOCK_LOOK = 2048;
 
 export function createBudget(options: BudgetOptions): Budget {
-  const { steps, deadline } = options;
+  const { steps, deadline, isInterrupted } = options;
   let spent = 0;
   let nextLook = STEPS_PER_CLOCK_LOOK;
   let exhausted: string | undefined;
@@ -45,7 +50,8 @@ export function createBudget(options: BudgetOptions): Budget {
       nextLook = spent + STEPS_PER_CLOCK_LOOK;
       const leftMs = deadline.atMs - deadline.nowMs();
       time = { limitMs: deadline.limitMs, share: 1 - leftMs / deadline.limitMs };
-      if (leftMs <= 0) exhausted = `time limit of ${deadline.limitMs} ms reached`;
+      if (isInterrupted?.() === true) exhausted = INTERRUPTED;
+      else if (leftMs <= 0) exhausted = `time limit of ${deadline.limitMs} ms reached`;
     }
     return exhausted === undefined;
   };

@@ -28,14 +28,15 @@ export interface InProcessExecutorOptions extends Given {
 export function createInProcessExecutor({ registry, ...given }: InProcessExecutorOptions): ToolExecutor {
   const services = { checkpoints: createMemoryCheckpointStore(), files: createTextFiles([]), ...given };
   return {
-    call: async (toolName, args, { signal = new AbortController().signal, progress, showPage } = {}) => {
+    call: async (toolName, args, options = {}) => {
+      const { signal = new AbortController().signal, interruption, progress, showPage } = options;
       const tool = attempt(() => registry.find(toolName));
       if (!tool.ok) return tool;
       if (signal.aborted) return cancelledCall(toolName);
-      const isCancelled = (): boolean => signal.aborted;
+      const isCancelled = (): boolean => signal.aborted || interruption?.aborted === true;
       const environment = { ...services, progress, showPage, signal, isCancelled };
       const outcome = await callTool(tool.value, args, (input) => createToolContext(tool.value, input, environment));
-      return isCancelled() ? cancelledCall(toolName) : outcome;
+      return signal.aborted ? cancelledCall(toolName) : outcome;
     },
     close: async () => given.programs?.close(),
   };

@@ -44,7 +44,12 @@ export const runPartsHere: PartRunner = async ({ tool, parts, onDone, budget, bu
     return answer;
   });
 
-export function createThreadedParts(start: WorkerStart, threads = availableParallelism()): PartRunner {
+/** `callFlag` is the `cancelled` flag of the call, if that runs in a thread itself: its parts then stop with it. */
+export function createThreadedParts(
+  start: WorkerStart,
+  threads = availableParallelism(),
+  callFlag?: Int32Array,
+): PartRunner {
   return async (request) => {
     const { tool, parts, onDone, sharing, leftMs, signal } = request;
     if (parts.length < PARTS_MIN || threads < 2) return runPartsHere(request);
@@ -54,7 +59,7 @@ export function createThreadedParts(start: WorkerStart, threads = availableParal
       waitingMax: parts.length,
       heapMaxMb: PART_HEAP_MAX_MB,
     });
-    const cancelled = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
+    const cancelled = callFlag ?? new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
     const cancel = (): void => void Atomics.store(cancelled, 0, 1);
     signal.addEventListener('abort', cancel, { once: true });
     const answers = new Array<unknown>(parts.length);

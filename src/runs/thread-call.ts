@@ -4,12 +4,16 @@
 import { type Pool, TerminateError } from 'workerpool';
 import type { Result } from '../kernel/failure.ts';
 import type { ToolAnswer } from '../registry/call-tool.ts';
+import type { InputFile } from './input-files.ts';
 import type { CallOptions } from './tool-executor.ts';
 import type { WorkerCall, WorkerEvent } from './tool-worker.ts';
 
-export interface ThreadCall extends Omit<WorkerCall, 'wantsProgress' | 'wantsPage' | 'cancelled'> {
+export interface ThreadCall extends Omit<WorkerCall, 'wantsProgress' | 'wantsPage' | 'wantsInputs' | 'cancelled'> {
   readonly progress: CallOptions['progress'];
   readonly showPage?: CallOptions['showPage'];
+  /** Receives the files that the call read. */
+  readonly onInputs?: (inputs: readonly InputFile[]) => void;
+  readonly interruption?: CallOptions['interruption'];
 }
 
 /** A thread may end just when a call is sent to it; several in a row cannot start at all. */
@@ -20,7 +24,7 @@ const ENDED_BEFORE = 'Worker is terminated';
 /** Undefined if `stopping` ended the call first. Rejects if the thread crashes. */
 export async function runOnThread(
   pool: Pool,
-  { progress, showPage, ...call }: ThreadCall,
+  { progress, showPage, onInputs, interruption, ...call }: ThreadCall,
   onBegun: (thread: string | undefined) => void,
   stopping: AbortSignal,
 ): Promise<Result<ToolAnswer> | undefined> {
@@ -33,19 +37,24 @@ export async function runOnThread(
         isBegun = true;
         onBegun(event.thread);
       } else if ('page' in event) showPage?.(event.page);
+      else if ('inputs' in event) onInputs?.(event.inputs);
       else progress?.(event.done, event.total, event.message);
     };
     const request: WorkerCall = {
       ...call,
       wantsProgress: progress !== undefined,
       wantsPage: showPage !== undefined,
+      wantsInputs: onInputs !== undefined,
       cancelled,
     };
     const task = pool.exec('call', [request], { on: listen });
+    const exhaustBudget = (): void => void Atomics.store(cancelled, 0, 1);
     const stop = (): void => {
-      Atomics.store(cancelled, 0, 1);
+      exhaustBudget();
       task.cancel();
     };
+    if (interruption?.aborted === true) exhaustBudget();
+    interruption?.addEventListener('abort', exhaustBudget, { once: true });
     stopping.addEventListener('abort', stop, { once: true });
     try {
       return (await task) as Result<ToolAnswer>;
@@ -58,6 +67,7 @@ export async function runOnThread(
       starts += 1;
     } finally {
       stopping.removeEventListener('abort', stop);
+      interruption?.removeEventListener('abort', exhaustBudget);
     }
   }
   return undefined;

@@ -27,7 +27,7 @@ export interface CallEnvironment {
   readonly progress: ToolContext['progress'] | undefined;
   readonly showPage?: ToolContext['showPage'];
   readonly signal: AbortSignal;
-  /** Whether the caller gave up. Unlike the signal, it can change while the tool computes. */
+  /** Whether the caller cancelled or interrupted the call. Unlike the signal, it can change while the tool computes. */
   readonly isCancelled: () => boolean;
   /** Threads for the parts of a call; by default they run here, one after the other. */
   readonly runParts?: PartRunner | undefined;
@@ -45,10 +45,9 @@ export function createToolContext(
   const { runs, checkpoints, files, showPage, signal, programs = NO_PROGRAMS, runParts = runPartsHere } = environment;
   const { nowMs, progress, isCancelled, timeLimitMs, timeLeftMs = Number.POSITIVE_INFINITY } = environment;
   const limitMs = Math.min(timeLeftMs, timeLimitMs ?? input.time_limit_ms ?? TIME_LIMIT_MS_DEFAULT);
-  const clockMs = (): number => (isCancelled() ? Number.POSITIVE_INFINITY : nowMs());
   const startMs = nowMs();
   const budgetOf = (forMs: number): Budget =>
-    createBudget({ steps: STEPS_MAX, deadline: { nowMs: clockMs, atMs: nowMs() + forMs, limitMs } });
+    createBudget({ steps: STEPS_MAX, deadline: { nowMs, atMs: nowMs() + forMs, limitMs }, isInterrupted: isCancelled });
   const leftMs = (): number => Math.max(1, Math.round(startMs + limitMs - nowMs()));
   const budget = budgetOf(limitMs);
   return {

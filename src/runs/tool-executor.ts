@@ -9,6 +9,8 @@ export interface CallOptions {
   readonly client?: string;
   /** Ends the call with `call/cancelled`. */
   readonly signal?: AbortSignal;
+  /** Exhausts the call's budget, so that it answers early with what it has. The server's pool ignores it. */
+  readonly interruption?: AbortSignal | undefined;
   /** Receives progress: `done` of `total` units. */
   readonly progress?: (done: number, total: number, message: string) => void;
   /** Receives the page for the person, if the tool draws one; see `ToolContext.showPage`. */

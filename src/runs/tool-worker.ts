@@ -14,7 +14,8 @@ import { invariant } from '../kernel/invariant.ts';
 import { callTool, type ToolAnswer } from '../registry/call-tool.ts';
 import type { AnyTool } from '../registry/tool-registry.ts';
 import { createFileCheckpointStore } from './checkpoint-store.ts';
-import { confinedTo } from './find-program.ts';
+import { confinedTo, type ProgramPlace } from './find-program.ts';
+import { createInputRecorder, type InputFile } from './input-files.ts';
 import { createThreadedParts } from './parts.ts';
 import { createPrograms } from './programs.ts';
 import { createFileRunStore } from './run-store.ts';
@@ -29,8 +30,12 @@ export interface WorkerStart {
   readonly runDirectory: string;
   /** Folders in which calls may read files. */
   readonly fileRoots: readonly string[];
+  /** Base of relative paths; by default the first of `fileRoots`. */
+  readonly workingDirectory?: string | undefined;
   /** Folder whose programs calls may start. */
   readonly programsFolder?: string | undefined;
+  /** Replaces `programsFolder` for a local sweep, whose programs are not confined to a folder. */
+  readonly programPlace?: ProgramPlace | undefined;
   /** Further threads that a call may start for its parts; by default one a core. */
   readonly threadsPerCall?: number | undefined;
   /** For calls that state no time limit of their own, in place of the usual one. */
@@ -47,7 +52,9 @@ export interface WorkerCall {
   readonly wantsProgress: boolean;
   /** See `ToolContext.showPage`. */
   readonly wantsPage: boolean;
-  /** One shared 32-bit integer; nonzero once the call is cancelled. */
+  /** Whether to report the files that the call read, in an `InputsEvent` before the result. */
+  readonly wantsInputs: boolean;
+  /** One shared 32-bit integer; nonzero once the call is cancelled or interrupted. */
   readonly cancelled: Int32Array;
 }
 
@@ -60,7 +67,11 @@ export interface WorkerPart {
 }
 
 /** What a thread says during a call: once that the tool begins, then how far it is, and the page for the person. */
-export type WorkerEvent = BegunEvent | ProgressEvent | PageEvent;
+export type WorkerEvent = BegunEvent | ProgressEvent | PageEvent | InputsEvent;
+
+interface InputsEvent {
+  readonly inputs: readonly InputFile[];
+}
 
 interface BegunEvent {
   /** See `ownThread`. */
@@ -89,9 +100,9 @@ export type FindTool = (name: string) => AnyTool | Promise<AnyTool>;
 
 /** Turns this thread into a worker that calls the tools it is given by name. For the thread's entry; returns at once. */
 export function startToolWorker(findTool: FindTool): void {
-  const { runDirectory, script, fileRoots, programsFolder, threadsPerCall, timeLimitMs } = workerData as WorkerStart;
-  const runParts = createThreadedParts({ script, runDirectory, fileRoots }, threadsPerCall);
-  const files = createTextFiles(fileRoots);
+  const start = workerData as WorkerStart;
+  const { runDirectory, script, fileRoots, workingDirectory, programsFolder, threadsPerCall, timeLimitMs } = start;
+  const files = createTextFiles(fileRoots, workingDirectory);
   const thread = ownThread();
   const runs = createFileRunStore({ directory: runDirectory, nowMs: Date.now });
   const checkpoints = createFileCheckpointStore({ directory: runDirectory, nowMs: Date.now });
@@ -122,18 +133,22 @@ export function startToolWorker(findTool: FindTool): void {
     workerEmit({ thread } satisfies WorkerEvent);
     const report = (done: number, total: number, message: string): void => workerEmit({ done, total, message });
     const showPage = wantsPage ? (page: string): void => workerEmit({ page } satisfies WorkerEvent) : undefined;
-    const programs = programsFolder === undefined ? undefined : createPrograms(confinedTo(programsFolder));
+    const place = start.programPlace ?? (programsFolder === undefined ? undefined : confinedTo(programsFolder));
+    const programs = place && createPrograms(place);
+    const recorder = request.wantsInputs
+      ? createInputRecorder({ files, programsDirectory: place?.directory })
+      : undefined;
     const environment = {
-      programs,
+      programs: programs && (recorder?.watch(programs) ?? programs),
       runs,
       checkpoints,
-      files,
+      files: recorder?.files ?? files,
       nowMs: () => performance.now(),
       progress: wantsProgress ? report : undefined,
       showPage,
       signal: abort.signal,
       isCancelled: () => Atomics.load(cancelled, 0) !== 0,
-      runParts,
+      runParts: createThreadedParts({ script, runDirectory, fileRoots }, threadsPerCall, cancelled),
       timeLeftMs,
       timeLimitMs: isLimited ? undefined : timeLimitMs,
     };
@@ -141,20 +156,21 @@ export function startToolWorker(findTool: FindTool): void {
       return await callTool(tool.value, args, (input) => createToolContext(tool.value, input, environment));
     } finally {
       programs?.close();
+      if (recorder !== undefined) workerEmit({ inputs: recorder.inputs() } satisfies WorkerEvent);
       if (ownBytes() > IDLE_BYTES_MAX) retirement = setTimeout(() => process.exit(), IDLE_MS);
     }
   }
 
-  async function part({ toolName, partText, limitMs, cancelled }: WorkerPart): Promise<unknown> {
-    const tool = await findTool(toolName);
-    invariant(tool.part !== undefined, `${toolName} can be done in parts`);
-    const isCancelled = (): boolean => Atomics.load(cancelled, 0) !== 0;
-    const nowMs = (): number => (isCancelled() ? Number.POSITIVE_INFINITY : performance.now());
-    const deadline = { nowMs, atMs: performance.now() + limitMs, limitMs };
-    return tool.part(JSON.parse(partText), { budget: createBudget({ steps: Number.MAX_SAFE_INTEGER, deadline }) });
-  }
+  worker({ call, part: (part: WorkerPart) => runPart(findTool, part) });
+}
 
-  worker({ call, part });
+async function runPart(findTool: FindTool, { toolName, partText, limitMs, cancelled }: WorkerPart): Promise<unknown> {
+  const tool = await findTool(toolName);
+  invariant(tool.part !== undefined, `${toolName} can be done in parts`);
+  const isInterrupted = (): boolean => Atomics.load(cancelled, 0) !== 0;
+  const deadline = { nowMs: () => performance.now(), atMs: performance.now() + limitMs, limitMs };
+  const budget = createBudget({ steps: Number.MAX_SAFE_INTEGER, deadline, isInterrupted });
+  return tool.part(JSON.parse(partText), { budget });
 }
 
 /** What this thread holds, not the process. */

@@ -12,35 +12,30 @@ import { type ExitCode, exitCodeOf } from '../exit-code.ts';
 import { createProgressBar } from '../progress-bar.ts';
 import { renderAnswer } from '../render/answer.ts';
 import { pageFor } from '../render/page.ts';
-import type { Terminal } from '../terminal.ts';
 
 export interface AnswerOptions {
   readonly json: boolean;
   /** Folders that the call may read besides the working directory. */
   readonly folders?: readonly string[];
   readonly timeLimitMs?: number;
-  /** The call that continues this answer, with a remark for the user; undefined if this is the last one. */
-  readonly follow?: (answer: ToolAnswer) => FollowingCall | undefined;
+  /** The input of the call that continues this answer; undefined if the answer is final. */
+  readonly follow?: (answer: ToolAnswer) => object | undefined;
   /** The part of the answer to print; the rest may go elsewhere. */
   readonly shown?: (answer: ToolAnswer, executor: ToolExecutor) => Promise<ToolAnswer>;
 }
 
-export interface FollowingCall {
-  readonly input: unknown;
-  readonly remark: string;
-}
-
 export async function answerCall(
-  { terminal, createExecutor }: CommandLine,
+  { terminal, createExecutor, interruption: listenForInterrupt }: CommandLine,
   tool: AnyTool,
   input: unknown,
   { json, folders, timeLimitMs, follow = () => undefined, shown = (answer) => Promise.resolve(answer) }: AnswerOptions,
 ): Promise<ExitCode> {
   const executor = createExecutor(folders, timeLimitMs);
   const bar = createProgressBar(terminal);
-  const remark = createRemark(terminal);
+  // Ctrl-C ends other calls with the process, since they have nothing to save.
+  const interruption = isResumable(tool) ? listenForInterrupt() : undefined;
   const call = async (each: unknown): Promise<ToolAnswer> => {
-    const outcome = await executor.call(tool.name, each, defined({ progress: bar.report }));
+    const outcome = await executor.call(tool.name, each, defined({ progress: bar.report, interruption }));
     bar.clear();
     if (!outcome.ok) throw new FailureError(outcome.failure);
     return outcome.value;
@@ -48,26 +43,24 @@ export async function answerCall(
   try {
     const first = await call(input);
     let last = first;
-    for (let next = follow(last); next !== undefined; next = follow(last)) {
-      remark(next.remark);
-      last = await call(next.input);
-    }
+    for (let next = follow(last); next !== undefined; next = follow(last)) last = await call(next);
     // Together they equal the first call with more time.
     const value = await shown({ ...last, reproduce: first.reproduce }, executor);
     const page = pageFor(terminal.out, terminal.environment);
     terminal.out.write(json ? `${renderOutcome({ ok: true, value })}\n` : renderAnswer(value, page));
+    if (interruption?.aborted === true) terminal.err.write(describeInterrupt(value));
     return exitCodeOf({ ok: true, value });
   } finally {
     await executor.close();
   }
 }
 
-/** On a terminal, each remark replaces the previous one. */
-function createRemark({ err }: Pick<Terminal, 'err'>): (text: string) => void {
-  let shown = false;
-  return (text) => {
-    if (!err.isTerminal) return;
-    err.write(`${shown ? '\u001b[1A\u001b[2K' : ''}${text}\n`);
-    shown = true;
-  };
+function isResumable(tool: AnyTool): boolean {
+  return 'continue' in tool.input.shape;
+}
+
+function describeInterrupt({ checkpoint }: ToolAnswer): string {
+  return typeof checkpoint === 'string'
+    ? `Interrupted. The search can continue from checkpoint ${checkpoint}.\n`
+    : 'Interrupted.\n';
 }

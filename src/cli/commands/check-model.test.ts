@@ -54,10 +54,9 @@ test('a check runs to its end, although a single call may take only 45 seconds',
   });
 });
 
-test('the terminal shows the speed, and how to resume a stopped check', async () => {
+test('the terminal shows the speed', async () => {
   const { err } = await quorate(CHECK, 1000, true);
   expect(err).toMatch(/states\/s, depth \d+, \d+ to explore, \d+ MB/);
-  expect(err).toMatch(/To resume after Ctrl-C: quorate check-model --continue [0-9a-f]{32}\n/);
 });
 
 test('an explicit time limit ends it', async () => {

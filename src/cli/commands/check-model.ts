@@ -12,7 +12,8 @@ import { addCommand } from '../help.ts';
 import { applyAssignments } from '../input/assignments.ts';
 import { type FieldFlags, fieldAssignments } from '../input/field-flags.ts';
 import { repeatable } from '../input/repeatable.ts';
-import { answerCall, type FollowingCall } from './answer-call.ts';
+import { answerCall } from './answer-call.ts';
+import { answerFiles, type FileFlags, writeAnswerFiles } from './answer-files.ts';
 
 const FIELDS = {
   model: 'model',
@@ -31,7 +32,9 @@ const FIELDS = {
   continue: 'continue',
 } as const;
 
-interface CheckModelFlags extends FieldFlags<typeof FIELDS> {
+const FILES = { html: 'page_html' } as const;
+
+interface CheckModelFlags extends FieldFlags<typeof FIELDS>, FileFlags<typeof FILES> {
   readonly set: readonly string[];
   readonly property: readonly string[];
   readonly json?: true;
@@ -43,9 +46,9 @@ export function addCheckModelCommand(program: Command, commandLine: Session): vo
     description:
       'Explores every schedule of a protocol (its real code) or of a reference model within bounds, and shows a shortest ' +
       'path to a violation. It runs until everything within the bounds is explored or a limit is reached; Ctrl-C stops ' +
-      'it. Give other fields of the input as key=value, as in `quorate call`.\n\n' +
-      'Exit codes: 0 every property holds within the bounds, 1 a property is violated, 2 bad input, 3 not fully explored, ' +
-      '70 internal error.',
+      'it and leaves a checkpoint. Give other fields of the input as key=value, as in `quorate call`.\n\n' +
+      'Exit codes: 0 every property holds within the bounds, 1 a property is violated, 2 bad input, 3 not fully explored or ' +
+      'not exercised, 70 internal error.',
     examples: [
       ['quorate check-model raft --nodes 3 --max-term 1', 'one election and one write, in every order'],
       ['quorate check-model raft --variant forgets-vote --max-term 1 --crashes 1', 'how two leaders share a term'],
@@ -69,7 +72,8 @@ export function addCheckModelCommand(program: Command, commandLine: Session): vo
     .option('--time-limit-ms <ms>', 'limit on the time of the search; default none')
     .option('--exact', 'compare whole states instead of fingerprints')
     .option('--full-space', 'continue after a violation and explore everything')
-    .option('--continue <checkpoint>', 'resume a search that ran out of time')
+    .option('--continue <checkpoint>', 'resume a search that was interrupted or reached a limit')
+    .option('--html <file>', 'write the counterexample as a page')
     .option('--json', 'print the answer as an agent gets it')
     .action(async (protocol: string | undefined, assignments: string[], flags: CheckModelFlags) => {
       const tool = commandLine.registry.find('check_model');
@@ -80,13 +84,16 @@ export function addCheckModelCommand(program: Command, commandLine: Session): vo
       const given = [...named, ...fieldAssignments(FIELDS, flags), ...settings, ...assignments];
       const input = applyAssignments({}, given, inputSchemaOf(tool)) as object;
       const properties = flags.property.length === 0 ? {} : { properties: flags.property };
-      const whole = { ...input, ...properties };
-      const json = flags.json === true;
-      if ('time_limit_ms' in whole) commandLine.setExitCode(await answerCall(commandLine, tool, whole, { json }));
-      else
-        commandLine.setExitCode(
-          await answerCall(commandLine, tool, { ...whole, ...LONG_SLICE }, { json, follow: goOn }),
-        );
+      const files = answerFiles(FILES, flags);
+      const include = files.length === 0 ? {} : { include: files.map(({ member }) => member) };
+      const whole = { ...input, ...properties, ...include };
+      const isUnlimited = !('time_limit_ms' in whole);
+      const code = await answerCall(commandLine, tool, isUnlimited ? { ...whole, ...LONG_SLICE } : whole, {
+        json: flags.json === true,
+        follow: (answer) => (isUnlimited ? nextSlice(answer, include) : undefined),
+        shown: (answer, executor) => writeAnswerFiles(answer, files, executor, commandLine.terminal),
+      });
+      commandLine.setExitCode(code);
     });
 }
 
@@ -94,8 +101,7 @@ export function addCheckModelCommand(program: Command, commandLine: Session): vo
 const LONG_SLICE = { time_limit_ms: TIME_LIMIT_MS_MAX };
 
 /** A search that ran out of time continues by itself; one that ran out of states needs a higher limit. */
-function goOn({ checkpoint, stopped_by }: ToolAnswer): FollowingCall | undefined {
+function nextSlice({ checkpoint, stopped_by }: ToolAnswer, include: object): object | undefined {
   if (typeof checkpoint !== 'string' || !String(stopped_by).startsWith('time limit')) return undefined;
-  const remark = `To resume after Ctrl-C: quorate check-model --continue ${checkpoint}`;
-  return { input: { continue: checkpoint, ...LONG_SLICE }, remark };
+  return { continue: checkpoint, ...LONG_SLICE, ...include };
 }

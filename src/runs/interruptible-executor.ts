@@ -1,0 +1,34 @@
+/**
+ * Runs interruptible calls on a worker thread. Node delivers a signal only to an idle main thread, so a search that ran
+ * there could not notice Ctrl-C. The interrupt exhausts the call's budget, and the call answers with what it explored.
+ */
+import { getHeapStatistics } from 'node:v8';
+import type { Pool } from 'workerpool';
+import { cancelledCall, crashedCall } from './call-failures.ts';
+import { runOnThread } from './thread-call.ts';
+import { startThreads } from './threads.ts';
+import type { ToolExecutor } from './tool-executor.ts';
+import type { WorkerStart } from './tool-worker.ts';
+
+/** Calls without an `interruption` go to `inProcess`, which spares them the start of a thread. */
+export function createInterruptibleExecutor(start: WorkerStart, inProcess: ToolExecutor): ToolExecutor {
+  let pool: Pool | undefined;
+  return {
+    call: async (toolName, args, options = {}) => {
+      const { interruption, progress, showPage, signal = new AbortController().signal } = options;
+      if (interruption === undefined) return inProcess.call(toolName, args, options);
+      const heapMaxMb = Math.floor(getHeapStatistics().heap_size_limit / 1024 ** 2);
+      pool ??= startThreads({ ...start, threads: 1, waitingMax: Number.POSITIVE_INFINITY, heapMaxMb });
+      const argsText = JSON.stringify(args);
+      const call = { toolName, argsText, timeLeftMs: Number.POSITIVE_INFINITY, progress, showPage, interruption };
+      try {
+        return (await runOnThread(pool, call, () => {}, signal)) ?? cancelledCall(toolName);
+      } catch (error) {
+        return crashedCall(toolName, error instanceof Error ? error.message : String(error));
+      }
+    },
+    close: async () => {
+      await Promise.all([inProcess.close(), pool?.terminate(true)]);
+    },
+  };
+}
