@@ -7,9 +7,10 @@ import { listedTools } from './listed-tools.ts';
 
 /** Threads are started from the file `program`. */
 export async function runInMainThread(program: string): Promise<void> {
-  endQuietlyWithReader();
+  const args = process.argv.slice(2);
+  endQuietlyWithReader(args);
   try {
-    process.exitCode = await run(process.argv.slice(2), program);
+    process.exitCode = await run(args, program);
   } catch (error) {
     process.stderr.write(`internal/invariant: ${error instanceof Error ? error.stack : String(error)}\n`);
     process.stderr.write('Next: this is a bug in quorate, not in your input; please report it with the command.\n');
@@ -34,10 +35,18 @@ async function run(args: readonly string[], program: string): Promise<ExitCode> 
   return runCommandLine(args, commandLineOfProcess(program));
 }
 
-/** In `quorate … | head`, the reader has enough: not a failure. */
-function endQuietlyWithReader(): void {
+/** Time for a command that has printed its answer to clean up and set the exit code. */
+const EXIT_GRACE_MS = 1_000;
+
+/**
+ * In `quorate … | head`, a closed pipe is not an error, and it must not turn a violation into exit code 0 either. A
+ * command that was cut off before its verdict exits as `unknown`; a stream of calls has no last answer to wait for.
+ */
+function endQuietlyWithReader(args: readonly string[]): void {
+  const isStream = args[0] === 'serve' || args.includes('--jsonl');
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
-    if (error.code === 'EPIPE') process.exit(EXIT.done);
-    throw error;
+    if (error.code !== 'EPIPE') throw error;
+    if (isStream) process.exit(EXIT.done);
+    setTimeout(() => process.exit(process.exitCode ?? EXIT.unknown), EXIT_GRACE_MS).unref();
   });
 }

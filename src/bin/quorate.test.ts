@@ -2,14 +2,14 @@
  * The program as a shell starts it: streams, exit codes, signals. The arguments of the commands are tested in
  * `src/cli`. Run from the bundle, which starts ten times as fast as the source; `npm start` runs the source.
  */
-import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
+import { type ChildProcessWithoutNullStreams, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { afterAll, describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, test, vi } from 'vitest';
 import { registry } from '../../tools/index.ts';
 import { applyAssignments } from '../cli/input/assignments.ts';
 import { callCommand } from '../registry/call-command.ts';
@@ -37,6 +37,12 @@ interface Ended {
   readonly signal: string | null;
   readonly out: string;
   readonly err: string;
+}
+
+/** A search prints nothing to a pipe until it ends, but an idle process never uses this much memory. */
+async function searchHasBegun({ pid }: ChildProcessWithoutNullStreams): Promise<void> {
+  const residentKb = (): number => Number(execFileSync('ps', ['-o', 'rss=', '-p', String(pid)], { encoding: 'utf8' }));
+  await vi.waitUntil(() => residentKb() > 200_000, { timeout: 50_000, interval: 100 });
 }
 
 async function end(child: ChildProcessWithoutNullStreams): Promise<Ended> {
@@ -114,6 +120,29 @@ describe('commands', () => {
     lines.once('line', () => child.stdout.destroy());
     child.stdin.end('{"node_count":5}\n'.repeat(300));
     expect(await ended).toMatchObject({ code: 0, signal: null, err: '' });
+  });
+
+  test('a closed pipe does not hide a violation', async () => {
+    const child = start(['check-model', 'raft', '--variant', 'forgets-vote']);
+    child.stdout.destroy();
+    expect(await end(child)).toMatchObject({ code: 1, err: '' });
+  });
+
+  test('an interrupt ends a search with what it explored, and a checkpoint that continues it', async () => {
+    const child = start(['check-model', 'raft', '--nodes', '5', '--max-term', '5', '--json']);
+    const ended = end(child);
+    await searchHasBegun(child);
+    child.kill('SIGINT');
+    const { code, out, err } = await ended;
+    const stopped = JSON.parse(out);
+    expect({ code, ...stopped }).toMatchObject({ code: 3, verdict: 'unknown', stopped_by: 'interrupted' });
+    expect(err).toContain(stopped.checkpoint);
+
+    const limit = String(stopped.states.unique + 1);
+    const resumed = await end(
+      start(['check-model', '--continue', stopped.checkpoint, '--max-states', limit, '--json']),
+    );
+    expect(JSON.parse(resumed.out).states.generated).toBeGreaterThan(stopped.states.generated);
   });
 
   test('an interrupt ends a running call', async () => {

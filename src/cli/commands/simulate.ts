@@ -37,7 +37,8 @@ export function addSimulateCommand(program: Command, commandLine: Session): void
     description:
       'Runs a protocol in virtual time under a workload and faults, checks its properties at every step, and reduces a ' +
       'violation to the smallest run that shows it. Give other fields of the input as key=value, as in `quorate call`.\n\n' +
-      'Exit codes: 0 every property held, 1 a property was violated, 2 bad input, 3 stopped early, 70 internal error.',
+      'Exit codes: 0 every property held, 1 a property was violated, 2 bad input, 3 stopped early or not ' +
+      'exercised, 70 internal error.',
     examples: [
       ['quorate simulate raft --nodes 5 --runs 100', 'a hundred random fault schedules'],
       ['quorate simulate raft --nodes 3 --scenario majority-partition --svg run.svg', 'one scenario, drawn'],
