@@ -3,13 +3,14 @@
  * viewer, which the host shows beside the answer, and the page goes to the viewer in the `_meta` of the result. All other
  * hosts see nothing of this.
  */
-import type {
-  CallToolResult,
-  ClientCapabilities,
-  Resource,
-  Server,
-  ServerContext,
-  Tool,
+import {
+  type CallToolResult,
+  CLIENT_CAPABILITIES_META_KEY,
+  type ClientCapabilities,
+  type Resource,
+  type Server,
+  type ServerContext,
+  type Tool,
 } from '@modelcontextprotocol/server';
 import type { ToolRegistry } from '../registry/tool-registry.ts';
 import type { CallOptions } from '../runs/tool-executor.ts';
@@ -31,7 +32,11 @@ export const VIEWER: Resource = {
   _meta: { ui: { prefersBorder: true, availableDisplayModes: ['inline', 'fullscreen'] } },
 };
 
-export function showsPages(server: Server, { http }: ServerContext): boolean {
+/** Protocol 2026-07-28 sends the client's capabilities with every request; earlier ones only in `initialize`. */
+export function showsPages(server: Server, { http, mcpReq }: ServerContext): boolean {
+  const envelope: Readonly<Record<string, unknown>> = mcpReq.envelope ?? {};
+  const perRequest = envelope[CLIENT_CAPABILITIES_META_KEY] as ClientCapabilities | undefined;
+  if (perRequest !== undefined) return announcesPages(perRequest);
   const session = http?.req?.headers.get(SESSION_HEADER);
   return session?.endsWith(PAGES_MARK) === true || announcesPages(server.getClientCapabilities());
 }
