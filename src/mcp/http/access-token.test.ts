@@ -105,6 +105,8 @@ test.each<[string, () => Promise<string> | string]>([
   ['without audience', () => token({ without: 'aud' })],
   ['that ends a session', () => token({ typ: 'logout+jwt' })],
   ['of a type that only resembles', () => token({ typ: 'dpop+jwt' })],
+  ['whose type is a number', () => token({ typ: 5 as never })],
+  ['whose type is a list', () => token({ typ: ['JWT'] as never })],
   ['signed by a stranger', () => token({ key: stranger.privateKey })],
   ['of an unknown key', () => token({ kid: 'two' })],
   [

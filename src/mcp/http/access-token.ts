@@ -71,9 +71,8 @@ export function accessTokenVerifier({ issuer, jwksUrl, audience }: IssuerOptions
  * RFC 9068 section 4 accepts only `at+jwt`, but many issuers write `JWT` or nothing. Any other type was signed for
  * another purpose, such as `logout+jwt`.
  */
-function isAccessToken(type: string | undefined): boolean {
-  const name = type?.toLowerCase().replace(/^application\//, '');
-  return name === undefined || name === 'at+jwt' || name === 'jwt';
+function isAccessToken(type: unknown): boolean {
+  return type === undefined || (typeof type === 'string' && /^(?:application\/)?(?:at\+)?jwt$/i.test(type));
 }
 
 /** A token that fails a check is invalid; without the issuer's keys it cannot be checked. */
