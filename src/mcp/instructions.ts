@@ -10,8 +10,10 @@ Call a tool for anything you cannot settle in your head: a search, a simulation,
 recorded history, a log. Do not call one for simple arithmetic, such as the majority of five nodes, or for questions about \
 application logic, user interfaces or cloud prices.
 
-A verdict is \`holds\` (within the stated bounds), \`violated\` (with a counterexample) or \`unknown\` (a budget ran out). \
-Never report \`unknown\` as \`holds\`.
+A verdict is \`holds\`, \`violated\` (with a counterexample) or \`unknown\` (a budget ran out, or the case was not \
+exercised; the summary says what was missing). Never report \`unknown\` as \`holds\`. Report \`holds\` with its \`basis\`: \
+\`proof\`, \`exhaustive\` (within the stated bounds), \`sampled\` (random runs) or \`observed\` (a recording). The last two \
+prove nothing about other runs.
 
 When a result is too long for an answer, the answer has a \`run\`: page through it with \`read_run\`.
 
