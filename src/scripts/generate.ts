@@ -2,7 +2,7 @@
  * `npm run generate`: writes every committed file, or part of one, that is made from another. `-- --check` writes
  * nothing, names the files that are stale, and exits with 1.
  */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import packageJson from '../../package.json' with { type: 'json' };
 import { registry } from '../../tools/index.ts';
@@ -13,15 +13,16 @@ import { createMemoryRunStore } from '../runs/memory-run-store.ts';
 import { generateLayerTable, generateLimitsTable, generateSystemsTable } from './generate/doc-tables.ts';
 import { generateExplorations } from './generate/explorations.ts';
 import { generateFirstAnswers } from './generate/first-answers.ts';
-import type { GeneratedFile, ReadSource } from './generate/generated-file.ts';
+import type { GeneratedFile } from './generate/generated-file.ts';
 import { generateModelReference } from './generate/model-reference.ts';
+import { sourceReader } from './generate/read-source.ts';
 import { generateAgentTools } from './generate/tool-mentions.ts';
 import { generateToolReference } from './generate/tool-reference.ts';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 
 const check = process.argv.includes('--check');
-const read: ReadSource = (path) => readFileSync(ROOT + path, 'utf8');
+const read = sourceReader(ROOT);
 let stale = 0;
 
 /** Writes the file, or complains about it, unless it is as it should be. */

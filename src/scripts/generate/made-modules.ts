@@ -8,6 +8,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { sourceReader } from './read-source.ts';
 
 export interface MadeModule {
   /** Path from the root of the repository, like those of its sources. */
@@ -20,7 +21,7 @@ export interface MadeModule {
 const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
 /** What the runbooks of all systems share. */
 const STEPS = 'src/recovery/steps-and-deployments.yaml';
-const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
+const read = sourceReader(ROOT);
 
 export async function makeModules(): Promise<void> {
   const generators = filesIn('src/scripts/generate', '.ts');
