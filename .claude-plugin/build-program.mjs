@@ -10,9 +10,11 @@ const POLL_MS = 200;
 
 /** Resolves when `program` is there; rejects with what to do otherwise. */
 export async function buildProgram(root, program) {
-  // Standard output belongs to the protocol.
-  process.stderr.write('quorate: building the program, once; this takes a few seconds\n');
   const log = join(root, 'build.log');
+  // Standard output belongs to the protocol.
+  process.stderr.write(
+    `quorate: the first start installs dependencies and builds, which can take a few minutes; the log is ${log}\n`,
+  );
   /** Holds the process id of the build that is running. */
   const lock = join(root, 'build.lock');
   const builder = runningBuild(lock) ?? (await startBuild(root, log));

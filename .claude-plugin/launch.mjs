@@ -1,6 +1,6 @@
 /**
  * Starts the program for a host that runs this repository as it is, such as Claude Code with the plugin. A clone has no built program,
- * so the first start builds it, which takes a few seconds and needs npm's registry; later starts find it.
+ * so the first start builds it, which needs npm's registry and can take minutes; later starts find it.
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
