@@ -5,6 +5,7 @@ import { defineConfig } from 'vitest/config';
  * leaves it to `npm run test:long`. CI runs both.
  */
 const LONG = [
+  'src/bin/sweep.test.ts',
   'src/evals/answer-keys.test.ts',
   'src/evals/families/node-program/node-program.test.ts',
   'src/histories/linearizability/search.test.ts',
@@ -20,9 +21,11 @@ const LONG = [
   'src/recovery/checks.test.ts',
   'src/retry/targets/clients.test.ts',
   'src/scripts/build/bundle-program.test.ts',
+  'src/scripts/build/crlf-checkout.test.ts',
   'src/simulation/calibration/*.test.ts',
   'src/simulation/counterexample.test.ts',
   'src/simulation/mistake-search.test.ts',
+  'src/sweeps/queue.test.ts',
   'src/trials/answer/planted-mistakes.test.ts',
   'tools/large-inputs.test.ts',
   'tools/range-ends.test.ts',
