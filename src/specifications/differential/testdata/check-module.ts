@@ -1,0 +1,21 @@
+/** Runs the checker as `check_specification` does, so that these tests do not depend on its internals. */
+import { stepBudget } from '../../../kernel/budget.ts';
+import { createMemoryCheckpointStore } from '../../../runs/checkpoint-store.ts';
+import { createTextFiles } from '../../../runs/text-files.ts';
+import { answerSpecification } from '../../answer/answer-specification.ts';
+import { type SpecificationReport, specificationRequestSchema } from '../../answer/schema.ts';
+
+export function moduleOf(...definitions: readonly string[]): string {
+  return ['---- MODULE M ----', 'EXTENDS Integers, Sequences, FiniteSets, TLC', ...definitions, '===='].join('\n');
+}
+
+/** `options` are arguments of the tool. Deadlock checking is off unless they turn it on. */
+export function checkModule(specification: string, options: object = {}): Promise<SpecificationReport> {
+  return answerSpecification(specificationRequestSchema.parse({ specification, check_deadlock: false, ...options }), {
+    budget: stepBudget(100_000_000),
+    progress: () => undefined,
+    elapsedMs: () => 0,
+    files: createTextFiles([]),
+    checkpoints: createMemoryCheckpointStore(),
+  });
+}
