@@ -6,6 +6,7 @@ import type { Budget } from '../../kernel/budget.ts';
 import { defined } from '../../kernel/defined.ts';
 import type { VerdictStatus } from '../../kernel/verdict.ts';
 import type { ByteReader, ByteWriter } from '../../model-checking/explore/saved-bytes.ts';
+import { withFrozenRegisters } from '../compile/registers.ts';
 import type { Specification } from '../names/specification.ts';
 import type { Place } from '../syntax/source.ts';
 import { evaluationError, type ValueError } from '../values/value-error.ts';
@@ -105,7 +106,9 @@ export class SpecificationCheck {
   }
 
   private judgeWhole(budget: Budget): void {
-    this.temporal = judgeTemporal(this.search, this.limits, budget);
+    this.temporal = withFrozenRegisters(this.search.model.machine, () =>
+      judgeTemporal(this.search, this.limits, budget),
+    );
     const broken = this.temporal.find((result) => result.status === 'violated');
     if (broken?.status === 'violated') {
       const { property, trace, backTo } = broken;

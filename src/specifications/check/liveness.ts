@@ -200,7 +200,7 @@ export function judgeTemporal(search: Search, limits: SearchLimits, budget: Budg
 
 /** Steps in which nothing changes say nothing, unless nothing ever changes again. */
 function withoutPauses({ stem, loop }: Loop): Loop {
-  const turns = loop.filter((state, index) => state !== loop.at(index - 1));
+  const turns = loop.filter((state, index) => state !== loop[(index + 1) % loop.length]);
   const around = turns.length === 0 ? loop.slice(0, 1) : turns;
   const way = [...stem, ...around.slice(0, 1)];
   return { stem: way.filter((state, index) => index < way.length - 1 && state !== way[index + 1]), loop: around };

@@ -95,9 +95,9 @@ export class FormulaReader {
     return joined('or', isTrue, [lasting('finally', isTrue, lasting('always', isTrue, disabled)), again(isTaken)]);
   }
 
-  fairAction(part: Part, { action, subscript, strong, at }: ExpressionOf<'fairness'>): FairAction {
+  fairAction(part: Part, { action, subscript, strong, at, instanceVariables }: ExpressionOf<'fairness'>): FairAction {
     const changing: Expression = { kind: 'step', changing: true, action, subscript, at };
-    const enabled: Expression = { kind: 'unary', operator: 'ENABLED', operand: changing, at };
+    const enabled: Expression = { kind: 'unary', operator: 'ENABLED', operand: changing, at, instanceVariables };
     return {
       isStrong: strong,
       enabled: this.atom({ ...part, expression: enabled }),
