@@ -1,12 +1,13 @@
 import * as z from 'zod';
 import { plural } from '../src/kernel/format.ts';
 import { type AnswerBody, defineTool, type RunReader } from '../src/registry/define-tool.ts';
-import { closingFields, responseFormatField, summaryField, verdictSchema } from '../src/schemas/answer.ts';
+import { basisFields, closingFields, responseFormatField, summaryField, verdictSchema } from '../src/schemas/answer.ts';
 import { CLAIM_KINDS } from '../src/schemas/claim.ts';
 import { problemFields } from '../src/schemas/problem.ts';
 import { type ProposedSolution, proposedSolutionSchema } from '../src/schemas/solution.ts';
 import { unlisted } from '../src/schemas/unlisted.ts';
-import { type Review, reviewSolution, type Violation } from '../src/solutions/review.ts';
+import type { Check } from '../src/solutions/review/check.ts';
+import { type Review, reviewSolution } from '../src/solutions/review.ts';
 
 /** Listed in full for `solve_problem`. */
 const reviewedProblem = z.strictObject({
@@ -34,6 +35,7 @@ const output = z.object({
   verdict: verdictSchema.describe(
     'holds: all that it says was checked and is true; violated: something is false; unknown: something was not checked.',
   ),
+  ...basisFields,
   valid: z.boolean().describe('Whether the verdict is holds.'),
   violations: z
     .array(
@@ -94,17 +96,8 @@ export const reviewSolutionTool = defineTool({
       },
     },
   ],
-  run: async ({ problem, solution }, { budget, progress, runs }) => {
-    const review = reviewSolution(problem, solution, { budget, progress });
-    const citations = await checkRuns(solution, runs);
-    const missing = citations.flatMap(({ violation }) => violation ?? []);
-    return describeReview({
-      ...review,
-      verdict: missing.length > 0 ? 'violated' : review.verdict,
-      violations: [...review.violations, ...missing],
-      claimsChecked: review.claimsChecked + citations.length,
-    });
-  },
+  run: async ({ problem, solution }, { budget, progress, runs }) =>
+    describeReview(reviewSolution(problem, solution, { budget, progress }, await checkRuns(solution, runs))),
   brief: ({ valid, violations, claims_checked, claims, not_checked }) => ({
     valid,
     violations: violations.slice(0, BRIEF_LIST_MAX),
@@ -120,10 +113,7 @@ export const reviewSolutionTool = defineTool({
 const BRIEF_LIST_MAX = 5;
 
 /** Whether the runs cited as evidence can be read. */
-function checkRuns(
-  { evidence = [] }: ProposedSolution,
-  runs: RunReader,
-): Promise<{ readonly violation: Violation | undefined }[]> {
+function checkRuns({ evidence = [] }: ProposedSolution, runs: RunReader): Promise<Check[]> {
   const cited = evidence.flatMap(({ run }, index) => (run === undefined ? [] : [{ run, index }]));
   return Promise.all(
     cited.map(async ({ run, index }) => {
@@ -131,13 +121,11 @@ function checkRuns(
         () => true,
         () => false,
       );
-      const violation = {
-        path: `evidence[${index}].run`,
-        claim: `run ${run}`,
+      const refutation = {
         computed: 'no such run is stored here, so its results cannot be checked',
         evidence: 'read_run; runs are kept for 7 days',
       };
-      return { violation: isStored ? undefined : violation };
+      return { path: `evidence[${index}].run`, claim: `run ${run}`, refutation: isStored ? undefined : refutation };
     }),
   );
 }
@@ -145,11 +133,10 @@ function checkRuns(
 const ASK_AGAIN = `Put what was not checked into solution.claims, with text for the sentence, or into solution.configuration. Kinds: ${CLAIM_KINDS.join(', ')}.`;
 
 function describeReview(review: Review): AnswerBody<typeof output> {
-  const { verdict, violations, claims, unread, claimsChecked, references } = review;
+  const { violations, claims, unread, claimsChecked, designClaimsChecked: _, references, ...verdict } = review;
   return {
-    summary: summaryOf(review),
-    verdict,
-    valid: verdict === 'holds',
+    ...verdict,
+    valid: verdict.verdict === 'holds',
     violations: [...violations],
     claims_checked: claimsChecked,
     claims: claims.map(({ claim, verdict: judged, computed }) => ({ claim, verdict: judged, computed })),
@@ -169,13 +156,4 @@ function describeReview(review: Review): AnswerBody<typeof output> {
       ...(unread.length === 0 ? [] : [ASK_AGAIN]),
     ],
   };
-}
-
-function summaryOf({ violations, claims, unread, claimsChecked }: Review): string {
-  const open = unread.length + claims.filter(({ verdict }) => verdict === 'unknown').length;
-  const rest = open === 0 ? '' : ` ${plural(open, 'statement')} ${open === 1 ? 'was' : 'were'} not checked.`;
-  const [first, ...others] = violations;
-  if (first === undefined) return `No false claim among the ${claimsChecked} that were checked.${rest}`;
-  const count = others.length + 1;
-  return `${count} of ${plural(claimsChecked, 'claim')} ${count === 1 ? 'is' : 'are'} false. ${count === 1 ? 'At' : 'The first, at'} ${first.path}: ${first.computed}.${rest}`;
 }

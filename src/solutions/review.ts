@@ -4,8 +4,8 @@
  *
  * It does not judge proofs, and it reads no other sentences: the answer lists those.
  */
+import { type Basis, type Verdict, weakestBasis } from '../kernel/verdict.ts';
 import { reference } from '../knowledge/bibliography.ts';
-import type { Reference } from '../schemas/answer.ts';
 import type { DistributedProblem } from '../schemas/problem.ts';
 import type { ProposedSolution } from '../schemas/solution.ts';
 import type { Work } from './design/plan.ts';
@@ -16,57 +16,59 @@ import { checkImplementations, checkLiterature } from './review/literature.ts';
 import { checkFeasibility, checkProtocol } from './review/protocol.ts';
 import { sortSentences } from './review/recomputed.ts';
 import { checkRetries } from './review/retries.ts';
+import { type ReviewFindings, reviewVerdict, type Violation } from './review/review-verdict.ts';
 import { reviewSetting } from './review/setting.ts';
-import type { ClaimedText } from './review/texts.ts';
 import { checkTimeouts } from './review/timeouts.ts';
 
-export interface Violation {
-  /** Path into the solution, e.g. `failure_scenarios[2].behavior`. */
-  readonly path: string;
-  readonly claim: string;
-  readonly computed: string;
-  readonly evidence: string;
-}
-
-export interface Review {
-  /** `holds` only if all that the solution says was checked. */
-  readonly verdict: 'holds' | 'violated' | 'unknown';
-  readonly claims: readonly JudgedClaim[];
-  /** Sentences and settings whose meaning was not checked. */
-  readonly unread: readonly ClaimedText[];
-  readonly violations: readonly Violation[];
-  readonly claimsChecked: number;
-  readonly references: readonly Reference[];
-}
+export type Review = ReviewFindings & Verdict;
 
 const LITERATURE = { crash: ['ongaro2014'], byzantine: ['castro1999', 'malkhi1998'] } as const;
 
-export function reviewSolution(problem: DistributedProblem, solution: ProposedSolution, work: Work): Review {
+/** `citedRuns` are the caller's checks of the stored runs that the solution cites. */
+export function reviewSolution(
+  problem: DistributedProblem,
+  solution: ProposedSolution,
+  work: Work,
+  citedRuns: readonly Check[] = [],
+): Review {
   const setting = reviewSetting(problem, solution);
   const claims = judgeClaims(solution, setting);
   const { checks: sentences, unread } = sortSentences(solution, setting, work);
+  const feasibility = checkFeasibility(setting);
+  const literature = checkLiterature(solution);
   const checks = [
-    ...checkFeasibility(setting),
+    ...feasibility,
     ...checkProtocol(solution, setting),
     ...checkConfiguration(setting),
     ...checkTimeouts(setting),
     ...checkRetries(setting),
-    ...checkLiterature(solution),
+    ...literature,
     ...checkImplementations(solution, setting),
     ...sentences,
+    ...citedRuns,
   ];
   const violated = claims.filter(({ verdict }) => verdict === 'violated');
   const violations = [...violated.map(asViolation), ...checks.flatMap(toViolation).filter(isNew)];
   const claimsChecked = claims.filter(({ verdict }) => verdict !== 'unknown').length + checks.length;
-  const isOpen = claimsChecked === 0 || unread.length > 0 || claims.some(({ verdict }) => verdict === 'unknown');
-  return {
-    verdict: violations.length > 0 ? 'violated' : isOpen ? 'unknown' : 'holds',
+  const decisive = violations.length > 0 ? violations : checks;
+  const findings: ReviewFindings = {
+    basis: weakestBasis(['proof', ...decisive.map(({ path }) => basisAt(path, solution))]),
     claims,
     unread,
     violations,
     claimsChecked,
+    designClaimsChecked: claimsChecked - feasibility.length - literature.length - citedRuns.length,
     references: LITERATURE[setting.faultModel].map((id) => reference(id)),
   };
+  return { ...findings, ...reviewVerdict(findings) };
+}
+
+/** A sentence that reports a simulation or an exploration is checked by repeating it; all else is computed exactly. */
+function basisAt(path: string, { evidence = [], checklist = [] }: ProposedSolution): Basis {
+  const [, list, index] = /^(evidence|checklist)\[(\d+)\]/.exec(path) ?? [];
+  const method = list === 'evidence' ? evidence[Number(index)]?.kind : checklist[Number(index)]?.status;
+  if (method === 'simulation' || method === 'simulated') return 'sampled';
+  return method === 'exploration' ? 'exhaustive' : 'proof';
 }
 
 function asViolation({ path, claim, computed, evidence }: JudgedClaim): Violation {

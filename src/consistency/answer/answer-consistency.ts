@@ -3,9 +3,11 @@
  * would do.
  */
 
+import type { ObjectModel } from '../../histories/object-consistency/object-models.ts';
 import type { Budget } from '../../kernel/budget.ts';
 import { defined } from '../../kernel/defined.ts';
 import { fail, renderReceived } from '../../kernel/failure.ts';
+import { holdsIfExercised, type Verdict, violated, withNotes } from '../../kernel/verdict.ts';
 import { remarkOn, settingsOf, systemNamed } from '../../systems/catalogue.ts';
 import { cheapestSetUps, type PricedSetUp } from '../guarantees/cheapest-set-up.ts';
 import { type BrokenModel, judgeSetUp, type SetUpJudgement } from '../guarantees/judge-set-up.ts';
@@ -20,7 +22,7 @@ import { assumptionsOf, evidenceOf, nextSteps, referencesOf, summaryOf } from '.
 export interface Findings {
   readonly setUp: SetUp;
   readonly judgement: SetUpJudgement;
-  readonly required: ConsistencyRequest['required'];
+  readonly required: readonly ObjectModel[];
   /** Those of the required models that are not kept. */
   readonly missing: readonly BrokenModel[];
   readonly cheapest: readonly PricedSetUp[];
@@ -30,14 +32,14 @@ export interface Findings {
 export function answerConsistency(input: ConsistencyRequest, budget: Budget): ConsistencyReport {
   const setUp = setUpFrom(input);
   const judgement = judgeSetUp(setUp);
-  const { required } = input;
+  const { required = [] } = input;
   const missing = judgement.violates.filter(({ model }) => required.includes(model));
   const cheapest = required.length === 0 ? [] : cheapestSetUps(setUp.replicas, required);
   const timing = timingOf(setUp, input, budget);
   const findings: Findings = { setUp, judgement, required, missing, cheapest, timing };
+  const summary = `${summaryOf(findings)} ${remarkOn(input.system, input.settings, input.replicas)}`.trim();
   return {
-    summary: `${summaryOf(findings)} ${remarkOn(input.system, input.settings, input.replicas)}`.trim(),
-    ...(required.length === 0 ? {} : { verdict: missing.length === 0 ? 'holds' : 'violated' }),
+    ...(input.required === undefined ? { summary } : verdictOf(findings, summary)),
     guarantees: [...judgement.guarantees],
     guarantees_without_faults: [...judgement.guaranteesWithoutFaults],
     violates: violationRows(judgement),
@@ -49,6 +51,19 @@ export function answerConsistency(input: ConsistencyRequest, budget: Budget): Co
     references: referencesOf(findings),
     next_steps: nextSteps(findings),
   };
+}
+
+/** The basis is `proof`: each guarantee follows from an argument in `hazards.ts`, each violation from a history. */
+function verdictOf({ required, missing }: Findings, summary: string): Verdict {
+  const evidence = { summary, basis: 'proof', exercised: { consistency_models: new Set(required).size } } as const;
+  if (missing.length > 0) return violated(evidence);
+  const requirement = {
+    isMet: required.length > 0,
+    missing: 'The list of required models is empty',
+    remedy: 'name the models to check, e.g. ["linearizable"], or leave required out',
+  };
+  const verdict = holdsIfExercised({ ...evidence, requires: [requirement] });
+  return verdict.verdict === 'holds' ? verdict : withNotes(verdict, [summary]);
 }
 
 /** As the product replicates, where one is meant, but for what the caller says otherwise. */

@@ -14,7 +14,7 @@ type Latency = NonNullable<ConsistencyReport['latency_ms']>;
 /** Of a database that is one version behind, not ten. */
 const VERSIONS_SHOWN = 3;
 
-export function briefConsistency(report: ConsistencyReport, { required, latency }: ConsistencyRequest) {
+export function briefConsistency(report: ConsistencyReport, { required = [], latency }: ConsistencyRequest) {
   const { guarantees, guarantees_without_faults: withoutFaults, staleness, latency_ms: times, cheapest } = report;
   const isAboutTime = latency !== undefined || required.length === 0;
   const unneeded: readonly string[] = [...Object.values(ASSUMED), ...Object.values(OFFERS)];
@@ -36,7 +36,7 @@ export function briefConsistency(report: ConsistencyReport, { required, latency 
 /** Models that are not guaranteed are violated, so only the required ones are named again. */
 function briefViolation(
   { models, because, needs_fault, history }: Violation,
-  required: ConsistencyRequest['required'],
+  required: NonNullable<ConsistencyRequest['required']>,
   summary: string,
 ): Partial<Violation>[] {
   const asked = models.filter((model) => required.includes(model));

@@ -3,7 +3,14 @@
  */
 import * as z from 'zod';
 import { OBJECT_MODELS } from '../../histories/object-consistency/object-models.ts';
-import { closingFields, responseFormatField, seedField, summaryField, verdictSchema } from '../../schemas/answer.ts';
+import {
+  basisFields,
+  closingFields,
+  responseFormatField,
+  seedField,
+  summaryField,
+  verdictSchema,
+} from '../../schemas/answer.ts';
 import { systemField, systemSettingsField } from '../../schemas/system.ts';
 import { listedAs, unlisted } from '../../schemas/unlisted.ts';
 import { READ_PATHS, READ_REPAIRS, REPLICATIONS, VERSION_SOURCES } from '../guarantees/set-up.ts';
@@ -69,10 +76,12 @@ export const consistencyRequestSchema = z.strictObject({
   latency: listedAs('object', latencySchema)
     .optional()
     .describe('E.g. {preset: linkedin-disk}, or median and p99 of followers: {lag_ms: [200, 3000]}.'),
+  // An empty list asks for a verdict and gives it nothing to check; without the argument there is no verdict.
   required: z
     .array(z.enum(OBJECT_MODELS))
     .max(OBJECT_MODELS.length)
-    .default([])
+    .optional()
+    .meta({ default: [] })
     .describe('Models to keep, e.g. causal.'),
   seed: seedField,
   response_format: responseFormatField,
@@ -104,7 +113,9 @@ const setUpSchema = z.object({
 
 export const consistencyReportSchema = z.object({
   summary: summaryField,
-  verdict: verdictSchema.optional().describe('Whether every required model is kept; absent when none was.'),
+  verdict: verdictSchema.optional().describe('Whether every required model is kept; absent without required.'),
+  basis: basisFields.basis.optional(),
+  exercised: basisFields.exercised.optional(),
   guarantees: z
     .array(model)
     .describe('Models kept whatever crashes, is cut off or has a wrong clock; strongest first.'),

@@ -6,6 +6,7 @@ import { QUORUMS_LISTED } from '../../kernel/assumed.ts';
 import { type Budget, type Progress, shareOf, stepBudget } from '../../kernel/budget.ts';
 import { defined } from '../../kernel/defined.ts';
 import { plural } from '../../kernel/format.ts';
+import type { WithVerdict } from '../../kernel/verdict.ts';
 import { reference } from '../../knowledge/bibliography.ts';
 import { availabilityOf, describeAvailability, describeDurability } from './describe-availability.ts';
 import { describeStrategy, goalAssumptions, strategyOf } from './describe-strategy.ts';
@@ -17,17 +18,14 @@ import { gatherQuorumEvidence } from './quorum-evidence.ts';
 import { modelOf } from './quorum-model.ts';
 import type { QuorumReport, QuorumRequest } from './schema.ts';
 import { modelOfSearch } from './searched-model.ts';
-import { summarize } from './summary.ts';
 import { verdictOf } from './verdict.ts';
+
+type QuorumAnswer = WithVerdict<Omit<QuorumReport, 'reproduce'>>;
 
 const AVAILABILITY_STEPS = 25_000_000;
 const STEPS_AFTER_SEARCH = 2_000_000;
 
-export function reportOnQuorums(
-  request: QuorumRequest,
-  budget: Budget,
-  progress: Progress,
-): Omit<QuorumReport, 'reproduce'> {
+export function reportOnQuorums(request: QuorumRequest, budget: Budget, progress: Progress): QuorumAnswer {
   const searched = request.search ? modelOfSearch(request, budget, searchPart(progress)) : undefined;
   const model = searched?.model ?? modelOf(request);
   // A search may spend all of the budget; what it found is small enough to be analysed all the same.
@@ -54,12 +52,11 @@ function searchPart(progress: Progress): Progress {
   return (done, total, message) => progress(Math.floor((60 * done) / total), 100, message);
 }
 
-function assemble(request: QuorumRequest, findings: QuorumFindings): Omit<QuorumReport, 'reproduce'> {
+function assemble(request: QuorumRequest, findings: QuorumFindings): QuorumAnswer {
   const { model, structure, strategy, availability, durability, search, now } = findings;
   const { membership } = model;
   return {
-    summary: summarize(request, findings),
-    verdict: verdictOf(findings),
+    ...verdictOf(request, findings),
     ...describeStrategy(model.system, strategy, request),
     node_count: model.system.nodes.length,
     formula: model.formula,

@@ -5,6 +5,7 @@ import * as z from 'zod';
 import { QUORUMS_LISTED } from '../../kernel/assumed.ts';
 import { SYSTEM_NODES_MAX as NODES_MAX } from '../../kernel/limits.ts';
 import {
+  basisFields,
   closingFields,
   responseFormatField,
   summaryField,
@@ -274,6 +275,7 @@ export const quorumReportSchema = z.object({
   verdict: verdictSchema.describe(
     'Whether quorums intersect as they must, the failures asked for are survived, and a strategy proven optimal is within the limits.',
   ),
+  ...basisFields,
   feasible: z
     .boolean()
     .optional()

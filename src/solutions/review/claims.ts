@@ -6,6 +6,7 @@ import { availability } from '../../availability/availability.ts';
 import { stepBudget } from '../../kernel/budget.ts';
 import { fail } from '../../kernel/failure.ts';
 import { formatNumber, formatPercent, plural } from '../../kernel/format.ts';
+import type { VerdictStatus } from '../../kernel/verdict.ts';
 import { protocolCards } from '../../knowledge/protocol-cards.ts';
 import type { Situation } from '../../quorum/answer/situation.ts';
 import { choose, node } from '../../quorum/expressions/expression.ts';
@@ -24,7 +25,7 @@ export interface JudgedClaim {
   readonly path: string;
   /** "survives_failures 2" */
   readonly claim: string;
-  readonly verdict: 'holds' | 'violated' | 'unknown';
+  readonly verdict: VerdictStatus;
   /** What is true, or why it cannot be said. */
   readonly computed: string;
   readonly evidence: string;
