@@ -12,6 +12,7 @@
  * so it follows and never votes.
  */
 import type { NodeIndex } from '../../kernel/units.ts';
+import { refuse } from '../kit/answers.ts';
 import { type Input, NO_OUTPUTS, type Protocol, type Request } from '../protocol.ts';
 import { describeRaft } from './describe-raft.ts';
 import {
@@ -212,8 +213,11 @@ function onRequest(state: RaftState, request: Request): RaftStep {
       return transfer(state, request);
     case 'read':
       return isRead ? onRead(state, request) : propose(state, request);
-    default:
+    case 'write':
+    case 'cas':
       return propose(state, request);
+    default:
+      return refuse(state, request, `Raft has no command ${command.kind}`);
   }
 }
 
