@@ -1,6 +1,7 @@
 import { defineTool } from '../src/registry/define-tool.ts';
 import { DRAWN_PAGE } from '../src/registry/person-page.ts';
 import { briefSimulation } from '../src/simulation/answer/brief-simulation.ts';
+import { ignoredBySimulation } from '../src/simulation/answer/ignored.ts';
 import { simulationNames } from '../src/simulation/answer/names.ts';
 import { reportOnSimulation, simulatePart } from '../src/simulation/answer/report.ts';
 import { simulationAnswerSchema, simulationRequestSchema } from '../src/simulation/answer/schema.ts';
@@ -71,5 +72,6 @@ export const runSimulation = defineTool({
   ],
   part: (part, { budget }) => simulatePart(part, budget),
   run: (request, context) => simulationNames(request) ?? reportOnSimulation(request, context),
+  ignored: ignoredBySimulation,
   brief: briefSimulation,
 });

@@ -11,12 +11,15 @@ import { renderHtmlPage, section, table } from './page/html-page.ts';
 import { FIGURE_STYLE, lanesFigure } from './page/lanes-figure.ts';
 import { LANES_SCRIPT } from './page/page-script.generated.ts';
 import { PAGE_EVENTS_MAX } from './page/scene.ts';
+import { VERDICT_STYLE, type VerdictBanner, verdictBanner } from './page/verdict-banner.ts';
 import { type ShownTrace, shownTrace, type TimeWindow } from './space-time/window.ts';
 import { spaceTimeLanes } from './space-time.ts';
 import { escapeXml } from './xml.ts';
 
 export interface SpaceTimePage {
   readonly title: string;
+  /** The verdict of the whole simulation, of which the page draws one run. */
+  readonly verdict?: VerdictBanner;
   readonly trace: DrawnTrace;
   /** The decisive moments, in order. */
   readonly timeline: readonly PageRow[];
@@ -42,6 +45,7 @@ export function renderSpaceTimePage(page: SpaceTimePage): string {
   const left = timelineLeftOut > 0 ? `<p>${grouped(timelineLeftOut)} minor events are left out.</p>` : '';
   const body = [
     `<h1>${escapeXml(title)}</h1>`,
+    ...(page.verdict === undefined ? [] : [verdictBanner(page.verdict)]),
     explanation === undefined ? '' : explanationSection(explanation),
     lanesFigure({
       scene: { kind: 'run', drawn: pictured(shownTrace(trace, window, PAGE_EVENTS_MAX)) },
@@ -60,7 +64,7 @@ export function renderSpaceTimePage(page: SpaceTimePage): string {
     section('Faults', faultTable(trace)),
     section('Repeat this run', `<pre><code>${escapeXml(reproduce)}</code></pre>`),
   ];
-  return renderHtmlPage({ title, style: FIGURE_STYLE, body, scripts: [LANES_SCRIPT] });
+  return renderHtmlPage({ title, style: `${FIGURE_STYLE}\n${VERDICT_STYLE}`, body, scripts: [LANES_SCRIPT] });
 }
 
 /** The state before a change is the largest part of a long run, and stands in no picture: only whether there was one. */

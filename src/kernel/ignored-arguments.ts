@@ -15,6 +15,10 @@ export interface IgnoredArgument {
 /** Whether the caller sent the argument at a dotted path, as opposed to the schema supplying its default. */
 export type IsGiven = (path: string) => boolean;
 
+export function ignoredIf(isIgnored: boolean, paths: readonly string[], reason: string): IgnoredArgument[] {
+  return isIgnored ? paths.map((path) => ({ path, reason })) : [];
+}
+
 /**
  * One sentence for each reason. A tool may list every argument that its mode ignores: those that the caller did not send
  * are dropped here, and of two entries for one path the first counts.

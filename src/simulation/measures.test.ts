@@ -8,6 +8,8 @@ function run(latencies: readonly number[], shape: Partial<RunSummary> = {}): Run
     seed: 1,
     broken: [],
     reached: [],
+    acknowledgedWrites: 1,
+    effectiveFaults: [],
     staleReads: 0,
     lostWrites: undefined,
     undecided: undefined,

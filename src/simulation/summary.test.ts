@@ -22,6 +22,7 @@ const RESULT: RunResult = {
   leaderlessUs: 0,
   elections: 0,
   failovers: [],
+  effectiveFaults: [],
   downForGood: 0,
   hash: '0000000000000000',
   exhausted: undefined,

@@ -21,6 +21,8 @@ export interface RunSummary {
   readonly seed: Seed;
   readonly broken: readonly BrokenProperty[];
   readonly reached: readonly string[];
+  readonly acknowledgedWrites: number;
+  readonly effectiveFaults: RunResult['effectiveFaults'];
   readonly staleReads: number;
   /** Acknowledged writes that were lost at the end; undefined where no property is about them. */
   readonly lostWrites: number | undefined;
@@ -52,6 +54,7 @@ export function summarizeRun(options: RunOptions, result: RunResult): RunSummary
   const history =
     options.definition.history(options.config) === 'linearizable' ? checkHistory(result, options.budget) : NO_HISTORY;
   const done = result.operations.filter(({ outcome }) => outcome === 'ok');
+  const writes = done.filter(({ isWrite }) => isWrite);
   const count = (outcome: Operation['outcome']): number =>
     result.operations.filter((operation) => operation.outcome === outcome).length;
   return {
@@ -62,11 +65,13 @@ export function summarizeRun(options: RunOptions, result: RunResult): RunSummary
       ...livenessOf(options, result),
     ],
     reached: result.reached,
+    acknowledgedWrites: writes.length,
+    effectiveFaults: result.effectiveFaults,
     staleReads: history.staleReads,
     lostWrites: result.lostWrites,
     undecided: history.undecided,
     latencyMs: histogramOf(done.map(latencyMs)),
-    writeLatencyMs: histogramOf(done.filter(({ isWrite }) => isWrite).map(latencyMs)),
+    writeLatencyMs: histogramOf(writes.map(latencyMs)),
     operations: { ok: done.length, failed: count('failed'), open: count('open'), shed: result.shed },
     durationMs: result.endUs / US_PER_MS,
     throughputPerSecond: result.endUs === 0 ? 0 : (done.length * 1000 * US_PER_MS) / result.endUs,

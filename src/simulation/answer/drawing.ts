@@ -8,6 +8,7 @@ import { renderSpaceTime } from '../../diagrams/space-time.ts';
 import { renderSpaceTimePage } from '../../diagrams/space-time-page.ts';
 import { defined } from '../../kernel/defined.ts';
 import { millisecondsText } from '../../kernel/time-text.ts';
+import type { Verdict } from '../../kernel/verdict.ts';
 import { single } from '../counterexample.ts';
 import { explainViolation } from '../explanation.ts';
 import { describeFault } from '../faults/describe-fault.ts';
@@ -31,6 +32,7 @@ const TOLD = {
 export function drawRun(
   shown: ShownRun,
   prepared: Prepared,
+  verdict: Verdict,
   { include, response_format: format }: Pick<SimulationToolRequest, 'include' | 'response_format'>,
 ): Drawing {
   const told = TOLD[format];
@@ -51,7 +53,11 @@ export function drawRun(
       page_html: only('page_html', () => {
         const { entries, leftOut } = timelineOf(trace);
         return renderSpaceTimePage({
-          ...{ title, trace, timeline: entries, timelineLeftOut: leftOut },
+          title,
+          verdict,
+          trace,
+          timeline: entries,
+          timelineLeftOut: leftOut,
           ...defined({ explanation: explainViolation(trace) }),
           reproduce: replayCommand(prepared, seed),
         });

@@ -4,6 +4,7 @@
  */
 import type { Budget, Progress } from '../../kernel/budget.ts';
 import { defined } from '../../kernel/defined.ts';
+import { withNotes } from '../../kernel/verdict.ts';
 import { remarkOn, systemNamed } from '../../systems/catalogue.ts';
 import type { Known } from '../../systems/system.ts';
 import { type Counterexample, reduceRun } from '../counterexample.ts';
@@ -18,9 +19,10 @@ import { gatherSimulationEvidence } from './evidence.ts';
 import { describeGivenStates } from './given-states.ts';
 import { countFinished, isCutShort, type JudgedProperty, judgeProperties } from './invariants.ts';
 import { metricsFields } from './metrics.ts';
-import { simulationRequestFrom } from './request.ts';
+import { simulationRequestFrom, withVariantFaults } from './request.ts';
 import type { SimulationReport, SimulationToolRequest } from './schema.ts';
 import { shownRun } from './shown-run.ts';
+import { simulationVerdict } from './verdict.ts';
 import { simulationAssumptions, simulationNextSteps, simulationReferences, simulationSummary } from './wording.ts';
 
 export interface SimulationContext {
@@ -37,27 +39,26 @@ export async function reportOnSimulation(
   input: SimulationToolRequest,
   context: SimulationContext,
 ): Promise<SimulationReport> {
-  const request = simulationRequestFrom(input);
-  const prepared = prepare(request);
-  const runs = await runAll(prepared, context);
+  const { prepared, runs, note } = await search(input, context);
+  const { request } = prepared;
   const invariants = judgeProperties(prepared, runs);
   const worst = firstBreach(runs);
   const example = worst === undefined ? undefined : reduceRun(request, worst.seed, worst.property, context.budget);
   const shown = shownRun(prepared, runs, example);
   const measures = measure(runs);
-  const drawing = drawRun(shown, prepared, input);
   const product = input.system === undefined ? undefined : systemNamed(input.system, 'replication');
   const findings: Findings = { prepared, runs, measures, invariants, example, product };
+  const summary = [simulationSummary(findings), remarkOn(input.system, input.settings, request.nodes)].join(' ').trim();
+  const verdict = withNotes(simulationVerdict(findings, summary), [note]);
   return {
-    summary: [simulationSummary(findings), remarkOn(input.system, input.settings, request.nodes)].join(' ').trim(),
-    verdict: overallVerdict(prepared.request, runs, invariants),
+    ...verdict,
     protocol: prepared.definition.title,
     nodes: [...prepared.names],
     runs_done: countFinished(runs),
     runs_broken: runs.filter(({ broken }) => broken.length > 0).length,
     invariants: invariants.map((each) => ({ ...defined({ ...each }) })),
     metrics: metricsFields(measures, shown),
-    ...drawing,
+    ...drawRun(shown, prepared, verdict, input),
     ...defined({
       counterexample: example === undefined ? undefined : counterexampleFields(example, prepared),
       given: describeGivenStates(prepared),
@@ -69,6 +70,25 @@ export async function reportOnSimulation(
     references: simulationReferences(prepared),
     next_steps: simulationNextSteps(findings),
   };
+}
+
+interface Search {
+  readonly prepared: Prepared;
+  readonly runs: readonly RunSummary[];
+  readonly note: string;
+}
+
+/** Runs the request as given, and again with the faults that its variant needs if the bug has not manifested. */
+async function search(input: SimulationToolRequest, context: SimulationContext): Promise<Search> {
+  const asked = prepare(simulationRequestFrom(input));
+  const first = { prepared: asked, runs: await runAll(asked, context), note: '' };
+  if (firstBreach(first.runs) !== undefined || isCutShort(asked.request, first.runs)) return first;
+  const request = withVariantFaults(input, asked.request);
+  if (request === undefined) return first;
+  const prepared = prepare(request);
+  const runs = await runAll(prepared, context);
+  const note = `Random faults did not trigger ${request.variant}, so these runs used the faults and timing that are known to.`;
+  return firstBreach(runs) === undefined ? first : { prepared, runs, note };
 }
 
 export interface Findings {
@@ -115,18 +135,6 @@ function firstBreach(runs: readonly RunSummary[]): { readonly seed: number; read
   const run = runs.find(({ broken }) => broken.length > 0);
   const property = run?.broken[0]?.property;
   return run === undefined || property === undefined ? undefined : { seed: run.seed, property };
-}
-
-function overallVerdict(
-  request: SimulationRequest,
-  runs: readonly RunSummary[],
-  invariants: readonly JudgedProperty[],
-): SimulationReport['verdict'] {
-  if (runs.some(({ broken }) => broken.length > 0)) return 'violated';
-  return isCutShort(request, runs) ||
-    invariants.some(({ verdict, kind }) => verdict === 'unknown' && kind !== 'sometimes')
-    ? 'unknown'
-    : 'holds';
 }
 
 function messagesExpected({ definition, config }: Prepared): string | undefined {

@@ -4,13 +4,14 @@
  */
 
 import { camelCased } from '../../kernel/camel-cased.ts';
-import { fail, renderReceived } from '../../kernel/failure.ts';
+import { attempt, fail, renderReceived } from '../../kernel/failure.ts';
 import { protocolNamed } from '../../protocols/catalogue.ts';
 import { configFrom } from '../../protocols/config-from.ts';
 import type { AnyDefinition } from '../../protocols/definition.ts';
 import type { WorkloadRequest } from '../../protocols/kit/conditions.ts';
 import { settingTexts } from '../../protocols/settings.ts';
 import { MISTAKE_SEARCHES } from '../mistake-search.ts';
+import { prepare } from '../prepare.ts';
 import { readReplayToken } from '../replay-token.ts';
 import { type SimulationRequest, STANDARD_NETWORK, STANDARD_RETRY, STANDARD_WORKLOAD } from '../request.ts';
 import { faultFrom } from './faults.ts';
@@ -54,15 +55,43 @@ export function simulationRequestFrom(given: SimulationToolRequest): SimulationR
  * A known mistake asked for by its name alone is looked for where it shows: with the nodes, network and faults under
  * which a search of a few hundred short runs finds it.
  */
-function knownSearch(input: SimulationToolRequest): SimulationRequest | undefined {
+export function knownSearch(input: SimulationToolRequest): SimulationRequest | undefined {
   const { protocol, variant, nodes, settings, scenario } = input;
   const more = [input.faults, input.network, input.workload, input.given_states];
   const saysMore = scenario !== 'swarm' || more.some((each) => each !== undefined);
   if (variant === undefined || saysMore || Object.keys(settings).length > 0) return undefined;
-  const found = MISTAKE_SEARCHES.find(
-    ({ request }) => request.protocol === protocol && request.variant === variant,
-  )?.request;
+  const found = searchFor(protocol, variant);
   return found === undefined || (nodes !== undefined && nodes !== found.nodes) ? undefined : found;
+}
+
+/**
+ * The second attempt for a variant that random faults did not trigger: the faults of its known search, on the caller's
+ * cluster. Undefined if the caller chose the faults, or if those of the search do not fit this cluster.
+ */
+export function withVariantFaults(
+  input: SimulationToolRequest,
+  asked: SimulationRequest,
+): SimulationRequest | undefined {
+  const known = searchFor(asked.protocol, asked.variant);
+  const isFixed = input.replay !== undefined || knownSearch(input) !== undefined;
+  if (known === undefined || isFixed || asked.scenario !== 'swarm') return undefined;
+  const request = {
+    ...asked,
+    scenario: known.scenario,
+    faults: known.faults,
+    runs: Math.max(asked.runs, known.runs),
+    durationMs: known.durationMs,
+    settleMs: known.settleMs,
+    diskWriteMaxMs: Math.max(asked.diskWriteMaxMs, known.diskWriteMaxMs),
+    settings: { ...known.settings, ...asked.settings },
+    network: input.network === undefined ? known.network : asked.network,
+    workload: input.workload === undefined ? known.workload : asked.workload,
+  };
+  return attempt(() => prepare(request)).ok ? request : undefined;
+}
+
+function searchFor(protocol: string | undefined, variant: string | undefined): SimulationRequest | undefined {
+  return MISTAKE_SEARCHES.find(({ request }) => request.protocol === protocol && request.variant === variant)?.request;
 }
 
 function nodeNames(

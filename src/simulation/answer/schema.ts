@@ -2,7 +2,9 @@
  * What `run_simulation` takes and gives.
  */
 import * as z from 'zod';
+import type { WithVerdict } from '../../kernel/verdict.ts';
 import {
+  basisFields,
   closingFields,
   reproduceField,
   responseFormatField,
@@ -38,7 +40,7 @@ const nodeNames = z.array(z.string().max(SETTINGS_LENGTH_MAX)).max(SIMULATED_NOD
 const faultSchema = z.strictObject({
   kind: z
     .enum(['partition', 'crash', 'pause', 'slow', 'slow-disk', 'clock', 'link', 'command'])
-    .describe('What fails. link: loss, duplication and delay on all links; command: an administrative command.'),
+    .describe('What fails. link: loss, duplication and reordering on all links; command: an administrative command.'),
   at_ms: milliseconds(DURATION_MS_MAX).describe('Start, in ms of virtual time, e.g. 2000.'),
   until_ms: milliseconds(DURATION_MS_MAX).optional().describe('End, e.g. 3000; a crash without one is permanent.'),
   nodes: nodeNames
@@ -53,7 +55,9 @@ const faultSchema = z.strictObject({
   torn_write: unlisted(
     z.boolean().default(false).describe('crash: the write in progress reaches the disk only in part.'),
   ),
-  delay_ms: milliseconds(DELAY_MS_MAX).default(0).describe('slow, slow-disk and link: added delay in ms, e.g. 200.'),
+  delay_ms: milliseconds(DELAY_MS_MAX)
+    .default(0)
+    .describe('slow, slow-disk: added delay in ms, e.g. 200; link: most for a reordered message.'),
   clock_rate: unlisted(
     z.number().min(0.01).max(100).default(1).describe('clock: speed of the clock, where 1 is correct, e.g. 0.5.'),
   ),
@@ -267,8 +271,9 @@ const metricsSchema = z.object({
 export const simulationReportSchema = z.object({
   summary: summaryField,
   verdict: verdictSchema.describe(
-    'Whether every property held in every run; unknown when runs or checks were cut short.',
+    'Whether every property held in every run; unknown if runs were cut short, no write was acknowledged, or a requested fault or bug had no effect.',
   ),
+  ...basisFields,
   protocol: z.string().describe('What was run.'),
   nodes: z.array(z.string()).describe('Names of all nodes.'),
   runs_done: count.describe('Finished runs.'),
@@ -356,4 +361,4 @@ export const simulationAnswerSchema = z.object({
 export type SimulationAnswer = z.output<typeof simulationAnswerSchema>;
 export type SimulationNames = Pick<z.input<typeof simulationAnswerSchema>, 'summary' | 'names'>;
 export type SimulationToolRequest = z.output<typeof simulationRequestSchema>;
-export type SimulationReport = Omit<z.input<typeof simulationReportSchema>, 'reproduce'>;
+export type SimulationReport = WithVerdict<Omit<z.input<typeof simulationReportSchema>, 'reproduce'>>;

@@ -33,6 +33,8 @@ export interface ClusterOptions {
 const NEVER = Number.POSITIVE_INFINITY;
 
 export class Cluster {
+  /** Disk writes that a slow-disk fault delayed. */
+  slowedWrites = 0;
   readonly states: State[] = [];
   readonly up: boolean[] = [];
   /** Steps that a node took, messages and requests to nodes that are down not counted. */
@@ -277,7 +279,9 @@ export class Cluster {
   private write(node: NodeIndex): void {
     const { writeMinMs, writeMaxMs } = this.options.disk;
     const drawnMs = writeMinMs + (this.diskDraws[node] as Prng).nextFloat() * (writeMaxMs - writeMinMs);
-    const doneUs = this.schedule.nowUs + Math.round(drawnMs * US_PER_MS + (this.diskDelayUs[node] as number));
+    const delayUs = this.diskDelayUs[node] as number;
+    if (delayUs > 0) this.slowedWrites += 1;
+    const doneUs = this.schedule.nowUs + Math.round(drawnMs * US_PER_MS + delayUs);
     const atUs = Math.max(doneUs, this.durableUs[node] as number);
     this.durableUs[node] = atUs;
     this.schedule.queue.push(atUs, EVENT.disk, node, this.incarnations[node] as number, undefined);

@@ -29,6 +29,8 @@ export class Network {
   sent = 0;
   lost = 0;
   bytes = 0;
+  /** Messages that a fault of each kind dropped, duplicated or delayed. */
+  readonly affected = { partition: 0, link: 0, slow: 0 };
   onSend: OnSend | undefined;
   /** Size of a message; undefined while nobody asks. */
   bytesOf: ((message: unknown) => number) | undefined;
@@ -86,14 +88,21 @@ export class Network {
     const delayUs = this.delay.sampleUs(from, to, this.delaysOf(link));
     if (mishaps.nextUint32() < this.lossThreshold) {
       this.lose(from, to, message, 'loss');
+      this.countMishap();
       return;
     }
     const lateUs = mishaps.nextUint32() < this.reorderingThreshold ? mishaps.nextFloat() * this.reorderingUs : 0;
+    if (lateUs > 0) this.countMishap();
     this.carry(link, from, to, message, delayUs + Math.round(lateUs));
     if (mishaps.nextUint32() < this.duplicationThreshold) {
       const laterUs = delayUs + Math.round(mishaps.nextFloat() * (delayUs + this.reorderingUs));
       this.carry(link, from, to, message, laterUs, true);
+      this.countMishap();
     }
+  }
+
+  private countMishap(): void {
+    if (this.linkFaults.length > 0) this.affected.link += 1;
   }
 
   /** Cuts the link, once more when it is cut already; `by` -1 undoes one cut. */
@@ -132,7 +141,9 @@ export class Network {
     isDuplicate = false,
   ): void {
     const { schedule, bytesPerMs } = this;
-    let arrivalUs = schedule.nowUs + delayUs + (this.slowUs[from] as number);
+    const slowUs = this.slowUs[from] as number;
+    if (slowUs > 0) this.affected.slow += 1;
+    let arrivalUs = schedule.nowUs + delayUs + slowUs;
     if (bytesPerMs !== undefined) arrivalUs += this.transmissionUs(link, message, bytesPerMs);
     if (this.isFifo) {
       arrivalUs = Math.max(arrivalUs, this.lastArrivalUs[link] as number);
@@ -153,6 +164,7 @@ export class Network {
 
   private lose(from: NodeIndex, to: NodeIndex, message: unknown, because: 'loss' | 'partition'): void {
     this.lost += 1;
+    if (because === 'partition') this.affected.partition += 1;
     this.onSend?.(from, to, message, undefined, because, false);
   }
 

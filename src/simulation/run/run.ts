@@ -48,6 +48,8 @@ export interface RunResult {
   readonly leaderlessUs: number;
   readonly elections: number;
   readonly failovers: readonly { readonly lostUs: number; readonly tookUs: number | undefined }[];
+  /** Kinds of faults that affected a node, a message or a disk write. */
+  readonly effectiveFaults: readonly Fault['kind'][];
   /** Nodes that crashed for good. */
   readonly downForGood: number;
   readonly hash: string;
@@ -81,6 +83,8 @@ class Run {
   private readonly leads: ((state: NodeState<unknown>) => boolean) | undefined;
   private readonly watch: Watch | undefined;
   private readonly stopsAtViolation: boolean;
+  /** Kinds of faults that took effect on a node; the network and the disks count the others. */
+  private readonly nodeFaults = new Set<Fault['kind']>();
   private events = 0;
   private isQuiet = false;
   private hasStarted = false;
@@ -169,6 +173,7 @@ class Run {
     if (response.status === 'redirect') return;
     const request = this.clients.requestOf(client, number) ?? this.adminRequestOf(client);
     if (request === undefined) return;
+    if (response.status === 'ok' && client >= this.options.clients.count) this.nodeFaults.add('command');
     const answer: Answered = { request, response, node };
     this.answered.push(answer);
     const known = this.monitors.violations.length;
@@ -290,6 +295,7 @@ class Run {
     if (fault.kind === 'crash' || fault.kind === 'pause' || fault.kind === 'partition') {
       for (const node of nodes) this.leadership.lost(nowUs, node);
     }
+    if (nodes.length > 0 && actsOnNodes(fault)) this.nodeFaults.add(fault.kind);
     // A crash of nodes that are down already is none.
     if (nodes.length > 0 || fault.kind === 'link') this.recordFault(fault, nodes);
   }
@@ -327,6 +333,12 @@ class Run {
     }
   }
 
+  private effectiveFaults(): Fault['kind'][] {
+    const counts = { ...this.network.affected, 'slow-disk': this.cluster.slowedWrites };
+    const kinds = Object.keys(counts) as (keyof typeof counts)[];
+    return [...this.nodeFaults, ...kinds.filter((kind) => counts[kind] > 0)];
+  }
+
   private result(isSpent: boolean): RunResult {
     const { schedule, options, network, leadership } = this;
     leadership.end(schedule.nowUs);
@@ -344,10 +356,16 @@ class Run {
       leaderlessUs: leadership.leaderlessUs,
       elections: leadership.elections,
       failovers: leadership.failovers,
+      effectiveFaults: this.effectiveFaults(),
       downForGood: this.cluster.up.filter((isUp) => !isUp).length,
       hash: this.hash.digest(),
       exhausted: isSpent ? options.budget.exhausted : undefined,
       trace: this.recorder?.trace(),
     };
   }
+}
+
+function actsOnNodes(fault: Fault): boolean {
+  if (fault.kind === 'clock') return fault.rate !== 1 || fault.jumpMs !== 0;
+  return fault.kind === 'crash' || fault.kind === 'pause';
 }

@@ -268,6 +268,7 @@ class ScheduledRun {
       leaderlessUs: leadership.leaderlessUs,
       elections: leadership.elections,
       failovers: leadership.failovers,
+      effectiveFaults: [],
       downForGood: cluster.up.filter((isUp) => !isUp).length,
       hash: this.hash.digest(),
       exhausted: isSpent ? options.budget.exhausted : undefined,
