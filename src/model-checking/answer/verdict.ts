@@ -97,7 +97,7 @@ function variantOf({ protocol, variant, faults }: ClusterRequest, { subject }: C
   };
 }
 
-/** A reference model selects its bug by a setting: the one in which the wrong and the right configuration differ. */
+/** A reference model selects its bug by the setting `mistake`, or by the one in which a recorded pair of configurations differs. */
 function modelBugOf(model: string, config: Readonly<Record<string, string>>): Shortfall | undefined {
   for (const { config: shared, wrong, right = {} } of modelNamed(model).mistakes ?? []) {
     const selecting = Object.entries(wrong).filter(([name, value]) => right[name] !== value);
@@ -108,14 +108,18 @@ function modelBugOf(model: string, config: Readonly<Record<string, string>>): Sh
       remedy: `use one that reaches it, with check_model ${call}`,
     };
   }
-  return undefined;
+  if ((config.mistake ?? 'none') === 'none') return undefined;
+  return {
+    missing: `The bug ${config.mistake} did not manifest in this configuration`,
+    remedy: 'choose a larger one',
+  };
 }
 
 /** Safety is trivial where no client gets an answer, or, without clients, where no `sometimes` property is reached. */
 function progressWasMade({ subject, explorer, request }: Check): Requirement {
   const remedy =
     request.subject.kind === 'protocol'
-      ? 'raise bounds.max_term, bounds.timeouts or bounds.late_steps, and check the operations'
+      ? 'raise bounds.max_term, bounds.timeouts or bounds.late_steps, and check the kinds of the operations'
       : 'choose a larger configuration';
   const guards = subject.system.properties
     .filter(({ kind, name }) => kind === 'sometimes' && subject.ownProperties.includes(name))
