@@ -56,6 +56,9 @@ export type Verdict = Constructed<'holds'> | Constructed<'violated'> | Construct
 /** `Report` with its verdict fields replaced by a constructed `Verdict`. */
 export type WithVerdict<Report> = Omit<Report, keyof Evidence | 'verdict'> & Verdict;
 
+/** The report of a tool that gives a verdict for some calls only. */
+export type WithOptionalVerdict<Report> = WithVerdict<Report> | (Report & { readonly verdict?: undefined });
+
 const SOMETHING_EXERCISED = {
   missing: 'Nothing was exercised',
   remedy: 'supply input that gives the check something to examine',
