@@ -1,11 +1,7 @@
-import type { BriefAnswer } from '../src/kernel/brief-answer.ts';
 import { defineTool } from '../src/registry/define-tool.ts';
 import { answerSpecification } from '../src/specifications/answer/answer-specification.ts';
-import {
-  type SpecificationAnswer,
-  specificationAnswerSchema,
-  specificationRequestSchema,
-} from '../src/specifications/answer/schema.ts';
+import { briefCounterexample } from '../src/specifications/answer/brief.ts';
+import { specificationAnswerSchema, specificationRequestSchema } from '../src/specifications/answer/schema.ts';
 
 const COUNTER = [
   '---- MODULE Counter ----',
@@ -69,19 +65,3 @@ export const checkSpecification = defineTool({
     next_steps: answer.next_steps,
   }),
 });
-
-type Counterexample = NonNullable<SpecificationAnswer['counterexample']>;
-
-/** A longer way is told by its actions, and by what the last step changes; the rest is in the concise answer. */
-const STEPS_TOLD_WHOLE = 12;
-
-function briefCounterexample({ steps, ...example }: Counterexample): BriefAnswer<Counterexample> {
-  return {
-    ...example,
-    steps: steps.map((step, index) =>
-      steps.length <= STEPS_TOLD_WHOLE || index === 0 || index === steps.length - 1
-        ? step
-        : { action: step.action, with: step.with },
-    ),
-  };
-}

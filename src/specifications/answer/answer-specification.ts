@@ -9,22 +9,18 @@ import type { Budget, Progress } from '../../kernel/budget.ts';
 import type { CheckpointStore, TextFiles } from '../../kernel/call-services.ts';
 import { defined } from '../../kernel/defined.ts';
 import { fail } from '../../kernel/failure.ts';
-import {
-  type CheckpointKind,
-  loadCheckpoint,
-  restored,
-  type Saved,
-  storeCheckpoint,
-} from '../../model-checking/answer/checkpoints.ts';
+import { withNotes } from '../../kernel/verdict.ts';
+import { restored } from '../../model-checking/answer/checkpoints.ts';
 import type { ByteReader } from '../../model-checking/explore/saved-bytes.ts';
 import { type Finding, SpecificationCheck } from '../check/check-specification.ts';
 import type { Counts } from '../check/search.ts';
 import type { TraceStep } from '../check/trace.ts';
 import { lanesOf, type TraceLanes } from '../check/trace-lanes.ts';
 import type { Problem } from '../syntax/problem.ts';
+import { LimitError } from '../values/meter.ts';
 import { evaluationError } from '../values/value-error.ts';
-import { type ReadSpecification, readSpecification } from './read-specification.ts';
-import { reportOf, reportOnProblems, reportOnReading } from './report.ts';
+import { begin, saveCheck } from './checkpoint.ts';
+import { reportOf, reportOnLimit, reportOnProblems, reportOnReading } from './report.ts';
 import type { SpecificationReport, SpecificationRequest } from './schema.ts';
 
 export interface SpecificationContext {
@@ -52,23 +48,30 @@ export async function answerSpecification(
     goesOnAfterBreach: input.full_space === true,
   };
   const explored = evaluating(() => {
-    const start = (saved?: ByteReader): SpecificationCheck => new SpecificationCheck(specification, limits, saved);
+    const start = (saved?: ByteReader): SpecificationCheck =>
+      new SpecificationCheck(specification, limits, saved, context.budget);
     const { check, note: restoringNote } = restored(start, from, 'check');
     return { check, restoringNote, outcome: check.run(context.budget, progressOf(check, input, context)) };
   });
+  if (explored instanceof LimitError) return reportOnLimit(specification, explored);
   if ('problem' in explored) return reportOnProblems([explored.problem]);
   const { check, restoringNote, outcome } = explored;
   const { checkpoint, note: savingNote } = await saveCheck(check, begun, context.checkpoints);
   const notes = [note, restoringNote, savingNote].filter((each) => each !== undefined);
   const report = reportOf(specification, check, outcome, { ...defined({ checkpoint }), notes });
-  return { ...report, ...drawingsOf(check, report, outcome.finding, input.include, context.showPage) };
+  const isNothingToDraw = input.include.length > 0 && (outcome.finding?.trace.length ?? 0) === 0;
+  return {
+    ...withNotes(report, isNothingToDraw ? ['There is no counterexample to draw.'] : []),
+    ...drawingsOf(check, report, outcome.finding, input.include, context.showPage),
+  };
 }
 
 /** What cannot be evaluated before any state was explored is wrong with the text. */
-function evaluating<Result extends object>(run: () => Result): Result | { readonly problem: Problem } {
+function evaluating<Result extends object>(run: () => Result): Result | LimitError | { readonly problem: Problem } {
   try {
     return run();
   } catch (error) {
+    if (error instanceof LimitError) return error;
     const { at, message } = evaluationError(error);
     if (at !== undefined) return { problem: { at, message } };
     return fail('input/invalid', {
@@ -134,61 +137,4 @@ function sequenceOf({ lanes, steps }: TraceLanes, told: readonly { readonly text
     return { kind: 'note', over: by === undefined ? all : [nameOf(by)], text };
   });
   return renderSequenceDiagram({ participants, steps: [...drawn, { kind: 'note', over: all, text: breach }] });
-}
-
-const KIND: CheckpointKind = { tool: 'check_specification', name: 'specification', format: 1 };
-
-interface Header {
-  readonly input: SpecificationRequest;
-  readonly read: ReadSpecification['read'];
-}
-
-interface Begun extends ReadSpecification {
-  /** With what the checkpoint knew already. */
-  readonly input: SpecificationRequest;
-  readonly from?: ByteReader;
-  /** Why it starts again. */
-  readonly note?: string;
-}
-
-/**
- * A check may go on in a later call. Its checkpoint has the call that began it, so that the next one need give no
- * more than the checkpoint; files are read anew. Where they, or the arguments, say something else by then, what was
- * explored is worth nothing: the check starts again, and says why.
- */
-async function begin(given: SpecificationRequest, files: TextFiles, store: CheckpointStore): Promise<Begun> {
-  if (given.continue === undefined) return { ...readSpecification(given, files), input: given };
-  const { header, from } = await loadCheckpoint(store, KIND, given.continue);
-  const { input: before, read: readBefore } = header as Header;
-  const input = continued(before, given);
-  const now = readSpecification(input, files);
-  const changed = [...new Set([...Object.keys(readBefore), ...Object.keys(now.read)])].filter(
-    (name) => readBefore[name] !== now.read[name],
-  );
-  if (changed.length === 0) return { ...now, input, from };
-  const have = changed.length === 1 && changed[0] !== 'arguments' ? 'has' : 'have';
-  return {
-    ...now,
-    input,
-    note: `${changed.join(', ')} ${have} changed since the checkpoint: the check started again.`,
-  };
-}
-
-/** What is given counts; limits are always those of this call. */
-function continued(before: SpecificationRequest, given: SpecificationRequest): SpecificationRequest {
-  const isNamed = given.specification !== undefined || given.path !== undefined;
-  const kept = isNamed ? { ...before, specification: undefined, path: undefined } : before;
-  return { ...kept, ...(defined(given) as SpecificationRequest) };
-}
-
-async function saveCheck(
-  check: SpecificationCheck,
-  { input, read, from }: Begun,
-  store: CheckpointStore,
-): Promise<Saved> {
-  if (!check.isUnfinished) return {};
-  // What must come true is judged in one go: it may need more time than this call had, from the same checkpoint.
-  if (!check.search.hasAdvanced) return from === undefined ? {} : defined({ checkpoint: input.continue });
-  const header: Header = { input: { ...input, continue: undefined }, read };
-  return storeCheckpoint(store, KIND, header, (into) => check.save(into));
 }

@@ -1,16 +1,14 @@
 /** The answer of `check_specification` in words: verdict, what broke and how, or what is wrong with the text. */
 import { defined } from '../../kernel/defined.ts';
-import { SPECIFICATION_MEMORY_MB_MAX, SPECIFICATION_STATES_MAX } from '../../kernel/limits.ts';
 import { unknown, withNotes } from '../../kernel/verdict.ts';
-import type { CheckOutcome, Finding, SpecificationCheck } from '../check/check-specification.ts';
-import type { SearchLimits } from '../check/search.ts';
+import type { CheckOutcome, Finding, SpecificationCheck, Stop } from '../check/check-specification.ts';
 import type { TraceStep } from '../check/trace.ts';
-import type { Machine } from '../compile/machine.ts';
 import type { Specification } from '../names/specification.ts';
 import type { Problem } from '../syntax/problem.ts';
 import { type Place, positionOf } from '../syntax/source.ts';
+import { adviceOn, adviceOnLimit } from './advice.ts';
 import type { SpecificationReport } from './schema.ts';
-import { QUOTED_MAX, quoted, sentence, verdictOf, warningNotes, warningText } from './summary.ts';
+import { QUOTED_MAX, quoted, sentence, stopText, verdictOf, warningNotes, warningText } from './summary.ts';
 
 const ERRORS_MAX = 20;
 
@@ -60,6 +58,19 @@ export function reportOnReading({
     ...NOTHING_CLAIMED,
     assumptions: warnings.map(warningText),
     next_steps: ['Call again without parse_only to check it.'],
+  };
+}
+
+/** A limit was reached while the specification was compiled, which evaluates some of its constants. */
+export function reportOnLimit({ warnings }: Specification, { limit, at }: Stop): SpecificationReport {
+  const stop = { limit, at, subject: 'the definitions and constants' };
+  const summary = `${stopText(stop)} No state was explored.`;
+  return {
+    ...withNotes(unknown({ ...NOTHING_EXERCISED, summary }), warningNotes(warnings)),
+    stopped_by: limit.reason,
+    ...NOTHING_CLAIMED,
+    assumptions: warnings.map(warningText),
+    next_steps: adviceOnLimit(stop),
   };
 }
 
@@ -154,71 +165,4 @@ function assumptionsOf({ checked, notes, warnings }: Specification): string[] {
       ? ['Liveness is checked only on behaviors that stay within the constraints.']
       : []),
   ];
-}
-
-/** What to do next: bound what grows without end, look at actions that never happen, ask for a property. */
-function adviceOn(
-  { checked, variables }: Specification,
-  { search, limits }: SpecificationCheck,
-  { verdict, counts, finding, neverFired, properties, reason }: CheckOutcome,
-  checkpoint: string | undefined,
-): readonly string[] {
-  const { machine, actions } = search.model;
-  const steps = secondValues(machine.repeated, finding?.kind === 'deadlock' ? actions : neverFired);
-  if (finding?.kind === 'deadlock') {
-    const open = properties.filter(({ status }) => status === 'unknown').map(({ name }) => name);
-    const rest = open.length === 0 ? '' : ` Then ${open.join(', ')} can be decided too.`;
-    steps.push(`If behaviours may end, set check_deadlock=false, or --no-deadlock on the command line.${rest}`);
-  }
-  if (finding?.kind === 'temporal' && search.model.behavior?.assumed.length === 0)
-    steps.push(
-      'Nothing obliges a step to be taken, so any may be put off forever. Demand it: "fair process" in PlusCal, or Spec == … /\\ WF_vars(Next).',
-    );
-  if (reason !== undefined && counts.distinct > 0) {
-    const { position, values } = search.mostVaried();
-    const name = variables[position]?.name ?? '';
-    steps.push(
-      `${name} has taken the most values, ${values}: bound it with smaller constants, or with constraints, e.g. on ${name}.`,
-    );
-    if (neverFired.length > 0 && counts.waiting > 0)
-      steps.push(
-        `Nothing is known of what follows ${neverFired.map((each) => each.name).join(', ')}: not reached so far.`,
-      );
-  }
-  if (checkpoint !== undefined) steps.push(goingOn(checkpoint, reason, limits));
-  else if (reason?.startsWith('time limit') === true)
-    steps.push('Or give it more time: time_limit_ms=45000, or `quorate spec FILE`, which may take an hour.');
-  if (neverFired.length > 0 && steps.length === 0 && verdict === 'holds')
-    steps.push(`Find out why ${neverFired.map(({ name }) => name).join(', ')} can never happen.`);
-  if (verdict === 'holds' && properties.length === 0 && checked.behavior !== undefined)
-    steps.push('Name what must hold: invariants=["TypeOK"].');
-  return steps;
-}
-
-/** Actions that are possible too seldom, or never, because they give a variable two values. */
-function secondValues(repeated: Machine['repeated'], actions: CheckOutcome['neverFired']): string[] {
-  const told = actions.flatMap(({ name, at }) => {
-    const second = repeated.find(
-      (each) => each.at.source === at.source && each.at.start >= at.start && each.at.end <= at.end,
-    );
-    if (second === undefined) return [];
-    const { variable, at: place } = second;
-    const { line } = positionOf(place);
-    return [
-      `${name} can only happen where two values of ${variable}' are equal: line ${line} gives the second. Keep one; several elements change at once in [${variable} EXCEPT ![a] = …, ![b] = …], all of them in [n \\in S |-> …].`,
-    ];
-  });
-  return [...new Set(told)];
-}
-
-function goingOn(checkpoint: string, reason: string | undefined, { statesMax, bytesMax }: SearchLimits): string {
-  const isOfStates = reason?.endsWith('states were reached') === true;
-  const isOfMemory = reason?.endsWith('MB were used') === true;
-  const more = {
-    ...(isOfStates && { max_states: Math.min(10 * statesMax, SPECIFICATION_STATES_MAX) }),
-    ...(isOfMemory && { max_memory_mb: Math.min(Math.round((2 * bytesMax) / 2 ** 20), SPECIFICATION_MEMORY_MB_MAX) }),
-    time_limit_ms: 45_000,
-  };
-  const call = `check_specification ${JSON.stringify({ continue: checkpoint, ...more })}`;
-  return `Or go on from here: ${call}; or for up to an hour, \`quorate spec FILE --continue CHECKPOINT\`.`;
 }

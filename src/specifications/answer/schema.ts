@@ -90,6 +90,7 @@ const stepSchema = z.object({
   changes: z
     .record(z.string(), z.string())
     .describe('The initial state, then only what changed, e.g. {"votes[n1]":"2"}.'),
+  times: count.optional().describe('In a brief answer: how many consecutive steps this entry stands for.'),
   alias: z.string().optional().describe('What ALIAS gives.'),
 });
 

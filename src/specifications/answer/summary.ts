@@ -1,6 +1,6 @@
 /** The verdict of `check_specification` and its summary. */
 import { type Exercised, holdsIfExercised, unknown, type Verdict, violated } from '../../kernel/verdict.ts';
-import type { CheckOutcome, Finding } from '../check/check-specification.ts';
+import type { CheckOutcome, Finding, Stop } from '../check/check-specification.ts';
 import type { Specification } from '../names/specification.ts';
 import type { Problem } from '../syntax/problem.ts';
 import { type Place, positionOf, textAt } from '../syntax/source.ts';
@@ -9,7 +9,7 @@ export const QUOTED_MAX = 300;
 const WARNINGS_MAX = 3;
 
 export function verdictOf(specification: Specification, outcome: CheckOutcome): Verdict {
-  const { finding, reason, isWhole, isSampled, requirements } = outcome;
+  const { finding, stop, isWhole, isSampled, requirements } = outcome;
   const evidence = {
     basis: isSampled ? 'sampled' : 'exhaustive',
     exercised: exercisedBy(specification, outcome),
@@ -20,12 +20,20 @@ export function verdictOf(specification: Specification, outcome: CheckOutcome): 
     const summary = `${sentence(findingText(finding))}${specification.checked.behavior === undefined ? '' : extent}`;
     return (finding.kind === 'error' ? unknown : violated)({ ...evidence, summary });
   }
-  if (reason !== undefined) {
+  if (stop !== undefined) {
     const reached = `${states} ${outcome.counts.distinct === 1 ? 'was' : 'were'} reached`;
-    const summary = `Undecided: ${reason}. ${reached}, without a violation${boundOf(specification, outcome)}.`;
+    const summary = `${stopText(stop)} ${reached}, and no violation was found so far${boundOf(specification, outcome)}.`;
     return unknown({ ...evidence, summary });
   }
   return holdsIfExercised({ ...evidence, summary: holdsText(specification, outcome), requires: requirements });
+}
+
+export function stopText({ limit, subject, at, largest }: Stop): string {
+  const during = subject === undefined ? '' : ` while evaluating ${shortened(subject)}`;
+  const place =
+    at === undefined ? '' : ` (${at.source.name}, line ${positionOf(at).line}, column ${positionOf(at).column})`;
+  const growth = largest === undefined ? '' : ` The variable ${largest.name} holds a value of size ${largest.size}.`;
+  return `Undecided: ${limit.reason}${during}${place}.${growth}`;
 }
 
 function exercisedBy({ assumptions }: Specification, { counts, properties }: CheckOutcome): Exercised {

@@ -52,7 +52,7 @@ function differenceOfFunctions(store: ValueStore, name: string, before: number, 
     return [[name, `(${pairs.join(' @@ ')}) @@ ${name}`]];
   }
   return told.flatMap(({ argument, text, was, is }) => {
-    const isField = name.endsWith(']') && store.isKind(argument, KIND.string) && /^"\w+"$/.test(text);
+    const isField = name.endsWith(']') && store.isKind(argument, KIND.string) && /^"[\d_]*[A-Za-z]\w*"$/.test(text);
     return changesOf(store, isField ? `${name}.${store.nameOf(argument)}` : `${name}[${text}]`, was, is);
   });
 }

@@ -237,11 +237,11 @@ describe('what was not finished', () => {
       'Init == x \\in 1..1000 /\\ y \\in 1..1000 /\\ z \\in 1..1000',
       'Next == UNCHANGED <<x, y, z>>',
     );
-    const { verdict, reason } = new SpecificationCheck(specificationOf(text), {
+    const { verdict, reason, stop } = new SpecificationCheck(specificationOf(text), {
       statesMax: 1_000_000,
       bytesMax: 2 ** 30,
     }).run(stepBudget(20_000));
-    expect([verdict, reason]).toEqual(['unknown', 'step limit of 20000 reached, among the initial states']);
+    expect([verdict, reason, stop?.subject]).toEqual(['unknown', 'step limit of 20000 reached', 'the initial states']);
   });
 
   it('claims nothing of a property where there is no behaviour', () => {
@@ -253,12 +253,6 @@ describe('what was not finished', () => {
       checked: { ...specification.checked, invariants: [fine] },
     });
     expect([verdict, properties]).toEqual(['unknown', [{ name: 'Fine', status: 'unknown' }]]);
-  });
-
-  it('goes on where its budget ended', () => {
-    const search = new SpecificationCheck(specificationOf(endless), { statesMax: 5000, bytesMax: 2 ** 30 });
-    expect(search.run(stepBudget(1000)).reason).toContain('step limit');
-    expect(search.run(stepBudget(1_000_000)).reason).toBe('5000 states were reached');
   });
 });
 

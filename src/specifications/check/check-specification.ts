@@ -9,9 +9,11 @@ import type { ByteReader, ByteWriter } from '../../model-checking/explore/saved-
 import { withFrozenRegisters } from '../compile/registers.ts';
 import type { Specification } from '../names/specification.ts';
 import type { Place } from '../syntax/source.ts';
+import { LimitError, located } from '../values/meter.ts';
 import { evaluationError, type ValueError } from '../values/value-error.ts';
 import { partOf } from './formula-parts.ts';
-import { judgeTemporal, type TemporalResult } from './liveness.ts';
+import { type LargeVariable, largestVariable } from './largest-variable.ts';
+import { LivenessCheck } from './liveness.ts';
 import { compileAssumptions, compileTraced, INITIAL, NO_STATE_SCOPE } from './model.ts';
 import { brokenConjunct, testOf } from './properties.ts';
 import { type Breach, type Counts, Search, type SearchLimits } from './search.ts';
@@ -47,6 +49,11 @@ export interface Finding {
   readonly backTo?: number;
 }
 
+/** A limit, and the evaluation that it interrupted if that was a long one. */
+export interface Stop extends Pick<LimitError, 'limit' | 'at' | 'subject'> {
+  readonly largest?: LargeVariable | undefined;
+}
+
 export interface CheckOutcome {
   readonly verdict: VerdictStatus;
   readonly counts: Counts;
@@ -57,6 +64,8 @@ export interface CheckOutcome {
   readonly neverFired: readonly { readonly name: string; readonly at: Place }[];
   readonly finding?: Finding;
   /** The limit that ended the check early. */
+  readonly stop?: Stop;
+  /** The same as text. */
   readonly reason?: string;
   /** A finished check without a finding is `holds` only if these are met. */
   readonly requirements: Requirements;
@@ -69,65 +78,63 @@ export class SpecificationCheck {
   private readonly specification: Specification;
   readonly limits: SearchLimits;
   private finding: Finding | undefined;
-  private temporal: readonly TemporalResult[] | undefined;
-  private reason: string | undefined;
+  private readonly liveness: LivenessCheck;
+  private stop: Stop | undefined;
 
-  /** `saved` by a check of the same specification; limits may have been others. */
-  constructor(specification: Specification, limits: SearchLimits, saved?: ByteReader) {
+  /**
+   * `saved` by a check of the same specification; limits may have been others. Compiling evaluates constants, so it
+   * spends `budget` and may throw a `LimitError`.
+   */
+  constructor(specification: Specification, limits: SearchLimits, saved?: ByteReader, budget?: Budget) {
     this.specification = specification;
     this.limits = limits;
-    this.search = new Search(specification, limits, saved);
+    this.search = new Search(specification, limits, saved, budget);
+    this.liveness = new LivenessCheck(this.search);
   }
 
   /** Whether a limit ended it. */
   get isUnfinished(): boolean {
-    return this.finding === undefined && this.reason !== undefined;
+    return this.finding === undefined && this.stop !== undefined;
   }
 
   save(into: ByteWriter): void {
     this.search.save(into);
   }
 
-  /** Goes on until it is done or the budget is. */
+  /** Runs once, until it is done or reaches a limit. A check restored from `save` continues from there. */
   run(budget: Budget, onProgress?: (counts: Counts) => void): CheckOutcome {
-    this.reason = undefined;
-    this.finding ??= this.brokenAssumption();
-    if (this.finding === undefined && !this.search.run(budget, onProgress)) this.reason = budget.exhausted;
-    const { ending, breach } = this.search;
-    if (ending?.kind === 'limit') this.reason = ending.reason;
-    if (breach !== undefined) this.finding ??= this.findingOf(breach);
-    if (ending?.kind === 'exhausted' && this.finding === undefined)
-      try {
-        this.judgeWhole(budget);
-      } catch (error) {
-        this.finding = { ...errorFinding(error), subject: 'A temporal formula' };
-      }
+    const { search, liveness } = this;
+    try {
+      search.model.machine.store.meter.limited(budget, this.limits.bytesMax, () => this.checkAll(onProgress));
+    } catch (error) {
+      if (error instanceof LimitError) {
+        const { limit, at, subject } = error;
+        this.stop = { limit, at, subject, largest: largestVariable(search) };
+      } else this.finding = { ...errorFinding(error), subject: 'A temporal formula' };
+    }
+    // Counterexamples are built outside the limits, so that a violation found at the last moment is not lost.
+    if (search.breach !== undefined) this.finding = this.findingOf(search.breach);
+    const lasso = withFrozenRegisters(search.model.machine, () => liveness.counterexample());
+    if (lasso !== undefined) this.finding = { kind: 'temporal', ...lasso };
     return this.outcome;
   }
 
-  private judgeWhole(budget: Budget): void {
-    this.temporal = withFrozenRegisters(this.search.model.machine, () =>
-      judgeTemporal(this.search, this.limits, budget),
-    );
-    const broken = this.temporal.find((result) => result.status === 'violated');
-    if (broken?.status === 'violated') {
-      const { property, trace, backTo } = broken;
-      this.finding = { kind: 'temporal', property, trace, backTo };
-      return;
-    }
-    const unknown = this.temporal.find((result) => result.status === 'unknown');
-    if (unknown?.status === 'unknown') this.reason = unknown.reason;
-    this.finding = this.brokenPostcondition();
+  private checkAll(onProgress?: (counts: Counts) => void): void {
+    const { search, liveness } = this;
+    this.finding = this.brokenAssumption();
+    if (this.finding !== undefined) return;
+    search.run(onProgress);
+    if (search.breach !== undefined) return;
+    withFrozenRegisters(search.model.machine, () => liveness.run());
+    if (liveness.results.every(({ status }) => status !== 'violated')) this.finding = this.brokenPostcondition();
   }
 
   private brokenAssumption(): Finding | undefined {
     const { model } = this.search;
     for (const [index, holds] of compileAssumptions(model).entries()) {
       const { name, body } = this.specification.assumptions[index] as Specification['assumptions'][number];
-      const finding = judged('assumption', holds, body.at);
-      if (finding?.kind === 'error')
-        return { ...finding, subject: `The assumption${name === undefined ? '' : ` ${name}`}` };
-      if (finding !== undefined) return { ...finding, ...defined({ property: name }) };
+      const finding = judged('assumption', name, holds, body.at);
+      if (finding !== undefined) return finding;
     }
     return undefined;
   }
@@ -138,9 +145,8 @@ export class SpecificationCheck {
     const { machine } = this.search.model;
     const { distinct, generated, depth, waiting } = this.search.counts;
     Object.assign(machine.measures, { distinct, generated, diameter: depth, level: depth, queue: waiting });
-    const finding = judged('postcondition', testOf(machine, partOf(postcondition), NO_STATE_SCOPE), postcondition.at);
-    if (finding?.kind === 'error') return { ...finding, subject: `The postcondition ${postcondition.name}` };
-    return finding === undefined ? undefined : { ...finding, property: postcondition.name };
+    const holds = testOf(machine, partOf(postcondition), NO_STATE_SCOPE);
+    return judged('postcondition', postcondition.name, holds, postcondition.at);
   }
 
   private findingOf(breach: Breach): Finding {
@@ -164,22 +170,21 @@ export class SpecificationCheck {
   }
 
   private get outcome(): CheckOutcome {
-    const { finding, reason, search } = this;
-    const requirements = requirementsOf(search, this.temporal ?? []);
-    const isDone =
-      search.ending?.kind === 'exhausted' && reason === undefined && requirements.every(({ isMet }) => isMet);
+    const { finding, stop, search } = this;
+    const requirements = requirementsOf(search, this.liveness.results);
+    const isDone = search.ending === 'exhausted' && stop === undefined && requirements.every(({ isMet }) => isMet);
     const isBroken = finding !== undefined && finding.kind !== 'error';
     const verdict = isBroken ? 'violated' : isDone && finding === undefined ? 'holds' : 'unknown';
     return {
       verdict,
       counts: search.counts,
-      isWhole: search.ending?.kind === 'exhausted',
+      isWhole: search.ending === 'exhausted',
       requirements,
       isSampled: search.model.machine.isSampled,
       properties: this.properties,
       neverFired: this.neverFired,
       ...(finding === undefined ? {} : { finding }),
-      ...(reason === undefined || finding !== undefined ? {} : { reason }),
+      ...(stop === undefined || finding !== undefined ? {} : { stop, reason: stop.limit.reason }),
     };
   }
 
@@ -191,9 +196,9 @@ export class SpecificationCheck {
   /** A property may have safety and liveness conjuncts; it holds only if all of them were checked to the end. */
   private statusOf(name: string): VerdictStatus {
     const { broken, ending, initialStates, model } = this.search;
-    const results = (this.temporal ?? []).filter(({ property }) => property === name);
+    const results = this.liveness.results.filter(({ property }) => property === name);
     if (broken.has(name) || results.some(({ status }) => status === 'violated')) return 'violated';
-    if (ending?.kind !== 'exhausted' || initialStates === 0) return 'unknown';
+    if (ending !== 'exhausted' || initialStates === 0) return 'unknown';
     const conjuncts = model.properties.temporal.filter((each) => each.name === name);
     return results.filter(({ status }) => status === 'holds').length === conjuncts.length ? 'holds' : 'unknown';
   }
@@ -211,12 +216,14 @@ export class SpecificationCheck {
   }
 }
 
-function judged(kind: Finding['kind'], holds: () => boolean, at: Place): Finding | undefined {
+/** Checks an assumption or the postcondition. */
+function judged(kind: Finding['kind'], name: string | undefined, holds: () => boolean, at: Place): Finding | undefined {
+  const named = name === undefined ? kind : `${kind} ${name}`;
   try {
-    return holds() ? undefined : { kind, at, trace: [] };
+    return holds() ? undefined : { kind, at, trace: [], ...defined({ property: name }) };
   } catch (error) {
-    const finding = errorFinding(error);
-    return { ...finding, at: finding.at ?? at };
+    const finding = errorFinding(located(error, at, `the ${named}`));
+    return { ...finding, at: finding.at ?? at, subject: `The ${named}` };
   }
 }
 

@@ -1,205 +1,162 @@
 /**
- * Temporal properties: one is violated by a behaviour that is fair and of which its negation is true. Such a behaviour
- * ends in a loop, which lies in a strongly connected part of the product of the steps and the automaton of the negation.
- * There no promise may be put off forever, and fair actions must be taken or be disabled; what spoils strong fairness is
- * cut out, and the rest is searched again (E. Emerson, C.-L. Lei, "Modalities for Model Checking", 1987).
+ * Checks the liveness properties once all states are known. A property is violated by a behavior that satisfies the
+ * fairness conditions and the negation of the property. That formula is split into cases (`acceptance.ts`); a case has
+ * a behavior if the product of the step graph and its automaton has an accepting loop (`accepting-loops.ts`).
  */
-import type { Budget } from '../../kernel/budget.ts';
-import { componentsOf } from '../../model-checking/liveness/components.ts';
-import { type Demand, loopThrough, type Taken, walk } from '../../model-checking/liveness/lasso.ts';
-import { type Automaton, automatonOf } from './automaton.ts';
-import { open } from './formula-parts.ts';
+import { located, type Meter } from '../values/meter.ts';
+import { type Acceptance, type Case, casesOf } from './acceptance.ts';
+import { type AcceptingRegion, type Condition, type Lasso, LoopSearch } from './accepting-loops.ts';
+import { Automaton } from './automaton.ts';
+import { conjunctsOf, open, type Part } from './formula-parts.ts';
 import { Product } from './product.ts';
-import type { Search, SearchLimits } from './search.ts';
+import type { Search } from './search.ts';
 import { StepGraph } from './step-graph.ts';
-import { type FairAction, type Formula, FormulaReader } from './temporal-formula.ts';
+import { type Formula, FormulaReader } from './temporal-formula.ts';
 import { stepsThrough, type TraceStep } from './trace.ts';
 
-export interface Loop {
-  /** States from an initial one on, then those that repeat forever; the last leads to the first of them again. */
-  readonly stem: readonly number[];
-  readonly loop: readonly number[];
+/** The result for one liveness conjunct of a property. */
+export interface TemporalResult {
+  readonly property: string;
+  /** `vacuous`: no fair behavior exists, so it would be true whatever it says. */
+  readonly status: 'holds' | 'violated' | 'vacuous';
 }
 
-/** A fair behaviour that the automaton accepts, or that there is none. */
-function findFairLoop(
-  graph: StepGraph,
-  automaton: Automaton,
-  fair: readonly FairAction[],
-  budget: Budget,
-): Loop | 'none' | 'unfinished' {
-  const product = new Product(graph, automaton, budget);
-  if (!product.isComplete) return 'unfinished';
-  const roots = Array.from({ length: product.initialNodes }, (_, node) => node);
-  const search = new LoopSearch(product, fair);
-  const traps: Trap[] = [];
-  for (const component of componentsOf(product, roots, () => true)) {
-    const trap = search.fairPartOf(component);
-    if (trap !== undefined) traps.push(trap);
-    if (budget.spend(component.length)) continue;
-    if (traps.length === 0) return 'unfinished';
-    break;
-  }
-  return traps.length === 0 ? 'none' : search.loopIn(traps);
+export interface TemporalCounterexample {
+  readonly property: string;
+  readonly trace: readonly TraceStep[];
+  /** The step of the trace that follows the last one, forever. */
+  readonly backTo: number;
 }
 
-/** Nodes of a component. */
-interface Members extends Iterable<number> {
-  has(node: number): boolean;
+/** The accepting regions of a product, of which there is at least one. */
+interface Witness {
+  readonly loops: LoopSearch;
+  readonly regions: AcceptingRegion[];
 }
 
-/** Some step must stay inside at all. */
-const ANY_STEP: Demand = () => true;
+/** Setting up a product, in units of the meter. */
+const WORK_PER_CASE = 2 ** 14;
 
-interface Trap {
-  readonly members: Members;
-  readonly demands: readonly Demand[];
-}
+export class LivenessCheck {
+  /** The conjuncts that were decided, also if a limit ended the check. */
+  readonly results: TemporalResult[] = [];
+  private readonly search: Search;
+  private readonly meter: Meter;
+  private violation: (Witness & { readonly property: string; readonly graph: StepGraph }) | undefined;
 
-class LoopSearch {
-  private readonly product: Product;
-  /** Promises kept and, for each weakly fair action, taken or disabled. */
-  private readonly demands: readonly Demand[];
-  private readonly strong: readonly { readonly taken: Demand; readonly enabled: Demand }[];
-
-  constructor(product: Product, fair: readonly FairAction[]) {
-    const { graph, automaton } = product;
-    this.product = product;
-    const isTrue =
-      (atom: number, wanted: boolean): Demand =>
-      (node, edge) =>
-        graph.isTrue(atom, product.stateOf(node), product.stepOf(edge)) === wanted;
-    const promises = automaton.promises.map(
-      (promise): Demand =>
-        (node, edge) =>
-          !product.putsOff(node, edge, promise),
-    );
-    const weak = fair
-      .filter(({ isStrong }) => !isStrong)
-      .map(({ taken, enabled }): Demand => {
-        const [isTaken, isDisabled] = [isTrue(taken, true), isTrue(enabled, false)];
-        return (node, edge) => isTaken(node, edge) || isDisabled(node, edge);
-      });
-    this.demands = [...promises, ...weak];
-    this.strong = fair
-      .filter(({ isStrong }) => isStrong)
-      .map(({ taken, enabled }) => ({ taken: isTrue(taken, true), enabled: isTrue(enabled, true) }));
+  constructor(search: Search) {
+    this.search = search;
+    this.meter = search.model.machine.store.meter;
   }
 
-  fairPartOf(component: readonly number[]): Trap | undefined {
-    const { product } = this;
-    const [only] = component;
-    // Most components are one node.
-    const members: Members =
-      component.length === 1
-        ? { has: (node) => node === only, [Symbol.iterator]: () => component.values() }
-        : new Set(component);
-    if (!this.isMet(members, ANY_STEP)) return undefined;
-    for (const demand of this.demands) if (!this.isMet(members, demand)) return undefined;
-    const demands = [...this.demands];
-    for (const { taken, enabled } of this.strong) {
-      if (this.isMet(members, taken)) demands.push(taken);
-      else if (this.isMet(members, enabled)) {
-        // It must stay disabled from some time on: only without the states where it is enabled can a run stay here.
-        const isRest = (node: number): boolean => members.has(node) && !enabled(node, product.firstEdge(node));
-        for (const part of componentsOf(product, component.filter(isRest), isRest)) {
-          const found = this.fairPartOf(part);
-          if (found !== undefined) return found;
-        }
-        return undefined;
-      }
-    }
-    return { members, demands: [...demands, ANY_STEP] };
-  }
-
-  private isMet(members: Members, demand: Demand): boolean {
-    const { product } = this;
-    for (const node of members)
-      for (let edge = product.firstEdge(node); edge < product.firstEdge(node + 1); edge++)
-        if (members.has(product.target(edge)) && demand(node, edge)) return true;
-    return false;
-  }
-
-  /** A shortest way into a trap, and a loop there that meets every demand. */
-  loopIn(traps: readonly Trap[]): Loop {
-    const { product } = this;
-    // By node: the number of its trap, from 1.
-    const trapOf = new Uint32Array(product.count);
-    for (const [index, { members }] of traps.entries()) for (const node of members) trapOf[node] = index + 1;
-    const starts = Array.from({ length: product.initialNodes }, (_, node) => node);
-    const first = starts.find((node) => trapOf[node] !== 0);
-    const isEntry: Demand = (_, edge) => trapOf[product.target(edge)] !== 0;
-    const stem = first === undefined ? walk(product, starts, () => true, isEntry) : [];
-    const start = first ?? product.target((stem.at(-1) as Taken).edge);
-    const { members, demands } = traps[(trapOf[start] as number) - 1] as Trap;
-    const isInside = (node: number): boolean => members.has(node);
-    const loop = loopThrough(product, isInside, start, demands, (taken, demand) => this.isMetBeside(taken, demand));
-    const statesOf = (way: readonly Taken[]): number[] => way.map(({ state }) => product.stateOf(state));
-    return { stem: statesOf(stem), loop: statesOf(loop) };
-  }
-
-  /** Of a loop, the states are told: any step from one to the next may be the one that was taken. */
-  private isMetBeside({ state, edge: taken }: Taken, demand: Demand): boolean {
-    const { product } = this;
-    for (let edge = product.firstEdge(state); edge < product.firstEdge(state + 1); edge++)
-      if (product.target(edge) === product.target(taken) && demand(state, edge)) return true;
-    return false;
-  }
-}
-
-export type TemporalResult =
-  /** `vacuous`: no fair behavior exists, so every liveness property is true. */
-  | { readonly property: string; readonly status: 'holds' | 'vacuous' }
-  | { readonly property: string; readonly status: 'unknown'; readonly reason: string }
-  | {
-      readonly property: string;
-      readonly status: 'violated';
-      readonly trace: readonly TraceStep[];
-      /** The step of the trace that follows the last one, again and again. */
-      readonly backTo: number;
-    };
-
-/** Judges the properties that speak of whole behaviours, after all states were found. */
-export function judgeTemporal(search: Search, limits: SearchLimits, budget: Budget): readonly TemporalResult[] {
-  const { machine, step, behavior, properties } = search.model;
-  const { temporal } = properties;
-  if (temporal.length === 0 || behavior === undefined) return [];
-  const reader = new FormulaReader(machine, step);
-  const fair: FairAction[] = [];
-  const assumed: Formula[] = [];
-  for (const part of behavior.assumed) {
-    const opened = open(machine, part, step);
-    if (opened.expression.kind === 'fairness') fair.push(reader.fairAction(opened, opened.expression));
-    else assumed.push(reader.read(part, true));
-  }
-  const negations = temporal.map(({ part }) => reader.read(part, false));
-  const graph = new StepGraph(search, reader.atoms);
-  const isComplete = graph.build(limits, budget);
-  let fairBehavior: ReturnType<typeof findFairLoop> | undefined;
-  return temporal.map(({ name }, index): TemporalResult => {
-    if (!isComplete)
-      return {
+  /** Throws a `LimitError` at a limit. */
+  run(): void {
+    const { search, meter } = this;
+    const { machine, step, behavior, properties } = search.model;
+    if (properties.temporal.length === 0 || behavior === undefined) return;
+    let subject = 'the liveness properties';
+    try {
+      const reader = new FormulaReader(machine, step);
+      const graph = new StepGraph(search, reader.atoms);
+      const assumed = behavior.assumed.map((part) => reader.read(part, true));
+      const asked = properties.temporal.map(({ name, part }) => ({
         property: name,
-        status: 'unknown',
-        reason: budget.exhausted ?? 'the graph of all steps exceeds a limit',
-      };
-    const negation: Formula = { kind: 'and', parts: [negations[index] as Formula, ...assumed] };
-    const found = findFairLoop(graph, automatonOf(negation), fair, budget);
-    if (found === 'none') {
-      fairBehavior ??= findFairLoop(graph, automatonOf({ kind: 'and', parts: assumed }), fair, budget);
-      if (fairBehavior !== 'unfinished')
-        return { property: name, status: fairBehavior === 'none' ? 'vacuous' : 'holds' };
+        negation: reader.read(part, false),
+        premises: this.fairnessPremisesOf(part).map((premise) => reader.read(premise, true)),
+      }));
+      meter.track(graph);
+      graph.build();
+      let hasFairBehavior = assumed.length === 0;
+      for (const { property, negation, premises } of asked) {
+        subject = `the property ${property}`;
+        if (this.isViolated(graph, property, [negation, ...assumed])) continue;
+        const isExercised =
+          (hasFairBehavior && premises.length === 0) || this.hasBehavior(graph, [...premises, ...assumed]);
+        hasFairBehavior ||= isExercised;
+        this.results.push({ property, status: isExercised ? 'holds' : 'vacuous' });
+      }
+    } catch (error) {
+      throw located(error, undefined, subject);
     }
-    if (typeof found === 'string')
-      return { property: name, status: 'unknown', reason: budget.exhausted ?? 'it took too long' };
-    const { stem, loop } = withoutPauses(found);
+  }
+
+  /** A behavior that violates the first violated property. */
+  counterexample(): TemporalCounterexample | undefined {
+    if (this.violation === undefined) return undefined;
+    const { property, graph, loops, regions } = this.violation;
+    const { stem, loop } = withoutStuttering(loops.lassoInto(regions));
     const states = [...stem, ...loop].map((state) => graph.wordsOf(state));
-    return { property: name, status: 'violated', trace: stepsThrough(search, states), backTo: stem.length };
-  });
+    return { property, trace: stepsThrough(this.search, states), backTo: stem.length };
+  }
+
+  /** The WF and SF conditions in the premise of `Fairness => P`: they can be as unsatisfiable as those of Spec. */
+  private fairnessPremisesOf(part: Part): readonly Part[] {
+    const { machine, step } = this.search.model;
+    const opened = open(machine, part, step);
+    const { expression } = opened;
+    if (expression.kind !== 'binary' || expression.operator !== '=>') return [];
+    const premises = conjunctsOf(machine, { ...opened, expression: expression.left }, step);
+    return premises.filter((premise) => premise.expression.kind === 'fairness');
+  }
+
+  private isViolated(graph: StepGraph, property: string, formulas: readonly Formula[]): boolean {
+    const regions: AcceptingRegion[] = [];
+    for (const { loops, region } of this.acceptingRegions(graph, formulas)) {
+      if (regions.length === 0) this.results.push({ property, status: 'violated' });
+      this.violation ??= { property, graph, loops, regions };
+      if (this.violation.regions !== regions) return true;
+      // The remaining regions only serve to find the shortest counterexample.
+      regions.push(region);
+    }
+    return regions.length > 0;
+  }
+
+  private hasBehavior(graph: StepGraph, formulas: readonly Formula[]): boolean {
+    for (const _ of this.acceptingRegions(graph, formulas)) return true;
+    return false;
+  }
+
+  /** The accepting regions of the first case that has any. */
+  private *acceptingRegions(
+    graph: StepGraph,
+    formulas: readonly Formula[],
+  ): Generator<{ readonly loops: LoopSearch; readonly region: AcceptingRegion }> {
+    const { meter } = this;
+    for (const each of casesOf({ kind: 'and', parts: formulas })) {
+      meter.spend(WORK_PER_CASE);
+      const automaton = new Automaton(each.others, meter);
+      const product = new Product(graph, automaton);
+      let isFound = false;
+      meter.track(product);
+      try {
+        product.build(meter);
+        const loops = new LoopSearch(product, meter);
+        for (const region of loops.acceptingRegions(conditionOf(each, automaton, product))) {
+          isFound = true;
+          yield { loops, region };
+        }
+      } finally {
+        meter.release(product);
+      }
+      if (isFound) return;
+    }
+  }
 }
 
-/** Steps in which nothing changes say nothing, unless nothing ever changes again. */
-function withoutPauses({ stem, loop }: Loop): Loop {
+/** Eventualities come first: they are cheap to test and rule out most components before ENABLED is evaluated. */
+function conditionOf({ conditions }: Case, { eventualities }: Automaton, product: Product): Condition {
+  const onEdges = (condition: Acceptance<Formula>): Condition =>
+    'parts' in condition
+      ? { kind: condition.kind, parts: condition.parts.map(onEdges) }
+      : { kind: condition.kind, predicate: (node, edge) => product.satisfies(condition.predicate, node, edge) };
+  const fulfilled = eventualities.map(
+    (eventuality): Condition => ({ kind: 'some', predicate: (_, edge) => !product.postpones(edge, eventuality) }),
+  );
+  return { kind: 'and', parts: [...fulfilled, ...conditions.map(onEdges)] };
+}
+
+/** Removes stuttering steps, unless the behavior ends by stuttering forever. */
+function withoutStuttering({ stem, loop }: Lasso): Lasso {
   const turns = loop.filter((state, index) => state !== loop[(index + 1) % loop.length]);
   const around = turns.length === 0 ? loop.slice(0, 1) : turns;
   const way = [...stem, ...around.slice(0, 1)];

@@ -43,9 +43,12 @@ export interface Model {
 
 export const NO_STATE_SCOPE: Scope = { names: undefined, current: -1, next: -1, open: undefined };
 
-export function compileModel(specification: Specification, onStep: OnStep): Model {
-  const { variables, appearance } = specification;
-  const machine = new Machine(variables, appearance);
+export function compileModel(
+  specification: Specification,
+  onStep: OnStep,
+  machine: Machine = new Machine(specification.variables, specification.appearance),
+): Model {
+  const { variables } = specification;
   const current = machine.allocate(variables.length);
   const next = machine.allocate(variables.length);
   try {

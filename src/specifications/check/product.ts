@@ -1,48 +1,54 @@
 /**
- * The steps of a specification and the transitions of an automaton, taken together: a run here is a behaviour of which
- * the automaton's formula is true, as long as no promise is put off forever.
+ * The product of the step graph and an automaton. An infinite path in it is a behavior that satisfies the automaton's
+ * formulas, unless it postpones an eventuality forever.
  */
-import type { Budget } from '../../kernel/budget.ts';
 import { GrowingWords } from '../../model-checking/explore/growing-words.ts';
-import type { Automaton } from './automaton.ts';
+import { ExactSet } from '../../model-checking/explore/state-set.ts';
+import type { Meter } from '../values/meter.ts';
+import type { Automaton, Transition } from './automaton.ts';
 import type { StepGraph } from './step-graph.ts';
+import type { Formula } from './temporal-formula.ts';
+
+/** An edge of the product, in units of the meter. */
+export const WORK_PER_EDGE = 8;
 
 export class Product {
-  readonly graph: StepGraph;
-  readonly automaton: Automaton;
-  /** By node, its state and the state of the automaton. */
-  private readonly states = new GrowingWords();
-  private readonly phases = new GrowingWords();
-  private readonly numbers = new Map<number, number>();
+  readonly initialNodes: number;
+  private readonly graph: StepGraph;
+  private readonly automaton: Automaton;
+  /** Pairs of a state of the specification and a state of the automaton. */
+  private readonly nodes = new ExactSet(2);
+  private readonly pair = new Int32Array(2);
   private readonly firstEdges = new GrowingWords();
   private readonly targets = new GrowingWords();
   /** By edge, the step of the graph and the transition of the automaton. */
   private readonly steps = new GrowingWords();
-  private readonly choices = new GrowingWords();
-  readonly initialNodes: number;
-  /** Whether there was time for all of it. */
-  readonly isComplete: boolean;
+  private readonly transitions = new GrowingWords();
 
-  constructor(graph: StepGraph, automaton: Automaton, budget: Budget) {
+  constructor(graph: StepGraph, automaton: Automaton) {
     this.graph = graph;
     this.automaton = automaton;
     for (let state = 0; state < graph.initialStates; state++) this.nodeOf(state, 0);
     this.initialNodes = this.count;
-    let node = 0;
-    for (let edges = 0; node < this.count && budget.spend(this.targets.length - edges + 1); node++) {
-      edges = this.targets.length;
-      this.addEdges(node);
-    }
-    this.isComplete = node === this.count;
+  }
+
+  /** Throws a `LimitError` at a limit. */
+  build(meter: Meter): void {
+    for (let node = 0; node < this.count; node++) this.addEdges(node, meter);
     this.firstEdges.push(this.targets.length);
   }
 
   get count(): number {
-    return this.states.length;
+    return this.nodes.count;
+  }
+
+  get bytes(): number {
+    const { nodes, firstEdges, targets, steps, transitions, automaton } = this;
+    return nodes.bytes + firstEdges.bytes + targets.bytes + steps.bytes + transitions.bytes + automaton.bytes;
   }
 
   stateOf(node: number): number {
-    return this.states.at(node);
+    return this.wordOf(node, 0);
   }
 
   firstEdge(node: number): number {
@@ -53,39 +59,46 @@ export class Product {
     return this.targets.at(edge);
   }
 
-  stepOf(edge: number): number {
-    return this.steps.at(edge);
+  postpones(edge: number, eventuality: bigint): boolean {
+    const { postponed } = this.automaton.transitions[this.transitions.at(edge)] as Transition;
+    return (postponed & eventuality) !== 0n;
   }
 
-  putsOff(node: number, edge: number, promise: number): boolean {
-    const transitions = this.automaton.transitions[this.phases.at(node)];
-    return transitions?.[this.choices.at(edge)]?.putOff.has(promise) === true;
+  /** Evaluates a formula without temporal operators on an edge that leaves `node`. */
+  satisfies(formula: Formula, node: number, edge: number): boolean {
+    if (formula.kind === 'literal')
+      return this.graph.isTrue(formula.atom, this.stateOf(node), this.steps.at(edge)) === formula.isTrue;
+    const { kind, parts } = formula as Extract<Formula, { kind: 'and' | 'or' }>;
+    const isTrue = (part: Formula): boolean => this.satisfies(part, node, edge);
+    return kind === 'and' ? parts.every(isTrue) : parts.some(isTrue);
+  }
+
+  private wordOf(node: number, word: number): number {
+    return this.nodes.chunkOf(node)[this.nodes.offsetOf(node) + word] as number;
   }
 
   private nodeOf(state: number, phase: number): number {
-    const key = state * this.automaton.transitions.length + phase;
-    const known = this.numbers.get(key);
-    if (known !== undefined) return known;
-    const node = this.states.length;
-    this.numbers.set(key, node);
-    this.states.push(state);
-    this.phases.push(phase);
-    return node;
+    const { nodes, pair } = this;
+    pair[0] = state;
+    pair[1] = phase;
+    const known = nodes.find(pair, 0);
+    return known >= 0 ? known : nodes.insert(pair, 0);
   }
 
-  private addEdges(node: number): void {
-    const { graph, automaton, targets, steps, choices } = this;
-    const state = this.states.at(node);
-    const transitions = automaton.transitions[this.phases.at(node)] ?? [];
+  private addEdges(node: number, meter: Meter): void {
+    const { graph, automaton, targets, steps, transitions } = this;
+    const state = this.stateOf(node);
+    const phase = this.wordOf(node, 1);
     this.firstEdges.push(targets.length);
-    for (let step = graph.firstStep(state); step < graph.firstStep(state + 1); step++)
-      for (const [choice, { literals, target }] of transitions.entries()) {
-        let fits = true;
-        for (const [atom, isTrue] of literals) fits &&= graph.isTrue(atom, state, step) === isTrue;
-        if (!fits) continue;
+    for (let step = graph.firstStep(state); step < graph.firstStep(state + 1); step++) {
+      const allowed = automaton.transitionsFrom(phase, (atom) => graph.isTrue(atom, state, step));
+      meter.spend(WORK_PER_EDGE * (allowed.length + 1));
+      for (const transition of allowed) {
+        const { target } = automaton.transitions[transition] as Transition;
         targets.push(this.nodeOf(graph.target(step), target));
         steps.push(step);
-        choices.push(choice);
+        transitions.push(transition);
       }
+    }
   }
 }

@@ -11,12 +11,14 @@ import { entering } from '../compile/references.ts';
 import type { Specification } from '../names/specification.ts';
 import { nameOf } from '../syntax/parse-expression.ts';
 import type { Place } from '../syntax/source.ts';
+import type { Definition } from '../syntax/syntax-tree.ts';
 import { renderValue } from '../values/render-value.ts';
 import { bodyOf, conjunctsOf, isTemporal, type Part, partOf, predicateConjuncts } from './formula-parts.ts';
 
 export interface StateProperty {
   /** The name that the configuration gives. */
   readonly name: string;
+  readonly at: Place;
   readonly part: Part;
   /** Of an invariant, or what []P asks for in a PROPERTY. */
   readonly holds: Test;
@@ -44,21 +46,22 @@ export function propertiesOf(
     initial: [],
     temporal: [],
   };
-  const judged = (name: string, part: Part, scope: Scope): StateProperty => ({
+  const judged = ({ name, at }: Definition, part: Part, scope: Scope): StateProperty => ({
     name,
+    at,
     part,
     holds: testOf(machine, part, scope),
   });
-  for (const definition of invariants) found.invariants.push(judged(definition.name, partOf(definition), made));
+  for (const definition of invariants) found.invariants.push(judged(definition, partOf(definition), made));
   for (const definition of properties) {
     const { name } = definition;
     for (const part of conjunctsOf(machine, partOf(definition), made)) {
       const { expression } = part;
       const inner = expression.kind === 'unary' && expression.operator === '[]' ? expression.operand : undefined;
-      if (!isTemporal(expression)) found.initial.push(judged(name, part, made));
-      else if (inner?.kind === 'step') found.steps.push(judged(name, { ...part, expression: inner }, step));
+      if (!isTemporal(expression)) found.initial.push(judged(definition, part, made));
+      else if (inner?.kind === 'step') found.steps.push(judged(definition, { ...part, expression: inner }, step));
       else if (inner !== undefined && !isTemporal(inner))
-        found.invariants.push(judged(name, { ...part, expression: inner }, made));
+        found.invariants.push(judged(definition, { ...part, expression: inner }, made));
       else found.temporal.push({ name, part });
     }
   }

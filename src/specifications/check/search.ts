@@ -10,9 +10,11 @@ import { GrowingWords } from '../../model-checking/explore/growing-words.ts';
 import { type ByteReader, type ByteWriter, failForeign } from '../../model-checking/explore/saved-bytes.ts';
 import { ExactSet } from '../../model-checking/explore/state-set.ts';
 import { AssertionError } from '../compile/built-in.ts';
-import type { Test } from '../compile/machine.ts';
+import { Machine, type Test } from '../compile/machine.ts';
 import type { Specification } from '../names/specification.ts';
+import { LimitError, located, WORK_PER_STEP } from '../values/meter.ts';
 import { evaluationError, type ValueError } from '../values/value-error.ts';
+import type { StoreSize } from '../values/value-store.ts';
 import { compileModel, INITIAL, type Model } from './model.ts';
 import type { OnStep } from './next-steps.ts';
 import type { StateProperty } from './properties.ts';
@@ -37,10 +39,7 @@ export interface Breach {
   readonly made: Int32Array | undefined;
 }
 
-export type SearchEnding =
-  | { readonly kind: 'exhausted' }
-  | { readonly kind: 'breach' }
-  | { readonly kind: 'limit'; readonly reason: string };
+export type SearchEnding = 'exhausted' | 'breach' | 'limit';
 
 export interface SearchLimits {
   readonly statesMax: number;
@@ -78,27 +77,33 @@ export class Search {
   /** Of each level that was begun, its `levelEnd`. */
   private readonly levelEnds: number[] = [];
   private successors = 0;
-  /** Distinct and generated when the last state was fully explored: a checkpoint has nothing of one that was not. */
-  private settled = { distinct: 0, generated: 0 };
-  /** States that were explored before this began. */
-  private readonly exploredBefore: number = 0;
-  private budget: Budget | undefined;
-  /** Of `generated`, what was charged to the budget. */
-  private paid = 0;
-  private hasBegun = false;
+  /** The search after the last fully explored state: a checkpoint has nothing of an evaluation that was interrupted. */
+  private readonly settled = { distinct: 0, generated: 0, work: 0 };
+  private readonly settledStore: StoreSize = { words: 0, names: 0 };
+  private settledRegisters: readonly (readonly [number, number])[] = [];
+  /** States that were explored before this search began; -1 unless it was restored. */
+  private readonly exploredBefore: number = -1;
   /** A complete state is being judged; else a step is being made. */
   private isJudging = false;
   private onStep: OnStep = (action) => this.meet(action);
 
-  /** `saved` by a search of the same specification; limits may have been others. */
-  constructor(specification: Specification, limits: SearchLimits, saved?: ByteReader) {
+  /**
+   * `saved` by a search of the same specification; limits may have been others. Compiling evaluates constants, so it
+   * spends `budget` and may throw a `LimitError`.
+   */
+  constructor(specification: Specification, limits: SearchLimits, saved?: ByteReader, budget?: Budget) {
     this.limits = limits;
-    this.model = compileModel(specification, (action) => this.onStep(action));
-    const { machine, view, representative, actions } = this.model;
+    const machine = new Machine(specification.variables, specification.appearance);
+    const { meter } = machine.store;
+    this.model = meter.limited(budget, limits.bytesMax, () =>
+      compileModel(specification, (action) => this.onStep(action), machine),
+    );
+    const { view, representative, actions } = this.model;
     this.width = machine.variables.length;
     this.keys = new ExactSet(view === undefined ? this.width : 1);
     this.key = new Int32Array(this.width);
     if (view !== undefined || representative !== undefined) this.originals = new GrowingWords();
+    for (const each of [this.keys, this.originals, this.parents]) if (each !== undefined) meter.track(each);
     for (const _ of actions) this.taken.push(0);
     if (saved === undefined) return;
     this.restore(saved);
@@ -107,14 +112,22 @@ export class Search {
 
   /** Whether another search could go on from here, and would be further than this one was at its beginning. */
   get hasAdvanced(): boolean {
-    return this.ending?.kind !== 'breach' && this.explored > this.exploredBefore;
+    return this.ending !== 'breach' && this.hasInitialStates && this.explored > this.exploredBefore;
+  }
+
+  get isRestored(): boolean {
+    return this.exploredBefore >= 0;
+  }
+
+  private get hasInitialStates(): boolean {
+    return this.levelEnds.length > 0;
   }
 
   save(into: ByteWriter): void {
     const { settled, explored, levelEnds, taken, depth, parents, model } = this;
-    model.machine.store.save(into);
-    into.json([...model.machine.registers]);
-    into.json({ ...settled, explored, depth, levelEnds, taken });
+    model.machine.store.save(into, this.settledStore);
+    into.json(this.settledRegisters);
+    into.json({ distinct: settled.distinct, generated: settled.generated, explored, depth, levelEnds, taken });
     // Neighbours are alike: most words are those of the state before.
     const [before, state] = [new Int32Array(this.width), new Int32Array(this.width)];
     for (let number = 0; number < settled.distinct && !into.isFull; number++) {
@@ -140,62 +153,68 @@ export class Search {
       while (number === levelEnds[machine.measures.level]) machine.measures.level += 1;
       if (!this.insert(number - from.number())) failForeign();
     }
-    this.hasBegun = true;
     this.initialStates = levelEnds[0] as number;
     this.levelEnds.push(...levelEnds);
     this.levelEnd = levelEnds.at(-1) as number;
     this.taken.splice(0, taken.length, ...taken);
     this.generated = generated;
-    this.paid = generated;
     this.explored = explored;
     this.depth = depth;
     this.settle();
   }
 
   get counts(): Counts {
-    const { keys, originals, parents, model, generated, depth } = this;
-    const bytes = keys.bytes + (originals?.bytes ?? 0) + parents.bytes + model.machine.store.bytes;
+    const { keys, model, generated, depth } = this;
+    const { bytes } = model.machine.store.meter;
     return { distinct: keys.count, generated, depth, waiting: keys.count - this.explored, bytes };
   }
 
-  /** Explores until it ends or the budget does; returns whether it ended. Each successor costs a step. */
-  run(budget: Budget, onProgress?: (counts: Counts) => void): boolean {
-    this.budget = budget;
-    if (!this.hasBegun) {
-      this.hasBegun = true;
-      this.guarded(() => this.model.makeInitialStates());
-      this.initialStates = this.keys.count;
-      this.endLevel();
-      this.depth = this.keys.count === 0 ? 0 : 1;
-      this.settle();
+  /**
+   * Explores until every state is explored or a property is violated. A limit ends the search with a `LimitError`; it
+   * can then be saved, but not run again. Each successor costs a step of the budget.
+   */
+  run(onProgress?: (counts: Counts) => void): void {
+    try {
+      if (!this.hasInitialStates) this.findInitialStates();
+      while (this.ending === undefined) {
+        if (this.explored === this.keys.count) this.ending = 'exhausted';
+        else this.exploreNext();
+        if (this.explored % STATES_PER_LOOK !== 0 || this.ending !== undefined) continue;
+        this.requireRoom(this.keys.count);
+        onProgress?.(this.counts);
+      }
+    } catch (error) {
+      if (error instanceof LimitError) this.interrupt(error);
+      throw error;
     }
-    while (this.ending === undefined) {
-      if (this.explored === this.keys.count) this.ending = { kind: 'exhausted' };
-      else this.exploreNext();
-      if (this.explored % STATES_PER_LOOK !== 0 || this.ending !== undefined) continue;
-      this.look();
-      onProgress?.(this.counts);
-      if (!this.pay()) return this.ending !== undefined;
-    }
-    return true;
   }
 
-  /** Whether the budget lasts for what was made since it was last asked. */
-  private pay(): boolean {
-    const cost = this.generated - this.paid + 1;
-    this.paid = this.generated;
-    return this.budget?.spend(cost) !== false;
+  private findInitialStates(): void {
+    this.guarded(() => this.model.makeInitialStates());
+    this.initialStates = this.keys.count;
+    this.endLevel();
+    this.depth = this.keys.count === 0 ? 0 : 1;
+    this.settle();
   }
 
-  /** One state may have successors without end, and there may be initial states without end. */
-  private isOverdue(): boolean {
-    this.look();
-    if (this.ending === undefined && !this.pay())
-      this.ending = {
-        kind: 'limit',
-        reason: `${this.budget?.exhausted}, ${this.levelEnd === 0 ? 'among the initial states' : 'among the successors of one state'}`,
-      };
-    return this.ending !== undefined;
+  /** Names the place only where one state took long: otherwise the limit fell on an arbitrary expression. */
+  private interrupt(error: LimitError): void {
+    const { machine, behavior } = this.model;
+    this.ending = 'limit';
+    if (this.hasInitialStates && machine.store.meter.work - this.settled.work < SLOW_STATE_WORK) {
+      error.at = undefined;
+      error.subject = undefined;
+    } else if (this.successors >= SUCCESSORS_PER_LOOK) {
+      error.at = (this.hasInitialStates ? behavior?.next : behavior?.init[0])?.expression.at;
+      error.subject = this.hasInitialStates ? 'the successors of one state' : 'the initial states';
+    } else if (this.hasInitialStates) located(error, behavior?.next.expression.at, 'the next-state relation');
+    else located(error, behavior?.init[0]?.expression.at, 'the initial predicate');
+  }
+
+  /** Throws a `LimitError` if `states` reach the limit on states. */
+  requireRoom(states: number): void {
+    const { statesMax } = this.limits;
+    if (states >= statesMax) throw new LimitError({ kind: 'states', reason: `${statesMax} states were reached` });
   }
 
   /** The words of a state. */
@@ -224,9 +243,13 @@ export class Search {
   isWithin(action: number): boolean {
     const { constraints, stepConstraints, machine } = this.model;
     machine.measures.level += 1;
-    const isWithin = allHold(constraints);
-    machine.measures.level -= 1;
-    return isWithin && (action === INITIAL || allHold(stepConstraints));
+    try {
+      const isWithin = allHold(constraints);
+      machine.measures.level -= 1;
+      return isWithin && (action === INITIAL || allHold(stepConstraints));
+    } catch (error) {
+      throw located(error, undefined, 'a constraint');
+    }
   }
 
   /** Makes the successors of a state once more, for somebody else; `onStep` returns true when it has seen enough. */
@@ -259,17 +282,13 @@ export class Search {
     for (let word = 0; word < width; word++) into[at + word] = chunk[from + word] as number;
   }
 
-  private look(): void {
-    const { distinct, bytes } = this.counts;
-    const { statesMax, bytesMax } = this.limits;
-    if (distinct >= statesMax) this.ending = { kind: 'limit', reason: `${statesMax} states were reached` };
-    else if (bytes >= bytesMax)
-      this.ending = { kind: 'limit', reason: `${Math.round(bytesMax / 2 ** 20)} MB were used` };
-  }
-
   private settle(): void {
+    const { store, registers } = this.model.machine;
     this.settled.distinct = this.keys.count;
     this.settled.generated = this.generated;
+    this.settled.work = store.meter.work;
+    store.measure(this.settledStore);
+    if (registers.size > 0) this.settledRegisters = [...registers];
   }
 
   private endLevel(): void {
@@ -287,7 +306,6 @@ export class Search {
     model.machine.measures.level = this.depth;
     this.successors = 0;
     this.guarded(() => model.makeNextStates());
-    if (this.ending?.kind === 'limit') return;
     this.explored += 1;
     this.settle();
     if (this.successors === 0 && this.ending === undefined && model.specification.checked.checkDeadlock)
@@ -315,6 +333,7 @@ export class Search {
   private meet(action: number): boolean {
     const { model } = this;
     const { weight } = model.machine;
+    model.machine.store.meter.spend(WORK_PER_STEP);
     this.isJudging = true;
     this.generated += 1;
     this.successors += 1;
@@ -327,7 +346,9 @@ export class Search {
     // The other ways to the same successor come right after.
     this.generated += weight - 1;
     this.isJudging = false;
-    return this.successors % SUCCESSORS_PER_LOOK === 0 && this.isOverdue();
+    // One state may have an unbounded number of successors, and so may the initial predicate.
+    if (this.successors % SUCCESSORS_PER_LOOK === 0) this.requireRoom(this.keys.count);
+    return false;
   }
 
   private dueProperties(action: number): readonly StateProperty[] {
@@ -377,7 +398,11 @@ export class Search {
   private findBroken(kind: Breach['kind'], properties: readonly StateProperty[]): boolean {
     for (let index = 0; index < properties.length; index++) {
       const property = properties[index] as StateProperty;
-      if (property.holds()) continue;
+      try {
+        if (property.holds()) continue;
+      } catch (error) {
+        throw located(error, property.at, `the ${kind === 'invariant' ? kind : 'property'} ${property.name}`);
+      }
       this.meetBreach(kind, property, undefined, this.stateLeft);
       if (this.ending !== undefined) return true;
     }
@@ -395,8 +420,9 @@ export class Search {
     this.breach ??= { kind, property, error, from, made };
     if (property !== undefined) this.broken.add(property.name);
     if (this.limits.goesOnAfterBreach === true && error === undefined) return;
-    if (made !== undefined && from !== NO_STATE) this.depth += 1;
-    this.ending = { kind: 'breach' };
+    // As in TLC, the depth is that of the deepest state found, which may be on the next level already.
+    if (from !== NO_STATE && (made !== undefined || this.keys.count > this.levelEnd)) this.depth += 1;
+    this.ending = 'breach';
   }
 }
 
@@ -411,6 +437,8 @@ interface SavedCounts {
 
 const STATES_PER_LOOK = 64;
 const SUCCESSORS_PER_LOOK = 4096;
+/** A few milliseconds. */
+const SLOW_STATE_WORK = 2 ** 18;
 const VARIED_SAMPLE = 50_000;
 
 function allHold(tests: readonly Test[]): boolean {

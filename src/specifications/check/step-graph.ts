@@ -3,10 +3,10 @@
  * is judged on. Each state can also stay as it is, since a specification always allows that. Successors outside the
  * constraints are left out, as TLC does.
  */
-import type { Budget } from '../../kernel/budget.ts';
 import { GrowingWords } from '../../model-checking/explore/growing-words.ts';
 import { ExactSet } from '../../model-checking/explore/state-set.ts';
-import type { Search, SearchLimits } from './search.ts';
+import { WORK_PER_STEP } from '../values/meter.ts';
+import type { Search } from './search.ts';
 import type { Atom } from './temporal-formula.ts';
 
 export class StepGraph {
@@ -17,6 +17,7 @@ export class StepGraph {
    */
   private readonly all: ExactSet | undefined;
   private readonly search: Search;
+  private readonly searched: number;
   private readonly atoms: readonly Atom[];
   private readonly firstSteps = new GrowingWords();
   private readonly targets = new GrowingWords();
@@ -27,18 +28,21 @@ export class StepGraph {
   private readonly made: GrowingWords | undefined;
   /** By atom, then by state or step: 0 where it was not asked for yet, else 1 for false and 2 for true. */
   private readonly truth: (Uint8Array | undefined)[] = [];
+  private truthBytes = 0;
 
   constructor(search: Search, atoms: readonly Atom[]) {
     this.search = search;
+    this.searched = search.counts.distinct;
     this.atoms = atoms;
     const { representative, view, machine } = search.model;
     if (view !== undefined) this.made = new GrowingWords();
     else if (representative !== undefined) this.all = new ExactSet(machine.variables.length);
   }
 
-  /** Whether the whole graph was built. */
-  build(limits: SearchLimits, budget: Budget): boolean {
-    const { search, firstSteps, targets } = this;
+  /** Throws a `LimitError` at a limit. */
+  build(): void {
+    const { search, firstSteps, targets, all } = this;
+    const { meter } = search.model.machine.store;
     this.findInitialStates();
     for (let state = 0; state < this.count; state++) {
       firstSteps.push(targets.length);
@@ -47,14 +51,14 @@ export class StepGraph {
       search.model.machine.slots.set(words, search.model.next);
       this.addStep(state, seen);
       search.revisit(words, (action) => {
+        meter.spend(WORK_PER_STEP);
         if (search.isWithin(action)) this.addStep(this.numberOfMade(), seen);
         return false;
       });
-      const isTooLarge = this.count > limits.statesMax || this.bytes > limits.bytesMax;
-      if (isTooLarge || !budget.spend(seen.size + 1)) return false;
+      meter.spend(WORK_PER_STEP);
+      if (all !== undefined) search.requireRoom(all.count);
     }
     firstSteps.push(targets.length);
-    return true;
   }
 
   private findInitialStates(): void {
@@ -70,11 +74,12 @@ export class StepGraph {
   }
 
   private get count(): number {
-    return this.all?.count ?? this.search.counts.distinct;
+    return this.all?.count ?? this.searched;
   }
 
   get bytes(): number {
-    return (this.all?.bytes ?? 0) + (this.made?.bytes ?? 0) + this.targets.bytes + this.firstSteps.bytes;
+    const { all, made, targets, firstSteps, truthBytes } = this;
+    return (all?.bytes ?? 0) + (made?.bytes ?? 0) + targets.bytes + firstSteps.bytes + truthBytes;
   }
 
   wordsOf(state: number): Int32Array {
@@ -94,10 +99,15 @@ export class StepGraph {
   /** Evaluated when first asked for: most atoms matter only in the few loops that may break a property. */
   isTrue(atom: number, state: number, step: number): boolean {
     const { isOfStep, holds } = this.atoms[atom] as Atom;
-    const known = this.truth[atom] ?? new Uint8Array(isOfStep ? this.targets.length : this.count);
-    this.truth[atom] = known;
+    let known = this.truth[atom];
+    if (known === undefined) {
+      known = new Uint8Array(isOfStep ? this.targets.length : this.count);
+      this.truth[atom] = known;
+      this.truthBytes += known.length;
+    }
     const place = isOfStep ? step : state;
     if (known[place] === 0) {
+      this.search.model.machine.store.meter.spend(WORK_PER_STEP);
       this.load(state, this.search.model.current);
       if (isOfStep) this.loadMade(step);
       known[place] = holds() ? 2 : 1;

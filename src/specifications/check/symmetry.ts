@@ -4,6 +4,7 @@
  */
 import type { Machine } from '../compile/machine.ts';
 import { valueAt } from '../values/functions.ts';
+import { WORK_PER_STEP } from '../values/meter.ts';
 import { argumentAt, partAt } from '../values/order.ts';
 import { requireFinite } from '../values/sets.ts';
 import { FIRST_REFERENCE, KIND, type ValueStore } from '../values/value-store.ts';
@@ -17,6 +18,7 @@ export function symmetryOf({ store, variables }: Machine, permutations: number):
   const width = variables.length;
   const candidate = new Int32Array(width);
   return (words, from, into) => {
+    store.meter.spend(renamings.length);
     for (let word = 0; word < width; word++) into[word] = words[from + word] as number;
     for (const renaming of renamings) {
       let order = 0;
@@ -42,6 +44,7 @@ function groupOf(store: ValueStore, permutations: number): readonly Mapping[] {
   const group = new Map([[keyOf(identity), identity]]);
   for (const element of group.values())
     for (const generator of generators) {
+      store.meter.spend(WORK_PER_STEP);
       const product: Mapping = new Map(
         moved.map((value) => {
           const first = element.get(value) ?? value;

@@ -20,13 +20,6 @@ export interface Atom {
   readonly isOfStep: boolean;
 }
 
-/** Fairness that is assumed: an action that is enabled for good, or again and again, is taken again and again. */
-export interface FairAction {
-  readonly isStrong: boolean;
-  readonly enabled: number;
-  readonly taken: number;
-}
-
 export class FormulaReader {
   readonly atoms: Atom[] = [];
   private readonly machine: Machine;
@@ -87,22 +80,19 @@ export class FormulaReader {
 
   /** WF: infinitely often disabled or taken. SF: only finitely often enabled, or infinitely often taken. */
   private fairness(part: Part, fairness: ExpressionOf<'fairness'>, isTrue: boolean): Formula {
-    const { isStrong, enabled, taken } = this.fairAction(part, fairness);
+    const { action, subscript, strong, at, instanceVariables } = fairness;
+    const changing: Expression = { kind: 'step', changing: true, action, subscript, at };
+    const enabled = this.atom({
+      ...part,
+      expression: { kind: 'unary', operator: 'ENABLED', operand: changing, at, instanceVariables },
+    });
+    const taken = this.atom({ ...part, expression: changing });
     const disabled: Formula = { kind: 'literal', atom: enabled, isTrue: !isTrue };
     const isTaken: Formula = { kind: 'literal', atom: taken, isTrue };
     const again = (of: Formula): Formula => lasting('always', isTrue, lasting('finally', isTrue, of));
-    if (!isStrong) return again(joined('or', isTrue, [disabled, isTaken]));
+    // An action that is taken needs no evaluation of ENABLED, which costs more.
+    if (!strong) return again(joined('or', isTrue, [isTaken, disabled]));
     return joined('or', isTrue, [lasting('finally', isTrue, lasting('always', isTrue, disabled)), again(isTaken)]);
-  }
-
-  fairAction(part: Part, { action, subscript, strong, at, instanceVariables }: ExpressionOf<'fairness'>): FairAction {
-    const changing: Expression = { kind: 'step', changing: true, action, subscript, at };
-    const enabled: Expression = { kind: 'unary', operator: 'ENABLED', operand: changing, at, instanceVariables };
-    return {
-      isStrong: strong,
-      enabled: this.atom({ ...part, expression: enabled }),
-      taken: this.atom({ ...part, expression: changing }),
-    };
   }
 
   private atom({ expression, names, lazySlots }: Part): number {

@@ -1,6 +1,7 @@
 /** Bound variables, and going through the elements of their sets in TLC's order. */
 import type { Binder, BoundVariable, Expression } from '../syntax/syntax-tree.ts';
 import { requireSequence } from '../values/functions.ts';
+import { located } from '../values/meter.ts';
 import { requireFinite } from '../values/sets.ts';
 import { ValueError } from '../values/value-error.ts';
 import { FIRST_REFERENCE } from '../values/value-store.ts';
@@ -34,29 +35,40 @@ function someOf(
   const { scope: inner, first } = bindVariables(machine, binder.variables, scope);
   const body = someOf(machine, others, otherDomains, inner, compileBody);
   const { slots, store } = machine;
-  if (binder.isTuple) return someTuple(machine, domain, first, binder.variables.length, body);
+  if (binder.isTuple) return someTuple(machine, binder, domain, first, body);
+  const { meter } = store;
   return () => {
-    const set = domain();
-    const size = store.sizeOf(requireFinite(store, set));
-    const from = set - FIRST_REFERENCE + 1;
-    for (let index = from; index < from + size; index++) {
-      slots[first] = store.words[index] as number;
-      if (body()) return true;
+    try {
+      const set = domain();
+      const size = store.sizeOf(requireFinite(store, set));
+      const from = set - FIRST_REFERENCE + 1;
+      for (let index = from; index < from + size; index++) {
+        meter.spend(1);
+        slots[first] = store.words[index] as number;
+        if (body()) return true;
+      }
+      return false;
+    } catch (error) {
+      throw located(error, binder.set.at);
     }
-    return false;
   };
 }
 
-function someTuple(machine: Machine, domain: Evaluate, first: number, length: number, body: Test): Test {
+function someTuple(machine: Machine, binder: Binder, domain: Evaluate, first: number, body: Test): Test {
   const { store } = machine;
+  const { length } = binder.variables;
   return () => {
-    const set = domain();
-    const size = store.sizeOf(requireFinite(store, set));
-    for (let index = 0; index < size; index++) {
-      spread(machine, store.item(set, index), first, length);
-      if (body()) return true;
+    try {
+      const set = domain();
+      const size = store.sizeOf(requireFinite(store, set));
+      for (let index = 0; index < size; index++) {
+        spread(machine, store.item(set, index), first, length);
+        if (body()) return true;
+      }
+      return false;
+    } catch (error) {
+      throw located(error, binder.set.at);
     }
-    return false;
   };
 }
 

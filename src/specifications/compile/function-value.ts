@@ -6,15 +6,28 @@ import { ValueError } from '../values/value-error.ts';
 import { FIRST_REFERENCE, KIND, type ValueStore } from '../values/value-store.ts';
 import { bindElement, domainOfBinders } from './binders.ts';
 import { collected, expressionValue } from './expression-value.ts';
-import { type Evaluate, lookUp, type Machine, type Names, OLD_VALUE, type Scope, withSlot } from './machine.ts';
+import {
+  type Evaluate,
+  locating,
+  lookUp,
+  type Machine,
+  type Names,
+  OLD_VALUE,
+  type Scope,
+  withSlot,
+} from './machine.ts';
 import { callFunction } from './recursion.ts';
 
-export function functionValue(machine: Machine, { binders, value }: ExpressionOf<'function'>, scope: Scope): Evaluate {
+export function functionValue(
+  machine: Machine,
+  { binders, value, at }: ExpressionOf<'function'>,
+  scope: Scope,
+): Evaluate {
   const { store } = machine;
   const domain = expressionValue(machine, domainOfBinders(binders), scope);
   const { scope: inner, bind } = bindElement(machine, binders, scope);
   const evaluate = expressionValue(machine, value, inner);
-  return () => {
+  return locating(() => {
     const set = requireFinite(store, domain());
     const size = store.sizeOf(set);
     for (let index = 0; index < size; index++) {
@@ -22,7 +35,7 @@ export function functionValue(machine: Machine, { binders, value }: ExpressionOf
       store.push(evaluate());
     }
     return store.functionOn(set, size);
-  };
+  }, at);
 }
 
 export function functionSetValue(

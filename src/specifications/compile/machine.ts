@@ -8,6 +8,7 @@
 import { invariant } from '../../kernel/invariant.ts';
 import type { Place } from '../syntax/source.ts';
 import type { BoundVariable, Declaration, Definition, Expression, Variable } from '../syntax/syntax-tree.ts';
+import { located, WORK_PER_STEP } from '../values/meter.ts';
 import { sortOperands } from '../values/order.ts';
 import { ValueError } from '../values/value-error.ts';
 import { ValueStore } from '../values/value-store.ts';
@@ -55,6 +56,8 @@ export interface KeptCode<Code> {
   readonly next: number;
   readonly code: Code;
   readonly reads: ReadonlySet<number>;
+  /** Its share of `Machine.expandedSize` at each use. */
+  readonly size: number;
 }
 
 /** A recursive operator, compiled once for a pair of states and for what its names mean. */
@@ -116,6 +119,10 @@ const FAILED = -3;
 export const RECURSIVE = -10;
 
 const SLOTS = 1 << 18;
+/** An estimate for the closures of one compiled expression. */
+const BYTES_PER_EXPRESSION = 100;
+/** Shared code that stands for more expressions than this is metered. */
+const UNMETERED_SIZE_MAX = 4096;
 
 export class Machine {
   readonly store: ValueStore = new ValueStore(sortOperands);
@@ -155,10 +162,14 @@ export class Machine {
   readonly appliedSlots = new WeakMap<Evaluate, readonly [number, number]>();
   /** Code that gives the same value each time. */
   readonly constants = new WeakSet<Evaluate>();
+  /** Expressions compiled so far, with shared code counted at each use. */
+  expandedSize = 0;
+  private readonly code = { bytes: 0 };
   private used = 0;
 
   constructor(variables: readonly Variable[], appearance: readonly string[]) {
     this.variables = variables;
+    this.store.meter.track(this.code);
     for (const name of appearance) this.store.nameNumber(name);
   }
 
@@ -184,6 +195,10 @@ export class Machine {
    * slots that are allocated while it is being compiled: those are its own affair.
    */
   noting<Code>(compile: () => Code): { readonly code: Code; readonly reads: ReadonlySet<number> } {
+    // Operators are expanded where they are used, so the code can be exponentially larger than the text.
+    this.store.meter.spend(WORK_PER_STEP);
+    this.code.bytes += BYTES_PER_EXPRESSION;
+    this.expandedSize += 1;
     const outer = this.reads;
     const first = this.used;
     const reads = new Set<number>();
@@ -236,25 +251,48 @@ export function listFor<Kept>(lists: Map<Definition, Kept[]>, definition: Defini
  * Code for what may be used again for the same pair of states; undefined where it looks at a state that is still being
  * made, since that changes.
  */
-export function reusable<Code>(
+export function reusable<Result>(
   machine: Machine,
-  kept: KeptCode<Code>[],
+  kept: KeptCode<() => Result>[],
   scope: Scope,
-  compile: () => Code,
-): Code | undefined {
+  compile: () => () => Result,
+): (() => Result) | undefined {
   const { current, next, open } = scope;
   const known = kept.find((each) => each.current === current && each.next === next);
   if (known !== undefined) {
     for (const read of known.reads) machine.reads.add(read);
+    machine.expandedSize += known.size;
     return known.code;
   }
+  const sizeBefore = machine.expandedSize;
   const { code, reads } = machine.noting(compile);
   const abstract = new Set(open?.abstract?.values());
   const isOfOpenState = (read: number): boolean =>
     open !== undefined && ((read >= open.first && read < open.first + machine.variables.length) || abstract.has(read));
   if ([...reads].some((read) => (read < 0 && read !== FAILED) || isOfOpenState(read))) return undefined;
-  kept.push({ current, next, code, reads });
-  return code;
+  const size = machine.expandedSize - sizeBefore;
+  if (size <= UNMETERED_SIZE_MAX || reads.size === 0) {
+    kept.push({ current, next, code, reads, size: reads.size === 0 ? 1 : size });
+    return code;
+  }
+  // Definitions that each use the previous one twice take exponential time without any loop.
+  const metered = (): Result => {
+    machine.store.meter.spend(UNMETERED_SIZE_MAX);
+    return code();
+  };
+  kept.push({ current, next, code: metered, reads, size: 1 });
+  return metered;
+}
+
+/** Code that adds its place to a `LimitError`. It costs a call, so it is for code that runs once or contains a loop. */
+export function locating<Result>(run: () => Result, at: Place): () => Result {
+  return () => {
+    try {
+      return run();
+    } catch (error) {
+      throw located(error, at);
+    }
+  };
 }
 
 export function lookUp(names: Names | undefined, declaration: Declaration): Binding | undefined {

@@ -4,6 +4,9 @@ import { indexIn, told } from './sets.ts';
 import { ValueError } from './value-error.ts';
 import { FIRST_REFERENCE, KIND, NO_VALUE, type ValueStore } from './value-store.ts';
 
+/** Below the limit of V8, which would throw a RangeError. */
+const STRING_LENGTH_MAX = 2 ** 28;
+
 export function isFunction(store: ValueStore, value: number): boolean {
   if (value < FIRST_REFERENCE) return false;
   const kind = store.kindOf(value);
@@ -65,8 +68,11 @@ export function merged(store: ValueStore, f: number, g: number): number {
 }
 
 export function concatenated(store: ValueStore, a: number, b: number): number {
-  if (store.isKind(a, KIND.string) && store.isKind(b, KIND.string))
+  if (store.isKind(a, KIND.string) && store.isKind(b, KIND.string)) {
+    const length = store.nameOf(a).length + store.nameOf(b).length;
+    if (length > STRING_LENGTH_MAX) throw new ValueError(`a string of ${length} characters is too long`);
     return store.string(store.nameOf(a) + store.nameOf(b));
+  }
   requireSequence(store, a);
   requireSequence(store, b);
   for (const each of [a, b]) pushItems(store, each, 0, store.sizeOf(each));

@@ -10,6 +10,7 @@
  */
 import { invariant } from '../../kernel/invariant.ts';
 import { type ByteReader, type ByteWriter, failForeign } from '../../model-checking/explore/saved-bytes.ts';
+import { Meter } from './meter.ts';
 import { ValueError } from './value-error.ts';
 
 /** A TLA+ value: an integer below this, or a reference: this plus the position of its entry. */
@@ -41,7 +42,18 @@ const FIRST_WORDS = 1 << 14;
 const WORDS_MAX = 0x3ffffff0;
 const FIRST_SLOTS = 1 << 12;
 
+/** A string costs its characters and an entry in a map. */
+const BYTES_PER_CHARACTER = 2;
+const BYTES_PER_NAME = 64;
+
+/** The size of the store at some moment: values are only ever appended. */
+export interface StoreSize {
+  words: number;
+  names: number;
+}
+
 export class ValueStore {
+  readonly meter: Meter = new Meter();
   /** Entries, one after another. Replaced as it grows: never keep it across an evaluation. */
   words: Int32Array = new Int32Array(FIRST_WORDS);
   /** Operands; replaced as it grows, too. */
@@ -55,6 +67,7 @@ export class ValueStore {
 
   private top = 0;
   private count = 0;
+  private nameBytes = 0;
   private slots = new Int32Array(FIRST_SLOTS);
   private mask = FIRST_SLOTS - 1;
   private readonly names: string[] = [];
@@ -65,6 +78,7 @@ export class ValueStore {
   /** `sorter` sorts the operands from a depth of the stack on and drops duplicates. */
   constructor(sorter: (store: ValueStore, from: number) => void) {
     this.sorter = sorter;
+    this.meter.track(this);
     this.FALSE = this.single(KIND.boolean, 0);
     this.TRUE = this.single(KIND.boolean, 1);
     this.EMPTY_SET = this.entry(KIND.set, 0);
@@ -75,12 +89,7 @@ export class ValueStore {
   }
 
   get bytes(): number {
-    return this.words.byteLength + this.slots.byteLength;
-  }
-
-  /** Whether the store is so full that the next values may not fit. */
-  get isFull(): boolean {
-    return this.top > WORDS_MAX / 2;
+    return this.words.byteLength + this.slots.byteLength + this.stack.byteLength + this.nameBytes;
   }
 
   // ---------------------------------------------------------------- reading
@@ -101,6 +110,7 @@ export class ValueStore {
 
   /** The element of a set or tuple, or a word of another entry. */
   item(value: number, index: number): number {
+    this.meter.spend(1);
     return this.words[value - FIRST_REFERENCE + 1 + index] as number;
   }
 
@@ -119,11 +129,8 @@ export class ValueStore {
   // ---------------------------------------------------------------- building
 
   push(value: number): void {
-    if (this.depth === this.stack.length) {
-      const stack = new Int32Array(this.stack.length * 2);
-      stack.set(this.stack);
-      this.stack = stack;
-    }
+    this.meter.spend(1);
+    if (this.depth === this.stack.length) this.growStack();
     this.stack[this.depth++] = value;
   }
 
@@ -142,12 +149,16 @@ export class ValueStore {
   nameNumber(name: string): number {
     const known = this.numbers.get(name);
     if (known !== undefined) return known;
+    this.nameBytes += BYTES_PER_NAME + BYTES_PER_CHARACTER * name.length;
     this.numbers.set(name, this.names.length);
     this.names.push(name);
     return this.names.length - 1;
   }
 
   string(text: string): number {
+    // A concatenation takes no memory until it is looked up, which flattens it.
+    this.meter.reserve(BYTES_PER_CHARACTER * text.length);
+    this.meter.spend(text.length);
     return this.single(KIND.string, this.nameNumber(text));
   }
 
@@ -199,6 +210,7 @@ export class ValueStore {
   replaced(value: number, index: number, item: number): number {
     const kind = this.kindOf(value);
     const length = (this.words[value - FIRST_REFERENCE] as number) >>> KIND_BITS;
+    this.meter.spend(length);
     const at = this.room(length);
     const { words } = this;
     const from = value - FIRST_REFERENCE;
@@ -222,10 +234,16 @@ export class ValueStore {
 
   // ---------------------------------------------------------------- keeping
 
-  save(into: ByteWriter): void {
-    into.json(this.names);
-    into.number(this.top);
-    for (let word = 0; word < this.top && !into.isFull; word++) into.lane(this.words[word] as number);
+  measure(into: StoreSize): void {
+    into.words = this.top;
+    into.names = this.names.length;
+  }
+
+  /** Writes the values that existed when the store had this size. */
+  save(into: ByteWriter, { words, names }: StoreSize): void {
+    into.json(this.names.slice(0, names));
+    into.number(words);
+    for (let word = 0; word < words && !into.isFull; word++) into.lane(this.words[word] as number);
   }
 
   /** Into a store that holds nothing but what the same specification begins with: every value keeps its number. */
@@ -284,16 +302,25 @@ export class ValueStore {
     return reference;
   }
 
+  private growStack(): void {
+    this.meter.reserve(this.stack.byteLength);
+    const stack = new Int32Array(this.stack.length * 2);
+    stack.set(this.stack);
+    this.stack = stack;
+  }
+
   private growWords(more: number): void {
     let length = this.words.length;
     while (length < this.top + more) length *= 2;
     if (this.top + more > WORDS_MAX) throw new ValueError('the values met so far exceed 4 GB');
+    this.meter.reserve((length - this.words.length) * Int32Array.BYTES_PER_ELEMENT);
     const words = new Int32Array(Math.min(length, WORDS_MAX));
     words.set(this.words);
     this.words = words;
   }
 
   private growSlots(): void {
+    this.meter.reserve(this.slots.byteLength);
     const { words } = this;
     const mask = this.mask * 2 + 1;
     const slots = new Int32Array(mask + 1);
