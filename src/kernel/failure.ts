@@ -26,6 +26,7 @@ export const FAILURE_CODES = {
   'eval/no_cases': 'No folder, topic or case with that name has evaluation questions.',
   'eval/unreadable_case': 'A file of cases does not follow its format; the message names the case and the field.',
   'eval/unreadable_results': 'A file does not hold evaluation results, or is damaged.',
+  'file/changed': 'An input file of a sweep kept changing while its jobs ran.',
   'file/not_allowed': 'The file is outside the folders that the operator allowed, or the operator allowed none.',
   'file/unreadable': 'A file does not exist, cannot be read, or is damaged.',
   'file/unwritable': 'A file cannot be written, for example because it or its folder is read-only.',
@@ -74,6 +75,8 @@ export const FAILURE_CODES = {
   'queue/full': 'The queue of a sweep has no memory left for more jobs.',
   'queue/name_taken': 'Another sweep uses this name in the queue.',
   'queue/unreachable': 'The server that holds the queue of a sweep does not answer, or refuses the login.',
+  'queue/worker_mismatch':
+    'A queue worker has other input files than the machine that submitted the sweep, or is too old to report them.',
   'quorum/infeasible': 'No construction or quorum system of the requested kind exists for these sizes.',
   'quorum/syntax': 'A quorum expression does not parse; the message points at the column.',
   'quorum/unknown_node': 'An expression names a node that is not among the nodes.',

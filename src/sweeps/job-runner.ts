@@ -1,12 +1,12 @@
 /**
  * Does jobs on threads of this machine: one job a thread, and each with one core.
  */
-import { type Failure, FailureError } from '../kernel/failure.ts';
+import type { InputFile } from '../runs/input-files.ts';
 import { runOnThread } from '../runs/thread-call.ts';
 import { startThreads } from '../runs/threads.ts';
 import type { WorkerStart } from '../runs/tool-worker.ts';
+import { type JobOutcome, outcomeOf } from './job-outcome.ts';
 import type { Arguments } from './plan-sweep.ts';
-import { type JobOutcome, outcomeOf } from './sweep-report.ts';
 
 export interface JobRunner {
   readonly threads: number;
@@ -33,21 +33,16 @@ export function createJobRunner(start: WorkerStart, threads: number): JobRunner 
     threads,
     run: async (toolName, input) => {
       const call = { toolName, argsText: JSON.stringify(input), timeLeftMs: TIME_LIMIT_MS, progress: undefined };
-      const result = await runOnThread(pool, call, () => {}, closing.signal);
-      return result === undefined ? undefined : outcomeOf(result);
+      let inputs: readonly InputFile[] | undefined;
+      const onInputs = (recorded: readonly InputFile[]): void => {
+        inputs = recorded;
+      };
+      const result = await runOnThread(pool, { ...call, onInputs }, () => {}, closing.signal);
+      return result === undefined ? undefined : outcomeOf(result, inputs);
     },
     close: async () => {
       closing.abort();
       await pool.terminate(true).catch(() => {});
     },
   };
-}
-
-/** A crash is an outcome too: the same job would crash again. */
-export function crashedOutcome(error: unknown): JobOutcome {
-  const failure: Pick<Failure, 'code' | 'message'> =
-    error instanceof FailureError
-      ? error.failure
-      : { code: 'internal/invariant', message: error instanceof Error ? error.message : String(error) };
-  return { summary: failure.message, counts: {}, failure: { code: failure.code, message: failure.message } };
 }

@@ -1,11 +1,13 @@
 /**
- * Outcomes of a sweep on disk, one a line, so that a sweep that was stopped goes on. A line that was cut short by the
- * end of the process counts as not there.
+ * Outcomes of a sweep on disk, one a line, so that a stopped sweep can resume. A truncated or damaged line is skipped,
+ * and the last line for a job wins.
  */
-import { appendFile, mkdir, readFile, rm } from 'node:fs/promises';
+import { appendFile, readFile, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { createDirectory } from '../runs/create-directory.ts';
+import { writeErrorReason } from '../runs/write-failure.ts';
+import { type JobOutcome, parseJsonOrUndefined, parseOutcome } from './job-outcome.ts';
 import type { Sweep } from './plan-sweep.ts';
-import type { JobOutcome } from './sweep-report.ts';
 
 export interface OutcomeFile {
   readonly read: () => Promise<Map<number, JobOutcome>>;
@@ -14,35 +16,37 @@ export interface OutcomeFile {
   readonly remove: () => Promise<void>;
 }
 
-interface Line {
-  readonly index: number;
-  readonly outcome: JobOutcome;
-}
-
-export function createOutcomeFile(stateDirectory: string, { fingerprint }: Sweep): OutcomeFile {
-  const path = join(stateDirectory, 'sweeps', `${fingerprint}.jsonl`);
+/** The file only serves to resume, so a write error causes one warning and does not stop the sweep. */
+export function createOutcomeFile(stateDirectory: string, sweep: Sweep, warn: (text: string) => void): OutcomeFile {
+  const path = join(stateDirectory, 'sweeps', `${sweep.fingerprint}.jsonl`);
+  let hasWarned = false;
+  const onError = (error: unknown): void => {
+    const reason = writeErrorReason(error);
+    if (!hasWarned) {
+      warn(
+        `Warning: outcomes cannot be stored in ${dirname(path)} because ${reason}. If this sweep is stopped, it starts ` +
+          'over. Set QUORATE_STATE_DIR to a writable folder.',
+      );
+    }
+    hasWarned = true;
+  };
   return {
     read: async () => {
       const text = await readFile(path, 'utf8').catch(() => '');
-      const lines = text.split('\n').flatMap((line) => {
-        const read = line === '' ? undefined : lineOf(line);
-        return read === undefined ? [] : [read];
-      });
-      return new Map(lines.map(({ index, outcome }) => [index, outcome]));
+      const outcomes = new Map<number, JobOutcome>();
+      for (const line of text.split('\n')) {
+        const { index, outcome }: { index?: unknown; outcome?: unknown } = Object(parseJsonOrUndefined(line));
+        const parsed = parseOutcome(outcome);
+        if (typeof index === 'number' && sweep.jobs[index] !== undefined && parsed !== undefined)
+          outcomes.set(index, parsed);
+      }
+      return outcomes;
     },
-    keep: async (index, outcome) => {
-      await mkdir(dirname(path), { recursive: true });
-      // The newline comes first: it ends a line that was cut short before.
-      await appendFile(path, `\n${JSON.stringify({ index, outcome } satisfies Line)}`);
-    },
-    remove: () => rm(path, { force: true }),
+    keep: (index, outcome) =>
+      createDirectory(dirname(path))
+        // The newline comes first: it ends a line that was truncated before.
+        .then(() => appendFile(path, `\n${JSON.stringify({ index, outcome })}`))
+        .catch(onError),
+    remove: () => rm(path, { force: true }).catch(onError),
   };
-}
-
-function lineOf(text: string): Line | undefined {
-  try {
-    return JSON.parse(text) as Line;
-  } catch {
-    return undefined;
-  }
 }

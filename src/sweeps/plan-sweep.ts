@@ -32,6 +32,8 @@ export interface Seeds {
 
 export interface SweepJob {
   readonly index: number;
+  /** Equal for jobs that differ only in their seeds. */
+  readonly configuration: number;
   /** What differs from other jobs: `{ nodes: 5, seed: 2001, runs: 1000 }`. */
   readonly varied: Arguments;
   readonly input: Arguments;
@@ -48,18 +50,24 @@ const SWEEP_JOBS_MAX = 100_000;
 
 /** `version` is that of the program: another one may compute something else. */
 export function planSweep({ tool, common, axes, seeds }: SweepRequest, version: string): Sweep {
+  const jobsPerConfiguration = seeds === undefined ? 1 : Math.ceil(seeds.count / seeds.perJob);
+  const count = axes.reduce((product, { values }) => product * values.length, jobsPerConfiguration);
+  if (count > SWEEP_JOBS_MAX) return failOnCount(count, seeds === undefined ? '--each' : '--seeds');
   const stretches = seeds === undefined ? [{}] : stretchesOf(seeds);
   const combinations = axes.reduce<readonly Arguments[]>(
     (all, { name, values }) => all.flatMap((each) => values.map((value) => ({ ...each, [name]: value }))),
     [{}],
   );
-  const count = combinations.length * stretches.length;
-  if (count > SWEEP_JOBS_MAX) return failOnCount(count);
   const jobs = combinations.flatMap((combination) => stretches.map((stretch) => ({ ...combination, ...stretch })));
   return {
     tool,
     fingerprint: fingerprint({ version, tool, common, jobs }),
-    jobs: jobs.map((varied, index) => ({ index, varied, input: withPaths(common, varied) })),
+    jobs: jobs.map((varied, index) => ({
+      index,
+      configuration: Math.floor(index / jobsPerConfiguration),
+      varied,
+      input: withPaths(common, varied),
+    })),
   };
 }
 
@@ -70,31 +78,36 @@ function stretchesOf({ first, count, perJob }: Seeds): Arguments[] {
   });
 }
 
+/** `nodes[0].id` and `nodes.0.id` have the same keys. */
+export function keysOfPath(path: string): string[] {
+  return path.replaceAll(/\[(\d*)\]/g, '.$1').split('.');
+}
+
 /** `{ 'settings.pre_vote': true }` goes into `settings`. */
 function withPaths(common: Arguments, varied: Arguments): Arguments {
-  const input: Record<string, Json> = structuredClone(common);
-  for (const [path, value] of Object.entries(varied)) {
-    const names = path.split('.');
-    const last = names.pop() ?? path;
-    let place = input;
-    for (const name of names) {
-      const inner = isObject(place[name]) ? place[name] : {};
-      place[name] = inner;
-      place = inner;
-    }
-    place[last] = value;
+  return Object.entries(varied).reduce<Json>(
+    (input, [path, value]) => withValue(input, keysOfPath(path), value),
+    common,
+  ) as Arguments;
+}
+
+/** Copies the containers along the path, because jobs share their values. */
+function withValue(parent: Json | undefined, [key, ...rest]: readonly string[], value: Json): Json {
+  if (key === undefined) return value;
+  const isObject = typeof parent === 'object' && parent !== null && !Array.isArray(parent);
+  if (!isObject && /^\d+$/.test(key)) {
+    const items: Json[] = Array.isArray(parent) ? [...parent] : [];
+    items[Number(key)] = withValue(items[Number(key)], rest, value);
+    return items;
   }
-  return input;
+  const fields = (isObject ? parent : {}) as Arguments;
+  return { ...fields, [key]: withValue(fields[key], rest, value) };
 }
 
-function isObject(value: Json | undefined): value is Record<string, Json> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
-
-function failOnCount(count: number): never {
+function failOnCount(count: number, path: string): never {
   return fail('input/too_large', {
     message: 'the sweep has too many jobs',
-    path: '--each',
+    path,
     received: renderReceived(count),
     expected: `at most ${SWEEP_JOBS_MAX}`,
     nextStep: 'Give more seeds to each job with --per-job, or fewer values.',

@@ -1,144 +1,154 @@
 /**
- * Jobs and outcomes of sweeps in Redis or Valkey, for workers on any number of machines. BullMQ hands out the jobs, and
- * again if a worker dies; outcomes stand beside them, each under the number of its job, so that a job which was done
- * twice counts once.
- *
- * The name of the queue contains the version of the program: another version may compute something else.
+ * The submitter's side of the queue: jobs and outcomes of sweeps in Redis or Valkey, for workers on any number of
+ * machines. BullMQ hands out the jobs, and again if a worker dies. Outcomes are stored in one hash for each sweep, by
+ * job index, so a job that ran twice counts once.
  */
 import { setTimeout as pause } from 'node:timers/promises';
-import type { Queue, Worker } from 'bullmq';
+import type { Queue } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { fail, renderReceived } from '../kernel/failure.ts';
-import { crashedOutcome, type JobRunner } from './job-runner.ts';
+import { failedOutcome, type JobOutcome, parseJsonOrUndefined, parseOutcome } from './job-outcome.ts';
 import type { Arguments, Sweep, SweepJob } from './plan-sweep.ts';
-import type { JobOutcome } from './sweep-report.ts';
+import {
+  connect,
+  type QueueOptions,
+  queueName,
+  unlessAborted,
+  watchServer,
+  withoutPassword,
+} from './queue-connection.ts';
 
-interface QueuedJob {
-  /** Key under which the outcomes stand. */
+export interface QueuedJob {
+  /** Key of the hash that holds the outcomes. */
   readonly sweep: string;
   readonly index: number;
   readonly tool: string;
   readonly input: Arguments;
 }
 
+export const KEY_PREFIX = 'quorate:sweep:';
+/** The field of the hash that registers a sweep under its name. */
+export const FINGERPRINT_FIELD = 'sweep';
+export const HANDED_ON_MAX = 1_000;
+
 const BATCH = 1_000;
 const POLL_MS = 250;
-/** After so many polls without news the queue is looked into: a server that restarted may have lost it. */
-const IDLE_POLLS = 20;
-const CONNECTING_MS_MAX = 5_000;
-/** A worker that does not renew its hold on a job for this long is taken for dead. */
-const HOLD_MS = 10_000;
-const HANDED_ON_MAX = 1_000;
+/** After so many polls without an outcome, the submitter checks for workers and for jobs that the server has lost. */
+const IDLE_POLLS = 8;
 
 export interface SweepQueue {
-  /** Puts the jobs into the queue and tells every outcome, until all are told or `signal` ends it. */
-  readonly run: (jobs: readonly SweepJob[], onOutcome: OnOutcome, signal: AbortSignal) => Promise<void>;
-  /** Removes what the queue holds of a complete sweep. */
-  readonly remove: () => Promise<void>;
+  /**
+   * Enqueues the jobs and reports every outcome, until all are reported or `signal` aborts. From the second `pass` on,
+   * outcomes that the server already has for these jobs are discarded first.
+   */
+  readonly run: (jobs: readonly SweepJob[], pass: number, onOutcome: OnOutcome, signal: AbortSignal) => Promise<void>;
+  /** Removes the outcomes of a complete sweep from the server. */
+  readonly remove: (signal: AbortSignal) => Promise<void>;
   readonly close: () => Promise<void>;
 }
 
 export type OnOutcome = (index: number, outcome: JobOutcome) => Promise<void>;
 
-export interface QueueOptions {
-  readonly url: string;
-  readonly version: string;
-}
-
-export async function openQueue({ url, version }: QueueOptions, sweep: Sweep, name: string): Promise<SweepQueue> {
-  const [redis, { Queue: QueueOf }] = [await connect(url), await import('bullmq')];
-  const queue = new QueueOf(queueName(version), { connection: redis });
-  queue.on('error', () => {});
-  const key = `quorate:sweep:${name}`;
-  const holder =
-    (await redis.hsetnx(key, 'sweep', sweep.fingerprint)) === 1 ? undefined : await redis.hget(key, 'sweep');
-  if (holder !== undefined && holder !== sweep.fingerprint) {
-    await close(queue, redis);
-    return failOnName(name);
-  }
-  return {
-    run: (jobs, onOutcome, signal) => runQueued({ redis, queue, key, sweep }, jobs, onOutcome, signal),
-    remove: async () => void (await redis.del(key, `${key}:done`)),
-    close: () => close(queue, redis),
-  };
-}
-
-/** Does jobs of any sweep until `signal` ends it; those that were begun are finished first. */
-export async function workForQueue(
-  { url, version }: QueueOptions,
-  runner: JobRunner,
-  signal: AbortSignal,
-  onDone: (done: number) => void,
-): Promise<void> {
-  const [redis, { Worker: WorkerOf }] = [await connect(url), await import('bullmq')];
-  let done = 0;
-  const worker: Worker<QueuedJob> = new WorkerOf<QueuedJob>(
-    queueName(version),
-    async ({ data }) => {
-      await doJob(redis, runner, data);
-      done += 1;
-      onDone(done);
-    },
-    {
-      connection: redis,
-      concurrency: runner.threads,
-      ...{ lockDuration: HOLD_MS, stalledInterval: HOLD_MS / 2, maxStalledCount: HANDED_ON_MAX },
-    },
-  );
-  // The connection comes back by itself.
-  worker.on('error', () => {});
-  await aborted(signal);
-  await worker.close();
-  redis.disconnect();
-}
-
-async function doJob(redis: Redis, runner: JobRunner, { sweep, index, tool, input }: QueuedJob): Promise<void> {
-  const isDone = (await redis.hexists(sweep, String(index))) === 1;
-  if (!isDone) {
-    const outcome = await runner.run(tool, input).catch(crashedOutcome);
-    if (outcome === undefined) throw new Error('the worker was closed');
-    await redis.hsetnx(sweep, String(index), JSON.stringify(outcome));
-  }
-  await redis.rpush(`${sweep}:done`, String(index));
-}
-
-interface Open {
+interface OpenQueue extends QueueOptions {
   readonly redis: Redis;
   readonly queue: Queue;
   readonly key: string;
   readonly sweep: Sweep;
 }
 
+/** Key of the list of finished job indexes. */
+export function doneKey(sweepKey: string): string {
+  return `${sweepKey}:done`;
+}
+
+export async function openQueue(options: QueueOptions, sweep: Sweep, name: string): Promise<SweepQueue> {
+  const redis = await connect(options.url);
+  const { Queue } = await import('bullmq');
+  const queue = new Queue(queueName(options.version), { connection: redis });
+  queue.on('error', () => {});
+  const open: OpenQueue = { ...options, redis, queue, key: KEY_PREFIX + name, sweep };
+  const stopWatching = watchServer(redis, options);
+  const close = async (): Promise<void> => {
+    stopWatching();
+    redis.disconnect();
+    await queue.close();
+  };
+  try {
+    await register(open).catch(failOnServerError);
+  } catch (error) {
+    await close();
+    throw error;
+  }
+  return {
+    run: (jobs, pass, onOutcome, signal) =>
+      unlessAborted(runQueued(open, jobs, pass, onOutcome, signal).catch(failOnServerError), signal),
+    // The result is complete, so a key that is left behind is no reason to withhold it.
+    remove: async (signal) =>
+      void (await unlessAborted(redis.del(open.key, doneKey(open.key)), signal).catch(() => {})),
+    close,
+  };
+}
+
+/** Returns whether the server did not know the sweep. */
+async function register({ redis, key, sweep }: OpenQueue): Promise<boolean> {
+  if ((await redis.hsetnx(key, FINGERPRINT_FIELD, sweep.fingerprint)) === 1) return true;
+  if ((await redis.hget(key, FINGERPRINT_FIELD)) !== sweep.fingerprint) failOnName(key.slice(KEY_PREFIX.length));
+  return false;
+}
+
 async function runQueued(
-  open: Open,
+  open: OpenQueue,
   jobs: readonly SweepJob[],
+  pass: number,
   onOutcome: OnOutcome,
   signal: AbortSignal,
 ): Promise<void> {
   const { redis, queue, key } = open;
   const missing = new Map(jobs.map((job) => [job.index, job]));
-  const ending = aborted(signal);
-  let [read, idle] = [0, 0];
-  await enqueue(open, jobs);
+  const checkWorkers = createWorkerCheck(open);
+  let read = 0;
+  let idle = 0;
+  if (pass > 1) for (const batch of batchesOf(jobs)) await redis.hdel(key, ...batch.map(({ index }) => String(index)));
+  await enqueue(open, jobs, pass);
   while (missing.size > 0 && !signal.aborted) {
-    const indexes = await redis.lrange(`${key}:done`, read, read + BATCH - 1);
+    const indexes = await redis.lrange(doneKey(key), read, read + BATCH - 1);
     read += indexes.length;
     for (const [at, text] of (indexes.length === 0 ? [] : await redis.hmget(key, ...indexes)).entries()) {
       const index = Number(indexes[at]);
-      if (text === null || !missing.delete(index)) continue;
-      await onOutcome(index, JSON.parse(text) as JobOutcome);
+      if (text === null || signal.aborted || !missing.delete(index)) continue;
+      await onOutcome(index, parseOutcome(parseJsonOrUndefined(text)) ?? DAMAGED);
     }
     idle = indexes.length === 0 ? idle + 1 : 0;
     if (idle >= IDLE_POLLS) {
       idle = 0;
-      if (await isEmpty(queue)) {
+      if ((await register(open)) || (await isEmpty(queue))) {
         read = 0;
-        await redis.hsetnx(key, 'sweep', open.sweep.fingerprint);
-        await enqueue(open, [...missing.values()]);
+        await enqueue(open, [...missing.values()], pass);
       }
+      await checkWorkers();
     }
-    if (indexes.length === 0) await Promise.race([pause(POLL_MS), ending]);
+    if (indexes.length === 0) await pause(POLL_MS);
   }
+}
+
+const DAMAGED: JobOutcome = failedOutcome({
+  code: 'queue/worker_mismatch',
+  message: 'the queue holds an outcome that cannot be read',
+  nextStep: 'Check that every worker runs this version of quorate, and run the same command again.',
+});
+
+/** Reports once each time that the last worker is gone. */
+function createWorkerCheck({ queue, url, version, onNotice }: OpenQueue): () => Promise<void> {
+  let hadWorkers = true;
+  return async () => {
+    // Some servers do not allow CLIENT LIST; an active job then stands for a worker.
+    const hasWorkers = (await queue.getWorkersCount().catch(() => queue.getActiveCount())) > 0;
+    if (hadWorkers && !hasWorkers)
+      onNotice(
+        `Waiting for a worker of version ${version}. Start one with: quorate worker --queue ${withoutPassword(url)}`,
+      );
+    hadWorkers = hasWorkers;
+  };
 }
 
 async function isEmpty(queue: Queue): Promise<boolean> {
@@ -146,85 +156,26 @@ async function isEmpty(queue: Queue): Promise<boolean> {
   return Object.values(counts).every((count) => count === 0);
 }
 
-async function enqueue({ queue, key, sweep }: Open, jobs: readonly SweepJob[]): Promise<void> {
-  for (let first = 0; first < jobs.length; first += BATCH) {
-    const batch = jobs.slice(first, first + BATCH).map(({ index, input }) => ({
-      name: sweep.tool,
-      data: { sweep: key, index, tool: sweep.tool, input } satisfies QueuedJob,
-      // One that is in the queue already is not put there again.
-      opts: {
-        jobId: `${sweep.fingerprint}-${index}`,
-        removeOnComplete: true,
-        removeOnFail: true,
-        attempts: HANDED_ON_MAX,
-      },
-    }));
-    await queue.addBulk(batch).catch(failOnFullQueue);
+async function enqueue({ queue, key, sweep }: OpenQueue, jobs: readonly SweepJob[], pass: number): Promise<void> {
+  for (const batch of batchesOf(jobs)) {
+    await queue.addBulk(
+      batch.map(({ index, input }) => ({
+        name: sweep.tool,
+        data: { sweep: key, index, tool: sweep.tool, input } satisfies QueuedJob,
+        opts: {
+          // BullMQ drops a job whose id is still in the queue, as that of the previous pass may be.
+          jobId: `${sweep.fingerprint}-${index}-${pass}`,
+          removeOnComplete: true,
+          removeOnFail: true,
+          attempts: HANDED_ON_MAX,
+        },
+      })),
+    );
   }
 }
 
-async function connect(url: string): Promise<Redis> {
-  const RedisOf = await loadClient();
-  const redis = new RedisOf(url, { maxRetriesPerRequest: null, lazyConnect: true, connectTimeout: CONNECTING_MS_MAX });
-  let reason = '';
-  redis.on('error', (error: Error) => {
-    reason = error.message;
-  });
-  const isReady = await Promise.race([
-    redis.connect().then(
-      () => true,
-      () => false,
-    ),
-    pause(CONNECTING_MS_MAX).then(() => false),
-  ]);
-  if (isReady) return redis;
-  redis.disconnect();
-  return failOnConnection(url, reason);
-}
-
-async function loadClient(): Promise<typeof Redis> {
-  try {
-    await import('bullmq');
-    return (await import('ioredis')).Redis;
-  } catch (error) {
-    if ((error as { readonly code?: unknown }).code !== 'ERR_MODULE_NOT_FOUND') throw error;
-    return fail('library/not_installed', {
-      message: 'a queue takes two libraries that are not part of quorate',
-      path: '--queue',
-      expected: 'bullmq and ioredis, installed beside quorate',
-      nextStep: 'Run npm install bullmq ioredis, or leave --queue out to use this machine alone.',
-    });
-  }
-}
-
-function queueName(version: string): string {
-  return `quorate-${version}`;
-}
-
-async function close(queue: Queue, redis: Redis): Promise<void> {
-  await queue.close();
-  redis.disconnect();
-}
-
-function aborted(signal: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    if (signal.aborted) resolve();
-    signal.addEventListener('abort', () => resolve(), { once: true });
-  });
-}
-
-export function withoutPassword(url: string): string {
-  return url.replace(/\/\/[^@/]*@/, '//');
-}
-
-function failOnConnection(url: string, reason: string): never {
-  return fail('queue/unreachable', {
-    message: `no queue answers there${reason === '' ? '' : `: ${reason}`}`,
-    path: '--queue',
-    received: renderReceived(withoutPassword(url)),
-    expected: 'the address of a Redis or Valkey server that is running',
-    nextStep: 'For example --queue redis://127.0.0.1:6379, after redis-server has started.',
-  });
+function* batchesOf(jobs: readonly SweepJob[]): Generator<readonly SweepJob[]> {
+  for (let first = 0; first < jobs.length; first += BATCH) yield jobs.slice(first, first + BATCH);
 }
 
 function failOnName(name: string): never {
@@ -237,13 +188,22 @@ function failOnName(name: string): never {
   });
 }
 
-function failOnFullQueue(error: Error): never {
-  if (!/OOM|maxmemory/i.test(error.message)) throw error;
-  return fail('queue/full', {
-    message: 'the server of the queue has no memory left',
+function failOnServerError(error: Error): never {
+  if (/OOM|maxmemory/.test(error.message)) {
+    return fail('queue/full', {
+      message: 'the server of the queue has no memory left',
+      path: '--queue',
+      received: renderReceived(error.message),
+      expected: 'memory for all jobs',
+      nextStep: 'Raise maxmemory of the server, or give more seeds to each job with --per-job.',
+    });
+  }
+  if (error.name !== 'ReplyError') throw error;
+  return fail('queue/unreachable', {
+    message: 'the server of the queue rejected a command',
     path: '--queue',
     received: renderReceived(error.message),
-    expected: 'memory for all jobs',
-    nextStep: 'Raise maxmemory of the server, or give more seeds to each job with --per-job.',
+    expected: 'a primary server on which this user may write and run scripts',
+    nextStep: 'Correct what the server reports, and run the same command again.',
   });
 }

@@ -1,117 +1,163 @@
 /**
- * What the jobs of a sweep found, put together in their order, so that it does not matter who did which and when.
+ * Combines the outcomes of a sweep into one verdict. They are taken in the order of the jobs, so it does not matter
+ * which worker ran a job, or when.
  */
 import { fingerprint } from '../kernel/canonical-json.ts';
 import { defined } from '../kernel/defined.ts';
-import type { Failure, Result } from '../kernel/failure.ts';
-import type { ToolAnswer } from '../registry/call-tool.ts';
+import {
+  holdsIfExercised,
+  type Requirement,
+  type Verdict,
+  type VerdictStatus,
+  violated,
+  weakestBasis,
+  withNotes,
+} from '../kernel/verdict.ts';
+import { type JobOutcome, statusOf } from './job-outcome.ts';
 import type { Arguments, Sweep } from './plan-sweep.ts';
 
-/** As it is stored: the sentence, the verdict, and what can be counted. */
-export interface JobOutcome {
-  readonly verdict?: string;
-  readonly summary: string;
-  readonly counts: Readonly<Record<string, number>>;
-  readonly hash?: string;
-  readonly reproduce?: string;
-  readonly failure?: Pick<Failure, 'code' | 'message'>;
-}
+type Counts = Readonly<Record<string, number>>;
 
-/** Numbers of an answer that add up over jobs. */
-const COUNTED = ['runs_done', 'runs_broken', 'states', 'claims_checked'] as const;
-
-export function outcomeOf(result: Result<ToolAnswer>): JobOutcome {
-  if (!result.ok) {
-    const { code, message } = result.failure;
-    return { summary: message, counts: {}, failure: { code, message } };
-  }
-  const { summary, verdict, hash, reproduce } = result.value;
-  const answer: Readonly<Record<string, unknown>> = result.value;
-  const counts = COUNTED.flatMap((name) => {
-    const value = answer[name];
-    const count = typeof value === 'object' && value !== null ? (value as { distinct?: unknown }).distinct : value;
-    return typeof count === 'number' ? [[name, count] as const] : [];
-  });
-  return {
-    summary: String(summary),
-    counts: Object.fromEntries(counts),
-    ...defined({ verdict: textOf(verdict), hash: textOf(hash), reproduce: textOf(reproduce) }),
-  };
-}
-
-function textOf(value: unknown): string | undefined {
-  return typeof value === 'string' ? value : undefined;
-}
-
-export interface SweepReport {
-  readonly summary: string;
-  readonly verdict: 'holds' | 'violated' | 'unknown';
+export type SweepReport = Verdict & {
   readonly tool: string;
   readonly jobs: number;
   readonly done: number;
-  readonly verdicts: Readonly<Record<string, number>>;
-  readonly totals: Readonly<Record<string, number>>;
+  readonly verdicts: Counts;
+  readonly totals: Counts;
   /** The first job that found a violation. */
   readonly violation?: { readonly arguments: Arguments; readonly summary: string; readonly reproduce?: string };
   /** The first job that failed. */
-  readonly failure?: { readonly arguments: Arguments; readonly code: string; readonly message: string };
-  /** Where configurations are compared. */
-  readonly rows?: readonly { readonly arguments: Arguments; readonly verdict?: string; readonly summary: string }[];
-  /** Of all outcomes in their order. */
+  readonly failure?: { readonly arguments: Arguments } & NonNullable<JobOutcome['failure']>;
+  /** One for each finished job, unless the sweep has too many. */
+  readonly rows?: readonly {
+    readonly arguments: Arguments;
+    readonly verdict?: VerdictStatus;
+    readonly summary: string;
+  }[];
+  /** Fingerprint of all outcomes in their order. */
   readonly hash: string;
+};
+
+interface FinishedJob {
+  readonly varied: Arguments;
+  readonly outcome: JobOutcome;
 }
 
 const ROWS_MAX = 100;
 
-export function reportOnSweep({ tool, jobs }: Sweep, outcomes: ReadonlyMap<number, JobOutcome>): SweepReport {
+export function reportOnSweep(sweep: Sweep, outcomes: ReadonlyMap<number, JobOutcome>): SweepReport {
+  const { tool, jobs } = sweep;
   const done = jobs.flatMap(({ index, varied }) => {
     const outcome = outcomes.get(index);
     return outcome === undefined ? [] : [{ varied, outcome }];
   });
-  const verdicts = tally(
-    done.map(({ outcome }) => (outcome.failure === undefined ? (outcome.verdict ?? 'answered') : 'failed')),
-  );
-  const violated = done.find(({ outcome }) => outcome.verdict === 'violated');
-  const failed = done.find(({ outcome }) => outcome.failure !== undefined);
-  const isOpen = done.length < jobs.length || failed !== undefined || verdicts.unknown !== undefined;
-  const totals = sum(done.map(({ outcome }) => outcome.counts));
-  const isCompared = jobs.length <= ROWS_MAX;
+  const violation = firstWith('violated', done);
+  const failed = firstWith('failed', done);
   return {
-    summary: summaryOf(jobs.length, done.length, verdicts, violated?.outcome.summary),
-    verdict: violated === undefined ? (isOpen ? 'unknown' : 'holds') : 'violated',
-    ...{ tool, jobs: jobs.length, done: done.length, verdicts, totals },
+    ...verdictOf(sweep, done),
+    tool,
+    jobs: jobs.length,
+    done: done.length,
+    verdicts: tally(done),
+    totals: sum(done.map(({ outcome }) => outcome.counts)),
     ...defined({
-      violation: violated && {
-        arguments: violated.varied,
-        summary: violated.outcome.summary,
-        ...defined({ reproduce: violated.outcome.reproduce }),
+      violation: violation && {
+        arguments: violation.varied,
+        summary: violation.outcome.summary,
+        ...defined({ reproduce: violation.outcome.reproduce }),
       },
       failure: failed?.outcome.failure && { arguments: failed.varied, ...failed.outcome.failure },
-      rows: isCompared
-        ? done.map(({ varied, outcome: { verdict, summary } }) => ({
-            arguments: varied,
-            summary,
-            ...defined({ verdict }),
-          }))
-        : undefined,
+      rows:
+        jobs.length <= ROWS_MAX
+          ? done.map(({ varied, outcome: { verdict, summary } }) => ({
+              arguments: varied,
+              summary,
+              ...defined({ verdict }),
+            }))
+          : undefined,
     }),
-    hash: fingerprint(done.map(({ outcome }) => outcome)),
+    hash: fingerprint(done.map(({ outcome }) => ({ ...outcome, inputs: undefined }))),
   };
 }
 
-function summaryOf(jobs: number, done: number, verdicts: Readonly<Record<string, number>>, worst?: string): string {
-  const counts = Object.entries(verdicts).map(([verdict, count]) => `${count} ${verdict}`);
-  const missing = done < jobs ? `${done} of ${jobs} jobs are done` : `All ${jobs} jobs are done`;
-  return `${missing}: ${counts.join(', ') || 'none'}.${worst === undefined ? '' : ` The first violation: ${worst}`}`;
+/** `2 holds, 1 violated` */
+export function describeCounts(counts: Counts): string {
+  const parts = Object.entries(counts).flatMap(([status, count]) => (count > 0 ? [`${count} ${status}`] : []));
+  return parts.join(', ') || 'none';
 }
 
-function tally(words: readonly string[]): Record<string, number> {
-  const counts: Record<string, number> = {};
-  for (const word of words) counts[word] = (counts[word] ?? 0) + 1;
+function verdictOf({ tool, jobs }: Sweep, done: readonly FinishedJob[]): Verdict {
+  const verdicts = tally(done);
+  const share = done.length < jobs.length ? `${done.length} of ${jobs.length}` : `All ${jobs.length}`;
+  const progress = `${share} jobs are done: ${describeCounts(verdicts)}.`;
+  const hasVerdicts = done.some(({ outcome }) => outcome.verdict !== undefined);
+  const evidence = {
+    basis: weakestBasis(done.flatMap(({ outcome }) => outcome.basis ?? [])),
+    exercised: {
+      jobs: done.length - (verdicts.failed ?? 0),
+      ...sum(done.map(({ outcome }) => outcome.exercised ?? {})),
+    },
+  };
+  const violation = firstWith('violated', done);
+  if (violation !== undefined)
+    return violated({ ...evidence, summary: `${progress} The first violation: ${violation.outcome.summary}` });
+  const claim = hasVerdicts
+    ? `The first job: ${firstWith('holds', done)?.outcome.summary}`
+    : `No property was checked: ${tool} gave no verdicts, so the verdict of the sweep only says that every job was answered.`;
+  const verdict = holdsIfExercised({
+    ...evidence,
+    summary: `${progress} ${claim}`,
+    requires: requirementsOf(jobs.length, done),
+  });
+  if (verdict.verdict === 'holds') return verdict;
+  const undecided = firstWith('unknown', done);
+  return withNotes(verdict, [
+    ...(undecided === undefined ? [] : [`The first unknown${labelOf(undecided)}: ${undecided.outcome.summary}`]),
+    progress,
+  ]);
+}
+
+function requirementsOf(jobs: number, done: readonly FinishedJob[]): [Requirement, ...Requirement[]] {
+  const { failed = 0, unknown = 0 } = tally(done);
+  const firstFailed = firstWith('failed', done);
+  const { message = '', next_step: nextStep = 'correct the arguments' } = firstFailed?.outcome.failure ?? {};
+  return [
+    {
+      isMet: done.length === jobs,
+      missing: `${jobs - done.length} of ${jobs} jobs have not run`,
+      remedy: 'run the same command again to resume',
+    },
+    {
+      isMet: failed === 0,
+      missing: `${failed} of ${jobs} jobs failed, the first${labelOf(firstFailed)} with "${message}"`,
+      remedy: nextStep.replace(/^[A-Z](?=[a-z])/, (letter) => letter.toLowerCase()).replace(/\.$/, ''),
+    },
+    {
+      isMet: unknown === 0,
+      missing: `${unknown} of ${jobs} jobs ended with the verdict unknown`,
+      remedy: 'supply what they were missing',
+    },
+  ];
+}
+
+/** ` (nodes=3 seed=1)`, or nothing if no argument varies. */
+function labelOf(job: FinishedJob | undefined): string {
+  const pairs = Object.entries(job?.varied ?? {}).map(
+    ([name, value]) => `${name}=${typeof value === 'string' ? value : JSON.stringify(value)}`,
+  );
+  return pairs.length === 0 ? '' : ` (${pairs.join(' ')})`;
+}
+
+function firstWith(status: VerdictStatus | 'failed', done: readonly FinishedJob[]): FinishedJob | undefined {
+  return done.find(({ outcome }) => statusOf(outcome) === status);
+}
+
+function tally(done: readonly FinishedJob[]): Counts {
+  const counts = sum(done.map(({ outcome }) => ({ [statusOf(outcome)]: 1 })));
   return Object.fromEntries(Object.entries(counts).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-function sum(all: readonly Readonly<Record<string, number>>[]): Record<string, number> {
+function sum(all: readonly Counts[]): Counts {
   const totals: Record<string, number> = {};
   for (const counts of all)
     for (const [name, count] of Object.entries(counts)) totals[name] = (totals[name] ?? 0) + count;

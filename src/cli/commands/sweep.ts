@@ -2,44 +2,31 @@
  * `quorate sweep` and `quorate worker`: many calls of one tool, on the cores of this machine or of many.
  */
 import { availableParallelism } from 'node:os';
+import { resolve } from 'node:path';
 import type { Command } from 'commander';
-import type { Json } from '../../kernel/canonical-json.ts';
-import { fail } from '../../kernel/failure.ts';
-import { splitAtCommas } from '../../kernel/split-at-commas.ts';
-import { inputSchemaOf } from '../../registry/json-schema.ts';
-import type { AnyTool } from '../../registry/tool-registry.ts';
-import { type Arguments, type Axis, planSweep, type Seeds, type Sweep } from '../../sweeps/plan-sweep.ts';
+import { existingFolder } from '../../hosts/existing-folder.ts';
+import { withNotes } from '../../kernel/verdict.ts';
+import { createTextFiles, rootsOfDirectory } from '../../runs/text-files.ts';
 import type { CommandLine, Session } from '../command-line.ts';
 import { type ExitCode, exitCodeOf } from '../exit-code.ts';
 import { addCommand } from '../help.ts';
-import { applyAssignments } from '../input/assignments.ts';
 import { repeatable } from '../input/repeatable.ts';
-import { createProgressBar } from '../progress-bar.ts';
+import { createProgressBar, type ProgressBar } from '../progress-bar.ts';
 import { renderAnswer } from '../render/answer.ts';
 import { pageFor } from '../render/page.ts';
+import { withoutControls } from '../render/wrap.ts';
+import type { Terminal } from '../terminal.ts';
+import { planOf, type SweepFlags, type SweepPlan } from './sweep-plan.ts';
 import { wholeNumber } from './whole-number.ts';
 
-interface SweepFlags {
-  readonly each: readonly string[];
-  readonly seeds?: string;
-  readonly firstSeed: string;
-  readonly perJob: string;
-  readonly queue?: string;
-  readonly name?: string;
-  readonly threads?: string;
-  readonly json?: true;
-}
-
 const THREADS_MAX = 1_000;
-/** Tools run at most so many seeds in a call. */
-const SEEDS_PER_JOB_MAX = 10_000;
 
 export function addSweepCommand(program: Command, commandLine: Session): void {
   addCommand(program, 'sweep', {
     summary: 'call a tool for many seeds or settings, on many cores',
     description:
       'Calls a tool for every combination of the values in --each, and for --seeds. The result is the same for any number ' +
-      'of workers. A sweep that was stopped goes on when the same command is run again.\n\n' +
+      'of workers. The same command resumes a stopped sweep, and redoes the jobs whose input files have changed.\n\n' +
       'Without --queue it uses the cores of this machine. With it, `quorate worker` does the jobs, on any number of machines.\n\n' +
       'Exit codes: 0 everything holds, 1 something is violated, 2 bad input, 3 not everything was decided.',
     examples: [
@@ -64,81 +51,67 @@ export function addSweepCommand(program: Command, commandLine: Session): void {
     )
     .option('-s, --seeds <count>', 'how many seeds to run')
     .option('--first-seed <number>', 'seed of the first run', '1')
-    .option('--per-job <seeds>', 'seeds of one job', '1000')
+    .option('--per-job <seeds>', 'seeds of one job (1 for test_implementation)', '1000')
     .option('-q, --queue <address>', 'Redis or Valkey server that holds the jobs, e.g. redis://127.0.0.1:6379')
     .option('--name <name>', 'name in the queue; default: made from the arguments')
     .option('-t, --threads <count>', 'threads of this machine, without --queue; default: one a core')
+    .option('--files <folder>', 'a folder with input files, besides the working directory; repeatable', repeatable, [])
     .option('--json', 'print the result as JSON')
-    .action(async (name: string, assignments: string[], flags: SweepFlags) => {
-      commandLine.setExitCode(await sweep(commandLine, commandLine.registry.find(name), assignments, flags));
+    .action(async (name: string, assignments: string[], flags: SweepFlags, command: Command) => {
+      const isTyped = (flag: string): boolean => command.getOptionValueSource(flag) === 'cli';
+      const plan = planOf(commandLine.registry.find(name), assignments, flags, isTyped, commandLine.version);
+      commandLine.setExitCode(await runSweepCommand(commandLine, plan, flags));
     });
 }
 
-async function sweep(
+async function runSweepCommand(
   commandLine: CommandLine,
-  tool: AnyTool,
-  assignments: readonly string[],
+  { sweep, notes }: SweepPlan,
   flags: SweepFlags,
 ): Promise<ExitCode> {
   const { terminal, version, stateDirectory, createJobRunner } = commandLine;
-  const planned = planOf(tool, assignments, flags, version);
-  const [{ runSweep }, { openQueue }] = await Promise.all([
+  const directory = resolve();
+  const fileRoots = [...rootsOfDirectory(directory), ...flags.files.map((folder) => existingFolder(folder))];
+  const threads = threadsOf(flags.threads);
+  const [{ runSweep }, { openQueue }, { describeCounts }] = await Promise.all([
     import('../../sweeps/run-sweep.ts'),
     import('../../sweeps/queue.ts'),
+    import('../../sweeps/sweep-report.ts'),
   ]);
+  const bar = createProgressBar(terminal);
+  const onNotice = noticeWriter(terminal, bar);
+  // A user who can type this command can start any program anyway.
+  const programPlace = { directory, isConfined: false, path: terminal.environment.PATH ?? '' };
   const workers =
     flags.queue === undefined
-      ? await createJobRunner(threadsOf(flags.threads))
-      : await openQueue({ url: flags.queue, version }, planned, flags.name ?? planned.fingerprint);
-  const signal = commandLine.interruption();
-  const bar = createProgressBar(terminal);
-  const report = await runSweep(planned, {
-    ...{ stateDirectory, signal, workers },
-    onProgress: ({ done, jobs, verdicts }) => bar.report?.(done, jobs, describe(verdicts)),
+      ? await createJobRunner(threads, { fileRoots, programPlace })
+      : await openQueue({ url: flags.queue, version, onNotice }, sweep, flags.name ?? sweep.fingerprint);
+  const result = await runSweep(sweep, {
+    stateDirectory,
+    sources: {
+      files: createTextFiles(fileRoots),
+      programsDirectory: flags.queue === undefined ? directory : undefined,
+    },
+    signal: commandLine.interruption(),
+    workers,
+    onNotice,
+    onProgress: ({ done, jobs, verdicts }) => bar.report?.(done, jobs, describeCounts(verdicts)),
+  }).finally(() => {
+    bar.clear();
+    return workers.close();
   });
-  bar.clear();
-  await workers.close();
-  if (report.done < report.jobs) terminal.err.write('Stopped. Run the same command again to go on.\n');
+  const report = { ...withNotes(result, notes) };
+  if (report.done < report.jobs) onNotice('Stopped. Run the same command again to resume.');
   const page = pageFor(terminal.out, terminal.environment);
-  terminal.out.write(flags.json === true ? `${JSON.stringify(report)}\n` : renderAnswer({ ...report }, page));
-  return exitCodeOf({ ok: true, value: { ...report } });
+  terminal.out.write(flags.json === true ? `${JSON.stringify(report)}\n` : renderAnswer(report, page));
+  return exitCodeOf({ ok: true, value: report });
 }
 
-function describe(verdicts: Readonly<Record<string, number>>): string {
-  return Object.entries(verdicts)
-    .map(([verdict, count]) => `${count} ${verdict}`)
-    .join(', ');
-}
-
-function planOf(tool: AnyTool, assignments: readonly string[], flags: SweepFlags, version: string): Sweep {
-  const schema = inputSchemaOf(tool);
-  const common = applyAssignments({}, assignments, schema) as Arguments;
-  const axes = flags.each.map((each): Axis => {
-    const [name, list] = splitOnce(each, '=');
-    if (list === undefined || name === '') return failOnAxis(each);
-    const values = splitAtCommas(list).map((value) =>
-      valueAt(applyAssignments({}, [`${name}=${value}`], schema), name),
-    );
-    return { name, values };
-  });
-  return planSweep({ tool: tool.name, common, axes, seeds: seedsOf(tool, flags) }, version);
-}
-
-function seedsOf(tool: AnyTool, { seeds, firstSeed, perJob }: SweepFlags): Seeds | undefined {
-  if (seeds === undefined) return undefined;
-  const known = Object.keys(inputSchemaOf(tool).properties ?? {});
-  if (!known.includes('runs') || !known.includes('seed')) {
-    fail('input/invalid', {
-      message: `${tool.name} takes no seeds`,
-      path: '--seeds',
-      expected: 'a tool with seed and runs, such as run_simulation',
-      nextStep: 'Leave --seeds out, and give values with --each.',
-    });
-  }
-  return {
-    first: wholeNumber('--first-seed', firstSeed, { min: 0 }),
-    count: wholeNumber('--seeds', seeds),
-    perJob: wholeNumber('--per-job', perJob, { max: SEEDS_PER_JOB_MAX }),
+/** Unlike the progress bar, notices also go to a pipe. */
+function noticeWriter({ err }: Terminal, bar: ProgressBar): (text: string) => void {
+  return (text) => {
+    bar.clear();
+    err.write(`${withoutControls(text)}\n`);
   };
 }
 
@@ -146,28 +119,10 @@ function threadsOf(threads: string | undefined): number {
   return threads === undefined ? availableParallelism() : wholeNumber('--threads', threads, { max: THREADS_MAX });
 }
 
-function splitOnce(text: string, separator: string): readonly [string, string | undefined] {
-  const at = text.indexOf(separator);
-  return at === -1 ? [text, undefined] : [text.slice(0, at), text.slice(at + separator.length)];
-}
-
-function valueAt(input: unknown, path: string): Json {
-  return path.split('.').reduce<unknown>((place, name) => (place as Record<string, unknown>)[name], input) as Json;
-}
-
-function failOnAxis(given: string): never {
-  return fail('input/invalid', {
-    message: 'nothing says which values to try',
-    path: '--each',
-    received: JSON.stringify(given),
-    expected: 'a field and its values',
-    nextStep: 'For example --each nodes=3,5,7.',
-  });
-}
-
 interface WorkerFlags {
   readonly queue: string;
   readonly threads?: string;
+  readonly files: readonly string[];
 }
 
 export function addWorkerCommand(program: Command, commandLine: CommandLine): void {
@@ -175,18 +130,42 @@ export function addWorkerCommand(program: Command, commandLine: CommandLine): vo
     summary: 'do the jobs of sweeps from a queue',
     description:
       'Does jobs that `quorate sweep --queue` puts into a Redis or Valkey server, until Ctrl-C. Jobs that were begun are then ' +
-      'finished; those of a worker that dies go to another. Only sweeps of the same version of quorate are served.',
+      'finished; those of a worker that dies go to another. Only sweeps of the same version of quorate are served.\n\n' +
+      'A worker starts no programs, and reads no files without --files. Anyone who can write to the queue can read the files that it allows.',
   })
     .requiredOption('-q, --queue <address>', 'e.g. redis://127.0.0.1:6379')
     .option('-t, --threads <count>', 'jobs at a time; default: one a core')
-    .action(async ({ queue: url, threads }: WorkerFlags) => {
+    .option(
+      '--files <folder>',
+      'a folder that jobs may read; repeatable; relative paths start at the first',
+      repeatable,
+      [],
+    )
+    .action(async ({ queue: url, threads, files }: WorkerFlags) => {
       const { terminal, version, createJobRunner, interruption } = commandLine;
-      const { withoutPassword, workForQueue } = await import('../../sweeps/queue.ts');
-      const runner = await createJobRunner(threadsOf(threads));
-      terminal.err.write(`Working for ${withoutPassword(url)} with ${runner.threads} threads, until Ctrl-C.\n`);
+      const fileRoots = files.map((folder) => existingFolder(folder));
+      const [{ workForQueue }, { withoutPassword }] = await Promise.all([
+        import('../../sweeps/queue-worker.ts'),
+        import('../../sweeps/queue-connection.ts'),
+      ]);
+      const runner = await createJobRunner(threadsOf(threads), { fileRoots });
       const bar = createProgressBar(terminal);
-      await workForQueue({ url, version }, runner, interruption(), (done) => bar.report?.(0, 1, `${done} jobs done`));
-      bar.clear();
-      await runner.close();
+      const onNotice = noticeWriter(terminal, bar);
+      const access =
+        fileRoots.length === 0 ? 'no files; --files FOLDER allows a folder' : `files in ${fileRoots.join(', ')}`;
+      await workForQueue(runner, {
+        url,
+        version,
+        signal: interruption(),
+        onNotice,
+        onConnected: () =>
+          onNotice(
+            `Working for ${withoutPassword(url)} with ${runner.threads} threads, until Ctrl-C. Jobs may read ${access}.`,
+          ),
+        onDone: (done) => bar.report?.(0, 1, `${done} jobs done`),
+      }).finally(() => {
+        bar.clear();
+        return runner.close();
+      });
     });
 }

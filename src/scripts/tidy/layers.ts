@@ -81,7 +81,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
     packages: ['zod'],
   },
   'src/runs': { values: ['src/kernel', 'src/registry'], packages: ['node:', 'workerpool'] },
-  'src/sweeps': { values: ['src/kernel', 'src/registry', 'src/runs'], packages: ['node:', 'bullmq', 'ioredis'] },
+  'src/sweeps': { values: ['src/kernel', 'src/registry', 'src/runs'], packages: ['node:', 'bullmq', 'ioredis', 'zod'] },
   'src/hosts': { values: ['src/kernel'], packages: ['node:', 'jsonc-parser', 'smol-toml'] },
   'src/viewer': { values: ['src/diagrams'], packages: [] },
   'src/mcp': { values: ['src/kernel', 'src/registry', 'src/runs', 'src/knowledge', 'src/schemas', 'src/viewer'] },

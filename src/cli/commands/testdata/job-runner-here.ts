@@ -1,12 +1,12 @@
 import type { ToolExecutor } from '../../../runs/tool-executor.ts';
 import type { JobRunner } from '../../../sweeps/job-runner.ts';
-import { outcomeOf } from '../../../sweeps/sweep-report.ts';
+import { outcomeOf } from '../../../sweeps/job-outcome.ts';
 
-/** Does the jobs of sweeps in this thread. */
+/** Runs the jobs of sweeps in this thread, without recording their input files. */
 export function jobRunnerHere(executor: ToolExecutor): JobRunner {
   return {
     threads: 2,
-    run: async (tool, input) => outcomeOf(await executor.call(tool, input)),
+    run: async (tool, input) => outcomeOf(await executor.call(tool, input), []),
     close: () => executor.close(),
   };
 }

@@ -1,0 +1,52 @@
+import { expect, test } from 'vitest';
+import { failedOutcome, type JobOutcome } from './job-outcome.ts';
+import { planSweep } from './plan-sweep.ts';
+import { reportOnSweep } from './sweep-report.ts';
+
+const SWEEP = planSweep(
+  { tool: 'check', common: {}, axes: [{ name: 'nodes', values: [3, 5] }], seeds: undefined },
+  '1',
+);
+
+const EXHAUSTIVE: JobOutcome = {
+  summary: 'Agreement holds.',
+  verdict: 'holds',
+  basis: 'exhaustive',
+  exercised: { states: 10 },
+  counts: {},
+};
+const SAMPLED: JobOutcome = { ...EXHAUSTIVE, basis: 'sampled', exercised: { states: 5, walks: 2 } };
+const UNKNOWN: JobOutcome = { ...SAMPLED, verdict: 'unknown', summary: 'No node crashed: allow a crash.' };
+const VIOLATED: JobOutcome = { ...EXHAUSTIVE, verdict: 'violated', summary: 'Two leaders.' };
+const FAILED = failedOutcome({ code: 'input/invalid', message: 'too many nodes', nextStep: 'Use fewer.' });
+
+const reportOn = (...outcomes: JobOutcome[]) => reportOnSweep(SWEEP, new Map(outcomes.entries()));
+
+test('a sweep that holds has the weakest basis and the summed counts, and says what holds', () => {
+  expect(reportOn(EXHAUSTIVE, SAMPLED)).toMatchObject({
+    summary: 'All 2 jobs are done: 2 holds. The first job: Agreement holds.',
+    verdict: 'holds',
+    basis: 'sampled',
+    exercised: { jobs: 2, states: 15, walks: 2 },
+  });
+});
+
+test.each<[JobOutcome[], string]>([
+  [[], '2 of 2 jobs have not run: run the same command again'],
+  [[EXHAUSTIVE], '1 of 2 jobs have not run'],
+  [[EXHAUSTIVE, FAILED], '1 of 2 jobs failed, the first (nodes=5) with "too many nodes": use fewer.'],
+  [[EXHAUSTIVE, UNKNOWN], '1 of 2 jobs ended with the verdict unknown'],
+])('an unmet requirement gives unknown, and comes first in the summary (%#)', (outcomes, start) => {
+  const { verdict, summary } = reportOn(...outcomes);
+  expect([verdict, summary.slice(0, start.length)]).toEqual(['unknown', start]);
+});
+
+test('a violation decides the sweep, whatever became of the other jobs', () => {
+  for (const others of [[], [FAILED], [UNKNOWN]]) expect(reportOn(...others, VIOLATED).verdict).toBe('violated');
+});
+
+test('the hash does not depend on the recorded input files', () => {
+  const inputs = [{ kind: 'file', path: 'A.tla', digest: '00' }] as const;
+  expect(reportOn({ ...EXHAUSTIVE, inputs }).hash).toBe(reportOn(EXHAUSTIVE).hash);
+  expect(reportOn(SAMPLED).hash).not.toBe(reportOn(EXHAUSTIVE).hash);
+});
