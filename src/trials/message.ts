@@ -4,6 +4,7 @@
  * A message is passed on as the text that its sender wrote, so no number is rounded on the way.
  */
 import type { Value } from '../histories/history.ts';
+import { parseLargeNumbersAs } from './exact-json.ts';
 
 export interface Body {
   readonly type: string;
@@ -40,19 +41,13 @@ export function readMessage(text: string): Envelope | string {
   return { src, dest, body: { ...body, type: typeof type === 'string' ? type : '' }, text };
 }
 
-/** From 2^53 on, numbers of JSON are rounded: two ids could become one. Such integers are read as texts. */
-const LARGE_INTEGER = /([:[,]\s*)(-?\d{16,})(?=\s*[,\]}])/g;
-
+/** From 2^53 on, JavaScript rounds integers, and two ids could become one. Such numbers are read as strings. */
 function parsed(text: string): unknown {
   try {
-    return JSON.parse(/\d{16}/.test(text) ? text.replace(LARGE_INTEGER, quotedIfRounded) : text);
+    return parseLargeNumbersAs(text, (digits) => digits);
   } catch {
     return undefined;
   }
-}
-
-function quotedIfRounded(whole: string, before: string, digits: string): string {
-  return Number.isSafeInteger(Number(digits)) ? whole : `${before}"${digits}"`;
 }
 
 function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {

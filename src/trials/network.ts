@@ -6,9 +6,10 @@
  */
 import type { Prng } from '../kernel/prng.ts';
 import type { Programs } from '../kernel/programs.ts';
+import { parseExact, stringifyExact } from './exact-json.ts';
 import { Knowledge, type Known, NODES_TRACKED_MAX } from './knowledge.ts';
 import { Leadership } from './leadership.ts';
-import { type Envelope, envelope } from './message.ts';
+import type { Envelope, Message } from './message.ts';
 import { createServices, type Service } from './services.ts';
 
 export const LATENCY_DISTRIBUTIONS = ['constant', 'uniform', 'exponential'] as const;
@@ -50,6 +51,8 @@ export interface NetworkOptions {
 export class Network {
   /** Messages between nodes, and between nodes and services. */
   messages = 0;
+  /** Messages from one node to another: the only ones that faults can hit. */
+  peerMessages = 0;
   readonly knowledge: Knowledge | undefined;
   readonly leadership = new Leadership();
   private readonly disturbances = new Set<Disturbance>();
@@ -83,6 +86,7 @@ export class Network {
       return true;
     }
     this.messages += 1;
+    if (to !== undefined && to !== from) this.peerMessages += 1;
     const known = this.knowledge?.of(from);
     if (to !== undefined) this.carry(message, from, to, known);
     else if (service !== undefined) {
@@ -118,13 +122,15 @@ export class Network {
   }
 
   private serve(service: Service, request: Envelope, caller: number, known: Known | undefined): void {
-    const answer = service(request.body, request.src);
-    const { msg_id: replyTo } = request.body;
+    // A service returns values as they were written, so it needs numbers that are neither rounded nor quoted.
+    const { body: exact } = parseExact(request.text) as Message;
+    const answer = service({ ...exact, type: request.body.type }, request.src);
+    const { msg_id: replyTo } = exact;
     this.messages += 1;
     this.after(this.latencyMs(this.link(request.dest, request.src)), () => {
       if (known !== undefined) this.knowledge?.learns(caller, this.knowledge.throughService(known));
       const body = replyTo === undefined ? answer : { ...answer, in_reply_to: replyTo };
-      this.options.toNode(caller, envelope({ src: request.dest, dest: request.src, body }).text);
+      this.options.toNode(caller, stringifyExact({ src: request.dest, dest: request.src, body }));
     });
   }
 

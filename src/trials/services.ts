@@ -5,6 +5,7 @@
 import type { Value } from '../histories/history.ts';
 import { canonicalJson } from '../kernel/canonical-json.ts';
 import type { Prng } from '../kernel/prng.ts';
+import { stringifyExact } from './exact-json.ts';
 import { type Body, errorBody, KEY_DOES_NOT_EXIST, NOT_SUPPORTED, PRECONDITION_FAILED } from './message.ts';
 
 /** Answers a request; the answer's `in_reply_to` is set by the network. */
@@ -45,12 +46,12 @@ function compareAndSet(request: Body, current: Value | undefined): Decision {
   if (current === undefined || canonicalJson(current) === canonicalJson(from)) {
     return { answer: { type: 'cas_ok' }, written: to };
   }
-  const text = `expected ${canonicalJson(from)}, but had ${canonicalJson(current)}`;
+  const text = `expected ${stringifyExact(from)}, but had ${stringifyExact(current)}`;
   return { answer: errorBody(PRECONDITION_FAILED, text) };
 }
 
 function noSuchKey({ key = null }: Body): Body {
-  return errorBody(KEY_DOES_NOT_EXIST, `key ${canonicalJson(key)} does not exist`);
+  return errorBody(KEY_DOES_NOT_EXIST, `key ${stringifyExact(key)} does not exist`);
 }
 
 function keyOf({ key = null }: Body): string {
@@ -79,7 +80,8 @@ function sequentialStore(random: Prng): Service {
   const seen = new Map<string, number>();
   const valueAfter = (change: number, key: string): Value | undefined => {
     const first = changes - recent.length;
-    return recent.slice(0, change - first).findLast((each) => each.key === key)?.value ?? values.get(key);
+    const last = recent.slice(0, change - first).findLast((each) => each.key === key);
+    return last === undefined ? values.get(key) : last.value;
   };
   return (request, caller) => {
     const key = keyOf(request);
