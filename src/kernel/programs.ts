@@ -6,6 +6,8 @@ export interface Programs {
   nowMs(): number;
   /** When the command or the call began. */
   readonly calledMs: number;
+  /** When the caller stops waiting for an answer; absent if it waits indefinitely. */
+  readonly deadlineMs?: number | undefined;
   /** How many times faster than usual this clock runs. */
   readonly clockSpeed: number;
   /** Calls `act` once, unless the returned function is called before. */
@@ -40,6 +42,8 @@ export interface Relay {
   keepAnswersAfter(pieces: number): void;
   /** With all that was kept back; new ones pass everything on. */
   endConnections(): void;
+  /** Connections that programs have opened to it. */
+  readonly accepted: number;
   /** Connections that fell silent, or were opened in vain. */
   readonly silenced: number;
   /** Ends its connections, and takes no more. */

@@ -12,15 +12,22 @@ export interface ProgramPlace {
   readonly isConfined: boolean;
   /** Folders with the system's commands, as in PATH. */
   readonly path: string;
+  /** The time after which the caller expects an answer; absent on the command line. */
+  readonly timeLimitMs?: number;
 }
+
+/** A server gives up on a call after 50 s. */
+const SERVER_TIME_LIMIT_MS = 45_000;
 
 /** Only what is in the folder may be started. */
 export function confinedTo(directory: string): ProgramPlace {
-  return { directory, isConfined: true, path: '' };
+  return { directory, isConfined: true, path: '', timeLimitMs: SERVER_TIME_LIMIT_MS };
 }
 
 /** The command with the whole path of its file. */
 export function findProgram([name = '', ...args]: readonly string[], place: ProgramPlace): readonly string[] {
+  const withNul = [name, ...args].find((word) => word.includes('\0'));
+  if (withNul !== undefined) failOnNul(withNul);
   const own = resolve(place.directory, name);
   if (isFile(own)) {
     if (place.isConfined && !isInside(realpathSync(own), realpathSync(place.directory))) failOnPlace(name);
@@ -40,7 +47,12 @@ export function programIn(folders: readonly string[], name: string): string | un
 }
 
 function isFile(path: string): boolean {
-  return statSync(path, { throwIfNoEntry: false })?.isFile() === true;
+  try {
+    return statSync(path).isFile();
+  } catch {
+    // Besides a missing file: a path through a file, a name that is too long, a loop of links.
+    return false;
+  }
 }
 
 function isExecutable(path: string): boolean {
@@ -60,6 +72,16 @@ const NAME_SHOWN_MAX = 200;
 
 function received(name: string): string {
   return JSON.stringify(name.slice(0, NAME_SHOWN_MAX));
+}
+
+function failOnNul(word: string): never {
+  return fail('input/invalid', {
+    message: 'a command cannot contain the character NUL',
+    path: 'program',
+    received: received(word),
+    expected: 'words without \\u0000',
+    nextStep: 'Remove the character, e.g. ["./node.py","--verbose"].',
+  });
 }
 
 function failOnPlace(name: string): never {

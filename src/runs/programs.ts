@@ -12,10 +12,10 @@ import { performance } from 'node:perf_hooks';
 import { fail } from '../kernel/failure.ts';
 import type { ProgramListener, Programs, Relay, RunningProgram } from '../kernel/programs.ts';
 import { createConnectionOwners } from './connection-owners.ts';
-import { environmentOfFasterClock } from './faster-clock.ts';
 import { findProgram, type ProgramPlace } from './find-program.ts';
+import { programEnvironment } from './program-environment.ts';
 import { freePort, openRelay } from './relay.ts';
-import { STORE_CLIENTS, startStoreClient } from './store-clients.ts';
+import { isStoreClient, startStoreClient } from './store-clients.ts';
 
 /**
  * Is told of each group that begins and ends, and kills those that are left. Some shells kill only one in a call.
@@ -67,23 +67,108 @@ export interface StartedPrograms extends Programs {
   close(): void;
 }
 
-export function createPrograms(place: ProgramPlace, calledMs = performance.now()): StartedPrograms {
-  let guard: ChildProcess | undefined;
+/** Pausing and killing programs needs `sh`, process groups and signals. */
+const WINDOWS_PROGRAMS: StartedPrograms = {
+  ...NO_PROGRAMS,
+  start: () =>
+    fail('program/not_started', {
+      message: 'programs cannot be tested on native Windows, which has no process groups or SIGSTOP',
+      received: 'win32',
+      expected: 'Linux or macOS',
+      nextStep: 'Install WSL (wsl --install), and run quorate and your program inside it.',
+    }),
+  close: () => {},
+};
+
+export function createPrograms(
+  place: ProgramPlace,
+  calledMs = performance.now(),
+  platform: NodeJS.Platform = process.platform,
+): StartedPrograms {
+  if (platform === 'win32') return WINDOWS_PROGRAMS;
+  const guard = createGuard();
   const running = new Set<RunningProgram>();
-  const timers = new Set<NodeJS.Timeout>();
+  const timers = createTimers();
+  /** The ports of this call's servers and relays: the only ones that built-in clients may connect to. */
+  const ports = new Set<number>();
   const relays = new Set<Relay>();
   /** Programs by the number of their process group. */
   const groups = new Map<number, RunningProgram>();
   const ownerOf = createConnectionOwners(() => new Set(groups.keys()));
   let folder: string | undefined;
-  const tellGuard = (what: 'began' | 'ended' | 'folder', value: number | string): void => {
-    guard ??= spawn('sh', ['-c', GUARD], { detached: true, stdio: ['pipe', 'ignore', 'ignore'] });
-    // Closed, it has killed all that were left.
-    if (guard.stdin?.writable === true) guard.stdin.write(`${what} ${value}\n`);
-  };
   return {
     nowMs: () => performance.now(),
-    ...{ calledMs, clockSpeed: 1 },
+    calledMs,
+    deadlineMs: place.timeLimitMs && calledMs + place.timeLimitMs,
+    clockSpeed: 1,
+    after: timers.after,
+    freePort: async () => {
+      const port = await freePort();
+      ports.add(port);
+      return port;
+    },
+    folder: (name) => {
+      if (folder === undefined) {
+        folder = mkdtempSync(join(tmpdir(), 'quorate-test-'));
+        guard.tell('folder', folder);
+      }
+      return mkdtempSync(join(folder, `${name}-`));
+    },
+    relay: async (toPort, isOpen, latencyMs) => {
+      const relay = await openRelay(toPort, (port) => isOpen(() => groups.get(ownerOf(port) ?? 0)), latencyMs);
+      relays.add(relay);
+      ports.add(relay.port);
+      return relay;
+    },
+    start: (command, listener, temporaryFolder, clockSpeed = 1) => {
+      if (isStoreClient(command)) return startStoreClient(command, ports, listener);
+      const { program, group } = startProgram(
+        findProgram(command, place),
+        place.directory,
+        programEnvironment(process.env, { temporaryFolder, clockSpeed, path: place.path }),
+        listener,
+        guard.tell,
+        () => {
+          running.delete(program);
+          if (group !== undefined) groups.delete(group);
+        },
+      );
+      running.add(program);
+      if (group !== undefined) groups.set(group, program);
+      return program;
+    },
+    close: () => {
+      timers.cancelAll();
+      for (const program of running) program.kill();
+      for (const relay of relays) relay.close();
+      guard.close();
+      if (folder !== undefined) rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+    },
+  };
+}
+
+interface Guard {
+  readonly tell: (what: 'began' | 'ended' | 'folder', value: number | string) => void;
+  readonly close: () => void;
+}
+
+/** The shell starts with the first message. */
+function createGuard(): Guard {
+  let shell: ChildProcess | undefined;
+  return {
+    tell: (what, value) => {
+      const env = programEnvironment(process.env);
+      shell ??= spawn('sh', ['-c', GUARD], { detached: true, stdio: ['pipe', 'ignore', 'ignore'], env });
+      // Once closed, the shell has killed all remaining programs.
+      if (shell.stdin?.writable === true) shell.stdin.write(`${what} ${value}\n`);
+    },
+    close: () => shell?.stdin?.end(),
+  };
+}
+
+function createTimers(): Pick<Programs, 'after'> & { readonly cancelAll: () => void } {
+  const timers = new Set<NodeJS.Timeout>();
+  return {
     after: (delayMs, act) => {
       const timer = setTimeout(() => {
         timers.delete(timer);
@@ -95,54 +180,9 @@ export function createPrograms(place: ProgramPlace, calledMs = performance.now()
         timers.delete(timer);
       };
     },
-    freePort,
-    folder: (name) => {
-      if (folder === undefined) {
-        folder = mkdtempSync(join(tmpdir(), 'quorate-test-'));
-        tellGuard('folder', folder);
-      }
-      return mkdtempSync(join(folder, `${name}-`));
-    },
-    relay: async (toPort, isOpen, latencyMs) => {
-      const relay = await openRelay(toPort, (port) => isOpen(() => groups.get(ownerOf(port) ?? 0)), latencyMs);
-      relays.add(relay);
-      return relay;
-    },
-    start: (command, listener, temporaryFolder, clockSpeed = 1) => {
-      const storeClient = STORE_CLIENTS[command[0]?.replace(/^@/, '') ?? ''];
-      if (command[0]?.startsWith('@') && storeClient !== undefined) {
-        return startStoreClient(storeClient, command[1] ?? '', listener);
-      }
-      const { program, group } = startProgram(
-        findProgram(command, place),
-        place.directory,
-        environmentOf(temporaryFolder, clockSpeed, place.path),
-        listener,
-        tellGuard,
-        () => {
-          running.delete(program);
-          if (group !== undefined) groups.delete(group);
-        },
-      );
-      running.add(program);
-      if (group !== undefined) groups.set(group, program);
-      return program;
-    },
-    close: () => {
+    cancelAll: () => {
       for (const timer of timers) clearTimeout(timer);
-      for (const program of running) program.kill();
-      for (const relay of relays) relay.close();
-      guard?.stdin?.end();
-      if (folder !== undefined) rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
     },
-  };
-}
-
-function environmentOf(temporaryFolder: string | undefined, clockSpeed: number, path: string): NodeJS.ProcessEnv {
-  return {
-    ...process.env,
-    ...(temporaryFolder !== undefined && { TMPDIR: temporaryFolder }),
-    ...(clockSpeed !== 1 && environmentOfFasterClock(clockSpeed, path)),
   };
 }
 

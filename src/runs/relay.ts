@@ -2,7 +2,7 @@
  * A port that passes connections on to another one, unless the link between the two programs is cut.
  *
  * A cut link is silent, as in a real network: nobody is told that it ends. When it heals, its connections end, because a
- * stream with a hole is no fault of any network. What is on its way when a program ends is lost, as when the power fails.
+ * stream with a hole is no fault of any network. A close or half-close travels behind the data, as in TCP.
  */
 import { randomInt } from 'node:crypto';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
@@ -23,6 +23,7 @@ export async function openRelay(
   latencyMs: () => number = () => 0,
 ): Promise<Relay> {
   const connections = new Set<Connection>();
+  let accepted = 0;
   let silenced = 0;
   const answers = new Answers();
   const silence = (connection: Connection): void => {
@@ -30,25 +31,18 @@ export async function openRelay(
     connection.isSilent = true;
     for (const end of connection.ends) end.pause();
   };
-  const server = createServer((from) => {
-    const to = connect(toPort, HOST);
+  const abort = (connection: Connection): void => {
+    connections.delete(connection);
+    for (const end of connection.ends) end.destroy();
+  };
+  const server = createServer({ allowHalfOpen: true }, (from) => {
+    accepted += 1;
+    const to = connect({ port: toPort, host: HOST, allowHalfOpen: true });
     const connection: Connection = { ends: [from, to], fromPort: from.remotePort ?? 0, isSilent: false };
     connections.add(connection);
-    const end = (): void => {
-      connections.delete(connection);
-      from.destroy();
-      to.destroy();
-    };
-    for (const [one, other] of [
-      [from, to],
-      [to, from],
-    ] as const) {
-      const pass = (chunk: Buffer): unknown => connection.isSilent || other.destroyed || other.write(chunk);
-      const send = inOrder(latencyMs, one === to ? (chunk) => answers.add(() => pass(chunk)) : pass);
-      one.on('data', send);
-      one.on('error', end);
-      one.on('close', end);
-    }
+    const link = { connection, latencyMs, abort: () => abort(connection) };
+    forward(from, to, link, ({ passOn }) => passOn());
+    forward(to, from, link, (delivery) => answers.add(delivery));
     if (!isOpen(connection.fromPort)) silence(connection);
   });
   await new Promise<void>((resolve) => {
@@ -57,44 +51,82 @@ export async function openRelay(
   const { port } = server.address() as AddressInfo;
   return {
     port,
+    get accepted() {
+      return accepted;
+    },
     get silenced() {
       return silenced;
     },
     keepAnswersAfter: (pieces) => answers.keepAfter(pieces),
     endConnections: () => {
       answers.forget();
-      for (const { ends } of connections) for (const end of ends) end.destroy();
+      for (const connection of connections) abort(connection);
     },
     refresh: () => {
       for (const connection of connections) {
         const mayPass = isOpen(connection.fromPort);
-        if (mayPass && connection.isSilent) for (const end of connection.ends) end.destroy();
+        if (mayPass && connection.isSilent) abort(connection);
         else if (!mayPass && !connection.isSilent) silence(connection);
       }
     },
     close: () => {
       server.close();
-      for (const { ends } of connections) for (const end of ends) end.destroy();
+      for (const connection of connections) abort(connection);
     },
   };
 }
 
-/** What the program says, which can be kept back. */
+interface Link {
+  readonly connection: Connection;
+  readonly latencyMs: () => number;
+  /** Destroys both ends, with the data in flight. */
+  readonly abort: () => void;
+}
+
+/** Passes one direction of a connection to `deliver`: its data, and then its end. */
+function forward(
+  source: Socket,
+  sink: Socket,
+  { connection, latencyMs, abort }: Link,
+  deliver: (delivery: Delivery) => void,
+): void {
+  const enqueue = delayedInOrder(latencyMs);
+  const send = (pieces: number, passOn: () => void): void => enqueue(() => deliver({ pieces, passOn }));
+  source.on('data', (chunk) => send(1, () => connection.isSilent || !sink.writable || sink.write(chunk)));
+  source.on('end', () => send(0, () => (connection.isSilent ? abort() : sink.end())));
+  // An error is followed by `close`.
+  source.on('error', () => {});
+  source.on('close', () => {
+    if (sink.destroyed || connection.isSilent) abort();
+    else send(0, () => (connection.isSilent ? abort() : sink.destroySoon()));
+  });
+}
+
+interface Delivery {
+  /** 1 for data, 0 for a close. */
+  readonly pieces: number;
+  readonly passOn: () => void;
+}
+
+/** The program's responses, which can be held back. */
 class Answers {
   private piecesLeft = Number.POSITIVE_INFINITY;
-  private kept: (() => void)[] = [];
+  private kept: Delivery[] = [];
 
-  add(passOn: () => void): void {
-    if (this.piecesLeft <= 0) this.kept.push(passOn);
-    else passOn();
-    this.piecesLeft -= 1;
+  add(delivery: Delivery): void {
+    if (this.kept.length > 0 || this.piecesLeft < delivery.pieces) {
+      this.kept.push(delivery);
+      return;
+    }
+    this.piecesLeft -= delivery.pieces;
+    delivery.passOn();
   }
 
   keepAfter(pieces: number): void {
     const waiting = this.kept;
     this.kept = [];
     this.piecesLeft = pieces;
-    for (const passOn of waiting) this.add(passOn);
+    for (const delivery of waiting) this.add(delivery);
   }
 
   forget(): void {
@@ -103,29 +135,23 @@ class Answers {
   }
 }
 
-/** Passes on each piece after its latency, but none before an earlier one. */
-function inOrder(latencyMs: () => number, passOn: (chunk: Buffer) => void): (chunk: Buffer) => void {
-  const waiting: { readonly chunk: Buffer; readonly dueMs: number }[] = [];
-  const passDue = (): void => {
-    const [next] = waiting;
-    if (next === undefined) return;
-    const leftMs = next.dueMs - performance.now();
-    if (leftMs > 0) {
-      setTimeout(passDue, leftMs).unref();
-      return;
+/** Runs each action after its latency, but none before an earlier one. */
+function delayedInOrder(latencyMs: () => number): (act: () => void) => void {
+  const waiting: { readonly act: () => void; readonly dueMs: number }[] = [];
+  const runDue = (): void => {
+    for (let next = waiting[0]; next !== undefined; next = waiting[0]) {
+      const leftMs = next.dueMs - performance.now();
+      if (leftMs > 0) {
+        setTimeout(runDue, leftMs).unref();
+        return;
+      }
+      waiting.shift();
+      next.act();
     }
-    waiting.shift();
-    passOn(next.chunk);
-    passDue();
   };
-  return (chunk) => {
-    const delayMs = latencyMs();
-    if (delayMs <= 0 && waiting.length === 0) {
-      passOn(chunk);
-      return;
-    }
-    waiting.push({ chunk, dueMs: performance.now() + delayMs });
-    if (waiting.length === 1) passDue();
+  return (act) => {
+    waiting.push({ act, dueMs: performance.now() + latencyMs() });
+    if (waiting.length === 1) runDue();
   };
 }
 

@@ -5,6 +5,7 @@
  * was never made.
  */
 import { connect } from 'node:net';
+import { fail } from '../kernel/failure.ts';
 import type { ProgramListener, RunningProgram } from '../kernel/programs.ts';
 
 interface Operation {
@@ -24,14 +25,33 @@ interface Outcome {
 
 type StoreClient = (address: string, operation: Operation, signal: AbortSignal) => Promise<Outcome>;
 
-export const STORE_CLIENTS: Readonly<Record<string, StoreClient>> = {
-  etcd: (address, operation, signal) => askEtcd(address, operation, false, signal),
-  /** Any member answers reads from what it has. */
-  redis: askRedis,
-  'etcd-serializable-reads': (address, operation, signal) => askEtcd(address, operation, true, signal),
-};
+const STORE_CLIENTS: ReadonlyMap<string, StoreClient> = new Map<string, StoreClient>([
+  ['@etcd', (address, operation, signal) => askEtcd(address, operation, false, signal)],
+  // Any member answers reads from its own copy.
+  ['@etcd-serializable-reads', (address, operation, signal) => askEtcd(address, operation, true, signal)],
+  ['@redis', askRedis],
+]);
 
-export function startStoreClient(client: StoreClient, address: string, listener: ProgramListener): RunningProgram {
+/** Whether the command names a built-in client. A path, such as `./@name`, names a file. */
+export function isStoreClient([name = '']: readonly string[]): boolean {
+  return name.startsWith('@') && !name.includes('/');
+}
+
+/** The client may connect only to one of `ports` on the loopback interface. */
+export function startStoreClient(
+  [name = '', ...args]: readonly string[],
+  ports: ReadonlySet<number>,
+  listener: ProgramListener,
+): RunningProgram {
+  const client =
+    STORE_CLIENTS.get(name) ??
+    fail('program/not_started', {
+      message: 'there is no such built-in client',
+      received: JSON.stringify(name.slice(0, 200)),
+      expected: [...STORE_CLIENTS.keys()].join(', '),
+      nextStep: 'For example: quorate test --store etcd. To start a file whose name begins with @, write ./@name.',
+    });
+  const address = ownAddress(args, ports);
   const abort = new AbortController();
   const answer = async (line: string): Promise<void> => {
     const operation = JSON.parse(line) as Operation;
@@ -39,6 +59,18 @@ export function startStoreClient(client: StoreClient, address: string, listener:
     if (!abort.signal.aborted) listener.line(JSON.stringify({ id: operation.id, ...outcome }));
   };
   return { write: (line) => void answer(line), pause: () => {}, resume: () => {}, kill: () => abort.abort() };
+}
+
+function ownAddress(args: readonly string[], ports: ReadonlySet<number>): string {
+  const port = Number(/^(?:127\.0\.0\.1|localhost):(\d+)$/.exec(args.join(' '))?.[1]);
+  if (ports.has(port)) return `127.0.0.1:${port}`;
+  return fail('program/not_allowed', {
+    message: 'built-in clients connect only to the servers that this test started',
+    path: 'client',
+    received: JSON.stringify(args.join(' ').slice(0, 200)),
+    expected: '{address}',
+    nextStep: 'For example: {"server":["./start-etcd","{port}"],"client":["@etcd","{address}"]}',
+  });
 }
 
 function outcomeOfError(error: unknown): Outcome {
@@ -56,6 +88,8 @@ async function askEtcd(
     const response = await fetch(`http://${address}/v3/kv/${path}`, {
       method: 'POST',
       body: JSON.stringify(body),
+      // A redirect could lead to any address.
+      redirect: 'error',
       signal,
     });
     if (!response.ok) throw new Error(`status ${response.status}: ${(await response.text()).slice(0, 200)}`);
@@ -120,7 +154,7 @@ function redisReply(address: string, words: readonly string[]): Promise<string> 
     // Nobody waits for a server that stands still at the end.
     socket.unref();
     let text = '';
-    const fail = (cause: unknown): void => reject(new Error('no answer', { cause }));
+    const giveUp = (cause: unknown): void => reject(new Error('no answer', { cause }));
     socket.on('connect', () => socket.write(`*${words.length}\r\n${lines.join('\r\n')}\r\n`));
     socket.on('data', (chunk) => {
       text += chunk.toString();
@@ -130,7 +164,7 @@ function redisReply(address: string, words: readonly string[]): Promise<string> 
       resolve(text);
       socket.destroy();
     });
-    socket.on('error', fail);
-    socket.on('close', () => fail({ code: 'CLOSED' }));
+    socket.on('error', giveUp);
+    socket.on('close', () => giveUp({ code: 'CLOSED' }));
   });
 }

@@ -21,6 +21,8 @@ function redis({ name, folder, port, relays }: ServerPlace): readonly string[] {
   const replica = name === primary ? [] : ['--replicaof', '127.0.0.1', `${relay}`];
   return [
     'redis-server',
+    '--bind',
+    '127.0.0.1',
     '--port',
     `${port}`,
     '--dir',
