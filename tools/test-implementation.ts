@@ -1,6 +1,7 @@
 import { defineTool } from '../src/registry/define-tool.ts';
 import { DRAWN_PAGE } from '../src/registry/person-page.ts';
 import { answerTrials } from '../src/trials/answer/answer-trials.ts';
+import { ignoredArguments } from '../src/trials/answer/ignored-arguments.ts';
 import { trialReportSchema, trialRequestSchema } from '../src/trials/answer/schema.ts';
 
 export const testImplementation = defineTool({
@@ -27,6 +28,7 @@ export const testImplementation = defineTool({
     },
   ],
   run: (request, context) => answerTrials(request, context),
+  ignored: ignoredArguments,
   brief: ({ history, findings, faults, statistics, repeats, recorded, log, timeline_svg, page_html }) => ({
     history,
     findings: findings.slice(0, 3).map(({ kind, blame, text, operation, nodes, log_lines: lines }) => ({

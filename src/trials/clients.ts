@@ -171,7 +171,7 @@ export class Clients {
     return this.lastMomentMs;
   }
 
-  private settle(operation: TrialOperation, request: Request, { body, node, knownBy }: Answer): void {
+  private settle(operation: TrialOperation, request: Request, { body, node, knownBy, error }: Answer): void {
     const output = readAnswer(request, body);
     if (output !== undefined) {
       delete operation.error;
@@ -186,7 +186,7 @@ export class Clients {
       this.readBack(operation);
       return;
     }
-    operation.error = JSON.stringify(body).slice(0, QUOTED_LENGTH_MAX);
+    operation.error = (error ?? describeAnswer(body)).slice(0, QUOTED_LENGTH_MAX);
     if (body.type === 'error') {
       if (!isCertain(body)) return;
       const isRefused = REFUSALS.has(body.code);
@@ -194,6 +194,13 @@ export class Clients {
       Object.assign(operation, { outcome: 'failed', endMs, ...(isRefused && { isRefused }) });
     } else if (this.oddAnswers.length < ODD_ANSWERS_MAX) this.oddAnswers.push({ operation, text: operation.error });
   }
+}
+
+/** An error is described without its message ids, so that equal errors can be counted. */
+function describeAnswer(body: Body): string {
+  if (body.type !== 'error') return JSON.stringify(body);
+  const { code = null, text } = body;
+  return `error ${JSON.stringify(code)}${typeof text === 'string' && text !== '' ? `: ${text}` : ''}`;
 }
 
 /** What the request returned; undefined for an error, and for an answer that does not fit. */

@@ -12,6 +12,8 @@ export interface Cluster {
   readonly isReadyOnceStarted: boolean;
   /** Between nodes; undefined where nobody counts them. */
   readonly messages: number | undefined;
+  /** Messages between nodes, or connections to the relays between servers. */
+  readonly peerTraffic: number;
   /** The node that last acknowledged a change. */
   lastAcknowledged: number | undefined;
   /** Rejects with `NodeNotReady`. */
@@ -24,6 +26,8 @@ export interface Cluster {
   close(): void;
   /** Returns what ends it. */
   disturb(disturbance: Disturbance): () => void;
+  /** Messages or connections that an active disturbance has hit so far. */
+  struckBy(disturbance: Disturbance): number;
   /** The node that leads the others, judging by what they send, or else by who acknowledged the last change. */
   leads(): number | undefined;
   /** What clients do when an answer is lost; absent where the clients are our own. */
@@ -35,6 +39,8 @@ export interface Cluster {
 export interface Answer {
   readonly body: Body;
   readonly node: number;
+  /** The error in the words of a client program, whose outcome was translated into `body`. */
+  readonly error?: string;
   /** The nodes that can have known of the request; absent where nobody can tell. */
   readonly knownBy?: readonly number[] | undefined;
 }

@@ -9,6 +9,7 @@ export function withFasterClock(programs: Programs, clockSpeed: number): Program
   return {
     clockSpeed,
     calledMs: programs.calledMs * clockSpeed,
+    deadlineMs: programs.deadlineMs && programs.deadlineMs * clockSpeed,
     nowMs: () => programs.nowMs() * clockSpeed,
     after: (delayMs, act) => programs.after(delayMs / clockSpeed, act),
     start: (command, listener, folder) => programs.start(command, listener, folder, clockSpeed),

@@ -59,7 +59,10 @@ const QUIET_BEFORE_MS = 500;
 /** Enough for a leader that was cut off to notice, and to do something wrong about it. */
 const QUIET_AFTER_MS = 800;
 
-const NODES_MIN: Readonly<Record<FaultKind, number>> = {
+/** A succession that must leave time for other requested kinds still gets this long. */
+const SUCCESSION_MIN_MS = HOLDS_MS.succession / 2;
+
+export const NODES_MIN: Readonly<Record<FaultKind, number>> = {
   ...{ cut: 2, 'one-way': 2, bridge: 3, succession: 2, loss: 2, delay: 2, duplicate: 2 },
   ...{ pause: 1, kill: 1 },
 };
@@ -69,19 +72,58 @@ export function canStrike(kind: FaultKind, nodes: number): boolean {
   return nodes >= NODES_MIN[kind];
 }
 
-/** One fault after the other, with quiet between them, for as long as there is time. */
-export function planFaults(kinds: readonly FaultKind[], durationMs: number): PlannedFault[] {
+export function isNetworkFault(kind: FaultKind): boolean {
+  return kind !== 'pause' && kind !== 'kill';
+}
+
+/**
+ * Schedules the kinds in rotation, with a quiet period between faults, until the time is used up. With `isEveryKindNeeded`,
+ * a succession is shortened to leave time for the kinds after it.
+ */
+export function planFaults(
+  kinds: readonly FaultKind[],
+  durationMs: number,
+  isEveryKindNeeded: boolean,
+): PlannedFault[] {
   const faults: PlannedFault[] = [];
+  const needed = isEveryKindNeeded ? firstRotation(kinds) : [];
   let atMs = QUIET_BEFORE_MS;
   for (let index = 0; kinds.length > 0; index++) {
     const kind = kinds[index % kinds.length] ?? 'cut';
     const leftMs = durationMs - QUIET_AFTER_MS - atMs;
     if (leftMs < HOLDS_MS[kind] / 2 && faults.length > 0) return faults;
-    const forMs = Math.min(HOLDS_MS[kind], Math.max(HOLDS_MIN_MS, leftMs));
+    const unreservedMs = Math.max(SUCCESSION_MIN_MS, leftMs - timeFor(needed.slice(index + 1), true));
+    const forMs = Math.min(HOLDS_MS[kind], unreservedMs, Math.max(HOLDS_MIN_MS, leftMs));
     faults.push({ kind, afterMs: atMs, forMs });
     atMs += forMs + QUIET_AFTER_MS;
   }
   return faults;
+}
+
+/** A duration in which `planFaults` schedules every kind. */
+export function durationToFit(kinds: readonly FaultKind[], isEveryKindNeeded: boolean): number {
+  return QUIET_BEFORE_MS + timeFor(firstRotation(kinds), isEveryKindNeeded);
+}
+
+/** Includes the quiet period after the last fault. */
+export function durationOf(faults: readonly PlannedFault[]): number {
+  return Math.max(0, ...faults.map(({ afterMs, forMs }) => afterMs + forMs + QUIET_AFTER_MS));
+}
+
+/** The shortest prefix that contains every kind. */
+function firstRotation(kinds: readonly FaultKind[]): readonly FaultKind[] {
+  return kinds.slice(0, Math.max(...FAULT_KINDS.map((kind) => kinds.indexOf(kind))) + 1);
+}
+
+function timeFor(kinds: readonly FaultKind[], isShortened: boolean): number {
+  const lengthOf = (kind: FaultKind): number =>
+    kind === 'succession' && isShortened ? SUCCESSION_MIN_MS : HOLDS_MS[kind];
+  return kinds.reduce((sum, kind) => sum + lengthOf(kind) + QUIET_AFTER_MS, 0);
+}
+
+/** Replaces default faults of which none took effect. */
+export function fallbackPause(afterMs: number): PlannedFault {
+  return { kind: 'pause', afterMs, forMs: HOLDS_MS.pause };
 }
 
 export interface Aim {
@@ -99,7 +141,7 @@ export function chooseTarget(kind: FaultKind, aim: Aim): Target {
     aim.random,
   );
   if (kind === 'pause') return { aimedAt: aim.at, links: [], processes: [aim.at] };
-  // In turns all at once, as when the power fails, and the node alone.
+  // Alternates between all nodes at once and the target alone.
   const killed = aim.before % 2 === 0 ? [aim.at, ...others] : [aim.at];
   if (kind === 'kill') return { aimedAt: aim.at, links: [], processes: killed };
   return { aimedAt: aim.at, links: allLinks(aim.nodes).filter(linkChooser(kind, aim, others)), processes: [] };
@@ -159,7 +201,7 @@ export interface Strike {
 
 /** What the fault does to messages; undefined for those that strike a process. */
 export function strikeLinks(kind: FaultKind, { links }: Target, random: Prng, stage: Stage): Strike | undefined {
-  if (kind === 'pause' || kind === 'kill') return undefined;
+  if (!isNetworkFault(kind)) return undefined;
   if (kind === 'succession') {
     const nodes = [...new Set(links.flat())];
     const succession = new Succession(shuffled(nodes, random), stage);

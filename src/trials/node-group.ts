@@ -59,6 +59,14 @@ export class NodeGroup implements Cluster {
     return this.network.messages;
   }
 
+  get peerTraffic(): number {
+    return this.network.peerMessages;
+  }
+
+  struckBy({ struck }: Disturbance): number {
+    return struck;
+  }
+
   disturb(disturbance: Disturbance): () => void {
     return this.network.disturb(disturbance);
   }

@@ -10,7 +10,7 @@ import type { Value } from '../histories/history.ts';
 import type { Programs, Relay, RunningProgram } from '../kernel/programs.ts';
 import { type ClientHabit, findClientHabit } from './client-habit.ts';
 import { type Answer, type Cluster, Journal } from './cluster.ts';
-import type { Body } from './message.ts';
+import { type Body, errorBody } from './message.ts';
 import { type Disturbance, drawLatencyMs, type NetworkOptions } from './network.ts';
 
 /** Where a server finds itself and the others. */
@@ -49,13 +49,16 @@ export class ServerGroup implements Cluster {
   private readonly servers: (RunningProgram | undefined)[];
   private readonly clients = new Map<string, RunningProgram>();
   private readonly pending = new Map<number, { readonly f: string; readonly answered: (answer: Answer) => void }>();
-  private readonly disturbances = new Set<Disturbance>();
+  /** The active disturbances, each with the number of connections that had been silenced before it. */
+  private readonly disturbances = new Map<Disturbance, number>();
   private readonly programs: Programs;
   private readonly names: readonly string[];
   private readonly commands: ServerCommands;
   private readonly latencyMs: () => number;
   private places: readonly ServerPlace[] = [];
   private relays: readonly Relay[] = [];
+  /** The server that is being killed. */
+  private dying: number | undefined;
   private lastRequest = 0;
   private isClosed = false;
   private hasClientEnded = false;
@@ -74,9 +77,7 @@ export class ServerGroup implements Cluster {
     const ports = await Promise.all(names.map(() => programs.freePort()));
     const peerPorts = commands.hasPeerPort ? await Promise.all(names.map(() => programs.freePort())) : ports;
     this.relays = await Promise.all(
-      peerPorts.map((port, to) =>
-        programs.relay(port, (from) => this.disturbances.size === 0 || this.isOpen(from(), to), this.latencyMs),
-      ),
+      peerPorts.map((port, to) => programs.relay(port, (from) => this.isOpen(from, to), this.latencyMs)),
     );
     const relays = new Map(names.map((name, node) => [name, this.relays[node]?.port ?? 0]));
     this.places = names.map((name, node) => ({
@@ -125,8 +126,13 @@ export class ServerGroup implements Cluster {
 
   kill(node: number): void {
     const program = this.servers[node];
+    // The server's connections are silenced first, so that their data in flight is lost with it.
+    this.dying = node;
+    this.refresh();
     this.servers[node] = undefined;
     program?.kill();
+    this.dying = undefined;
+    this.refresh();
   }
 
   close(): void {
@@ -135,15 +141,22 @@ export class ServerGroup implements Cluster {
     for (const relay of this.relays) relay.close();
   }
 
+  get peerTraffic(): number {
+    // Later relays lead from a client to a server.
+    return this.relays.slice(0, this.names.length).reduce((sum, { accepted }) => sum + accepted, 0);
+  }
+
   disturb(disturbance: Disturbance): () => void {
-    const before = this.silenced();
-    this.disturbances.add(disturbance);
+    this.disturbances.set(disturbance, this.silenced());
     this.refresh();
     return () => {
       this.disturbances.delete(disturbance);
-      disturbance.struck = this.silenced() - before;
       this.refresh();
     };
+  }
+
+  struckBy(disturbance: Disturbance): number {
+    return this.silenced() - (this.disturbances.get(disturbance) ?? 0);
   }
 
   /** What servers send each other is theirs; who acknowledges changes is known. */
@@ -192,10 +205,15 @@ export class ServerGroup implements Cluster {
   }
 
   /** Where nobody can tell who opened a connection, a server with any cut link is cut off from all. */
-  private isOpen(program: RunningProgram | undefined, to: number): boolean {
+  private isOpen(owner: () => RunningProgram | undefined, to: number): boolean {
+    if (to === this.dying) return false;
+    // Finding the owner is slow.
+    if (this.dying === undefined && this.disturbances.size === 0) return true;
+    const program = owner();
     const from = program === undefined ? -1 : this.servers.indexOf(program);
+    if (from === this.dying) return false;
     const senders = from >= 0 ? [from] : this.names.flatMap((_, node) => (node === to ? [] : [node]));
-    return ![...this.disturbances].some(({ concerns }) => senders.some((sender) => concerns(sender, to, false)));
+    return ![...this.disturbances.keys()].some(({ concerns }) => senders.some((sender) => concerns(sender, to, false)));
   }
 
   private refresh(): void {
@@ -238,7 +256,8 @@ export class ServerGroup implements Cluster {
     if (outcome === undefined || asked === undefined) return;
     this.pending.delete(outcome.id);
     const { body } = outcome;
-    asked.answered({ node, body: body.type === 'ok' ? { ...body, type: `${asked.f}_ok` } : body });
+    if (body.type === 'ok') asked.answered({ node, body: { ...body, type: `${asked.f}_ok` } });
+    else asked.answered({ node, body, error: String(body.text) });
   }
 }
 
@@ -252,7 +271,8 @@ function outcomeOf(text: string): { readonly id: number; readonly body: Body } |
     if (typeof id !== 'number') return undefined;
     if (outcome === 'ok') return { id, body: { type: 'ok', value } };
     const code = outcome === 'failed' ? TEMPORARILY_UNAVAILABLE : CRASH;
-    return { id, body: { type: 'error', code, text: typeof error === 'string' ? error : JSON.stringify(error) } };
+    const said = error === '' ? `outcome ${outcome}` : error;
+    return { id, body: errorBody(code, typeof said === 'string' ? said : JSON.stringify(said)) };
   } catch {
     return undefined;
   }
@@ -269,11 +289,18 @@ const PLACEHOLDERS: Readonly<Record<string, (place: ServerPlace) => string>> = {
   cluster: ({ relays }) => [...relays].map(([name, port]) => `${name}=127.0.0.1:${port}`).join(','),
 };
 
+/** `${name}` belongs to a shell. */
+export function unknownPlaceholders(words: readonly string[]): string[] {
+  const found = words.flatMap((word) => word.match(/(?<!\$)\{\w+\}/g) ?? []);
+  return [...new Set(found)].filter((text) => !Object.hasOwn(PLACEHOLDERS, text.slice(1, -1)));
+}
+
 /** Commands of the user, with names in braces for what differs from server to server: `./kv --port {port}`. */
 export function commandsOf(server: readonly string[], client: readonly string[]): ServerCommands {
+  const placeholder = new RegExp(`\\{(${Object.keys(PLACEHOLDERS).join('|')})\\}`, 'g');
   const filled =
     (words: readonly string[]) =>
     (place: ServerPlace): readonly string[] =>
-      words.map((word) => word.replace(/\{(\w+)\}/g, (text, name: string) => PLACEHOLDERS[name]?.(place) ?? text));
+      words.map((word) => word.replace(placeholder, (text, name: string) => PLACEHOLDERS[name]?.(place) ?? text));
   return { server: filled(server), client: filled(client), hasPeerPort: server.join(' ').includes('{peer_port}') };
 }

@@ -8,11 +8,14 @@ import type { Programs } from '../kernel/programs.ts';
 import type { ClientHabit } from './client-habit.ts';
 import { Clients, type OddAnswer, type TrialOperation } from './clients.ts';
 import { type Cluster, type LogLine, type Misstep, NodeNotReady } from './cluster.ts';
+import { hasEnoughOperations, hasServers, needsMoreTime, type Observed, tookEffect } from './coverage.ts';
 import {
   aimAgain,
   canStrike,
   chooseTarget,
+  durationOf,
   type FaultKind,
+  fallbackPause,
   type PlannedFault,
   planFaults,
   type Strike,
@@ -39,6 +42,11 @@ export interface TrialPlan extends Pick<WorkloadOptions, 'keys' | 'operationsPer
   readonly durationMs: number;
   /** Less, if their work would otherwise end later than this after the start of the programs. */
   readonly endsWithinMs?: number | undefined;
+  /** `endsWithinMs` does not shorten the run below this. */
+  readonly durationMinMs?: number;
+  /** The run is not extended beyond this time. */
+  readonly deadlineMs?: number | undefined;
+  readonly expects: Expectations;
   /** Kinds to draw faults of, or the faults of an earlier trial. */
   readonly faults: readonly FaultKind[] | readonly PlannedFault[];
   readonly latency: Latency;
@@ -48,7 +56,18 @@ export interface TrialPlan extends Pick<WorkloadOptions, 'keys' | 'operationsPer
   readonly seed: number;
 }
 
+export interface Expectations {
+  /** The caller chose the faults, so each kind must run and take effect. */
+  readonly everyFault: boolean;
+  /** The nodes communicate with each other. */
+  readonly traffic: boolean;
+  /** The other nodes continue to serve when the leader fails. */
+  readonly failover: boolean;
+}
+
 export interface StruckFault extends PlannedFault {
+  /** Includes any extension, so that a replay lasts as long. */
+  forMs: number;
   readonly target: Target;
   readonly fromMs: number;
   toMs: number;
@@ -67,6 +86,10 @@ export interface TrialRecord {
   readonly log: readonly LogLine[];
   /** Between nodes, and between nodes and services, while the clients worked; undefined where nobody counts them. */
   readonly messages: number | undefined;
+  /** Messages between nodes, or connections to the relays between servers. */
+  readonly peerTraffic: number;
+  /** No request succeeded after the faults and the load had ended, although the run waited for one. */
+  readonly isStalled?: boolean;
   /** When the clients began. All times are of this clock. */
   readonly startMs: number;
   /** By which our own timers were late at most: so long, nobody can tell a slow program from a busy machine. */
@@ -91,6 +114,8 @@ export interface TrialServices {
 const FIRST_SUCCESS_MAX_MS = 10_000;
 /** Longer than several elections take, should votes be split. */
 const RECOVERY_MAX_MS = 12_000;
+/** Faults of one run are extended by this much in total, or by the duration of the run if that is longer. */
+const EXTENSION_MAX_MS = 10_000;
 /** However late the first success comes. */
 const DURATION_MIN_MS = 4_000;
 /** A fault has to last until the next leader has answered. */
@@ -124,7 +149,9 @@ export async function runTrial(plan: TrialPlan, services: TrialServices): Promis
     const { missteps, log } = cluster.journal;
     return {
       ...{ operations: [], faults: [], oddAnswers: [], lastAnswers: [], messages: 0, startMs: programs.nowMs() },
-      ...{ missteps, log },
+      missteps,
+      log,
+      peerTraffic: 0,
     };
   } finally {
     cluster.close();
@@ -140,6 +167,9 @@ class Trial {
   private latenessMs = 0;
   private clientHabit: Promise<ClientHabit | undefined> | undefined;
   private isBroken = false;
+  private isStalled = false;
+  /** The time by which faults have been extended. Later faults and the end of the run move by as much. */
+  private extensionMs = 0;
   private faultsUnderWay = 0;
   private faultsJudged = 0;
   private nextLookMs = Infinity;
@@ -177,7 +207,10 @@ class Trial {
     const startMs = services.programs.nowMs();
     clients.start();
     const isRunning = (): boolean => this.plan.nodes.some((_, node) => cluster.isRunning(node));
-    await this.until(() => this.firstSuccessMs !== undefined || !isRunning(), FIRST_SUCCESS_MAX_MS);
+    await this.until(
+      () => this.firstSuccessMs !== undefined || !isRunning(),
+      () => FIRST_SUCCESS_MAX_MS,
+    );
     if (this.firstSuccessMs !== undefined) {
       // Until then, nodes that were ready have elected a leader.
       const electionMs = cluster.isReadyOnceStarted ? this.firstSuccessMs - startMs : 0;
@@ -193,6 +226,8 @@ class Trial {
     const { faults, latenessMs } = this;
     return {
       ...{ operations, oddAnswers, missteps, log, messages, startMs, lastAnswers, clientHabit, faults, latenessMs },
+      peerTraffic: cluster.peerTraffic,
+      isStalled: this.isStalled,
       clockSpeed: services.programs.clockSpeed,
     };
   }
@@ -208,28 +243,47 @@ class Trial {
 
   /** The load, with faults that strike one after the other. */
   private async work(startedMs: number, electionMs: number): Promise<void> {
-    const { endsWithinMs = Infinity, faults, nodes } = this.plan;
+    const { endsWithinMs = Infinity, faults, nodes, expects } = this.plan;
+    const workStartMs = this.services.programs.nowMs();
     this.nextLookMs = startedMs + endsWithinMs;
-    const leftMs = this.nextLookMs - this.services.programs.nowMs();
-    const durationMinMs = Math.max(DURATION_MIN_MS, DURATION_MIN_ELECTIONS * electionMs);
+    const leftMs = this.nextLookMs - workStartMs;
+    const durationMinMs = Math.max(DURATION_MIN_MS, DURATION_MIN_ELECTIONS * electionMs, this.plan.durationMinMs ?? 0);
     const durationMs = Math.min(this.plan.durationMs, Math.max(durationMinMs, leftMs));
     const planned = faults.some((fault) => typeof fault === 'string')
       ? planFaults(
           faults.filter(isKind).filter((kind) => canStrike(kind, nodes.length)),
           durationMs,
+          expects.everyFault,
         )
       : faults.filter((fault): fault is PlannedFault => typeof fault !== 'string');
+    const replayedMs = faults.some(isKind) ? 0 : durationOf(planned);
     const strikes = planned.map(async (fault) => {
-      await this.sleepOrEnd(fault.afterMs);
+      for (let sleptMs = 0; sleptMs < fault.afterMs + this.extensionMs; ) {
+        const dueMs = fault.afterMs + this.extensionMs;
+        await this.sleepOrEnd(dueMs - sleptMs);
+        sleptMs = dueMs;
+      }
       if (!this.services.signal.aborted && !this.isBroken) await this.strike(fault);
     });
     // In the quiet time at the end.
     this.clientHabit = Promise.all(strikes).then(() =>
       this.services.signal.aborted ? undefined : this.cluster.habitOfClients?.(),
     );
-    await this.until(() => this.looksBroken(), durationMs);
+    await this.until(
+      () => this.looksBroken(),
+      () => Math.max(durationMs, replayedMs) + this.extensionMs,
+    );
     if (this.isBroken) for (const wake of this.sleeping) wake();
     await Promise.all(strikes);
+    if (this.needsFallback()) await this.strike(fallbackPause(this.services.programs.nowMs() - workStartMs));
+  }
+
+  /** Default faults that all missed, because the nodes exchange no messages, would leave the run without any fault. */
+  private needsFallback(): boolean {
+    const { plan, faults, isBroken, services } = this;
+    const hasMissed = faults.length > 0 && !faults.some(tookEffect);
+    const isDefault = !plan.expects.everyFault && plan.faults.some(isKind);
+    return hasMissed && isDefault && !hasServers(plan) && !isBroken && !services.signal.aborted;
   }
 
   /**
@@ -247,11 +301,25 @@ class Trial {
     return this.isBroken;
   }
 
-  /** Faults are over: somebody should succeed soon. Nobody waits for a program that has broken its promise already. */
+  /**
+   * Keeps the clients working until the program has answered after the faults and the load, and until there are enough
+   * answers for a verdict. A program that has already violated its guarantee is not waited for.
+   */
   private async recovery(): Promise<void> {
-    if (this.isBroken || findUnsafeAnswers(this.plan, this.clients.operations).length > 0) return;
+    const { operations } = this.clients;
+    if (this.isBroken || findUnsafeAnswers(this.plan, operations).length > 0) return;
     const healedMs = Math.max(0, ...this.faults.map(({ toMs }) => toMs));
-    await this.until(() => this.lastSuccessMs > healedMs, RECOVERY_MAX_MS);
+    const endMs = this.services.programs.nowMs();
+    const isAnswering = (): boolean =>
+      this.lastSuccessMs > Math.max(healedMs, Math.min(endMs, operations.at(-1)?.startMs ?? 0));
+    await this.until(isAnswering, () => RECOVERY_MAX_MS);
+    this.isStalled = !isAnswering();
+    const untilMs = Math.min(endMs + RECOVERY_MAX_MS, this.plan.deadlineMs ?? Infinity);
+    const leftMs = untilMs - this.services.programs.nowMs();
+    await this.until(
+      () => hasEnoughOperations(this.observed()),
+      () => leftMs,
+    );
   }
 
   private async strike(fault: PlannedFault): Promise<void> {
@@ -271,7 +339,12 @@ class Trial {
           : fault.target;
     const fromMs = services.programs.nowMs();
     const struck: StruckFault = {
-      ...{ ...fault, target, fromMs, toMs: fromMs, messagesStruck: 0 },
+      ...fault,
+      afterMs: Math.round(fault.afterMs + this.extensionMs),
+      target,
+      fromMs,
+      toMs: fromMs,
+      messagesStruck: 0,
       ...{ acknowledgedBefore: cluster.lastAcknowledged, acknowledgedAfter: undefined },
     };
     this.faults.push(struck);
@@ -279,11 +352,34 @@ class Trial {
     const strike = strikeLinks(fault.kind, target, aim.random, this.stageUntil(fromMs + fault.forMs));
     const end = strike === undefined ? this.stopNodes(fault.kind, target.processes) : this.disturb(strike);
     await this.sleepOrEnd(fault.forMs);
+    await this.extend(struck, strike);
     await end();
-    struck.messagesStruck = strike?.disturbance.struck ?? 0;
     struck.toMs = services.programs.nowMs();
     struck.acknowledgedAfter = cluster.lastAcknowledged;
     this.faultsUnderWay -= 1;
+  }
+
+  /** Keeps a fault active until it has exercised the program, within the run's allowance, and updates its record. */
+  private async extend(fault: StruckFault, strike: Strike | undefined): Promise<void> {
+    const { programs, signal } = this.services;
+    const { durationMs, deadlineMs = Infinity } = this.plan;
+    // The rest of the run moves too, and has to end before the deadline.
+    const restMs = Math.max(0, durationMs + this.extensionMs - fault.afterMs - fault.forMs);
+    for (;;) {
+      fault.toMs = programs.nowMs();
+      fault.messagesStruck = strike === undefined ? 0 : this.cluster.struckBy(strike.disturbance);
+      const hasTime = this.extensionMs < Math.max(EXTENSION_MAX_MS, durationMs) && fault.toMs + restMs < deadlineMs;
+      if (!hasTime || this.isBroken || signal.aborted || !needsMoreTime(fault, this.observed())) return;
+      await this.sleep(STEP_MS);
+      const addedMs = Math.round(programs.nowMs() - fault.toMs);
+      fault.forMs += addedMs;
+      this.extensionMs += addedMs;
+    }
+  }
+
+  private observed(): Observed {
+    const { plan, faults, clients, cluster } = this;
+    return { plan, record: { faults, operations: clients.operations, peerTraffic: cluster.peerTraffic } };
   }
 
   private stageUntil(untilMs: number): Stage {
@@ -349,11 +445,12 @@ class Trial {
   }
 
   /** Waits until `isReached`, at most so long, and reports how far the trial is. */
-  private async until(isReached: () => boolean, forMs: number): Promise<void> {
+  private async until(isReached: () => boolean, limitMs: () => number): Promise<void> {
     const { programs, signal, progress } = this.services;
     const startMs = programs.nowMs();
     for (;;) {
       const passedMs = programs.nowMs() - startMs;
+      const forMs = limitMs();
       if (isReached() || passedMs >= forMs || signal.aborted) return;
       const count = this.clients.operations.length;
       progress(Math.round(passedMs), forMs, `${count} operations, ${this.faults.length} faults`);

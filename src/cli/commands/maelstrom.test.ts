@@ -11,8 +11,10 @@ test('runs a copied command, and prints no schedule that only programs read', ()
   const words = ['maelstrom', 'test', '-w', 'broadcast', ...GOSSIP, ...options];
   const command = ['--import', 'tsx', 'src/bin/quorate.ts', ...words];
   const { stdout, status } = spawnSync(process.execPath, command, { encoding: 'utf8' });
-  expect(stdout).toContain('No promise was broken');
-  expect(stdout).toContain('from 2 nodes');
+  const text = stdout.replace(/\s+/g, ' ');
+  expect(text).toContain('No violation of eventual delivery to every node');
+  expect(text).toContain('on 2 nodes');
+  expect(text).toContain('--log-net-send had no effect');
   expect(stdout).toMatch(/topology=tree4/);
   expect(stdout).not.toMatch(/^replay/im);
   expect(status).toBe(0);

@@ -4,6 +4,8 @@
  */
 import type { Command } from 'commander';
 import { fail } from '../../kernel/failure.ts';
+import { listed } from '../../kernel/format.ts';
+import { withNotes } from '../../kernel/verdict.ts';
 import type { Session } from '../command-line.ts';
 import { addCommand } from '../help.ts';
 import { trialForReaders } from '../render/trial.ts';
@@ -18,9 +20,13 @@ interface MaelstromFlags {
   readonly rate: string;
   readonly concurrency: string;
   readonly latency: string;
-  readonly latencyDist: string;
+  readonly latencyDist?: string;
   readonly nemesis?: string;
-  readonly topology: string;
+  readonly nemesisInterval?: string;
+  readonly logStderr?: true;
+  readonly logNetSend?: true;
+  readonly logNetRecv?: true;
+  readonly topology?: string;
   readonly availability?: string;
   readonly consistencyModels?: string;
   readonly keyCount?: string;
@@ -32,12 +38,15 @@ interface MaelstromFlags {
 /** Maelstrom's faults, by ours. */
 const NEMESES: Readonly<Record<string, readonly string[]>> = {
   none: [],
-  partition: ['cut', 'bridge'],
+  partition: ['cut'],
   pause: ['pause'],
   kill: ['kill'],
 };
 
 const NODES_DEFAULT = 5;
+const BRIDGE_NODES_MIN = 3;
+/** Including the quiet period after it. */
+const SECONDS_PER_FAULT_MAX = 5;
 
 export function addMaelstromCommand(program: Command, commandLine: Session): void {
   const maelstrom = program.command('maelstrom').summary("run a test by Maelstrom's own options");
@@ -61,10 +70,10 @@ export function addMaelstromCommand(program: Command, commandLine: Session): voi
     .option('--rate <count>', 'operations a second', '5')
     .option('--concurrency <count>', 'clients; 4n are four for each node', '1n')
     .option('--latency <ms>', 'mean latency between nodes', '0')
-    .option('--latency-dist <name>', 'constant, uniform or exponential', 'constant')
+    .option('--latency-dist <name>', 'constant, uniform or exponential; default constant')
     .option('--nemesis <kinds>', Object.keys(NEMESES).join(', '))
     .option('--nemesis-interval <seconds>', 'accepted; faults last longer than an election here')
-    .option('--topology <name>', 'neighbours that nodes are told: grid, line, total, tree2, tree3, tree4', 'grid')
+    .option('--topology <name>', 'neighbours that nodes are told: grid, line, total, tree2, tree3, tree4; default grid')
     .option('--availability <share>', 'total, or the share of requests that must succeed')
     .option('--consistency-models <name>', 'what transactions promise')
     .option('--key-count <count>', 'keys at the same time')
@@ -80,7 +89,10 @@ export function addMaelstromCommand(program: Command, commandLine: Session): voi
       commandLine.setExitCode(
         await answerCall(commandLine, tool, inputOf(words, flags), {
           json: flags.json === true,
-          shown: (answer) => Promise.resolve(flags.json === true ? answer : trialForReaders(answer)),
+          shown: (answer) => {
+            const noted = withNotes({ ...answer, summary: String(answer.summary) }, ignoredFlagNotes(flags));
+            return Promise.resolve(flags.json === true ? noted : trialForReaders(noted));
+          },
         }),
       );
     });
@@ -94,8 +106,13 @@ function inputOf(words: readonly string[], flags: MaelstromFlags): object {
       ? (named ?? { nodes: NODES_DEFAULT, first: 1 })
       : { nodes: Number(flags.nodeCount), first: 0 };
   const { nemesis = 'none', availability } = flags;
-  const faults = nemesis.split(',').flatMap((kind) => NEMESES[kind.trim()] ?? failOnNemesis(kind));
+  const seconds = Number(flags.timeLimit);
+  const faults = faultsOf(nemesis, nodes, seconds);
   const optional = {
+    // Courses run `--nemesis partition` on nodes that rightly exchange no messages, such as id generators.
+    expect_traffic: faults.includes('cut') ? false : undefined,
+    latency_distribution: flags.latencyDist,
+    topology: flags.topology,
     consistency: flags.consistencyModels?.trim(),
     availability: availability === undefined ? undefined : availability === 'total' ? 1 : Number(availability),
     keys: flags.keyCount === undefined ? undefined : Number(flags.keyCount),
@@ -104,11 +121,33 @@ function inputOf(words: readonly string[], flags: MaelstromFlags): object {
   };
   return {
     ...{ program: [flags.bin, ...words], workload: flags.workload, nodes, faults },
-    ...{ seconds: Number(flags.timeLimit), rate: Number(flags.rate), clients: clientsOf(flags.concurrency, nodes) },
-    ...{ latency_ms: Number(flags.latency), latency_distribution: flags.latencyDist },
-    ...{ topology: flags.topology, first_node: first },
+    ...{ seconds, rate: Number(flags.rate), clients: clientsOf(flags.concurrency, nodes) },
+    latency_ms: Number(flags.latency),
+    first_node: first,
     ...Object.fromEntries(Object.entries(optional).filter(([, value]) => value !== undefined)),
   };
+}
+
+function faultsOf(nemesis: string, nodes: number, seconds: number): readonly string[] {
+  const names = nemesis.split(',').map((name) => name.trim());
+  const kinds = names.flatMap((name) => (Object.hasOwn(NEMESES, name) ? (NEMESES[name] ?? []) : failOnNemesis(name)));
+  // A bridge is a second shape of partition. Each kind in the list must run, so it is added only if it can.
+  const hasRoom = nodes >= BRIDGE_NODES_MIN && seconds >= SECONDS_PER_FAULT_MAX * (kinds.length + 1);
+  return kinds.includes('cut') && hasRoom ? [...kinds, 'bridge'] : kinds;
+}
+
+function ignoredFlagNotes(flags: MaelstromFlags): string[] {
+  const note = (given: Readonly<Record<string, unknown>>, reason: string): string[] => {
+    const names = Object.keys(given).filter((name) => given[name] !== undefined);
+    return names.length === 0 ? [] : [`${listed(names)} had no effect: ${reason}.`];
+  };
+  const { nemesisInterval, logStderr, logNetSend, logNetRecv, nodes, nodeCount } = flags;
+  return [
+    ...note({ '--nemesis-interval': nemesisInterval }, 'each kind of fault has its own length'),
+    ...note({ '--log-stderr': logStderr }, 'quorate test --log writes the log of the nodes'),
+    ...note({ '--log-net-send': logNetSend, '--log-net-recv': logNetRecv }, 'messages are not logged'),
+    ...note({ '--nodes': nodeCount && nodes }, '--node-count takes precedence'),
+  ];
 }
 
 /** `n1,n2,n3`: how many, and where they begin. */

@@ -159,7 +159,7 @@ describe('single answers', () => {
     const refusing = simple(() => ({ type: 'error', code: 11, text: 'busy' }));
     const answer = await trySimulated({ seconds: 1 }, { refusing });
     expect(answer.verdict).toBe('unknown');
-    expect(answer.summary).toMatch(/^Nothing was checked: no request succeeded. The last, .* by c\d+: .*"busy"/);
+    expect(answer.summary).toMatch(/^Nothing was checked, because no request succeeded \(\d+ × "error 11: busy"\)/);
   });
 });
 

@@ -15,6 +15,7 @@ const plan: TrialPlan = {
     ratePerSecond: 1,
     durationMs: 100,
     faults: [],
+    expects: { everyFault: false, traffic: true, failover: true },
   },
   ...{ latency: { meanMs: 0, distribution: 'constant' }, majorityFor: 'none', seed: 1 },
 };
@@ -37,7 +38,7 @@ function operation(text: string, index: number): TrialOperation {
 function judge(clientHabit: ClientHabit | undefined, ...operations: string[]): JudgedTrial {
   const record: TrialRecord = {
     ...{ operations: operations.map(operation), faults: [fault], clientHabit, messages: undefined, startMs: 0 },
-    ...{ missteps: [], oddAnswers: [], log: [], lastAnswers: [] },
+    ...{ missteps: [], oddAnswers: [], log: [], lastAnswers: [], peerTraffic: 0 },
   };
   return judgeAgain(record);
 }

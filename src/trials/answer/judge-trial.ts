@@ -5,6 +5,7 @@
 
 import type { HistoryContext } from '../../histories/answer/answer-history.ts';
 import type { HistoryReport, HistoryRequest } from '../../histories/answer/schema.ts';
+import type { VerdictStatus } from '../../kernel/verdict.ts';
 import { findWrongAnswers } from '../findings/answers.ts';
 import { blamedFor, type Finding, type Trial } from '../findings/finding.ts';
 import { findUnsafeAnswers } from '../findings/knowledge.ts';
@@ -15,9 +16,9 @@ import { judgeRecorded, recordedOperations } from './judge-recorded.ts';
 
 export interface JudgedTrial extends Trial {
   readonly findings: readonly Finding[];
-  /** Of the program: what the client broke says nothing about it. */
-  readonly verdict: HistoryReport['verdict'];
-  readonly history: HistoryReport['verdict'];
+  /** Whether a violation by the program was found. `verdictOfRun` decides whether the run exercised enough to hold. */
+  readonly verdict: VerdictStatus;
+  readonly history: VerdictStatus;
   readonly historyReport: HistoryReport | undefined;
 }
 
@@ -45,7 +46,7 @@ export function judgeTrial(trial: Trial, judging: Judging, context: HistoryConte
     ...findUnavailability(trial, judging.availability),
   ];
   const hasAnswers = trial.record.operations.some(({ outcome }) => outcome === 'ok');
-  const judge = (some: readonly Finding[], otherwise: HistoryReport['verdict']): HistoryReport['verdict'] => {
+  const judge = (some: readonly Finding[], otherwise: VerdictStatus): VerdictStatus => {
     if (some.length === 0) return otherwise;
     return some.some((finding) => blamedFor(finding, trial.record) === 'program') ? 'violated' : 'unknown';
   };

@@ -1,31 +1,33 @@
 /**
- * Tells of the trial that says most.
+ * Builds the answer from the verdict of all runs and the record of the worst one.
  */
 
 import { plural } from '../../kernel/format.ts';
+import type { Verdict } from '../../kernel/verdict.ts';
+import { answeredDuring, tookEffect } from '../coverage.ts';
 import { describeFault } from '../describe-fault.ts';
 import { blamedFor, describeOperation, type Finding } from '../findings/finding.ts';
 import { statisticsOf } from '../statistics.ts';
-import type { StruckFault, TrialRecord } from '../trial.ts';
+import type { StruckFault } from '../trial.ts';
 import { WORKLOADS } from '../workloads/catalogue.ts';
 import { recordedHistory } from './judge-recorded.ts';
 import type { JudgedTrial } from './judge-trial.ts';
 import type { TrialReport, TrialRequest } from './schema.ts';
-import type { Shrunk } from './shrink-faults.ts';
 
 export function reportTrials(
+  verdict: Verdict,
   judged: JudgedTrial,
   repeats: TrialReport['repeats'],
   request: TrialRequest,
-  shrunk: Shrunk | undefined,
 ): TrialReport {
-  const { findings, verdict, history, historyReport: report, plan, record } = judged;
+  const { findings, history, historyReport: report, plan, record } = judged;
   const { nodes } = plan;
   const figures = statisticsOf(record);
   const inMs = (ms: number): number => Math.max(0, Math.round(ms - record.startMs));
   return {
-    summary: summaryOf(judged, repeats, shrunk),
-    ...{ verdict, history, repeats },
+    ...verdict,
+    history,
+    repeats,
     findings: findings.map((finding) => ({
       ...{ kind: finding.kind, blame: blamedFor(finding, record), text: finding.text, others: finding.others },
       at_ms: inMs(finding.atMs),
@@ -36,7 +38,7 @@ export function reportTrials(
     })),
     faults: record.faults.map((fault) => ({
       ...{ what: describeFault(fault.kind, fault.target, nodes), from_ms: inMs(fault.fromMs), to_ms: inMs(fault.toMs) },
-      ...{ messages_struck: fault.messagesStruck, answers: answersDuring(fault, record) },
+      ...{ messages_struck: fault.messagesStruck, answers: answeredDuring(fault, record.operations).length },
       acknowledged_by: [fault.acknowledgedBefore, fault.acknowledgedAfter].flatMap((node) => nodes[node ?? -1] ?? []),
     })),
     statistics: {
@@ -64,76 +66,8 @@ export function reportTrials(
     ],
     assumptions: assumptionsOf(judged),
     references: [],
-    next_steps: [...stepsForOthers(judged), ...nextSteps(judged, repeats)],
+    next_steps: [...stepsForOthers(judged), ...nextSteps(verdict, judged, repeats)],
   };
-}
-
-function summaryOf(judged: JudgedTrial, { failed, runs }: TrialReport['repeats'], shrunk: Shrunk | undefined): string {
-  const { findings, record, plan, history } = judged;
-  const [first, second, ...others] = findings;
-  const often = runs > 1 ? ` ${failed} of ${runs} runs failed.` : '';
-  if (first !== undefined) {
-    const active = record.faults
-      .filter(hasStruck)
-      .find(({ fromMs, toMs }) => fromMs <= first.atMs && first.atMs < toMs);
-    const during =
-      active === undefined ? '' : ` Fault at that time: ${describeFault(active.kind, active.target, plan.nodes)}.`;
-    const isBusy = blamedFor(first, record) === 'surroundings' && first.kind !== 'not-ready';
-    const reason = (record.clockSpeed ?? 1) === 1 ? 'this machine was too busy' : 'the clock ran too fast';
-    const doubt = isBusy ? `, but ${reason} to tell whose fault that is` : '';
-    // One often explains the other: a stale read, and who answered it alone.
-    const also = second === undefined ? '' : ` Also: ${second.text}.`;
-    const more = `${also}${others.length === 0 ? '' : ` ${plural(others.length, 'more finding')}.`}`;
-    const least =
-      shrunk === undefined
-        ? ''
-        : ` ${plural(record.faults.length, 'fault')} ${record.faults.length === 1 ? 'is' : 'are'} enough.`;
-    return `${asSentence(first.text, plan.nodes)}${doubt}.${during}${more}${least}${often}`;
-  }
-  const answered = record.operations.filter(({ outcome }) => outcome === 'ok').length;
-  if (answered === 0) return `Nothing was checked: no request succeeded.${lastRefusal(record)}`;
-  if (history === 'unknown') return `Undecided: ${judged.historyReport?.summary ?? 'the history could not be judged'}`;
-  const struck = record.faults.filter(hasStruck);
-  const silent = struck.filter((fault) => isSilent(fault, judged)).length;
-  const which = struck.length === 1 ? 'it' : silent === struck.length ? 'them' : `${silent} of them`;
-  const untested = silent === 0 ? '' : ` Nothing was answered during ${which}.`;
-  return (
-    `No promise was broken: ${plural(answered, 'answer')} from ${plural(plan.nodes.length, 'node')}, ` +
-    `${struck.length} of ${plural(record.faults.length, 'fault')} struck.${untested}${often} Other schedules may still break one.`
-  );
-}
-
-/** The first ones may only have come before there was a leader. */
-function lastRefusal({ operations }: TrialRecord): string {
-  const last = operations.findLast(({ error }) => error !== undefined);
-  return last === undefined ? '' : ` The last, ${describeOperation(last)}: ${last.error}.`;
-}
-
-/** To requests that were made during it. */
-function answersDuring({ fromMs, toMs }: StruckFault, { operations }: TrialRecord): number {
-  return operations.filter(
-    ({ outcome, startMs, endMs = Infinity }) => outcome === 'ok' && startMs >= fromMs && endMs <= toMs,
-  ).length;
-}
-
-/** Fewer may all have gone to nodes that could not answer. */
-const ASKED_MIN = 20;
-
-/** Nobody answered, although some nodes ran: then the fault tells little about what the program does meanwhile. */
-function isSilent(fault: StruckFault, { record, plan }: JudgedTrial): boolean {
-  const { fromMs, toMs, target } = fault;
-  const asked = record.operations.filter(({ startMs }) => fromMs <= startMs && startMs < toMs).length;
-  return target.processes.length < plan.nodes.length && asked >= ASKED_MIN && answersDuring(fault, record) === 0;
-}
-
-function hasStruck({ kind, messagesStruck }: StruckFault): boolean {
-  return messagesStruck > 0 || kind === 'pause' || kind === 'kill';
-}
-
-/** A node's name stays as it is. */
-function asSentence(text: string, names: readonly string[]): string {
-  const [word = ''] = text.split(/[ :,]/, 1);
-  return names.includes(word) ? text : `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
 }
 
 /** What was not looked at, where the workload would need it. */
@@ -144,12 +78,20 @@ function assumptionsOf({ plan, record }: JudgedTrial): string[] {
     ...(WORKLOADS[plan.workload].needsMajority && !isFollowed
       ? ['the answers alone were judged, not whether a majority knew of them']
       : []),
+    ...(record.faults.some(({ kind }) => kind === 'kill')
+      ? [
+          'kill ends processes, not the machine: writes that were never synced to disk survive, so a missing fsync goes unnoticed',
+        ]
+      : []),
+    ...((record.clockSpeed ?? 1) === 1
+      ? []
+      : ['clock_speed affects only programs that read the time through the C library, which Go programs do not']),
   ];
 }
 
 /** The fault at that time, or the last one before, of those that did something. */
 function faultAt(faults: readonly StruckFault[], atMs: number): { readonly fault?: number } {
-  const index = faults.findLastIndex((fault) => hasStruck(fault) && fault.fromMs <= atMs);
+  const index = faults.findLastIndex((fault) => tookEffect(fault) && fault.fromMs <= atMs);
   return index < 0 ? {} : { fault: index };
 }
 
@@ -203,7 +145,11 @@ function stepsForClient(clientHabit: JudgedTrial['record']['clientHabit']): stri
   return [`Switch off that the client sends a write again: ${mend}. For example ${SETTINGS_OF_LIBRARIES}.`];
 }
 
-function nextSteps({ record, findings, verdict }: JudgedTrial, { runs }: TrialReport['repeats']): string[] {
+function nextSteps(
+  { verdict }: Verdict,
+  { record, findings }: JudgedTrial,
+  { runs }: TrialReport['repeats'],
+): string[] {
   if (verdict === 'unknown' && findings.length > 0) return [];
   const hasAnswered = record.operations.some(({ outcome }) => outcome === 'ok');
   if (verdict === 'unknown' || !hasAnswered) return ['See the log of the nodes: include ["log"].'];

@@ -143,9 +143,16 @@ describe('what the summary says first', () => {
         } else for (const other of others) send(other, { ...body, type: 'ask', client: from });
       };
     };
-    const { summary, faults } = await trySimulated({ workload: 'echo', nodes: 3, faults: ['cut'] }, { unanimous });
-    expect(faults.map(({ answers }) => answers)).toEqual([0]);
-    expect(summary).toContain('1 of 1 fault struck. Nothing was answered during it.');
+    const input = { workload: 'echo', nodes: 3, rate: 50 };
+    const { verdict, summary, faults } = await trySimulated(input, { unanimous });
+    expect(faults.map(({ answers }) => answers)).toEqual([0, 0]);
+    expect(verdict).toBe('holds');
+    expect(summary).toContain('2 of 2 faults took effect. Nothing was answered during 2 faults.');
+    const requested = { ...input, faults: ['cut'] };
+    expect(await trySimulated(requested, { unanimous })).toMatchObject({ verdict: 'unknown' });
+    expect(await trySimulated({ ...requested, expect_failover: false }, { unanimous })).toMatchObject({
+      verdict: 'holds',
+    });
   });
 
   test('a fault only if it did something', async () => {

@@ -3,7 +3,15 @@
  */
 import * as z from 'zod';
 import { historyRequestSchema } from '../../histories/answer/schema.ts';
-import { closingFields, responseFormatField, seedField, summaryField, verdictSchema } from '../../schemas/answer.ts';
+import type { WithVerdict } from '../../kernel/verdict.ts';
+import {
+  basisFields,
+  closingFields,
+  responseFormatField,
+  seedField,
+  summaryField,
+  verdictSchema,
+} from '../../schemas/answer.ts';
 import { unlisted } from '../../schemas/unlisted.ts';
 import { FAULT_KINDS } from '../faults.ts';
 import { STORE_NAMES } from '../known-stores.ts';
@@ -14,7 +22,7 @@ import { WORKLOADS, type WorkloadName } from '../workloads/catalogue.ts';
 const NODES_MAX = 100;
 const CLIENTS_MAX = 1_000;
 const RATE_MAX = 100_000;
-const SECONDS_MAX = 3_600;
+export const SECONDS_MAX = 3_600;
 const RUNS_MAX = 1_000;
 const WORDS_MAX = 100;
 const WORD_LENGTH_MAX = 4_096;
@@ -27,10 +35,11 @@ const WORKLOAD_NAMES = Object.keys(WORKLOADS) as WorkloadName[];
 const DISTRIBUTIONS = ['constant', 'uniform', 'exponential'] as const satisfies readonly Latency['distribution'][];
 
 const words = z.array(z.string().max(WORD_LENGTH_MAX)).min(1).max(WORDS_MAX);
+/** Extended faults can double the length of a run. */
 const milliseconds = z
   .number()
   .min(0)
-  .max(SECONDS_MAX * 1_000);
+  .max(3 * SECONDS_MAX * 1_000);
 const nodeNumber = z
   .int()
   .min(0)
@@ -74,13 +83,15 @@ export const trialRequestSchema = z.strictObject({
     .array(z.enum(FAULT_KINDS))
     .max(FAULTS_MAX)
     .optional()
-    .describe('In turns, aimed at the leader; default by workload. kill: only for nodes that keep a disk.'),
+    .describe(
+      'In turns, aimed at the leader; each must take effect. Default by workload. kill: only for nodes that keep a disk.',
+    ),
   seconds: z
     .number()
     .min(1)
     .max(SECONDS_MAX)
     .optional()
-    .describe('After the first success; default 7, less for slow programs.'),
+    .describe('After the first success; default up to 7, or as long as `faults` need.'),
   clients: unlisted(
     z.int().min(1).max(CLIENTS_MAX).optional().describe('At the same time; default 20, or 9 for client programs.'),
   ),
@@ -112,6 +123,20 @@ export const trialRequestSchema = z.strictObject({
       .describe(
         'Answers that a majority has to know of: writes if leases allow local reads, none for a single primary.',
       ),
+  ),
+  expect_failover: unlisted(
+    z
+      .boolean()
+      .optional()
+      .describe(
+        'false if the system is not meant to serve while its leader is cut off; default true, except for a single primary.',
+      ),
+  ),
+  expect_traffic: unlisted(
+    z
+      .boolean()
+      .optional()
+      .describe('false if the nodes need not communicate, so that network faults may hit nothing; default true.'),
   ),
   availability: unlisted(
     z.number().min(0).max(1).default(0).describe('Share of the requests that must succeed, e.g. 1 for all.'),
@@ -148,8 +173,9 @@ const figure = z.number().min(0);
 export const trialReportSchema = z.object({
   summary: summaryField,
   verdict: verdictSchema.describe(
-    'holds: nothing was broken in these runs; that proves nothing about other schedules.',
+    'holds: these runs exercised the program and showed no violation; that proves nothing about other schedules.',
   ),
+  ...basisFields,
   history: verdictSchema.describe('What the answers alone say, without the findings about messages and processes.'),
   findings: z
     .array(
@@ -208,4 +234,4 @@ export const trialReportSchema = z.object({
 
 export type TrialRequest = z.output<typeof trialRequestSchema>;
 /** What is computed; the registry adds how to repeat it. */
-export type TrialReport = Omit<z.input<typeof trialReportSchema>, 'reproduce'>;
+export type TrialReport = WithVerdict<Omit<z.input<typeof trialReportSchema>, 'reproduce'>>;

@@ -14,14 +14,9 @@ const TRIES_EACH = 3;
 /** With as many schedules that fail at the first try, a program is taken to fail whenever it can. */
 const FAILURES_TO_BELIEVE = 2;
 
-export interface Shrunk {
-  readonly trial: JudgedTrial;
-  readonly trials: number;
-}
-
 type TryOnce = (plan: TrialPlan, done: number, total: number) => Promise<JudgedTrial>;
 
-export async function shrinkFaults(failing: JudgedTrial, tryOnce: TryOnce, signal: AbortSignal): Promise<Shrunk> {
+export async function shrinkFaults(failing: JudgedTrial, tryOnce: TryOnce, signal: AbortSignal): Promise<JudgedTrial> {
   const broken = new Set(failing.findings.map(({ kind }) => kind));
   let best = failing;
   let trials = 0;
@@ -30,9 +25,10 @@ export async function shrinkFaults(failing: JudgedTrial, tryOnce: TryOnce, signa
   const stillFails = async (faults: readonly PlannedFault[]): Promise<boolean> => {
     const tries = failedLater === 0 && failedAtOnce >= FAILURES_TO_BELIEVE ? 1 : TRIES_EACH;
     for (let attempt = 0; attempt < tries && trials < TRIALS_MAX && !signal.aborted; attempt++) {
-      const judged = await tryOnce({ ...failing.plan, faults }, trials, TRIALS_MAX);
+      // Only a violation matters here, so no time is allowed for extending faults.
+      const judged = await tryOnce({ ...failing.plan, faults, deadlineMs: 0 }, trials, TRIALS_MAX);
       trials += 1;
-      if (!judged.findings.some(({ kind }) => broken.has(kind))) continue;
+      if (judged.verdict !== 'violated' || !judged.findings.some(({ kind }) => broken.has(kind))) continue;
       if (attempt === 0) failedAtOnce += 1;
       else failedLater += 1;
       best = judged;
@@ -52,7 +48,7 @@ export async function shrinkFaults(failing: JudgedTrial, tryOnce: TryOnce, signa
     );
     faults = faults.map((each) => (each === fault ? fewer : each));
   }
-  return { trial: best, trials };
+  return best;
 }
 
 /** Leaves out halves, quarters, … of the pairs of nodes between which messages are lost. */

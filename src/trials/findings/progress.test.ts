@@ -24,6 +24,7 @@ test.each([
     log: [],
     lastAnswers: [],
     messages: 0,
+    peerTraffic: 0,
     startMs: 0,
   };
   expect(findUnavailability({ record }, 1).map(({ text }) => text)).toEqual(texts);

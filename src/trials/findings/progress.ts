@@ -2,6 +2,7 @@
  * Nodes that stop working: they end, print what is no message, or answer nobody any more.
  */
 import { groupBy } from '../../kernel/group-by.ts';
+import type { TrialOperation } from '../clients.ts';
 import { WORKLOADS } from '../workloads/catalogue.ts';
 import { type Finding, namesOf, type Trial } from './finding.ts';
 
@@ -28,16 +29,23 @@ export function findMissteps(trial: Trial): Finding[] {
 const QUIET_MIN_MS = 10_000;
 
 /** Nobody got an answer at the end, although no fault was left. */
-export function findStandstill({ record }: Trial): Finding[] {
+export function findStandstill({ plan, record }: Trial): Finding[] {
   const { operations, faults } = record;
   const lastStart = Math.max(0, ...operations.map(({ startMs }) => startMs));
   const healed = Math.max(record.startMs, ...faults.map(({ toMs }) => toMs));
   const lastSuccess = Math.max(0, ...operations.map(({ endMs = 0, outcome }) => (outcome === 'ok' ? endMs : 0)));
   const quietMs = lastStart - Math.max(healed, lastSuccess);
   if (lastSuccess === 0 || quietMs < QUIET_MIN_MS) return [];
+  // At a low rate, the few requests may all have gone to nodes that never answer, such as followers.
+  const askedLately = operations.filter(({ startMs }) => startMs > Math.max(healed, lastSuccess));
+  if (nodesAsked(askedLately) < Math.min(plan.clients, plan.nodes.length)) return [];
   const since = faults.length === 0 ? 'without any fault' : 'although no fault was left';
-  const text = `no request succeeded for the last ${Math.round(quietMs / 1_000)} s, ${since}`;
+  const text = `the nodes stopped answering: no request succeeded for the last ${Math.round(quietMs / 1_000)} s, ${since}`;
   return [{ kind: 'no-progress', atMs: Math.max(healed, lastSuccess), text, nodes: [], others: 0 }];
+}
+
+function nodesAsked(operations: readonly TrialOperation[]): number {
+  return new Set(operations.map(({ node }) => node)).size;
 }
 
 /** Operations that were refused for a reason of their own, such as a compare-and-set, are no lack of availability. */

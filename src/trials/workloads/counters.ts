@@ -15,7 +15,11 @@ function counter(asks: string, deltaMin: number): Workload {
     outputOf: ({ value }) => (typeof value === 'number' ? value : undefined),
   };
   return {
-    ...{ asks, needsMajority: false, hasTopology: false },
+    asks,
+    property: 'convergence to the sum of all additions',
+    isWrite: ({ f }) => f === 'add',
+    needsMajority: false,
+    hasTopology: false,
     create: ({ random }) => ({
       next: () => {
         if (random.nextInt(2) === 0) return read;

@@ -10,7 +10,11 @@ import type { Acknowledged, Request, Workload } from './workload.ts';
 const LOGS = 4;
 
 export const kafka: Workload = {
-  ...{ asks: 'send messages to logs, poll them and commit offsets', needsMajority: false, hasTopology: false },
+  asks: 'send messages to logs, poll them and commit offsets',
+  property: 'log integrity (no loss, duplication or reordering)',
+  isWrite: ({ f }) => f === 'send',
+  needsMajority: false,
+  hasTopology: false,
   create: ({ random, clients, keys = LOGS }) => {
     // Numbers as texts, as Maelstrom has them: some programs share the logs out by number.
     const logs = Array.from({ length: keys }, (_, log) => String(log));

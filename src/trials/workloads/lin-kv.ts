@@ -8,6 +8,8 @@ const KEYS = 5;
 
 export const linKv: Workload = {
   asks: 'read, write and compare-and-set keys',
+  property: 'linearizability',
+  isWrite: ({ f }) => f !== 'read',
   needsMajority: true,
   hasTopology: false,
   create: ({ random, keys = KEYS }) => {

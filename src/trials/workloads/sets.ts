@@ -38,7 +38,11 @@ function growingSet({ asks, add, elements, hasTopology }: GrowingSet): Workload 
     },
   };
   return {
-    ...{ asks, hasTopology, needsMajority: false },
+    asks,
+    property: 'eventual delivery to every node',
+    isWrite: ({ f }) => f !== 'read',
+    hasTopology,
+    needsMajority: false,
     create: ({ random }) => {
       let added = 0;
       return {

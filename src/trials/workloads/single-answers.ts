@@ -4,7 +4,10 @@
 import type { Workload } from './workload.ts';
 
 export const echo: Workload = {
-  ...{ asks: 'ask for an echo', needsMajority: false, hasTopology: false },
+  asks: 'ask for an echo',
+  property: 'echo correctness',
+  needsMajority: false,
+  hasTopology: false,
   create: ({ random }) => ({
     next: () => {
       const text = `Please echo ${random.nextInt(1000)}`;
@@ -17,7 +20,10 @@ export const echo: Workload = {
 };
 
 export const uniqueIds: Workload = {
-  ...{ asks: 'ask for unique ids', needsMajority: false, hasTopology: false },
+  asks: 'ask for unique ids',
+  property: 'id uniqueness',
+  needsMajority: false,
+  hasTopology: false,
   create: () => ({
     next: () => ({ f: 'generate', input: null, body: { type: 'generate' }, outputOf: ({ id }) => id }),
   }),

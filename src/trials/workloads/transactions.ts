@@ -15,6 +15,8 @@ export const txnRwRegister: Workload = transactions('w');
 function transactions(write: 'append' | 'w'): Workload {
   return {
     asks: write === 'append' ? 'read and append to lists in transactions' : 'read and write keys in transactions',
+    property: 'strict serializability',
+    isWrite: ({ input }) => (input as readonly (readonly Value[])[]).some(([f]) => f === write),
     needsMajority: false,
     hasTopology: false,
     create: (options) => {

@@ -54,6 +54,10 @@ export interface WorkloadOptions {
 export interface Workload {
   /** Completes "the clients …". */
   readonly asks: string;
+  /** Completes "no violation of …". */
+  readonly property: string;
+  /** Absent if the workload stores nothing. */
+  readonly isWrite?: (operation: Acknowledged) => boolean;
   /** Whether an answer needs the knowledge of a majority of the nodes. */
   readonly needsMajority: boolean;
   /** Nodes learn their neighbours. */

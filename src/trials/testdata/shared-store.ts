@@ -1,0 +1,59 @@
+/** A correct node for every workload. All nodes use one state, as if it were in a database, and exchange no messages. */
+import type { NodeProgram } from './simulated-programs.ts';
+
+interface Request {
+  readonly type: string;
+  readonly msg_id?: number;
+  readonly key: string;
+  readonly offsets: Readonly<Record<string, number>>;
+  readonly txn: readonly (readonly [string, number, unknown])[];
+  readonly [field: string]: unknown;
+}
+
+export function createSharedStore(workload: string): NodeProgram {
+  const values = new Map<unknown, unknown>();
+  const listOf = (key: unknown): unknown[] => (values.get(key) as unknown[] | undefined) ?? [];
+  const append = (key: unknown, value: unknown): number => {
+    values.set(key, [...listOf(key), value]);
+    return listOf(key).length;
+  };
+  const committed: Record<string, number> = {};
+  let counter = 0;
+  const handlers: Record<string, (request: Request) => object | undefined> = {
+    topology: () => undefined,
+    echo: ({ echo }) => ({ echo }),
+    generate: () => ({ id: counter++ }),
+    broadcast: ({ message }) => void append('set', message),
+    add: ({ element, delta }) => {
+      if (typeof delta === 'number') counter += delta;
+      else append('set', element);
+      return undefined;
+    },
+    read: ({ key }) => {
+      if (workload === 'lin-kv') return { value: values.get(key) ?? null };
+      return workload.endsWith('counter') ? { value: counter } : { value: listOf('set'), messages: listOf('set') };
+    },
+    write: ({ key, value }) => void values.set(key, value),
+    cas: ({ key, from, to }) => (values.get(key) === from ? void values.set(key, to) : { type: 'error', code: 22 }),
+    send: ({ key, msg }) => ({ offset: append(key, msg) - 1 }),
+    poll: ({ offsets }) => ({
+      msgs: Object.fromEntries(
+        Object.entries(offsets).map(([log, first]) => [log, [...listOf(log).entries()].slice(first)]),
+      ),
+    }),
+    commit_offsets: ({ offsets }) => void Object.assign(committed, offsets),
+    list_committed_offsets: () => ({ offsets: committed }),
+    txn: ({ txn }) => ({
+      txn: txn.map(([f, key, value]) => {
+        if (f === 'append') append(key, value);
+        if (f === 'w') values.set(key, value);
+        return [f, key, f === 'r' ? (values.get(key) ?? null) : value];
+      }),
+    }),
+  };
+  return ({ send }) =>
+    (from, request: Request) => {
+      const handler = handlers[request.type];
+      if (handler) send(from, { type: `${request.type}_ok`, ...handler(request), in_reply_to: request.msg_id });
+    };
+}
