@@ -10,7 +10,7 @@ import { createInputRecorder } from '../runs/input-files.ts';
 import { createMemoryRunStore } from '../runs/memory-run-store.ts';
 import { createTextFiles } from '../runs/text-files.ts';
 import { type JobOutcome, outcomeOf } from './job-outcome.ts';
-import { planSweep, type Sweep, type SweepRequest } from './plan-sweep.ts';
+import { type Arguments, planSweep, type Sweep, type SweepRequest } from './plan-sweep.ts';
 import { runSweep } from './run-sweep.ts';
 import { counterFiles, createProject, type Files, writeFiles } from './testdata/project.ts';
 
@@ -37,7 +37,7 @@ async function sweepIn(folder: string, sweep: Sweep, afterJob: (ran: number) => 
     },
     workers: {
       threads: 1,
-      run: async (tool, input) => {
+      run: async (tool: string, input: Arguments) => {
         const { files, inputs } = createInputRecorder(sources);
         const executor = createInProcessExecutor({ registry, runs: createMemoryRunStore(), files, nowMs: () => 0 });
         return outcomeOf(await executor.call(tool, input), inputs());
