@@ -6,12 +6,27 @@ import { resolve } from 'node:path';
 import { fail } from '../kernel/failure.ts';
 
 export function existingFolder(path: string, flag = '--files'): string {
-  if (statSync(path, { throwIfNoEntry: false })?.isDirectory() === true) return resolve(path);
+  const problem = problemWith(path);
+  if (problem === undefined) return resolve(path);
+  const contents = flag === '--run' ? 'the programs to test' : 'your logs, histories or specifications';
   return fail('input/invalid', {
-    message: 'this is not a folder',
+    message: problem,
     path: flag,
     received: JSON.stringify(path.slice(0, 200)),
-    expected: 'a folder that exists',
-    nextStep: `Give the folder that holds the files, e.g. ${flag} ./${flag === '--run' ? 'nodes' : 'histories'}.`,
+    expected: `an existing folder with ${contents}`,
+    nextStep: path.startsWith('~')
+      ? 'Only a shell expands "~": give the absolute path.'
+      : `Create the folder, name another one (e.g. ${flag} .), or leave out ${flag}.`,
   });
+}
+
+function problemWith(path: string): string | undefined {
+  try {
+    return statSync(path).isDirectory() ? undefined : 'this is not a folder';
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    return code === 'ENOENT' || code === 'ENOTDIR'
+      ? 'the folder does not exist'
+      : `the folder cannot be read (${code})`;
+  }
 }

@@ -18,7 +18,9 @@ export interface Host {
   /** Members that a server needs besides `command` and `args`. */
   readonly members?: Readonly<Record<string, string>>;
   /** The host's own command that adds a server. */
-  readonly addCommand?: (name: string, command: readonly [program: string, ...args: string[]]) => readonly string[];
+  readonly addCommand?:
+    | ((name: string, command: readonly [program: string, ...args: string[]]) => readonly string[])
+    | undefined;
   /** What is left to do once the server is in the file. */
   readonly followUp: string;
 }

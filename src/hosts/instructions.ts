@@ -17,10 +17,15 @@ export function instructions(placement: Placement, platform: NodeJS.Platform): s
   );
 }
 
-export function report({ host, file, name }: Placement, { kind, copy }: Change): string {
+export function report({ host, file, name }: Placement, { kind, copy, kept = [], dropped = [] }: Change): string {
   if (kind === 'none') return `${host.title} already starts it: ${name} in ${file}\n`;
   return [
     kind === 'added' ? `Added ${name} to ${file}` : `Replaced ${name} in ${file}`,
+    ...(kept.length === 0 ? [] : [`Kept from the old entry: ${kept.join(', ')}`]),
+    ...(dropped.length === 0 ? [] : [`Dropped from the old entry: ${dropped.join(', ')}`]),
+    ...(dropped.some((each) => each.startsWith('--'))
+      ? ['To keep a folder, repeat this command with its option.']
+      : []),
     ...(copy === undefined ? [] : [`The file as it was: ${copy}`]),
     `Next: ${host.followUp}`,
     '',

@@ -3,6 +3,7 @@
  */
 import {
   chmodSync,
+  chownSync,
   lstatSync,
   mkdtempSync,
   readdirSync,
@@ -16,7 +17,7 @@ import { basename, dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { attempt, type FailureCode } from '../kernel/failure.ts';
 import { HOSTS } from './host-table.ts';
-import { type Placement, settingsBlock, writeSettings } from './set-up.ts';
+import { type Placement, presentServer, settingsBlock, writeSettings } from './set-up.ts';
 
 const START = { command: '/usr/bin/node', args: ['/opt/quorate.mjs', 'serve'] };
 
@@ -72,11 +73,32 @@ describe.each(Object.keys(HOSTS))('%s', (hostName) => {
         expected: '/usr/bin/node /srv/quorate.mjs serve',
       },
     });
-    expect(writeSettings(moved, true)).toEqual({ kind: 'replaced', copy: undefined });
+    expect(writeSettings(moved, true)).toEqual({ kind: 'replaced', copy: undefined, kept: [], dropped: [] });
     expect(textOf(place)).toContain('/srv/quorate.mjs');
     expect(textOf(place)).not.toContain('/opt/quorate.mjs');
     expect(readFileSync(`${place.file}.before-quorate`, 'utf8')).toBe(OTHER);
   });
+
+  test('a replaced entry keeps its environment and options', () => {
+    const place = placement(hostName, OTHER);
+    const own = { env: { QUORATE_LOG: 'debug' }, timeout: 90 };
+    writeSettings(
+      { ...place, server: { ...place.server, ...own, args: ['/old/quorate.mjs', 'serve', '--tools', 'debug'] } },
+      false,
+    );
+    expect(writeSettings(place, true)).toMatchObject({ kind: 'replaced', kept: ['env', 'timeout', '--tools debug'] });
+    const args = [...START.args, '--tools', 'debug'];
+    expect(presentServer(place.host, place.file, 'quorate')).toEqual({ ...place.server, ...own, args });
+    expect(writeSettings(place, false)).toEqual({ kind: 'none' });
+  });
+});
+
+test.runIf(process.getuid?.() === 0).each(['{}', undefined])('root leaves the files to their user: %s', (text) => {
+  const place = placement('cursor', text);
+  const owner = { uid: 1234, gid: 5678 };
+  chownSync(text === undefined ? dirname(place.file) : place.file, owner.uid, owner.gid);
+  const { copy } = writeSettings(place, false);
+  for (const file of [place.file, copy ?? place.file]) expect(statSync(file)).toMatchObject(owner);
 });
 
 test('members added by the host or the user do not make it a different server', () => {

@@ -9,6 +9,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { attempt, fail } from '../kernel/failure.ts';
 import type { Host, SettingsLanguage } from './host-table.ts';
 import { jsonSettings } from './json-settings.ts';
+import { type Replacement, replaceEntry } from './replace-entry.ts';
 import { readSettingsFile, replaceSettingsFile } from './settings-file.ts';
 import type { Server, SettingsFormat } from './settings-format.ts';
 import { TOML_SETTINGS } from './toml-settings.ts';
@@ -28,7 +29,7 @@ export interface Placement {
   readonly server: Server;
 }
 
-export interface Change {
+export interface Change extends Partial<Omit<Replacement, 'server'>> {
   readonly kind: 'added' | 'replaced' | 'none';
   /** The file as it was before the first change, if this was the first. */
   readonly copy?: string | undefined;
@@ -48,17 +49,19 @@ export function presentServer({ language, section }: Host, file: string, name: s
 }
 
 export function writeSettings(placement: Placement, replaces: boolean): Change {
-  const { host, file, name, server } = placement;
+  const { host, file, name } = placement;
   if (!existsSync(dirname(file))) failOnFolder(placement);
   const format = FORMATS[host.language];
   const settings = readSettingsFile(file);
   const before = objectOf(format.read(settings.text, file), file);
   const present = serversIn(before, host.section, file)[name];
+  const { server, ...replaced } =
+    present === undefined ? { server: placement.server } : replaceEntry(present, placement.server);
   if (present !== undefined && startsAlike(present, server)) return { kind: 'none' };
   if (present !== undefined && !replaces) failOnPresent(placement, present);
   const text = format.withServer(settings.text, host.section, name, server);
-  if (!addsOnlyServer(before, text, placement)) failOnForm(placement);
-  return { kind: present === undefined ? 'added' : 'replaced', copy: replaceSettingsFile(settings, text) };
+  if (!addsOnlyServer(before, text, { ...placement, server })) failOnForm(placement);
+  return { kind: present === undefined ? 'added' : 'replaced', copy: replaceSettingsFile(settings, text), ...replaced };
 }
 
 function serversIn(settings: Settings, section: string, file: string): Settings {
@@ -91,7 +94,8 @@ function addsOnlyServer(before: Settings, text: string, { host, file, name, serv
   return (
     after.ok &&
     isDeepStrictEqual(withoutServer(after.value), withoutServer(before)) &&
-    isDeepStrictEqual({ ...(after.value[host.section]?.[name] as Settings) }, server)
+    // The TOML parser makes objects without a prototype.
+    isDeepStrictEqual(structuredClone(after.value[host.section]?.[name]), structuredClone(server))
   );
 }
 

@@ -7,6 +7,7 @@ import {
   chmodSync,
   constants,
   copyFileSync,
+  lchownSync,
   lstatSync,
   readFileSync,
   readlinkSync,
@@ -59,6 +60,7 @@ export function replaceSettingsFile(file: SettingsFile, text: string): string | 
   try {
     const copy = mode === undefined ? undefined : copyOnce(path);
     writeFileSync(temporary, (hasByteOrderMark ? BYTE_ORDER_MARK : '') + text, { mode: NEW_FILE_MODE, flush: true });
+    keepOwner(mode === undefined ? dirname(path) : path, copy === undefined ? [temporary] : [temporary, copy]);
     if (mode !== undefined) chmodSync(temporary, mode);
     renameSync(temporary, path);
     return copy;
@@ -66,6 +68,13 @@ export function replaceSettingsFile(file: SettingsFile, text: string): string | 
     rmSync(temporary, { force: true });
     return failOnWriting(path, reasonOf(error));
   }
+}
+
+/** Under sudo, new files belong to root, and the host could then no longer read or update its own settings. */
+function keepOwner(original: string, files: readonly string[]): void {
+  if (process.getuid?.() !== 0) return;
+  const { uid, gid } = statSync(original);
+  for (const file of files) lchownSync(file, uid, gid);
 }
 
 /** The first copy is the one without our changes, so it is never overwritten. */

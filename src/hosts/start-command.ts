@@ -22,10 +22,11 @@ const RUNNER_CACHE = /[\\/](?:_npx|dlx|dlx-\d+|bunx-[^\\/]+)[\\/]/;
 /** Homebrew deletes the folder of a version when it upgrades, and keeps a link to the current one. */
 const HOMEBREW_VERSION = /^(.*)\/Cellar\/([^/]+)\/[^/]+\//;
 
-/** The server may read files in `folders`. */
+/** The server may read files in `folders`, and start the programs in `programsFolder`. */
 export function startCommand(
   { node, program }: Pick<Installation, 'node' | 'program'>,
   folders: readonly string[],
+  programsFolder?: string,
 ): Server {
   if (program.endsWith('.ts')) {
     return failOnProgram(
@@ -42,7 +43,8 @@ export function startCommand(
     );
   }
   const files = folders.flatMap((folder) => ['--files', existingFolder(folder)]);
-  return { command: lastingPath(node), args: [program, 'serve', '--answers', 'brief', ...files] };
+  const run = programsFolder === undefined ? [] : ['--run', existingFolder(programsFolder, '--run')];
+  return { command: lastingPath(node), args: [program, 'serve', '--answers', 'brief', ...files, ...run] };
 }
 
 function lastingPath(node: string): string {

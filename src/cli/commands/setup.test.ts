@@ -53,7 +53,21 @@ test('--write adds it, and says so once', async () => {
   );
 });
 
+test('--force names the access that the new entry no longer grants', async () => {
+  const write = ['setup', 'cursor', '--write', '--file', join(folder, 'run.json')];
+  await runQuorate([...write, '--run', folder]);
+  expect((await runQuorate([...write, '--force'])).out).toContain(`Dropped from the old entry: --run ${folder}\n`);
+});
+
+test('options without effect are named', async () => {
+  expect((await runQuorate(['setup', 'cursor', '--force'])).err).toBe('--force has no effect without --write.\n');
+  expect((await runQuorate(['setup', 'codex', '--file', 'own.toml'])).out).not.toContain('codex mcp add');
+  expect((await runQuorate(['tools', '--answer'])).err).toContain('--answer has no effect without a tool');
+});
+
 test.each([
+  [['setup', 'cursor', '--files', join(folder, 'logs')], 'the folder does not exist'],
+  [['setup', 'cursor', '--run', folder, '--run', '.'], '--run takes one folder'],
   [['setup', 'curser'], 'there is no host with this name'],
   [['setup', 'cursor', '--name', 'my server'], 'hosts do not accept this server name'],
   [['setup', 'cursor', '--write'], 'the folder for the settings of Cursor does not exist'],

@@ -20,6 +20,7 @@ interface SetupFlags {
   readonly name: string;
   readonly file?: string;
   readonly files?: readonly string[];
+  readonly run?: string;
 }
 
 /**
@@ -37,24 +38,32 @@ export function addSetupCommand(program: Command, { terminal, installation, node
     examples: [
       ['quorate setup cursor', 'what to paste, and where'],
       ['quorate setup claude-desktop --write --files ~/logs', 'add it there; calls may read those logs'],
+      ['quorate setup codex --write --run ./nodes', 'also serve test_implementation for the programs there'],
       ['quorate setup vscode --write --file .vscode/mcp.json', 'for one project'],
     ],
   })
     .argument('<host>', 'the program that will start the server')
     .option('--write', "add the server to the host's settings file")
     .option('--files <folder>', 'let calls read files in this folder; repeatable', collect)
+    .option('--run <folder>', 'let test_implementation start the programs in this folder', onlyOnce)
     .option('--name <name>', 'name of the server in the host', 'quorate')
     .option('--file <file>', "settings file to use instead of the host's own")
-    .option('--force', 'replace a different server of the same name')
+    .option(
+      '--force',
+      'with --write: replace a server of the same name; an earlier quorate keeps its env and options, except --files and --run',
+    )
     .action((name: string, flags: SetupFlags) => {
-      const host = findHost(name);
+      const found = findHost(name);
+      // The host's own command would write to its default file.
+      const host = flags.file === undefined ? found : { ...found, addCommand: undefined };
       refuseOldNode(nodeVersion);
-      const server = { ...host.members, ...startCommand(installation, flags.files ?? []) };
+      const server = { ...host.members, ...startCommand(installation, flags.files ?? [], flags.run) };
       const file =
         flags.file === undefined
           ? hostFile(host, { ...installation, environment: terminal.environment })
           : resolve(flags.file);
       const placement = { host, file, name: serverName(flags.name), server };
+      if (flags.force === true && flags.write !== true) terminal.err.write('--force has no effect without --write.\n');
       terminal.out.write(
         flags.write === true
           ? report(placement, writeSettings(placement, flags.force === true))
@@ -65,6 +74,17 @@ export function addSetupCommand(program: Command, { terminal, installation, node
 
 function collect(value: string, earlier: readonly string[] = []): readonly string[] {
   return [...earlier, value];
+}
+
+function onlyOnce(folder: string, earlier: string | undefined): string {
+  if (earlier === undefined) return folder;
+  return fail('input/conflict', {
+    message: '--run takes one folder',
+    path: '--run',
+    received: `${JSON.stringify(earlier)} and ${JSON.stringify(folder)}`,
+    expected: 'one folder',
+    nextStep: 'Name a folder that contains both.',
+  });
 }
 
 function serverName(name: string): string {
