@@ -27,7 +27,7 @@ type Given = Pick<ServerDependencies, 'registry' | 'executor' | 'runs' | 'versio
 
 /** Resolves when the server has ended. Calls run in threads that are started from the file `program`. */
 export async function serveInProcess(
-  { http, tools, fileRoots, programsFolder, answers, limits = [] }: ServeOptions,
+  { http, tools, fileRoots, programsFolder, answers, limits = [], warnings = [] }: ServeOptions,
   program: string,
 ): Promise<void> {
   const state = stateDirectory(process.env);
@@ -47,12 +47,12 @@ export async function serveInProcess(
     runs: createFileRunStore({ directory: runDirectory(state), nowMs: Date.now }),
     version: packageJson.version,
   };
-  if (http === undefined) return serveOverStdio(dependenciesOf(parts, process.env, tools), process);
-  // Only the operator sees this log, so it includes requests unless the environment says otherwise.
-  return serveHttpUntilSignal(
-    { ...http, limits: given.http },
-    dependenciesOf(parts, { QUORATE_LOG: 'info', ...process.env }, tools),
-  );
+  // Only the operator sees the HTTP log, so it includes requests unless the environment says otherwise.
+  const environment = http === undefined ? process.env : { QUORATE_LOG: 'info', ...process.env };
+  const dependencies = dependenciesOf(parts, environment, tools);
+  for (const warning of warnings) dependencies.logger.warn(warning);
+  if (http === undefined) return serveOverStdio(dependencies, process);
+  return serveHttpUntilSignal({ ...http, limits: given.http }, dependencies);
 }
 
 /** All that is served, or what is left of it with `tools` alone. */

@@ -47,12 +47,23 @@ test.each<[string[], RegExp]>([
   [['--answers', 'breif'], /no such form/],
   [['--answers'], /argument missing/],
   [['--answers', 'brief', 'x'], /too many arguments/],
-  [['--files', join(one, 'nothing')], /not a folder/],
+  [['--files', join(one, 'nothing')], /does not exist/],
+  [['--tools', 'design,test_implementation'], /served only with --run/],
   [['--tools', 'desing'], /no tool or group/],
   [['x'], /too many arguments/],
 ])('serve %j is left to the command line, which refuses it', async (args, complaint) => {
   expect(quickServeOptions(['serve', ...args], registry)).toBeUndefined();
   expect(await slowly(['serve', ...args])).toMatch(complaint);
+});
+
+test.each<[string[], string[] | undefined]>([
+  [['--run', one, '--tools', 'verify'], undefined],
+  [['--run', one, '--tools', 'design'], ['--run has no effect: --tools does not include test_implementation']],
+  [['--run', one, '--run', two], [`--run ${one} has no effect: only the last --run counts`]],
+  [['--tools', 'debug', '--tools', 'design'], ['--tools debug has no effect: only the last --tools counts']],
+])('serve %j warns about options without effect', async (args, warnings) => {
+  const options = quickServeOptions(['serve', ...args], registry) ?? (await slowly(['serve', ...args]));
+  expect((options as ServeOptions).warnings).toEqual(warnings);
 });
 
 test('other commands and other options take the long way', () => {

@@ -21,6 +21,8 @@ export interface ServeOptions {
   readonly tools?: readonly string[];
   /** Limits of the server, as typed: `threads=4`. */
   readonly limits?: readonly string[];
+  /** Sentences about options that have no effect, for the server's log. */
+  readonly warnings?: readonly string[];
   /** Absent: over standard input and output. */
   readonly http?: HttpOptions;
 }
@@ -75,11 +77,18 @@ export function quickServeOptions(args: readonly string[], registry: ToolRegistr
 }
 
 export function commonOptions({ files, run, answers, tools }: CommonFlags, registry: ToolRegistry): ServeOptions {
+  const names = tools?.split(',').map((name) => name.trim());
+  const served = names === undefined ? registry : selectTools(registry, names);
+  const needsRun = served.tools.filter(({ startsPrograms }) => startsPrograms === true).map(({ name }) => name);
+  const named = needsRun.find((name) => names?.includes(name));
+  if (named !== undefined && run === undefined) failOnMissingRun(named);
+  const isRunUnused = run !== undefined && needsRun.length === 0;
   return defined({
     fileRoots: files?.map((folder) => existingFolder(folder)),
     programsFolder: run === undefined ? undefined : existingFolder(run, '--run'),
     answers: answers === undefined ? undefined : answerFormat(answers),
-    tools: tools === undefined ? undefined : toolNames(tools, registry),
+    tools: names,
+    warnings: isRunUnused ? ['--run has no effect: --tools does not include test_implementation'] : undefined,
   });
 }
 
@@ -96,8 +105,12 @@ export function answerFormat(text: string): AnswerFormat {
   });
 }
 
-function toolNames(text: string, registry: ToolRegistry): readonly string[] {
-  const names = text.split(',').map((name) => name.trim());
-  selectTools(registry, names);
-  return names;
+function failOnMissingRun(tool: string): never {
+  return fail('input/missing', {
+    message: `${tool} is served only with --run`,
+    path: '--tools',
+    received: JSON.stringify(tool),
+    expected: '--run with the folder of the programs that it may start',
+    nextStep: `For example: quorate serve --tools ${tool} --run .`,
+  });
 }

@@ -44,6 +44,12 @@ const PORT_MAX = 65_535;
 export function addServeCommand(program: Command, commandLine: CommandLine): void {
   const collect = (value: string, earlier: readonly string[] | true = []): readonly string[] =>
     earlier === true ? [value] : [...earlier, value];
+  const overridden: string[] = [];
+  // These look repeatable, like --files, but only the last value counts.
+  const last = (flag: string) => (value: string, earlier: string | undefined) => {
+    if (earlier !== undefined) overridden.push(`${flag} ${earlier} has no effect: only the last ${flag} counts`);
+    return value;
+  };
   addCommand(program, 'serve', {
     summary: 'serve MCP, over standard input and output or HTTP',
     description:
@@ -66,23 +72,32 @@ export function addServeCommand(program: Command, commandLine: CommandLine): voi
     .option(
       '--tools <names>',
       `serve only these tools or groups: ${Object.keys(TOOL_GROUPS).join(', ')}; separated by commas`,
+      last('--tools'),
     )
     .option(
       '--files [folder...]',
       'let calls read files in these folders; default the working directory, or none over HTTP',
       collect,
     )
-    .option('--run <folder>', 'let test_implementation start the programs in this folder; default: it is not served')
+    .option(
+      '--run <folder>',
+      'let test_implementation start the programs in this folder; default: it is not served',
+      last('--run'),
+    )
     .option('--limit <name=number>', 'set a limit, e.g. threads=4; repeatable; docs/serving.md lists them', collect)
     .option('--http <[host:]port>', 'serve over HTTP, e.g. 8765, 0.0.0.0:8765 or [::1]:8765; port 0 takes a free one')
     .option('--token-env <name>', `environment variable that holds the bearer token, default ${TOKEN_VARIABLE}`)
     .option('--public-url <url>', 'URL of the endpoint as clients see it, when it is behind a proxy')
-    .option('--issuer <url>', 'accept access tokens of this OAuth issuer')
+    .option('--issuer <url>', 'accept access tokens of this OAuth issuer', last('--issuer'))
     .option('--jwks-url <url>', "the issuer's keys, if its metadata does not name them")
-    .option('--audience <name>', 'audience that access tokens must have, default the public URL')
+    .option('--audience <name>', 'audience that access tokens must have, default the public URL', last('--audience'))
     .option('--allowed-host <host>', 'answer requests addressed to this host; repeatable', collect)
     .option('--allowed-origin <host>', 'let web pages from this host call the server; repeatable', collect)
-    .action((flags: ServeFlags) => commandLine.serve(serveOptions(flags, commandLine)));
+    .action((flags: ServeFlags) => {
+      const options = serveOptions(flags, commandLine);
+      const warnings = [...(options.warnings ?? []), ...overridden];
+      return commandLine.serve(warnings.length === 0 ? options : { ...options, warnings });
+    });
 }
 
 function serveOptions(flags: ServeFlags, { registry, terminal }: CommandLine): ServeOptions {

@@ -35,6 +35,9 @@ export function addToolsCommand(program: Command, { registry, terminal }: Comman
     .action((name: string | undefined, { json, answer }: ToolsFlags) => {
       const page = pageFor(terminal.out, terminal.environment);
       const tool = name === undefined ? undefined : registry.find(name);
+      if (answer === true && tool === undefined && json !== true) {
+        terminal.err.write('--answer has no effect without a tool, e.g. quorate tools check_model --answer\n');
+      }
       if (json === true) {
         const described = tool === undefined ? registry.tools.map(asJson) : asJson(tool);
         terminal.out.write(`${JSON.stringify(described, null, 2)}\n`);
