@@ -15,6 +15,7 @@ const LONG = [
   'src/model-checking/answer/replay.test.ts',
   'src/model-checking/cluster/simulated-paths.test.ts',
   'src/model-checking/explore/*.test.ts',
+  'src/mcp/built-package.test.ts',
   'src/mcp/http/contract.test.ts',
   'src/model-checking/mistake-checks.test.ts',
   'src/model-checking/models/single-copy-register.test.ts',

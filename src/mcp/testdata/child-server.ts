@@ -4,7 +4,7 @@
  */
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
-import type { ContractClient, Generation } from './contract-client.ts';
+import type { Capabilities, ContractClient, Generation } from './contract-client.ts';
 import { connectLegacy, connectModern } from './contract-client.ts';
 
 export interface ChildServer {
@@ -45,7 +45,7 @@ export function startChild(args: readonly string[], env: Record<string, string> 
   return server;
 }
 
-export async function connectToChild(server: ChildServer, generation: Generation): Promise<ContractClient> {
+export async function connectToChild(server: ChildServer, generation: Generation, capabilities: Capabilities = {}): Promise<ContractClient> {
   const transport: {
     onmessage?: (message: never) => void;
     onclose?: () => void;
@@ -64,5 +64,5 @@ export async function connectToChild(server: ChildServer, generation: Generation
       transport.onclose?.();
     },
   };
-  return generation === '2025-11-25' ? connectLegacy(transport as never) : connectModern(transport as never);
+  return (generation === '2025-11-25' ? connectLegacy : connectModern)(transport as never, capabilities);
 }

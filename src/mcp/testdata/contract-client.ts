@@ -23,6 +23,11 @@ export interface ToolResult {
   readonly content: readonly { readonly type: string; readonly text?: string | undefined }[];
   readonly structuredContent?: unknown;
   readonly isError?: boolean | undefined;
+  readonly _meta?: Readonly<Record<string, unknown>> | undefined;
+}
+
+export interface Capabilities {
+  readonly extensions?: Record<string, { mimeTypes: string[] }>;
 }
 
 export interface CallToolOptions {
@@ -57,9 +62,9 @@ export interface ContractClient {
 
 const CLIENT_INFO = { name: 'contract', version: '1.0.0' };
 
-export async function connectLegacy(transport: LegacyTransport): Promise<ContractClient> {
+export async function connectLegacy(transport: LegacyTransport, capabilities: Capabilities = {}): Promise<ContractClient> {
   let protocolVersion: string | undefined;
-  const client = new LegacyClient(CLIENT_INFO);
+  const client = new LegacyClient(CLIENT_INFO, { capabilities });
   // The client tells the agreed version only to its transport.
   const told = transport.setProtocolVersion?.bind(transport);
   transport.setProtocolVersion = (version) => {
@@ -70,8 +75,8 @@ export async function connectLegacy(transport: LegacyTransport): Promise<Contrac
   return { ...methodsOf(client), ...legacyParts(client), protocolVersion };
 }
 
-export async function connectModern(transport: ModernTransport): Promise<ContractClient> {
-  const client = new ModernClient(CLIENT_INFO, { versionNegotiation: { mode: 'auto' } });
+export async function connectModern(transport: ModernTransport, capabilities: Capabilities = {}): Promise<ContractClient> {
+  const client = new ModernClient(CLIENT_INFO, { capabilities, versionNegotiation: { mode: 'auto' } });
   await client.connect(transport);
   return {
     ...methodsOf(client as unknown as CommonClient),

@@ -1,10 +1,10 @@
 /**
  * What every transport must do, for both generations of client. A transport's test calls `describeContract` with real
  * tools, and `describeLongCalls` with tools that are slow or misbehave (`src/runs/testdata/pool-tools.ts`).
+ * `built-package.test.ts` calls the examples of the tools.
  */
-import { Ajv2020 } from 'ajv/dist/2020.js';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { inputSchemaOf, type JsonSchema, outputOutlineOf, outputSchemaOf } from '../../registry/json-schema.ts';
+import { inputSchemaOf, type JsonSchema } from '../../registry/json-schema.ts';
 import type { AnyTool, ToolRegistry } from '../../registry/tool-registry.ts';
 import type { PromptDefinition } from '../prompt.ts';
 import { INSTRUCTIONS_LENGTH_MAX } from '../server-dependencies.ts';
@@ -81,25 +81,6 @@ function checkTools(client: GetClient, registry: ToolRegistry): void {
     const expected = JSON.parse(JSON.stringify(describeTools(registry)));
     expect(await client().listTools()).toEqual(expected);
   });
-
-  // A transport does not know one tool from another: `quorate doctor` calls all of them in threads.
-  const [tool] = registry.tools as readonly [AnyTool];
-  test.each(tool.examples.map((example) => ({ tool, example })))(
-    '$tool.name: $example.title',
-    async ({ tool, example }) => {
-      const result = await client().callTool(tool.name, example.input);
-      if (example.fails !== undefined) {
-        expectFailure(result, example.fails);
-        return;
-      }
-      const answer = expectAnswer(result);
-      const ajv = new Ajv2020({ strict: false, validateFormats: false });
-      for (const schema of [outputOutlineOf(tool), outputSchemaOf(tool)]) {
-        ajv.validate(schema, answer);
-        expect(ajv.errors ?? []).toEqual([]);
-      }
-    },
-  );
 }
 
 /** With one tool: `tools/contract.test.ts` asks all of them, without a transport. */
@@ -307,14 +288,14 @@ function numberArgument(tool: AnyTool): string {
   return Object.entries(inputSchemaOf(tool).properties).find(([, property]) => isNumber(property))?.[0] ?? '';
 }
 
-function expectAnswer(result: ToolResult): Record<string, unknown> {
+export function expectAnswer(result: ToolResult): Record<string, unknown> {
   expect(result).not.toHaveProperty('isError', true);
   expect(result.content).toEqual([{ type: 'text', text: JSON.stringify(result.structuredContent) }]);
   return result.structuredContent as Record<string, unknown>;
 }
 
 /** The text of a failure whose code begins with `code`. */
-function expectFailure(result: ToolResult, code: string): string {
+export function expectFailure(result: ToolResult, code: string): string {
   expect(result.isError).toBe(true);
   expect(result).not.toHaveProperty('structuredContent');
   expect(result.content.length).toBe(1);

@@ -11,7 +11,7 @@ import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { registry } from '../../../tools/index.ts';
 import { renderOutcome } from '../../registry/call-tool.ts';
-import { inputOutlineOf, inputSchemaOf, outputOutlineOf, outputSchemaOf } from '../../registry/json-schema.ts';
+import { inputSchemaOf, outputSchemaOf } from '../../registry/json-schema.ts';
 import { withoutPrograms } from '../../registry/tool-groups.ts';
 import { createInProcessExecutor } from '../../runs/in-process-executor.ts';
 import { createMemoryRunStore } from '../../runs/memory-run-store.ts';
@@ -59,41 +59,6 @@ test('it answers with the bytes of the source', async () => {
 
 test('it reads YAML', () => {
   expect(quorate(['call', 'analyze_quorum', '--input', '-'], 'node_count: 5\n')).toContain('quorums of 3');
-});
-
-async function serve(...options: string[]): Promise<Client> {
-  const client = new Client({ name: 'test', version: '1.0.0' });
-  const env = Object.fromEntries(Object.entries(environment).map(([name, value]) => [name, value ?? '']));
-  const args = [program, 'serve', ...options];
-  await client.connect(new StdioClientTransport({ command: process.execPath, args, cwd: folder, env }));
-  return client;
-}
-
-test('it serves over standard input and output, and computes in a thread started from itself', async () => {
-  const client = await serve();
-  try {
-    const { tools } = await client.listTools();
-    expect(tools.map(({ inputSchema }) => inputSchema)).toEqual(served.map(inputOutlineOf));
-    expect(tools.map(({ outputSchema }) => outputSchema)).toEqual(served.map(outputOutlineOf));
-    const { structuredContent } = await client.callTool({ name: 'analyze_quorum', arguments: { node_count: 5 } });
-    expect(structuredContent).toMatchObject({ verdict: 'holds', quorum_size: 3 });
-  } finally {
-    await client.close();
-  }
-});
-
-test('it starts programs of the folder that its operator named', async () => {
-  const client = await serve('--run', join(ROOT, 'src/trials/testdata'));
-  try {
-    expect((await client.listTools()).tools.map(({ name }) => name)).toContain('test_implementation');
-    const trial = { nodes: 2, faults: [], seconds: 1, majority_for: 'none' };
-    const call = (file: string) =>
-      client.callTool({ name: 'test_implementation', arguments: { program: [file], ...trial } });
-    expect((await call('./single_leader.py')).structuredContent).toMatchObject({ verdict: 'holds', findings: [] });
-    expect(JSON.stringify(await call('/bin/cat'))).toContain('program/not_allowed');
-  } finally {
-    await client.close();
-  }
 });
 
 describe('the plugin in a clone that was never built', () => {

@@ -4,15 +4,15 @@
 import { connect, type Socket } from 'node:net';
 import { StreamableHTTPClientTransport } from '@modelcontextprotocol/client';
 import { StreamableHTTPClientTransport as LegacyTransport } from '@modelcontextprotocol/sdk/client/streamableHttp.js';
-import { type ContractClient, connectLegacy, connectModern } from '../../testdata/contract-client.ts';
+import { type Capabilities, type ContractClient, connectLegacy, connectModern } from '../../testdata/contract-client.ts';
 
 /** A client of the 2026-07-28 protocol. */
-export const currentClient = (url: string, headers: Record<string, string> = {}): Promise<ContractClient> =>
-  connectModern(new StreamableHTTPClientTransport(new URL(url), { requestInit: { headers } }));
+export const currentClient = (url: string, headers: Record<string, string> = {}, capabilities: Capabilities = {}): Promise<ContractClient> =>
+  connectModern(new StreamableHTTPClientTransport(new URL(url), { requestInit: { headers } }), capabilities);
 
 /** A client of the 2025 protocols. */
-export const earlierClient = (url: string, headers: Record<string, string> = {}): Promise<ContractClient> =>
-  connectLegacy(new LegacyTransport(new URL(url), { requestInit: { headers } }));
+export const earlierClient = (url: string, headers: Record<string, string> = {}, capabilities: Capabilities = {}): Promise<ContractClient> =>
+  connectLegacy(new LegacyTransport(new URL(url), { requestInit: { headers } }), capabilities);
 
 export interface Answer {
   readonly status: number;
