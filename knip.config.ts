@@ -10,7 +10,7 @@ export default {
         'tools/index.ts',
         'src/bin/quorate.ts',
         'bench/run.ts',
-        'src/scripts/{answer-tokens,build,count-reporter,e2e,generate,judge-logs,judge-specifications,judge-trials}.ts',
+        'src/scripts/{answer-tokens,build,count-reporter,e2e,generate,judge-logs,judge-specifications,judge-trials,smoke}.ts',
         'src/released/record.ts',
         'src/diagrams/browser/main.ts',
         'bench/time-*.ts',
