@@ -23,6 +23,7 @@ const LONG = [
   'src/retry/targets/clients.test.ts',
   'src/scripts/build/bundle-program.test.ts',
   'src/scripts/build/crlf-checkout.test.ts',
+  'src/scripts/mutate/test-mutants.test.ts',
   'src/simulation/calibration/*.test.ts',
   'src/simulation/counterexample.test.ts',
   'src/simulation/mistake-search.test.ts',

@@ -81,12 +81,12 @@ describe.each(Object.keys(HOSTS))('%s', (hostName) => {
 
   test('a replaced entry keeps its environment and options', () => {
     const place = placement(hostName, OTHER);
-    const own = { env: { QUORATE_LOG: 'debug' }, timeout: 90 };
+    const own = { timeout: 90, env: { QUORATE_LOG: 'debug' } };
     writeSettings(
       { ...place, server: { ...place.server, ...own, args: ['/old/quorate.mjs', 'serve', '--tools', 'debug'] } },
       false,
     );
-    expect(writeSettings(place, true)).toMatchObject({ kind: 'replaced', kept: ['env', 'timeout', '--tools debug'] });
+    expect(writeSettings(place, true)).toMatchObject({ kind: 'replaced', kept: ['timeout', 'env', '--tools debug'] });
     const args = [...START.args, '--tools', 'debug'];
     expect(presentServer(place.host, place.file, 'quorate')).toEqual({ ...place.server, ...own, args });
     expect(writeSettings(place, false)).toEqual({ kind: 'none' });

@@ -69,8 +69,16 @@ async function install(major: string, repository: string, options: ProgramOption
   const clone = ['clone', '--quiet', '-c', 'core.autocrlf=true', repository, options.cwd];
   await runToSuccess('git', clone, { ...options, cwd: repository });
   const version = await expectOutput('node --version', 0, new RegExp(`^v${major}\\..*`), options);
-  await expectOutput('npm ci && npm link', 0, /dist\/quorate\.mjs/, { ...options, timeoutMs: INSTALL_TIMEOUT_MS });
-  return version;
+  const [command] = /\bnpm ci && npm link[ \w-]*/.exec(readFileSync(join(options.cwd, 'README.md'), 'utf8')) ?? [];
+  expectThat(command !== undefined, 'README.md has no "npm ci && npm link"');
+  const { stderr } = await runToSuccess('sh', ['-c', command], { ...options, timeoutMs: INSTALL_TIMEOUT_MS });
+  // The warnings of npm itself depend on its version and the registry.
+  const lines = stderr.split('\n').filter((line) => line !== '');
+  expectThat(
+    lines.every((line) => line.startsWith('npm ')),
+    `${command}\nprinted to standard error:\n${stderr}`,
+  );
+  return `${version}, ${command}, ${lines.length} lines of npm warnings`;
 }
 
 /** This search takes minutes. The interrupt must print the states explored so far and a checkpoint. */
@@ -80,7 +88,7 @@ async function interruptSearch({ cwd, env }: ProgramOptions): Promise<string> {
   while (child.exitCode === null && child.signalCode === null && cpuSeconds(child.pid) < 2) await sleep(50);
   child.kill('SIGINT');
   const [stdout, stderr, [exitCode]] = await ended;
-  expectThat(exitCode === 3 && stderr === '', `exit code ${exitCode}, standard error: ${stderr}`);
+  expectThat(exitCode === 3 && /^Interrupted\..*\n$/.test(stderr), `exit code ${exitCode}, standard error: ${stderr}`);
   const { verdict, checkpoint, states, stopped_by: stoppedBy } = JSON.parse(stdout);
   expectThat(verdict === 'unknown' && typeof checkpoint === 'string' && /interrupt|cancel/i.test(stoppedBy), stdout);
   return `${states.unique} states and a checkpoint`;
