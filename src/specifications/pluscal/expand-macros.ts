@@ -13,6 +13,7 @@ import {
   type Target,
   withInnerBodies,
 } from './algorithm.ts';
+import { boundNames } from './bound-names.ts';
 import { mapExpressions, renamed } from './map-expressions.ts';
 
 /** Most statements and parts of expressions that macros may put in: macros that call macros grow fast. */
@@ -33,9 +34,34 @@ export function expandMacros(algorithm: Algorithm): Algorithm {
     body: expand(expansion, part.body),
   });
   // A macro may call those that stand before it.
-  for (const macro of algorithm.macros) expansion.macros.set(macro.name, expanded(macro));
+  for (const macro of algorithm.macros) expansion.macros.set(macro.name, expanded(withoutCapture(expansion, macro)));
   const { procedures, processes } = algorithm;
   return { ...expanded(algorithm), procedures: procedures.map(expanded), processes: processes.map(expanded) };
+}
+
+/** Renames the parameters that a called macro binds too, so that an argument is not substituted for the bound name. */
+function withoutCapture({ macros }: Expansion, macro: Macro): Macro {
+  const own = boundNames(macro.body);
+  const rebound = macro.parameters.find((name) => own.has(name));
+  if (rebound !== undefined)
+    throw new ProblemError({
+      at: macro.at,
+      message: `the macro "${macro.name}" binds the name of its parameter "${rebound}" again`,
+      expected: 'different names for the parameter and the bound variable',
+    });
+  const called = allStatements(macro.body).flatMap((each) =>
+    each.kind === 'macro' ? (macros.get(each.name)?.body ?? []) : [],
+  );
+  const bound = boundNames(called);
+  // No identifier contains a space.
+  const fresh = (name: string): string =>
+    bound.has(name) && macro.parameters.includes(name) ? `${name} of ${macro.name}` : name;
+  const body = mapExpressions(
+    macro.body,
+    (expression) => renamed(expression, (name) => ({ ...name, name: fresh(name.name) })),
+    (target) => ({ ...target, name: fresh(target.name) }),
+  );
+  return { ...macro, parameters: macro.parameters.map(fresh), body };
 }
 
 function expand(expansion: Expansion, statements: readonly Statement[]): Statement[] {

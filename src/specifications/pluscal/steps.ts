@@ -16,6 +16,7 @@ import {
   type Statement,
   type StatementOf,
   type Target,
+  type VariableDeclaration,
   withInnerBodies,
 } from './algorithm.ts';
 import { text } from './nodes.ts';
@@ -176,7 +177,7 @@ function call(cutting: Cutting, statement: StatementOf<'call'>, following: strin
   const frames = nameNode(at, OWN_STACK);
   const restored =
     isTail && inside !== undefined && inside !== procedure
-      ? inside.variables.map(({ name }) => ({ name, value: saved(at, name) }))
+      ? restoredByTailCall(algorithm, inside).map(({ name }) => ({ name, value: saved(at, name) }))
       : [];
   const back = isTail ? saved(at, 'pc') : text(at, next?.kind === 'goto' ? next.target : following);
   const below = isTail ? nameNode(at, 'Tail', [frames]) : frames;
@@ -191,6 +192,20 @@ function call(cutting: Cutting, statement: StatementOf<'call'>, following: strin
     ),
     jump(at, firstLabel(procedure.body)),
   ];
+}
+
+/**
+ * `call Q(); return` drops the caller's frame. TLC's translator restores only the caller's variables from it, which
+ * corrupts the arguments of an outer activation of the same procedure. The parameters are restored here only if there
+ * can be such an activation, so that all other algorithms keep TLC's states.
+ */
+function restoredByTailCall({ procedures }: Algorithm, caller: Procedure): readonly VariableDeclaration[] {
+  const callsIn = (name: string): StatementOf<'call'>[] =>
+    allStatements(procedures.find((each) => each.name === name)?.body ?? []).filter((each) => each.kind === 'call');
+  const awaited = callsIn(caller.name).filter(({ next }) => next?.kind !== 'return');
+  const reached = new Set(awaited.map(({ procedure }) => procedure));
+  for (const name of reached) for (const { procedure } of callsIn(name)) reached.add(procedure);
+  return reached.has(caller.name) ? [...caller.variables, ...caller.parameters] : caller.variables;
 }
 
 /** Where to go back to, and what the procedure's variables were. */
