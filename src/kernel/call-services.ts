@@ -22,6 +22,9 @@ export type PartsRunner = (
   sharing?: TimeSharing,
 ) => Promise<readonly unknown[]>;
 
+/** The message of `file/unreadable` if nothing has that path, for callers to whom the file is optional. */
+export const FILE_IS_ABSENT = 'the file does not exist';
+
 /** Files that the caller names by path. */
 export interface TextFiles {
   /**

@@ -5,10 +5,10 @@
  * read in pieces, on demand, so their size does not matter; compressed ones are unpacked whole, so their size is
  * limited.
  */
-import { closeSync, constants, fstatSync, openSync, readSync, realpathSync, statSync } from 'node:fs';
-import { isAbsolute, join, relative, resolve, sep } from 'node:path';
+import { closeSync, constants, fstatSync, openSync, readlinkSync, readSync, realpathSync, statSync } from 'node:fs';
+import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import type { TextFile, TextFiles } from '../kernel/call-services.ts';
+import { FILE_IS_ABSENT, type TextFile, type TextFiles } from '../kernel/call-services.ts';
 import { fail } from '../kernel/failure.ts';
 import { filesIn } from './folder-files.ts';
 import { FileDecoder } from './text-decoder.ts';
@@ -68,7 +68,12 @@ function openAllowed(path: string, asked: string, roots: readonly string[]): num
     if (typeof opened === 'number') return opened;
     return failOnFile(path, opened.code);
   }
-  return isUnder(asked, roots) ? failOnFile(path, real.code) : failOnRoots(path, roots);
+  // The folder may be reached through a link, as /tmp is on macOS.
+  const folder = attemptSystem(() => realpathSync(dirname(asked)));
+  const place = typeof folder === 'string' ? join(folder, basename(asked)) : asked;
+  if (!isUnder(place, roots)) failOnRoots(path, roots);
+  const isBrokenLink = real.code === 'ENOENT' && typeof attemptSystem(() => readlinkSync(place)) === 'string';
+  return failOnFile(path, isBrokenLink ? 'BROKEN_LINK' : real.code);
 }
 
 function isUnder(path: string, roots: readonly string[]): boolean {
@@ -172,8 +177,7 @@ function attemptSystem<T>(action: () => T): T | SystemError {
 }
 
 const REASONS: Readonly<Record<string, string>> = {
-  ENOENT: 'does not exist',
-  ENOTDIR: 'does not exist',
+  BROKEN_LINK: 'is a broken symbolic link',
   EISDIR: 'is a directory',
   EACCES: 'cannot be read by this user',
   ELOOP: 'is a link to itself',
@@ -182,8 +186,9 @@ const REASONS: Readonly<Record<string, string>> = {
 };
 
 function failOnFile(path: string, code: string): never {
+  const isAbsent = code === 'ENOENT' || code === 'ENOTDIR';
   return fail('file/unreadable', {
-    message: `the file ${REASONS[code] ?? `cannot be read (${code})`}`,
+    message: isAbsent ? FILE_IS_ABSENT : `the file ${REASONS[code] ?? `cannot be read (${code})`}`,
     received: shown(path),
     expected: 'a text file, or one compressed with gzip',
     nextStep: 'Check the path.',

@@ -2,9 +2,10 @@
  * `quorate spec`: a TLA+ or PlusCal specification from a file, answered by the tool `check_specification`.
  */
 
-import { dirname, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { defined } from '../../kernel/defined.ts';
+import { withNotes } from '../../kernel/verdict.ts';
 import { inputSchemaOf } from '../../registry/json-schema.ts';
 import type { CommandLine, Session } from '../command-line.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
@@ -14,6 +15,7 @@ import { type FieldFlags, fieldAssignments } from '../input/field-flags.ts';
 import { repeatable } from '../input/repeatable.ts';
 import { answerCall } from './answer-call.ts';
 import { answerFiles, type FileFlags, writeAnswerFiles } from './answer-files.ts';
+import { specificationFiles } from './spec-files.ts';
 import { timeLimitMs } from './time-limit.ts';
 
 const FIELDS = { maxStates: 'max_states', maxMemoryMb: 'max_memory_mb' } as const;
@@ -70,32 +72,37 @@ export function addSpecCommand(program: Command, commandLine: Session): void {
 
 async function check(commandLine: CommandLine, file: string, flags: SpecFlags): Promise<ExitCode> {
   const tool = commandLine.registry.find('check_specification');
-  const path = resolve(file);
+  const config = flags.config === undefined ? undefined : resolve(flags.config);
+  const { path, readable } = specificationFiles(resolve(file), config);
   const drawings = answerFiles(FILES, flags);
   const input = {
     ...(applyAssignments({}, fieldAssignments(FIELDS, flags), inputSchemaOf(tool)) as object),
     path,
-    ...(flags.constant.length > 0 && { constants: constantsOf(flags.constant) }),
+    ...(flags.constant.length > 0 && { constants: Object.fromEntries(flags.constant.map(splitAssignment)) }),
     ...(flags.invariant.length > 0 && { invariants: flags.invariant }),
     ...(flags.property.length > 0 && { properties: flags.property }),
     ...(drawings.length > 0 && { include: drawings.map(({ member }) => member) }),
     ...(!flags.deadlock && { check_deadlock: false }),
     ...defined({
-      config: flags.config && resolve(flags.config),
+      config,
       parse_only: flags.parseOnly,
       full_space: flags.fullSpace,
       continue: flags.continue,
     }),
   };
-  const folders = [path, ...(flags.config === undefined ? [] : [resolve(flags.config)])].map((each) => dirname(each));
   let hasMistakes = false;
   const code = await answerCall(commandLine, tool, input, {
-    ...{ json: flags.json === true, folders, timeLimitMs: timeLimitMs(flags.timeLimitMs ?? TIME_LIMIT_MS, 0) },
+    json: flags.json === true,
+    folders: readable,
+    timeLimitMs: timeLimitMs(flags.timeLimitMs ?? TIME_LIMIT_MS, 0),
     shown: (answer, executor) => {
       hasMistakes = answer.errors !== undefined;
-      // Without a violation there is nothing to draw.
-      const drawn = answer.counterexample === undefined ? [] : drawings;
-      return writeAnswerFiles(answer, drawn, executor, commandLine.terminal);
+      return writeAnswerFiles(
+        withNotes({ ...answer, summary: String(answer.summary) }, repeatedConstants(flags.constant)),
+        drawings,
+        executor,
+        commandLine.terminal,
+      );
     },
   });
   // What is wrong with the text is bad input.
@@ -103,11 +110,13 @@ async function check(commandLine: CommandLine, file: string, flags: SpecFlags): 
 }
 
 /** `N=3`: everything after the first equals sign is the value. */
-function constantsOf(assignments: readonly string[]): Record<string, string> {
-  return Object.fromEntries(
-    assignments.map((each) => {
-      const at = each.indexOf('=');
-      return at < 0 ? [each, each] : [each.slice(0, at).trim(), each.slice(at + 1).trim()];
-    }),
-  );
+function splitAssignment(assignment: string): [name: string, value: string] {
+  const at = assignment.indexOf('=');
+  return at < 0 ? [assignment, assignment] : [assignment.slice(0, at).trim(), assignment.slice(at + 1).trim()];
+}
+
+function repeatedConstants(assignments: readonly string[]): string[] {
+  const names = assignments.map((each) => splitAssignment(each)[0]);
+  const repeated = new Set(names.filter((name, index) => names.indexOf(name) < index));
+  return [...repeated].map((name) => `--constant ${name} is given more than once; only the last value was used.`);
 }

@@ -2,23 +2,24 @@
  * From the arguments of `check_specification` to a linked specification, or to everything that is wrong with its text.
  * Modules and configurations are looked for beside the file; texts that were given come first.
  */
-import type { TextFiles } from '../../kernel/call-services.ts';
+import { FILE_IS_ABSENT, type TextFiles } from '../../kernel/call-services.ts';
 import { fingerprint } from '../../kernel/canonical-json.ts';
 import { defined } from '../../kernel/defined.ts';
 import { attempt, FailureError, fail } from '../../kernel/failure.ts';
+import { SPECIFICATION_STATES_MAX } from '../../kernel/limits.ts';
 import type { Configuration } from '../configuration/configuration.ts';
 import {
-  type ConfigurationArguments,
   configurationFromArguments,
+  isConfigurationKeyword,
+  type ParsedConfiguration,
   parseConfiguration,
 } from '../configuration/parse-configuration.ts';
-import { ModuleSource, type TextOf } from '../modules/module-source.ts';
+import { isStandard } from '../modules/library.ts';
 import { linkSpecification } from '../names/link-specification.ts';
 import type { Specification } from '../names/specification.ts';
 import type { Problem } from '../syntax/problem.ts';
 import type { Source } from '../syntax/source.ts';
-import type { Module } from '../syntax/syntax-tree.ts';
-import type { SpecificationRequest } from './schema.ts';
+import { type SpecificationRequest, specificationRequestSchema } from './schema.ts';
 
 export interface ReadSpecification {
   readonly specification: Specification | undefined;
@@ -34,17 +35,45 @@ export function readSpecification(input: SpecificationRequest, files: TextFiles)
     [input.path === undefined ? root.name : baseName(input.path)]: fingerprint(root.text),
     arguments: fingerprint(defined({ constants, invariants, properties, constraints, symmetry, checkDeadlock })),
   };
+  const modules = new Map(Object.entries(input.modules ?? {}));
+  const unusedModules = new Map(modules);
   const textOf = (name: string): string | undefined => {
+    unusedModules.delete(name);
     const text =
-      input.modules?.[name] ?? (input.path === undefined ? undefined : textBeside(input.path, `${name}.tla`, files));
+      modules.get(name) ?? (input.path === undefined ? undefined : textBeside(input.path, `${name}.tla`, files));
     if (text !== undefined) read[`${name}.tla`] = fingerprint(text);
     return text;
   };
   const written = configurationText(input, files);
   if (written !== undefined) read[written.name] = fingerprint(written.text);
-  const { configuration, problems } = configurationOf(input, root, textOf, written);
-  if (problems.length > 0) return { specification: undefined, problems, read };
-  return { ...linkSpecification({ root, textOf, ...defined({ configuration }) }), read };
+  const { configuration, problems } = configurationOf(input, written);
+  if (configuration === undefined) return { specification: undefined, problems, read };
+  const linked = linkSpecification({ root, textOf, configuration, usesDefaultBehavior: written === undefined });
+  if (linked.specification === undefined) return { ...linked, read };
+  const warnings = [...linked.specification.warnings, ...ignoredArguments(input, [...unusedModules.keys()])];
+  return { specification: { ...linked.specification, warnings }, problems: [], read };
+}
+
+function ignoredArguments(input: SpecificationRequest, unusedModules: readonly string[]): Problem[] {
+  const warning = (name: string, message: string): Problem => ({
+    at: { source: { name, text: '' }, start: 0, end: 0 },
+    message,
+  });
+  const warnings = unusedModules.map((name) => {
+    const reason = isStandard(name) ? 'the standard module is built in' : 'no EXTENDS or INSTANCE loads it';
+    return warning('modules', `the text given for the module "${name}" is ignored, because ${reason}`);
+  });
+  if (input.parse_only !== true) return warnings;
+  const forSearch = {
+    full_space: input.full_space === true,
+    check_deadlock: input.check_deadlock !== undefined,
+    max_states: input.max_states !== SPECIFICATION_STATES_MAX,
+    max_memory_mb: input.max_memory_mb !== specificationRequestSchema.shape.max_memory_mb.parse(undefined),
+    include: input.include.length > 0,
+  };
+  const ignored = Object.entries(forSearch).flatMap(([name, isGiven]) => (isGiven ? [name] : []));
+  if (ignored.length === 0) return warnings;
+  return [...warnings, warning('parse_only', `with parse_only, these arguments have no effect: ${ignored.join(', ')}`)];
 }
 
 function rootOf({ specification, path }: SpecificationRequest, files: TextFiles): Source {
@@ -56,7 +85,7 @@ function rootOf({ specification, path }: SpecificationRequest, files: TextFiles)
       nextStep: 'Leave one out.',
     });
   if (specification !== undefined) return { name: 'specification', text: withHeader(specification) };
-  if (path !== undefined) return { name: baseName(path).replace(/\.tla$/, ''), text: textIn(path, files) };
+  if (path !== undefined) return { name: baseName(path).replace(/\.tla$/i, ''), text: textIn(path, files) };
   return fail('input/missing', {
     message: 'no specification is given',
     path: 'specification',
@@ -70,44 +99,16 @@ function withHeader(text: string): string {
   return /-{4,}\s*MODULE\b/.test(text) ? text : `---- MODULE Specification ---- ${text}\n====`;
 }
 
-interface Configured {
-  readonly configuration: Configuration | undefined;
-  readonly problems: readonly Problem[];
-}
-
-function configurationOf(
-  input: SpecificationRequest,
-  root: Source,
-  textOf: TextOf,
-  written: Source | undefined,
-): Configured {
+function configurationOf(input: SpecificationRequest, written: Source | undefined): ParsedConfiguration {
   const { constants, invariants, properties, constraints, symmetry, check_deadlock: checkDeadlock } = input;
   const given = configurationFromArguments({
-    ...(written === undefined ? usualBehavior(root, textOf) : {}),
     constants: Object.fromEntries(Object.entries(constants ?? {}).map(([name, value]) => [name, textOfValue(value)])),
     ...defined({ invariants, properties, constraints, symmetry, checkDeadlock }),
   });
-  if (given.configuration === undefined) return given;
-  const isAsked = [constants, invariants, properties, constraints, symmetry, checkDeadlock].some(
-    (each) => each !== undefined,
-  );
-  if (written === undefined) return { configuration: isAsked ? given.configuration : undefined, problems: [] };
+  if (given.configuration === undefined || written === undefined) return given;
   const parsed = parseConfiguration(written);
   if (parsed.configuration === undefined) return parsed;
   return { configuration: merged(parsed.configuration, given.configuration, checkDeadlock), problems: [] };
-}
-
-/** Spec, or else Init and Next, where the module or one that it extends defines them. */
-function usualBehavior(root: Source, textOf: TextOf): Pick<ConfigurationArguments, 'specification' | 'init' | 'next'> {
-  const source = new ModuleSource(textOf, []);
-  const names = new Set<string>();
-  const visit = (module: Module | undefined): void => {
-    for (const unit of module?.units ?? []) if (unit.kind === 'definition') names.add(unit.name);
-    for (const { name, at } of module?.extends ?? []) visit(source.find(name, at));
-  };
-  visit(source.parse(root));
-  if (names.has('Spec')) return { specification: 'Spec' };
-  return names.has('Init') && names.has('Next') ? { init: 'Init', next: 'Next' } : {};
 }
 
 /** What is given as an argument counts besides the file; a constant of the same name, in its place. */
@@ -129,13 +130,21 @@ function textOfValue(value: string | number | boolean): string {
 }
 
 function configurationText({ config, path }: SpecificationRequest, files: TextFiles): Source | undefined {
-  if (config !== undefined && /^\S[^\n]*\.cfg$/.test(config.trim()))
+  if (config !== undefined && isPath(config.trim()))
     return { name: baseName(config.trim()), text: textIn(config.trim(), files) };
   if (config !== undefined) return { name: 'config', text: config };
   if (path === undefined) return undefined;
-  const name = baseName(path).replace(/(?:\.tla)?$/, '.cfg');
+  const name = baseName(path).replace(/(?:\.tla)?$/i, '.cfg');
   const text = textBeside(path, name, files);
   return text === undefined ? undefined : { name, text };
+}
+
+/** `config` is a file name, unless it has several lines, starts as a configuration does, or is a list of words. */
+function isPath(config: string): boolean {
+  if (config === '' || config.includes('\n') || /^(?:\\\*|\(\*)/.test(config)) return false;
+  const [firstWord = '', ...others] = config.split(/\s+/);
+  if (/\.cfg$/i.test(config)) return true;
+  return !isConfigurationKeyword(firstWord) && (others.length === 0 || /\/|\w\\|:\\|\.\w+$/.test(config));
 }
 
 function baseName(path: string): string {
@@ -146,10 +155,19 @@ function textIn(path: string, files: TextFiles): string {
   return files.read(path, ({ chunks }) => [...chunks].join(''));
 }
 
-/** Undefined where there is none that may be read. */
+/** Undefined if there is no such file. A file that exists and cannot be read is an error: it would change the verdict. */
 function textBeside(path: string, name: string, files: TextFiles): string | undefined {
-  const read = attempt(() => textIn(path.replace(/[^\\/]*$/, name), files));
+  const read = attempt(() =>
+    textIn(
+      path.replace(/[^\\/]*$/, () => name),
+      files,
+    ),
+  );
   if (read.ok) return read.value;
-  if (read.failure.code.startsWith('file/')) return undefined;
-  throw new FailureError(read.failure);
+  const { failure } = read;
+  if (failure.message === FILE_IS_ABSENT) return undefined;
+  throw new FailureError({
+    ...failure,
+    message: `${name}, beside ${baseName(path)}, is needed, but ${failure.message}`,
+  });
 }

@@ -7,26 +7,15 @@
  * their ways are counted (`witnesses.ts`) and multiply the weight of the successor.
  */
 import { partsOf } from '../syntax/parts.ts';
-import type { Place } from '../syntax/source.ts';
-import type { Binary, Declaration, Expression, Name, Quantified, Variable } from '../syntax/syntax-tree.ts';
+import type { Binary, Expression, InstanceVariable, Name, Quantified, Variable } from '../syntax/syntax-tree.ts';
 import { requireFinite, subsetsOf } from '../values/sets.ts';
 import { ValueError } from '../values/value-error.ts';
+import { componentsOf, isAssigned, positionIn, unaliased, variableOf, withAssigned } from './aliases.ts';
 import { bindElement, someChoice } from './binders.ts';
 import { branching } from './branching.ts';
 import { allOf, expressionTest } from './expression-test.ts';
-import { expressionValue, primed } from './expression-value.ts';
-import {
-  type ClosedExpression,
-  type Evaluate,
-  lookUp,
-  type Machine,
-  type Names,
-  type OpenState,
-  positionOf,
-  type Scope,
-  type Test,
-  UNASSIGNED,
-} from './machine.ts';
+import { expressionValue } from './expression-value.ts';
+import { type Evaluate, lookUp, type Machine, type Names, type Scope, type Test, UNASSIGNED } from './machine.ts';
 import { entering, meaningOf } from './references.ts';
 import { isPlainTest, waysToBeTrue } from './witnesses.ts';
 
@@ -94,20 +83,20 @@ function noteSecondValue(machine: Machine, expression: Expression, scope: Scope)
   const isUnchanged = expression.kind === 'unary' && expression.operator === 'UNCHANGED';
   const variables = isUnchanged
     ? (expression.operand.kind === 'tuple' ? expression.operand.items : [expression.operand]).map((each) =>
-        variableOf(each, scope.names),
+        variableOf({ expression: each, names: scope.names }, open),
       )
     : expression.kind === 'binary' && expression.operator === '='
       ? [assignedVariable(expression.left, scope)]
       : [];
   for (const variable of variables) {
-    if (variable === undefined) continue;
-    const isAssigned = ((open.assigned >> BigInt(positionOf(machine, variable))) & 1n) === 1n;
-    if (isAssigned) machine.repeated.push({ variable: variable.name, at: expression.at });
+    if (variable?.kind === 'variable' && isAssigned(open, positionIn(machine, open, variable)))
+      machine.repeated.push({ variable: variable.name, at: expression.at });
   }
 }
 
 export function isComplete(machine: Machine, { open }: Scope): boolean {
-  return open === undefined || open.assigned === (1n << BigInt(machine.variables.length)) - 1n;
+  if (open === undefined) return true;
+  return open.assigned === (1n << BigInt(machine.variables.length + (open.abstract?.size ?? 0))) - 1n;
 }
 
 /** Names that were bound on the way end here; what was assigned stays. */
@@ -119,7 +108,6 @@ function returning(outer: Scope, then: Continue): Continue {
 function sharing(then: Continue): Continue {
   const known = new Map<bigint | undefined, Act>();
   return (scope) => {
-    if ((scope.open?.abstract?.size ?? 0) > 0) return then(scope);
     const assigned = scope.open?.assigned;
     const act = known.get(assigned) ?? then(scope);
     known.set(assigned, act);
@@ -154,11 +142,11 @@ function forEveryElement(machine: Machine, expression: Quantified, scope: Scope,
   const body = others.length === 0 ? expression.body : { ...expression, binders: others };
   const first = machine.nextSlot;
   const { scope: inner, bind } = bindElement(machine, [binder], scope);
-  const known = new Map<string, Act>();
+  const known = new Map<bigint | undefined, Act>();
   let set = 0;
   let index = 0;
   const nextElement = (open: Scope['open']): Act => {
-    const assigned = [open?.assigned, ...(open?.abstract?.values() ?? [])].join();
+    const assigned = open?.assigned;
     const compiled = known.get(assigned);
     if (compiled !== undefined) return compiled;
     let [act, end]: [Act, Act] = [() => false, () => false];
@@ -225,15 +213,13 @@ function binary(machine: Machine, expression: Binary, scope: Scope, then: Contin
     const [yes, no] = [compileAction(machine, right, scope, next), next(scope)];
     return () => (condition() ? yes() : no());
   }
+  const { open } = scope;
   const variable = assignedVariable(left, scope);
-  if (variable === undefined) return abstractAssignment(machine, expression, scope, then);
-  if (scope.open === undefined) return guarded(machine, expression, scope, then);
-  const { first, assigned } = scope.open;
-  const position = positionOf(machine, variable);
-  const bit = 1n << BigInt(position);
-  if ((assigned & bit) !== 0n) return guarded(machine, expression, scope, then);
-  const inner = { ...scope, open: { ...scope.open, assigned: assigned | bit } };
-  return assignment(machine, expression, first + position, scope, () => then(inner));
+  if (variable === undefined || open === undefined) return guarded(machine, expression, scope, then);
+  const position = positionIn(machine, open, variable);
+  if (isAssigned(open, position)) return guarded(machine, expression, scope, then);
+  const inner = { ...scope, open: withAssigned(open, position) };
+  return assignment(machine, expression, open.first + position, scope, () => then(inner));
 }
 
 function assignment(machine: Machine, expression: Binary, slot: number, scope: Scope, then: () => Act): Act {
@@ -248,25 +234,6 @@ function assignment(machine: Machine, expression: Binary, slot: number, scope: S
     default:
       throw new ValueError(`${expression.operator} gives a variable no value`, expression.at);
   }
-}
-
-/** Under ENABLED, an expression that stands for a variable gets a value of its own. */
-function abstractAssignment(machine: Machine, expression: Binary, scope: Scope, then: Continue): Act {
-  const { left, operator } = expression;
-  const key = ['=', '\\in', '\\subseteq'].includes(operator) ? abstractKey(machine, left, scope) : undefined;
-  if (key === undefined || scope.open === undefined) return guarded(machine, expression, scope, then);
-  const slot = machine.allocate(1);
-  const inner = { ...scope, open: { ...scope.open, abstract: new Map([...(scope.open.abstract ?? []), [key, slot]]) } };
-  return assignment(machine, expression, slot, scope, () => then(inner));
-}
-
-/** What stands for the variable in x', where it has no value yet: a definition or another expression. */
-function abstractKey(machine: Machine, left: Expression, scope: Scope): Declaration | Place | undefined {
-  if (scope.open?.abstract === undefined || left.kind !== 'unary' || left.operator !== "'") return undefined;
-  const { operand } = left;
-  const { reads } = machine.noting(() => expressionValue(machine, operand, primed(left, scope)));
-  if (!reads.has(UNASSIGNED)) return undefined;
-  return operand.kind === 'name' && operand.arguments.length === 0 ? operand.to : operand.at;
 }
 
 function assigning({ slots }: Machine, slot: number, evaluate: Evaluate, next: Act): Act {
@@ -287,65 +254,38 @@ function choosing({ slots, store }: Machine, slot: number, evaluate: Evaluate, n
   };
 }
 
-/** The variable on the left of an assignment: x' in an action, x in an initial predicate; also through a parameter. */
-function assignedVariable(left: Expression, { names, open, current }: Scope): Variable | undefined {
-  if (open?.first === current) return variableOf(left, names);
-  if (left.kind === 'unary' && left.operator === "'") return variableOf(left.operand, names);
-  const binding = left.kind === 'name' && left.to !== undefined ? lookUp(names, left.to) : undefined;
-  if (binding?.kind !== 'expression') return undefined;
-  return assignedVariable(binding.expression, { names: binding.names, open, current, next: -1 });
-}
-
-function variableOf(expression: Expression, names: Names | undefined): Variable | undefined {
-  if (expression.kind !== 'name' || expression.arguments.length > 0) return undefined;
-  const { to } = expression;
-  if (to === undefined || to.kind === 'variable') return to;
-  const binding = lookUp(names, to);
-  if (binding?.kind === 'expression' || binding?.kind === 'lazy') return variableOf(binding.expression, binding.names);
-  if (to.kind === 'definition' && to.parameters.length === 0)
-    return variableOf(to.body, binding?.kind === 'definition' ? binding.names : undefined);
-  return undefined;
+/** The variable on the left of an assignment: x' in an action, x in an initial predicate; also through other names. */
+function assignedVariable(left: Expression, { names, open, current }: Scope): Variable | InstanceVariable | undefined {
+  if (open?.first === current) return variableOf({ expression: left, names }, open);
+  const { expression, names: inner } = unaliased({ expression: left, names }, open);
+  const isPrimed = expression.kind === 'unary' && expression.operator === "'";
+  return isPrimed ? variableOf({ expression: expression.operand, names: inner }, open) : undefined;
 }
 
 function unchanged(machine: Machine, operand: Expression, scope: Scope, then: Continue): Act {
-  const { open } = scope;
-  const parts = unchangedParts(operand, scope.names);
+  let { open } = scope;
   const copied: number[] = [];
-  let assigned = open?.assigned ?? 0n;
-  let abstract = open?.abstract;
-  const tests: Test[] = [];
   const kept: { readonly slot: number; readonly before: Evaluate }[] = [];
-  for (const { expression, names } of parts) {
-    const variable = variableOf(expression, names);
-    const position = variable === undefined ? -1 : positionOf(machine, variable);
-    const there = { ...scope, names, open: openWith(open, assigned, abstract) };
-    if (position >= 0 && ((assigned >> BigInt(position)) & 1n) === 0n) {
+  const tests: Test[] = [];
+  for (const { expression, names } of componentsOf({ expression: operand, names: scope.names }, open)) {
+    const variable = variableOf({ expression, names }, open);
+    const position = variable === undefined || open === undefined ? -1 : positionIn(machine, open, variable);
+    const there = { ...scope, names, open };
+    if (open === undefined || position < 0 || isAssigned(open, position)) {
+      const same: Expression = { kind: 'unary', operator: 'UNCHANGED', operand: expression, at: expression.at };
+      tests.push(expressionTest(machine, same, there));
+      continue;
+    }
+    if (variable?.kind === 'variable') {
       copied.push(position);
-      assigned |= 1n << BigInt(position);
-      continue;
-    }
-    const after: Expression = { kind: 'unary', operator: "'", operand: expression, at: expression.at };
-    const key = abstractKey(machine, after, there);
-    if (key !== undefined) {
-      const slot = machine.allocate(1);
-      abstract = new Map([...(abstract ?? []), [key, slot]]);
-      kept.push({ slot, before: expressionValue(machine, expression, there) });
-      continue;
-    }
-    tests.push(expressionTest(machine, { ...after, operator: 'UNCHANGED' }, there));
+      machine.reads.add(scope.current + position);
+    } else kept.push({ slot: open.first + position, before: expressionValue(machine, expression, there) });
+    open = withAssigned(open, position);
   }
-  let next = then({ ...scope, open: openWith(open, assigned, abstract) });
+  let next = then({ ...scope, open });
   if (tests.length > 0) next = guard(allOf(tests), next);
   for (const { slot, before } of kept) next = assigning(machine, slot, before, next);
   return copying(machine, scope, copied, next);
-}
-
-function openWith(
-  open: OpenState | undefined,
-  assigned: bigint,
-  abstract: OpenState['abstract'],
-): OpenState | undefined {
-  return open === undefined ? undefined : { ...open, assigned, ...(abstract === undefined ? {} : { abstract }) };
 }
 
 function copying({ slots }: Machine, { current, next: first }: Scope, positions: readonly number[], next: Act): Act {
@@ -363,19 +303,6 @@ function copying({ slots }: Machine, { current, next: first }: Scope, positions:
     }
     return next();
   };
-}
-
-/** What UNCHANGED <<a, vars>> speaks of, one by one. */
-function unchangedParts(expression: Expression, names: Names | undefined): readonly Omit<ClosedExpression, 'kind'>[] {
-  if (expression.kind === 'tuple') return expression.items.flatMap((item) => unchangedParts(item, names));
-  if (expression.kind === 'name' && expression.arguments.length === 0 && expression.to?.kind === 'definition') {
-    const { to } = expression;
-    const binding = lookUp(names, to);
-    if (binding?.kind === 'lazy') return unchangedParts(binding.expression, binding.names);
-    if (to.parameters.length === 0 && ['tuple', 'name'].includes(to.body.kind))
-      return unchangedParts(to.body, undefined);
-  }
-  return [{ expression, names }];
 }
 
 /**
@@ -406,6 +333,9 @@ function speaksOf(expression: Expression, names: Names | undefined, ofState: boo
       const binding = to === undefined ? undefined : lookUp(names, to);
       if (binding?.kind === 'expression' || binding?.kind === 'lazy')
         return speaksOf(binding.expression, binding.names, ofState);
+      // A LET operator may use a primed argument of the definition around it.
+      if (binding?.kind === 'definition' && to?.kind === 'definition' && !to.isRecursive)
+        return speaksOf(to.body, binding.names, ofState);
       if (to?.kind === 'definition') return to.level === 'action' || (ofState && to.level !== 'constant');
       return to?.kind === 'variable' && ofState;
     }

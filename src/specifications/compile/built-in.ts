@@ -11,10 +11,12 @@ import { ValueError } from '../values/value-error.ts';
 import { FIRST_REFERENCE, INFINITE, KIND, type ValueStore } from '../values/value-store.ts';
 import { expressionTest } from './expression-test.ts';
 import { expressionValue, literal } from './expression-value.ts';
+import { isInfinite } from './infinite-sets.ts';
 import type { ClosedExpression, Evaluate, Machine, Names, Scope, Test } from './machine.ts';
 import { randomElement, randomSetOfSubsets, randomSubset } from './random.ts';
 import { readRegister, writeRegister } from './registers.ts';
-import { selectSequence, sortSequence } from './sequence-operators.ts';
+import { fold, selectSequence, sortSequence } from './sequence-operators.ts';
+import { UnsupportedError } from './unsupported.ts';
 
 export interface BuiltInCall {
   readonly operator: BuiltIn;
@@ -110,8 +112,16 @@ const SPECIAL: Readonly<Record<string, (machine: Machine, call: BuiltInCall) => 
   SortSeq: sortSequence,
   TLCGet: readRegister,
   TLCSet: writeRegister,
-  // What would be printed is of no use in an answer: the value counts.
-  Print: (machine, call) => argumentOf(machine, call, 1),
+  FoldSequence: fold,
+  FoldElements: fold,
+  Print: (machine, call) => {
+    const print = printing(machine, call);
+    const result = argumentOf(machine, call, 1);
+    return () => {
+      print();
+      return result();
+    };
+  },
   RandomElement: randomElement,
   RandomSubset: randomSubset,
   RandomSetOfSubsets: randomSetOfSubsets,
@@ -142,8 +152,11 @@ export function callBuiltIn(machine: Machine, call: BuiltInCall): Evaluate {
   const test = testBuiltIn(machine, call);
   if (test !== undefined) return () => store.boolean(test());
   if (OUTSIDE.has(module))
-    throw new ValueError(`${name} reaches for files, programs or the environment, which a check never does`, call.at);
-  throw new ValueError(`${name} of the module ${module} cannot be evaluated`, call.at);
+    throw new UnsupportedError(
+      `${name} reaches for files, programs or the environment, which a check never does`,
+      call.at,
+    );
+  throw new UnsupportedError(`${name} of the module ${module} cannot be evaluated`, call.at);
 }
 
 function operationValue(machine: Machine, call: BuiltInCall, operation: Operation): Evaluate {
@@ -182,7 +195,7 @@ export function testBuiltIn(machine: Machine, call: BuiltInCall): Test | undefin
       return () => store.isKind(set(), KIND.set);
     }
     case 'PrintT':
-      return () => true;
+      return printing(machine, call);
     case 'Assert':
       return assertion(machine, call);
     default:
@@ -206,6 +219,26 @@ function comparison(
   return () => {
     const [left, right] = [a(), b()];
     return left < FIRST_REFERENCE && right < FIRST_REFERENCE ? compare(left, right) : general(left, right);
+  };
+}
+
+/** Nothing is printed, but the first argument is evaluated, because an error in it stops TLC. */
+function printing(machine: Machine, call: BuiltInCall): Test {
+  const { store } = machine;
+  const [argument] = call.arguments;
+  // TLC prints such a value without enumerating it.
+  if (argument === undefined || isInfinite(argument)) return () => true;
+  const evaluate = argumentOf(machine, call, 0);
+  return () => {
+    const { depth } = store;
+    try {
+      evaluate();
+    } catch (error) {
+      // Progress messages often use JavaTime or TLCGet("distinct"), whose values cannot affect the verdict here.
+      if (!(error instanceof UnsupportedError)) throw error;
+      store.depth = depth;
+    }
+    return true;
   };
 }
 

@@ -4,10 +4,10 @@ import { areEqual } from '../values/order.ts';
 import { told } from '../values/sets.ts';
 import { ValueError } from '../values/value-error.ts';
 import { FIRST_REFERENCE, KIND } from '../values/value-store.ts';
-import { compileAction } from './actions.ts';
 import { someChoice } from './binders.ts';
 import { branching } from './branching.ts';
 import { callBuiltIn, testBuiltIn } from './built-in.ts';
+import { enabledTest } from './enabled.ts';
 import { expressionValue, knownValue, primed } from './expression-value.ts';
 import type { Evaluate, Machine, Scope, Test } from './machine.ts';
 import { memberTest, subsetTest } from './membership.ts';
@@ -103,7 +103,7 @@ function quantifiedTest(machine: Machine, expression: Quantified, scope: Scope):
 
 function nameTest(machine: Machine, name: Name, scope: Scope): Test {
   const meaning = meaningOf(machine, name, scope);
-  if (meaning.kind === 'body') return bodyCode(machine, meaning, scope, machine.keptTests, expressionTest);
+  if (meaning.kind === 'body') return bodyCode(machine, meaning, machine.keptTests, expressionTest);
   if (meaning.kind === 'value') return isTrue(machine, meaning.evaluate);
   return testBuiltIn(machine, meaning.call) ?? isTrue(machine, callBuiltIn(machine, meaning.call));
 }
@@ -120,26 +120,13 @@ function unaryTest(machine: Machine, expression: Unary, scope: Scope): Test {
     case 'UNCHANGED':
       return unchangedTest(machine, operand, scope);
     case 'ENABLED':
-      return enabledTest(machine, operand, scope);
+      return enabledTest(machine, expression, scope);
     case '[]':
     case '<>':
       throw new ValueError(`a formula with ${operator} speaks of a whole behaviour, not of a state`, at);
     default:
       return isTrue(machine, expressionValue(machine, expression, scope));
   }
-}
-
-/** ENABLED A: whether A can make some next state. It is made in slots of its own and forgotten. */
-function enabledTest(machine: Machine, action: Expression, scope: Scope): Test {
-  const next = machine.allocate(machine.variables.length);
-  const open = { first: next, assigned: 0n, abstract: new Map() };
-  const isFound = compileAction(machine, action, { ...scope, next, open }, () => () => true);
-  return () => {
-    const { weight } = machine;
-    const found = isFound();
-    machine.weight = weight;
-    return found;
-  };
 }
 
 function unchangedTest(machine: Machine, operand: Expression, scope: Scope): Test {

@@ -20,13 +20,12 @@ import {
   recordSetValue,
   recordValue,
 } from './function-value.ts';
+import { filteredByInfiniteSet } from './infinite-sets.ts';
 import { type Evaluate, lookUp, type Machine, OLD_VALUE, type Scope, type Test } from './machine.ts';
-import { abstractSlot, bodyCode, meaningOf, readSlot } from './references.ts';
+import { bodyCode, meaningOf } from './references.ts';
 import { isWorthRemembering, remembering } from './remembering.ts';
 
 export function expressionValue(machine: Machine, expression: Expression, scope: Scope): Evaluate {
-  const abstract = abstractSlot(expression.at, scope);
-  if (abstract !== undefined) return readSlot(machine, abstract);
   const { code, reads } = machine.noting(() => machine.compiled(() => compileValue(machine, expression, scope)));
   if (reads.size > 0) {
     const traced = machine.traced(code, expression.at);
@@ -131,7 +130,7 @@ function compileValue(machine: Machine, expression: Expression, scope: Scope): E
 
 function nameValue(machine: Machine, name: Name, scope: Scope): Evaluate {
   const meaning = meaningOf(machine, name, scope);
-  if (meaning.kind === 'body') return bodyCode(machine, meaning, scope, machine.keptValues, expressionValue);
+  if (meaning.kind === 'body') return bodyCode(machine, meaning, machine.keptValues, expressionValue);
   return meaning.kind === 'value' ? meaning.evaluate : callBuiltIn(machine, meaning.call);
 }
 
@@ -251,6 +250,8 @@ function operatorValue(machine: Machine, expression: Unary | Binary, scope: Scop
     return expressionValue(machine, expression.operand, primed(expression, scope));
   const build = SET_OPERATIONS[expression.operator];
   if (build === undefined) return truthValue(machine, expressionTest(machine, expression, scope));
+  const filtered = expression.kind === 'binary' ? filteredByInfiniteSet(machine, expression, scope) : undefined;
+  if (filtered !== undefined) return filtered;
   const [a, b] = partsOf(expression).map((part) => expressionValue(machine, part, scope)) as [Evaluate, Evaluate?];
   return b === undefined ? () => build(store, a(), 0) : () => build(store, a(), b());
 }

@@ -1,13 +1,32 @@
 /**
  * RandomElement and its relatives. What they give depends on nothing but the state that is left, the names bound around
- * them and their place: so a step can be taken again, and the same call gives the same answer.
+ * them and their place: so a step can be taken again, and the same call gives the same answer. As in TLC, a constant
+ * definition has one value in all states.
  */
 import { createPrng, type Prng } from '../../kernel/prng.ts';
+import { reachableFrom } from '../names/reachable.ts';
+import type { Definition } from '../syntax/syntax-tree.ts';
 import { requireFinite } from '../values/sets.ts';
 import { ValueError } from '../values/value-error.ts';
 import type { ValueStore } from '../values/value-store.ts';
 import { argumentOf, type BuiltInCall } from './built-in.ts';
 import { CHANGES, type Evaluate, type Machine } from './machine.ts';
+
+const RANDOM_CONSTANTS = new WeakMap<Definition, boolean>();
+
+/** Whether a definition is a constant that uses a random operator. */
+export function isRandomConstant(definition: Definition): boolean {
+  if (definition.level !== 'constant' || definition.parameters.length > 0) return false;
+  const known = RANDOM_CONSTANTS.get(definition);
+  if (known !== undefined) return known;
+  const used = [...reachableFrom(definition.body)];
+  const builtIns = used.flatMap(({ kind, name }) => (kind === 'built-in' ? [name] : []));
+  // TLCGet and instance variables have constant level, and still depend on where they are evaluated.
+  const isConstant = !builtIns.includes('TLCGet') && used.every(({ kind }) => kind !== 'instance-variable');
+  const isRandom = isConstant && builtIns.some((name) => name.startsWith('Random'));
+  RANDOM_CONSTANTS.set(definition, isRandom);
+  return isRandom;
+}
 
 export function randomElement(machine: Machine, call: BuiltInCall): Evaluate {
   const { store } = machine;
@@ -67,12 +86,12 @@ function elementsOf(store: ValueStore, set: number): number[] {
 function drawing(machine: Machine, { scope, at }: BuiltInCall): () => Prng {
   const { slots, variables } = machine;
   const { current, open } = scope;
-  machine.reads.add(CHANGES);
   machine.isSampled = true;
   // While the initial states are being made, the slots of a state hold what was there before.
   const read = current < 0 || open?.first === current ? [] : variables.map((_, position) => current + position);
   for (let names = scope.names; names !== undefined; names = names.outer)
     if (names.binding.kind === 'slot') read.push(names.binding.slot);
+  for (const slot of current < 0 ? read : [CHANGES]) machine.reads.add(slot);
   return () => {
     let hash = at.start + 1;
     for (const slot of read) {

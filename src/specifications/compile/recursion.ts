@@ -39,7 +39,7 @@ export function callRecursive(
     if (parameter.arity > 0) operators.push(resolved(argument));
     else values.push(expressionValue(machine, argument.expression, { ...scope, names: argument.names }));
   }
-  const there = { ...scope, names, open: undefined };
+  const there = scopeOfBody(definition, names, scope);
   const known = listFor(machine.instances, definition);
   const instance = instanceOf(machine, known, there, operators, values.length, (parameters) => {
     let inner = names;
@@ -55,6 +55,19 @@ export function callRecursive(
   });
   return calling(machine, instance, values);
 }
+
+/**
+ * A body that can read the state being built must know which variables have a value, so it is compiled once for each
+ * such set. All other calls share one compilation and its memory of results.
+ */
+function scopeOfBody({ level, parameters }: Definition, names: Names | undefined, scope: Scope): Scope {
+  const isClosed = level !== 'action' && names === undefined && parameters.every(({ arity }) => arity === 0);
+  const isIndependent = isClosed && scope.open?.first !== scope.current;
+  return { ...scope, names, open: isIndependent ? undefined : scope.open };
+}
+
+/** The variables that had a value when a recursive operator was compiled. */
+const ASSIGNED = new WeakMap<RecursiveInstance, bigint | undefined>();
 
 /** An operator handed on unchanged is the same operator: so a recursion over it finds its own instance. */
 function resolved(argument: ClosedExpression): Binding {
@@ -76,7 +89,7 @@ function isSameOperator(a: Binding, b: Binding | undefined): boolean {
 function instanceOf(
   machine: Machine,
   known: RecursiveInstance[],
-  { names, current, next }: Scope,
+  { names, current, next, open }: Scope,
   operators: readonly Binding[],
   count: number,
   compile: (parameters: readonly number[]) => Evaluate,
@@ -86,6 +99,7 @@ function instanceOf(
       each.names === names &&
       each.current === current &&
       each.next === next &&
+      ASSIGNED.get(each) === open?.assigned &&
       each.operators.every((operator, index) => isSameOperator(operator, operators[index])),
   );
   if (found !== undefined) return found;
@@ -105,6 +119,7 @@ function instanceOf(
     memory: undefined,
   };
   known.push(instance);
+  ASSIGNED.set(instance, open?.assigned);
   const outer = machine.reads;
   machine.reads = new Set();
   machine.recursions += 1;
@@ -163,7 +178,7 @@ export function callFunction(
   compileValue: typeof expressionValue = expressionValue,
 ): Evaluate {
   const instances = compileValue === expressionValue ? machine.instances : machine.countingInstances;
-  const there = { ...scope, names, open: undefined };
+  const there = scopeOfBody(definition, names, scope);
   const instance = instanceOf(machine, listFor(instances, definition), there, [], 1, ([parameter]) => {
     const slot = parameter as number;
     const { binders, value } = functionOf(definition);

@@ -4,10 +4,10 @@
  * compiled once (`recursion.ts`).
  */
 import { unreachable } from '../../kernel/invariant.ts';
-import type { Place } from '../syntax/source.ts';
-import type { Declaration, Definition, Expression, Let, Name, Parameter } from '../syntax/syntax-tree.ts';
+import type { Definition, Expression, Let, Name, Parameter } from '../syntax/syntax-tree.ts';
 import { ValueError } from '../values/value-error.ts';
 import { NO_VALUE } from '../values/value-store.ts';
+import { type Closed, isAssigned, positionIn } from './aliases.ts';
 import type { BuiltInCall } from './built-in.ts';
 import { expressionValue, literal } from './expression-value.ts';
 import {
@@ -24,6 +24,7 @@ import {
   type Scope,
   UNASSIGNED,
 } from './machine.ts';
+import { isRandomConstant } from './random.ts';
 import { callRecursive, tabulated } from './recursion.ts';
 
 /**
@@ -59,13 +60,17 @@ function meaningWith(
   wantsBody: boolean,
 ): Meaning {
   const { to } = name;
-  const abstract = to === undefined ? undefined : abstractSlot(to, scope);
-  if (abstract !== undefined) return { kind: 'value', evaluate: readSlot(machine, abstract) };
   switch (to?.kind) {
     case undefined:
       throw new ValueError(`${name.name} is not defined`, name.at);
     case 'variable':
-      return { kind: 'value', evaluate: readVariable(machine, positionOf(machine, to), scope) };
+      return { kind: 'value', evaluate: readVariable(machine, to.name, positionOf(machine, to), scope) };
+    case 'instance-variable': {
+      const { open, current } = scope;
+      if (open?.first !== current || open.abstract?.has(to) !== true)
+        return meaningOfArgument(machine, args[0] as ClosedExpression, scope, wantsBody);
+      return { kind: 'value', evaluate: readVariable(machine, to.name, positionIn(machine, open, to), scope) };
+    }
     case 'constant':
       throw new ValueError(`the constant ${name.name} has no value`, name.at);
     case 'model-value':
@@ -90,14 +95,13 @@ function meaningWith(
     const evaluate = lazyValue(machine, binding, scope);
     if (evaluate !== undefined) return { kind: 'value', evaluate };
   }
-  const there = { ...scope, names: binding.names };
-  if (binding.expression.kind === 'name') return meaningOf(machine, binding.expression, there, wantsBody);
-  return { kind: 'body', expression: binding.expression, scope: there, lazySlots: [], definition: undefined };
+  return meaningOfArgument(machine, binding, scope, wantsBody);
 }
 
-/** Where the next state has a value for an expression that stands for a variable. */
-export function abstractSlot(of: Declaration | Place, { open, current }: Scope): number | undefined {
-  return open?.first === current ? open?.abstract?.get(of) : undefined;
+function meaningOfArgument(machine: Machine, { expression, names }: Closed, scope: Scope, wantsBody: boolean): Meaning {
+  const there = { ...scope, names };
+  if (expression.kind === 'name') return meaningOf(machine, expression, there, wantsBody);
+  return { kind: 'body', expression, scope: there, lazySlots: [], definition: undefined };
 }
 
 /** An operator that was passed as an argument, applied. */
@@ -121,8 +125,11 @@ function applied(
   definition: Definition,
   names: Names | undefined,
   args: readonly ClosedExpression[],
-  scope: Scope,
+  around: Scope,
 ): Meaning {
+  // Random operators draw by the state, so a constant that uses them is evaluated outside of any state.
+  const isStateless = names === undefined && isRandomConstant(definition);
+  const scope = isStateless ? { names, current: -1, next: -1, open: undefined } : around;
   if (definition.isRecursive) {
     const evaluate = definition.isFunction
       ? tabulated(machine, definition, names, scope)
@@ -180,6 +187,7 @@ function isPlain(expression: Expression): boolean {
     case 'unary':
       return expression.operator === "'" || isUnlisted(expression);
     case 'name':
+      if (expression.to?.kind === 'instance-variable') return expression.arguments.every(isPlain);
       return expression.to?.kind === 'variable' || expression.to?.kind === 'model-value' || isUnlisted(expression);
     default:
       return isUnlisted(expression);
@@ -270,16 +278,15 @@ export function readSlot(machine: Machine, slot: number): Evaluate {
   return evaluate;
 }
 
-function readVariable(machine: Machine, position: number, scope: Scope): Evaluate {
+function readVariable(machine: Machine, name: string, position: number, scope: Scope): Evaluate {
   const { current, open } = scope;
-  const { name } = machine.variables[position] as { name: string };
   if (current < 0) {
     machine.reads.add(UNASSIGNED);
     return () => {
       throw new ValueError(`${name} has no value here: only a constant expression may stand here`);
     };
   }
-  if (open?.first === current && ((open.assigned >> BigInt(position)) & 1n) === 0n) {
+  if (open?.first === current && !isAssigned(open, position)) {
     machine.reads.add(UNASSIGNED);
     const [next, assignment] = open.isInitial === true ? [name, `${name} = …`] : [`${name}'`, `${name}' = …`];
     const element = open.isInitial === true ? '' : `; for one element, ${name}' = [${name} EXCEPT ![i] = …]`;
@@ -295,13 +302,12 @@ function readVariable(machine: Machine, position: number, scope: Scope): Evaluat
 export function bodyCode<Result>(
   machine: Machine,
   { definition, expression, scope: inner, lazySlots }: Meaning & { readonly kind: 'body' },
-  scope: Scope,
   kept: Map<Definition, KeptCode<() => Result>[]>,
   compileBody: (machine: Machine, expression: Expression, scope: Scope) => () => Result,
 ): () => Result {
   const compile = (): (() => Result) => entering(machine, lazySlots, compileBody(machine, expression, inner));
   if (definition === undefined || inner.names !== undefined) return compile();
-  return reusable(machine, listFor(kept, definition), scope, compile) ?? compile();
+  return reusable(machine, listFor(kept, definition), inner, compile) ?? compile();
 }
 
 /** Code whose lazy arguments and definitions are evaluated anew each time it is entered. */

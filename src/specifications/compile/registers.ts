@@ -3,7 +3,7 @@
  * values depend on the order of exploration, not on the state, so they are never treated as constants, and are refused
  * wherever this checker would not give them the value that TLC does.
  */
-import { told } from '../values/sets.ts';
+import { renderValue } from '../values/render-value.ts';
 import { ValueError } from '../values/value-error.ts';
 import { KIND, type ValueStore } from '../values/value-store.ts';
 import { argumentOf, type BuiltInCall } from './built-in.ts';
@@ -54,13 +54,13 @@ export function readRegister(machine: Machine, call: BuiltInCall): Evaluate {
       return statistic(machine, store.nameOf(register), call, isInTemporalFormula);
     if (use.isFrozen && use.volatile.has(register))
       throw new UnsupportedError(
-        `TLCGet(${told(store, register)}) is not supported together with a temporal property, because TLCSet changes the register during the search`,
+        `TLCGet(${renderValue(store, register)}) is not supported together with a temporal property, because TLCSet changes the register during the search`,
         call.at,
         'Keep the value in a variable, or check invariants only.',
       );
     const value = machine.registers.get(register);
     if (value !== undefined) return value;
-    throw new ValueError(`register ${told(store, register)} was never set by TLCSet`, call.at);
+    throw new ValueError(`register ${renderValue(store, register)} was never set by TLCSet`, call.at);
   };
 }
 

@@ -1,7 +1,9 @@
-/** Operators on sequences that are given an operator: SelectSeq(s, Test) and SortSeq(s, Before). */
+/** Operators on sequences that are given an operator: SelectSeq, SortSeq, and the loop behind the folds. */
 import { requireSequence } from '../values/functions.ts';
+import { requireFinite } from '../values/sets.ts';
 import { applied, argumentOf, type BuiltInCall } from './built-in.ts';
 import { expressionTest } from './expression-test.ts';
+import { expressionValue } from './expression-value.ts';
 import type { Evaluate, Machine } from './machine.ts';
 
 export function selectSequence(machine: Machine, call: BuiltInCall): Evaluate {
@@ -39,5 +41,26 @@ export function sortSequence(machine: Machine, call: BuiltInCall): Evaluate {
     items.sort((a, b) => (isBefore(a, b) ? -1 : isBefore(b, a) ? 1 : 0));
     for (const item of items) store.push(item);
     return store.tuple(items.length);
+  };
+}
+
+/** FoldSequence(op, base, s) and FoldElements(op, base, S): left folds as a loop, so their length is not limited. */
+export function fold(machine: Machine, call: BuiltInCall): Evaluate {
+  const { store, slots } = machine;
+  const base = argumentOf(machine, call, 1);
+  const collection = argumentOf(machine, call, 2);
+  const { first, expression, scope } = applied(machine, call, 0, 2);
+  const combine = expressionValue(machine, expression, scope);
+  const requireKind = call.operator.name === 'FoldSequence' ? requireSequence : requireFinite;
+  return () => {
+    const from = collection();
+    requireKind(store, from);
+    let result = base();
+    for (let index = 0, size = store.sizeOf(from); index < size; index++) {
+      slots[first] = result;
+      slots[first + 1] = store.item(from, index);
+      result = combine();
+    }
+    return result;
   };
 }

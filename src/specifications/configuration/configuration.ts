@@ -19,7 +19,7 @@ export interface Configuration
 export interface Setting {
   readonly at: Place;
   readonly name: string;
-  /** Nat <- [M] SmallNat: only for what the module M calls Nat. */
+  /** Op <- [M] Other: the name is looked up in the module M instead of the root module. */
   readonly module: string | undefined;
   readonly kind: 'value' | 'definition';
   /** In a value, names that nothing bears are model values; in a .cfg file, all are. */

@@ -1,7 +1,7 @@
 /** .cfg files, as TLC reads them: keywords, each followed by names or settings until the next keyword. */
 import { nameNode, parseExpression } from '../syntax/parse-expression.ts';
 import { type Problem, ProblemError } from '../syntax/problem.ts';
-import type { Source } from '../syntax/source.ts';
+import { type Source, textAt } from '../syntax/source.ts';
 import type { Expression } from '../syntax/syntax-tree.ts';
 import { TokenReader } from '../syntax/token-reader.ts';
 import { readTokens } from '../syntax/tokens.ts';
@@ -28,6 +28,13 @@ const KEYWORDS: Readonly<Record<Section, string>> = {
 const SECTIONS: ReadonlyMap<string, Section> = new Map(
   Object.entries(KEYWORDS).flatMap(([section, words]) => words.split(' ').map((word) => [word, section as Section])),
 );
+
+/** Keywords of TLC that are refused by name; otherwise they would be read as the names of definitions. */
+const UNSUPPORTED: ReadonlySet<string> = new Set(['POSTCONDITIONS', '_POSSIBLE', '_PERIODIC', '_RL_REWARD']);
+
+export function isConfigurationKeyword(word: string): boolean {
+  return SECTIONS.has(word) || UNSUPPORTED.has(word);
+}
 
 type Writable<T> = { -readonly [Key in keyof T]: T[Key] };
 
@@ -68,7 +75,14 @@ export function emptyConfiguration(source: Source): Writable<Configuration> {
 }
 
 function readSection(reader: TokenReader, found: Writable<Configuration>): void {
-  const section = SECTIONS.get(reader.text);
+  const keyword = reader.text;
+  const section = SECTIONS.get(keyword);
+  if (UNSUPPORTED.has(keyword))
+    throw new ProblemError({
+      at: reader.placeOf(reader.token),
+      message: `the keyword ${keyword} is not supported`,
+      nextStep: keyword === 'POSTCONDITIONS' ? 'Name one POSTCONDITION that is their conjunction.' : 'Remove it.',
+    });
   if (section === undefined) reader.fail(`a keyword of a configuration: ${[...SECTIONS.keys()].join(', ')}`);
   reader.take();
   switch (section) {
@@ -85,14 +99,23 @@ function readSection(reader: TokenReader, found: Writable<Configuration>): void 
       if (reader.text !== 'TRUE' && reader.text !== 'FALSE') reader.fail('TRUE or FALSE');
       found.checkDeadlock = reader.take().text === 'TRUE';
       return;
-    default:
-      found[section] = readName(reader);
+    default: {
+      const earlier = found[section];
+      const name = readName(reader);
+      if (earlier !== undefined && textAt(earlier.at) !== textAt(name.at))
+        throw new ProblemError({
+          at: name.at,
+          message: `${keyword} is given twice, as ${textAt(earlier.at)} and as ${textAt(name.at)}`,
+          expected: `one ${keyword}`,
+        });
+      found[section] = name;
+    }
   }
 }
 
 function readNames(reader: TokenReader): Expression[] {
   const names: Expression[] = [];
-  while (reader.type === 'identifier' && !SECTIONS.has(reader.text)) {
+  while (reader.type === 'identifier' && !isConfigurationKeyword(reader.text)) {
     names.push(readName(reader));
     reader.takeIf(',');
   }
@@ -114,7 +137,7 @@ function readName(reader: TokenReader): Expression {
 /** N = 3, S = {a, b}, Nat <- Small, Nat <- [M] Small, x = [M] v, Full <- TRUE. */
 function readSettings(reader: TokenReader): Setting[] {
   const settings: Setting[] = [];
-  while (reader.type !== 'end' && !SECTIONS.has(reader.text)) {
+  while (reader.type !== 'end' && !isConfigurationKeyword(reader.text)) {
     const { start, text: name } =
       reader.type === 'symbol' ? reader.take() : reader.identifier('the name of a constant');
     const isReplacement = reader.takeIf('<-');

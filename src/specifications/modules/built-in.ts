@@ -23,6 +23,8 @@ const OPERATORS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
   TLCExt: { AssertError: '00', Trace: '', CounterExample: '', TLCModelValue: '0', PickSuccessor: '0', TLCFP: '0' },
   Randomization: { RandomSubset: '00', RandomSetOfSubsets: '000' },
+  // Internal: the library defines its folds with these.
+  BuiltInFolds: { FoldSequence: '200', FoldElements: '200' },
   // Most of these read or write files, run programs, or read the environment.
   Json: {
     ...{ ToJson: '0', ToJsonArray: '0', ToJsonObject: '0' },
@@ -56,5 +58,7 @@ export function builtInOperators(module: string): ReadonlyMap<string, BuiltIn> {
 
 /** Names of the modules that define an operator, to say what to extend: "+" is in Naturals. */
 export function modulesWithBuiltIn(name: string): readonly string[] {
-  return [...BUILT_IN].flatMap(([module, operators]) => (operators.has(name) ? [module] : []));
+  return [...BUILT_IN].flatMap(([module, operators]) =>
+    operators.has(name) && module !== 'BuiltInFolds' ? [module] : [],
+  );
 }

@@ -22,6 +22,7 @@ const STANDARD: Readonly<Record<string, string>> = {
   TLC: '',
   Randomization: '',
   TLAPS: '',
+  BuiltInFolds: '',
   Bags,
   TLCExt,
 };

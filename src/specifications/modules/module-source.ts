@@ -4,6 +4,7 @@ import { parseModule } from '../syntax/parse-module.ts';
 import { partsOf } from '../syntax/parts.ts';
 import type { Problem } from '../syntax/problem.ts';
 import type { Place, Source } from '../syntax/source.ts';
+import { splitModules } from '../syntax/split-modules.ts';
 import type { Expression, Module, Unit } from '../syntax/syntax-tree.ts';
 import type { Token } from '../syntax/tokens.ts';
 import { isStandard, libraryText } from './library.ts';
@@ -20,6 +21,10 @@ export class ModuleSource {
   readonly unread = new Set<string>();
   /** What was changed in algorithms to translate them. */
   readonly notes: Problem[] = [];
+  /** Algorithms or translations that were ignored. */
+  readonly warnings: Problem[] = [];
+  /** Modules that follow the first one in a text, by name. */
+  readonly #appended = new Map<string, Source>();
   readonly #textOf: TextOf;
   readonly #problems: Problem[];
 
@@ -30,6 +35,8 @@ export class ModuleSource {
 
   /** `at` names the module: it is blamed if there is none. */
   find(name: string, at: Place): Module | undefined {
+    const appended = isStandard(name) ? undefined : this.#appended.get(name);
+    if (appended !== undefined) return this.parse(appended);
     const given = isStandard(name) ? undefined : this.#textOf(name);
     if (given !== undefined) return this.parse({ name, text: given });
     const text = libraryText(name);
@@ -42,7 +49,10 @@ export class ModuleSource {
     return undefined;
   }
 
-  parse(source: Source): Module | undefined {
+  /** Parses the first module of a text; those after it can be found by name from then on. */
+  parse(whole: Source): Module | undefined {
+    const { first: source, appended } = splitModules(whole);
+    for (const each of appended) if (!this.#appended.has(each.name)) this.#appended.set(each.name, each);
     const { module, problems, tokens } = parseModule(source);
     this.tokens.set(source.name, tokens);
     this.#problems.push(...problems);
@@ -51,6 +61,7 @@ export class ModuleSource {
     const translated = translateModule(module, source);
     this.#problems.push(...translated.problems);
     this.notes.push(...translated.notes);
+    this.warnings.push(...translated.warnings);
     for (const name of translated.unread) this.unread.add(name);
     if (translated.inserted !== undefined) {
       const { units, place } = translated.inserted;

@@ -1,6 +1,10 @@
 /**
  * INSTANCE M WITH x <- e: definitions of M with e in place of x. Each is copied when a name first leads to it, so
- * evaluation knows neither instances nor substitutions. What depends on no constant or variable is not copied.
+ * evaluation needs no substitutions. A definition that depends on no constant or variable is not copied.
+ *
+ * Substitution does not distribute over ENABLED, and so not over WF and SF: ENABLED in the text of M chooses the next
+ * values of M's own variables (Specifying Systems, section 17.8). So each e is marked with the variable that it replaces,
+ * and each ENABLED lists the variables of the instances that it came through.
  */
 import { nameOf } from '../syntax/parse-expression.ts';
 import { withParts } from '../syntax/parts.ts';
@@ -10,12 +14,13 @@ import type {
   Declaration,
   Definition,
   Expression,
+  InstanceVariable,
   Let,
   Name,
   Parameter,
   Variable,
 } from '../syntax/syntax-tree.ts';
-import { definitionNamed, levelNamed, levelOf } from './levels.ts';
+import { definitionNamed, levelNamed, levelOf, levelOfDeclaration, STATE } from './levels.ts';
 
 type Writable<T> = { -readonly [Key in keyof T]: T[Key] };
 
@@ -38,6 +43,7 @@ export class Instantiation {
   readonly #prefix: string;
   readonly #parameters: readonly Parameter[];
   readonly #values: ReadonlyMap<Constant | Variable, Expression>;
+  readonly #variables = new Map<Declaration, InstanceVariable>();
   readonly #instances: Instances;
   readonly #onCopy: (copy: Definition) => void;
 
@@ -54,6 +60,12 @@ export class Instantiation {
     this.#values = values;
     this.#instances = instances;
     this.#onCopy = onCopy;
+    for (const [declared, value] of values) {
+      // With x <- x, the outer variable serves as the instance's own; overrides written outside rely on that.
+      const isSame = value.kind === 'name' && value.to?.kind === 'variable' && value.to.name === declared.name;
+      if (declared.kind === 'variable' && !isSame)
+        this.#variables.set(declared, { kind: 'instance-variable', name: declared.name });
+    }
   }
 
   definition(original: Definition): Definition {
@@ -73,7 +85,9 @@ export class Instantiation {
     this.#instances.open.add(copy);
     this.#instances.originals.set(copy, this.#instances.originals.get(original) ?? original);
     copy.body = this.#copy(original.body, new Map());
-    copy.level = levelNamed(levelOf(copy.body));
+    // `levelOf` also counts actions that stand only under an ENABLED in an operator or LET; linking does not.
+    const highest = Math.max(levelOfDeclaration(original), STATE, ...[...this.#values.values()].map(levelOf));
+    copy.level = levelNamed(Math.min(levelOf(copy.body), highest));
     this.#onCopy(copy);
     return copy;
   }
@@ -86,8 +100,10 @@ export class Instantiation {
   /** `locals` leads from the definitions of a LET to their copies. */
   #copy(expression: Expression, locals: Renamed): Expression {
     if (expression.kind === 'name') return this.#copyName(expression, locals);
-    if (expression.kind !== 'let') return withParts(expression, (part) => this.#copy(part, locals));
-    return copiedLet(expression, locals, (part, inner) => this.#copy(part, inner));
+    if (expression.kind === 'let') return copiedLet(expression, locals, (part, inner) => this.#copy(part, inner));
+    const copy = withParts(expression, (part) => this.#copy(part, locals));
+    if (copy.kind !== 'fairness' && !(copy.kind === 'unary' && copy.operator === 'ENABLED')) return copy;
+    return { ...copy, instanceVariables: [...(copy.instanceVariables ?? []), ...this.#variables.values()] };
   }
 
   #copyName(name: Name, locals: Renamed): Expression {
@@ -95,7 +111,9 @@ export class Instantiation {
     const given = name.arguments.map((each) => this.#copy(each, locals));
     if (to?.kind === 'constant' || to?.kind === 'variable') {
       const value = this.#values.get(to);
-      return value === undefined ? { ...name, arguments: given } : applied(value, name, given);
+      if (value === undefined) return { ...name, arguments: given };
+      const variable = this.#variables.get(to);
+      return variable === undefined ? applied(value, name, given) : { ...name, to: variable, arguments: [value] };
     }
     if (to?.kind !== 'definition') return { ...name, arguments: given };
     const local = locals.get(to);

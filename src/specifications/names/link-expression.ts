@@ -78,6 +78,7 @@ export function linkExpression(linking: Linking, expression: Expression, limit: 
       linkExpression(linking, expression.subscript, STATE);
       return ACTION;
     case 'fairness':
+      linking.isOpen = true;
       demandLevel(linking, expression, TEMPORAL, limit);
       linkExpression(linking, expression.action, ACTION);
       linkExpression(linking, expression.subscript, STATE);
@@ -124,6 +125,7 @@ function linkUnary(linking: Linking, expression: Unary, limit: number): number {
       return ACTION;
     case 'ENABLED': {
       demandLevel(linking, expression, STATE, limit);
+      linking.isOpen = true;
       const outer = linking.isUnderEnabled;
       linking.isUnderEnabled = true;
       linkExpression(linking, operand, ACTION);

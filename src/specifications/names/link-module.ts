@@ -1,5 +1,6 @@
 /** Links modules: each once, after those that it extends, unit by unit. */
 import { builtInOperators } from '../modules/built-in.ts';
+import { isStandard } from '../modules/library.ts';
 import type { ModuleSource } from '../modules/module-source.ts';
 import { nameNode } from '../syntax/parse-expression.ts';
 import type { Problem } from '../syntax/problem.ts';
@@ -25,16 +26,24 @@ export class ModuleLinker {
   readonly problems: Problem[];
   readonly #source: ModuleSource;
   readonly instances: Instances = { open: new Set(), originals: new Map() };
-  /** Undefined while a module is being linked: whoever asks for it then has extended itself. */
-  readonly #linked = new Map<string, LinkedModule | undefined>();
+  /** Modules that were found by name. */
+  readonly #linked = new Map<string, LinkedModule>();
+  /** The same with the root module and nested modules. */
+  readonly #all = new Map<string, LinkedModule>();
+  /** Modules that are being linked, each imported by the one before. */
+  readonly #importing: string[] = [];
 
   constructor(source: ModuleSource, problems: Problem[]) {
     this.#source = source;
     this.problems = problems;
   }
 
-  /** `outer` is the module around a nested one, whose names it sees. */
-  link(module: Module, outer?: Building): { readonly module: LinkedModule; readonly linking: Linking } {
+  /** `importedAs` is the name that others find it by; `outer` is the module around a nested one, whose names it sees. */
+  link(
+    module: Module,
+    importedAs: string,
+    outer?: Building,
+  ): { readonly module: LinkedModule; readonly linking: Linking } {
     const nested = new Map(outer?.nested);
     const linking: Linking = {
       module,
@@ -49,6 +58,7 @@ export class ModuleLinker {
       isUnderEnabled: false,
     };
     const building: Building = { linking, exports: new Map(), declared: [], assumptions: [], nested };
+    this.#importing.push(importedAs);
     for (const { name, at } of module.extends) {
       const extended = linking.moduleNamed(name, at);
       if (extended !== undefined) extend(building, extended);
@@ -56,19 +66,32 @@ export class ModuleLinker {
     for (const [name, operator] of builtInOperators(module.name)) include(building, name, operator);
     for (const unit of module.units) this.#linkUnit(building, unit);
     const { exports, declared, assumptions } = building;
-    return { module: { name: module.name, exports, declared, assumptions, scope: linking.scope }, linking };
+    this.#importing.pop();
+    const linked = { name: module.name, exports, declared, assumptions, scope: linking.scope };
+    this.#all.set(module.name, linked);
+    return { module: linked, linking };
+  }
+
+  /** A module that is part of the specification, or a standard module. */
+  moduleInUse(name: string, at: Place): LinkedModule | undefined {
+    return (
+      this.#linked.get(name) ?? this.#all.get(name) ?? (isStandard(name) ? this.#moduleNamed(name, at) : undefined)
+    );
   }
 
   #moduleNamed(name: string, at: Place): LinkedModule | undefined {
-    if (this.#linked.has(name)) {
-      const known = this.#linked.get(name);
-      if (known === undefined) this.problems.push({ at, message: `the module ${name} needs itself` });
-      return known;
+    const known = this.#linked.get(name);
+    if (known !== undefined) return known;
+    const start = this.#importing.indexOf(name);
+    if (start >= 0) {
+      const cycle = [...this.#importing.slice(start), name].join(' -> ');
+      const expected = 'no module that extends or instantiates itself, directly or through others';
+      this.problems.push({ at, message: `the modules import each other in a cycle: ${cycle}`, expected });
+      return undefined;
     }
     const module = this.#source.find(name, at);
     if (module === undefined) return undefined;
-    this.#linked.set(name, undefined);
-    const linked = this.link(module).module;
+    const linked = this.link(module, name).module;
     this.#linked.set(name, linked);
     return linked;
   }
@@ -103,7 +126,10 @@ export class ModuleLinker {
         nameStatement(building, unit);
         return;
       case 'module':
-        nested.set(unit.module.name, this.link(unit.module, building).module);
+        nested.set(
+          unit.module.name,
+          this.link(unit.module, `${linking.module.name}!${unit.module.name}`, building).module,
+        );
     }
   }
 }

@@ -166,7 +166,9 @@ describe('a configuration', () => {
     expect(problemsOf(text, 'CONSTANT N = 2')).toEqual([
       expect.stringMatching(/^2: the constant S has no value; a value for it, such as S = 3; .*--constant S=3/),
     ]);
-    expect(problemsOf(text, 'INIT Init')).toEqual([expect.stringMatching(/^2: the constants N, S have no value/)]);
+    expect(problemsOf(text, 'INIT Init NEXT Next')).toEqual([
+      expect.stringMatching(/^2: the constants N, S have no value/),
+    ]);
   });
 
   it('points to a keyword that it does not have', () => {

@@ -5,15 +5,16 @@
 import type { Configuration } from '../configuration/configuration.ts';
 import { emptyConfiguration } from '../configuration/parse-configuration.ts';
 import { ModuleSource, type TextOf } from '../modules/module-source.ts';
-import { nameNode } from '../syntax/parse-expression.ts';
 import { PROBLEMS_MAX, type Problem, ProblemError } from '../syntax/problem.ts';
 import type { Source } from '../syntax/source.ts';
-import type { Definition, Expression, Module } from '../syntax/syntax-tree.ts';
+import type { Definition } from '../syntax/syntax-tree.ts';
 import { readTokens, type Token } from '../syntax/tokens.ts';
-import { linkChecked, linkSettings } from './link-configuration.ts';
+import { linkConfiguration, withDefaultBehavior } from './link-configuration.ts';
 import { ModuleLinker } from './link-module.ts';
+import { Overrides } from './overrides.ts';
 import { type Settling, settleDefinition, settleExpression } from './settle.ts';
-import type { Checked, Specification } from './specification.ts';
+import type { Specification } from './specification.ts';
+import { subscriptWarnings } from './subscript.ts';
 import { wordsInOrder } from './words-in-order.ts';
 
 export type LinkedSpecification =
@@ -26,6 +27,8 @@ export interface SpecificationTexts {
   readonly textOf: TextOf;
   /** Without one, the formula Spec is checked, or Init and Next. */
   readonly configuration?: Configuration;
+  /** Whether the same default applies although there is a configuration, because it was made from arguments. */
+  readonly usesDefaultBehavior?: boolean;
 }
 
 export function linkSpecification(texts: SpecificationTexts): LinkedSpecification {
@@ -41,33 +44,38 @@ export function linkSpecification(texts: SpecificationTexts): LinkedSpecificatio
 }
 
 /** Undefined if there are problems. */
-function link({ root, textOf, configuration }: SpecificationTexts, problems: Problem[]): Specification | undefined {
+function link(texts: SpecificationTexts, problems: Problem[]): Specification | undefined {
+  const { root, textOf, configuration, usesDefaultBehavior = configuration === undefined } = texts;
   const source = new ModuleSource(textOf, problems);
   const module = source.parse(root);
   if (module === undefined) return undefined;
   // Even if a part could not be read, unknown names in the others are worth telling at once.
   const linker = new ModuleLinker(source, problems);
-  const { module: linked, linking } = linker.link(module);
+  const { module: linked, linking } = linker.link(module, module.name);
   if (problems.length > 0) return undefined;
-  const asked = configuration ?? usualConfiguration(module, root);
-  const replacements = linkSettings(linking, linked, asked);
-  const checked = linkChecked(linking, asked);
+  const given = configuration ?? emptyConfiguration(root);
+  const asked = usesDefaultBehavior ? withDefaultBehavior(linking, given) : given;
+  const overrides = new Overrides(linker, linking, linked, asked);
+  const { checked, formulas, warnings } = linkConfiguration(linking, asked, overrides);
   if (problems.length > 0) return undefined;
-  const settling: Settling = { replacements, originals: linker.instances.originals, visits: new Map(), stack: [] };
+  const settling: Settling = { overrides, resolved: new Set(), visits: new Map(), stack: [] };
+  for (const definition of formulas) settleDefinition(settling, definition);
+  for (const { body } of linked.assumptions)
+    settleExpression(settling, body, (used) => settleDefinition(settling, used));
+  overrides.checkUses();
+  if (problems.length > 0) return undefined;
   const definitions = new Map<string, Definition>();
   for (const [name, entry] of linked.exports) if (entry.kind === 'definition') definitions.set(name, entry);
   for (const definition of definitions.values()) settleDefinition(settling, definition);
-  for (const definition of definitionsIn(checked)) settleDefinition(settling, definition);
-  for (const { body } of linked.assumptions)
-    settleExpression(settling, body, (used) => settleDefinition(settling, used));
+  const variables = linked.declared.filter((each) => each.kind === 'variable');
   return {
     name: module.name,
-    variables: linked.declared.filter((each) => each.kind === 'variable'),
+    variables,
     assumptions: linked.assumptions,
     definitions,
     checked,
     notes: source.notes,
-    warnings: [],
+    warnings: [...source.warnings, ...warnings, ...overrides.warnings, ...subscriptWarnings(checked, variables)],
     appearance: wordsInOrder(configuration === undefined ? [] : tokensOf(configuration), root.name, source.tokens),
   };
 }
@@ -76,19 +84,4 @@ function link({ root, textOf, configuration }: SpecificationTexts, problems: Pro
 function tokensOf({ source, constants }: Configuration): readonly Token[] {
   if (source.text !== '') return readTokens(source, 0);
   return constants.flatMap(({ value }) => readTokens(value.at.source, 0));
-}
-
-function definitionsIn({ behavior, ...others }: Checked): Definition[] {
-  const first = behavior === undefined ? [] : Object.values(behavior);
-  return [...first, ...Object.values(others).flat()].filter((each) => typeof each === 'object');
-}
-
-function usualConfiguration({ units }: Module, source: Source): Configuration {
-  const named = (name: string): Expression | undefined => {
-    const definition = units.find((unit) => unit.kind === 'definition' && unit.name === name);
-    return definition && nameNode(definition.at, name);
-  };
-  const specification = named('Spec');
-  const [init, next] = specification === undefined ? [named('Init'), named('Next')] : [];
-  return { ...emptyConfiguration(source), specification, init, next };
 }

@@ -16,7 +16,7 @@ export interface Linking {
   readonly parameters: Map<Parameter, ParameterUse>;
   /** Another module, linked; undefined if there is none, which is then reported. */
   readonly moduleNamed: (name: string, at: Place) => LinkedModule | undefined;
-  /** Whether what is being linked depends on a constant or a variable. */
+  /** Whether what is being linked depends on a constant or a variable; ENABLED depends on all variables. */
   isOpen: boolean;
   /** Inside the new value of an EXCEPT, where @ has a meaning. */
   isInUpdate: boolean;

@@ -6,22 +6,18 @@
 import { DEPTH_MAX } from '../syntax/parse-expression.ts';
 import { partsOf } from '../syntax/parts.ts';
 import { ProblemError } from '../syntax/problem.ts';
-import type { Declaration, Definition, Expression, Name } from '../syntax/syntax-tree.ts';
+import type { Definition, Expression, Name } from '../syntax/syntax-tree.ts';
 import { levelNamed, levelOf } from './levels.ts';
+import { aritiesOf } from './link-name.ts';
+import type { Overrides } from './overrides.ts';
 
 export interface Settling {
-  readonly replacements: Replacements;
-  /** Where a definition that came through an instance stands. */
-  readonly originals: ReadonlyMap<Definition, Definition>;
+  readonly overrides: Overrides;
+  /** Instances share the nodes of their substitutions, and a name must be overridden only once. */
+  readonly resolved: Set<Name>;
   readonly visits: Map<Definition, Visit>;
   /** Definitions on the way to the current one, and those that may lie on a circle with it (Tarjan's algorithm). */
   readonly stack: Definition[];
-}
-
-export interface Replacements {
-  readonly everywhere: Map<Declaration, Declaration>;
-  /** Only for names in the text of one module: Nat <- [M] SmallNat. */
-  readonly inModule: Map<string, Map<Declaration, Declaration>>;
 }
 
 interface Visit {
@@ -75,7 +71,7 @@ function closeCircle({ visits, stack }: Settling, first: Definition): void {
 /** Calls `use` for every definition that the expression names. */
 export function settleExpression(settling: Settling, expression: Expression, use: (used: Definition) => void): void {
   if (expression.kind === 'name') {
-    expression.to = replaced(settling, expression);
+    applyOverride(settling, expression);
     if (expression.to?.kind === 'definition') use(expression.to);
   }
   // The definitions of a LET are reached through their names.
@@ -83,10 +79,11 @@ export function settleExpression(settling: Settling, expression: Expression, use
   for (const part of parts) settleExpression(settling, part, use);
 }
 
-/** I!Op means what the module of I says; only what its text calls Op may be something else. */
-function replaced({ replacements, originals }: Settling, { to, at, path }: Name): Declaration | undefined {
-  if (to === undefined || path.length > 0) return to;
-  const { everywhere, inModule } = replacements;
-  const original = (to.kind === 'definition' ? originals.get(to) : undefined) ?? to;
-  return inModule.get(at.source.name)?.get(original) ?? everywhere.get(to) ?? everywhere.get(original) ?? to;
+function applyOverride({ overrides, resolved }: Settling, name: Name): void {
+  const to = resolved.has(name) ? name.to : overrides.resolve(name);
+  if (to === undefined || to === name.to) return;
+  resolved.add(name);
+  name.to = to;
+  // In I(x)!Op(a), the replacement takes the arguments of Op, without those of the instance.
+  name.arguments = name.arguments.slice(Math.max(0, name.arguments.length - aritiesOf(to).length));
 }

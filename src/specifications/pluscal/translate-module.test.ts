@@ -12,10 +12,10 @@ function moduleWith(algorithm: string, rest = ''): string {
 
 function translate(text: string): { units: readonly Unit[]; notes: string[]; problems: string[] } {
   const source = { name: 'M', text };
-  const { module, problems, notes } = translateModule(parseModule(source).module as Module, source);
+  const { module, problems, notes, warnings } = translateModule(parseModule(source).module as Module, source);
   const tell = ({ at, message }: { at: Parameters<typeof positionOf>[0]; message: string }): string =>
     `${positionOf(at).line}: ${message}`;
-  return { units: module.units, notes: notes.map(tell), problems: problems.map(tell) };
+  return { units: module.units, notes: [...warnings, ...notes].map(tell), problems: problems.map(tell) };
 }
 
 const WITH_END = `--algorithm Transfer
@@ -166,7 +166,7 @@ Termination == <>(pc = "Done")`;
 
   it('is replaced when the algorithm has changed', () => {
     const { notes } = translate(moduleWith(WITH_END.replace('total + 1', 'total + 2'), marked(BY_HAND)));
-    expect(notes).toEqual(['3: the translation in the text is not that of the algorithm (Pay), which counts']);
+    expect(notes).toEqual([expect.stringMatching(/^3: the translation in the file was ignored .* in Pay;/)]);
   });
 });
 

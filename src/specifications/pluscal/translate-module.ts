@@ -20,11 +20,19 @@ export interface TranslatedModule {
   readonly problems: readonly Problem[];
   /** Names that the translation would define, if there is none. */
   readonly unread: readonly string[];
-  /** What was done without being asked for: labels added, an old translation replaced. */
+  /** Labels that were added. */
   readonly notes: readonly Problem[];
+  /** Says that the translation in the text was ignored, or that the algorithm was. */
+  readonly warnings: readonly Problem[];
 }
 
-const NOTHING_DONE: Omit<TranslatedModule, 'module'> = { inserted: undefined, problems: [], unread: [], notes: [] };
+const NOTHING_DONE: Omit<TranslatedModule, 'module'> = {
+  inserted: undefined,
+  problems: [],
+  unread: [],
+  notes: [],
+  warnings: [],
+};
 
 interface Region {
   readonly start: number;
@@ -42,8 +50,8 @@ export function translateModule(module: Module, source: Source): TranslatedModul
     if (!(error instanceof ProblemError)) throw error;
     const { problem } = error;
     if (old.length === 0) return { module, ...NOTHING_DONE, problems: [problem], unread: namesFrom(source.text) };
-    const message = `the algorithm cannot be read (${problem.message}), so the translation in the text counts`;
-    return { module, ...NOTHING_DONE, notes: [{ ...problem, message }] };
+    const message = `the PlusCal algorithm was ignored because it cannot be parsed (${problem.message}); the translation in the file was checked instead`;
+    return { module, ...NOTHING_DONE, warnings: [{ ...problem, message }] };
   }
 }
 
@@ -75,15 +83,14 @@ function insert(
   const place = region?.start ?? end;
   const after = others.findIndex(({ at }) => at.start > place);
   const index = after === -1 ? others.length : after;
-  const notes = notesOn(labelled);
-  if (changed.length > 0) {
-    notes.push({
-      at: algorithm.at,
-      message: `the translation in the text is not that of the algorithm (${changed.slice(0, 5).join(', ')}), which counts`,
-    });
-  }
-  const translated = { ...module, units: others.toSpliced(index, 0, ...units) };
-  return { module: translated, ...NOTHING_DONE, inserted: { units, place }, notes };
+  const message = `the translation in the file was ignored because it differs from the PlusCal algorithm in ${changed.slice(0, 5).join(', ')}; to check the translation instead, remove the algorithm`;
+  return {
+    ...NOTHING_DONE,
+    module: { ...module, units: others.toSpliced(index, 0, ...units) },
+    inserted: { units, place },
+    notes: notesOn(labelled),
+    warnings: changed.length === 0 ? [] : [{ at: algorithm.at, message }],
+  };
 }
 
 function notesOn({ added }: Labelled): Problem[] {

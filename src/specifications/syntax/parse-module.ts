@@ -15,7 +15,7 @@ export interface ParsedModule {
   readonly tokens: readonly Token[];
 }
 
-const HEADER = /(?<!-)-{4,}[ \t]*MODULE\s+\w+\s*-{4,}/;
+export const HEADER = /(?<!-)-{4,}[ \t]*MODULE\s+(\w+)\s*-{4,}/;
 
 /** Reads the first module of a text; what stands before and behind it is commentary. */
 export function parseModule(source: Source): ParsedModule {

@@ -82,7 +82,15 @@ export interface Substitution extends Node {
 
 // ---------------------------------------------------------------- declarations: what a name can lead to
 
-export type Declaration = Constant | Variable | Definition | Parameter | BoundVariable | BuiltIn | ModelValue;
+export type Declaration =
+  | Constant
+  | Variable
+  | Definition
+  | Parameter
+  | BoundVariable
+  | BuiltIn
+  | ModelValue
+  | InstanceVariable;
 
 export interface Constant extends Node {
   readonly kind: 'constant';

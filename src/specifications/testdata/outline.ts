@@ -11,6 +11,7 @@ export function outline(expression: Expression): string {
     case 'string':
       return JSON.stringify(expression.value);
     case 'name':
+      if (expression.to?.kind === 'instance-variable') return parts.join();
       return parts.length === 0 ? expression.name : `${expression.name}(${parts.join(', ')})`;
     case 'and':
       return `(${parts.join(' /\\ ')})`;

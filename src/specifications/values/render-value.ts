@@ -45,12 +45,25 @@ function renderFunction(store: ValueStore, value: number, lengthMax: number): st
   const size = store.sizeOf(value);
   const domain = store.item(value, 0);
   const valueAt = (index: number): string => render(store, store.item(value, index + 1), lengthMax);
-  if (store.isKind(store.item(domain, 0), KIND.string)) {
+  if (areFieldNames(store, domain)) {
     const field = (index: number): string => `${store.nameOf(store.item(domain, index))} |-> ${valueAt(index)}`;
     return `[${joined(size, ', ', lengthMax, field)}]`;
   }
   const pair = (index: number): string => `${render(store, store.item(domain, index), lengthMax)} :> ${valueAt(index)}`;
   return `(${joined(size, ' @@ ', lengthMax, pair)})`;
+}
+
+/** Record syntax needs identifiers: [1 |-> 0] is not TLA+, and would read as if the key were a number. */
+function areFieldNames(store: ValueStore, domain: number): boolean {
+  for (let index = 0, size = store.sizeOf(domain); index < size; index++) {
+    const key = store.item(domain, index);
+    if (!store.isKind(key, KIND.string) || !isFieldName(store.nameOf(key))) return false;
+  }
+  return true;
+}
+
+function isFieldName(name: string): boolean {
+  return /^[\d_]*[A-Za-z]\w*$/.test(name);
 }
 
 function renderInfinite(store: ValueStore, value: number): string {

@@ -2,6 +2,7 @@
 export const SEQUENCES: Readonly<Record<string, string>> = {
   SequencesExt: String.raw`
 EXTENDS Sequences, Naturals, FiniteSets, FiniteSetsExt, Folds, Functions, Bags, TLC
+LOCAL INSTANCE BuiltInFolds
 
 ToSet(s) == {s[i] : i \in DOMAIN s}
 ToBag(s) == [e \in ToSet(s) |-> Cardinality({i \in DOMAIN s : s[i] = e})]
@@ -54,14 +55,9 @@ LongestCommonPrefix(S) ==
 Suffixes(s) == {SubSeq(s, n, Len(s)) : n \in 1 .. Len(s) + 1}
 SeqMod(a, b) == 1 + ((a - 1) % b)
 
-FoldLeft(op(_, _), base, seq) ==
-  LET RECURSIVE From(_, _)
-      From(i, result) == IF i > Len(seq) THEN result ELSE From(i + 1, op(result, seq[i]))
-  IN From(1, base)
+FoldLeft(op(_, _), base, seq) == FoldSequence(op, base, seq)
 FoldRight(op(_, _), seq, base) ==
-  LET RECURSIVE From(_, _)
-      From(i, result) == IF i = 0 THEN result ELSE From(i - 1, op(seq[i], result))
-  IN From(Len(seq), base)
+  FoldElements(LAMBDA result, i : op(seq[Len(seq) + 1 - i], result), base, 1 .. Len(seq))
 FoldSeq(op(_, _), base, seq) == FoldLeft(LAMBDA result, e : op(e, result), base, seq)
 FoldLeftDomain(op(_, _), base, seq) == FoldLeft(op, base, [i \in 1 .. Len(seq) |-> i])
 FoldRightDomain(op(_, _), seq, base) == FoldRight(op, [i \in 1 .. Len(seq) |-> i], base)

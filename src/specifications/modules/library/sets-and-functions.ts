@@ -56,12 +56,9 @@ MapThenFoldSet(op(_, _), base, f(_), choose(_), S) ==
 `,
   FiniteSetsExt: String.raw`
 EXTENDS Integers, FiniteSets, Folds, Functions
+LOCAL INSTANCE BuiltInFolds
 
-FoldSet(op(_, _), base, set) ==
-  LET RECURSIVE Over(_, _)
-      Over(T, result) ==
-        IF T = {} THEN result ELSE LET e == CHOOSE e \in T : TRUE IN Over(T \ {e}, op(e, result))
-  IN Over(set, base)
+FoldSet(op(_, _), base, set) == FoldElements(LAMBDA result, e : op(e, result), base, set)
 SumSet(set) == FoldSet(+, 0, set)
 ProductSet(set) == FoldSet(LAMBDA a, b : a * b, 1, set)
 ReduceSet(op(_, _), set, acc) == FoldSet(op, acc, set)
@@ -89,6 +86,7 @@ ChooseUnique(S, P(_)) == CHOOSE e \in S : P(e) /\ \A d \in S : P(d) => d = e
 `,
   Functions: String.raw`
 EXTENDS Integers, Folds
+LOCAL INSTANCE BuiltInFolds
 
 Restrict(f, S) == [e \in S |-> f[e]]
 RestrictDomain(f, Test(_)) == [e \in {d \in DOMAIN f : Test(d)} |-> f[e]]
@@ -106,11 +104,7 @@ Bijection(S, T) == {f \in [S -> T] : IsInjective(f) /\ T \subseteq Range(f)}
 ExistsInjection(S, T) == \E f \in [S -> T] : IsInjective(f)
 ExistsSurjection(S, T) == \E f \in [S -> T] : T \subseteq Range(f)
 ExistsBijection(S, T) == \E f \in [S -> T] : IsInjective(f) /\ T \subseteq Range(f)
-FoldFunctionOnSet(op(_, _), base, fun, indices) ==
-  LET RECURSIVE Over(_, _)
-      Over(T, result) ==
-        IF T = {} THEN result ELSE LET e == CHOOSE e \in T : TRUE IN Over(T \ {e}, op(fun[e], result))
-  IN Over(indices, base)
+FoldFunctionOnSet(op(_, _), base, fun, indices) == FoldElements(LAMBDA result, e : op(fun[e], result), base, indices)
 FoldFunction(op(_, _), base, fun) == FoldFunctionOnSet(op, base, fun, DOMAIN fun)
 SumFunctionOnSet(fun, indices) == FoldFunctionOnSet(+, 0, fun, indices)
 SumFunction(fun) == SumFunctionOnSet(fun, DOMAIN fun)

@@ -26,14 +26,9 @@ Gen(size) == CHOOSE e : TRUE
 MkSeq(N, F(_)) == [i \in 1 .. N |-> F(i)]
 FunAsSeq(fn, len, capacity) == [i \in 1 .. len |-> fn[i]]
 SetAsFun(S) == [e \in {p[1] : p \in S} |-> (CHOOSE p \in S : p[1] = e)[2]]
-ApaFoldSet(Op(_, _), v, S) ==
-  LET RECURSIVE Over(_, _)
-      Over(T, result) == IF T = {} THEN result ELSE LET e == CHOOSE e \in T : TRUE IN Over(T \ {e}, Op(result, e))
-  IN Over(S, v)
-ApaFoldSeqLeft(Op(_, _), v, seq) ==
-  LET RECURSIVE From(_, _)
-      From(i, result) == IF i > Len(seq) THEN result ELSE From(i + 1, Op(result, seq[i]))
-  IN From(1, v)
+LOCAL INSTANCE BuiltInFolds
+ApaFoldSet(Op(_, _), v, S) == FoldElements(Op, v, S)
+ApaFoldSeqLeft(Op(_, _), v, seq) == FoldSequence(Op, v, seq)
 Repeat(F(_, _), N, x) ==
   LET RECURSIVE To(_)
       To(i) == IF i = 0 THEN x ELSE F(To(i - 1), i)

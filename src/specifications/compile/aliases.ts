@@ -1,0 +1,52 @@
+/** Follows names that merely stand for another expression, to find out how that expression is written. */
+import type { InstanceVariable, Variable } from '../syntax/syntax-tree.ts';
+import { type ClosedExpression, lookUp, type Machine, type OpenState, positionOf } from './machine.ts';
+
+export type Closed = Omit<ClosedExpression, 'kind'>;
+
+/**
+ * The expression behind arguments, definitions without parameters and substitutions. An instance variable that `open`
+ * has a slot for is not looked behind.
+ */
+export function unaliased(closed: Closed, open?: OpenState): Closed {
+  const { expression, names } = closed;
+  if (expression.kind !== 'name' || expression.to === undefined) return closed;
+  const { to } = expression;
+  const [argument] = expression.arguments;
+  if (argument !== undefined) {
+    const isSubstituted = to.kind === 'instance-variable' && open?.abstract?.has(to) !== true;
+    return isSubstituted ? unaliased({ expression: argument, names }, open) : closed;
+  }
+  const binding = lookUp(names, to);
+  if (binding?.kind === 'expression' || binding?.kind === 'lazy') return unaliased(binding, open);
+  if (to.kind !== 'definition' || to.parameters.length > 0 || to.isRecursive) return closed;
+  return unaliased({ expression: to.body, names: undefined }, open);
+}
+
+/** The variable of the open state that an expression stands for. */
+export function variableOf(closed: Closed, open: OpenState | undefined): Variable | InstanceVariable | undefined {
+  const { expression } = unaliased(closed, open);
+  const to = expression.kind === 'name' ? expression.to : undefined;
+  return to?.kind === 'variable' || to?.kind === 'instance-variable' ? to : undefined;
+}
+
+/** Under ENABLED, the variables of instances follow those of the specification in the open state. */
+export function positionIn(machine: Machine, open: OpenState, variable: Variable | InstanceVariable): number {
+  if (variable.kind === 'variable') return positionOf(machine, variable);
+  return (open.abstract?.get(variable) as number) - open.first;
+}
+
+export function isAssigned({ assigned }: OpenState, position: number): boolean {
+  return ((assigned >> BigInt(position)) & 1n) === 1n;
+}
+
+export function withAssigned(open: OpenState, position: number): OpenState {
+  return { ...open, assigned: open.assigned | (1n << BigInt(position)) };
+}
+
+/** The components of a subscript such as <<a, vars>>. */
+export function componentsOf(closed: Closed, open: OpenState | undefined): readonly Closed[] {
+  const { expression, names } = unaliased(closed, open);
+  if (expression.kind !== 'tuple') return [closed];
+  return expression.items.flatMap((item) => componentsOf({ expression: item, names }, open));
+}
