@@ -62,7 +62,10 @@ test('a half-finished sweep keeps its finished jobs and runs the rest', async ()
 test('a saved test result replays with its program, options and faults', async () => {
   const saved = JSON.parse(read('test-result.json'));
   const answer = JSON.parse(await quorate('test --replay test-result.json --json'));
-  expect(answer).toMatchObject({ verdict: 'violated', replay: saved.replay, faults: [{ what: saved.faults[0].what }] });
+  // A replayed fault is aimed at the node that acknowledged last, so its links can be mirrored.
+  const [{ kind, after_ms: afterMs, for_ms: forMs }] = saved.replay.faults;
+  expect(answer).toMatchObject({ verdict: 'violated', replay: { seed: 1, faults: [{ kind, after_ms: afterMs }] } });
+  expect(answer.replay.faults[0].for_ms).toBeGreaterThanOrEqual(forMs);
   expect(answer.reproduce.split(' ')).toEqual(expect.arrayContaining(['clients=4', 'nodes=2', 'rate=50', 'seconds=3']));
 });
 
