@@ -9,7 +9,7 @@ export const testImplementation = defineTool({
   title: 'Test an implementation under faults',
   description:
     "Starts the user's own program as a cluster, cuts, delays and pauses its nodes while clients work, and says which promise " +
-    'broke, by which fault. Takes about 10 s a run.',
+    'broke, by which fault. Takes about 10 s a run, more if the faults need it.',
   useWhen: 'distributed code was written or changed, before saying that it works',
   notFor: 'recorded histories (check_history) or designs (check_model)',
   input: trialRequestSchema,

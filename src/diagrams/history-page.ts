@@ -12,11 +12,14 @@ import { markupTable, renderHtmlPage, section, table } from './page/html-page.ts
 import { FIGURE_STYLE, lanesFigure } from './page/lanes-figure.ts';
 import { LANES_SCRIPT } from './page/page-script.generated.ts';
 import { PAGE_EVENTS_MAX } from './page/scene.ts';
+import { VERDICT_STYLE, verdictBanner } from './page/verdict-banner.ts';
 import { escapeXml } from './xml.ts';
 
 export interface HistoryPage {
   readonly title: string;
   readonly history: DrawnHistory;
+  /** Markup above the picture; by default the verdict of the history. */
+  readonly opening?: string;
   /** The command that repeats the check. */
   readonly reproduce?: string;
 }
@@ -25,14 +28,14 @@ const ROWS_MAX = 200;
 const LINKS_MAX = 12;
 const TEXT_LENGTH_MAX = 2000;
 
-export function renderHistoryPage({ title, history, reproduce }: HistoryPage): string {
+export function renderHistoryPage({ title, history, opening, reproduce }: HistoryPage): string {
   const { finding } = history;
   const shown = shownHistory(history, PAGE_EVENTS_MAX);
   const drawn = new Set(shown.operations.map(({ id }) => id));
   const link = (id: number): string => operationLink(id, history, drawn);
   const body = [
     `<h1>${escapeXml(title)}</h1>`,
-    `<p class="verdict ${finding.verdict}"><b>${VERDICTS[finding.verdict]}</b> ${escapeXml(fullSentence(oneLine(finding.sentence, TEXT_LENGTH_MAX)))}</p>`,
+    opening ?? verdictBanner({ verdict: finding.verdict, summary: fullSentence(finding.sentence) }),
     lanesFigure({
       scene: { kind: 'history', drawn: pictured(shown, drawn) },
       still: historyLanes(history, { title }),
@@ -68,15 +71,7 @@ function shortened(value: unknown): unknown {
   return [...value.slice(0, ITEMS_MAX).map(shortened), ...(value.length > ITEMS_MAX ? ['…'] : [])];
 }
 
-const VERDICTS = { holds: 'Holds.', violated: 'Violated.', unknown: 'Unknown.' } as const;
-
-const STYLE = [
-  FIGURE_STYLE,
-  '.verdict{font-size:1rem;max-width:75em;border-left:4px solid var(--line);padding:2px 0 2px 12px}',
-  '.verdict.violated{border-color:var(--alarm)}',
-  '.verdict.violated b{color:var(--alarm)}',
-  '.verdict.holds{border-color:#1a7f37}',
-].join('\n');
+const STYLE = [FIGURE_STYLE, VERDICT_STYLE].join('\n');
 
 /** Where the text of the operation will stand that the reader chooses: that of the culprit, to begin with. */
 function detailOf({ operations, finding }: DrawnHistory, shown: ShownHistory): string {

@@ -46,8 +46,16 @@ interface TestFlags extends FieldFlags<typeof FIELDS>, FileFlags<typeof FILES> {
   readonly json?: true;
 }
 
+const DESCRIPTION =
+  'Starts your program as a cluster, injects faults while clients use it, and reports which guarantee ' +
+  'was violated, during which fault. The program is a node that speaks the protocol of Maelstrom: a JSON message a line on ' +
+  'standard input and output. Put -- before the program if it has options of its own.\n\n' +
+  'The default faults are succession,pause,cut for lin-kv nodes and cut,pause otherwise, as far as they fit into the run. ' +
+  'A default lin-kv run has time only for the succession; the summary names the kinds that were left out.\n\n' +
+  'Exit codes: 0 no violation, 1 violation, 2 bad input, 3 no verdict (e.g. too little was exercised), 70 internal error.';
+
 const EXAMPLES: Examples = [
-  ['quorate test ./raft.py', 'a key-value store on 5 nodes, with cuts and pauses'],
+  ['quorate test ./raft.py', 'a key-value store on 5 nodes, with partitions that force new leaders'],
   ['quorate test ./gossip --workload broadcast --nodes 25 --latency 100', 'messages that spread'],
   ['quorate test --store etcd --nodes 3', 'a real store, to see how it looks'],
   [
@@ -62,11 +70,7 @@ const EXAMPLES: Examples = [
 export function addTestCommand(program: Command, commandLine: Session): void {
   addCommand(program, 'test', {
     summary: 'test your own program under faults',
-    description:
-      'Starts your program as a cluster, lets clients work with it while the network is cut and nodes pause, and says which ' +
-      'promise broke, by which fault. The program is a node that speaks the protocol of Maelstrom: a JSON message a line on ' +
-      'standard input and output. Put -- before the program if it has options of its own.\n\n' +
-      'Exit codes: 0 nothing broke, 1 a promise was broken, 2 bad input, 3 nothing could be judged, 70 internal error.',
+    description: DESCRIPTION,
     examples: EXAMPLES,
   })
     .argument('[program...]', 'the command of a node, e.g. ./raft.py')
@@ -77,11 +81,14 @@ export function addTestCommand(program: Command, commandLine: Session): void {
     .option('-n, --nodes <count>', 'number of nodes; default 5')
     .option(
       '--faults <kinds>',
-      'none, or some of cut,one-way,bridge,succession,loss,delay,duplicate,pause,kill; default as the workload needs',
+      'none, or some of cut,one-way,bridge,succession,loss,delay,duplicate,pause,kill; each must take effect',
     )
-    .option('--seconds <count>', 'how long clients work after the first success; default 7, less for slow programs')
+    .option(
+      '--seconds <count>',
+      'how long clients work after the first success; default up to 7, or as long as --faults need',
+    )
     .option('--latency <ms>', 'mean latency between nodes; default 0, or 10 between servers')
-    .option('--clients <count>', 'clients at the same time; default 20')
+    .option('--clients <count>', 'clients at the same time; default 20, or 9 for servers')
     .option('--rate <count>', 'operations a second, all clients together; default 200')
     .option('-c, --consistency <name>', 'what transactions promise; default strict-serializable')
     .option(
@@ -96,8 +103,13 @@ export function addTestCommand(program: Command, commandLine: Session): void {
     .option('--seed <number>', 'of everything random on our side')
     .option('--shrink', 'find the fewest faults and cut links that still break it')
     .option('--replay <file>', 'the same test with the same faults again, from an answer saved with --json')
-    .option('--set <member=value>', 'another input field, e.g. keys=2; repeatable', repeatable, [])
-    .option('--html <file>', 'draw what the clients saw')
+    .option(
+      '--set <member=value>',
+      'another input field, e.g. keys=2 or expect_failover=false; repeatable',
+      repeatable,
+      [],
+    )
+    .option('--html <file>', 'write a page with the verdict, the findings and the history')
     .option('--history <file>', 'write what the clients saw, for quorate check')
     .option('--log <file>', 'write the log of all nodes')
     .option('--junit <file>', 'write results for a CI server')
@@ -126,14 +138,17 @@ export function addTestCommand(program: Command, commandLine: Session): void {
 }
 
 function inputOf(words: readonly string[], flags: TestFlags, files: readonly AnswerFile[], schema: JsonSchema): object {
-  const asked = applyAssignments({}, [...fieldAssignments(FIELDS, flags), ...flags.set], schema) as object;
+  const asked = applyAssignments({}, [...fieldAssignments(FIELDS, flags), ...flags.set], schema) as {
+    include?: unknown;
+  };
+  const included = [asked.include ?? [], files.map(({ member }) => INCLUDED[member])].flat();
   return {
     ...asked,
     ...(words.length > 0 && { program: words }),
     ...(flags.server !== undefined && { server: wordsOf(flags.server) }),
     ...(flags.client !== undefined && { client: wordsOf(flags.client) }),
     ...(flags.faults !== undefined && { faults: faultsOf(flags.faults) }),
-    ...(files.length > 0 && { include: files.map(({ member }) => INCLUDED[member]) }),
+    ...(files.length > 0 && { include: [...new Set(included)] }),
   };
 }
 

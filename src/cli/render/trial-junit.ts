@@ -1,16 +1,17 @@
-/** The answer of `quorate test` for CI servers: a test for each thing that broke, or one that passed. */
+/** The answer of `quorate test` for CI servers: `violated` is a failure for each finding, and `unknown` is an error. */
 import { type JunitTest, renderJunit } from '../../kernel/junit.ts';
 import type { ToolAnswer } from '../../registry/call-tool.ts';
 
 export function renderTrialJunit(answer: ToolAnswer, name: string, seconds: number): string {
   const findings = (answer.findings ?? []) as readonly { readonly kind: string; readonly text: string }[];
-  const broken = findings.map(
+  const failures = findings.map(
     ({ kind, text }): JunitTest => ({ name: kind, seconds, problem: { kind: 'failure', message: text } }),
   );
+  // CI servers track a test by its name, so this one stays as it was released.
   const whole: JunitTest = {
     name: 'no promise broken',
     seconds,
-    problem: answer.verdict === 'unknown' ? { kind: 'error', message: String(answer.summary) } : undefined,
+    problem: answer.verdict === 'holds' ? undefined : { kind: 'error', message: String(answer.summary) },
   };
-  return renderJunit([{ name, tests: broken.length > 0 ? broken : [whole] }]);
+  return renderJunit([{ name, tests: answer.verdict === 'violated' && failures.length > 0 ? failures : [whole] }]);
 }

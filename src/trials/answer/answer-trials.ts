@@ -10,6 +10,7 @@ import type { Programs } from '../../kernel/programs.ts';
 import { type Verdict, withNotes } from '../../kernel/verdict.ts';
 import { withFasterClock } from '../faster-clock.ts';
 import { runTrial, type TrialPlan } from '../trial.ts';
+import { drawTrial } from './draw-trial.ts';
 import { argumentNotes } from './ignored-arguments.ts';
 import { breachDetector } from './judge-recorded.ts';
 import { type JudgedTrial, judgeTrial } from './judge-trial.ts';
@@ -27,11 +28,7 @@ export interface TrialContext extends HistoryContext {
 export async function answerTrials(request: TrialRequest, context: TrialContext): Promise<TrialReport> {
   const programs = withFasterClock(context.programs, request.clock_speed);
   const plan = planOf(request, programs.nowMs() - programs.calledMs);
-  const judging = {
-    consistency: request.consistency,
-    availability: request.availability,
-    include: request.include.filter((each) => each === 'page_html' || each === 'timeline_svg'),
-  };
+  const judging = { consistency: request.consistency, availability: request.availability };
   const tryOnce = async (each: TrialPlan, done: number, total: number): Promise<JudgedTrial> => {
     const record = await runTrial(each, {
       ...context,
@@ -67,7 +64,8 @@ export async function answerTrials(request: TrialRequest, context: TrialContext)
     : worst.verdict;
   const verdict = verdictOfRuns(ofReported, { verdicts, isInterrupted: context.signal.aborted });
   const repeats = { failed: verdicts.filter((each) => each.verdict === 'violated').length, runs: verdicts.length };
-  return reportTrials(withNotes(verdict, argumentNotes(request, reported)), reported, repeats, request);
+  const report = reportTrials(withNotes(verdict, argumentNotes(request, reported)), reported, repeats, request);
+  return { ...report, ...drawTrial(report, reported, request.include) };
 }
 
 /** Divides the time until the caller's deadline evenly among the remaining runs. */

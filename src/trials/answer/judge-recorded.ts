@@ -2,8 +2,8 @@
  * Lets the history checker judge what the clients were told, where the promise is one that it knows.
  */
 
-import { answerHistory, type HistoryContext } from '../../histories/answer/answer-history.ts';
-import type { HistoryReport, HistoryRequest } from '../../histories/answer/schema.ts';
+import { type Assessment, assessHistory, type HistoryContext } from '../../histories/answer/answer-history.ts';
+import type { HistoryRequest } from '../../histories/answer/schema.ts';
 import { stepBudget } from '../../kernel/budget.ts';
 import type { TrialOperation } from '../clients.ts';
 import { findUnsafeAnswers } from '../findings/knowledge.ts';
@@ -22,7 +22,7 @@ export const PROMISES: Partial<Readonly<Record<WorkloadName, Promised>>> = {
 
 /** What is no part of a log's history. */
 const BOOKKEEPING: ReadonlySet<string> = new Set(['commit', 'list_committed']);
-const NS_PER_MS = 1_000_000;
+export const NS_PER_MS = 1_000_000;
 
 /** What the clients asked and were told. */
 interface Recorded {
@@ -57,17 +57,16 @@ function historyLine(
 export function judgeRecorded(
   trial: Recorded,
   consistency: HistoryRequest['consistency'],
-  include: HistoryRequest['include'],
   context: HistoryContext,
-): HistoryReport | undefined {
+): Assessment | undefined {
   const promised = PROMISES[trial.plan.workload];
   if (promised === undefined || !trial.record.operations.some(({ outcome }) => outcome === 'ok')) return undefined;
   const request: HistoryRequest = {
-    ...{ history: recordedHistory(trial), ...promised, include, observe_failed_cas: false, skip_broken: false },
+    ...{ ...promised, include: [], observe_failed_cas: false, skip_broken: false },
     ...{ assume: ['empty_store'], map: [], response_format: 'concise', time_limit_ms: 0 },
     ...(consistency !== undefined && { consistency }),
   };
-  return answerHistory(request, { ...context, isOwnRecording: true });
+  return assessHistory(request, [recordedHistory(trial)], { ...context, isOwnRecording: true });
 }
 
 /**
@@ -89,6 +88,6 @@ export function breachDetector(
     if (findUnsafeAnswers(plan, operations).length > 0) return true;
     const record = { operations, startMs: operations[0]?.startMs ?? 0 };
     const limited = { ...context, budget: stepBudget(STEPS_EACH_LOOK), progress: () => {} };
-    return judgeRecorded({ plan, record }, consistency, [], limited)?.verdict === 'violated';
+    return judgeRecorded({ plan, record }, consistency, limited)?.report.verdict === 'violated';
   };
 }

@@ -46,7 +46,7 @@ function judge(clientHabit: ClientHabit | undefined, ...operations: string[]): J
 function judgeAgain(record: TrialRecord): JudgedTrial {
   const files = { list: () => [], read: () => expect.fail('no file is read') };
   const context = { budget: stepBudget(1_000_000), progress: () => {}, files };
-  return judgeTrial({ plan, record }, { consistency: undefined, availability: 0, include: [] }, context);
+  return judgeTrial({ plan, record }, { consistency: undefined, availability: 0 }, context);
 }
 
 test.each([

@@ -3,6 +3,7 @@
  * processes did.
  */
 
+import type { DrawnHistory } from '../../diagrams/drawn-history.ts';
 import type { HistoryContext } from '../../histories/answer/answer-history.ts';
 import type { HistoryReport, HistoryRequest } from '../../histories/answer/schema.ts';
 import type { VerdictStatus } from '../../kernel/verdict.ts';
@@ -20,20 +21,21 @@ export interface JudgedTrial extends Trial {
   readonly verdict: VerdictStatus;
   readonly history: VerdictStatus;
   readonly historyReport: HistoryReport | undefined;
+  /** Absent where no history checker ran. */
+  readonly drawHistory?: (() => DrawnHistory) | undefined;
 }
 
 export interface Judging {
   readonly consistency: HistoryRequest['consistency'];
   /** Share of the requests that must succeed. */
   readonly availability: number;
-  readonly include: HistoryRequest['include'];
 }
 
 /** A node that has ended, or talks to one that does not exist, breaks other promises only as a consequence. */
 const EXPLAINING: ReadonlySet<Finding['kind']> = new Set(['node-ended', 'not-ready', 'unknown-receiver']);
 
 export function judgeTrial(trial: Trial, judging: Judging, context: HistoryContext): JudgedTrial {
-  const report = judgeRecorded(trial, judging.consistency, judging.include, context);
+  const { report, draw } = judgeRecorded(trial, judging.consistency, context) ?? {};
   const answers = [...findInLastAnswers(trial), ...findWrongAnswers(trial)];
   const missteps = findMissteps(trial);
   const findings = [
@@ -52,7 +54,7 @@ export function judgeTrial(trial: Trial, judging: Judging, context: HistoryConte
   };
   const history = judge(answers, report?.verdict ?? (hasAnswers ? 'holds' : 'unknown'));
   const verdict = judge(findings, history);
-  return { ...trial, findings, verdict, history, historyReport: report };
+  return { ...trial, findings, verdict, history, historyReport: report, drawHistory: draw };
 }
 
 /** Undefined if the client is not to blame for it. */
@@ -67,7 +69,8 @@ function violationOfClient(
   const finding = explainByClient(
     trial,
     record.clientHabit,
-    (operations) => judgeRecorded({ ...trial, record: { ...record, operations } }, consistency, [], context)?.verdict,
+    (operations) =>
+      judgeRecorded({ ...trial, record: { ...record, operations } }, consistency, context)?.report.verdict,
   );
   return finding && [finding];
 }

@@ -20,7 +20,7 @@ export function reportTrials(
   repeats: TrialReport['repeats'],
   request: TrialRequest,
 ): TrialReport {
-  const { findings, history, historyReport: report, plan, record } = judged;
+  const { findings, history, plan, record } = judged;
   const { nodes } = plan;
   const figures = statisticsOf(record);
   const inMs = (ms: number): number => Math.max(0, Math.round(ms - record.startMs));
@@ -54,8 +54,6 @@ export function reportTrials(
     replay: { seed: plan.seed, faults: record.faults.map(replayed) },
     ...(request.include.includes('history') && { recorded: recordedHistory(judged) }),
     ...(request.include.includes('log') && { log: wholeLog(judged) }),
-    ...(report?.timeline_svg !== undefined && { timeline_svg: report.timeline_svg }),
-    ...(report?.page_html !== undefined && { page_html: report.page_html }),
     evidence: [
       {
         kind: 'history',

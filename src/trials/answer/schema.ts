@@ -227,8 +227,8 @@ export const trialReportSchema = z.object({
     .describe('Repeats these faults.'),
   recorded: z.string().optional().describe('The history, as JSON lines for check_history.'),
   log: z.string().optional().describe("The nodes' standard error."),
-  timeline_svg: z.string().optional().describe('The history as a drawing.'),
-  page_html: z.string().optional().describe('The history as a page, to zoom and search.'),
+  timeline_svg: z.string().optional().describe('The verdict and the history as a drawing.'),
+  page_html: z.string().optional().describe('The verdict, the findings and the history as a page, to zoom and search.'),
   ...closingFields,
 });
 
