@@ -89,6 +89,14 @@ describe('a check that exercised something holds', () => {
     expect(await check(lines, asked)).toMatchObject({ verdict: 'holds', basis: 'exhaustive' });
   });
 
+  test('and says how little, where a configuration asks for nothing', async () => {
+    const answer = await check(CYCLE, { config: 'INIT Init NEXT Next CHECK_DEADLOCK FALSE' });
+    expect(answer).toMatchObject({
+      verdict: 'holds',
+      summary: expect.stringMatching(/^Only the absence of evaluation/),
+    });
+  });
+
   test('with the basis sampled where a random operator chose the states', async () => {
     const answer = await check("Init == x = 0\nNext == x' = RandomElement(1..9)", { invariants: ['x < 10'] });
     expect(answer).toMatchObject({ verdict: 'holds', basis: 'sampled', summary: expect.stringContaining('Random') });

@@ -58,7 +58,7 @@ export async function answerSpecification(
   const { check, restoringNote, outcome } = explored;
   const { checkpoint, note: savingNote } = await saveCheck(check, begun, context.checkpoints);
   const notes = [note, restoringNote, savingNote].filter((each) => each !== undefined);
-  const report = reportOf(specification, check, outcome, { ...defined({ checkpoint }), notes });
+  const report = reportOf(specification, check, outcome, input, { ...defined({ checkpoint }), notes });
   const isNothingToDraw = input.include.length > 0 && (outcome.finding?.trace.length ?? 0) === 0;
   return {
     ...withNotes(report, isNothingToDraw ? ['There is no counterexample to draw.'] : []),

@@ -7,7 +7,7 @@ import type { Specification } from '../names/specification.ts';
 import type { Problem } from '../syntax/problem.ts';
 import { type Place, positionOf } from '../syntax/source.ts';
 import { adviceOn, adviceOnLimit } from './advice.ts';
-import type { SpecificationReport } from './schema.ts';
+import type { SpecificationReport, SpecificationRequest } from './schema.ts';
 import { QUOTED_MAX, quoted, sentence, stopText, verdictOf, warningNotes, warningText } from './summary.ts';
 
 const ERRORS_MAX = 20;
@@ -84,10 +84,11 @@ export function reportOf(
   specification: Specification,
   check: SpecificationCheck,
   outcome: CheckOutcome,
+  request: SpecificationRequest,
   { checkpoint, notes }: Continuing,
 ): SpecificationReport {
   const { counts, finding, reason, neverFired } = outcome;
-  const verdict = verdictOf(specification, outcome);
+  const verdict = verdictOf(specification, outcome, request);
   const { distinct, generated, depth, waiting } = counts;
   const isExplored = waiting === 0 && distinct > 0;
   return {

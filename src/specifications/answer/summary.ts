@@ -1,14 +1,22 @@
 /** The verdict of `check_specification` and its summary. */
-import { type Exercised, holdsIfExercised, unknown, type Verdict, violated } from '../../kernel/verdict.ts';
+import {
+  type Exercised,
+  holdsIfExercised,
+  type Requirement,
+  unknown,
+  type Verdict,
+  violated,
+} from '../../kernel/verdict.ts';
 import type { CheckOutcome, Finding, Stop } from '../check/check-specification.ts';
 import type { Specification } from '../names/specification.ts';
 import type { Problem } from '../syntax/problem.ts';
 import { type Place, positionOf, textAt } from '../syntax/source.ts';
+import type { SpecificationRequest } from './schema.ts';
 
 export const QUOTED_MAX = 300;
 const WARNINGS_MAX = 3;
 
-export function verdictOf(specification: Specification, outcome: CheckOutcome): Verdict {
+export function verdictOf(specification: Specification, outcome: CheckOutcome, request: SpecificationRequest): Verdict {
   const { finding, stop, isWhole, isSampled, requirements } = outcome;
   const evidence = {
     basis: isSampled ? 'sampled' : 'exhaustive',
@@ -25,7 +33,20 @@ export function verdictOf(specification: Specification, outcome: CheckOutcome): 
     const summary = `${stopText(stop)} ${reached}, and no violation was found so far${boundOf(specification, outcome)}.`;
     return unknown({ ...evidence, summary });
   }
-  return holdsIfExercised({ ...evidence, summary: holdsText(specification, outcome), requires: requirements });
+  const summary = holdsText(specification, outcome);
+  return holdsIfExercised({ ...evidence, summary, requires: [...requirements, somethingAsked(outcome, request)] });
+}
+
+/**
+ * A TLC configuration with CHECK_DEADLOCK FALSE and no property is an established way to count states and find evaluation
+ * errors (acp/ACP_SB_TLC in tlaplus/Examples), so it keeps the verdict of TLC. As arguments, the same is an oversight.
+ */
+function somethingAsked({ hasSomethingToCheck }: CheckOutcome, request: SpecificationRequest): Requirement {
+  return {
+    isMet: hasSomethingToCheck || request.check_deadlock !== false,
+    missing: 'No invariant or property was given and deadlock checking is off, so no state was checked',
+    remedy: 'name what must hold, e.g. invariants=["TypeOK"], or -i TypeOK on the command line',
+  };
 }
 
 export function stopText({ limit, subject, at, largest }: Stop): string {
@@ -56,6 +77,8 @@ function holdsText({ name, checked }: Specification, outcome: CheckOutcome): str
   const constraints = [...checked.constraints, ...checked.actionConstraints].map((each) => each.name);
   const within = constraints.length === 0 ? '' : ` within the constraint ${constraints.join(', ')}`;
   const states = statesOf(outcome);
+  if (!outcome.hasSomethingToCheck)
+    return `Only the absence of evaluation errors was checked in the ${states} of ${name}${within}: the configuration names no property and turns deadlock checking off.${sampling}`;
   const [only, second] = properties;
   if (only === undefined) {
     const absent = checked.checkDeadlock ? 'no deadlock' : 'no failing assertion';

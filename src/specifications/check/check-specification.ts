@@ -18,7 +18,7 @@ import { compileAssumptions, compileTraced, INITIAL, NO_STATE_SCOPE } from './mo
 import { brokenConjunct, testOf } from './properties.ts';
 import { type Breach, type Counts, Search, type SearchLimits } from './search.ts';
 import { type TraceStep, traceTo } from './trace.ts';
-import { type Requirements, requirementsOf } from './vacuity.ts';
+import { hasSomethingToCheck, type Requirements, requirementsOf } from './vacuity.ts';
 
 export interface PropertyOutcome {
   readonly name: string;
@@ -69,6 +69,8 @@ export interface CheckOutcome {
   readonly reason?: string;
   /** A finished check without a finding is `holds` only if these are met. */
   readonly requirements: Requirements;
+  /** False if the search could only have found evaluation errors. */
+  readonly hasSomethingToCheck: boolean;
   /** Whether random operators decided what was explored. */
   readonly isSampled: boolean;
 }
@@ -180,6 +182,7 @@ export class SpecificationCheck {
       counts: search.counts,
       isWhole: search.ending === 'exhausted',
       requirements,
+      hasSomethingToCheck: hasSomethingToCheck(search.model),
       isSampled: search.model.machine.isSampled,
       properties: this.properties,
       neverFired: this.neverFired,

@@ -6,6 +6,7 @@
 import type { Requirement } from '../../kernel/verdict.ts';
 import { partsOf } from '../syntax/parts.ts';
 import type { Definition } from '../syntax/syntax-tree.ts';
+import type { Behavior } from './formula-parts.ts';
 import type { TemporalResult } from './liveness.ts';
 import type { Model } from './model.ts';
 import type { Search } from './search.ts';
@@ -16,7 +17,7 @@ export function requirementsOf(search: Search, temporal: readonly TemporalResult
   const { model } = search;
   if (model.behavior === undefined) return [withoutBehavior(model)];
   if (search.initialStates === 0) return [noInitialState(search)];
-  return [somethingAsked(model), fairBehavior(model, temporal)];
+  return [fairBehavior(model, temporal)];
 }
 
 function withoutBehavior({ specification: { name, assumptions, checked } }: Model): Requirement {
@@ -52,21 +53,17 @@ function initialPredicateOf({ behavior, specification: { checked } }: Model): st
   return `the initial predicate ${named.join(' /\\ ')}`;
 }
 
-function somethingAsked({ specification: { checked }, behavior }: Model): Requirement {
+/** Whether the check looks for anything besides evaluation errors. */
+export function hasSomethingToCheck({ specification: { checked }, behavior }: Model): boolean {
   const { invariants, properties, postcondition, checkDeadlock } = checked;
   const hasProperty = invariants.length + properties.length > 0 || postcondition !== undefined;
-  return {
-    isMet: hasProperty || checkDeadlock || hasAssertion(behavior),
-    missing: 'No invariant or property was given and deadlock checking is off, so no state was checked',
-    remedy: 'name what must hold, e.g. invariants=["TypeOK"], or -i TypeOK on the command line',
-  };
+  return hasProperty || checkDeadlock || behavior === undefined || hasAssertion(behavior);
 }
 
 /** Whether the initial predicate or an action uses Assert, as the `assert` statement of PlusCal does. */
-function hasAssertion(behavior: Model['behavior']): boolean {
-  const parts = behavior === undefined ? [] : [...behavior.init, behavior.next];
+function hasAssertion({ init, next }: Behavior): boolean {
   // The set grows while it is iterated.
-  const reached = new Set(parts.map(({ expression }) => expression));
+  const reached = new Set([...init, next].map(({ expression }) => expression));
   for (const expression of reached) {
     const to = expression.kind === 'name' ? expression.to : undefined;
     if (to?.kind === 'built-in' && to.name === 'Assert') return true;

@@ -42,9 +42,11 @@ const FIRST_WORDS = 1 << 14;
 const WORDS_MAX = 0x3ffffff0;
 const FIRST_SLOTS = 1 << 12;
 
-/** A string costs its characters and an entry in a map. */
-const BYTES_PER_CHARACTER = 2;
+/** A string costs an entry in a map, and its characters with the copies that a checkpoint makes of them. */
+const BYTES_PER_CHARACTER = 6;
 const BYTES_PER_NAME = 64;
+/** The stack grows within one evaluation, faster than its earlier arrays are collected. */
+const STACK_COPIES = 2;
 
 /** The size of the store at some moment: values are only ever appended. */
 export interface StoreSize {
@@ -89,7 +91,7 @@ export class ValueStore {
   }
 
   get bytes(): number {
-    return this.words.byteLength + this.slots.byteLength + this.stack.byteLength + this.nameBytes;
+    return this.words.byteLength + this.slots.byteLength + STACK_COPIES * this.stack.byteLength + this.nameBytes;
   }
 
   // ---------------------------------------------------------------- reading
@@ -303,7 +305,7 @@ export class ValueStore {
   }
 
   private growStack(): void {
-    this.meter.reserve(this.stack.byteLength);
+    this.meter.reserve(STACK_COPIES * this.stack.byteLength);
     const stack = new Int32Array(this.stack.length * 2);
     stack.set(this.stack);
     this.stack = stack;
