@@ -1,21 +1,18 @@
 /**
- * Compares what the checker finds with what TLC found, model by model:
+ * Compares the answers of `check_specification` with those of TLC, model by model, and exits with 1 if any differs:
  *
- *   npx tsx src/scripts/judge-specifications.ts FOLDER COUNTS.json [PART-OF-A-PATH]
+ *   npx tsx src/scripts/judge-specifications.ts FOLDER [COUNTS.json] [PART-OF-A-PATH]
  *
- * FOLDER is a copy of github.com/tlaplus/Examples; COUNTS.json lists models with TLC's verdict, distinct and generated
- * states, and depth.
+ * FOLDER is a clone of github.com/tlaplus/Examples. COUNTS.json lists models with TLC's verdict, distinct and generated
+ * states, and depth; the default is testdata/tlc-counts.json, which names the commits that it was recorded with.
  */
-import { existsSync, readFileSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
-import { stepBudget } from '../kernel/budget.ts';
-import { attempt } from '../kernel/failure.ts';
-import { type CheckOutcome, SpecificationCheck } from '../specifications/check/check-specification.ts';
-import { parseConfiguration } from '../specifications/configuration/parse-configuration.ts';
-import { linkSpecification } from '../specifications/names/link-specification.ts';
-import type { Problem } from '../specifications/syntax/problem.ts';
-import { positionOf } from '../specifications/syntax/source.ts';
-import { ValueError } from '../specifications/values/value-error.ts';
+import { readFileSync } from 'node:fs';
+import { basename } from 'node:path';
+import { registry } from '../../tools/index.ts';
+import { createInProcessExecutor } from '../runs/in-process-executor.ts';
+import { createMemoryRunStore } from '../runs/memory-run-store.ts';
+import { createTextFiles } from '../runs/text-files.ts';
+import type { SpecificationAnswer } from '../specifications/answer/schema.ts';
 
 interface Expected {
   readonly tla: string;
@@ -27,65 +24,43 @@ interface Expected {
   readonly cpu_s: number;
 }
 
-const LIMITS = { statesMax: 100_000_000, bytesMax: 4 * 1024 ** 3 };
-
-function judge(folder: string, { tla, cfg }: Expected): CheckOutcome | string {
-  const path = join(folder, tla);
-  const text = readFileSync(join(folder, cfg), 'utf8');
-  const { configuration, problems: unread } = parseConfiguration({ name: basename(cfg), text });
-  if (configuration === undefined || unread.length > 0) return unread.map(describe).join('; ');
-  const textOf = (name: string): string | undefined => {
-    const beside = join(dirname(path), `${name}.tla`);
-    return existsSync(beside) ? readFileSync(beside, 'utf8') : undefined;
-  };
-  const root = { name: basename(tla, '.tla'), text: readFileSync(path, 'utf8') };
-  const linked = linkSpecification({ root, textOf, configuration });
-  if (linked.specification === undefined) return linked.problems.map(describe).join('; ');
-  return new SpecificationCheck(linked.specification, LIMITS).run(stepBudget(Number.MAX_SAFE_INTEGER));
+/** The verdict and the counts, in the notation of COUNTS.json. */
+function resultOf({ verdict, counterexample, states, summary }: SpecificationAnswer): string {
+  if (verdict === 'unknown') return `unknown: ${summary}`;
+  const counts = `${states?.distinct} ${states?.generated} ${states?.depth}`;
+  if (counterexample === undefined) return `ok ${counts}`;
+  const { kind, property } = counterexample;
+  return `${kind === 'temporal' || kind === 'step' ? 'property' : kind} ${property} ${counts}`;
 }
 
-function describe({ at, message, expected }: Problem): string {
-  const { line, column } = positionOf(at);
-  return `${at.source.name}:${line}:${column}: ${message}${expected === undefined ? '' : `, expected ${expected}`}`;
-}
-
-/** As COUNTS.json writes it. */
-function verdictOf({ verdict, finding }: CheckOutcome): string {
-  if (finding === undefined) return verdict === 'holds' ? 'ok' : verdict;
-  const { kind, property, text } = finding;
-  if (property === undefined) return `${kind}: ${text ?? ''}`;
-  return `${kind === 'temporal' || kind === 'step' ? 'property' : kind} ${property}`;
-}
-
-const [folder, countsPath, part = ''] = process.argv.slice(2);
-if (folder === undefined || countsPath === undefined) throw new Error('expected FOLDER and COUNTS.json');
-const { models } = JSON.parse(readFileSync(countsPath, 'utf8')) as { readonly models: readonly Expected[] };
-const rows = { all: 0, equal: 0 };
-for (const expected of models.filter(({ tla, cfg }) => `${tla} ${cfg}`.includes(part))) {
+const [folder, ...others] = process.argv.slice(2);
+if (folder === undefined) throw new Error('expected the folder of a clone of github.com/tlaplus/Examples');
+const countsPath = others.find((each) => each.endsWith('.json'));
+const part = others.find((each) => each !== countsPath) ?? '';
+const counts = readFileSync(countsPath ?? new URL('testdata/tlc-counts.json', import.meta.url), 'utf8');
+const { models } = JSON.parse(counts) as { readonly models: readonly Expected[] };
+const chosen = models.filter(({ tla, cfg }) => `${tla} ${cfg}`.includes(part));
+// The clock stands still, so no time limit ends a check.
+const executor = createInProcessExecutor({
+  registry,
+  runs: createMemoryRunStore(),
+  files: createTextFiles([folder]),
+  nowMs: () => 0,
+});
+let equal = 0;
+for (const { tla, cfg, verdict, distinct, generated, depth, cpu_s } of chosen) {
   const start = process.cpuUsage();
-  const result = attempt(() => {
-    try {
-      return judge(folder, expected);
-    } catch (error) {
-      if (error instanceof ValueError)
-        return `${error.message}${error.at === undefined ? '' : ` at ${JSON.stringify(positionOf(error.at))}`}`;
-      return error instanceof Error ? (error.stack ?? error.message) : String(error);
-    }
-  });
+  const outcome = await executor.call('check_specification', { path: tla, config: cfg });
   const { user, system } = process.cpuUsage(start);
-  const outcome = result.ok ? result.value : result.failure.message;
-  const { verdict, distinct, generated, depth, cpu_s } = expected;
+  const found = outcome.ok ? resultOf(outcome.value as SpecificationAnswer) : outcome.failure.message;
   const wanted = `${verdict} ${distinct} ${generated} ${depth}`;
-  const counts = typeof outcome === 'string' ? undefined : outcome.counts;
-  const found =
-    typeof outcome === 'string'
-      ? outcome
-      : `${verdictOf(outcome)} ${counts?.distinct} ${counts?.generated} ${counts?.depth}`;
-  rows.all += 1;
-  if (found === wanted) rows.equal += 1;
   const seconds = `${((user + system) / 1e6).toFixed(2)} s (TLC ${cpu_s})`;
-  const sign = found === wanted ? 'equal ' : 'DIFFER';
-  process.stdout.write(`${sign} ${basename(expected.tla)} ${basename(expected.cfg)}: ${found}; ${seconds}\n`);
-  if (found !== wanted) process.stdout.write(`       expected ${wanted}\n`);
+  process.stdout.write(
+    `${found === wanted ? 'equal ' : 'DIFFER'} ${basename(tla)} ${basename(cfg)}: ${found}; ${seconds}\n`,
+  );
+  if (found === wanted) equal += 1;
+  else process.stdout.write(`       expected ${wanted}\n`);
 }
-process.stdout.write(`${rows.equal} of ${rows.all} equal\n`);
+await executor.close();
+process.stdout.write(`${equal} of ${chosen.length} equal\n`);
+if (chosen.length === 0 || equal < chosen.length) process.exitCode = 1;

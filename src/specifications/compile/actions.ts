@@ -38,7 +38,13 @@ function compile(machine: Machine, expression: Expression, scope: Scope, then: C
       return conjunction(machine, expression.items, scope, then);
     case 'or': {
       const next = sharing(then);
-      return oneAfterAnother(expression.items.map((item) => compileAction(machine, item, scope, next)));
+      const act = oneAfterAnother(expression.items.map((item) => compileAction(machine, item, scope, next)));
+      const { meter } = machine.store;
+      // Conjoined disjunctions branch exponentially without any other metered operation.
+      return () => {
+        meter.spend(1);
+        return act();
+      };
     }
     case 'quantified': {
       const { quantifier, binders, body } = expression;

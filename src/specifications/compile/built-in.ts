@@ -27,7 +27,7 @@ export interface BuiltInCall {
 
 type Operation = (store: ValueStore, a: number, b: number, c: number) => number;
 
-function integer(store: ValueStore, value: number): number {
+export function integer(store: ValueStore, value: number): number {
   if (value < FIRST_REFERENCE) return value;
   if (!store.isInteger(value)) {
     const advice = store.isKind(value, KIND.tuple) ? 'Sequences are joined with "\\o".' : undefined;

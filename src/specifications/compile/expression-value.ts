@@ -21,7 +21,7 @@ import {
   recordValue,
 } from './function-value.ts';
 import { filteredByInfiniteSet } from './infinite-sets.ts';
-import { type Evaluate, lookUp, type Machine, OLD_VALUE, type Scope, type Test } from './machine.ts';
+import { type Evaluate, locating, lookUp, type Machine, OLD_VALUE, type Scope, type Test } from './machine.ts';
 import { bodyCode, meaningOf } from './references.ts';
 import { isWorthRemembering, remembering } from './remembering.ts';
 
@@ -32,7 +32,7 @@ export function expressionValue(machine: Machine, expression: Expression, scope:
     return isWorthRemembering(expression, reads) ? remembering(machine, reads, traced) : traced;
   }
   if (machine.constants.has(code)) return code;
-  return constant(machine, machine.traced(code, expression.at));
+  return constant(machine, locating(machine.traced(code, expression.at), expression.at));
 }
 
 /** Evaluated when first needed, then known. */

@@ -9,8 +9,13 @@ import type { Definition } from '../syntax/syntax-tree.ts';
 import { requireFinite } from '../values/sets.ts';
 import { ValueError } from '../values/value-error.ts';
 import type { ValueStore } from '../values/value-store.ts';
-import { argumentOf, type BuiltInCall } from './built-in.ts';
-import { CHANGES, type Evaluate, type Machine } from './machine.ts';
+import { unaliased } from './aliases.ts';
+import { argumentOf, type BuiltInCall, integer } from './built-in.ts';
+import { expressionValue } from './expression-value.ts';
+import { CHANGES, type ClosedExpression, type Evaluate, type Machine } from './machine.ts';
+
+/** TLC's sets have at most this many elements too. */
+const POPULATION_MAX = 2 ** 31 - 1;
 
 const RANDOM_CONSTANTS = new WeakMap<Definition, boolean>();
 
@@ -29,29 +34,67 @@ export function isRandomConstant(definition: Definition): boolean {
 }
 
 export function randomElement(machine: Machine, call: BuiltInCall): Evaluate {
-  const { store } = machine;
-  const set = argumentOf(machine, call, 0);
+  const population = populationOf(machine, call, 0);
   const draw = drawing(machine, call);
   return () => {
-    const from = requireFinite(store, set());
-    const size = store.sizeOf(from);
+    const { size, item } = population();
     if (size === 0) throw new ValueError('RandomElement of the empty set');
-    return store.item(from, draw().nextInt(size));
+    return item(draw().nextInt(size));
   };
 }
 
 /** A subset with so many elements. */
 export function randomSubset(machine: Machine, call: BuiltInCall): Evaluate {
   const { store } = machine;
-  const [count, set] = [argumentOf(machine, call, 0), argumentOf(machine, call, 1)];
+  const count = argumentOf(machine, call, 0);
+  const population = populationOf(machine, call, 1);
   const draw = drawing(machine, call);
   return () => {
-    const [wanted, left] = [store.integerOf(count()), elementsOf(store, set())];
-    if (wanted < 0 || wanted > left.length)
-      throw new ValueError(`RandomSubset of ${wanted} elements: the set has ${left.length}`);
+    const wanted = integer(store, count());
+    const { size, item } = population();
+    if (wanted < 0 || wanted > size) throw new ValueError(`RandomSubset of ${wanted} elements: the set has ${size}`);
     const random = draw();
-    for (let taken = 0; taken < wanted; taken++) store.push(left.splice(random.nextInt(left.length), 1)[0] as number);
-    return store.set(wanted);
+    // Sorted positions of the elements drawn so far.
+    const drawn: number[] = [];
+    while (drawn.length < wanted) {
+      store.meter.spend(1 + (drawn.length >> 4));
+      const rank = random.nextInt(size - drawn.length);
+      // Binary search for the number of drawn positions before the free position with that rank.
+      let low = 0;
+      for (let high = drawn.length; low < high; ) {
+        const middle = (low + high) >>> 1;
+        if ((drawn[middle] as number) - middle <= rank) low = middle + 1;
+        else high = middle;
+      }
+      drawn.splice(low, 0, rank + low);
+    }
+    for (const position of drawn) store.push(item(position));
+    return store.sortedSet(wanted);
+  };
+}
+
+interface Population {
+  readonly size: number;
+  readonly item: (position: number) => number;
+}
+
+/** The elements of a set argument by position. An interval a..b is not enumerated. */
+function populationOf(machine: Machine, call: BuiltInCall, index: number): () => Population {
+  const { store } = machine;
+  const { expression, names } = unaliased(call.arguments[index] as ClosedExpression, call.scope.open);
+  if (expression.kind === 'name' && expression.to?.kind === 'built-in' && expression.to.name === '..') {
+    const bounds = expression.arguments.map((each) => expressionValue(machine, each, { ...call.scope, names }));
+    return () => {
+      const [first = 0, last = 0] = bounds.map((bound) => integer(store, bound()));
+      const size = Math.max(0, last - first + 1);
+      if (size > POPULATION_MAX) throw new ValueError(`cannot draw from more than ${POPULATION_MAX} elements`);
+      return { size, item: (position) => store.integer(first + position) };
+    };
+  }
+  const set = argumentOf(machine, call, index);
+  return () => {
+    const listed = requireFinite(store, set());
+    return { size: store.sizeOf(listed), item: (position) => store.item(listed, position) };
   };
 }
 
@@ -70,6 +113,7 @@ export function randomSetOfSubsets(machine: Machine, call: BuiltInCall): Evaluat
       throw new ValueError(`RandomSetOfSubsets with ${size} elements on average: the set has ${elements.length}`);
     const random = draw();
     for (let subset = 0; subset < subsets; subset++) {
+      store.meter.spend(elements.length);
       const chosen = elements.filter(() => random.nextInt(elements.length) < size);
       for (const each of chosen) store.push(each);
       store.push(store.set(chosen.length));

@@ -2,7 +2,10 @@
  * Recursive operators and functions. Each is compiled once; its arguments and everything its body binds have slots that
  * a call inside another call saves and restores.
  */
+
+import type { Place } from '../syntax/source.ts';
 import type { Definition, ExpressionOf } from '../syntax/syntax-tree.ts';
+import { located } from '../values/meter.ts';
 import { requireFinite, told } from '../values/sets.ts';
 import { ValueError } from '../values/value-error.ts';
 import { NO_VALUE } from '../values/value-store.ts';
@@ -53,7 +56,7 @@ export function callRecursive(
     }
     return expressionValue(machine, definition.body, { ...there, names: inner });
   });
-  return calling(machine, instance, values);
+  return calling(machine, instance, values, definition.at);
 }
 
 /**
@@ -138,7 +141,7 @@ function instanceOf(
   }
 }
 
-function calling(machine: Machine, instance: RecursiveInstance, values: readonly Evaluate[]): Evaluate {
+function calling(machine: Machine, instance: RecursiveInstance, values: readonly Evaluate[], at: Place): Evaluate {
   if (instance.reads === undefined) machine.reads.add(instance.unknown);
   else for (const slot of instance.reads) machine.reads.add(slot);
   const { slots, store } = machine;
@@ -156,7 +159,13 @@ function calling(machine: Machine, instance: RecursiveInstance, values: readonly
     for (let slot = first; slot < last; slot++) store.push(slots[slot] as number);
     for (let index = 0; index < parameters.length; index++)
       slots[parameters[index] as number] = store.stack[depth + index] as number;
-    const result = (instance.body as Evaluate)();
+    let result: number;
+    // Inline instead of `locating`, which would add a stack frame to every recursive call.
+    try {
+      result = (instance.body as Evaluate)();
+    } catch (error) {
+      throw located(error, at);
+    }
     const saved = depth + values.length;
     for (let slot = first; slot < last; slot++) slots[slot] = store.stack[saved + slot - first] as number;
     memory?.keep(place, store.stack, depth, result);
@@ -193,7 +202,7 @@ export function callFunction(
       return evaluate();
     };
   });
-  return calling(machine, instance, [argument]);
+  return calling(machine, instance, [argument], definition.at);
 }
 
 function functionOf({ body, name, at }: Definition): ExpressionOf<'function'> {

@@ -198,7 +198,7 @@ export const INSTANCES: readonly SemanticCase[] = [
 ];
 
 const OPERATORS = modules(String.raw`
-EXTENDS Naturals, Sequences, TLC
+EXTENDS Naturals, Sequences, FiniteSets, Randomization, TLC
 VARIABLES x, y
 Init == x = 0 /\ y = 0 /\ TLCSet(1, 0) /\ TLCSet(2, 2)
 Up == x < 2 /\ x' = x + 1
@@ -219,6 +219,7 @@ Drawn == RandomElement(1 .. 1000)
 DrawInit == x = Drawn /\ y = 0
 DrawNext == y < 5 /\ x' = Drawn /\ y' = y + 1
 SameDraw == x = Drawn
+Samples == RandomSubset(9, 1 .. 9) = 1 .. 9 /\ Cardinality(RandomSubset(1001, 1 .. 100000000)) = 1001
 Prints == PrintT(<<1>>[x])
 PrintsFirst == Print(1 \div x, TRUE)
 PrintsProgress == PrintT(<<JavaTime, TLCGet("distinct")>>) /\ PrintT(Nat)
@@ -248,6 +249,7 @@ export const EVALUATION: readonly SemanticCase[] = casesOf(OPERATORS, '', [
   ['SPECIFICATION Spec CONSTRAINT Bounded', /TLCGet\("distinct"\) is not supported during the search/, SUPPORTED],
   ['SPECIFICATION Spec POSTCONDITION Stats', /TLCGet\("stats"\) is not supported/, SUPPORTED],
   ['INIT DrawInit NEXT DrawNext INVARIANT SameDraw', 6],
+  ['SPECIFICATION Spec INVARIANT Samples', 3],
   ['SPECIFICATION Spec INVARIANT Prints', /domain/],
   ['SPECIFICATION Spec INVARIANT PrintsFirst', /divided by 0/],
   ['SPECIFICATION Spec INVARIANT PrintsProgress', 3],
