@@ -2,6 +2,7 @@ import type { BriefAnswer } from '../src/kernel/brief-answer.ts';
 import { roundFigures } from '../src/kernel/figures.ts';
 import { defineTool } from '../src/registry/define-tool.ts';
 import { generateRetryConfig } from '../src/retry/answer/generate-config.ts';
+import { ignoredRetryArguments } from '../src/retry/answer/ignored.ts';
 import {
   type RetryReport,
   type RetryRequest,
@@ -38,6 +39,7 @@ export const generateRetryConfigTool = defineTool({
     { title: 'An unknown target', input: { targets: ['grcp'] }, fails: 'input/invalid' },
   ],
   run: (request) => generateRetryConfig(request),
+  ignored: ignoredRetryArguments,
   brief: briefReport,
 });
 

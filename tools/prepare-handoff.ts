@@ -4,6 +4,7 @@ import { defineTool } from '../src/registry/define-tool.ts';
 import { reproduceField, responseFormatField, summaryField } from '../src/schemas/answer.ts';
 import { handoffRequestSchema, handoffSchema } from '../src/schemas/handoff.ts';
 import { prepareHandoff as prepare } from '../src/solutions/handoff.ts';
+import { ignoredInHandoff } from '../src/solutions/ignored.ts';
 import { solve } from '../src/solutions/solve.ts';
 import { startingSpecification } from '../src/solutions/starting-specification/starting-design.ts';
 
@@ -52,4 +53,5 @@ export const prepareHandoff = defineTool({
     const handoff = { ...prepare(request), ...defined({ specification }) };
     return { summary: `For ${handoff.to}: ${handoff.question}`.slice(0, 300), handoff };
   },
+  ignored: ignoredInHandoff,
 });

@@ -1,5 +1,6 @@
 import * as z from 'zod';
 import { defined } from '../src/kernel/defined.ts';
+import { ignoredWhen } from '../src/kernel/ignored-when.ts';
 import { defineTool, type RunPage, type RunPageRequest, type RunReader } from '../src/registry/define-tool.ts';
 import { reproduceField, responseFormatField, summaryField } from '../src/schemas/answer.ts';
 
@@ -58,8 +59,9 @@ export const readRun = defineTool({
       page === undefined
         ? `The run has ${run.parts.length} parts`
         : `${page.items.length} of ${page.total} items of ${part}`;
+    const isCut = page?.nextCursor !== undefined && page.items.length < limit;
     return {
-      summary: `${shown}; the run was made by ${run.tool}.`,
+      summary: `${shown}; the run was made by ${run.tool}.${isCut ? ' The page is shorter than limit, to fit the size of an answer.' : ''}`,
       items: page?.texts ?? [],
       total: page?.total ?? 0,
       ...defined({ next_cursor: page?.nextCursor }),
@@ -67,6 +69,7 @@ export const readRun = defineTool({
       origin: run.reproduce,
     };
   },
+  ignored: ({ part }) => ignoredWhen(part === undefined, ['cursor', 'limit'], 'no part is given'),
   brief: ({ items, total, next_cursor, parts }, { part }) =>
     part === undefined ? { parts } : { items, total, next_cursor },
 });

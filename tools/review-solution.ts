@@ -6,6 +6,7 @@ import { CLAIM_KINDS } from '../src/schemas/claim.ts';
 import { problemFields } from '../src/schemas/problem.ts';
 import { type ProposedSolution, proposedSolutionSchema } from '../src/schemas/solution.ts';
 import { unlisted } from '../src/schemas/unlisted.ts';
+import { ignoredInReview } from '../src/solutions/ignored.ts';
 import type { Check } from '../src/solutions/review/check.ts';
 import { type Review, reviewSolution } from '../src/solutions/review.ts';
 
@@ -98,6 +99,7 @@ export const reviewSolutionTool = defineTool({
   ],
   run: async ({ problem, solution }, { budget, progress, runs }) =>
     describeReview(reviewSolution(problem, solution, { budget, progress }, await checkRuns(solution, runs))),
+  ignored: ({ problem, solution }) => ignoredInReview(problem, solution),
   brief: ({ valid, violations, claims_checked, claims, not_checked }) => ({
     valid,
     violations: violations.slice(0, BRIEF_LIST_MAX),

@@ -1,5 +1,6 @@
 import { renderChartsPage } from '../src/diagrams/charts-page.ts';
 import { answerTimeouts } from '../src/elections/answer/answer-timeouts.ts';
+import { ignoredTimeoutArguments } from '../src/elections/answer/ignored.ts';
 import { timeoutReportSchema, timeoutRequestSchema } from '../src/elections/answer/schema.ts';
 import { defineTool } from '../src/registry/define-tool.ts';
 
@@ -38,4 +39,5 @@ export const tuneTimeouts = defineTool({
     next_steps: next_steps.slice(0, 1),
   }),
   run: (request, { budget }) => answerTimeouts(request, budget),
+  ignored: ignoredTimeoutArguments,
 });

@@ -4,7 +4,7 @@
  *
  * It does not judge proofs, and it reads no other sentences: the answer lists those.
  */
-import { type Basis, type Verdict, weakestBasis } from '../kernel/verdict.ts';
+import { type Basis, type Verdict, weakestBasis, withNotes } from '../kernel/verdict.ts';
 import { reference } from '../knowledge/bibliography.ts';
 import type { DistributedProblem } from '../schemas/problem.ts';
 import type { ProposedSolution } from '../schemas/solution.ts';
@@ -36,6 +36,7 @@ export function reviewSolution(
   const { checks: sentences, unread } = sortSentences(solution, setting, work);
   const feasibility = checkFeasibility(setting);
   const literature = checkLiterature(solution);
+  const implementations = checkImplementations(solution, setting);
   const checks = [
     ...feasibility,
     ...checkProtocol(solution, setting),
@@ -43,7 +44,7 @@ export function reviewSolution(
     ...checkTimeouts(setting),
     ...checkRetries(setting),
     ...literature,
-    ...checkImplementations(solution, setting),
+    ...implementations,
     ...sentences,
     ...citedRuns,
   ];
@@ -60,7 +61,16 @@ export function reviewSolution(
     designClaimsChecked: claimsChecked - feasibility.length - literature.length - citedRuns.length,
     references: LITERATURE[setting.faultModel].map((id) => reference(id)),
   };
-  return { ...findings, ...reviewVerdict(findings) };
+  return withNotes({ ...findings, ...reviewVerdict(findings) }, [
+    ...uncheckedNote('references', solution.references, literature),
+    ...uncheckedNote('implementations', solution.implementations, implementations),
+  ]);
+}
+
+/** Only entries in our own catalogs can be checked. The others do not affect the verdict. */
+function uncheckedNote(list: string, entries: readonly unknown[] = [], checks: readonly Check[]): string[] {
+  const unchecked = entries.length - checks.length;
+  return unchecked === 0 ? [] : [`${unchecked} of ${entries.length} in solution.${list} could not be looked up.`];
 }
 
 /** A sentence that reports a simulation or an exploration is checked by repeating it; all else is computed exactly. */

@@ -28,6 +28,7 @@ import { type RetrySettings, retrySettings } from './design/retry.ts';
 import { describeScenarios } from './design/scenarios.ts';
 import { gossipMsOf } from './design/timeouts.ts';
 import { writeDiagram } from './design/write-diagram.ts';
+import { ignoredProblemNotes } from './ignored.ts';
 import { planConflicts } from './problem-types/conflict.ts';
 import { planConsensus } from './problem-types/consensus.ts';
 import { planPartitioning } from './problem-types/partitioning.ts';
@@ -70,6 +71,7 @@ export function solve(problem: DistributedProblem, work: Work): Solved {
       ...(situation?.sentences ?? []),
       ...aboutProduct(problem, group),
       summarize(plan, requirements, hasOwnTimeouts),
+      ...ignoredProblemNotes(problem, group.nodes),
     ].join(' '),
     protocol: plan.protocol,
     correctness_proof: proofText(group, layer, explorations),

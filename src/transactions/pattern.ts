@@ -34,3 +34,8 @@ export function findPattern(text: string): Pattern | undefined {
 export function titleOf(name: PatternName): string {
   return PATTERNS.find((each) => each.name === name)?.title ?? name;
 }
+
+/** These patterns need participants that can prepare a transaction. */
+export function isAtomicCommit(pattern: PatternName): boolean {
+  return pattern === '2pc' || pattern === '3pc' || pattern === 'paxos_commit';
+}

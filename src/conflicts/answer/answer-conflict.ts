@@ -4,6 +4,7 @@
  */
 
 import { fail } from '../../kernel/failure.ts';
+import { ignoredWhen, withIgnored } from '../../kernel/ignored-when.ts';
 import { isMergeTable } from '../merge-table.ts';
 import { readScript } from '../script/read-script.ts';
 import type { Step } from '../script/steps.ts';
@@ -12,7 +13,7 @@ import { answerMergeTable } from './answer-merge-table.ts';
 import { answerScript } from './answer-script.ts';
 import { answerVersions } from './answer-versions.ts';
 import type { ConflictReport, ConflictRequest } from './schema.ts';
-import { scriptChoices } from './script-choices.ts';
+import { isDataTypeOverridden, scriptChoices } from './script-choices.ts';
 
 export async function answerConflict(request: ConflictRequest): Promise<ConflictReport> {
   const { versions, operations } = request;
@@ -25,7 +26,9 @@ export async function answerConflict(request: ConflictRequest): Promise<Conflict
     });
   }
   if (versions !== undefined) return answerVersions(versions, request);
-  if (operations !== undefined && isMergeTable(operations)) return answerMergeTable(operations);
+  if (operations !== undefined && isMergeTable(operations)) {
+    return withoutChoices(answerMergeTable(operations), request, 'a merge table defines its own merge');
+  }
   if (operations !== undefined) return answerOperations(readScript(operations), request);
   // A name that does not exist, such as "?", is refused with all that do.
   scriptChoices(request);
@@ -41,5 +44,19 @@ export async function answerConflict(request: ConflictRequest): Promise<Conflict
 /** A step that sends or receives makes it a matter of clocks alone. */
 async function answerOperations(steps: readonly Step[], request: ConflictRequest): Promise<ConflictReport> {
   const isAboutEvents = steps.some(({ action }) => action === 'send' || action === 'receive' || action === 'local');
-  return isAboutEvents ? answerEvents(steps) : answerScript(steps, request);
+  if (isAboutEvents)
+    return withoutChoices(answerEvents(steps), request, 'sends and receives are only ordered, not merged');
+  return withIgnored(await answerScript(steps, request), request, [
+    ...ignoredWhen(
+      request.clock_skew_ms > 0,
+      ['clock_skew_ms'],
+      'a script states skew by timestamps, as in "A: write(x) @ 120"',
+    ),
+    ...ignoredWhen(isDataTypeOverridden(request), ['data_type'], 'strategy takes precedence'),
+  ]);
+}
+
+function withoutChoices(report: ConflictReport, request: ConflictRequest, reason: string): ConflictReport {
+  const paths = ['data_type', 'strategy', ...(request.clock_skew_ms > 0 ? ['clock_skew_ms'] : [])];
+  return withIgnored(report, request, ignoredWhen(true, paths, reason));
 }

@@ -6,6 +6,8 @@ import type { Json } from '../../kernel/canonical-json.ts';
 import { defined } from '../../kernel/defined.ts';
 import type { EpochUnit } from '../../kernel/epoch-unit.ts';
 import { fail, renderReceived } from '../../kernel/failure.ts';
+import type { IgnoredArgument } from '../../kernel/ignored-arguments.ts';
+import { ignoredWhen, itemPaths, withIgnored } from '../../kernel/ignored-when.ts';
 import { isRecord, type Relation, type Version } from '../clocks/clock-kind.ts';
 import { DATA_TYPES } from '../data-types/catalogue.ts';
 import { namedChoice, synonymsOf } from '../named-choice.ts';
@@ -50,7 +52,7 @@ export function answerVersions(
   const chosen = resolutions.find((each) => each.strategy === strategy) ?? failOnStrategy(strategy, versions);
   const resolved: ResolvedVersions = { ...ordered, resolutions, chosen, timestampUnit };
   const idOf = (index: number): string => versions[index]?.id ?? '';
-  return {
+  const report: ConflictReport = {
     summary: versionSummary(resolved),
     merged: chosen.merged,
     converges: true,
@@ -68,6 +70,24 @@ export function answerVersions(
     references: versionReferences(resolved),
     next_steps: versionSteps(resolved),
   };
+  return withIgnored(report, request, ignoredArguments(resolved, request));
+}
+
+function ignoredArguments({ versions, last, family }: ResolvedVersions, request: ConflictRequest): IgnoredArgument[] {
+  const timestamps = itemPaths('versions', versions, ({ timestampMs }) => timestampMs !== undefined, '.timestamp');
+  const skew = request.clock_skew_ms > 0 ? ['clock_skew_ms'] : [];
+  return [
+    ...ignoredWhen(
+      last?.candidates === undefined,
+      [...(last === undefined ? timestamps : []), ...skew],
+      'not every version has a timestamp',
+    ),
+    ...ignoredWhen(
+      family === undefined,
+      ['data_type'],
+      'versions are merged only as a set, a counter or a map; send operations for other types',
+    ),
+  ];
 }
 
 function causalityOf({ kind, counts }: VersionOrder): NonNullable<ConflictReport['causality']> {

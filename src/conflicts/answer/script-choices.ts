@@ -85,6 +85,14 @@ export function specificChoice(request: ConflictRequest): string | undefined {
   return specificOf(scriptChoices(request));
 }
 
+/** Both arguments name a specific strategy and they differ. A library is run whichever argument names it. */
+export function isDataTypeOverridden(request: ConflictRequest): boolean {
+  const choices = scriptChoices(request);
+  const { dataType, libraries } = choices;
+  if (dataType === undefined || GENERAL.has(dataType) || libraries.some((name) => name === dataType)) return false;
+  return specificOf(choices) !== dataType;
+}
+
 function specificOf({ strategy, dataType }: ScriptChoices): string | undefined {
   return [strategy, dataType].find((name) => name !== undefined && !GENERAL.has(name));
 }

@@ -7,7 +7,9 @@ import type { ObjectModel } from '../../histories/object-consistency/object-mode
 import type { Budget } from '../../kernel/budget.ts';
 import { defined } from '../../kernel/defined.ts';
 import { fail, renderReceived } from '../../kernel/failure.ts';
+import { ignoredWhen, withIgnored } from '../../kernel/ignored-when.ts';
 import { holdsIfExercised, type Verdict, violated, withNotes } from '../../kernel/verdict.ts';
+import { ignoredSettingNotes } from '../../quorum/answer/ignored-settings.ts';
 import { remarkOn, settingsOf, systemNamed } from '../../systems/catalogue.ts';
 import { cheapestSetUps, type PricedSetUp } from '../guarantees/cheapest-set-up.ts';
 import { type BrokenModel, judgeSetUp, type SetUpJudgement } from '../guarantees/judge-set-up.ts';
@@ -38,7 +40,7 @@ export function answerConsistency(input: ConsistencyRequest, budget: Budget): Co
   const timing = timingOf(setUp, input, budget);
   const findings: Findings = { setUp, judgement, required, missing, cheapest, timing };
   const summary = `${summaryOf(findings)} ${remarkOn(input.system, input.settings, input.replicas)}`.trim();
-  return {
+  const report: ConsistencyReport = {
     ...(input.required === undefined ? { summary } : verdictOf(findings, summary)),
     guarantees: [...judgement.guarantees],
     guarantees_without_faults: [...judgement.guaranteesWithoutFaults],
@@ -51,6 +53,30 @@ export function answerConsistency(input: ConsistencyRequest, budget: Budget): Co
     references: referencesOf(findings),
     next_steps: nextSteps(findings),
   };
+  return withIgnoredArguments(report, input, setUp);
+}
+
+function withIgnoredArguments(report: ConsistencyReport, input: ConsistencyRequest, setUp: SetUp): ConsistencyReport {
+  const { system, replicas } = input;
+  const isOverridden = system !== undefined && productSetUp(system, input).replication !== setUp.replication;
+  const named = withIgnored(report, input, [
+    ...ignoredWhen(setUp.replication !== 'leaderless', ['versions'], 'a leader orders the writes'),
+    ...ignoredWhen(
+      setUp.reads !== 'any',
+      ['latency'],
+      'staleness and latency are simulated only for reads from any replica',
+    ),
+  ]);
+  return withNotes(named, [
+    ...(isOverridden
+      ? [`replication ${setUp.replication} overrides system: this is not how ${system} replicates.`]
+      : []),
+    ...ignoredSettingNotes(
+      input,
+      (settings) => [setUpFrom({ ...input, settings }), remarkOn(system, settings, replicas)],
+      'the guarantees',
+    ),
+  ]);
 }
 
 /** The basis is `proof`: each guarantee follows from an argument in `hazards.ts`, each violation from a history. */

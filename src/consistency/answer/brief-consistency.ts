@@ -14,7 +14,10 @@ type Latency = NonNullable<ConsistencyReport['latency_ms']>;
 /** Of a database that is one version behind, not ten. */
 const VERSIONS_SHOWN = 3;
 
-export function briefConsistency(report: ConsistencyReport, { required = [], latency }: ConsistencyRequest) {
+export function briefConsistency(
+  report: Omit<ConsistencyReport, 'verdict' | 'basis' | 'exercised'>,
+  { required = [], latency }: ConsistencyRequest,
+) {
   const { guarantees, guarantees_without_faults: withoutFaults, staleness, latency_ms: times, cheapest } = report;
   const isAboutTime = latency !== undefined || required.length === 0;
   const unneeded: readonly string[] = [...Object.values(ASSUMED), ...Object.values(OFFERS)];

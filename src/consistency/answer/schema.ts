@@ -3,6 +3,7 @@
  */
 import * as z from 'zod';
 import { OBJECT_MODELS } from '../../histories/object-consistency/object-models.ts';
+import type { WithOptionalVerdict } from '../../kernel/verdict.ts';
 import {
   basisFields,
   closingFields,
@@ -170,4 +171,4 @@ export const consistencyReportSchema = z.object({
 });
 
 export type ConsistencyRequest = z.output<typeof consistencyRequestSchema>;
-export type ConsistencyReport = Omit<z.input<typeof consistencyReportSchema>, 'reproduce'>;
+export type ConsistencyReport = WithOptionalVerdict<Omit<z.input<typeof consistencyReportSchema>, 'reproduce'>>;

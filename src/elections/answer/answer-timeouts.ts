@@ -20,6 +20,7 @@ import { diskWrites, patienceMs, WRITE_P99_TO_MEDIAN } from '../stalls.ts';
 import { PATIENCE_MS, ROUND_TRIPS_PER_TIMEOUT, type TimeoutWishes, type TunedTimeouts, tuneTimeouts } from '../tune.ts';
 import { failoverChart, falseElectionChart } from './charts.ts';
 import { type Failover, timeFailover, WRITE_P99_MS_ASSUMED } from './failover.ts';
+import { adjustedTimeoutNotes } from './ignored.ts';
 import type { TimeoutReport, TimeoutRequest } from './schema.ts';
 import { differenceWarnings, timeoutWarnings } from './warnings.ts';
 
@@ -40,8 +41,9 @@ export function answerTimeouts(request: TimeoutRequest, budget: Budget): Timeout
   const splitRate = system.timeoutMax === undefined ? undefined : splitRateOf(tuned, trips, nodes);
   const lease = leaseOf(system, tuned, request.clock_drift_ppm);
   const { heartbeatMs, timeoutMinMs, timeoutMaxMs, falseSuspicionsPerDay: falseRate } = tuned;
+  const summary = `${summaryOf(system, tuned, failover)}${blameText(system, tuned, request)}`;
   return {
-    summary: `${summaryOf(system, tuned, failover)}${blameText(system, tuned, request)}`,
+    summary: [summary, ...adjustedTimeoutNotes(request, tuned)].join(' '),
     recommended: {
       heartbeat_ms: rounded(heartbeatMs),
       election_timeout_min_ms: rounded(timeoutMinMs),

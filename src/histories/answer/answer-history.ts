@@ -10,9 +10,11 @@ import type { Budget, Progress } from '../../kernel/budget.ts';
 import type { TextFile, TextFiles } from '../../kernel/call-services.ts';
 import { defined } from '../../kernel/defined.ts';
 import { attempt, FailureError, fail } from '../../kernel/failure.ts';
+import { withIgnored } from '../../kernel/ignored-when.ts';
 import { withNotes } from '../../kernel/verdict.ts';
 import { joinedByTime } from '../meaning/joined-files.ts';
 import { type OtherReading, understand } from '../meaning/understand.ts';
+import { MapWatcher } from '../readers/map-watcher.ts';
 import { namesOf } from '../readers/names.ts';
 import { type ReadHistory, type ReadOptions, readHistory } from '../readers/read-history.ts';
 import { withKnownTimes } from '../readers/times.ts';
@@ -20,6 +22,7 @@ import { answerWithPriorValues } from './ask-prior-values.ts';
 import { Coverage } from './coverage.ts';
 import { withFinalVerdict } from './drawn-history.ts';
 import { type DraftReport, undecided, withVerdict } from './history-verdict.ts';
+import { ignoredArguments } from './ignored.ts';
 import { judgeBank } from './judge-bank.ts';
 import { judgeLosses } from './judge-losses.ts';
 import { judgeMessages } from './judge-messages.ts';
@@ -63,6 +66,7 @@ export type CountedJudgement = Judgement & { readonly exercise: Exercise };
 /** A report, and the drawing of its history on demand. */
 export interface Assessment {
   readonly report: HistoryReport;
+  readonly question: Question;
   readonly draw: () => DrawnHistory;
 }
 
@@ -122,15 +126,20 @@ function answerText(input: HistoryRequest, chunks: Iterable<string>, context: Hi
 
 /** The final report without drawings, for callers that draw the history themselves. */
 export function assessHistory(input: HistoryRequest, chunks: Iterable<string>, context: HistoryContext): Assessment {
-  const history = withKnownTimes(joinedByTime(readHistory(chunks, readOptions(input))));
+  const watcher = new MapWatcher(input.map);
+  const history = withKnownTimes(joinedByTime(readHistory(watcher.watch(chunks), readOptions(input))));
   const assessed = assess(history, input, context);
-  const report = withNotes(assessed.report, skippedInputNotes(assessed.report.remarks));
-  return { report, draw: () => withFinalVerdict(assessed.draw(), report) };
+  const { question } = assessed;
+  const noted = withNotes(assessed.report, skippedInputNotes(assessed.report.remarks));
+  const ignored = [...ignoredArguments(input, question, history.hasRealTime, noted), ...watcher.ignored];
+  const report = context.isOwnRecording === true ? noted : withIgnored(noted, input, ignored);
+  return { report, question, draw: () => withFinalVerdict(assessed.draw(), report) };
 }
 
 /** Judges the history under each plausible interpretation of its replies and of the store's initial contents. */
 function assess(history: ReadHistory, input: HistoryRequest, context: HistoryContext): Assessment {
-  if (input.table !== undefined || input.model === 'table') return answerRead(history, input, context);
+  if (input.model === 'table' || (input.model === undefined && input.table !== undefined))
+    return answerRead(history, input, context);
   const { outcomes } = namesOf(input.map);
   const { read, others, assumptions, remarks } = understand(history.operations, outcomes);
   const readBy = (reader: typeof read): ReadHistory => ({
@@ -138,16 +147,16 @@ function assess(history: ReadHistory, input: HistoryRequest, context: HistoryCon
     remarks: [...history.remarks, ...remarks],
     operations: reader === undefined ? history.operations : history.operations.map(reader),
   });
-  const { report: usual, draw } = answerWithPriorValues(readBy(read), input, (asked, recorded) =>
+  const { report: usual, ...rest } = answerWithPriorValues(readBy(read), input, (asked, recorded) =>
     answerRead(asked, input, context, recorded),
   );
   const report = { ...usual, assumptions: [...usual.assumptions, ...assumptions] };
-  if (usual.verdict !== 'violated') return { report, draw };
+  if (usual.verdict !== 'violated') return { ...rest, report };
   const other = others.find((each) => {
     const { verdict } = answerRead(readBy(each.read), input, context).report;
     return verdict !== 'violated' && context.budget.exhausted === undefined;
   });
-  return { report: other === undefined ? report : askedAbout(report, other), draw };
+  return { ...rest, report: other === undefined ? report : askedAbout(report, other) };
 }
 
 /** `recorded` is the history as it was read, where more is judged than that. */
@@ -169,7 +178,11 @@ function answerRead(
     assumptions: [...question.assumptions],
   };
   const isDescribed = context.isOwnRecording !== true && recorded.operations.length > 0;
-  return { report: withNotes(withVerdict(draft, exercise), isDescribed ? [whatWasRead(recorded)] : []), draw };
+  return {
+    report: withNotes(withVerdict(draft, exercise), isDescribed ? [whatWasRead(recorded)] : []),
+    question,
+    draw,
+  };
 }
 
 function judge(given: Omit<HistoryCase, 'question'>, question: Question, recorded: ReadHistory): CountedJudgement {

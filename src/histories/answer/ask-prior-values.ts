@@ -10,7 +10,14 @@ import type { Assessment } from './answer-history.ts';
 import { undecided } from './history-verdict.ts';
 import type { HistoryReport, HistoryRequest } from './schema.ts';
 
-const HOLDS_VALUES: ReadonlySet<string> = new Set(['register', 'cas-register', 'kv', 'multi-register', 'rw-register']);
+/** The models whose keys can hold values from before the recording. */
+export const HOLDS_VALUES: ReadonlySet<string> = new Set([
+  'register',
+  'cas-register',
+  'kv',
+  'multi-register',
+  'rw-register',
+]);
 
 type Answer = (history: ReadHistory, recorded: ReadHistory) => Assessment;
 
@@ -30,12 +37,15 @@ export function answerWithPriorValues(
   }
   const prior = history.hasRealTime ? findPriorValues(history.operations) : [];
   if (prior.length === 0) return usual ?? answer(history, history);
-  const { report: given, draw } = answer(withPriorValues(history, prior), history);
+  const { report: given, ...rest } = answer(withPriorValues(history, prior), history);
   // What is violated in both cases is violated.
   if (usual !== undefined && given.verdict !== 'violated') {
     return { ...usual, report: askedAbout(usual.report, given, prior) };
   }
-  return { report: { ...given, assumptions: [...given.assumptions, `before the recording, ${inWords(prior)}`] }, draw };
+  return {
+    ...rest,
+    report: { ...given, assumptions: [...given.assumptions, `before the recording, ${inWords(prior)}`] },
+  };
 }
 
 const OPEN_VERDICT = { claim: 'The recording leaves the verdict open.', method: 'reads and writes compared' };

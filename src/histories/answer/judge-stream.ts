@@ -6,13 +6,16 @@
 import { defined } from '../../kernel/defined.ts';
 import { fail } from '../../kernel/failure.ts';
 import { plural } from '../../kernel/format.ts';
+import { withIgnored } from '../../kernel/ignored-when.ts';
 import { withNotes } from '../../kernel/verdict.ts';
 import type { Operation } from '../history.ts';
 import { LinearizabilityStream, type StreamVerdict } from '../linearizability/linearizability-stream.ts';
+import { MapWatcher } from '../readers/map-watcher.ts';
 import { type HistoryStream, openHistory, type ReadOptions } from '../readers/read-history.ts';
 import type { HistoryContext } from './answer-history.ts';
 import { Coverage } from './coverage.ts';
 import { type DraftReport, withVerdict } from './history-verdict.ts';
+import { ignoredArguments, ignoredWhileStreaming } from './ignored.ts';
 import { type ObjectQuestion, settleQuestion } from './question.ts';
 import { remarksInShort, reportedOperation, skippedInputNotes } from './reading.ts';
 import { cited } from './references.ts';
@@ -30,7 +33,8 @@ export function judgeWhileReading(
   context: HistoryContext,
 ): HistoryReport {
   const question = questionByBeginning(openHistory(chunks, options), input);
-  const source = openHistory(chunks, options);
+  const watcher = new MapWatcher(input.map);
+  const source = openHistory(watcher.watch(chunks), options);
   const stream = new LinearizabilityStream(question.spec, context.budget);
   const coverage = new Coverage(question);
   const counts = { total: 0, ok: 0, failed: 0, open: 0 };
@@ -61,7 +65,12 @@ export function judgeWhileReading(
     assumptions: [...question.assumptions],
   };
   const report = withVerdict(draft, readWriteExercise(coverage, question, source.hasRealTime));
-  return withNotes(report, skippedInputNotes(report.remarks));
+  return withIgnored(withNotes(report, skippedInputNotes(report.remarks)), input, [
+    ...ignoredWhileStreaming(input),
+    ...ignoredArguments(input, question, source.hasRealTime, report),
+    // Otherwise reading stopped early, and a name may occur further on.
+    ...(verdict.verdict === 'holds' ? watcher.ignored : []),
+  ]);
 }
 
 function questionByBeginning({ events, ...known }: HistoryStream, input: HistoryRequest): ObjectQuestion {

@@ -2,9 +2,13 @@
  * Answers `plan_partitions`: what the system computes for the keys of the question, how evenly load is spread, what a
  * change moves, which keys are too hot, and where copies go. Ranges and tenants are planned from the keys themselves.
  */
+
 import type { TextFiles } from '../../kernel/call-services.ts';
 import { fail } from '../../kernel/failure.ts';
 import { plural } from '../../kernel/format.ts';
+import { ignoredWhen, withIgnored } from '../../kernel/ignored-when.ts';
+import { withNotes } from '../../kernel/verdict.ts';
+import { CAPABILITIES } from '../algorithms/capabilities.ts';
 import { ALIASES } from '../algorithms/catalogue.ts';
 import {
   algorithmName,
@@ -18,6 +22,7 @@ import { type AskedLoad, askedLoad, partitionsNeeded } from './asked-load.ts';
 import { askedNodes, numberedNodes } from './asked-nodes.ts';
 import { clusterOf } from './cluster.ts';
 import { examineCluster } from './examine-cluster.ts';
+import { explicitArguments, ignoredByHashScheme, ignoredByKeyScheme, ignoredByTopic } from './ignored.ts';
 import { copied, lookUpHash, lookUpKeys, lookupsShown } from './lookups.ts';
 import { planByKeys } from './plan-by-keys.ts';
 import type { PartitionReport, PartitionRequest } from './schema.ts';
@@ -29,14 +34,18 @@ type Lookups = PartitionReport['lookups'];
 
 export function answerPartitions(given: PartitionRequest, files: TextFiles): PartitionReport {
   const topic = planTopic(given);
-  if (topic !== undefined) return topic;
+  if (topic !== undefined) return withIgnored(topic, explicitArguments(given), ignoredByTopic(given));
   const request = { ...given, replicas: given.replication_factor ?? given.replicas, ...systemAsAlgorithm(given) };
   const algorithm = algorithmName(request.algorithm);
   const asked = askedNodes(request, algorithm);
   const settings = askedSettings(request, algorithm, asked);
   const keys = askedKeys(request, algorithm, files);
   const load = askedLoad(request, keys);
-  if (request.scheme !== 'hash') return planByKeys(request, load, asked.nodes, settings.partitions);
+  if (request.scheme !== 'hash') {
+    const plan = planByKeys(request, load, asked.nodes, settings.partitions);
+    const unused = ignoredWhen(request.system === undefined, ['system'], 'its placement belongs to scheme hash');
+    return withIgnored(plan, explicitArguments(given), [...unused, ...ignoredByKeyScheme(request, load)]);
+  }
   const placement = placementOf(algorithm, asked.nodes, settings, load);
   const hash = askedHash(request);
   const shown = load.workload === undefined ? 0 : lookupsShown(load.workload);
@@ -49,7 +58,7 @@ export function answerPartitions(given: PartitionRequest, files: TextFiles): Par
   const examined = cluster && examineCluster(request, cluster, keys, load);
   if (lookups.length === 0 && examined === undefined) failWithoutKeys(algorithm);
   const { method, references } = algorithmSource(algorithm);
-  return {
+  const report: PartitionReport = {
     summary: `${algorithm}: ${examined?.summary ?? `${plural(lookups.length, 'lookup')}.`}${firstLookup(lookups)}`,
     ...examined?.report,
     lookups,
@@ -72,6 +81,22 @@ export function answerPartitions(given: PartitionRequest, files: TextFiles): Par
     references: [...references],
     next_steps: [...(examined?.advice ?? [])],
   };
+  const noted = withNotes(report, [
+    ...ignoredWeightsNote(algorithm, asked.nodes),
+    ...(examined === undefined && keys.names.length > shown
+      ? [`Only the first ${shown} of ${keys.names.length} keys were looked up.`]
+      : []),
+  ]);
+  // A system that names the algorithm has had its effect.
+  const explicit = explicitArguments({ ...given, system: request.system });
+  return withIgnored(noted, explicit, ignoredByHashScheme(request, algorithm, load, cluster));
+}
+
+/** Weights still define the fair share that the balance is measured against. */
+function ignoredWeightsNote(algorithm: string, nodes: readonly PlacementNode[]): string[] {
+  const isWeighted = nodes.some(({ weight }) => weight !== nodes[0]?.weight);
+  if (CAPABILITIES[algorithm]?.includes('weights') === true || !isWeighted) return [];
+  return [`${algorithm} ignores node weights when it places keys.`];
 }
 
 /** Their ring is quickly made. */

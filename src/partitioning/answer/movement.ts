@@ -32,7 +32,7 @@ export function findMovement(
   asked: Cluster,
   given: KeyTable,
 ): FoundMovement {
-  const cluster = change.partitions === undefined ? asked : ofPartitions(asked);
+  const cluster = changedCluster(asked, change);
   const { placement } = cluster;
   const nodes = nodesAfter(change, cluster);
   const { table, isReassigned = false } = placement;
@@ -55,6 +55,11 @@ export function findMovement(
       ? 'whole partitions, as few as an even spread needs'
       : `${keys.count} keys placed before and after`,
   };
+}
+
+/** The cluster in which the movement is counted. */
+export function changedCluster(asked: Cluster, change: Change): Cluster {
+  return change.partitions === undefined ? asked : ofPartitions(asked);
 }
 
 /**

@@ -12,6 +12,11 @@ import type { QuorumRequest } from './schema.ts';
 
 const NODES_ASSUMED = 3;
 
+const SCOPES: Readonly<Record<string, string>> = {
+  cassandra:
+    'All nodes are taken as the replicas of one partition: for a larger cluster, give its replication factor as the number of nodes.',
+};
+
 export function modelOfProduct(request: QuorumRequest, name: string): QuorumModel {
   const product = systemNamed(name, 'replication');
   const { failure_tolerance: failures } = request;
@@ -33,6 +38,7 @@ export function modelOfProduct(request: QuorumRequest, name: string): QuorumMode
     formula: `${releaseOf(product)}: ${formula}`,
     toleranceWanted: failures,
     remarks,
+    scope: SCOPES[product.id],
     ...(isLed === true ? { isLed } : {}),
     assumptions: [
       ...(listed === undefined ? [`The number of nodes was not given; ${nodes.length} are assumed.`] : []),

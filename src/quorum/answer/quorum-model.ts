@@ -36,6 +36,8 @@ export interface QuorumModel {
   readonly references: readonly ReferenceId[];
   /** Where a product is meant: what its members and settings bring with them, worst first. */
   readonly remarks?: readonly string[];
+  /** For a product: what the nodes stand for, where that is less than its whole cluster. */
+  readonly scope?: string | undefined;
   /** Whether a leader that has every acknowledged write serves all reads, so that quorums need not meet. */
   readonly isLed?: boolean;
 }

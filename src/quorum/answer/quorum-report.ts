@@ -12,6 +12,7 @@ import { availabilityOf, describeAvailability, describeDurability } from './desc
 import { describeStrategy, goalAssumptions, strategyOf } from './describe-strategy.ts';
 import { describeStructure } from './describe-structure.ts';
 import type { QuorumFindings } from './findings.ts';
+import { withIgnoredArguments } from './ignored.ts';
 import { nextSteps } from './next-steps.ts';
 import { presentState } from './present-state.ts';
 import { gatherQuorumEvidence } from './quorum-evidence.ts';
@@ -44,7 +45,7 @@ export function reportOnQuorums(request: QuorumRequest, budget: Budget, progress
     search: searched?.search,
     now: presentState(model, request, rest),
   };
-  return assemble(request, findings);
+  return withIgnoredArguments(assemble(request, findings), request, model);
 }
 
 /** A search is the longest part where there is one. */

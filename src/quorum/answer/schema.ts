@@ -70,8 +70,12 @@ const durabilityInput = z.strictObject({
   ),
 });
 
-/** `["a", "b"]` are nodes of which nothing but the name is known. */
+/** `["a", "b"]` are nodes of which nothing but the name is known, and `5` is n1 to n5. */
 function namesAsNodes(given: unknown): unknown {
+  if (typeof given === 'number' && Number.isInteger(given) && given >= 1) {
+    // One more than the limit is enough for the schema to refuse it.
+    return Array.from({ length: Math.min(given, NODES_MAX + 1) }, (_, index) => ({ id: `n${index + 1}` }));
+  }
   return Array.isArray(given) ? given.map((node) => (typeof node === 'string' ? { id: node } : node)) : given;
 }
 

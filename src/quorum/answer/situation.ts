@@ -50,7 +50,7 @@ export function situationOf(
   const structure = describeStructure(model, QUORUMS_LISTED, budget);
   const now = presentState(model, request, budget);
   const findings = { model, structure, now };
-  const { remarks = [], assumptions } = model;
+  const { remarks = [], scope, assumptions } = model;
   return {
     sitesSurvived: structure.resilience.zones,
     failuresSurvived: structure.failure_tolerance,
@@ -58,6 +58,6 @@ export function situationOf(
     sentences: [presentSentence(request, findings), siteSentence(request, findings)].filter(
       (sentence) => sentence !== '',
     ),
-    assumptions: [...remarks, ...assumptions],
+    assumptions: [...remarks, ...(scope === undefined ? [] : [scope]), ...assumptions],
   };
 }

@@ -22,6 +22,7 @@ export function summarize(request: QuorumRequest, findings: QuorumFindings): str
     membershipSentence(findings),
     siteSentence(request, findings),
     sizesSentence(findings),
+    findings.model.scope ?? '',
     findings.model.remarks?.[0] ?? '',
     strategySentence(request, findings),
     availabilitySentence(findings),

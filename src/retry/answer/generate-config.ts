@@ -15,6 +15,7 @@ import type { RetryPolicy } from '../policy.ts';
 import { scheduleOf } from '../schedule.ts';
 import { herdChart, loadChart, overloadChart } from './charts.ts';
 import { ASSUMED_TIMEOUT_MS, herds, type Recovery, recoveries, throttledLoads } from './consequences.ts';
+import { unexpressedSettingNotes } from './ignored.ts';
 import {
   guessed,
   hedgingRow,
@@ -34,7 +35,8 @@ import { targetConfigs, targetNames } from './target-configs.ts';
 export function generateRetryConfig(request: RetryRequest): RetryReport {
   const { policy, isIdempotent, latency } = readRequest(request);
   const { failure_rate: failureRate, layers, clients = CLIENTS_ASSUMED, utilization = UTILIZATION_ASSUMED } = request;
-  const configs = targetConfigs(request.targets, policy, { name: request.operation, isIdempotent });
+  const operation = { name: request.operation, isIdempotent };
+  const configs = targetConfigs(request.targets, policy, operation);
   const attempts = configs.length === 0 ? [policy.maxAttempts] : configs.map((config) => config.attempts);
   // The caller can rely on the fewest, and the server has to bear the most.
   const made = { ...policy, maxAttempts: Math.min(...attempts) };
@@ -52,8 +54,9 @@ export function generateRetryConfig(request: RetryRequest): RetryReport {
     { name: 'herd', svg: herdChart(herd, clients) },
     { name: 'overload', svg: overloadChart(recovery, utilization) },
   ];
+  const summary = summaryOf({ policy, configs, success, schedule: scheduleMade, recovery }, request);
   return {
-    summary: summaryOf({ policy, configs, success, schedule: scheduleMade, recovery }, request),
+    summary: [summary, ...unexpressedSettingNotes(configs, policy, operation)].join(' '),
     policy: policyRow(policy),
     warnings: lintPolicy({
       policy: borne,

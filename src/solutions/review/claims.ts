@@ -43,6 +43,10 @@ const NUMBERS: Partial<Record<ClaimKind, readonly ['failures' | 'latency_ms' | '
   moves_keys: ['share', judgeMovement],
 };
 
+export function numberFieldOf(kind: ClaimKind): string | undefined {
+  return NUMBERS[kind]?.[0];
+}
+
 /** The kinds about where nodes stand and what is down. */
 const SITUATIONS: Partial<Record<ClaimKind, (situation: Situation | undefined) => Judgement>> = {
   survives_site_loss: (situation) => {

@@ -10,6 +10,7 @@ import { type Activity, planTransaction } from '../plan.ts';
 import { runFaults } from './fault-report.ts';
 import { readAsked } from './reading/read-asked.ts';
 import type { TransactionReport, TransactionRequest } from './schema.ts';
+import { unusedInputNotes } from './unused-input.ts';
 import { assumptionsOf, evidenceOf, nextStepsOf, referencesOf, summaryOf } from './wording.ts';
 import { writtenDefinitions } from './written-definitions.ts';
 
@@ -23,7 +24,7 @@ export function answerTransaction(request: TransactionRequest): TransactionRepor
   const plan = planTransaction('transaction', pattern, situation.steps);
   const answer = { ...asked, choice, matrix, lint, plan };
   return {
-    summary: summaryOf(answer),
+    summary: [summaryOf(answer), ...unusedInputNotes(asked, plan)].join(' '),
     pattern,
     unmet: [...objections],
     gives_up: givesUp,

@@ -7,7 +7,7 @@ import type { Choice, JudgedPattern } from '../choice/choose-pattern.ts';
 import { decidedPart } from '../decided-part.ts';
 import type { Finding } from '../lint/rule.ts';
 import { soundOrder } from '../lint/sound-order.ts';
-import { type PatternName, titleOf } from '../pattern.ts';
+import { isAtomicCommit, type PatternName, titleOf } from '../pattern.ts';
 import { TIMEOUT_MS_DEFAULT, type TransactionPlan } from '../plan.ts';
 import type { Requirements } from '../requirements.ts';
 import type { Step } from '../step.ts';
@@ -127,7 +127,7 @@ export function assumptionsOf({ concluded, unread, situation, choice, matrix }: 
   const { pattern } = choice.chosen;
   const standIn = STAND_INS[pattern];
   const hasRuns = matrix.length > 0;
-  const isCommit = pattern === '2pc' || pattern === '3pc' || pattern === 'paxos_commit';
+  const isCommit = isAtomicCommit(pattern);
   return [
     ...concluded,
     ...latencyUnjudged(situation.requirements, choice.chosen),

@@ -18,6 +18,7 @@ const UNITS_MS = [1, 1000, 60_000, 3_600_000, 86_400_000];
 export class LooseFields {
   private readonly members: ReadonlyMap<string, { readonly name: string; readonly value: LooseValue }>;
   private readonly asked = new Set<string>();
+  private readonly children: LooseFields[] = [];
   private readonly path: string;
 
   constructor(object: Readonly<Record<string, LooseValue>>, path: string) {
@@ -27,9 +28,23 @@ export class LooseFields {
 
   /** The first one that is present; null counts as absent. `names` are words in lower case. */
   value(names: readonly string[]): LooseValue | undefined {
+    const valueNamed = (name: string): LooseValue | undefined => this.members.get(name)?.value ?? undefined;
+    const value = names.map(valueNamed).find((each) => each !== undefined);
+    // A second name with another value stays unread, since the first one overrides it.
+    this.skip(names.filter((name) => (valueNamed(name) ?? value) === value));
+    return value;
+  }
+
+  /** Marks members as read that carry no meaning, such as comments. */
+  skip(names: readonly string[]): void {
     for (const name of names) this.asked.add(name);
-    const name = names.find((each) => (this.members.get(each)?.value ?? null) !== null);
-    return name === undefined ? undefined : (this.members.get(name)?.value ?? undefined);
+  }
+
+  /** The fields of the object under one of these names; its unread members count as unread here. */
+  nested(names: readonly string[], object: LooseRecord): LooseFields {
+    const child = new LooseFields(object, `${this.path}.${this.nameOf(names, object)}`);
+    this.children.push(child);
+    return child;
   }
 
   text(names: readonly string[]): string | undefined {
@@ -71,17 +86,24 @@ export class LooseFields {
 
   /** Paths of members that were never looked up. */
   unread(): string[] {
-    return [...this.members].flatMap(([words, { name }]) => (this.asked.has(words) ? [] : [`${this.path}.${name}`]));
+    const own = [...this.members].flatMap(([words, { name }]) =>
+      this.asked.has(words) ? [] : [`${this.path}.${name}`],
+    );
+    return [...own, ...this.children.flatMap((child) => child.unread())];
   }
 
   fail(names: readonly string[], value: LooseValue, expected: string): never {
-    const member = names.map((each) => this.members.get(each)).find((each) => each?.value === value);
     return fail('input/invalid', {
       message: 'unknown value',
-      path: `${this.path}.${member?.name ?? names[0]}`,
+      path: `${this.path}.${this.nameOf(names, value)}`,
       received: renderReceived(value),
       expected,
       nextStep: 'Correct it, or leave it out.',
     });
+  }
+
+  /** The caller's spelling of the member that has this value. */
+  private nameOf(names: readonly string[], value: LooseValue): string | undefined {
+    return names.map((each) => this.members.get(each)).find((each) => each?.value === value)?.name ?? names[0];
   }
 }

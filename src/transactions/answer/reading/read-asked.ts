@@ -17,6 +17,8 @@ export interface Asked {
   /** What was inferred, as sentences. */
   readonly concluded: readonly string[];
   readonly unread: readonly string[];
+  /** The names of listed participants that no step uses. */
+  readonly idleParticipants: readonly string[];
 }
 
 export function readAsked(request: TransactionRequest): Asked {
@@ -42,6 +44,7 @@ export function readAsked(request: TransactionRequest): Asked {
         : []),
     ],
     unread: [...listed.unread, ...wishes.unread, ...unread],
+    idleParticipants: names.filter((name) => participants.every((each) => each.name !== name)),
   };
 }
 

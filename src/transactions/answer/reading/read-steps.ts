@@ -63,7 +63,7 @@ function readStep(fields: LooseFields, index: number, place: string | undefined)
   ]);
   const idempotent = fields.value(IDEMPOTENT);
   const isKey = typeof idempotent === 'string' && !['true', 'false', 'yes', 'no', 'none'].includes(idempotent);
-  fields.value(MEANINGLESS);
+  fields.skip(MEANINGLESS);
   return {
     name,
     action,
@@ -88,7 +88,7 @@ function readStep(fields: LooseFields, index: number, place: string | undefined)
 function readPlace(fields: LooseFields): string | undefined {
   const value = fields.value(PARTICIPANT);
   if (typeof value !== 'object' || Array.isArray(value)) return fields.text(PARTICIPANT);
-  const own = new LooseFields(value as LooseRecord, 'participant');
+  const own = fields.nested(PARTICIPANT, value as LooseRecord);
   const [name, system] = [own.text(NAMES), own.text(TECHNOLOGY)];
   return name !== undefined && system !== undefined ? `${name} (${system})` : (name ?? system);
 }
@@ -107,7 +107,8 @@ function readAction(
   if (value === true) return { name: standard, ...defined({ isIdempotent }) };
   if (typeof value === 'string') return { name: value, ...defined({ isIdempotent }) };
   if (typeof value === 'number' || Array.isArray(value)) return fields.fail(names, value, 'the name of an action');
-  const own = new LooseFields(value as LooseRecord, names[0] ?? '');
+  const own = fields.nested(names, value as LooseRecord);
+  own.skip(MEANINGLESS);
   const name = own.text([...NAMES, ...ACTIONS]) ?? standard;
   return { name, ...defined({ isIdempotent: own.flag(IDEMPOTENT) ?? isIdempotent }) };
 }
@@ -130,11 +131,13 @@ function isOutside(fields: LooseFields, text: string, compensation: Action | und
   return TO_PEOPLE.test(words) || (LEAVES.test(words) && compensation === undefined);
 }
 
+const RETRY = ['retry', 'retry policy'];
+
 /** `retries` do not count the first attempt; `retry` may be their number, or an object that contains it. */
 function readAttempts(fields: LooseFields): number | undefined {
-  const retry = fields.value(['retry', 'retry policy']);
+  const retry = fields.value(RETRY);
   const isObject = typeof retry === 'object' && !Array.isArray(retry);
-  const own = isObject ? new LooseFields(retry as LooseRecord, 'retry') : fields;
+  const own = isObject ? fields.nested(RETRY, retry as LooseRecord) : fields;
   const attempts = own.number(['max attempts', 'attempts', 'maximum attempts']);
   const retries = own.number(isObject ? ['retries', 'max retries'] : ['retries', 'max retries', 'retry']);
   return attempts ?? (retries === undefined ? undefined : retries + 1);

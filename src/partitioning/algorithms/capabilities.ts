@@ -1,0 +1,32 @@
+/** The inputs that each placement algorithm reads; `capabilities.test.ts` checks them against the algorithms. */
+import type { PlacementSettings } from '../placement.ts';
+
+/** A setting, or the weights of the nodes. */
+export type Capability = Exclude<keyof PlacementSettings, 'hashesDefaultPort' | 'formerNodes'> | 'weights';
+
+export const CAPABILITIES: Readonly<Record<string, readonly Capability[]>> = {
+  consistent_hash: ['weights', 'virtualNodes'],
+  bounded_loads: ['weights', 'virtualNodes', 'loadSlack'],
+  multi_probe: ['probes'],
+  rendezvous: ['weights'],
+  anchor_hash: ['capacity'],
+  jump_consistent_hash: ['partitions', 'hash'],
+  jump_of_string: ['partitions', 'hash'],
+  modulo: ['hash'],
+  redis_cluster_slot: [],
+  kafka_murmur2_partition: ['partitions'],
+  librdkafka_consistent_crc32: ['partitions'],
+  cassandra_murmur3_token: [],
+  cassandra_random_partitioner_md5: [],
+  ketama_libmemcached_weighted: ['weights'],
+  ketama_spymemcached: ['weights'],
+  spymemcached: ['weights'],
+  ketama_python_weighted_1_to_5: ['weights'],
+  ketama_pylibmc: ['weights'],
+  libmemcached_consistent: ['weights', 'hash'],
+  libhashkit: ['hash'],
+  envoy_ring_hash_points: ['weights', 'hash', 'virtualNodes', 'ringSize', 'ringSizeMax'],
+  envoy_maglev_table: ['weights', 'tableSize'],
+  maglev_population: ['preferences', 'tableSize'],
+  elasticsearch_murmur3_routing: ['partitions', 'routingShards'],
+};
