@@ -35,4 +35,8 @@
     because: disks and the slowest round trips are assumed, so the figures have two digits.
   - change: 'tune_timeouts *.false_election_rate: was 2.4202e-94, is 0'
     because: such a rate is that of the network alone, and says nothing of disks and pauses, which do make leaders change.
-c8bd43fd: []
+c8bd43fd:
+  - change: 'commands quorate maelstrom test.--latency-dist: left out, it was "constant", and is not set'
+    because: the tool now supplies the same default, so that it can tell when the user's own value has no effect.
+  - change: 'commands quorate maelstrom test.--topology: left out, it was "grid", and is not set'
+    because: the tool now supplies the same default, so that it can tell when the user's own value has no effect.
