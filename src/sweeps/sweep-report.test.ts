@@ -18,7 +18,12 @@ const EXHAUSTIVE: JobOutcome = {
 const SAMPLED: JobOutcome = { ...EXHAUSTIVE, basis: 'sampled', exercised: { states: 5, walks: 2 } };
 const UNKNOWN: JobOutcome = { ...SAMPLED, verdict: 'unknown', summary: 'No node crashed: allow a crash.' };
 const VIOLATED: JobOutcome = { ...EXHAUSTIVE, verdict: 'violated', summary: 'Two leaders.' };
-const FAILED = failedOutcome({ code: 'input/invalid', message: 'too many nodes', nextStep: 'Use fewer.' });
+const FAILED = failedOutcome({
+  code: 'input/invalid',
+  message: 'too many nodes',
+  path: 'nodes',
+  nextStep: 'Use fewer.',
+});
 
 const reportOn = (...outcomes: JobOutcome[]) => reportOnSweep(SWEEP, new Map(outcomes.entries()));
 
@@ -34,7 +39,7 @@ test('a sweep that holds has the weakest basis and the summed counts, and says w
 test.each<[JobOutcome[], string]>([
   [[], '2 of 2 jobs have not run: run the same command again'],
   [[EXHAUSTIVE], '1 of 2 jobs have not run'],
-  [[EXHAUSTIVE, FAILED], '1 of 2 jobs failed, the first (nodes=5) with "too many nodes": use fewer.'],
+  [[EXHAUSTIVE, FAILED], '1 of 2 jobs failed, the first (nodes=5) with "too many nodes" at nodes: use fewer.'],
   [[EXHAUSTIVE, UNKNOWN], '1 of 2 jobs ended with the verdict unknown'],
 ])('an unmet requirement gives unknown, and comes first in the summary (%#)', (outcomes, start) => {
   const { verdict, summary } = reportOn(...outcomes);

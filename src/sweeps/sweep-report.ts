@@ -120,7 +120,7 @@ function verdictOf({ tool, jobs }: Sweep, done: readonly FinishedJob[]): Verdict
 function requirementsOf(jobs: number, done: readonly FinishedJob[]): [Requirement, ...Requirement[]] {
   const { failed = 0, unknown = 0 } = tally(done);
   const firstFailed = firstWith('failed', done);
-  const { message = '', next_step: nextStep = 'correct the arguments' } = firstFailed?.outcome.failure ?? {};
+  const { message = '', path, next_step: nextStep = 'correct the arguments' } = firstFailed?.outcome.failure ?? {};
   return [
     {
       isMet: done.length === jobs,
@@ -129,7 +129,7 @@ function requirementsOf(jobs: number, done: readonly FinishedJob[]): [Requiremen
     },
     {
       isMet: failed === 0,
-      missing: `${failed} of ${jobs} jobs failed, the first${labelOf(firstFailed)} with "${message}"`,
+      missing: `${failed} of ${jobs} jobs failed, the first${labelOf(firstFailed)} with "${message}"${path === undefined ? '' : ` at ${path}`}`,
       remedy: nextStep.replace(/^[A-Z](?=[a-z])/, (letter) => letter.toLowerCase()).replace(/\.$/, ''),
     },
     {
