@@ -72,6 +72,12 @@ describe('quorate sweep', () => {
     expect([json.exitCode, text.exitCode]).toEqual([exitCode, exitCode]);
   });
 
+  test('does not hold for a known bug that the bounds cannot trigger', async () => {
+    const args = ['check_model', 'protocol=raft', 'variant=forgets-vote', 'bounds.max_term=1', '-e', 'nodes=2,3'];
+    const { out, exitCode } = await runQuorate(['sweep', ...args, '--json']);
+    expect([JSON.parse(out).verdicts, exitCode]).toEqual([{ unknown: 1, violated: 1 }, 1]);
+  });
+
   test('joins the values of a field that is named twice', async () => {
     const { out } = await runQuorate(['sweep', 'analyze_quorum', '-e', 'node_count=3', '-e', 'node_count=5', '--json']);
     expect(JSON.parse(out).rows).toMatchObject([{ arguments: { node_count: 3 } }, { arguments: { node_count: 5 } }]);

@@ -16,7 +16,7 @@ const PROGRAM = join(ROOT, 'dist/quorate.mjs');
 const WORKERS = 2;
 /** Of short runs, so that a million takes minutes and not hours. */
 const SEEDS = 1_000_000;
-const RUN = ['run_simulation', 'protocol=raft', 'nodes=3', 'duration_ms=400', 'settle_ms=0', 'workload.clients=0'];
+const RUN = ['run_simulation', 'protocol=raft', 'nodes=3', 'duration_ms=400', 'settle_ms=0', 'workload.clients=1'];
 const SWEEP_MS_MAX = 3_600_000;
 /** Keeps what it was told over a restart. */
 const DURABLE = ['--appendonly', 'yes'];
