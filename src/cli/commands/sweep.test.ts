@@ -132,7 +132,7 @@ describe('quorate sweep', () => {
     [['run_simulation', '--seeds', '5', '-e', 'seed=1,2'], 'overwritten by --seeds'],
     [['run_simulation', '-e', 'settings.pre_vote=true', '-e', 'settings={}'], 'overwritten by --each settings'],
     [['analyze_quorum', '--queue', ''], 'not the address of a queue'],
-    [['analyze_quorum', '--files', 'no-such-folder'], 'not a folder'],
+    [['analyze_quorum', '--files', 'no-such-folder'], '(at --files)'],
     [['analyze_quorum', '--seeds', '5'], 'takes no seeds'],
     [['analyze_quorum', '-e', 'node_count'], 'which values to try'],
     [['analyze_quorum', '--queue', 'redis://127.0.0.1:1'], 'no queue answers there'],
