@@ -66,7 +66,7 @@ function withoutLayout(text: string): string {
 }
 
 describe('examples in the manual', () => {
-  const examples = ['README.md', 'docs/command-line.md'].flatMap((path) => examplesOf(read(path)));
+  const examples = ['README.md', 'docs/command-line.md', 'docs/verdicts.md'].flatMap((path) => examplesOf(read(path)));
 
   test('there are some', () => {
     expect(examples.length).toBeGreaterThan(1);
