@@ -10,11 +10,12 @@ import { describe, expect, test } from 'vitest';
 import * as z from 'zod';
 import { fail } from '../kernel/failure.ts';
 import { invariant } from '../kernel/invariant.ts';
+import { holdsIfExercised, unknown, violated } from '../kernel/verdict.ts';
 import { defineTool, READ_ONLY } from '../registry/define-tool.ts';
 import { createRegistry } from '../registry/tool-registry.ts';
 import { createInProcessExecutor } from '../runs/in-process-executor.ts';
 import { createMemoryRunStore } from '../runs/memory-run-store.ts';
-import { closingFields, summaryField, verdictSchema } from '../schemas/answer.ts';
+import { basisFields, closingFields, summaryField, verdictSchema } from '../schemas/answer.ts';
 import { problemFields } from '../schemas/problem.ts';
 import { runCommandLine } from './command-line.ts';
 import type { ServeOptions } from './commands/serve-options.ts';
@@ -63,6 +64,7 @@ const showVotes = defineTool({
   output: z.object({
     summary: summaryField,
     verdict: verdictSchema.describe('The verdict.'),
+    ...basisFields,
     quorum_size: z.int().describe('Nodes in a quorum.'),
     availability: z.number().describe('Availability.'),
     feasible: z.boolean().describe('Whether.'),
@@ -97,10 +99,12 @@ const showVotes = defineTool({
     if (nodes === 13) fail('quorum/infeasible', { message: 'not with 13 nodes', nextStep: 'Take 5.' });
     if (nodes === 14) fail('time/exceeded', { message: 'not in time', nextStep: 'Take 5.' });
     progress(1, 2, 'halfway');
+    const summary = `A majority of ${nodes} nodes is ${Math.floor(nodes / 2) + 1}; any two majorities share a node, so a read sees the latest write.`;
+    const evidence = { summary, basis: 'proof', exercised: { nodes } } as const;
+    const holds = holdsIfExercised({ ...evidence, requires: [{ isMet: true, missing: '', remedy: '' }] });
     return {
       ...common,
-      summary: `A majority of ${nodes} nodes is ${Math.floor(nodes / 2) + 1}; any two majorities share a node, so a read sees the latest write.`,
-      verdict,
+      ...{ holds, violated: violated(evidence), unknown: unknown(evidence) }[verdict],
       quorum_size: Math.floor(nodes / 2) + 1,
       availability: 0.99999850001234,
       feasible: true,

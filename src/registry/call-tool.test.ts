@@ -426,3 +426,25 @@ describe('the registry', () => {
     expect(() => createRegistry([sumTool, sumTool])).toThrow('tool names are unique');
   });
 });
+
+describe('a verdict without evidence is an internal error', () => {
+  const answering = (answer: object): AnyTool => ({
+    ...sumTool,
+    output: z.looseObject({}),
+    run: () => ({ summary: 'Fine.', ...answer }),
+  });
+
+  test.each([
+    { verdict: 'violated' },
+    { verdict: 'holds', basis: 'proof' },
+    { verdict: 'holds', basis: 'proof', exercised: { states: 0 } },
+  ])('%j', async (answer) => {
+    const outcome = await call({ numbers: [1], mode: 'plain' }, answering(answer));
+    expect(outcome).toMatchObject({ ok: false, failure: { code: 'internal/invariant' } });
+  });
+
+  test('with evidence it is passed on', async () => {
+    const answer = { verdict: 'holds', basis: 'proof', exercised: { states: 1 } };
+    expect(await call({ numbers: [1], mode: 'plain' }, answering(answer))).toMatchObject({ ok: true, value: answer });
+  });
+});

@@ -6,7 +6,8 @@
 import { fingerprint } from '../kernel/canonical-json.ts';
 import { type Failure, FailureError, type Result, renderFailure } from '../kernel/failure.ts';
 import { describeIgnored } from '../kernel/ignored-arguments.ts';
-import { withNotes } from '../kernel/verdict.ts';
+import { invariant } from '../kernel/invariant.ts';
+import { type Exercised, isAnythingExercised, withNotes } from '../kernel/verdict.ts';
 import { boundAnswer } from './bound-answer.ts';
 import { briefAnswer, isBrief } from './brief-answer.ts';
 import { reproduceCommand } from './call-command.ts';
@@ -32,6 +33,7 @@ export async function callTool(
     // The input as sent, without defaults, gives a shorter command with the same meaning.
     const reproduce = reproduceCommand(tool.name, args);
     const output = tool.output.parse({ ...(await runWithPage(tool, input, context)), reproduce }) as ToolAnswer;
+    assertEvidence(output);
     const shaped = isBrief(args, context.showPage !== undefined) ? briefAnswer(tool, input, output) : output;
     const ignored = describeIgnored(args, (isGiven) => tool.ignored?.(input, isGiven) ?? []);
     const answer = withNotes({ ...shaped, summary: String(shaped.summary) }, ignored);
@@ -40,6 +42,13 @@ export async function callTool(
     if (error instanceof FailureError) return { ok: false, failure: error.failure };
     return { ok: false, failure: internalFailure(tool, args, seed, error) };
   }
+}
+
+/** The type of `run` demands the same, but a cast or a result from another thread can bypass it. */
+function assertEvidence({ verdict, basis, exercised }: ToolAnswer): void {
+  if (verdict === undefined) return;
+  invariant(basis !== undefined, 'a verdict has a basis');
+  invariant(verdict !== 'holds' || isAnythingExercised((exercised ?? {}) as Exercised), 'holds exercised something');
 }
 
 /** The text of an answer or a failure, as a host without structured content shows it. */

@@ -12,6 +12,7 @@ import type { FailureCode } from '../kernel/failure.ts';
 import type { IgnoredArgument, IsGiven } from '../kernel/ignored-arguments.ts';
 import type { Programs } from '../kernel/programs.ts';
 import type { Seed } from '../kernel/units.ts';
+import type { WithOptionalVerdict } from '../kernel/verdict.ts';
 import type { DrawnField } from './person-page.ts';
 
 /** Stores results that are too large for an answer. */
@@ -146,7 +147,10 @@ export interface ToolDefinition<Input extends z.ZodObject = z.ZodObject, Output 
 }
 
 /** The tool's own answer; the command that repeats the call is added later. */
-export type AnswerBody<Output extends z.ZodObject> = Omit<z.input<Output>, 'reproduce'>;
+export type AnswerBody<Output extends z.ZodObject> = WithKernelVerdict<Omit<z.input<Output>, 'reproduce'>>;
+
+/** An answer can only get its `verdict` from `src/kernel/verdict.ts`. */
+type WithKernelVerdict<Body> = 'verdict' extends keyof Body ? WithOptionalVerdict<Body> : Body;
 
 /**
  * For tools that only compute from their arguments, or read stored results of such computations: they change nothing
