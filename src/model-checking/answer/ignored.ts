@@ -19,7 +19,7 @@ export function ignoredByCheck(input: ModelCheckToolRequest, isGiven: IsGiven): 
   return [
     ...ignoredIf(input.model !== undefined, CLUSTER_ARGUMENTS, 'a reference model is bounded by its config'),
     ...ignoredIf((input.sweep?.length ?? 0) > 0, ['include'], 'a sweep draws no page'),
-    ...ignoredIf(input.search !== 'random_walk', ['walks', 'seed'], 'only search=random_walk is random'),
+    ...ignoredIf(input.search !== 'random_walk', ['walks'], 'only search=random_walk is random'),
     ...(['bounds.max_term', 'fairness', 'symmetry'].some(isGiven) ? ignoredBySubject(input) : []),
   ];
 }
