@@ -76,6 +76,14 @@ describe('check_specification', () => {
     expect(answer).toMatchObject({ verdict: 'unknown', errors: [{ message: expect.stringContaining('TypeOK') }] });
   });
 
+  test.each([
+    ['Assert(x < 1, "too large.")', '', /^An assertion fails in step 2: too large\. Until then/],
+    ['TRUE', 'POSTCONDITION Post', /^The postcondition Post cannot be evaluated: Head of the empty sequence\. There/],
+  ])('says where %s fails with "%s"', async (guard, more, summary) => {
+    const specification = `EXTENDS Naturals, Sequences, TLC\nVARIABLE x\nInit == x = 0\nNext == ${guard} /\\ x' = 1\nPost == Head(<<>>)`;
+    expect((await check({ specification, config: `INIT Init NEXT Next ${more}` })).summary).toMatch(summary);
+  });
+
   test('a space without end is unknown, and says what grows', async () => {
     const endless = { specification: "EXTENDS Naturals\nVARIABLE x\nInit == x = 0\nNext == x' = x + 1" };
     const answer = await check({ ...endless, max_states: 1000 });

@@ -159,6 +159,15 @@ describe('a breach', () => {
     expect([verdict, finding?.kind, finding?.trace.length]).toEqual(['violated', 'deadlock', 3]);
   });
 
+  // TLC reports these depths for the same modules.
+  it.each([
+    ["(x = 0 /\\ x' \\in {1, 2}) \\/ (x = 1 /\\ x' = 3)", 3],
+    ["(x = 0 /\\ x' \\in {1, 2}) \\/ (x = 2 /\\ x' = 3)", 2],
+  ])('at a deadlock has the depth of the deepest state found: %s', (next, depth) => {
+    const { finding, counts } = check(specificationOf(moduleOf('Init == x = 0', `Next == ${next}`)));
+    expect([finding?.kind, counts.depth]).toEqual(['deadlock', depth]);
+  });
+
   it('is an expression without a value, with its place, value and state', () => {
     const { verdict, finding } = check(specificationOf(moduleOf('Init == x = 0', 'Next == x\' = x + Head(<<"a">>)')));
     expect([verdict, finding?.kind, finding?.text]).toEqual([
