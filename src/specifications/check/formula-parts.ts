@@ -4,7 +4,7 @@
  */
 import { bindElement } from '../compile/binders.ts';
 import { expressionValue } from '../compile/expression-value.ts';
-import type { Machine, Names, Scope } from '../compile/machine.ts';
+import { lookUp, type Machine, type Names, type Scope } from '../compile/machine.ts';
 import { meaningOf, withDefinitions } from '../compile/references.ts';
 import type { Specification } from '../names/specification.ts';
 import { nameOf } from '../syntax/parse-expression.ts';
@@ -24,7 +24,7 @@ export function conjunctsOf(machine: Machine, part: Part, scope: Scope): readonl
   const { expression } = opened;
   if (expression.kind === 'and')
     return expression.items.flatMap((item) => conjunctsOf(machine, { ...opened, expression: item }, scope));
-  if (expression.kind === 'quantified' && expression.quantifier === '\\A' && isTemporal(expression.body))
+  if (expression.kind === 'quantified' && expression.quantifier === '\\A' && isTemporal(expression.body, opened.names))
     return instancesOf(machine, opened, expression, scope).flatMap((each) => conjunctsOf(machine, each, scope));
   return [opened];
 }
@@ -32,7 +32,7 @@ export function conjunctsOf(machine: Machine, part: Part, scope: Scope): readonl
 /** What a name stands for, where that is more than a predicate of a state. */
 export function open(machine: Machine, part: Part, scope: Scope): Part {
   const { expression, names } = part;
-  if (!isTemporal(expression)) return part;
+  if (!isTemporal(expression, names)) return part;
   const inner =
     expression.kind === 'let'
       ? within(part, { expression: expression.body, ...withDefinitions(machine, expression, { ...scope, names }) })
@@ -89,32 +89,40 @@ export function instancesOf(
 }
 
 /** Whether a formula speaks of more than one state or step. */
-export function isTemporal(expression: Expression): boolean {
+export function isTemporal(expression: Expression, names: Names | undefined): boolean {
+  const isPartTemporal = (part: Expression): boolean => isTemporal(part, names);
   switch (expression.kind) {
     case 'fairness':
       return true;
     case 'unary':
       return (
-        ['[]', '<>'].includes(expression.operator) || (expression.operator === '~' && isTemporal(expression.operand))
+        ['[]', '<>'].includes(expression.operator) ||
+        (expression.operator === '~' && isPartTemporal(expression.operand))
       );
     case 'binary':
       return (
-        ['~>', '-+->'].includes(expression.operator) || isTemporal(expression.left) || isTemporal(expression.right)
+        ['~>', '-+->'].includes(expression.operator) ||
+        isPartTemporal(expression.left) ||
+        isPartTemporal(expression.right)
       );
     case 'and':
     case 'or':
-      return expression.items.some(isTemporal);
+      return expression.items.some(isPartTemporal);
     case 'quantified':
     case 'let':
-      return isTemporal(expression.body);
+      return isPartTemporal(expression.body);
     case 'if':
-      return isTemporal(expression.whenTrue) || isTemporal(expression.whenFalse);
-    case 'name':
+      return isPartTemporal(expression.whenTrue) || isPartTemporal(expression.whenFalse);
+    case 'name': {
+      const { to } = expression;
+      if (expression.arguments.some(isPartTemporal)) return true;
+      if (to?.kind === 'definition' && to.level === 'temporal') return true;
+      // A parameter is temporal only if its argument is.
+      const binding = to === undefined ? undefined : lookUp(names, to);
       return (
-        (expression.to?.kind === 'definition' && expression.to.level === 'temporal') ||
-        (expression.to?.kind === 'parameter' && expression.arguments.length === 0) ||
-        expression.arguments.some(isTemporal)
+        (binding?.kind === 'expression' || binding?.kind === 'lazy') && isTemporal(binding.expression, binding.names)
       );
+    }
     default:
       return false;
   }
@@ -155,7 +163,7 @@ export function behaviorOf(
   let next: Part | undefined;
   for (const part of parts) {
     const { expression } = part;
-    if (!isTemporal(expression)) init.push(part);
+    if (!isTemporal(expression, part.names)) init.push(part);
     else if (expression.kind === 'unary' && expression.operator === '[]' && expression.operand.kind === 'step') {
       if (next !== undefined) throw new ValueError('a specification has one next-state relation', expression.at);
       next = { ...part, expression: expression.operand.action };

@@ -58,9 +58,9 @@ export function propertiesOf(
     for (const part of conjunctsOf(machine, partOf(definition), made)) {
       const { expression } = part;
       const inner = expression.kind === 'unary' && expression.operator === '[]' ? expression.operand : undefined;
-      if (!isTemporal(expression)) found.initial.push(judged(definition, part, made));
+      if (!isTemporal(expression, part.names)) found.initial.push(judged(definition, part, made));
       else if (inner?.kind === 'step') found.steps.push(judged(definition, { ...part, expression: inner }, step));
-      else if (inner !== undefined && !isTemporal(inner))
+      else if (inner !== undefined && !isTemporal(inner, part.names))
         found.invariants.push(judged(definition, { ...part, expression: inner }, made));
       else found.temporal.push({ name, part });
     }

@@ -34,7 +34,7 @@ export class FormulaReader {
   read(part: Part, isTrue: boolean): Formula {
     const opened = open(this.machine, part, this.step);
     const { expression } = opened;
-    if (!isTemporal(expression)) return { kind: 'literal', atom: this.atom(opened), isTrue };
+    if (!isTemporal(expression, opened.names)) return { kind: 'literal', atom: this.atom(opened), isTrue };
     const inner = (each: Expression, holds = isTrue): Formula => this.read({ ...opened, expression: each }, holds);
     switch (expression.kind) {
       case 'and':

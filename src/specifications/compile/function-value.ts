@@ -112,8 +112,14 @@ export interface DefinedFunction {
 /** The definition f[x \in S] == e that a name leads to. */
 export function definedFunction(expression: Expression, scope: Scope): DefinedFunction | undefined {
   let [each, names] = [expression, scope.names];
-  while (each.kind === 'name' && each.arguments.length === 0) {
+  while (each.kind === 'name') {
     const { to }: Name = each;
+    const [argument]: Name['arguments'] = each.arguments;
+    if (argument !== undefined) {
+      if (to?.kind !== 'instance-variable' || scope.open?.abstract?.has(to) === true) return undefined;
+      each = argument;
+      continue;
+    }
     const binding = to === undefined ? undefined : lookUp(names, to);
     if (to?.kind === 'definition' && to.body.kind === 'function')
       return { definition: to, names: binding === undefined || binding.kind === 'slot' ? undefined : binding.names };
