@@ -86,10 +86,10 @@ export interface OpenState {
   /** An initial state, which has no state before it. */
   readonly isInitial?: true;
   /**
-   * Under ENABLED: slots of what an instance puts in the place of a variable. Whether an abstract action can be taken is
-   * asked of the abstract state: x' = 1 gives a value to the expression that stands for x.
+   * Under an ENABLED that came through instances: the slots of their variables, which follow those of the
+   * specification's variables and have bits in `assigned` too.
    */
-  readonly abstract?: ReadonlyMap<Declaration | Place, number>;
+  readonly abstract?: ReadonlyMap<Declaration, number>;
 }
 
 export interface Scope {

@@ -8,8 +8,16 @@ import { KIND, type ValueStore } from './value-store.ts';
 
 export function renderJson(store: ValueStore, value: number): string {
   if (store.isInteger(value)) return String(store.integerOf(value));
-  const all = (text: (index: number) => string): string =>
-    Array.from({ length: store.sizeOf(value) }, (_, index) => text(index)).join(',');
+  const all = (text: (index: number) => string): string => {
+    const parts: string[] = [];
+    for (let index = 0, length = 0; index < store.sizeOf(value); index++) {
+      const part = text(index);
+      parts.push(part);
+      length += part.length;
+      store.reserveText(length);
+    }
+    return parts.join(',');
+  };
   switch (store.kindOf(value)) {
     case KIND.boolean:
       return String(value === store.TRUE);

@@ -157,9 +157,14 @@ export class ValueStore {
     return this.names.length - 1;
   }
 
+  /** Call before building a string: shared values can have a text that is exponentially longer than they are. */
+  reserveText(length: number): void {
+    this.meter.reserve(BYTES_PER_CHARACTER * length);
+  }
+
   string(text: string): number {
     // A concatenation takes no memory until it is looked up, which flattens it.
-    this.meter.reserve(BYTES_PER_CHARACTER * text.length);
+    this.reserveText(text.length);
     this.meter.spend(text.length);
     return this.single(KIND.string, this.nameNumber(text));
   }
