@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { briefRecovery } from '../src/recovery/answer/brief-recovery.ts';
 import type { RecoveryReport } from '../src/recovery/answer/schema.ts';
 import { SCENARIOS } from '../src/recovery/scenarios.ts';
 import { systemsWith } from '../src/systems/catalogue.ts';
@@ -151,4 +152,80 @@ test('no name reaches a command in which a shell would read more than a name', a
 test('no name is taken for an option', async () => {
   const topology = { nodes: ['n1', '--force', 'n3'], affected: ['n1'] };
   expect((await refusalOf({ system: 'etcd', scenario: 'member-lost', topology })).path).toBe('topology.nodes[1].name');
+});
+
+test('a brief answer keeps every instruction, precondition and warning', async () => {
+  for (const system of systemsWith('recovery')) {
+    for (const scenario of ['quorum-lost', 'member-lost', 'shards-unavailable']) {
+      const answer = await answerTo({ system: system.id, scenario });
+      const { preconditions, never, data_loss: loss, steps } = answer;
+      const expected = steps.map(({ danger, ...step }) => (danger.startsWith('none') ? step : { ...step, danger }));
+      expect(briefRecovery(answer)).toMatchObject({ preconditions, never, data_loss: loss, steps: expected });
+    }
+  }
+});
+
+/** `npm run e2e -- recovery` executes these runbooks; this test keeps their order. */
+test.each([
+  ['redis-cluster', 'quorum-lost', /repl-offset/, /CLUSTER FAILOVER TAKEOVER/],
+  ['redis-cluster', 'member-lost', /repl-offset/, /CLUSTER FAILOVER FORCE/],
+  ['redis-cluster', 'shards-unavailable', /repl-offset/, /CLUSTER FAILOVER FORCE/],
+  ['patroni', 'no leader', /pg_waldump/, /failover .*--force/],
+  ['patroni', 'member-lost', /pg_waldump/, /failover .*--force/],
+  ['patroni', 'all-down', /pg_waldump/, /failover .*--force/],
+])(
+  '%s, %s: compare, back up, start, wait, and only then force a failover',
+  async (system, scenario, compare, force) => {
+    const { steps } = await answerTo({ system, scenario, topology: { nodes: THREE, affected: ['n1'] } });
+    const firstWith = (pattern: RegExp): number => steps.findIndex(({ command }) => pattern.test(command));
+    const wait = steps.findIndex(({ verify }) => verify.wait_seconds === 600);
+    const forced = steps.findLastIndex(({ command }) => force.test(command));
+    const order = [firstWith(compare), firstWith(/tar .* -cf /), firstWith(/systemctl start/), wait, forced];
+    expect(order).not.toContain(-1);
+    expect(order).toEqual(order.toSorted((a, b) => a - b));
+    expect(steps[forced]?.danger).toMatch(/is lost/);
+  },
+);
+
+test('a general runbook warns against starting a stale master', async () => {
+  const { never } = await answerTo({ system: 'redis-cluster', scenario: 'disk-full' });
+  expect(never[0]).toMatch(/Do not start a master that is down/);
+});
+
+const FIVE = ['n1', 'n2', 'n3', 'n4', 'n5'];
+
+test.each([
+  [{ topology: { nodes: FIVE, affected: ['n3', 'n5'] } }, /recover only n3; .* again for n5/],
+  [{ topology: { nodes: THREE, affected: ['n3'], leader: 'n3' } }, /topology.leader had no effect: n3 is affected/],
+  [{ system: 'patroni', version: '4.0' }, /do not depend on version/],
+  [
+    { system: 'patroni', topology: { nodes: THREE, affected: ['n3'], replacement: { name: 'n4' } } },
+    /on topology.replacement/,
+  ],
+  [
+    { system: 'patroni', topology: { nodes: THREE, affected: ['n3'], settings: { port: 5433 } } },
+    /on topology.settings.port/,
+  ],
+  [
+    { system: 'patroni', topology: { nodes: [{ name: 'n1', port: 5433 }, 'n2'], affected: ['n2'] } },
+    /on the port of the nodes/,
+  ],
+  [
+    {
+      system: 'redis-cluster',
+      scenario: 'addresses-changed',
+      topology: { nodes: THREE, affected: ['n1'], leader: 'n2' },
+    },
+    /on topology.affected/,
+  ],
+  [{ topology: { nodes: ['n1', { name: 'n2', status: 'syncing' }, 'n3'], affected: ['n3'] } }, /the status of n2/],
+])('the summary names what %j leaves without effect', async (change, note) => {
+  expect((await answerTo({ system: 'etcd', scenario: 'member-lost', ...change })).summary).toMatch(note);
+});
+
+test('arguments that shape the commands get no note, even with their default values', async () => {
+  const nodes = [{ name: 'n1', host: '10.0.0.1', role: 'follower' }, 'n2', 'n3'];
+  const topology = { nodes, affected: ['n3'], leader: 'n2', replacement: { name: 'n4' }, settings: { port: 2379 } };
+  const { summary } = await answerTo({ system: 'etcd', scenario: 'member-lost', topology });
+  expect(summary).not.toMatch(/depend|effect/);
 });

@@ -21,7 +21,7 @@ const OUTAGES = {
 
 /** What every machine has, and what only reads. */
 const BASICS =
-  'awk basename bash cat cmp cut date df diff dirname du echo env false find flock getent getopt grep head id jq ls od paste printf readlink sed seq sh sha256sum sleep sort stat tail tar test timeout tr true uniq wc xargs';
+  'awk basename bash cat cmp cut date df diff dirname du echo env false find flock getent getopt grep head id jq ls od paste printf readlink sed seq sh sha256sum sleep sort stat tac tail tar test timeout tr true uniq wc xargs';
 /** Whose answers are those of `testdata/stand-in.sh`. */
 const PROGRAMS =
   'chronyc cockroach consul crictl curl docker etcdctl etcdutl java journalctl kafka-broker-api-versions.sh kafka-leader-election.sh kafka-metadata-quorum.sh kafka-topics.sh kubeadm kubectl mariadb mariadbd mongorestore mongosh mysql mysqlsh nft nomad patronictl pd-ctl ping pg_lsclusters psql rabbitmq-diagnostics rabbitmqctl redis-check-rdb redis-check-aof redis-cli runuser ssh systemctl vault vmstat';

@@ -38,6 +38,8 @@ export interface PlannedStep {
   readonly expect: string;
   /** If the check passes, the steps after it are not needed. */
   readonly endsHere?: true;
+  readonly mayFail?: true;
+  readonly waitSeconds?: number;
   /** What is expected may be seen without a leader. */
   readonly seesOutage?: true;
   readonly danger?: string;
@@ -148,7 +150,7 @@ function findRunbook({ system, name }: DeployedSystem, scenario: string): Runboo
 function generalRunbook({ system, name }: DeployedSystem, scenario: Scenario): Runbook {
   const found = GENERAL.runbooks.find((each) => each.scenario === scenario);
   invariant(found !== undefined, `there is no general runbook for ${scenario}`);
-  if (found.deployments.includes(name)) return found;
+  if (found.deployments.includes(name)) return { ...found, never: [...(system.generalNever ?? []), ...found.never] };
   const known = [...system.runbooks, ...GENERAL.runbooks]
     .filter(({ deployments }) => deployments.includes(name))
     .map((each) => each.scenario);
@@ -197,6 +199,8 @@ function forEachNode(
       expect: fill(expect),
       ...(check === undefined ? {} : { check: fill(check).trim() }),
       ...(step.endsHere ? { endsHere: true as const } : {}),
+      ...(step.mayFail ? { mayFail: true as const } : {}),
+      ...(step.waitSeconds === undefined ? {} : { waitSeconds: step.waitSeconds }),
       ...(step.seesOutage ? { seesOutage: true as const } : {}),
       ...(danger === undefined ? {} : { danger: fill(danger) }),
       ...(versions === undefined || !tellsVersions ? {} : { versions }),

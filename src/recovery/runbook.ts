@@ -36,6 +36,10 @@ export interface RunbookStep {
   readonly seesOutage?: boolean;
   /** The safest way out: if its check passes, the steps after it are not needed. */
   readonly endsHere?: boolean;
+  /** An attempt: the next step follows whether or not the check passes. */
+  readonly mayFail?: boolean;
+  /** How long to repeat the check before it counts as failed. */
+  readonly waitSeconds?: number;
   /** What can go wrong; said of every step that changes something. */
   readonly danger?: string;
 }
@@ -93,6 +97,8 @@ export interface Recovery {
   readonly settings: Readonly<Record<string, string | number>>;
   readonly lists: Readonly<Record<string, { readonly of: NodeGroup; readonly each: string; readonly join: string }>>;
   readonly phrases: Readonly<Record<string, string>>;
+  /** Added to `never` when a general runbook answers for this product. */
+  readonly generalNever?: readonly string[];
   /** By name; the first is taken where none is given. */
   readonly deployments: Readonly<Record<string, Deployment>>;
   readonly sources: Readonly<Record<string, RunbookSource>>;

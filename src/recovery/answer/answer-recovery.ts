@@ -10,15 +10,17 @@ import { fillTemplate } from '../fill-template.ts';
 import { type PlannedStep, planRecovery, type RecoveryPlan } from '../plan-recovery.ts';
 import { SCENARIOS } from '../scenarios.ts';
 import type { RecoveryReport, RecoveryRequest } from './schema.ts';
+import { unusedArgumentNotes } from './unused-arguments.ts';
 
-export function answerRecovery({ topology, ...question }: RecoveryRequest): RecoveryReport {
-  const plan = planRecovery({ ...question, topology: topology && topologyOf(topology) });
+export function answerRecovery({ topology, ...request }: RecoveryRequest): RecoveryReport {
+  const question = { ...request, topology: topology && topologyOf(topology) };
+  const plan = planRecovery(question);
   const { system, scenario, runbook, cluster } = plan;
   const [survivor] = cluster.groups.survivor;
   const filled = (text: string): string =>
     survivor === undefined ? text : fillTemplate(text, survivor, system, cluster);
   return {
-    summary: summaryOf(plan),
+    summary: [summaryOf(plan), ...unusedArgumentNotes(question, plan), ...unknownStateNotes(topology)].join(' '),
     scenario,
     deployment: plan.deployed.name,
     preconditions: [...guessesOf(plan), ...runbook.preconditions.map(filled)],
@@ -53,8 +55,24 @@ function topologyOf({ nodes, affected, leader, replacement, settings }: GivenTop
   };
 }
 
-function nodeOf({ name, host, ...settings }: NonNullable<GivenTopology['replacement']>): GivenNode {
-  return { name, host, settings };
+function nodeOf({ name, host, ...rest }: NonNullable<GivenTopology['replacement']>): GivenNode {
+  return {
+    name,
+    host,
+    settings: Object.fromEntries(Object.entries(rest).filter(([key]) => !STATE_KEYS.includes(key))),
+  };
+}
+
+/** `naturalTopology` leaves these on a node only if it did not understand their values. */
+const STATE_KEYS = ['role', 'status', 'state'];
+
+function unknownStateNotes(topology: GivenTopology | undefined): readonly string[] {
+  const nodes = [...(topology?.nodes ?? []), topology?.replacement].filter((node) => typeof node === 'object');
+  const unknown = nodes.flatMap((node) =>
+    STATE_KEYS.filter((key) => key in node).map((key) => `the ${key} of ${node.name}`),
+  );
+  if (unknown.length === 0) return [];
+  return [`No effect: ${listed(unknown)}; name lost nodes in topology.affected and the leader in topology.leader.`];
 }
 
 function summaryOf({ system, runbook, asksForVersion, isGeneral }: RecoveryPlan): string {
@@ -89,13 +107,13 @@ function guessesOf({ deployed, asksForLeader, cluster, scenario, isScenarioGuess
 }
 
 function stepRow(step: PlannedStep): RecoveryReport['steps'][number] {
-  const { on, action, kind, command, check, expect, endsHere, danger, versions } = step;
+  const { on, action, kind, command, check, expect, endsHere, mayFail, waitSeconds, danger, versions } = step;
   return {
     on: [...on],
     action,
     command,
-    verify: { ...defined({ command: check }), expect },
-    ...defined({ stop_if_verified: endsHere }),
+    verify: { ...defined({ command: check }), expect, ...defined({ wait_seconds: waitSeconds }) },
+    ...defined({ stop_if_verified: endsHere, continue_if_unverified: mayFail }),
     danger: danger ?? (kind === 'backup' ? 'none: it only adds a copy' : 'none: it only looks'),
     ...defined({ versions }),
   };

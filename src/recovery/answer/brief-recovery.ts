@@ -1,11 +1,11 @@
 /**
- * The brief form of a runbook: what has to be typed, where, how to see that it worked, and every warning. What a step
- * is for is said where somebody has to look and judge.
+ * The brief form of a runbook. It keeps every instruction, precondition and warning, because an action often holds a
+ * condition that its command does not enforce.
  */
 import type { RecoveryReport } from './schema.ts';
 
 type Step = RecoveryReport['steps'][number];
-type BriefStep = Omit<Step, 'action' | 'danger'> & Partial<Step>;
+type BriefStep = Omit<Step, 'danger'> & Partial<Step>;
 type BriefReport = Partial<Omit<RecoveryReport, 'steps'>> & { readonly steps: BriefStep[] };
 
 export function briefRecovery({
@@ -28,6 +28,6 @@ export function briefRecovery({
   };
 }
 
-function briefStep({ danger, action, ...step }: Step): BriefStep {
-  return danger.startsWith('none') ? { action, ...step } : { ...step, danger };
+function briefStep({ danger, ...step }: Step): BriefStep {
+  return danger.startsWith('none') ? step : { ...step, danger };
 }

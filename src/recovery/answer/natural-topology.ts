@@ -24,7 +24,10 @@ const OTHER_NAMES_OF_NODES: Readonly<Record<string, string>> = {
 };
 const OWN_MEMBERS = new Set(['nodes', 'affected', 'leader', 'replacement', 'settings']);
 
-const IN_TROUBLE = /down|fail|lost|dead|unreach|crash|offline|corrupt|isolat|fenced|minority|diverg|stale|full/i;
+const IN_TROUBLE =
+  /down|fail|lost|dead|unreach|crash|offline|corrupt|isolat|fenced|minority|diverg|stale|full|stopped/i;
+const ORDINARY =
+  /^(?:up|ok|healthy|alive|online|running|streaming|follower|replica|secondary|standby|slave|voter|member)$/i;
 const LEADING = /^(?:leader|primary|master)$/i;
 
 type Members = Record<string, unknown>;
@@ -63,12 +66,19 @@ function renamed(members: Members, names: Readonly<Record<string, string>>): Mem
   );
 }
 
-/** The node without its role and state, which are noted in `found`. */
+/** The node without the role and state that were understood, which are noted in `found`. The summary names the others. */
 function withoutRole(node: Members, found: { affected: unknown[]; leader: unknown }): Members {
   const { role, status, state, ...rest } = node;
   const says = (value: unknown, words: RegExp): boolean => typeof value === 'string' && words.test(value);
   const isInTrouble = says(status, IN_TROUBLE) || says(state, IN_TROUBLE);
   if (isInTrouble && !found.affected.includes(node.name)) found.affected.push(node.name);
-  if (says(role, LEADING) && !isInTrouble) found.leader ??= node.name;
-  return rest;
+  const isLeading = [role, status, state].some((value) => says(value, LEADING));
+  if (isLeading && !isInTrouble) found.leader ??= node.name;
+  const isUnderstood = (key: string, value: unknown): boolean =>
+    value === undefined ||
+    says(value, ORDINARY) ||
+    (key !== 'role' && says(value, IN_TROUBLE)) ||
+    (says(value, LEADING) && (isInTrouble || found.leader === node.name));
+  const unknown = Object.entries({ role, status, state }).filter(([key, value]) => !isUnderstood(key, value));
+  return { ...rest, ...Object.fromEntries(unknown.map(([key, value]) => [key, String(value).slice(0, 64) || '""'])) };
 }

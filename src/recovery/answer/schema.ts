@@ -68,12 +68,14 @@ const stepSchema = z.object({
     .object({
       command: z.string().optional().describe('Shows whether it worked; absent where the output of the step does.'),
       expect: z.string().describe('What then stands in the output.'),
+      wait_seconds: z.number().optional().describe('Repeat the check for this long before it counts as failed.'),
     })
     .describe('How to see that it worked, before the next step.'),
   stop_if_verified: z
     .boolean()
     .optional()
     .describe('True if this is the safest way out: when the check passes, no later step is needed.'),
+  continue_if_unverified: z.boolean().optional().describe('True if the next step follows even when the check fails.'),
   danger: z.string().describe('What can go wrong, or "none".'),
   versions: z.string().optional().describe('Only for these, where the version was not given.'),
 });

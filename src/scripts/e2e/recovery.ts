@@ -18,6 +18,7 @@ import { postgresqlOutages } from './recovery/postgresql.ts';
 import { findProgram } from './recovery/program-folders.ts';
 import { rabbitmqOutages } from './recovery/rabbitmq.ts';
 import { redisOutages } from './recovery/redis.ts';
+import { redisClusterOutages } from './recovery/redis-cluster.ts';
 import { zookeeperOutages } from './recovery/zookeeper.ts';
 
 const OTHER_FOLDERS = ['/usr/share/zookeeper/bin'];
@@ -38,7 +39,7 @@ const CLUSTERS = [
   {
     packages: 'redis-server redis-sentinel redis-tools',
     programs: ['redis-server', 'redis-cli'],
-    outages: redisOutages,
+    outages: { ...redisOutages, ...redisClusterOutages },
   },
   {
     packages: 'mariadb-server galera-4 rsync',

@@ -24,6 +24,8 @@ const step = z.strictObject({
   expect: text,
   seesOutage: z.boolean().optional(),
   endsHere: z.boolean().optional(),
+  mayFail: z.boolean().optional(),
+  waitSeconds: z.int().positive().optional(),
   danger: text.optional(),
 });
 
@@ -70,6 +72,7 @@ const description = {
   settings,
   lists: lists.default({}),
   phrases: phrases.default({}),
+  generalNever: z.array(text).optional(),
   deployments: z.record(id, deployment.partial()).default({ systemd: {} }),
   sources: z.record(id, z.strictObject({ title: text, publisher: text, year: z.int(), url: z.url() })),
 };
@@ -110,7 +113,9 @@ function parseWith<Schema extends z.ZodType>(schema: Schema, file: string, conte
 }
 
 function loadSystem(file: string, source: string, common: Common): System | Fork {
-  const content = parse(source, (key, value) => (isSteps(key, value) ? value.map(written(common, file)) : value));
+  const expand = (key: unknown, value: unknown): unknown =>
+    isSteps(key, value) ? value.map(written(common, file)) : value;
+  const content = parse(source, expand, { merge: true });
   const schema = Object.hasOwn(content, 'runbooksOf') ? forkSchema : systemSchema;
   return parseWith<z.ZodType<System | Fork>>(schema, file, content);
 }

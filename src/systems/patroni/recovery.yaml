@@ -5,6 +5,8 @@ settings:
   cluster_name: main
   user: '{{owner}}'
   config_file: '"${CONFIG_FILE:?}"'
+lists:
+  rest_addresses: { of: members, each: '{{name}}={{address}}:{{rest_port}}', join: ' ' }
 phrases:
   units: "'patroni*'"
   config_suffix: ya?ml
@@ -17,6 +19,20 @@ phrases:
   status_shows: '"state"'
   health: "{{ctl}} list {{cluster_name}} 2>&1 | grep -E 'Leader *[|] *(running|streaming)'"
   healthy: Leader
+  # One line for each member whose PostgreSQL runs, the newest first. A replica replays all that it has received before it is promoted.
+  positions: >-
+    for NODE in {{rest_addresses}}; do {{survivor.inside}}curl -sm 5 "http://${NODE#*=}/patroni" | tr ',{}' '\n' |
+    awk -v name="${NODE%%=*}" '/"timeline":/ {line = $2} /location": [0-9]/ && $2 + 0 > at + 0 {at = $2} END {if (at) print "timeline", line + 0, "position", at, name}';
+    done | sort -k2,2nr -k4,4nr
+  # After a crash pg_controldata knows only the last checkpoint; pg_waldump names the end of the WAL in its error message, or else the last record counts.
+  end_of_wal: >-
+    {{offline_tool}}bash -c 'export LC_ALL=C; V=$(cat "$0/PG_VERSION") || exit; PATH=/usr/lib/postgresql/$V/bin:/usr/pgsql-$V/bin:$PATH;
+    C=$(pg_controldata "$0") || exit; T=$(sed -nE "s/^(Latest checkpoint.s TimeLineID|Min recovery ending loc.s timeline): *//p" <<<"$C" | sort -n | tail -1);
+    END=$({ pg_waldump -p "$0/pg_wal" -t "$T" -s "$(sed -n "s/^Latest checkpoint location: *//p" <<<"$C")" | tail -1; } 2>&1 |
+    tac | grep -oE "(at|lsn:) [0-9A-F]+/[0-9A-F]+" | tail -1 | cut -d" " -f2);
+    [ "$END" ] && echo "timeline $T position $((0x${END%/*} << 32 | 0x${END#*/})) $1"' {{data_dir}} {{name}}
+generalNever:
+  - Do not start a former primary by these steps after another node has taken over; pg_rewind erases the writes that only it has. Use the scenario member-lost, which backs it up first.
 deployments:
   systemd:
     phrases:
@@ -38,45 +54,99 @@ sources:
     year: 2025
     url: https://patroni.readthedocs.io/en/latest/replication_modes.html
 runbooks:
-  - scenario: member-lost
+  - &no_leader
+    scenario: member-lost
     deployments: [systemd, docker-compose]
-    summary: Patroni fails over by itself; if it cannot, name the replica that is furthest, and rebuild the lost node from it.
-    proof: Executed against three PostgreSQL 15 under Patroni 3.0.2 with etcd.
+    summary: Patroni normally fails over by itself. If nobody leads, find the newest copy, back up the lost nodes, and start the old primary if it is the newest. Force a failover only after waiting for it.
+    proof: Executed against three PostgreSQL 15 under Patroni 3.0.2 with etcd and pg_rewind, with the lost primary's disk ahead of the replicas, behind them, empty, and unreachable.
     sources: [patronictl, replication]
-    dataLoss: 'With asynchronous replication: what the primary wrote within the last ttl seconds and the replica had not received, up to maximum_lag_on_failover. None with synchronous_mode and a synchronous candidate.'
+    dataLoss: >-
+      None that any disk still has, if the newest copy becomes the leader. After a failover to a replica that is behind, automatic or forced, the commits that it had not
+      received; they remain in the backup of the old primary. A forced failover is not limited by maximum_lag_on_failover.
     preconditions:
-      - The DCS (etcd, Consul, ZooKeeper) answers. If it does not, recover it first; without it nobody may lead.
+      - The DCS (etcd, Consul, ZooKeeper) answers. If it does not, recover it first, e.g. with system=etcd; without it nobody may lead.
       - The cluster is not paused.
+      - If the machine of a lost node is unreachable, skip the steps on that machine.
     never:
-      - Do not run pg_ctl promote under Patroni.
-      - Do not start the old primary outside Patroni.
-    steps: &failover
-      - action: See who leads, and how far each replica lags; the one that lags least is the leader of the topology
+      - Do not force a failover before trying the old primary. Patroni refuses a replica that lags by more than maximum_lag_on_failover (1 MiB by default) in order to protect commits.
+      - Do not start the old primary before it is backed up; pg_rewind erases the commits that only it has.
+      - Do not run pg_ctl promote, and do not start PostgreSQL outside Patroni.
+      - Do not remove the cluster from the DCS (patronictl remove) to start over.
+    steps:
+      - &fence
+        use: stop
+        action: Stop Patroni on {{name}}, so that it cannot rejoin before it is backed up. If {{name}} is a working primary, it is not lost; correct topology.affected
+        for: affected
+        command: '{{inside}}curl -sfm 5 http://{{address}}:{{rest_port}}/read-write || {{stop}}'
+        danger: A replica stops serving reads; a working primary is left running.
+      - action: Wait until the leader lock of {{name}}, if it held one, has expired (ttl, 30 s by default). The usual reasons why nobody else leads are maximum_lag_on_failover, synchronous_mode and the nofailover tag
         kind: look
-        command: '{{ctl}} list {{cluster_name}}'
-        expect: '| {{name}} '
+        for: affected
+        atSurvivor: true
+        command: "{{ctl}} list {{cluster_name}} | awk -v name={{name}} '{print} /Member/ {on = 1} $2 == name && /Leader/ {held = 1} END {if (on && !held) print \"no lock held\"}'"
+        expect: no lock held
         seesOutage: true
-      - action: Fail over to {{name}}, unless there is a leader already
+        waitSeconds: 90
+      - action: Print the WAL position of each running member
+        kind: look
+        command: '{{positions}}'
+        expect: ' position '
+        seesOutage: true
+        mayFail: true
+      - &position
+        action: >-
+          Print the WAL position on the disk of {{name}}; if it has no data, check that its volume is mounted. The newest copy has the highest timeline, then the highest
+          position; in a tie it is the old primary. Set NEWEST to the name of that node in every shell
+        kind: look
+        for: affected
+        command: "if {{has_data}}; then {{end_of_wal}}; else {{files}}find {{data_dir}} -maxdepth 0 -printf 'no data, so no position for {{name}}\\n'; fi"
+        expect: ' position '
+      - &copy_lost
+        use: back_up
+        for: affected
+      - &start_newest
+        action: Start {{name}} only if it is the newest copy and nobody leads
         kind: change
-        command: "{{health}} || {{ctl}} failover {{cluster_name}} --candidate {{name}} --force"
+        for: affected
+        command: if [ "${NEWEST:?name of the node with the newest copy}" != {{name}} ] || {{health}}; then echo 'ok, left stopped'; else {{start_without_waiting}} && echo 'ok, started'; fi
+        expect: 'ok, '
+        danger: None; the replicas catch up from {{name}}.
+      - &wait
+        use: healthy
+        action: >-
+          Wait up to 10 minutes for a leader, and longer while the old primary is in crash recovery. Take a machine that returns meanwhile through the steps above.
+          There is no need to wait if every lost disk was compared and a running replica is the newest copy
+        waitSeconds: 600
+        mayFail: true
+      - &last_resort
+        action: Last resort, only if nobody leads. Power off or fence unreachable machines, then force a failover to the running member with the highest position
+        kind: change
+        command: '{{health}} || ( set -- $({{positions}}); {{ctl}} failover {{cluster_name}} --candidate "${5:?no member is running}" --force )'
         check: '{{health}}'
         expect: '{{healthy}}'
-        danger: What {{name}} has not received is lost.
-      - use: start
-        action: Start the lost node; Patroni makes it a replica, with pg_rewind if that is allowed, or lets it lead on if nobody took over
+        waitSeconds: 90
+        danger: Every commit that only a stopped or unreachable node has is lost. If such a machine returns, back up its data directory before Patroni starts there.
+      - &rejoin
+        use: start
+        action: Start {{name}} unless it is running, and only when there is a leader; Patroni makes it a replica, or fills it if it is empty. If it does not replicate in time, rebuild it with the scenario replica-diverged
+        kind: destroy
         for: affected
-        danger: If its history went another way and cannot be rewound, it needs the scenario replica-diverged.
-  - scenario: quorum-lost
-    deployments: [systemd, docker-compose]
-    summary: PostgreSQL needs one good node and a working DCS; fail over to the node that is left.
-    proof: Flags compared with patronictl 3.0.2 and its documentation; the failover was executed.
-    sources: [patronictl, replication]
-    dataLoss: What only the lost nodes had.
-    preconditions:
-      - The DCS answers. If it is the DCS that lost its quorum, recover that one first, e.g. with system=etcd.
-    never:
-      - Do not remove the cluster from the DCS (patronictl remove) to start over.
-    steps: *failover
+        command: '{{health}} && {{start}}'
+        # A replica that could not be rewound reports "running" too.
+        check: >-
+          { {{inside}}curl -sfm 5 http://{{address}}:{{rest_port}}/read-write | grep -q running || for NODE in {{rest_addresses}};
+          do {{inside}}curl -sm 5 "http://${NODE#*=}/patroni"; done | grep -q '"application_name": "{{name}}"'; } && echo 'leads or replicates'
+        expect: leads or replicates
+        waitSeconds: 600
+        mayFail: true
+        danger: pg_rewind erases the commits that only {{name}} has; they remain in the backup.
+  - <<: *no_leader
+    scenario: quorum-lost
+  - <<: *no_leader
+    scenario: all-down
+    summary: Find the newest copy, back up every disk, start that node alone, and start the others when it leads.
+    proof: Executed against three PostgreSQL 15 under Patroni 3.0.2 with etcd, with the replicas behind the primary.
+    steps: [*fence, *position, *copy_lost, *start_newest, *wait, *last_resort, *rejoin]
   - scenario: replica-diverged
     deployments: [systemd, docker-compose]
     summary: Let Patroni rebuild the replica from the leader.
@@ -88,8 +158,12 @@ runbooks:
     never:
       - Do not reinitialise the leader.
     steps:
-      - use: healthy
-        action: See that another one leads
+      - &other_leads
+        use: healthy
+        action: Check that a node other than {{name}} leads
+        for: affected
+        atSurvivor: true
+        command: "{{health}} | awk -v name={{name}} '$2 != name'"
       - &stop
         use: stop
         action: Stop {{name}}, Patroni and PostgreSQL both, so that its data can be copied
@@ -119,8 +193,7 @@ runbooks:
     never:
       - Do not remove the cluster from the DCS (patronictl remove) while a node with the right data is down.
     steps:
-      - use: healthy
-        action: See that another one leads
+      - *other_leads
       - *stop
       - *copy
       - use: empty
@@ -139,8 +212,7 @@ runbooks:
     never:
       - Do not let clients or a load balancer reach the wrong primary meanwhile.
     steps:
-      - use: healthy
-        action: See who the leader is
+      - *other_leads
       - *stop
       - *copy
       - *start

@@ -12,14 +12,40 @@ phrases:
   holds: nodes
   access: With passwords REDISCLI_AUTH is set, and with TLS REDIS_FLAGS, e.g. to "--tls --cacert FILE".
   redis: '{{inside}}redis-cli $REDIS_FLAGS -h {{host}} -p {{port}}'
-  lost_id: "ID=$({{survivor.redis}} CLUSTER NODES | awk -v at={{host}}:{{port}}@ 'index($2, at) == 1 {print $1}')"
-  find_replica: >-
-    {{lost_id}}; set -- $({{survivor.redis}} CLUSTER REPLICAS "${ID:?no node at {{host}}:{{port}}}" |
-    awk '$3 !~ /(^|,)fail/ {sub("@.*", "", $2); port = $2; sub(".*:", "", port); sub(":[0-9]*$", "", $2); print $2, port; exit}')
+  cli: '{{survivor.inside}}redis-cli $REDIS_FLAGS'
+  # The line of CLUSTER NODES for this node: its id is field 1, and its slots begin at field 9.
+  node_line: "{{survivor.redis}} CLUSTER NODES | awk -v at={{host}}:{{port}}@ 'index($2, at) == 1'"
+  has_no_slots: >-
+    {{survivor.redis}} CLUSTER NODES 2>&1 | awk -v at={{host}}:{{port}}@ '/myself/ {on = 1} index($2, at) == 1 && NF > 8 {owns = 1} END {exit !on || owns}'
+  answers: timeout 5 {{cli}} -h {{host}} -p {{port}} PING 2>&1 | grep -qE 'PONG|LOADING'
+  # Sets $1 to $3 to the offset, host and port of the replica that has received the most.
+  best_replica: >-
+    ID=$({{node_line}} | cut -d' ' -f1); set -- $({{survivor.redis}} CLUSTER REPLICAS "${ID:?no node at {{host}}:{{port}}}" |
+    awk 'NF > 7 && $3 !~ /(^|,)fail/ {sub("@.*", "", $2); port = $2; sub(".*:", "", port); sub(":[0-9]*$", "", $2); print $2, port}' |
+    while read -r H P; do {{cli}} -h "$H" -p "$P" INFO replication </dev/null | sed -n "s/^slave_repl_offset:\([0-9]*\).*/\1 $H $P/p"; done | sort -rn)
+  newest: '{{backup_dir}}/{{name}}.newest'
+  # An RDB file records its replication id and offset. An AOF records neither, so it counts as newer if the master announced a higher offset
+  # than the replica has (CLUSTER SHARDS, 7.0), or if it was written after the replica had lost its link.
+  compare: >-
+    if {{has_no_slots}}; then echo 'no-slots: it is a replica, or was replaced'; else {{best_replica}};
+    FILES=$({{files}}find {{data_dir}} -size +0 \( -name '*.aof' -o -name '*.rdb' \) ! -name 'temp-*' -printf '%Ts %p\n') || exit;
+    read -r TIME FILE <<<"$(sort -rn <<<"$FILES")"; INFO=$([ $# = 0 ] || {{cli}} -h "$2" -p "$3" INFO replication | tr -d '\r');
+    case $#:$FILE in 0:*) echo 'disk: no replica answers';; *:) echo "replica $2 $3 : the disk has no data";;
+    *.aof*) DOWN=$(sed -n 's/^master_link_down_since_seconds://p' <<<"$INFO");
+    SENT=$({{survivor.redis}} CLUSTER SHARDS | awk -v id="$ID" '$0 == id {on = 1} on && last == "replication-offset" {print; exit} {last = $0}');
+    if [ "${SENT:-0}" -gt "$1" ] || [ "${DOWN:-0}" -lt 0 ] || [ $(($(date +%s) - TIME + 2)) -lt "${DOWN:-0}" ];
+    then echo "disk: $FILE has writes that the replica lacks"; else echo "replica $2 $3 : it was in sync at offset $1"; fi;;
+    *) AUX=$({{offline_tool}}redis-check-rdb "$FILE"); AT=$(sed -n "s/.*repl-offset = '\(.*\)'/\1/p" <<<"$AUX");
+    if ! grep -q "replid2\?:$(sed -n "s/.*repl-id = '\(.*\)'/\1/p" <<<"$AUX")" <<<"$INFO"; then echo "undecided: $FILE and $2 $3 have different replication ids";
+    elif [ "${AT:-0}" -gt "$1" ]; then echo "disk: offset $AT, replica $1"; else echo "replica $2 $3 : offset $1, disk ${AT:-0}"; fi;; esac; fi
+  snapshot: '{{backup_dir}}/{{name}}-before-recovery.rdb'
   status: "{{redis}} CLUSTER INFO 2>&1 | grep -o 'cluster_state:ok'"
   status_shows: cluster_state:ok
   health: "{{survivor.inside}}redis-cli $REDIS_FLAGS --cluster check {{survivor.address}}:{{survivor.port}} 2>&1 | grep 'All 16384 slots covered'"
   healthy: All 16384 slots covered
+generalNever:
+  - Do not start a master that is down and still owns slots by these steps; its replicas would copy its older or empty data. Use the scenario member-lost.
+  - Do not stop or restart a running master before CLUSTER FAILOVER on its replica has made it a replica, unless it has appendonly yes.
 deployments:
   systemd: {}
   docker-compose:
@@ -37,6 +63,11 @@ sources:
     publisher: Redis
     year: 2025
     url: https://redis.io/docs/latest/commands/cluster-failover/
+  replication:
+    title: 'Redis replication: safety of replication when master has persistence turned off'
+    publisher: Redis
+    year: 2025
+    url: https://redis.io/docs/latest/operate/oss_and_stack/management/replication/
   scaling:
     title: Scale with Redis Cluster
     publisher: Redis
@@ -48,70 +79,153 @@ sources:
     year: 2025
     url: https://github.com/redis/redis/blob/unstable/src/cluster_legacy.c
 runbooks:
-  - scenario: member-lost
+  - &master_lost
+    scenario: member-lost
     deployments: [systemd, docker-compose]
-    summary: The replica of a lost master takes over by itself; if it did not, force it, and take the old node back as a replica.
-    proof: Executed against six Redis 7.0.15, three of them masters.
-    sources: [failover, scaling]
-    dataLoss: Writes that the lost master acknowledged and had not sent to its replica.
+    summary: A replica normally takes over by itself. If none did, find out whether the lost master's disk or its replica is newer, back up both, and let the newer one serve the slots.
+    proof: Executed against six Redis 7.0.15, with the lost master's disk behind its replica, ahead of it, and unreachable.
+    sources: [failover, replication, scaling]
+    dataLoss: &loss >-
+      Writes that neither the disk of a lost master nor its replica has. An AOF records no offset, so its last seconds may remain only in the backup.
+      After an automatic failover, or the last failover below, also the writes that only the lost master has.
     preconditions:
-      - A majority of the masters is up; else the scenario is quorum-lost.
-      - Hosts are given as the addresses that CLUSTER NODES shows.
+      - A majority of the masters is up; otherwise the scenario is quorum-lost.
+      - &addresses Hosts are given as the addresses that CLUSTER NODES shows.
+      - &unreachable If the machine of a lost master is unreachable, skip the steps on that machine.
       - '{{access}}'
     never:
+      - &no_early_start Do not start a lost master before the comparison; its replicas copy whatever it loads, even an old snapshot or nothing.
       - Do not use CLUSTER FAILOVER TAKEOVER while a majority of the masters can vote.
       - Do not run CLUSTER FORGET or CLUSTER RESET on a node that only restarts.
     steps:
-      - action: Let the replica of {{name}} take over, unless it did
+      - &fence
+        use: stop
+        action: Stop the service of {{name}}, so that it cannot restart by itself. If {{name}} still answers, it is not lost; correct topology.affected, or use the scenario partition
+        for: affected
+        command: '{{answers}} || {{stop}}'
+        danger: None; a server that answers is left running.
+      - &compare
+        action: >-
+          Find out which copy is newest, the disk of {{name}} or its best replica. If the disk has no data, check that its volume is mounted.
+          If the result is "undecided", compare the two by hand and write "disk" or "replica HOST PORT" into {{newest}}
+        kind: look
+        for: affected
+        command: '( {{compare}} ) | tee {{newest}}'
+        check: "grep -qE '^(disk|replica|no-slots)' {{newest}} && echo compared"
+        expect: compared
+      - &copy_master
+        use: back_up
+        for: affected
+      - &copy_replicas
+        action: Back up {{name}} if it is a replica without a master
+        kind: backup
+        for: healthy
+        command: >-
+          if {{redis}} INFO replication | grep -q link_status:down; then {{redis}} SAVE && {{has_room}} &&
+          {{files}}cp {{data_dir}}/"$({{redis}} CONFIG GET dbfilename | tail -1)" {{snapshot}}; fi
+        check: "{ {{redis}} INFO replication | grep -qE 'role:master|link_status:up' || {{offline_tool}}redis-check-rdb {{snapshot}} | grep -q 'looks OK'; } && echo safe"
+        expect: safe
+      - &start_newest
+        action: Start {{name}} only if its disk is the newest copy. Start all such masters within cluster-node-timeout (15 s) of each other, because a majority of masters fails over those that are still down
         kind: change
         for: affected
-        atSurvivor: true
-        command: '{{find_replica}}; {{survivor.inside}}redis-cli $REDIS_FLAGS -h "${1:?it has taken over already, or there is none}" -p "$2" CLUSTER FAILOVER FORCE'
-        check: '{{health}}'
-        expect: '{{healthy}}'
-        danger: What the replica has not received is lost. OK means accepted, not done.
-      - &copy_master
-        use: copy
-        action: Copy what only {{name}} may have, before it is overwritten
+        command: if grep -q ^disk {{newest}}; then {{start_without_waiting}}; fi
+        check: "{ grep -qE '^(replica|no-slots)' {{newest}} || {{node_line}} | grep -v fail | grep -qw connected; } && echo ready"
+        expect: ready
+        waitSeconds: 60
+        mayFail: true
+        danger: The replicas of {{name}} replace their data with what {{name}} loads.
+      - &promote_newest
+        action: Promote the replica of {{name}} only if it is the newest copy
+        kind: change
         for: affected
+        command: read -r COPY H P _ < {{newest}} && if [ "$COPY" = replica ]; then {{cli}} -h "$H" -p "$P" CLUSTER FAILOVER FORCE; fi
+        check: '{ grep -q ^disk {{newest}} || {{has_no_slots}}; } && echo ready'
+        expect: ready
+        waitSeconds: 60
+        danger: None while {{name}} stays stopped. OK means that the failover was accepted, not that it is done.
       - &rejoin
-        use: start
-        action: Start it; it becomes a replica of its successor
+        action: Start {{name}} as a replica, only if it owns no slots. Without its nodes.conf it starts as a new node; add that with redis-cli --cluster add-node --cluster-slave
         kind: destroy
         for: affected
-        check: "{{redis}} INFO replication 2>&1 | grep -o 'master_link_status:up'"
-        expect: master_link_status:up
-        danger: It drops its own data set for that of the new master.
-  - scenario: quorum-lost
-    deployments: [systemd, docker-compose]
-    summary: Start the lost masters; if they are gone for ever, nobody can vote, so make their replicas take over without a vote.
-    proof: Executed against six Redis 7.0.15, of whose three masters two were lost.
-    sources: [failover]
-    dataLoss: None if the lost masters start. Otherwise writes that they acknowledged and had not sent to their replicas.
-    preconditions:
-      - The topology names the lost masters as affected.
-      - Hosts are given as the addresses that CLUSTER NODES shows.
-      - '{{access}}'
-    never:
-      - Do not do this on both sides of a partition; slots would have two owners, and the writes of one are lost.
-    steps:
-      - use: revive
-        for: affected
-      - action: Let the replica of {{name}} take over its slots without a vote; {{name}} has to be off or fenced
+        command: if {{has_no_slots}}; then {{start_without_waiting}}; fi
+        check: '{{answers}} && echo running'
+        expect: running
+        waitSeconds: 60
+        mayFail: true
+        danger: '{{name}} replaces its data with that of its new master; the old data remains in the backup.'
+      - &wait
+        use: healthy
+        action: Wait up to 10 minutes for unreachable machines to return and for masters to load their data, and longer while one answers LOADING. Take a machine that returns through the steps above. When all slots are served, stop here
+        waitSeconds: 600
+        endsHere: true
+      - &last_resort
+        action: Last resort, if {{name}} still owns slots and cannot be started. Power off or fence {{name}}, then promote its best replica
         kind: change
         for: affected
         atSurvivor: true
-        command: '{{find_replica}}; {{survivor.inside}}redis-cli $REDIS_FLAGS -h "${1:?no replica left}" -p "$2" CLUSTER FAILOVER TAKEOVER'
-        check: '{{survivor.redis}} CLUSTER NODES 2>&1 | awk -v at={{host}}:{{port}}@ ''/myself/ {on = 1} index($2, at) == 1 && NF > 8 {owns = 1} END {if (on && !owns) print "its slots have moved"}'''
-        expect: its slots have moved
-        danger: If {{name}} still runs somewhere, its slots have two owners.
-      - use: healthy
-        action: See that all slots are served
+        command: '{{has_no_slots}} || {{answers}} || ( {{best_replica}}; {{cli}} -h "${2:?no replica left}" -p "$3" CLUSTER FAILOVER FORCE )'
+        check: '{ {{has_no_slots}} || {{answers}}; } && echo served'
+        expect: served
+        waitSeconds: 60
+        danger: Every write that only {{name}} has is lost. If its machine returns, back up its data directory before Redis starts there.
+      - &served
+        use: healthy
+        action: Check that all slots are served
+  - scenario: quorum-lost
+    deployments: [systemd, docker-compose]
+    summary: For each lost master, find out whether its disk or its replica is newer, back up both, and let the newer one serve the slots. Promote a replica that may be behind only after waiting for its master.
+    proof: Executed against six Redis 7.0.15 with two of three masters lost, and their disks behind the replicas, ahead of them, empty, and unreachable.
+    sources: [failover, replication]
+    dataLoss: *loss
+    preconditions:
+      - The topology names the lost masters as affected. Start lost replicas first, so that they can be compared.
+      - *addresses
+      - *unreachable
+      - '{{access}}'
+    never:
+      - *no_early_start
+      - Do not do this on both sides of a partition; slots would have two owners, and the writes of one are lost.
+    steps:
+      - *fence
+      - *compare
+      - *copy_master
+      - *copy_replicas
+      - *start_newest
+      - <<: *promote_newest
+        command: read -r COPY H P _ < {{newest}} && if [ "$COPY" = replica ]; then {{cli}} -h "$H" -p "$P" CLUSTER FAILOVER TAKEOVER; fi
+      - *rejoin
+      - *wait
+      - <<: *last_resort
+        command: '{{has_no_slots}} || {{answers}} || ( {{best_replica}}; {{cli}} -h "${2:?no replica left}" -p "$3" CLUSTER FAILOVER TAKEOVER )'
+      - *served
+  - <<: *master_lost
+    scenario: shards-unavailable
+  - scenario: all-down
+    deployments: [systemd, docker-compose]
+    summary: Back up every disk and start only the replicas. Then call plan_recovery again with scenario quorum-lost and the masters as affected, which compares each master with its replica before it starts.
+    proof: Executed against six Redis 7.0.15 whose masters had older snapshots than their replicas.
+    sources: [replication]
+    dataLoss: Writes that no node had saved to its disk.
+    preconditions:
+      - Redis does not start by itself when a machine boots.
+      - '{{access}}'
+    never:
+      - Do not start all nodes at once; replicas copy whatever their master loads, even an old snapshot or nothing.
+      - Do not run --cluster create or CLUSTER RESET; that makes a new cluster.
+    steps:
       - use: stop
         for: affected
-        danger: Its slots have a new owner.
+        danger: None, if the node is down.
       - *copy_master
-      - *rejoin
+      - action: Start {{name}} only if it was a replica. Note the masters that this prints; they are topology.affected of the next call, with scenario quorum-lost
+        kind: change
+        for: affected
+        command: >-
+          if {{files}}grep -rqs --include='*.conf' myself,slave {{data_dir}}; then {{start}} && echo '{{name}} is a replica: started';
+          else echo '{{name}} is a master, or empty: left stopped'; fi
+        expect: '{{name}} is a '
+        danger: None while the masters stay stopped.
   - scenario: addresses-changed
     deployments: [systemd, docker-compose]
     summary: Tell one node the new addresses of all others; they know each other by their ids, and spread the addresses themselves.

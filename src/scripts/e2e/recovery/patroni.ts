@@ -1,22 +1,53 @@
 /**
- * PostgreSQL under Patroni: a primary and two replicas beside an etcd. The primary loses its machine; then a replica is
- * rebuilt.
+ * PostgreSQL under Patroni: a primary and two replicas beside an etcd. The primary is lost while the copies differ; the
+ * runbook must keep every row that a reachable disk has.
  */
 import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expectThat } from '../check.ts';
-import { followPlan, type Outages } from './follow-plan.ts';
+import { followPlan, type Operator, type Outages } from './follow-plan.ts';
 import { crash, createMachines, expectSuccess, installUnit, kill, type Machine, runOn } from './machine.ts';
 
-const ROWS = 1000;
+/** Rows that every copy has, and all rows. The difference exceeds maximum_lag_on_failover, 1 MiB. */
+const EARLY_ROWS = 100;
+const ROWS = 50_100;
 const FIRST_PORT = 5441;
 const PROGRAMS = '/usr/lib/postgresql';
 
-export const patroniOutages: Outages = { 'Patroni, the primary lost and a replica rebuilt': losePrimary };
+type Nodes = readonly [primary: Machine, second: Machine, third: Machine];
+/** The disk of the lost primary, compared with the best replica. */
+type Disk = 'ahead' | 'behind' | 'empty' | 'unreachable';
 
-async function losePrimary(scratch: string): Promise<string> {
-  const [store, ...machines] = createMachines(scratch, 'pg', 4) as [Machine, ...Machine[]];
-  const [primary, second, third] = machines as [Machine, Machine, Machine];
+const OUTAGES: readonly (readonly [scenario: string, disk: Disk])[] = [
+  ['quorum-lost', 'ahead'],
+  ['member-lost', 'behind'],
+  ['member-lost', 'empty'],
+  ['member-lost', 'unreachable'],
+  ['all-down', 'ahead'],
+];
+
+export const patroniOutages: Outages = {
+  'Patroni, the primary lost and a replica rebuilt': (scratch) => withCluster(scratch, failOverAndRebuild),
+  ...Object.fromEntries(
+    OUTAGES.map(([scenario, disk]) => [
+      `Patroni, no leader, ${scenario}, primary ${disk}`,
+      (scratch: string) => withCluster(scratch, (nodes) => loseLeader(nodes, scenario, disk)),
+    ]),
+  ),
+};
+
+/** Sets NEWEST as the runbook says: the highest timeline, then the highest position. */
+const OPERATOR: Operator = {
+  assignments: (output) => {
+    const [newest] = [...output.matchAll(/^timeline (\d+) position (\d+) (\S+)$/gm)].sort(
+      (a, b) => Number(b[1]) - Number(a[1]) || Number(b[2]) - Number(a[2]),
+    );
+    return newest === undefined ? '' : `NEWEST=${newest[3]}\n`;
+  },
+};
+
+async function withCluster(scratch: string, use: (nodes: Nodes) => Promise<string>): Promise<string> {
+  const [store, ...nodes] = createMachines(scratch, 'pg', 4) as [Machine, ...Nodes];
   for (const folder of [dirname(scratch), scratch]) chmodSync(folder, 0o755);
   try {
     const url = `http://${store.address}:2379`;
@@ -26,28 +57,90 @@ async function losePrimary(scratch: string): Promise<string> {
       ready: `etcdctl --endpoints ${url} endpoint health`,
     });
     await expectSuccess(store, 'systemctl start etcd');
-    for (const machine of machines) {
-      await install(machine, portOf(machines, machine), store);
+    for (const machine of nodes) {
+      await install(machine, portOf(nodes, machine), store);
       await expectSuccess(machine, 'systemctl start patroni');
     }
-    const create = `CREATE TABLE orders AS SELECT id, 'value-' || id AS value FROM generate_series(1, ${ROWS}) AS id`;
-    await expectSuccess(primary, `${psql(portOf(machines, primary))} "${create}"`);
-    for (const machine of [second, third]) await expectRows(machine, machines);
-    crashWithDatabase([primary]);
-
-    const topology = topologyOf(machines);
-    const call = { system: 'patroni', scenario: 'member-lost', topology: { ...topology, affected: [primary.name] } };
-    const failover = await followPlan(call, machines);
-    const rebuilt = await replicaOf(machines);
-    const again = { ...call, scenario: 'replica-diverged', topology: { ...topology, affected: [rebuilt.name] } };
-    const rebuild = await followPlan(again, machines);
-
-    for (const machine of machines) await expectRows(machine, machines);
-    return `${failover} and ${rebuild} steps, ${ROWS} rows on all three`;
+    await execute(nodes[0], nodes, 'CREATE TABLE orders (id int, value text)');
+    await insert(nodes, 1, EARLY_ROWS);
+    for (const machine of nodes) await expectRows(machine, nodes, EARLY_ROWS);
+    return await use(nodes);
   } finally {
     crash([store]);
-    crashWithDatabase(machines);
+    crashWithDatabase(nodes);
   }
+}
+
+async function failOverAndRebuild(nodes: Nodes): Promise<string> {
+  const [primary] = nodes;
+  crashWithDatabase([primary]);
+
+  const failover = await followPlan(requestFor('member-lost', nodes, [primary]), nodes, OPERATOR);
+  const rebuild = await followPlan(
+    requestFor('replica-diverged', nodes, [await nodeWithRole(nodes, 'replica')]),
+    nodes,
+  );
+
+  for (const machine of nodes) await expectRows(machine, nodes, EARLY_ROWS);
+  return `${failover} and ${rebuild} steps, ${EARLY_ROWS} rows on all three`;
+}
+
+/**
+ * Patroni promotes nobody, because both replicas lag. The second node has only the early rows. The third has all rows,
+ * unless the primary is `ahead`; it then lacks only WAL of another table.
+ */
+async function loseLeader(nodes: Nodes, scenario: string, disk: Disk): Promise<string> {
+  const [primary, second, third] = nodes;
+  const backUp = `pg_basebackup -U postgres -p ${portOf(nodes, primary)} -c fast -D early && rm early/backup_manifest`;
+  if (disk === 'behind') await expectSuccess(primary, `${backUp} && chown -R postgres: early`);
+  await disconnect(second, nodes);
+  if (disk === 'ahead') await disconnect(third, nodes);
+  await insert(nodes, EARLY_ROWS + 1, ROWS);
+  if (disk !== 'ahead') {
+    await expectRows(third, nodes, ROWS);
+    await disconnect(third, nodes);
+    await execute(primary, nodes, 'CREATE TABLE filler AS SELECT * FROM orders');
+  }
+  // The leader publishes its position in the DCS once per loop_wait.
+  await runOn(primary, 'sleep 6');
+  const lost = scenario === 'all-down' ? nodes : [primary];
+  crashWithDatabase(lost);
+  await expectSuccess(primary, "sed -i '/ reject$/d' pg/data/pg_hba.conf");
+  if (disk === 'behind') await expectSuccess(primary, 'rm -r pg/data && mv early pg/data');
+  if (disk === 'empty') await expectSuccess(primary, 'find pg/data -mindepth 1 -delete');
+  // The operator is called when the leader lock has expired.
+  await runOn(second, 'sleep 25');
+
+  const unreachable = disk === 'unreachable' ? [primary] : [];
+  const steps = await followPlan(requestFor(scenario, nodes, lost), nodes, { ...OPERATOR, unreachable });
+
+  await expectRows(await nodeWithRole(nodes, 'primary'), nodes, ROWS);
+  // Patroni cannot rewind a restored base backup; the last step sends the operator to this scenario.
+  if (disk === 'behind') await followPlan(requestFor('replica-diverged', nodes, [primary]), nodes);
+  for (const machine of nodes.filter((node) => !unreachable.includes(node))) await expectRows(machine, nodes, ROWS);
+  return `${steps} steps, ${ROWS} of ${ROWS} rows`;
+}
+
+/** The primary rejects new replication connections and ends that of the replica, which stays up. */
+async function disconnect(replica: Machine, nodes: Nodes): Promise<void> {
+  const [primary] = nodes;
+  await expectSuccess(primary, `sed -i '1i host replication all all reject' pg/data/pg_hba.conf`);
+  await execute(primary, nodes, 'SELECT pg_reload_conf(), pg_sleep(1)');
+  const senders = `pg_stat_replication WHERE application_name = '${replica.name}'`;
+  await execute(primary, nodes, `SELECT pg_terminate_backend(pid, 5000) FROM ${senders}`);
+}
+
+function insert(nodes: Nodes, first: number, last: number): Promise<void> {
+  const rows = `SELECT id, 'value-' || id FROM generate_series(${first}, ${last}) AS id`;
+  return execute(nodes[0], nodes, `INSERT INTO orders ${rows}`);
+}
+
+function execute(machine: Machine, nodes: Nodes, statement: string): Promise<void> {
+  return expectSuccess(machine, `${psql(portOf(nodes, machine))} "${statement}"`);
+}
+
+function requestFor(scenario: string, nodes: Nodes, lost: readonly Machine[]): object {
+  return { system: 'patroni', scenario, topology: { ...topologyOf(nodes), affected: lost.map(({ name }) => name) } };
 }
 
 /** Patroni starts PostgreSQL in a session of its own, so that it outlives Patroni. */
@@ -115,19 +208,22 @@ function psql(port: number): string {
   return `psql -U postgres -p ${port} -Atc`;
 }
 
-async function replicaOf(machines: readonly Machine[]): Promise<Machine> {
+async function nodeWithRole(machines: readonly Machine[], role: 'primary' | 'replica'): Promise<Machine> {
   for (const machine of machines) {
     const { stdout } = await runOn(machine, `${psql(portOf(machines, machine))} 'SELECT pg_is_in_recovery()'`);
-    if (stdout.trim() === 't') return machine;
+    if (stdout.trim() === (role === 'replica' ? 't' : 'f')) return machine;
   }
-  throw new Error('nobody is a replica');
+  throw new Error(`no node is a ${role}`);
 }
 
-async function expectRows(machine: Machine, machines: readonly Machine[]): Promise<void> {
-  const count = `${psql(portOf(machines, machine))} 'SELECT count(*) FROM orders'`;
-  const { stdout, stderr } = await runOn(machine, `for _ in $(seq 60); do ${count} && exit; sleep 0.5; done`);
+async function expectRows(machine: Machine, machines: readonly Machine[], rows: number): Promise<void> {
+  const count = `${psql(portOf(machines, machine))} 'SELECT count(DISTINCT id) FROM orders'`;
+  const { stdout, stderr } = await runOn(
+    machine,
+    `for _ in $(seq 60); do [ "$(${count})" = ${rows} ] && break; sleep 0.5; done; ${count}`,
+  );
   expectThat(
-    stdout.trim() === String(ROWS),
-    `${machine.name} has ${stdout.trim()} of ${ROWS} rows\n${stderr.slice(-500)}`,
+    stdout.trim() === String(rows),
+    `${machine.name} has ${stdout.trim()} of ${rows} rows\n${stderr.slice(-500)}`,
   );
 }
