@@ -93,7 +93,7 @@ test('the timeline tells each thing once', () => {
   expect(timeline).toEqual([
     '10:20:00.100 n1, n2 and n3 started',
     '10:20:02.000 n2 led, term 2',
-    '10:20:02.000 n2 logged its last line before it died; back after 38.0 s',
+    '10:20:30.100 n2 died: its peers lost it; back after 9.9 s',
     '10:20:31.000 n3 led, term 3',
   ]);
 });

@@ -1,6 +1,7 @@
 import type { BriefAnswer } from '../src/kernel/brief-answer.ts';
 import { defined } from '../src/kernel/defined.ts';
 import { answerLogs } from '../src/logs/answer/answer-logs.ts';
+import { ignoredArguments } from '../src/logs/answer/input-notes.ts';
 import { type LogReport, logReportSchema, logRequestSchema } from '../src/logs/answer/schema.ts';
 import { defineTool } from '../src/registry/define-tool.ts';
 import { DRAWN_PAGE } from '../src/registry/person-page.ts';
@@ -49,6 +50,7 @@ export const interpretLogs = defineTool({
     { title: 'No log at all', input: {}, fails: 'input/missing' },
   ],
   run: (request, context) => answerLogs(request, context),
+  ignored: ignoredArguments,
   brief: ({ findings, key_lines: lines, timeline, leaders, events, coverage, ...answer }, { include, question }) => {
     const isShort = coverage.lines < SHORT_LINES;
     const changes = isShort ? [] : ofContested(leaders);

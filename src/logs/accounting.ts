@@ -88,15 +88,16 @@ export function unexplainedLines(
 ): readonly KindOfLine[] {
   // Before there was a leader nodes could only fail to find one.
   const settledMs = (reigns[0]?.fromMs ?? Number.NEGATIVE_INFINITY) + START_MS;
-  const isSettling = (type: EventType): boolean =>
-    ABSENCE.has(type) && !events.some((event) => event.type === type && event.timeMs > settledMs);
+  const laterTypes = new Set(events.filter(({ timeMs }) => timeMs > settledMs).map(({ type }) => type));
+  const isSettling = (type: EventType): boolean => ABSENCE.has(type) && !laterTypes.has(type);
   const modes = new Set(findings.map(({ mode }) => mode));
   const sure = findings.filter(({ basis }) => basis === 'line' || basis === 'logs');
+  const sureModes = [...new Set(sure.map(({ mode }) => mode))];
   const cited = new Set(sure.flatMap(({ evidence }) => evidence.map(({ source, line }) => `${source}:${line}`)));
   return kinds.filter((kind) => {
     if (cited.has(`${kind.source}:${kind.line}`)) return false;
     const types = [...kind.types].filter((type) => type !== 'identity');
-    if (types.length === 0) return isTrouble(kind) && !isExplained(kind, sure);
+    if (types.length === 0) return isTrouble(kind) && !isExplained(kind, sureModes);
     // While nodes start, they miss each other.
     if (types.every((type) => isSettling(type) || (kind.isOfStart && ABSENCE.has(type)))) return false;
     return types.some((type) => {
@@ -107,10 +108,10 @@ export function unexplainedLines(
 }
 
 /** Whether a finding, or what it brings about, is what the words of an unknown line suggest. */
-function isExplained({ reading }: KindOfLine, findings: readonly Finding[]): boolean {
+function isExplained({ reading }: KindOfLine, modes: readonly FailureMode[]): boolean {
   if (reading === undefined) return false;
-  return findings.some(
-    ({ mode }) =>
+  return modes.some(
+    (mode) =>
       mode === reading.mode ||
       BRINGS[mode]?.includes(reading.mode) ||
       (reading.isOfOther === true && OF_ABSENCE.includes(mode)),

@@ -31,8 +31,16 @@ export interface Judgement {
 export function judgeFinding(finding: Finding, situation: Situation, unexplained: readonly KindOfLine[]): Judgement {
   if (finding.basis === 'line') return { certainty: 'stated' };
   if (finding.basis !== 'logs') return { certainty: 'possible', wouldDecide: finding.wouldDecide ?? OTHERS };
-  const doubt = DOUBTS.map((find) => find(finding, situation, unexplained)).find((each) => each !== undefined);
+  const widest = { ...finding, fromMs: earliestOnset(finding, situation) };
+  const doubt = DOUBTS.map((find) => find(widest, situation, unexplained)).find((each) => each !== undefined);
   return doubt === undefined ? { certainty: 'computed' } : { certainty: 'possible', wouldDecide: doubt };
+}
+
+/** A quiet node may have failed at any time after its last line, long before its peers noticed. */
+export function earliestOnset({ nodes, fromMs, untilMs }: Finding, { disturbances }: Situation): number {
+  return disturbances
+    .filter((each) => each.fromMs >= fromMs && each.fromMs <= untilMs && nodes.includes(each.node))
+    .reduce((earliest, { lastLineMs = earliest }) => Math.min(earliest, lastLineMs), fromMs);
 }
 
 /**
@@ -93,10 +101,8 @@ function withoutSuccessor({ mode, nodes, fromMs }: Finding, { writers, reigns }:
     [...(writers[node]?.writer.systems.keys() ?? [])].some((system) => LEADERLESS.has(system)),
   );
   if (mode !== 'node_crash' || isLeaderless) return undefined;
-  const before = reigns.filter((reign) => reign.fromMs <= fromMs);
-  const mayHaveLed =
-    before.length === 0 ||
-    nodes.some((node) => before.findLast(({ group }) => group === before.at(-1)?.group)?.leader === node);
+  const last = reigns.findLast((reign) => reign.fromMs <= fromMs);
+  const mayHaveLed = last === undefined || nodes.includes(last.leader);
   return mayHaveLed ? 'who led before and after that time' : undefined;
 }
 

@@ -2,7 +2,9 @@
  * From logs to causes: every detector looks at the whole incident. What one finding brings about is listed as its
  * consequence, not as a rival cause.
  */
+
 import { defined } from '../kernel/defined.ts';
+import { groupBy } from '../kernel/group-by.ts';
 import { unexplainedLines } from './accounting.ts';
 import { findDisturbances } from './analysis/disturbances.ts';
 import { findReigns } from './analysis/leadership.ts';
@@ -78,17 +80,33 @@ export function diagnose(incident: Incident): Interpretation {
     reigns: findReigns(incident),
     kinds: judgeLines(incident),
   };
-  const findings = DETECTORS.flatMap((detect) => detect(situation)).sort(
-    (a, b) => b.score - a.score || a.fromMs - b.fromMs,
-  );
+  const all = DETECTORS.flatMap((detect) => {
+    incident.meter(incident.events.length);
+    return detect(situation);
+  }).sort((a, b) => b.score - a.score || a.fromMs - b.fromMs);
+  const findings = representatives(all);
   const causes = causesAmong(findings);
-  const unexplained = unexplainedLines(situation, findings);
+  const unexplained = unexplainedLines(situation, all);
   const ranked = oneOfEach(causes).map((cause): Diagnosis => {
     const consequences = findings.filter((finding) => !causes.includes(finding) && bringsAbout(cause, finding));
     const { certainty, wouldDecide } = judgeFinding(cause, situation, unexplained);
     return { ...cause, consequences: oneOfEach(consequences), certainty, ...defined({ wouldDecide }) };
   });
   return { situation, findings: ranked.length > 0 ? ranked : [nothingWrong(situation, unexplained)], unexplained };
+}
+
+/** Ranking compares findings pairwise, and a long log has one for every crash. */
+const RANKED_PER_MODE_MAX = 8;
+
+/** The strongest findings of each mode, and its earliest, which can explain the most; the order is kept. */
+function representatives(findings: readonly Finding[]): readonly Finding[] {
+  const kept = new Set(
+    [...groupBy(findings, ({ mode }) => mode).values()].flatMap((same) => [
+      ...same.slice(0, RANKED_PER_MODE_MAX),
+      same.reduce((first, each) => (each.fromMs < first.fromMs ? each : first)),
+    ]),
+  );
+  return findings.filter((finding) => kept.has(finding));
 }
 
 /** Those that nothing else explains. Of findings that explain each other in a circle the strongest stays. */
@@ -175,7 +193,7 @@ function isAboutLeader({ type }: IncidentEvent): boolean {
   return type === 'leader_elected' || type === 'became_follower' || type === 'view_change';
 }
 
-const UNKNOWN_AND_QUIET = ': no error stands out, and no message in them is known';
+const UNKNOWN_AND_QUIET = ': no message in them is known, so a failure cannot be ruled out';
 
 interface Disquiet {
   readonly says: string;

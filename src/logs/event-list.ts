@@ -1,15 +1,15 @@
 /**
- * The events of one source as they are read: bounded, with repetitions counted, and with the reasons that stand on
+ * The events of one source as they are read: with repetitions counted, and with the reasons that stand on
  * later lines.
  */
 import { EVENT_TYPES, type EventDetails, type EventType, type LogEvent, NO_DETAILS, STARTED_AGAIN } from './event.ts';
 import type { Restart } from './lines/restarts.ts';
 import { errorKindOf } from './patterns/error-kind.ts';
 
-/** Events that are kept; beyond, repetitions are counted on the last alike and others are left out. */
-const EVENTS_MAX = 200_000;
 /** So many alike events of a writer are kept one by one. */
 const REPEATS_MAX = 50;
+/** Never folded: without them, later crashes would look like pauses or partitions. */
+const LIFECYCLE: ReadonlySet<EventType> = new Set(['process_started', 'shutdown_requested']);
 /** Events whose `kind` is why the other end was not reached, unless a format says more. */
 const UNREACHED: ReadonlySet<EventType> = new Set([
   'member_unreachable',
@@ -31,6 +31,7 @@ export class EventList {
   private readonly unexplained = new Map<number, OpenEvent>();
   /** Writers who led no more: if they say again that they lead, that is news. */
   private readonly steppedDown = new Set<number>();
+  private readonly withKnownStart = new Set<number>();
   /** Starts without a time stamp. */
   private readonly undated = new Map<number, OpenEvent>();
 
@@ -45,17 +46,17 @@ export class EventList {
     }
     const { type } = open;
     if (type === 'leader_stepped_down') this.steppedDown.add(open.writer);
-    const isNews = type === 'leader_elected' && this.steppedDown.delete(open.writer);
+    const isNews = LIFECYCLE.has(type) || (type === 'leader_elected' && this.steppedDown.delete(open.writer));
     const count = (this.counts.get(type) ?? 0) + 1;
     this.counts.set(type, count);
     if (count === REPEATS_MAX) for (const event of this.events) if (event.type === type) this.isRepeated(event);
-    if ((count < REPEATS_MAX || !this.isRepeated(open, isNews)) && this.events.length < EVENTS_MAX)
-      this.events.push(open);
+    if (isKnownStart(open)) this.withKnownStart.add(open.writer);
+    if (count < REPEATS_MAX || !this.isRepeated(open, isNews)) this.events.push(open);
   }
 
   /** A start that no format knows; not of a writer whose starts are known. */
   addRestart({ line, atMs }: Restart, source: number, writer: number): void {
-    if (this.events.some((event) => event.writer === writer && isKnownStart(event))) return;
+    if (this.withKnownStart.has(writer)) return;
     const place = this.events.findLastIndex((event) => event.line < line) + 1;
     this.events.splice(place, 0, {
       ...{ type: 'process_started', system: '', source, writer, line, atMs },

@@ -1,7 +1,7 @@
 /**
  * Reads the log of one source: what happened by its account, who is who in it, and what no format knows.
  *
- * Costs one pass; memory is bounded by the limits below whatever the log holds. Lines are never reordered, and keep
+ * Costs one pass. The caller bounds memory: it ends the text when `onRead` reports too many items. Lines are never reordered, and keep
  * their numbers.
  */
 import { BY_ITS_FORM, type EventType, type LogEvent, NO_DETAILS } from './event.ts';
@@ -84,6 +84,8 @@ export interface ShapeCount {
 
 /** Shapes that are kept; a log of a server has some hundreds. */
 const SHAPES_MAX = 20_000;
+/** So many times of silences cost about as much memory and analysis as one event. */
+const NUMBERS_PER_ITEM = 16;
 const RECENT_MASK = 0xff;
 const WRITERS_MAX = 200;
 /** Shared by all kinds of lines until there is something to say. */
@@ -105,8 +107,8 @@ function allShapes(): ShapeCatalogue {
 export interface ReadLogOptions {
   /** Formats to know; all by default. */
   readonly formats?: readonly LogFormat[];
-  /** Called now and then with the number of events so far. */
-  readonly onRead?: (events: number) => void;
+  /** Called now and then with the number of events, shapes and names that are kept so far. */
+  readonly onRead?: (items: number) => void;
 }
 
 export function readLog(source: LogSource, sourceNumber: number, options: ReadLogOptions = {}): SourceLog {
@@ -114,7 +116,7 @@ export function readLog(source: LogSource, sourceNumber: number, options: ReadLo
   const reader = new LogReader(sourceNumber, shapes);
   for (const block of eachBlock(source.text)) {
     reader.readBlock(plainText(block));
-    options.onRead?.(reader.eventCount);
+    options.onRead?.(reader.itemCount);
   }
   return reader.finish(source.name);
 }
@@ -155,8 +157,11 @@ class LogReader {
     this.catalogue = catalogue;
   }
 
-  get eventCount(): number {
-    return this.events.events.length;
+  get itemCount(): number {
+    let count = this.events.events.length + this.shapes.size + this.sameNames.size;
+    for (const { ownNames, clock } of this.writers.values())
+      count += ownNames.size + clock.silences.length / NUMBERS_PER_ITEM;
+    return count;
   }
 
   /** Reads whole lines, each with its end. */
@@ -434,8 +439,8 @@ function withShortNames(writers: readonly LogWriter[]): readonly LogWriter[] {
   const paths = writers.map(({ name }) =>
     name
       .replace(/^pod\//, '')
-      .replace(/\.(?:log|txt|out)$/, '')
-      .split('/'),
+      .replace(/\.(?:log|txt|out)$/i, '')
+      .split(/[\\/]/),
   );
   const isCommon = (place: number): boolean =>
     paths.length > 1 && paths.every((path) => path.length > 1 && path.at(place) === paths[0]?.at(place));

@@ -132,14 +132,23 @@ function namedFirst(files: readonly string[], given: readonly string[]): { paths
   const names = given.map((text) => {
     const [, name, pattern] = /^([^=]+)=(.+)$/s.exec(text) ?? [];
     if (name === undefined || pattern === undefined) return failOnNode(text, 'a name and its files');
-    const fits = globMatcher(pattern);
-    const isOf = (file: string): boolean => fits(file) || file.startsWith(`${pattern.replace(/\/$/, '')}/`);
-    return files.some(isOf) ? { name, isOf } : failOnNode(text, 'files among the logs');
+    const fits = globMatcher(withSlashes(pattern));
+    const folder = `${withSlashes(pattern).replace(/\/$/, '')}/`;
+    const isOf = (file: string): boolean => fits(withSlashes(file)) || withSlashes(file).startsWith(folder);
+    return files.some(isOf) ? { text, name, isOf } : failOnNode(text, 'files among the logs');
   });
+  const shadowed = names.find(
+    (node) => !files.some((file) => names.find(({ isOf }) => isOf(file))?.name === node.name),
+  );
+  if (shadowed !== undefined) failOnNode(shadowed.text, 'files that no earlier --node names');
   const nameOf = (file: string): string | undefined => names.find(({ isOf }) => isOf(file))?.name;
   const named = files.filter((file) => nameOf(file) !== undefined);
   const paths = [...named, ...files.filter((file) => nameOf(file) === undefined)];
   return named.length === 0 ? { paths } : { paths, nodes: named.map((file) => nameOf(file) ?? '') };
+}
+
+function withSlashes(path: string): string {
+  return path.replaceAll('\\', '/');
 }
 
 function failOnNode(text: string, expected: string): never {

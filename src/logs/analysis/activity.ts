@@ -1,7 +1,10 @@
 /**
  * What the log of one node shows of the node's own life: when it started again, when it was silent, when it ended.
  */
-import { STARTED_AGAIN } from '../event.ts';
+
+import { groupBy } from '../../kernel/group-by.ts';
+import { type EventType, STARTED_AGAIN } from '../event.ts';
+import type { Meter } from '../meter.ts';
 import {
   GIVING_WAY_MS,
   LATE_FIRST_START_MS,
@@ -15,6 +18,7 @@ import {
 } from '../thresholds.ts';
 import type { Incident, IncidentEvent, NodeLog } from '../timeline/incident.ts';
 import { spansIn } from '../timeline/node-clock.ts';
+import { ANY, indexMoments, indexSpans, type Span } from './time-index.ts';
 
 export interface Activity {
   readonly node: number;
@@ -22,6 +26,8 @@ export interface Activity {
   readonly lastMs: number;
   /** That it stops, said shortly before its last line. */
   readonly finalStop: IncidentEvent | undefined;
+  /** Whether the node logged a fatal error shortly before this time. */
+  readonly hasLoggedCrash: (atMs: number) => boolean;
   /** The silence that covers most of a period; undefined when the node wrote during it. */
   readonly silenceOver: (fromMs: number, untilMs: number) => Span | undefined;
 }
@@ -35,29 +41,51 @@ export interface Restart {
   readonly stop: IncidentEvent | undefined;
 }
 
-export function activityOf(log: NodeLog, node: number, { events }: Incident): Activity {
-  const own = events.filter((event) => event.node === node && event.about === node);
-  const silences = silencesOf(log);
-  const stopBefore = (atMs: number): IncidentEvent | undefined =>
-    own.findLast(
-      ({ type, timeMs }) => type === 'shutdown_requested' && timeMs <= atMs && timeMs > atMs - STOP_ANNOUNCED_MS,
-    );
+/** One for each node with a log. */
+export function findActivities({ events, writers, meter }: Incident): readonly Activity[] {
+  const own = groupBy(
+    events.filter(({ node, about }) => node === about),
+    ({ node }) => node,
+  );
+  return writers.map((log, node) => activityOf(log, node, own.get(node) ?? [], meter));
+}
+
+function activityOf(log: NodeLog, node: number, own: readonly IncidentEvent[], meter: Meter): Activity {
+  const silences = indexSpans(silencesOf(log), () => ANY, meter);
+  const ends = indexMoments(
+    own.filter(({ type }) => type === 'shutdown_requested' || type === 'process_crashed'),
+    ({ type }) => type,
+    meter,
+  );
+  const givingWay = indexMoments(
+    own.filter(({ details }) => GIVES_WAY.has(details.kind)),
+    () => ANY,
+    meter,
+  );
+  const endBefore = (type: EventType, atMs: number): IncidentEvent | undefined => {
+    const fromMs = atMs - STOP_ANNOUNCED_MS;
+    return ends.findLast(type, { fromMs, untilMs: atMs }, ({ timeMs }) => timeMs > fromMs);
+  };
   const restarts = restartsOf(own, log).map((start): Restart => {
-    const silence = silences.findLast(({ untilMs }) => untilMs <= start.timeMs && untilMs > start.timeMs - START_MS);
-    const downMs = silence?.fromMs ?? start.timeMs;
-    return { downMs, startMs: start.timeMs, start, stop: stopBefore(downMs + SILENCE_OVERLAP_MS) };
+    const { timeMs: startMs } = start;
+    const isJustBefore = ({ untilMs }: Span): boolean => untilMs <= startMs && untilMs > startMs - START_MS;
+    const silence = silences.findLast(ANY, { fromMs: startMs - START_MS, untilMs: startMs }, isJustBefore);
+    const downMs = silence?.fromMs ?? startMs;
+    return { downMs, startMs, start, stop: endBefore('shutdown_requested', downMs + SILENCE_OVERLAP_MS) };
   });
+  const hasGivenWay = ({ startMs }: Restart): boolean =>
+    givingWay.has(ANY, { fromMs: startMs - GIVING_WAY_MS, untilMs: startMs }, ({ timeMs }) => timeMs < startMs);
   return {
     node,
-    restarts: restarts.filter(({ startMs }) => !own.some((event) => isGivingWay(event, startMs))),
+    restarts: restarts.filter((restart) => !hasGivenWay(restart)),
     lastMs: log.lastMs ?? 0,
-    finalStop: stopBefore(log.lastMs ?? 0),
+    finalStop: endBefore('shutdown_requested', log.lastMs ?? 0),
+    hasLoggedCrash: (atMs) => endBefore('process_crashed', atMs + SILENCE_OVERLAP_MS) !== undefined,
     silenceOver: (fromMs, untilMs) =>
-      silences.find((silence) => {
+      silences.find(ANY, { fromMs, untilMs: fromMs + SILENCE_OVERLAP_MS }, (silence) => {
         const covered = Math.min(silence.untilMs, untilMs + SILENT_MIN_MS) - Math.max(silence.fromMs, fromMs);
         return (
           silence.untilMs - silence.fromMs >= STANDSTILL_MIN_MS &&
-          silence.fromMs <= fromMs + SILENCE_OVERLAP_MS &&
           covered >= Math.max(SILENT_MIN_MS, (untilMs - fromMs) * SILENT_SHARE_MIN)
         );
       }),
@@ -68,10 +96,6 @@ export function activityOf(log: NodeLog, node: number, { events }: Incident): Ac
  * Who is cut off with the minority, or loses when sides are joined again, may restart by itself: that is no event of
  * its own.
  */
-function isGivingWay({ details, timeMs }: IncidentEvent, startMs: number): boolean {
-  return GIVES_WAY.has(details.kind) && timeMs < startMs && timeMs > startMs - GIVING_WAY_MS;
-}
-
 const GIVES_WAY: ReadonlySet<string | undefined> = new Set(['pause_minority', 'member_restarting']);
 
 /**
@@ -96,11 +120,6 @@ function restartsOf(own: readonly IncidentEvent[], { firstMs = 0 }: NodeLog): re
     said.set(statement, timeMs);
   }
   return restarts;
-}
-
-export interface Span {
-  readonly fromMs: number;
-  readonly untilMs: number;
 }
 
 function silencesOf({ writer, offset, isReversed }: NodeLog): readonly Span[] {

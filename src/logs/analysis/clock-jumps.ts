@@ -13,13 +13,14 @@ export function findClockJumps(
   disturbances: readonly Disturbance[],
 ): readonly IncidentEvent[] {
   const told = events.filter(({ type, details }) => type === 'clock_jump' && details.kind === 'tilt');
+  const wentBack = writers.map(
+    ({ writer, isReversed }) =>
+      !isReversed && spansIn(writer.clock.steps).some(({ fromMs, untilMs }) => fromMs - untilMs > CLOCK_STEP_MIN_MS),
+  );
+  const disturbed = new Set(disturbances.map(({ node }) => node));
   return told.filter(({ node, system }) => {
-    const log = writers[node];
-    const wentBack =
-      log !== undefined &&
-      spansIn(log.writer.clock.steps).some(({ fromMs, untilMs }) => fromMs - untilMs > CLOCK_STEP_MIN_MS);
-    if (wentBack && !log.isReversed) return true;
+    if (wentBack[node] === true) return true;
     const hasWitness = writers.some(({ writer }, other) => other !== node && writer.systems.has(system));
-    return hasWitness && !disturbances.some((disturbance) => disturbance.node === node);
+    return hasWitness && !disturbed.has(node);
   });
 }

@@ -10,19 +10,23 @@
  * Of a node without a log only a refused connection says which, or that it had told others that it stops; otherwise
  * it is gone, and nobody can tell how.
  */
+import { groupBy } from '../../kernel/group-by.ts';
 import type { EventType } from '../event.ts';
 import {
   ALONE_MS,
   NOTICED_MS,
   QUIET_END_MS,
+  SILENCE_OVERLAP_MS,
   STAMP_STEP_MS,
   START_MS,
   SUSPICION_MS,
   TOLD_PAUSE_MIN_MS,
 } from '../thresholds.ts';
 import type { Incident, IncidentEvent } from '../timeline/incident.ts';
-import { type Activity, activityOf, type Restart, type Span } from './activity.ts';
-import { findOutages, isMissed, isMissedByLoner, type Outage } from './outages.ts';
+import { type Activity, findActivities, type Restart } from './activity.ts';
+import { joinCuts } from './joined-cuts.ts';
+import { createObserverChecks, findOutages, type ObserverChecks, type Outage } from './outages.ts';
+import { ANY, indexMoments, indexSpans, type Span, TimeIndex, widened } from './time-index.ts';
 
 export interface Disturbance {
   readonly kind: 'crash' | 'stop' | 'standstill' | 'cut' | 'gone';
@@ -34,24 +38,32 @@ export interface Disturbance {
   readonly evidence: readonly IncidentEvent[];
   /** For a cut: who missed the node, or was missed by it. */
   readonly apart: readonly number[];
+  /** The time of the node's last line, if the node was quiet long before `fromMs`, when its peers lost it. */
+  readonly lastLineMs?: number;
 }
 
 export function findDisturbances(incident: Incident): readonly Disturbance[] {
-  const activities = incident.writers.map((log, node) => activityOf(log, node, incident));
+  const { meter } = incident;
+  const activities = findActivities(incident);
   const outages = findOutages(incident).filter((outage) => !wasFalseAlarm(outage, activities[outage.node]));
-  const judged = outages.map((outage) => judgeOutage(outage, { outages, activities, incident }));
+  const surroundings = surroundingsOf(outages, activities, incident);
+  const judged = outages.map((outage) => judgeOutage(outage, surroundings));
+  const noticed = indexSpans(judged, ({ node }) => node, meter);
   const unnoticed = activities.flatMap(({ restarts, node }) =>
     restarts
-      .filter(
-        ({ startMs }) =>
-          !judged.some(
-            (other) => other.node === node && startMs >= other.fromMs && startMs <= other.untilMs + NOTICED_MS,
-          ),
-      )
-      .map((restart) => restarted(node, restart, restart.downMs, [])),
+      .filter(({ startMs }) => !noticed.has(node, { fromMs: startMs - NOTICED_MS, untilMs: startMs }))
+      .map((restart) => restarted(node, restart, { fromMs: restart.downMs }, [])),
   );
-  const all = [...onceEach(joinCuts(judged)), ...unnoticed];
-  return all.filter((each) => !isExplained(each, all)).sort((a, b) => a.fromMs - b.fromMs);
+  const all = [...onceEach(joinCuts(judged, meter)), ...unnoticed];
+  // An address that no log claims belongs to a node that was away just then, if there is one.
+  const known = indexSpans(
+    all.filter(({ kind }) => kind !== 'gone'),
+    () => ANY,
+    meter,
+  );
+  const isExplained = (each: Disturbance): boolean =>
+    each.kind === 'gone' && known.has(ANY, widened(each, START_MS), ({ node }) => node !== each.node);
+  return all.filter((each) => !isExplained(each)).sort((a, b) => a.fromMs - b.fromMs);
 }
 
 /**
@@ -72,59 +84,87 @@ function wasFalseAlarm({ complaints, fromMs, untilMs }: Outage, own: Activity | 
  * again when it is back.
  */
 function onceEach(disturbances: readonly Disturbance[]): readonly Disturbance[] {
-  const found: Disturbance[] = [];
-  for (const next of disturbances) {
-    const place = found.findIndex(
-      ({ kind, node, untilMs }) =>
-        DOWN.has(kind) && kind === next.kind && node === next.node && untilMs === next.untilMs,
-    );
-    const known = found[place];
-    if (known === undefined) {
-      found.push(next);
-      continue;
-    }
-    const evidence = [...new Set([...known.evidence, ...next.evidence])];
-    found[place] = { ...known, fromMs: Math.min(known.fromMs, next.fromMs), evidence };
-  }
-  return found;
+  const groups = groupBy(disturbances, (each) =>
+    DOWN.has(each.kind) ? `${each.kind} ${each.node} ${each.untilMs}` : each,
+  );
+  return [...groups.values()].map((group) => ({
+    ...group.reduce((first, each) => (each.fromMs < first.fromMs ? each : first)),
+    evidence: [...new Set(group.flatMap(({ evidence }) => evidence))],
+  }));
 }
 
 const DOWN: ReadonlySet<Disturbance['kind']> = new Set(['crash', 'stop']);
 
-/** An address that no log claims is that of a node which was away just then, if there is one. */
-function isExplained(disturbance: Disturbance, all: readonly Disturbance[]): boolean {
-  const isOfNode = ({ kind, node }: Disturbance): boolean => kind !== 'gone' && node !== disturbance.node;
-  return disturbance.kind === 'gone' && all.some((other) => isOfNode(other) && overlaps(other, disturbance));
-}
-
-interface Surroundings {
-  readonly outages: readonly Outage[];
+interface Surroundings extends ObserverChecks {
   readonly activities: readonly Activity[];
   readonly incident: Incident;
+  /** These are indexed by the node that logged them. */
+  readonly events: TimeIndex<IncidentEvent>;
+  readonly complaints: TimeIndex<IncidentEvent>;
+  readonly pauses: TimeIndex<IncidentEvent>;
+  readonly restarts: TimeIndex<Restart>;
+  /** Shutdowns that a peer logged, by the node that stopped. */
+  readonly goodbyes: TimeIndex<IncidentEvent>;
+}
+
+function surroundingsOf(outages: readonly Outage[], activities: readonly Activity[], incident: Incident): Surroundings {
+  const { events, meter } = incident;
+  const writerOf = ({ node }: IncidentEvent): number => node;
+  const pauses = events.filter(
+    ({ type, details }) => type === 'process_pause' && (details.durationMs ?? 0) >= TOLD_PAUSE_MIN_MS,
+  );
+  const goodbyes = events.filter(({ type, node, about }) => type === 'shutdown_requested' && node !== about);
+  const restarts = activities.flatMap((activity) => activity.restarts);
+  const downtimeOf = ({ downMs, startMs }: Restart): Span => ({ fromMs: downMs, untilMs: startMs });
+  return {
+    ...createObserverChecks(outages, incident),
+    activities,
+    incident,
+    events: indexMoments(events, writerOf, meter),
+    complaints: indexMoments(
+      outages.flatMap(({ complaints }) => complaints),
+      writerOf,
+      meter,
+    ),
+    pauses: new TimeIndex(pauses, writerOf, pauseOf, meter),
+    restarts: new TimeIndex(restarts, ({ start }) => start.node, downtimeOf, meter),
+    goodbyes: indexMoments(goodbyes, ({ about }) => about, meter),
+  };
+}
+
+/** A node logs a pause at its end. */
+function pauseOf({ timeMs, details: { durationMs = 0 } }: IncidentEvent): Span {
+  return { fromMs: timeMs - durationMs, untilMs: timeMs };
 }
 
 function judgeOutage(outage: Outage, surroundings: Surroundings): Disturbance {
   const { node, complaints, fromMs, untilMs } = outage;
   const own = surroundings.activities[node];
   const evidence = firstOfEach(complaints);
-  const restart = own?.restarts.find(
+  const restart = surroundings.restarts.find(
+    node,
+    widened(outage, START_MS),
     ({ downMs, startMs }) => startMs > fromMs - START_MS && downMs < untilMs + START_MS,
   );
-  if (restart !== undefined) return restarted(node, restart, fromMs, evidence);
-  const isOthersFault = isMissed(outage, surroundings.outages);
-  if (own !== undefined && !isOthersFault && hasEnded(outage, own, surroundings)) return ended(own, fromMs, evidence);
-  const pause = ownPause(outage, surroundings.incident);
-  if (pause !== undefined) return { kind: 'standstill', node, ...pause, evidence, apart: [] };
-  const goodbye = own === undefined ? goodbyeOf(outage, surroundings.incident) : undefined;
+  if (restart !== undefined) {
+    const hasSaidSo = restart.stop !== undefined || own?.hasLoggedCrash(restart.downMs) === true;
+    return restarted(node, restart, onsetOf(outage, restart.downMs, hasSaidSo || fromMs >= restart.startMs), evidence);
+  }
+  const isOthersFault = surroundings.isMissed(outage);
+  if (own !== undefined && !isOthersFault && hasEnded(outage, own, surroundings)) return ended(own, outage, evidence);
+  const pause = surroundings.pauses.find(node, outage);
+  if (pause !== undefined) return { kind: 'standstill', node, ...pauseOf(pause), evidence, apart: [] };
+  const goodbye =
+    own === undefined ? surroundings.goodbyes.find(node, { fromMs: fromMs - NOTICED_MS, untilMs }) : undefined;
   if (goodbye !== undefined)
     return { kind: 'stop', node, fromMs, untilMs, evidence: [goodbye, ...evidence], apart: [] };
   const isRefused = complaints.some(({ details }) => details.kind === 'refused');
-  const isAway = !isOthersFault && (isRefused || !isMissedByLoner(outage, surroundings.outages));
+  const isAway = !isOthersFault && (isRefused || !surroundings.isMissedByLoner(outage));
   const silence = own !== undefined && isAway ? quietTime(outage, own, surroundings) : undefined;
   if (isRefused && (own === undefined || silence !== undefined))
     return { kind: 'crash', node, fromMs, untilMs, ...silence, evidence: refusedFirst(evidence), apart: [] };
   if (silence !== undefined) return { kind: 'standstill', node, ...silence, evidence, apart: [] };
-  const alone = own === undefined || isOthersFault ? [] : aloneAfter(outage, own, surroundings.incident);
+  const alone = own === undefined || isOthersFault ? [] : aloneAfter(outage, own, surroundings);
   const apart = [...new Set(complaints.filter((told) => isStated(told) || alone.length > 0).map((told) => told.node))];
   return {
     kind: own === undefined ? 'gone' : 'cut',
@@ -136,27 +176,29 @@ function judgeOutage(outage: Outage, surroundings: Surroundings): Disturbance {
   };
 }
 
-function restarted(
-  node: number,
-  { start, stop, downMs, startMs }: Restart,
-  missedMs: number,
-  told: readonly IncidentEvent[],
-): Disturbance {
-  const fromMs = Math.min(downMs, missedMs);
-  const evidence = stop === undefined ? [start, ...told] : [stop, start, ...told];
-  return { kind: stop === undefined ? 'crash' : 'stop', node, fromMs, untilMs: startMs, evidence, apart: [] };
+type Onset = Pick<Disturbance, 'fromMs' | 'lastLineMs'>;
+
+/** Peers notice these at once; other failures only after a timeout. */
+const IMMEDIATE: ReadonlySet<string | undefined> = new Set(['closed', 'reset']);
+
+/**
+ * When a silent node failed. A healthy node may log nothing for hours, so its last line counts only if the peers lost
+ * it soon after, or if `isLastLineTheEnd`.
+ */
+function onsetOf({ complaints: [first], fromMs }: Outage, lastLineMs: number, isLastLineTheEnd = false): Onset {
+  const detectionMs = IMMEDIATE.has(first?.details.kind) ? SILENCE_OVERLAP_MS : NOTICED_MS;
+  const wasQuiet = !isLastLineTheEnd && fromMs - lastLineMs > detectionMs;
+  return wasQuiet ? { fromMs, lastLineMs } : { fromMs: Math.min(lastLineMs, fromMs) };
 }
 
-/** That a node without a log stops, as others heard it from the node itself. */
-function goodbyeOf({ node, fromMs, untilMs }: Outage, { events }: Incident): IncidentEvent | undefined {
-  return events.find(
-    ({ type, about, node: teller, timeMs }) =>
-      type === 'shutdown_requested' &&
-      about === node &&
-      teller !== node &&
-      timeMs > fromMs - NOTICED_MS &&
-      timeMs <= untilMs,
-  );
+function restarted(
+  node: number,
+  { start, stop, startMs }: Restart,
+  onset: Onset,
+  told: readonly IncidentEvent[],
+): Disturbance {
+  const evidence = stop === undefined ? [start, ...told] : [stop, start, ...told];
+  return { kind: stop === undefined ? 'crash' : 'stop', node, ...onset, untilMs: startMs, evidence, apart: [] };
 }
 
 /** A leader that was replaced is missed although nobody says so. */
@@ -169,39 +211,25 @@ function hasEnded({ complaints, fromMs }: Outage, { lastMs }: Activity, { incide
   return complaints.some(isStated) && lastMs < fromMs + START_MS && untilMs - lastMs > QUIET_END_MS;
 }
 
-function ended({ node, lastMs, finalStop }: Activity, missedMs: number, told: readonly IncidentEvent[]): Disturbance {
+function ended(own: Activity, outage: Outage, told: readonly IncidentEvent[]): Disturbance {
+  const { node, lastMs, finalStop } = own;
   const evidence = finalStop === undefined ? told : [finalStop, ...told];
   const kind = finalStop === undefined ? 'crash' : 'stop';
-  return { kind, node, fromMs: Math.min(lastMs, missedMs), untilMs: Number.POSITIVE_INFINITY, evidence, apart: [] };
-}
-
-/** The standstill of which the node itself tells, if the others missed it then. */
-function ownPause({ node, fromMs, untilMs }: Outage, { events }: Incident): Span | undefined {
-  for (const { node: teller, type, details, timeMs } of events) {
-    const { durationMs = 0 } = details;
-    if (teller !== node || type !== 'process_pause' || durationMs < TOLD_PAUSE_MIN_MS) continue;
-    if (timeMs >= fromMs && timeMs - durationMs <= untilMs) return { fromMs: timeMs - durationMs, untilMs: timeMs };
-  }
-  return undefined;
+  const onset = onsetOf(outage, lastMs, finalStop !== undefined || own.hasLoggedCrash(lastMs));
+  return { kind, node, ...onset, untilMs: Number.POSITIVE_INFINITY, evidence, apart: [] };
 }
 
 /**
  * The silence of a node that was missed, if it stood still: none if it had missed others itself when it fell silent,
  * or was alone for a while when it spoke again. Then it just had nothing to say.
  */
-function quietTime(outage: Outage, own: Activity, { outages, incident }: Surroundings): Span | undefined {
+function quietTime(outage: Outage, own: Activity, surroundings: Surroundings): (Span & Onset) | undefined {
   const { node, fromMs, untilMs } = outage;
   const silence = own.silenceOver(fromMs, untilMs);
-  if (silence === undefined || aloneAfter(outage, own, incident).length > 0) return undefined;
-  const missesOthers = outages.some(({ complaints }) =>
-    complaints.some(
-      ({ node: teller, timeMs }) =>
-        teller === node &&
-        timeMs > Math.min(fromMs, silence.fromMs) - START_MS &&
-        timeMs <= silence.fromMs + STAMP_STEP_MS,
-    ),
-  );
-  return missesOthers ? undefined : silence;
+  if (silence === undefined || aloneAfter(outage, own, surroundings).length > 0) return undefined;
+  const before = { fromMs: Math.min(fromMs, silence.fromMs) - START_MS, untilMs: silence.fromMs + STAMP_STEP_MS };
+  if (surroundings.complaints.has(node, before, ({ timeMs }) => timeMs > before.fromMs)) return undefined;
+  return silence.fromMs < fromMs ? { ...silence, ...onsetOf(outage, silence.fromMs) } : silence;
 }
 
 /**
@@ -211,13 +239,11 @@ function quietTime(outage: Outage, own: Activity, { outages, incident }: Surroun
 function aloneAfter(
   { fromMs, untilMs }: Outage,
   { node, lastMs, silenceOver }: Activity,
-  { events }: Incident,
+  { events }: Surroundings,
 ): readonly IncidentEvent[] {
   const atMs = silenceOver(fromMs, untilMs)?.untilMs;
   if (atMs === undefined || lastMs < atMs + STAMP_STEP_MS) return [];
-  const said = events.filter(
-    ({ node: teller, timeMs }) => teller === node && timeMs >= atMs && timeMs <= atMs + ALONE_MS,
-  );
+  const said = events.all(node, { fromMs: atMs, untilMs: atMs + ALONE_MS });
   const isBack = said.some(({ type, about }) => type === 'became_follower' || (about !== node && !ALONE.has(type)));
   return isBack ? [] : said.filter(({ type }) => ALONE.has(type));
 }
@@ -236,41 +262,4 @@ function firstOfEach(events: readonly IncidentEvent[]): readonly IncidentEvent[]
 function refusedFirst(events: readonly IncidentEvent[]): readonly IncidentEvent[] {
   const isRefused = ({ details }: IncidentEvent): boolean => details.kind === 'refused';
   return [...events.filter(isRefused), ...events.filter((event) => !isRefused(event))];
-}
-
-/**
- * A cut has two ends, and each misses the other: cuts at one time become one, of the node that misses most. What a
- * node says of others while it was itself down or stood still, or right after, is no cut.
- */
-function joinCuts(judged: readonly Disturbance[]): readonly Disturbance[] {
-  const others = judged.filter(({ kind }) => kind !== 'cut');
-  const cuts = judged
-    .filter(({ kind }) => kind === 'cut')
-    .flatMap((cut) => {
-      const apart = cut.apart.filter((node) => !others.some((other) => other.node === node && overlaps(other, cut)));
-      return apart.length === 0 ? [] : [{ ...cut, apart }];
-    });
-  const joined: Disturbance[] = [];
-  for (const cut of [...cuts].sort((a, b) => b.apart.length - a.apart.length || a.fromMs - b.fromMs)) {
-    const place = joined.findIndex(
-      (other) => overlaps(other, cut) && (other.apart.includes(cut.node) || other.node === cut.node),
-    );
-    const other = joined[place];
-    if (other === undefined) {
-      joined.push(cut);
-      continue;
-    }
-    const evidence = [...other.evidence, ...cut.evidence].sort((a, b) => a.timeMs - b.timeMs);
-    joined[place] = {
-      ...other,
-      fromMs: Math.min(other.fromMs, cut.fromMs),
-      untilMs: Math.max(other.untilMs, cut.untilMs),
-      evidence,
-    };
-  }
-  return [...others, ...joined];
-}
-
-function overlaps(a: Disturbance, b: Disturbance): boolean {
-  return a.fromMs <= b.untilMs + START_MS && b.fromMs <= a.untilMs + START_MS;
 }

@@ -5,15 +5,19 @@
  * Leaves out what says nothing of the other node: complaints of a node that starts or stops, those about one that had
  * not started yet, and those that name another reason.
  */
+
 import type { EventType } from '../event.ts';
 import { END_MS, OUTAGE_GAP_MS, START_MS } from '../thresholds.ts';
 import type { Incident, IncidentEvent } from '../timeline/incident.ts';
 import { findReigns, type Reign } from './leadership.ts';
 import { readyTimes, startingAt } from './readiness.ts';
+import { indexMoments, indexSpans, since, type TimeIndex, widened } from './time-index.ts';
 
 export interface Outage {
   readonly node: number;
   readonly complaints: readonly IncidentEvent[];
+  /** The nodes that complained. */
+  readonly observers: readonly number[];
   readonly fromMs: number;
   readonly untilMs: number;
 }
@@ -49,7 +53,12 @@ const OTHER_REASONS: ReadonlySet<string | undefined> = new Set([
 /** In the order in which they began. */
 export function findOutages(incident: Incident): readonly Outage[] {
   const complaints = [...settledComplaints(incident), ...replacements(incident)].sort((a, b) => a.timeMs - b.timeMs);
-  return joinComplaints(complaints).map((outage) => untilRecovery(outage, incident));
+  const recoveries = indexMoments(
+    incident.events.filter(({ type }) => RECOVERIES.has(type)),
+    ({ node, about }) => `${node} ${about}`,
+    incident.meter,
+  );
+  return joinComplaints(complaints).map((outage) => untilRecovery(outage, recoveries));
 }
 
 /**
@@ -114,50 +123,46 @@ function joinComplaints(complaints: readonly IncidentEvent[]): readonly Outage[]
   }
   return all.map((group) => {
     const [first, last] = [group[0] as IncidentEvent, group.at(-1) as IncidentEvent];
-    return { node: first.about, complaints: group, fromMs: first.timeMs, untilMs: last.timeMs };
+    const observers = [...new Set(group.map(({ node }) => node))];
+    return { node: first.about, complaints: group, observers, fromMs: first.timeMs, untilMs: last.timeMs };
   });
 }
 
 const RECOVERIES: ReadonlySet<EventType> = new Set<EventType>(['member_recovered', 'member_joined']);
 
 /** Many say once that they miss a node, and next that it is back. */
-function untilRecovery(outage: Outage, { events }: Incident): Outage {
-  const { node, complaints, untilMs } = outage;
-  const back = events.find(
-    ({ type, about, timeMs, node: teller }) =>
-      RECOVERIES.has(type) &&
-      about === node &&
-      timeMs > untilMs &&
-      complaints.some((complaint) => complaint.node === teller),
+function untilRecovery(outage: Outage, recoveries: TimeIndex<IncidentEvent>): Outage {
+  const { node, observers, untilMs } = outage;
+  const times = observers.flatMap(
+    (observer) =>
+      recoveries.find(`${observer} ${node}`, since(untilMs), ({ timeMs }) => timeMs > untilMs)?.timeMs ?? [],
   );
-  return back === undefined ? outage : { ...outage, untilMs: back.timeMs };
+  return times.length === 0 ? outage : { ...outage, untilMs: Math.min(...times) };
 }
 
-/** Whether each who misses the node is missed itself by somebody else: then it is they who are away or cut off. */
-export function isMissed(outage: Outage, outages: readonly Outage[]): boolean {
-  return outage.complaints.every(({ node }) =>
-    outages.some(
-      (other) =>
-        other.node === node &&
-        other.fromMs <= outage.untilMs + START_MS &&
-        outage.fromMs <= other.untilMs + START_MS &&
-        other.complaints.some((complaint) => complaint.node !== outage.node),
-    ),
-  );
+/** Compares an outage with the others of the same time, to tell whether the fault lies with its observers. */
+export interface ObserverChecks {
+  /** Whether every observer is itself missed by a third node: then the observers are away or cut off. */
+  isMissed(outage: Outage): boolean;
+  /** Whether the only observer misses other nodes too: one node cut off is likelier than several away. */
+  isMissedByLoner(outage: Outage): boolean;
 }
 
-/**
- * Whether only one node misses it, which misses others at that time too: likelier that one is cut off than that
- * several are away.
- */
-export function isMissedByLoner(outage: Outage, outages: readonly Outage[]): boolean {
-  const [loner, ...others] = new Set(outage.complaints.map(({ node }) => node));
-  if (others.length > 0) return false;
-  return outages.some(
-    ({ node, fromMs, untilMs, complaints }) =>
-      node !== outage.node &&
-      fromMs <= outage.untilMs + START_MS &&
-      outage.fromMs <= untilMs + START_MS &&
-      complaints.some((complaint) => complaint.node === loner),
+export function createObserverChecks(outages: readonly Outage[], { meter }: Incident): ObserverChecks {
+  const byNode = indexSpans(outages, ({ node }) => node, meter);
+  const observed = outages.flatMap(({ node, observers, fromMs, untilMs }) =>
+    observers.map((observer) => ({ node, observer, fromMs, untilMs })),
   );
+  const byObserver = indexSpans(observed, ({ observer }) => observer, meter);
+  return {
+    isMissed: (outage) =>
+      outage.observers.every((observer) =>
+        byNode.has(observer, widened(outage, START_MS), (other) =>
+          other.observers.some((node) => node !== outage.node),
+        ),
+      ),
+    isMissedByLoner: (outage) =>
+      outage.observers.length === 1 &&
+      byObserver.has(outage.observers[0] as number, widened(outage, START_MS), ({ node }) => node !== outage.node),
+  };
 }

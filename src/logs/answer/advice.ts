@@ -3,9 +3,11 @@
  * differ, the first step is to find out which side counts: a node that is refused for its identity may hold the only
  * copy.
  */
+
 import { failureMode } from '../../knowledge/failure-modes.ts';
 import type { FailureModeId } from '../../knowledge/knowledge.generated.ts';
 import type { FailureMode, Situation } from '../detectors/finding.ts';
+import { nameList } from '../detectors/wording.ts';
 import type { Diagnosis } from '../diagnose.ts';
 
 export interface Advice {
@@ -49,9 +51,15 @@ const BY_KIND: Readonly<Record<string, readonly string[]>> = {
 
 const MODES_BY_KIND: ReadonlySet<FailureMode> = new Set<FailureMode>(['membership_mistake', 'data_divergence']);
 
-export function adviceFor({ mode, certainty, evidence }: Diagnosis, { events }: Situation): Advice {
+export function adviceFor(finding: Diagnosis, situation: Situation): Advice {
+  const { mode, certainty, evidence } = finding;
+  const { events } = situation;
   if (certainty === 'possible' || mode === 'healthy' || mode === 'insufficient_evidence') return NONE;
   const { resolutions, recovery } = failureMode(mode.replaceAll('_', '-') as FailureModeId);
+  if (OF_CRASH.has(mode) && haveRestarted(finding, situation)) {
+    const check = `${nameList(finding.nodes, situation.names)} started again: check that the cluster has a leader and that every node has caught up before another is taken down.`;
+    return { resolution: resolutions, recovery: [check] };
+  }
   const kinds = events.flatMap(({ source, line, details }) =>
     evidence.some((cited) => cited.source === source && cited.line === line) ? [details.kind ?? ''] : [],
   );
@@ -60,4 +68,17 @@ export function adviceFor({ mode, certainty, evidence }: Diagnosis, { events }: 
     : undefined;
   const steps = OF_DATA.has(mode) ? [SAVE_FIRST, ...recovery] : recovery;
   return { resolution: resolutions, recovery: special ?? steps };
+}
+
+/** The general advice for these is to start the nodes. */
+const OF_CRASH: ReadonlySet<FailureMode> = new Set<FailureMode>([
+  'node_crash',
+  'node_crash_leader_failover',
+  'quorum_loss',
+]);
+
+/** Whether each node logged a start after its last crash. */
+function haveRestarted({ nodes }: Diagnosis, { disturbances }: Situation): boolean {
+  const lastCrashes = new Map(disturbances.filter(({ kind }) => kind === 'crash').map((crash) => [crash.node, crash]));
+  return nodes.every((node) => lastCrashes.get(node)?.evidence.some(({ type }) => type === 'process_started'));
 }

@@ -4,17 +4,19 @@
  */
 import { defined } from '../../kernel/defined.ts';
 import { confidenceOf, mayBeMixed } from '../certainty.ts';
-import { nameList } from '../detectors/wording.ts';
-import { type Diagnosis, diagnose, type Interpretation } from '../diagnose.ts';
-import { assembleIncident, type Incident, type IncidentEvent } from '../timeline/incident.ts';
+import { asSentence, nameList } from '../detectors/wording.ts';
+import type { Diagnosis, Interpretation } from '../diagnose.ts';
+import type { Incident, IncidentEvent } from '../timeline/incident.ts';
+import { fileNameOf } from '../timeline/node-logs.ts';
 import { adviceFor } from './advice.ts';
+import { analyzeSources } from './analyze-sources.ts';
 import { drawings } from './drawn-incident.ts';
 import { decisiveEvents, eventRow, foldRepeated } from './event-rows.ts';
 import { type Citation, quotePlaces } from './excerpts.ts';
+import { inputNotes, partialNotice } from './input-notes.ts';
 import { chooseKeyLines, keyLineRow } from './key-line-rows.ts';
 import { leadersInWords, leadersOf } from './leaders.ts';
 import { type LogContext, type LogPlace, type LogSources, readSources } from './log-sources.ts';
-import { within } from './period.ts';
 import { type Asked, eventsAskedFor } from './question.ts';
 import type { LogReport, LogRequest } from './schema.ts';
 import { around, storyAround } from './story.ts';
@@ -30,7 +32,7 @@ const MOST = {
 
 export function answerLogs(input: LogRequest, context: LogContext): LogReport {
   const sources = readSources(input, context);
-  const interpretation = diagnose(within(assembleIncident(sources.logs, sources.given), input));
+  const interpretation = analyzeSources(sources, input, context.budget);
   const { situation } = interpretation;
   const { response_format: format, include, question } = input;
   const most = MOST[format];
@@ -48,8 +50,10 @@ export function answerLogs(input: LogRequest, context: LogContext): LogReport {
     findingRow(finding, cite, interpretation, place === 0 || format === 'detailed'),
   );
   const story = storyAround(first, situation, most.chapters);
+  const opening = `${partialNotice(interpretation, sources)}${asked === undefined ? '' : answerTo(asked, situation)}`;
+  const notes = inputNotes(input, sources, situation);
   return {
-    summary: `${asked === undefined ? '' : answerTo(asked, situation)}${summaryOf(shown, interpretation, sources)}`,
+    summary: [`${opening}${summaryOf(shown, interpretation, sources)}`, ...notes].join(' '),
     key_lines: keyLines.map((kind) => keyLineRow(kind, interpretation, cite)),
     findings,
     ...story,
@@ -110,21 +114,15 @@ function summaryOf(found: readonly Diagnosis[], { situation }: Interpretation, s
   const { cause, mode, certainty, wouldDecide } = first;
   const read = counted(situation.writers.flatMap(({ sources: each }) => each).length, 'log');
   const logs = `From ${read}${periodOf(situation)}.${leadersInWords(situation)}`;
-  if (certainty !== 'possible' || !isFailure(first)) return `${asSentence(cause, situation)} (${mode}). ${logs}`;
+  if (certainty !== 'possible' || !isFailure(first)) return `${asSentence(cause, situation.names)} (${mode}). ${logs}`;
   const places = ({ evidence }: Diagnosis): string => {
     const lines = evidence.slice(0, 2).map((cited) => sources.placeOf(cited));
-    const named = lines.map(({ source, line }) => `${source.slice(source.lastIndexOf('/') + 1)}:${line}`);
+    const named = lines.map(({ source, line }) => `${fileNameOf(source)}:${line}`);
     return lines.length === 0 ? '' : `, ${named.join(' and ')}`;
   };
   const rival = second === undefined ? '' : `, or ${second.cause} (${second.mode}${places(second)})`;
   const decides = wouldDecide === undefined ? '' : ` To decide, check ${wouldDecide}.`;
   return `Not sure: ${cause} (${mode}${places(first)})${rival}.${decides} ${logs}`;
-}
-
-/** A name keeps its case: `pg1 died`, and not `Pg1`. */
-function asSentence(text: string, { names }: Incident): string {
-  const isName = names.names.some((name) => name !== '' && text.startsWith(name));
-  return isName ? text : text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 function isFailure({ mode }: Diagnosis): boolean {
@@ -201,7 +199,7 @@ function coverageOf(incident: Incident, format: LogRequest['response_format']): 
   };
 }
 
-function assumptionsOf({ logs, writers }: Incident, { cutShort, copies }: LogSources): string[] {
+function assumptionsOf({ logs, writers }: Incident, { unread }: LogSources): string[] {
   type Writer = Incident['writers'][number];
   const ofWriters = (text: string, are: (writer: Writer) => boolean): string[] => {
     const found = writers.filter(are).map(({ name }) => name);
@@ -212,10 +210,9 @@ function assumptionsOf({ logs, writers }: Incident, { cutShort, copies }: LogSou
     zoneMs === 0 ? [] : [`${name} (${zoneText(zoneMs)})`],
   );
   const read = new Set(writers.flatMap(({ sources }) => sources));
-  const ignored = logs.filter((_, source) => !read.has(source)).map(({ name }) => name);
+  const ignored = logs.filter(({ lines }, source) => lines > 0 && !read.has(source)).map(({ name }) => name);
   return [
-    ...cutShort,
-    ...copies,
+    ...unread.map(({ name, reason }) => `not analyzed: ${name} (${reason})`),
     ...(ignored.length === 0 ? [] : [`ignored, for lack of time stamps: ${ignored.join(', ')}`]),
     ...ofWriters(
       'times without a time zone are UTC',

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { stepBudget } from '../../kernel/budget.ts';
 import type { TextFiles } from '../../kernel/call-services.ts';
 import { originalsOf } from './copied-files.ts';
 
@@ -19,5 +20,11 @@ const files: TextFiles = {
 };
 
 test('a file with the same text as an earlier one is its copy, unless both are empty', () => {
-  expect(originalsOf(Object.keys(TEXTS), files)).toEqual([undefined, undefined, 'n2.log', undefined, undefined]);
+  expect(originalsOf(Object.keys(TEXTS), files, stepBudget(1e6))).toEqual([
+    undefined,
+    undefined,
+    'n2.log',
+    undefined,
+    undefined,
+  ]);
 });

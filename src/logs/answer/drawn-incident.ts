@@ -3,13 +3,17 @@
  * as dots, and the lines that show the first finding by number. Where the cause is a moment of hours, only the time
  * around it is drawn.
  */
+
 import type { DrawnIncident, DrawnLogNode } from '../../diagrams/drawn-incident.ts';
 import { renderIncidentPage } from '../../diagrams/incident-page.ts';
 import { renderIncidentTimeline } from '../../diagrams/incident-timeline.ts';
 import { PAGE_EVENTS_MAX } from '../../diagrams/page/scene.ts';
 import { defined } from '../../kernel/defined.ts';
+import { indexSpans } from '../analysis/time-index.ts';
 import type { Situation } from '../detectors/finding.ts';
+import { asSentence } from '../detectors/wording.ts';
 import type { Diagnosis } from '../diagnose.ts';
+import { UNMETERED } from '../meter.ts';
 import { DRAWN_AROUND_MS, DRAWN_SHARE_MIN } from '../thresholds.ts';
 import type { Incident, IncidentEvent } from '../timeline/incident.ts';
 import { decisiveEvents, detailOf } from './event-rows.ts';
@@ -50,10 +54,16 @@ function drawnIncident(first: Diagnosis, incident: Situation, cite: (place: LogP
     const { source, line, excerpt } = cite(event);
     return { node: event.node, atMs: event.timeMs, place: `${source}:${line}`, text: excerpt };
   });
+  const crashes = indexSpans(
+    incident.disturbances.filter(({ kind }) => kind === 'crash'),
+    ({ node }) => node,
+    UNMETERED,
+  );
   const reigns = incident.reigns.map(({ leader: node, fromMs, untilMs, term, group }) => ({
     node,
     fromMs,
-    untilMs,
+    // A leader that died is not drawn as leading until its successor is elected.
+    untilMs: crashes.find(node, { fromMs: untilMs, untilMs }, (crash) => crash.fromMs > fromMs)?.fromMs ?? untilMs,
     group,
     label: term === undefined ? group : `term ${term}`,
   }));
@@ -69,7 +79,7 @@ function drawnIncident(first: Diagnosis, incident: Situation, cite: (place: LogP
       return node === undefined ? [] : [{ ...each, node }];
     });
   return {
-    sentence: `${first.cause.charAt(0).toUpperCase()}${first.cause.slice(1)}.`,
+    sentence: `${asSentence(first.cause, incident.names)}.`,
     isFailure: first.mode !== 'healthy' && first.mode !== 'insufficient_evidence',
     ...periodDrawn(first, incident),
     nodes: [...numbers.keys()].map((node) => drawnNode(names[node] ?? '', incident.writers[node])),

@@ -8,7 +8,7 @@ import type { Reign } from '../analysis/leadership.ts';
 import type { Situation } from '../detectors/finding.ts';
 import { type EventType, namesLeader } from '../event.ts';
 import { TRANSFER_MS } from '../thresholds.ts';
-import type { Incident } from '../timeline/incident.ts';
+import type { Incident, IncidentEvent } from '../timeline/incident.ts';
 import type { LogReport } from './schema.ts';
 import { shortTimeText } from './times.ts';
 
@@ -18,6 +18,7 @@ type Leader = LogReport['leaders'][number];
 export function leadersOf(situation: Situation, most: number): Leader[] {
   const { reigns, names } = situation;
   const areSeveral = new Set(reigns.map(seatOf)).size > 1;
+  const firstEvents = firstEventsOf(situation);
   return reigns.slice(-most).map((reign) => {
     const { leader, term, group, event, fromMs, untilMs } = reign;
     const ended = endOf(reign, situation);
@@ -26,7 +27,7 @@ export function leadersOf(situation: Situation, most: number): Leader[] {
       ...defined({
         term,
         of: areSeveral ? group || event.system : undefined,
-        from: ledBefore(reign, situation) ? undefined : shortTimeText(fromMs, situation),
+        from: ledBefore(reign, situation, firstEvents) ? undefined : shortTimeText(fromMs, situation),
         until: ended === 'leading' ? undefined : shortTimeText(untilMs, situation),
       }),
       ended,
@@ -52,7 +53,8 @@ function seatInWords(reigns: readonly Reign[], situation: Situation): string {
   const { names, writers } = situation;
   const last = reigns.at(-1) as Reign;
   const name = `${names.names[last.leader] ?? 'a node'}${last.leader < writers.length ? '' : ', whose log is missing,'}`;
-  const elections = reigns.filter((reign) => !ledBefore(reign, situation)).length;
+  const firstEvents = firstEventsOf(situation);
+  const elections = reigns.filter((reign) => !ledBefore(reign, situation, firstEvents)).length;
   const term = last.term === undefined ? '' : `, in term ${last.term}`;
   const end = endOf(last, situation) === 'leading' ? `${name} leads at the end${term}` : `${name} led last${term}`;
   if (elections === 0) return end;
@@ -75,10 +77,14 @@ const TELL_STATE: ReadonlySet<string | undefined> = new Set([
   'leader_found',
 ]);
 
+/** The first event of each node. */
+function firstEventsOf({ events }: Incident): ReadonlySet<IncidentEvent> {
+  return new Set([...groupBy(events, ({ node }) => node).values()].flatMap((own) => own.slice(0, 1)));
+}
+
 /** Whether it began before the logs: the first thing that a log tells, from the middle of a node's life. */
-function ledBefore({ event }: Reign, { events, writers }: Incident): boolean {
-  const isFirst = events.find(({ node }) => node === event.node) === event;
-  return isFirst && TELL_STATE.has(event.details.kind) && writers[event.node]?.hasStart === false;
+function ledBefore({ event }: Reign, { writers }: Incident, firstEvents: ReadonlySet<IncidentEvent>): boolean {
+  return firstEvents.has(event) && TELL_STATE.has(event.details.kind) && writers[event.node]?.hasStart === false;
 }
 
 /** Kinds of steps down that somebody asked for. */

@@ -1,16 +1,18 @@
 /**
  * The logs of a call, wherever they are: read once for their events, and again for the few lines that are quoted.
  */
+
 import type { Budget, Progress } from '../../kernel/budget.ts';
 import type { TextFile, TextFiles } from '../../kernel/call-services.ts';
-import { fail } from '../../kernel/failure.ts';
+import { FailureError, fail, renderReceived } from '../../kernel/failure.ts';
 import { systemNamed } from '../../systems/catalogue.ts';
 import { arrayLines } from '../lines/array-lines.ts';
 import { eachLine } from '../lines/lines.ts';
 import { FORMATS } from '../log-format.ts';
 import { type ReadLogOptions, readLog, type SourceLog } from '../read-log.ts';
-import { originalsOf } from './copied-files.ts';
-import { joinRotated } from './rotated-files.ts';
+import { describeBinary, isDocument } from './file-kind.ts';
+import { fileLogs, type OpenableLog, textLogs, type UnreadFile } from './open-logs.ts';
+import { type Limit, ReadingLimits } from './reading-limits.ts';
 import type { LogRequest } from './schema.ts';
 
 export interface LogContext {
@@ -35,10 +37,10 @@ export interface LogSources {
   readonly logs: readonly SourceLog[];
   /** Names that the caller gave to nodes. */
   readonly given: readonly (string | undefined)[];
-  /** Sources that were not read to their end. */
-  readonly cutShort: readonly string[];
-  /** Files that hold the same as others, and were left out. */
-  readonly copies: readonly string[];
+  /** Files that were skipped, or not read to their end. */
+  readonly unread: readonly UnreadFile[];
+  /** The limit that ended the reading of a log, by the number of the log. */
+  readonly truncated: ReadonlyMap<number, Limit>;
   placeOf(place: LogPlace): FilePlace;
   /** Texts of lines, by number; the source is read again. */
   quote(source: number, lines: ReadonlySet<number>): ReadonlyMap<number, string>;
@@ -63,24 +65,20 @@ export function readSources(input: LogRequest, context: LogContext): LogSources 
     });
   }
   const options = optionsFor(input);
-  const events: number[] = [];
-  const eventCount = (): number => events.reduce((sum, each) => sum + each, 0);
-  const cutShort: string[] = [];
-  const copies: string[] = [];
-  const logs = paths === undefined ? textLogs(texts ?? []) : fileLogs(paths, nodes, context.files, copies);
+  const unread: UnreadFile[] = [];
+  const logs =
+    paths === undefined ? textLogs(texts ?? []) : fileLogs(paths, nodes, context.files, context.budget, unread);
+  const sizes = logs.map((log) => log.read((files) => files.reduce((sum, { bytes }) => sum + bytes, 0)));
+  const limits = new ReadingLimits(context.budget, sizes);
+  const reading: Reading = { limits, progress: context.progress, unread, truncated: new Map() };
+  const read = logs.map((log, source) => readOne(log, source, options, reading));
+  if (paths !== undefined && reading.truncated.size === 0 && read.every(({ lines }) => lines === 0))
+    failUnlessEmpty(unread);
   return {
-    logs: logs.map((log, source) => {
-      const onRead = (count: number): void => {
-        events[source] = count;
-      };
-      return log.read((files) => {
-        const text = piecesOf(log, files, context, cutShort, eventCount);
-        return readLog({ name: log.name, text }, source, { ...options, onRead });
-      });
-    }),
+    logs: read,
     given: logs.map(({ node }) => node),
-    cutShort,
-    copies,
+    unread,
+    truncated: reading.truncated,
     placeOf: ({ source, line }) => {
       const { parts } = logs[source] as OpenableLog;
       const part = parts.findLast(({ linesBefore }) => linesBefore < line) ?? parts[0];
@@ -90,59 +88,42 @@ export function readSources(input: LogRequest, context: LogContext): LogSources 
   };
 }
 
-/** One log: a text, or a file with those that were cut from it. */
-interface OpenableLog {
-  readonly name: string;
-  readonly node: string | undefined;
-  /** Its files, the oldest first; how many lines stand before each is known when it was read. */
-  readonly parts: readonly { readonly name: string; linesBefore: number }[];
-  read<T>(use: (files: readonly TextFile[]) => T): T;
-}
+const EMPTY = 'empty';
 
-function textLogs(texts: NonNullable<LogRequest['logs']>): readonly OpenableLog[] {
-  return texts.map(({ node, text }, source) => {
-    const name = node ?? (texts.length === 1 ? 'log' : `log ${source + 1}`);
-    const file = { bytes: text.length, bytesRead: text.length, chunks: [text] };
-    return { name, node, parts: [{ name, linesBefore: 0 }], read: (use) => use([file]) };
+function failUnlessEmpty(unread: readonly UnreadFile[]): void {
+  const file = unread.find(({ reason }) => reason !== EMPTY);
+  if (file === undefined) return;
+  fail('file/unreadable', {
+    message: `this is not a log: ${file.reason}`,
+    received: renderReceived(file.name),
+    expected: 'the log of a node, as text or compressed with gzip',
+    nextStep: 'Name the log files, or the folder that contains them; unpack an archive first.',
   });
 }
 
-function fileLogs(
-  given: readonly string[],
-  nodes: readonly string[],
-  files: TextFiles,
-  copies: string[],
-): readonly OpenableLog[] {
-  const all = given.flatMap((path, index) => files.list(path).map((file) => ({ file, node: nodes[index] })));
-  const originals = originalsOf(
-    all.map(({ file }) => file),
-    files,
-  );
-  const named = all.filter(({ file }, place) => {
-    const original = originals[place];
-    if (original !== undefined) copies.push(`${file} is the same as ${original}: read as one log`);
-    return original === undefined;
-  });
-  const paths = named.map(({ file }) => file);
-  return joinRotated(paths).map((pieces) => {
-    const names = pieces.map((file) => paths[file] as string);
-    return {
-      name: names.at(-1) as string,
-      node: pieces.map((file) => named[file]?.node).find((node) => node !== undefined),
-      parts: names.map((name) => ({ name, linesBefore: 0 })),
-      read: (use) => openAll(names, files, use),
-    };
-  });
+interface Reading {
+  readonly limits: ReadingLimits;
+  readonly progress: Progress;
+  readonly unread: UnreadFile[];
+  readonly truncated: Map<number, Limit>;
 }
 
-function openAll<T>(
-  names: readonly string[],
-  files: TextFiles,
-  use: (opened: readonly TextFile[]) => T,
-  opened: readonly TextFile[] = [],
-): T {
-  const next = names[opened.length];
-  return next === undefined ? use(opened) : files.read(next, (file) => openAll(names, files, use, [...opened, file]));
+function readOne(log: OpenableLog, source: number, options: ReadLogOptions, reading: Reading): SourceLog {
+  const { name } = log;
+  reading.limits.startLog(source);
+  let start: string | undefined;
+  const result = log.read((files) => {
+    const text = (function* (): Generator<string> {
+      for (const piece of piecesOf(log, source, files, reading)) {
+        start ??= piece;
+        yield piece;
+      }
+    })();
+    return readLog({ name, text }, source, { ...options, onRead: (items) => reading.limits.setItems(items) });
+  });
+  if (!isDocument(result, start ?? '')) return result;
+  reading.unread.push({ name, reason: 'documentation, settings or source code', mayHoldLog: false });
+  return readLog({ name, text: [] }, source);
 }
 
 function optionsFor({ system }: LogRequest): ReadLogOptions {
@@ -151,39 +132,54 @@ function optionsFor({ system }: LogRequest): ReadLogOptions {
   return { formats: FORMATS.filter((format) => format.id === id) };
 }
 
-/** Characters that are read for one step. */
-const CHARACTERS_PER_STEP = 64;
-/** What it takes to understand an event once all are read, by the measure of large logs of elections. */
-const UNDERSTANDING_MS = 0.06;
-/** Of the time limit; the rest is for lines that are read again to be quoted. */
-const READING_SHARE = 0.9;
-
-/** The pieces of a log as long as there is time; what was read so far counts. */
+/** The pieces of a log until a limit is reached; the part that was read counts. */
 function* piecesOf(
   { parts }: OpenableLog,
+  source: number,
   files: readonly TextFile[],
-  { budget, progress }: LogContext,
-  cutShort: string[],
-  eventCount: () => number,
+  { limits, progress, unread, truncated }: Reading,
 ): Generator<string> {
   let lines = 0;
+  let isFirst = true;
   for (const [index, file] of files.entries()) {
     const part = parts[index] as OpenableLog['parts'][number];
     part.linesBefore = lines;
-    for (const piece of withLastLineEnd(arrayLines(file.chunks), index < files.length - 1)) {
-      const { limitMs, share: passed } = budget.time ?? { limitMs: Number.POSITIVE_INFINITY, share: 0 };
-      const share = passed + (UNDERSTANDING_MS * eventCount()) / limitMs;
-      if (!budget.spend(Math.ceil(piece.length / CHARACTERS_PER_STEP)) || share > READING_SHARE) {
-        cutShort.push(
-          `only the first ${Math.floor((100 * file.bytesRead) / Math.max(file.bytes, 1))}% of ${part.name} was read`,
-        );
+    const skip = (reason: string): void => void unread.push({ name: part.name, reason, mayHoldLog: reason !== EMPTY });
+    let percent = 0;
+    for (const piece of withLastLineEnd(arrayLines(textOf(file, skip)), index < files.length - 1)) {
+      const limit = limits.limitBefore(piece, isFirst);
+      if (limit !== undefined) {
+        truncated.set(source, limit);
+        skip(`${percent === 0 ? 'all or most of it' : `after about ${percent}%`}, because of the ${limit}`);
+        for (const { name } of parts.slice(index + 1))
+          unread.push({ name, reason: `because of the ${limit}`, mayHoldLog: true });
+        for (const later of parts.slice(index + 1)) later.linesBefore = Number.POSITIVE_INFINITY;
         return;
       }
+      isFirst = false;
+      percent = Math.min(99, Math.floor((100 * file.bytesRead) / Math.max(file.bytes, 1)));
       progress(file.bytesRead, file.bytes, `${part.name}: ${file.bytesRead} of ${file.bytes} bytes`);
       if (files.length > 1) lines += lineEndsIn(piece);
       yield piece;
     }
   }
+}
+
+/** The chunks of a text file; for any other file none, and `skip` gets the reason. */
+function* textOf(file: TextFile, skip: (reason: string) => void = () => undefined): Generator<string> {
+  let isBlank = true;
+  try {
+    for (const chunk of file.chunks) {
+      const reason = isBlank ? describeBinary(chunk) : undefined;
+      if (reason !== undefined) return skip(reason);
+      isBlank &&= !/[^\s\0]/.test(chunk);
+      yield chunk;
+    }
+  } catch (error) {
+    if (!(error instanceof FailureError)) throw error;
+    return skip(error.failure.message);
+  }
+  if (isBlank) skip(EMPTY);
 }
 
 /** A file that was cut off in the middle of a line must not run into the next. */
@@ -203,8 +199,8 @@ function lineEndsIn(text: string): number {
 }
 
 function* joined(files: readonly TextFile[]): Generator<string> {
-  for (const [index, { chunks }] of files.entries())
-    yield* withLastLineEnd(arrayLines(chunks), index < files.length - 1);
+  for (const [index, file] of files.entries())
+    yield* withLastLineEnd(arrayLines(textOf(file)), index < files.length - 1);
 }
 
 function linesOf(pieces: Iterable<string>, wanted: ReadonlySet<number>): ReadonlyMap<number, string> {

@@ -21,7 +21,11 @@ export function within(incident: Incident, { since, until }: Pick<LogRequest, 's
       nextStep: 'swap the two',
     });
   }
-  const events = incident.events.filter(({ timeMs }) => timeMs >= fromMs && timeMs <= untilMs);
+  // The events of a log without timestamps cannot be placed in or out of the period.
+  const isUndated = (node: number): boolean => incident.writers[node]?.firstMs === undefined;
+  const events = incident.events.filter(
+    ({ node, timeMs }) => isUndated(node) || (timeMs >= fromMs && timeMs <= untilMs),
+  );
   return { ...incident, events, period: { fromMs, untilMs } };
 }
 

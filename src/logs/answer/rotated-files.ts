@@ -20,16 +20,16 @@ export function joinRotated(paths: readonly string[]): readonly (readonly number
 type Age = number | string | undefined;
 
 const NUMBERED = /^(.*)\.(\d{1,4})$/s;
-const EXTENSION = /\.(?:log|txt|out|err|json)$/;
-const DATED = /^(.*)[-_.](\d{4}-?\d\d-?\d\d[\dTZ_.-]{0,20})(\.(?:log|txt|out|err|json))?$/s;
+const EXTENSION = /\.(?:log|txt|out|err|json)$/i;
+const DATED = /^(.*)[-_.](\d{4}-?\d\d-?\d\d[\dTZ_.-]{0,20})(\.(?:log|txt|out|err|json))?$/is;
 
 function pieceOf(path: string, paths: readonly string[]): { readonly log: string; readonly age: Age } {
-  const unpacked = path.replace(/\.gz$/, '');
+  const unpacked = path.replace(/\.gz$/i, '');
   const [, numbered = '', number] = NUMBERED.exec(unpacked) ?? [];
   if (number !== undefined && (EXTENSION.test(numbered) || paths.includes(numbered)))
     return { log: numbered, age: Number(number) };
   const [, dated = '', date, extension = ''] = DATED.exec(unpacked) ?? [];
-  if (date !== undefined && dated !== '' && !dated.endsWith('/')) {
+  if (date !== undefined && dated !== '' && !/[\\/]$/.test(dated)) {
     // `db.log-20261121` and `db-2026-11-21.log` are both pieces of `db.log`.
     return { log: dated + extension, age: date };
   }

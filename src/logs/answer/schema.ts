@@ -7,6 +7,8 @@ import { closingFields, responseFormatField, summaryField, timeLimitField } from
 /** Longer ones go by path. */
 const LOG_CHARACTERS_MAX = 4_000_000;
 const SOURCES_MAX = 100;
+/** As many as a folder may contain; the command line lists its files. */
+const PATHS_MAX = 1000;
 const NAME_LENGTH_MAX = 200;
 const PATH_LENGTH_MAX = 4_096;
 const QUESTION_LENGTH_MAX = 500;
@@ -29,10 +31,10 @@ export const logRequestSchema = z.strictObject({
   paths: z
     .array(z.string().min(1).max(PATH_LENGTH_MAX))
     .min(1)
-    .max(SOURCES_MAX)
+    .max(PATHS_MAX)
     .optional()
     .describe('Or files, folders.'),
-  nodes: z.array(name).min(1).max(SOURCES_MAX).optional().describe('Names for paths, in order.'),
+  nodes: z.array(name).min(1).max(PATHS_MAX).optional().describe('Names for paths, in order.'),
   system: name.optional().describe('Default: detected.'),
   since: moment.optional().describe('UTC, e.g. "10:20".'),
   until: moment.optional().describe('Likewise.'),

@@ -97,7 +97,7 @@ function reignText({ leader, term, group, untilMs, end }: Reign, { names }: Inci
   return [`${names.names[leader] ?? 'a node'} led`, ...details].join(', ');
 }
 
-/** When a node died is unknown; the time of its last line is not. */
+/** A crash is dated by the node's last line or, if the node was quiet, by its peers. */
 export function disturbanceText(disturbance: Disturbance, { names, writers }: Incident): string {
   const { kind, node, fromMs, untilMs, apart } = disturbance;
   const name = names.names[node] ?? 'a node';
@@ -110,6 +110,7 @@ export function disturbanceText(disturbance: Disturbance, { names, writers }: In
     case 'crash':
       if (hasLog && isKnownByForm(disturbance))
         return `${name} fell silent, and seems to have started again after ${lengthOf(length)}`;
+      if (disturbance.lastLineMs !== undefined) return `${name} died: its peers lost it; ${back}`;
       return hasLog ? `${name} logged its last line before it died; ${back}` : `${name} was down${long}`;
     case 'stop':
       return hasLog ? `${name} was stopped; ${back}` : `${name} was stopped`;
@@ -124,12 +125,18 @@ export function disturbanceText(disturbance: Disturbance, { names, writers }: In
 
 function otherEvents({ events, writers, names }: Incident): readonly Chapter[] {
   const groups: { readonly words: string; readonly events: IncidentEvent[] }[] = [];
+  const latest = new Map<string, (typeof groups)[number]>();
   for (const event of decisiveEvents({ events: events.filter(({ type }) => !TOLD.has(type)), writers })) {
     const words = wordsOf(event);
-    const group = groups.findLast((other) => other.words === words);
+    const group = latest.get(words);
     const isTogether = group !== undefined && event.timeMs - (group.events.at(-1)?.timeMs ?? 0) < TOLD_TOGETHER_MS;
-    if (isTogether) group.events.push(event);
-    else groups.push({ words, events: [event] });
+    if (isTogether) {
+      group.events.push(event);
+      continue;
+    }
+    const next = { words, events: [event] };
+    groups.push(next);
+    latest.set(words, next);
   }
   return groups.map(({ words, events: told }) => {
     const others = [...new Set(told.flatMap(({ about, node }) => (about === node ? [] : [about])))];

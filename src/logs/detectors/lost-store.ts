@@ -13,8 +13,8 @@ export function detectLostStore({ events, writers, names }: Situation): readonly
   const reached = events.filter(
     ({ node, system, type, timeMs }) =>
       system === first.system &&
-      !nodes.includes(node) &&
       type === 'leader_elected' &&
+      !nodes.includes(node) &&
       timeMs > first.timeMs &&
       timeMs < last.timeMs,
   );

@@ -4,17 +4,20 @@
  * Rules out nodes that were down or stood still (`analysis/disturbances.ts`). A partition is partial when somebody
  * reached both ends.
  */
+
 import type { Disturbance } from '../analysis/disturbances.ts';
+import { createSuccessorFinder } from '../analysis/successors.ts';
+import { indexMoments, type TimeIndex } from '../analysis/time-index.ts';
 import type { EventType } from '../event.ts';
 import { AT_ONCE_MS, LONG_GONE_MS } from '../thresholds.ts';
 import { type Finding, type Situation, spanOf } from './finding.ts';
-import { successorOf } from './node-failure.ts';
 import { lengthOf, nameList } from './wording.ts';
 
 export function detectNetwork(situation: Situation): readonly Finding[] {
   const cuts = situation.disturbances.filter(({ kind }) => kind === 'cut');
   const stated = situation.events.filter(({ type }) => type === 'partial_partition_detected');
-  const found = [...cuts.map((cut) => cutFinding(cut, situation)), ...goneFindings(situation)];
+  const meetings = indexMeetings(situation);
+  const found = [...cuts.map((cut) => cutFinding(cut, situation, meetings)), ...goneFindings(situation)];
   if (stated.length === 0) return found;
   const nodes = [...new Set(stated.flatMap(({ node, about }) => [node, about]))];
   return [
@@ -33,16 +36,16 @@ export function detectNetwork(situation: Situation): readonly Finding[] {
 
 function cutFinding(
   { node, apart, fromMs, untilMs, evidence }: Disturbance,
-  { names, writers, events }: Situation,
+  { names, writers }: Situation,
+  meetings: TimeIndex<Meeting>,
 ): Finding {
   const others = writers.map((_, other) => other).filter((other) => other !== node && !apart.includes(other));
-  const between = others.filter(
-    (other) => !events.some((event) => event.node === other && event.about === node && evidence.includes(event)),
-  );
+  const observers = new Set(evidence.flatMap((event) => (event.about === node ? [event.node] : [])));
+  const between = others.filter((other) => !observers.has(other));
   const isPartial = apart.length === 1 && between.length > 0 && writers.length > 2;
   // That a node complained of neither proves nothing; that it heard from both does.
   const reached = between.filter((other) =>
-    [node, ...apart].every((end) => hasMet(other, end, fromMs, untilMs, events)),
+    [node, ...apart].every((end) => meetings.has(pairOf(other, end), { fromMs, untilMs })),
   );
   const who = nameList([node], names);
   const whom = nameList(apart, names);
@@ -61,15 +64,25 @@ function cutFinding(
   };
 }
 
-/** Whether one of the two heard from the other in that time, or shortly after. */
-function hasMet(one: number, other: number, fromMs: number, untilMs: number, events: Situation['events']): boolean {
-  return events.some(
-    ({ type, node, about, peer, timeMs }) =>
-      MEETINGS.has(type) &&
-      timeMs >= fromMs &&
-      timeMs <= untilMs &&
-      ((node === one && (about === other || peer === other)) || (node === other && (about === one || peer === one))),
-  );
+/** One node of the pair heard from the other. */
+interface Meeting {
+  readonly pair: string;
+  readonly timeMs: number;
+}
+
+function indexMeetings({ events, meter }: Situation): TimeIndex<Meeting> {
+  const meetings = events
+    .filter(({ type }) => MEETINGS.has(type))
+    .flatMap(({ node, about, peer, timeMs }) =>
+      [about, peer].flatMap((other) =>
+        other === undefined || other === node ? [] : [{ pair: pairOf(node, other), timeMs }],
+      ),
+    );
+  return indexMoments(meetings, ({ pair }) => pair, meter);
+}
+
+function pairOf(one: number, other: number): string {
+  return `${Math.min(one, other)} ${Math.max(one, other)}`;
 }
 
 const MEETINGS: ReadonlySet<EventType> = new Set<EventType>([
@@ -87,9 +100,14 @@ const MEETINGS: ReadonlySet<EventType> = new Set<EventType>([
 /** Nodes whose own logs are missing: only how the connections ended hints at whether they died or were cut off. */
 function goneFindings(situation: Situation): readonly Finding[] {
   const gone = situation.disturbances.filter(({ kind }) => kind === 'gone');
+  if (gone.length === 0) return [];
+  const successorOf = createSuccessorFinder(situation);
+  const longestAbsences = new Map<number, number>();
+  for (const { about, details } of situation.events)
+    longestAbsences.set(about, Math.max(longestAbsences.get(about) ?? 0, details.durationMs ?? 0));
   return gone.flatMap((disturbance): readonly Finding[] => {
     const { node, apart, fromMs, untilMs, evidence } = disturbance;
-    const successor = successorOf([disturbance], situation);
+    const successor = successorOf([disturbance]);
     const isClosed = evidence.some(({ details }) => details.kind === 'reset' || details.kind === 'closed');
     const who = nameList([node], situation.names);
     const common = {
@@ -101,9 +119,7 @@ function goneFindings(situation: Situation): readonly Finding[] {
       wouldDecide: `the log of ${who} for that time`,
     };
     const missed = `${nameList(apart, situation.names)} lost contact with ${who}`;
-    const goneMs = Math.max(
-      ...situation.events.map((event) => (event.about === node ? (event.details.durationMs ?? 0) : 0)),
-    );
+    const goneMs = longestAbsences.get(node) ?? 0;
     if (goneMs > LONG_GONE_MS) {
       const cause = `${who} has been gone for ${lengthOf(goneMs)}, and the others still count it as a member`;
       return [{ ...common, mode: 'membership_mistake', score: 0.65, cause }];

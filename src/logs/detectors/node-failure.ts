@@ -4,18 +4,34 @@
  * Rules out a network partition and a standstill (`analysis/disturbances.ts` looks at the node's own log), and
  * orderly restarts.
  */
+import { groupBy } from '../../kernel/group-by.ts';
 import type { Disturbance } from '../analysis/disturbances.ts';
-import { namesLeader, STARTED_AGAIN } from '../event.ts';
-import { FAILED_AT_ONCE_MS, ONE_INCIDENT_MS, RETURNS_MIN, UNNOTICED_MS } from '../thresholds.ts';
+import { createSuccessorFinder, type SuccessorFinder } from '../analysis/successors.ts';
+import { hullOf } from '../analysis/time-index.ts';
+import { STARTED_AGAIN } from '../event.ts';
+import { ONE_INCIDENT_MS, RETURNS_MIN } from '../thresholds.ts';
 import type { IncidentEvent } from '../timeline/incident.ts';
 import type { Finding, Situation } from './finding.ts';
 import { nameList } from './wording.ts';
 
+/** Computed once for all crashes. */
+interface ClusterFacts {
+  readonly successorOf: SuccessorFinder;
+  /** The main system of each node with a log. */
+  readonly systems: readonly (string | undefined)[];
+  readonly isQuorumLost: boolean;
+}
+
 export function detectNodeFailure(situation: Situation): readonly Finding[] {
   const crashes = situation.disturbances.filter(({ kind }) => kind === 'crash');
   const stops = situation.disturbances.filter(({ kind }) => kind === 'stop');
+  const facts: ClusterFacts = {
+    successorOf: createSuccessorFinder(situation),
+    systems: situation.writers.map(({ writer }) => [...writer.systems].sort((a, b) => b[1] - a[1])[0]?.[0]),
+    isQuorumLost: situation.events.some(({ type }) => type === 'quorum_lost'),
+  };
   return [
-    ...crashGroups(crashes.filter((crash) => !isKnownByForm(crash))).map((group) => crashed(group, situation)),
+    ...crashGroups(crashes.filter((crash) => !isKnownByForm(crash))).map((group) => crashed(group, situation, facts)),
     ...startedAgain(crashes.filter(isKnownByForm), situation),
     ...(stops.length === 0 ? [] : [stopped(stops, situation)]),
   ];
@@ -42,8 +58,7 @@ function startedAgain(starts: readonly Disturbance[], { names }: Situation): rea
       score: isOften ? 0.7 : 0.5,
       cause,
       nodes,
-      fromMs: Math.min(...starts.map(({ fromMs }) => fromMs)),
-      untilMs: Math.max(...starts.map(({ untilMs }) => untilMs)),
+      ...hullOf(starts),
       evidence: starts.flatMap(({ evidence }) => evidence.slice(0, 1)).slice(0, 5),
       wouldDecide: isOften ? 'the last lines before each start' : `what ended ${who}, if it did`,
     },
@@ -61,16 +76,14 @@ function crashGroups(crashes: readonly Disturbance[]): readonly (readonly Distur
   return groups;
 }
 
-function crashed(group: readonly Disturbance[], situation: Situation): Finding {
+function crashed(group: readonly Disturbance[], situation: Situation, facts: ClusterFacts): Finding {
   const { names } = situation;
   const nodes = [...new Set(group.map(({ node }) => node))];
-  const fromMs = Math.min(...group.map((crash) => crash.fromMs));
-  const untilMs = Math.max(...group.map((crash) => crash.untilMs));
-  const successor = successorOf(group, situation);
+  const successor = facts.successorOf(group);
   const evidence = eachLineOnce(group.flatMap((crash) => crash.evidence.slice(0, 3)));
   const who = nameList(nodes, names);
-  const common = { basis: 'logs' as const, nodes, fromMs, untilMs, evidence };
-  const members = membersLike(nodes, situation);
+  const common = { basis: 'logs' as const, nodes, ...hullOf(group), evidence };
+  const members = membersLike(nodes, facts);
   const down = together(group.filter(({ node }) => members.includes(node)));
   if (down * 2 >= members.length && members.length > 2) {
     const cause = `${who} died, leaving ${members.length - down} of ${members.length} nodes: no quorum`;
@@ -95,86 +108,32 @@ function crashed(group: readonly Disturbance[], situation: Situation): Finding {
 
 /** One crash may show as two: in the links that broke, and in the leader that was replaced. */
 function eachLineOnce(evidence: readonly IncidentEvent[]): readonly IncidentEvent[] {
-  return evidence.filter(
-    ({ source, line }, place) =>
-      !evidence.slice(0, place).some((other) => other.source === source && other.line === line),
-  );
+  return [...groupBy(evidence, ({ source, line }) => `${source}:${line}`).values()].flatMap((same) => same.slice(0, 1));
 }
 
 /**
  * Those that run the same system as the nodes, among those with a log; a log that says nothing known may be of any.
  * The nodes themselves count without a log where the quorum is said to be lost.
  */
-function membersLike(nodes: readonly number[], { writers, events }: Situation): readonly number[] {
-  const systems = writers.map(({ writer }) => [...writer.systems].sort((a, b) => b[1] - a[1])[0]?.[0]);
+function membersLike(nodes: readonly number[], { systems, isQuorumLost }: ClusterFacts): readonly number[] {
   const theirs = new Set(nodes.map((node) => systems[node]).filter((system) => system !== undefined));
   const isLike = (system: string | undefined): boolean =>
     system === undefined || theirs.size === 0 || theirs.has(system);
-  const logged = [...writers.keys()].filter((node) => isLike(systems[node]));
-  const isQuorumLost = events.some(({ type }) => type === 'quorum_lost');
+  const logged = [...systems.keys()].filter((node) => isLike(systems[node]));
   return isQuorumLost ? [...new Set([...logged, ...nodes])] : logged;
 }
 
-/** Most nodes that were away at one time. */
+/** The most nodes that were away at one time; `group` is sorted by start. */
 function together(group: readonly Disturbance[]): number {
-  const awayAt = (atMs: number): readonly Disturbance[] =>
-    group.filter(({ fromMs, untilMs }) => fromMs <= atMs && untilMs > atMs);
-  return Math.max(0, ...group.map(({ fromMs }) => new Set(awayAt(fromMs).map(({ node }) => node)).size));
-}
-
-/** How somebody became leader after a crash; undefined if somebody else had been leading before. */
-export function successorOf(
-  crashes: readonly Disturbance[],
-  { events, reigns, writers }: Situation,
-): IncidentEvent | undefined {
-  for (const { node, fromMs: missedMs } of crashes) {
-    const fromMs = node < writers.length ? missedMs : missedMs - UNNOTICED_MS;
-    const next = events.find(
-      (event) =>
-        (namesLeader(event) || TAKES_OVER.has(event.type)) &&
-        event.about !== node &&
-        event.timeMs >= fromMs &&
-        event.timeMs < fromMs + ONE_INCIDENT_MS &&
-        !isLearnedAtStart(event, fromMs, events) &&
-        !failedAtOnce(event, events),
-    );
-    const before = reigns.filter((reign) => reign.fromMs < fromMs && reign.event.system === next?.system);
-    const led =
-      before.length === 0
-        ? fromMs === missedMs || !writers.some(({ hasStart }) => hasStart)
-        : before.some((reign) => reign.leader === node && reign.untilMs > fromMs - 1000);
-    if (next !== undefined && led) return next;
+  const awayUntil = new Map<number, number>();
+  let most = 0;
+  for (const { node, fromMs, untilMs } of group) {
+    awayUntil.set(node, Math.max(untilMs, awayUntil.get(node) ?? untilMs));
+    for (const [other, backMs] of awayUntil) if (backMs <= fromMs) awayUntil.delete(other);
+    most = Math.max(most, awayUntil.size);
   }
-  return undefined;
+  return most;
 }
-
-/** Who has started since then learns who leads, and that may be an old story. */
-function isLearnedAtStart(
-  { node, about, timeMs }: IncidentEvent,
-  sinceMs: number,
-  events: Situation['events'],
-): boolean {
-  return (
-    about !== node &&
-    events.some(
-      (event) =>
-        event.type === 'process_started' && event.node === node && event.timeMs >= sinceMs && event.timeMs <= timeMs,
-    )
-  );
-}
-
-/** Some win an election, and cannot have their first decision confirmed. */
-function failedAtOnce({ node, timeMs }: IncidentEvent, events: readonly IncidentEvent[]): boolean {
-  return events.some(
-    (event) =>
-      event.type === 'election_failed' &&
-      event.node === node &&
-      event.timeMs >= timeMs &&
-      event.timeMs < timeMs + FAILED_AT_ONCE_MS,
-  );
-}
-
-const TAKES_OVER = new Set(['promotion', 'failover_completed']);
 
 function stopped(stops: readonly Disturbance[], { names }: Situation): Finding {
   const nodes = [...new Set(stops.map(({ node }) => node))];
@@ -185,8 +144,7 @@ function stopped(stops: readonly Disturbance[], { names }: Situation): Finding {
     score: 0.8,
     cause: `${nameList(nodes, names)} shut down cleanly`,
     nodes,
-    fromMs: Math.min(...stops.map(({ fromMs }) => fromMs)),
-    untilMs: Math.max(...stops.map(({ untilMs }) => untilMs)),
+    ...hullOf(stops),
     evidence,
   };
 }

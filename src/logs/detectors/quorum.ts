@@ -5,7 +5,9 @@
  * An election that fails once and succeeds soon is `election_failed`. A cluster that never had a leader in these logs
  * but reaches its members is not this.
  */
+
 import { readyTimes } from '../analysis/readiness.ts';
+import { ANY, around, indexMoments, indexSpans } from '../analysis/time-index.ts';
 import { namesLeader } from '../event.ts';
 import { LEAVING_MS, LIVELOCK_ELECTIONS_MIN, VAIN_ELECTIONS_MIN, WINNER_KNOWN_MS } from '../thresholds.ts';
 import type { IncidentEvent } from '../timeline/incident.ts';
@@ -16,22 +18,26 @@ import { nameList } from './wording.ts';
 const SERVES_NOBODY: ReadonlySet<string | undefined> = new Set(['non_primary', 'fail']);
 
 export function detectQuorumLoss(situation: Situation): readonly Finding[] {
-  const { events, names, disturbances } = situation;
+  const { events, names, disturbances, meter } = situation;
+  const stops = indexSpans(
+    disturbances.filter(({ kind }) => kind === 'stop'),
+    ({ node }) => node,
+    meter,
+  );
   // Who leaves is alone for a moment.
   const isLeaving = ({ node, timeMs }: IncidentEvent): boolean =>
-    disturbances.some(
-      (stop) =>
-        stop.kind === 'stop' && stop.node === node && stop.fromMs <= timeMs + LEAVING_MS && timeMs <= stop.untilMs,
-    );
+    stops.has(node, { fromMs: timeMs, untilMs: timeMs + LEAVING_MS });
   const stated = events.filter(
     (event) =>
       (event.type === 'quorum_lost' || (event.type === 'view_change' && SERVES_NOBODY.has(event.details.kind))) &&
       !isLeaving(event),
   );
   const elections = events.filter(namesLeader);
+  const wins = indexMoments(elections, () => ANY, meter);
   // Who loses an election to another one has not failed.
   const isLost = ({ type, timeMs }: IncidentEvent): boolean =>
-    type === 'election_failed' && elections.some((won) => Math.abs(won.timeMs - timeMs) < WINNER_KNOWN_MS);
+    type === 'election_failed' &&
+    wins.has(ANY, around(timeMs, WINNER_KNOWN_MS), (won) => Math.abs(won.timeMs - timeMs) < WINNER_KNOWN_MS);
   const failed = events.filter(
     (event) => (event.type === 'election_failed' || event.type === 'no_leader') && !isLost(event),
   );

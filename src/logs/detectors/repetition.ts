@@ -2,6 +2,7 @@
  * Members that leave and come back again and again: the same change at least three times, whatever the messages. What
  * makes them leave is a finding of its own where the logs show it.
  */
+import { groupBy } from '../../kernel/group-by.ts';
 import type { EventType } from '../event.ts';
 import { FLAPPING_WINDOW_MS, RETURNS_MIN } from '../thresholds.ts';
 import type { IncidentEvent } from '../timeline/incident.ts';
@@ -18,16 +19,16 @@ const AWAY: ReadonlySet<EventType> = new Set<EventType>([
 const BACK: ReadonlySet<EventType> = new Set<EventType>(['member_joined', 'member_recovered', 'replica_connected']);
 
 export function detectRepetition({ events, names }: Situation): readonly Finding[] {
-  const returns = new Map<string, IncidentEvent[]>();
+  const returned: IncidentEvent[] = [];
   const isAway = new Set<string>();
   for (const event of events) {
     const { node, about, type } = event;
     const pair = `${node} ${about}`;
     if (about === node) continue;
     if (AWAY.has(type)) isAway.add(pair);
-    else if (BACK.has(type) && isAway.delete(pair)) returns.set(pair, [...(returns.get(pair) ?? []), event]);
+    else if (BACK.has(type) && isAway.delete(pair)) returned.push(event);
   }
-  const often = [...returns.values()].filter(
+  const often = [...groupBy(returned, ({ node, about }) => `${node} ${about}`).values()].filter(
     (all) => all.length >= RETURNS_MIN && lengthBetween(all) < FLAPPING_WINDOW_MS,
   );
   const [most] = often.sort((a, b) => b.length - a.length);

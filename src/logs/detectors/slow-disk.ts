@@ -6,6 +6,7 @@
  * load. A leader that is slow to write sends late heartbeats, so that this comes before the elections that follow.
  */
 
+import { largest } from '../analysis/time-index.ts';
 import { HEARTBEAT_LATE_MIN_MS, SLOW_MANY } from '../thresholds.ts';
 import type { IncidentEvent } from '../timeline/incident.ts';
 import type { Finding, Situation } from './finding.ts';
@@ -25,7 +26,7 @@ export function detectSlowDisk({ events, names, writers }: Situation): readonly 
   const told = slow.length > 0 ? slow : late.length > 0 || applies.length > SLOW_MANY ? [...late, ...applies] : [];
   if (told.length === 0) return [];
   const nodes = [...new Set(told.map(({ node }) => node))];
-  const longestMs = Math.max(...told.map(({ details }) => details.durationMs ?? 0));
+  const longestMs = largest(told, ({ details }) => details.durationMs ?? 0);
   const isEverywhere = nodes.length > 2 && nodes.length === writers.length;
   const where = isEverywhere
     ? `${nameList(nodes, names)} (all nodes: shared storage, or load)`
@@ -38,7 +39,7 @@ export function detectSlowDisk({ events, names, writers }: Situation): readonly 
       score: scoreOf(slow, longestMs, late.length + applies.length),
       cause: `the disk of ${where} was too slow${length}`,
       nodes,
-      fromMs: Math.min(...told.map(({ timeMs, details }) => timeMs - (details.durationMs ?? 0))),
+      fromMs: -largest(told, ({ timeMs, details }) => (details.durationMs ?? 0) - timeMs),
       untilMs: (told.at(-1) as IncidentEvent).timeMs,
       evidence: [...[...slow].sort(bySlowness).slice(0, 4), ...late.slice(0, 2), ...applies.slice(0, 2)],
       ...(slow.length > 0 ? {} : { wouldDecide: 'the fsync latency of that node, and its CPU load at that time' }),

@@ -8,6 +8,7 @@
  */
 
 import type { Reign } from '../analysis/leadership.ts';
+import { around, indexMoments, indexSpans, since, type TimeIndex, upTo } from '../analysis/time-index.ts';
 import { namesLeader } from '../event.ts';
 import { HANDOVER_MS, YOUNG_SERVER_MS } from '../thresholds.ts';
 import type { IncidentEvent } from '../timeline/incident.ts';
@@ -85,26 +86,32 @@ function oneTerm({ reigns, names }: Situation): readonly Finding[] {
  * A primary that was replaced without noticing, and was made a replica of the new one later, took writes in between
  * that are gone.
  */
-function overlapping({ reigns, events, disturbances, names }: Situation): readonly Finding[] {
+function overlapping(situation: Situation): readonly Finding[] {
+  const { reigns, events, disturbances, names, meter } = situation;
+  const roles = indexMoments(events.filter(isOwnRole), ({ node }) => node, meter);
+  const downtimes = indexSpans(
+    disturbances.filter(({ kind }) => kind !== 'cut'),
+    ({ node }) => node,
+    meter,
+  );
+  const demotions = indexMoments(
+    events
+      .filter(({ type }) => DEMOTED.has(type))
+      .flatMap((event) => [event.node, event.about].map((node) => ({ node, timeMs: event.timeMs, event }))),
+    ({ node }) => node,
+    meter,
+  );
   const last = new Map<string, Reign>();
   for (const next of reigns) {
     const old = last.get(next.group);
     last.set(next.group, next);
     if (old === undefined || old.leader === next.leader || hasTerms(old, next)) continue;
-    if (hadGivenUp(old.leader, next.fromMs, events)) continue;
-    const wasDown = disturbances.some(
-      ({ kind, node, fromMs, untilMs }) =>
-        kind !== 'cut' && node === old.leader && fromMs <= next.fromMs && untilMs >= next.fromMs,
-    );
-    const demoted = events.find(
-      ({ type, about, node, timeMs }) =>
-        DEMOTED.has(type) && (about === old.leader || node === old.leader) && timeMs > next.fromMs,
-    );
+    // Others may take a node for the leader long after it stepped down.
+    if (roles.findLast(old.leader, upTo(next.fromMs))?.type === 'leader_stepped_down') continue;
+    const wasDown = downtimes.has(old.leader, around(next.fromMs, 0));
+    const demoted = demotions.find(old.leader, since(next.fromMs), ({ timeMs }) => timeMs > next.fromMs)?.event;
     if (wasDown || demoted === undefined || demoted.timeMs - next.fromMs < HANDOVER_MS) continue;
-    const resync = events.find(
-      ({ type, node, details, timeMs }) =>
-        type === 'resync' && details.kind === 'full_resync' && node === old.leader && timeMs >= demoted.timeMs,
-    );
+    const resync = fullResyncs(situation).find(old.leader, since(demoted.timeMs));
     const evidence: readonly IncidentEvent[] = [next.event, demoted, ...(resync === undefined ? [] : [resync])];
     const cause = `${names.names[old.leader]} stayed primary after ${names.names[next.leader]} was promoted; the writes that it accepted until it was demoted are lost`;
     return [
@@ -124,19 +131,14 @@ function overlapping({ reigns, events, disturbances, names }: Situation): readon
   return [];
 }
 
-/**
- * Whether the last that a node had said of its own leadership was that it steps down: others may have taken it for
- * the leader longer.
- */
-function hadGivenUp(leader: number, untilMs: number, events: readonly IncidentEvent[]): boolean {
-  const last = events.findLast(
-    (event) =>
-      event.timeMs <= untilMs &&
-      event.node === leader &&
-      event.about === leader &&
-      (event.type === 'leader_stepped_down' || event.type === 'promotion' || namesLeader(event)),
-  );
-  return last?.type === 'leader_stepped_down';
+function isOwnRole(event: IncidentEvent): boolean {
+  const { type, node, about } = event;
+  return node === about && (type === 'leader_stepped_down' || type === 'promotion' || namesLeader(event));
+}
+
+function fullResyncs({ events, meter }: Situation): TimeIndex<IncidentEvent> {
+  const resyncs = events.filter(({ type, details }) => type === 'resync' && details.kind === 'full_resync');
+  return indexMoments(resyncs, ({ node }) => node, meter);
 }
 
 /** Where leaders have terms, one that was replaced commits nothing. */
@@ -147,21 +149,17 @@ function hasTerms(...reigns: readonly Reign[]): boolean {
 const DEMOTED = new Set(['leader_stepped_down', 'became_follower']);
 
 /** A primary that is told to follow another, and has to fetch all data anew, had written what nobody else has. */
-function discarded({ events, names }: Situation): readonly Finding[] {
+function discarded(situation: Situation): readonly Finding[] {
+  const { events, names } = situation;
+  const resyncs = fullResyncs(situation);
   const startedAt = new Map<number, number>();
   for (const { type, node, about, timeMs } of events)
     if (type === 'process_started' && about === node) startedAt.set(node, timeMs);
   for (const demoted of events) {
     if (demoted.type !== 'leader_stepped_down' || demoted.about !== demoted.node) continue;
     if (demoted.timeMs - (startedAt.get(demoted.node) ?? Number.NEGATIVE_INFINITY) < YOUNG_SERVER_MS) continue;
-    const resync = events.find(
-      ({ type, node, details, timeMs }) =>
-        type === 'resync' &&
-        details.kind === 'full_resync' &&
-        node === demoted.node &&
-        timeMs >= demoted.timeMs &&
-        timeMs - demoted.timeMs < YOUNG_SERVER_MS,
-    );
+    const untilMs = demoted.timeMs + YOUNG_SERVER_MS;
+    const resync = resyncs.find(demoted.node, { fromMs: demoted.timeMs, untilMs }, ({ timeMs }) => timeMs < untilMs);
     if (resync === undefined) continue;
     const cause = `${names.names[demoted.node]} acted as primary until it was told to follow another node, and then replaced its data with that node's: the writes that it had accepted meanwhile are lost`;
     const evidence = [demoted, resync];

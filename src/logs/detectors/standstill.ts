@@ -5,15 +5,17 @@
  * Rules out a crash (no start follows) and a cut link (a node that runs complains about the others). What the node
  * says about others right after a standstill is its own fault, not theirs.
  */
+
 import { findClockJumps } from '../analysis/clock-jumps.ts';
 import type { Disturbance } from '../analysis/disturbances.ts';
+import { hullOf, largest } from '../analysis/time-index.ts';
 import type { IncidentEvent } from '../timeline/incident.ts';
 import { type Finding, type Situation, spanOf } from './finding.ts';
 import { lengthOf, nameList } from './wording.ts';
 
 export function detectStandstill(situation: Situation): readonly Finding[] {
-  const jumps = findClockJumps(situation, situation.disturbances);
-  const stated = situation.events.filter((event) => isStated(event) && !jumps.includes(event));
+  const jumps = new Set(findClockJumps(situation, situation.disturbances));
+  const stated = situation.events.filter((event) => isStated(event) && !jumps.has(event));
   const silent = situation.disturbances.filter(({ kind }) => kind === 'standstill');
   if (silent.length === 0 && stated.length === 0) return late(situation);
   return silent.length > 0 ? [missed(silent, stated, situation)] : [told(stated, situation)];
@@ -24,8 +26,8 @@ function isStated({ type, details }: IncidentEvent): boolean {
 }
 
 function missed(silent: readonly Disturbance[], stated: readonly IncidentEvent[], { names }: Situation): Finding {
-  const nodes = silent.map(({ node }) => node);
-  const longest = Math.max(...silent.map(({ fromMs, untilMs }) => untilMs - fromMs));
+  const nodes = [...new Set(silent.map(({ node }) => node))];
+  const longest = largest(silent, ({ fromMs, untilMs }) => untilMs - fromMs);
   const times = silent.length === 1 ? '' : `, ${silent.length} times`;
   return {
     mode: 'process_pause',
@@ -33,15 +35,14 @@ function missed(silent: readonly Disturbance[], stated: readonly IncidentEvent[]
     score: stated.length > 0 ? 0.95 : 0.85,
     cause: `${nameList(nodes, names)} paused for up to ${lengthOf(longest)}${times}: its log goes silent, then continues without a restart`,
     nodes,
-    fromMs: Math.min(...silent.map(({ fromMs }) => fromMs)),
-    untilMs: Math.max(...silent.map(({ untilMs }) => untilMs)),
+    ...hullOf(silent),
     evidence: [...stated.slice(0, 3), ...silent.flatMap(({ evidence }) => evidence.slice(0, 3))],
   };
 }
 
 function told(stated: readonly IncidentEvent[], { names }: Situation): Finding {
-  const nodes = stated.map(({ node }) => node);
-  const longest = Math.max(...stated.map(({ details }) => details.durationMs ?? 0));
+  const nodes = [...new Set(stated.map(({ node }) => node))];
+  const longest = largest(stated, ({ details }) => details.durationMs ?? 0);
   return {
     mode: 'process_pause',
     // A Sentinel in tilt mode sees the same when its clock jumps.
@@ -60,7 +61,7 @@ function late({ events, names }: Situation): readonly Finding[] {
   const [first] = answers;
   const evidence = answers.filter(({ about }) => about === first?.about);
   if (first === undefined || new Set(evidence.map(({ node }) => node)).size < 2) return [];
-  const longest = Math.max(...evidence.map(({ details }) => details.durationMs ?? 0));
+  const longest = largest(evidence, ({ details }) => details.durationMs ?? 0);
   return [
     {
       mode: 'process_pause',

@@ -2,7 +2,9 @@
  * Failures that a system names outright: where a line says what happened, the finding repeats it with its place and
  * its figures. Whether that is the cause or a consequence of something else is decided by ranking.
  */
+
 import { defined } from '../../kernel/defined.ts';
+import { largest } from '../analysis/time-index.ts';
 import type { EventDetails, EventType } from '../event.ts';
 import { TOLD_MIN_MS } from '../thresholds.ts';
 import type { IncidentEvent } from '../timeline/incident.ts';
@@ -332,7 +334,7 @@ const STATEMENTS: readonly Statement[] = [
  */
 function figuresOf(evidence: readonly IncidentEvent[]): string {
   const most = (figure: (details: EventDetails) => number | undefined): number =>
-    Math.max(0, ...evidence.map(({ details }) => Math.abs(figure(details) ?? 0)));
+    largest(evidence, ({ details }) => Math.abs(figure(details) ?? 0));
   const [durationMs, offsetMs] = [most(({ durationMs: each }) => each), most(({ offsetMs: each }) => each)];
   const votes = evidence.find(({ details: { have, need } }) => have !== undefined && need !== undefined)?.details;
   const told = [

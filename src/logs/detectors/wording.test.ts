@@ -52,5 +52,8 @@ test('a program that goes on as it began has not died for certain', () => {
 
 test('a quiet log of a program that nobody knows is neither healthy nor full of trouble', () => {
   const [first] = findingsIn('2026-11-22 10:00:00 INFO a cart passed', '2026-11-22 10:00:09 INFO a cart passed');
-  expect(first).toMatchObject({ mode: 'insufficient_evidence', cause: expect.stringMatching(/no error stands out/) });
+  expect(first).toMatchObject({
+    mode: 'insufficient_evidence',
+    cause: expect.stringMatching(/a failure cannot be ruled out/),
+  });
 });

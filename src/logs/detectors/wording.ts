@@ -17,6 +17,12 @@ export function nameList(nodes: readonly number[], { names }: NodeNames): string
   return all.length === 0 ? 'a node' : listed(all);
 }
 
+/** Capitalizes a sentence unless it begins with a name: `pg1 died`, not `Pg1 died`. */
+export function asSentence(text: string, { names }: NodeNames): string {
+  const isName = names.some((name) => name !== '' && text.startsWith(name));
+  return isName ? text : text.charAt(0).toUpperCase() + text.slice(1);
+}
+
 /** `350 ms`, `8.0 s`, `3 min`, `5 h`, `14 days`. */
 export function lengthOf(ms: number): string {
   if (!Number.isFinite(ms)) return 'to the end of the logs';

@@ -3,6 +3,7 @@
  * out, a node hidden, a clock shifted, and the wrappings in which people paste logs. What is still right, open or
  * confidently wrong then says more than the incidents that the interpreter was made with.
  */
+import { earliestOnset } from '../certainty.ts';
 import { momentText } from '../../kernel/calendar.ts';
 import { FORMATS, type LogFormat } from '../log-format.ts';
 import { diagnose, type Interpretation } from '../diagnose.ts';
@@ -68,7 +69,8 @@ export function unknownSystem({ logs }: KnownIncident, { situation }: Interpreta
 
 /** The first lines of each node after the fault began, and as many of each node alone. */
 export function windows({ logs }: KnownIncident, whole: Interpretation, length: number): readonly Cut[] {
-  const fromMs = whole.findings[0]?.fromMs ?? 0;
+  const [finding] = whole.findings;
+  const fromMs = finding === undefined ? 0 : earliestOnset(finding, whole.situation);
   const cut = logs.flatMap(({ name, text }, source) => {
     const first = whole.situation.events.find((event) => event.source === source && event.timeMs >= fromMs);
     if (first === undefined) return [];

@@ -8,6 +8,8 @@
  * tolerated stay hidden; where no moments agree, nothing is found.
  */
 
+import { groupBy } from '../../kernel/group-by.ts';
+import { type Meter, UNMETERED } from '../meter.ts';
 import {
   AGREEMENT_MS,
   MOMENT_MS,
@@ -18,7 +20,7 @@ import {
   UNCONFIRMED_MS,
   ZONE_TOLERANCE_MS,
 } from '../thresholds.ts';
-import { findSharedMoments, type NodeEvent, type SharedMoments } from './shared-moments.ts';
+import { findSharedMoments, type NodeEvent } from './shared-moments.ts';
 
 export interface ClockOffset {
   /** What to subtract from the node's stamps. */
@@ -39,19 +41,33 @@ export interface ClockFacts {
   readonly resolutionMs: number;
 }
 
-export function estimateOffsets(events: readonly NodeEvent[], clocks: readonly ClockFacts[]): readonly ClockOffset[] {
-  const moments = findSharedMoments(events);
+/** Each node is compared with so many first nodes and so many next ones; all pairs would be quadratic. */
+const PARTNERS = 8;
+
+export function estimateOffsets(
+  events: readonly NodeEvent[],
+  clocks: readonly ClockFacts[],
+  meter: Meter = UNMETERED,
+): readonly ClockOffset[] {
+  const moments = clocks.map((): Moment[] => []);
+  for (const byNode of findSharedMoments(events).values())
+    for (const node of byNode.keys()) moments[node]?.push(byNode);
   const edges = clocks.flatMap((ofA, a) =>
-    clocks.slice(a + 1).flatMap((ofB, place): readonly Edge[] => {
+    clocks.slice(a + 1, a < PARTNERS ? undefined : a + 1 + PARTNERS).flatMap((ofB, place): readonly Edge[] => {
       const b = a + 1 + place;
       const startedApartMs = (ofB.startedMs ?? Number.NaN) - (ofA.startedMs ?? Number.NaN);
-      const edge = edgeBetween(a, b, votesOf(a, b, moments), startedApartMs);
+      const ownMoments = moments[b] ?? [];
+      meter(ownMoments.length);
+      const edge = edgeBetween(a, b, votesOf(a, b, ownMoments), startedApartMs, meter);
       const resolutionMs = Math.max(ofA.resolutionMs, ofB.resolutionMs);
       return edge === undefined ? [] : [{ ...edge, spreadMs: Math.max(edge.spreadMs, resolutionMs / 2) }];
     }),
   );
   return fitOffsets(joinNodes(edges, clocks.length));
 }
+
+/** When each node logged one thing. */
+type Moment = ReadonlyMap<number, readonly number[]>;
 
 interface Edge {
   readonly a: number;
@@ -73,9 +89,9 @@ interface Vote {
 
 const VOTES_MAX = 2000;
 
-function votesOf(a: number, b: number, moments: SharedMoments): readonly Vote[] {
+function votesOf(a: number, b: number, moments: readonly Moment[]): readonly Vote[] {
   const votes: Vote[] = [];
-  for (const byNode of moments.values()) {
+  for (const byNode of moments) {
     const [timesOfA = [], timesOfB = []] = [byNode.get(a), byNode.get(b)];
     const weight = 1 / Math.max(timesOfA.length, timesOfB.length);
     for (const aMs of timesOfA) for (const bMs of timesOfB) votes.push({ aMs, bMs, differenceMs: bMs - aMs, weight });
@@ -84,9 +100,17 @@ function votesOf(a: number, b: number, moments: SharedMoments): readonly Vote[] 
   return votes.sort((x, y) => x.differenceMs - y.differenceMs);
 }
 
-function edgeBetween(a: number, b: number, votes: readonly Vote[], startedApartMs: number): Edge | undefined {
+function edgeBetween(
+  a: number,
+  b: number,
+  votes: readonly Vote[],
+  startedApartMs: number,
+  meter: Meter,
+): Edge | undefined {
   const inStep = votes.filter(({ differenceMs }) => Math.abs(differenceMs) <= AGREEMENT_MS);
-  const agreeing = mostAgreeing(votes, startedApartMs);
+  // No other difference can have more support than all votes together and a hint.
+  const isDecided = momentsOf(inStep) * 2 >= momentsOf(votes) + 1;
+  const agreeing = isDecided ? [] : mostAgreeing(votes, startedApartMs, meter);
   const support = supportOf(agreeing, startedApartMs);
   // Clocks in step and a node that learned late are likelier than clocks that are apart.
   const isInStep = momentsOf(inStep) * 2 >= support;
@@ -101,13 +125,20 @@ function edgeBetween(a: number, b: number, votes: readonly Vote[], startedApartM
 }
 
 /** The votes within the agreement that are supported best. */
-function mostAgreeing(sorted: readonly Vote[], startedApartMs: number): readonly Vote[] {
+function mostAgreeing(sorted: readonly Vote[], startedApartMs: number, meter: Meter): readonly Vote[] {
   let best: readonly Vote[] = [];
   let most = 0;
+  let previousHint = 0;
   for (let from = 0, to = 0; from < sorted.length; from++) {
-    const limit = (sorted[from] as Vote).differenceMs + AGREEMENT_MS;
-    while (to < sorted.length && (sorted[to] as Vote).differenceMs <= limit) to++;
-    if (to - from + 1 < most) continue;
+    const { differenceMs } = sorted[from] as Vote;
+    const previousTo = to;
+    while (to < sorted.length && (sorted[to] as Vote).differenceMs <= differenceMs + AGREEMENT_MS) to++;
+    const hint = hintFor(differenceMs, startedApartMs);
+    // A part of the previous window cannot have more support than that window.
+    const isPart = to === previousTo && hint <= previousHint;
+    previousHint = hint;
+    if (isPart || to - from + 1 < most) continue;
+    meter(to - from);
     const votes = sorted.slice(from, to);
     // Among as many moments, the one at which more was said alike.
     const support = supportOf(votes, startedApartMs) + new Set(votes.map(({ aMs }) => aMs)).size / VOTES_MAX;
@@ -187,32 +218,29 @@ const ROUNDS = 100;
  */
 function fitOffsets({ edges, groups }: Network): readonly ClockOffset[] {
   const offsets = new Float64Array(groups.length);
-  const references = new Set(groups.map((group) => referenceOf(group, edges, groups)));
+  const references = new Set([...new Set(groups)].map((group) => referenceOf(group, edges, groups)));
+  const ends = groupBy(
+    edges.flatMap((edge) => [edge.a, edge.b].map((node) => ({ node, edge }))),
+    ({ node }) => node,
+  );
+  const edgesOf = groups.map((_, node) => (ends.get(node) ?? []).map(({ edge }) => edge));
   for (let round = 0; round < ROUNDS; round++) {
     for (const node of groups.keys()) {
       if (references.has(node)) continue;
       let sum = 0;
       let weight = 0;
-      for (const { a, b, differenceMs, pairs } of edges) {
-        if (a !== node && b !== node) continue;
+      for (const { a, b, differenceMs, pairs } of edgesOf[node] ?? []) {
         sum += pairs * (b === node ? (offsets[a] as number) + differenceMs : (offsets[b] as number) - differenceMs);
         weight += pairs;
       }
       if (weight > 0) offsets[node] = sum / weight;
     }
   }
-  return Array.from(offsets, (offset, node) => offsetOf(offset, node, references.has(node), edges, offsets));
+  return Array.from(offsets, (offset, node) => offsetOf(offset, references.has(node), edgesOf[node] ?? [], offsets));
 }
 
-function offsetOf(
-  offset: number,
-  node: number,
-  isReference: boolean,
-  edges: readonly Edge[],
-  offsets: Float64Array,
-): ClockOffset {
-  // The best supported comes first.
-  const own = edges.filter(({ a, b }) => a === node || b === node);
+/** `own` holds the edges of the node, the best supported first. */
+function offsetOf(offset: number, isReference: boolean, own: readonly Edge[], offsets: Float64Array): ClockOffset {
   const pairs = own.reduce((sum, edge) => sum + edge.pairs, 0);
   const [surest] = own;
   if (isReference || surest === undefined) return { offsetMs: 0, uncertaintyMs: 0, pairs, zoneMs: 0 };

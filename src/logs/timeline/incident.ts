@@ -5,7 +5,9 @@
  * Events of one log stay in the order of its lines. Between logs the order is that of the corrected time, except that
  * nobody can learn of a leader before it leads.
  */
+import { groupBy } from '../../kernel/group-by.ts';
 import { type LogEvent, namesLeader } from '../event.ts';
+import { type Meter, UNMETERED } from '../meter.ts';
 import type { LogWriter, SourceLog } from '../read-log.ts';
 import { BEGINS_WITH_START_MS, ORDER_TOLERANCE_MS, SAME_LOSS_MS } from '../thresholds.ts';
 import { type ClockOffset, estimateOffsets } from './clock-offsets.ts';
@@ -24,6 +26,8 @@ export interface Incident {
   readonly events: readonly IncidentEvent[];
   readonly fromMs: number | undefined;
   readonly untilMs: number | undefined;
+  /** Every loop that is not linear in the events charges its steps here. */
+  readonly meter: Meter;
   /** Where the caller asks for a part only. */
   readonly period?: { readonly fromMs: number; readonly untilMs: number };
 }
@@ -53,7 +57,11 @@ export interface IncidentEvent extends LogEvent {
   readonly timeMs: number;
 }
 
-export function assembleIncident(read: readonly SourceLog[], given: readonly (string | undefined)[] = []): Incident {
+export function assembleIncident(
+  read: readonly SourceLog[],
+  given: readonly (string | undefined)[] = [],
+  meter: Meter = UNMETERED,
+): Incident {
   const logs = withYears(read);
   const joined = joinNodeLogs(logs, given);
   const known = nameNodes(joined);
@@ -61,6 +69,7 @@ export function assembleIncident(read: readonly SourceLog[], given: readonly (st
   const placed = joined.flatMap(({ log }, index) =>
     log.events.map((event) => placeEvent(event, index, known, writers)),
   );
+  meter(placed.length);
   const missing = findMissingMember(placed, known.names, writers);
   const names = missing === undefined ? known : { ...known, names: known.names.with(missing.node, missing.name) };
   const starts = startsOf(placed, writers);
@@ -68,7 +77,7 @@ export function assembleIncident(read: readonly SourceLog[], given: readonly (st
     startedMs: starts[node],
     resolutionMs: writer.clock.resolutionMs,
   }));
-  const offsets = estimateOffsets(placed, clocks);
+  const offsets = estimateOffsets(placed, clocks, meter);
   const nodes = writers.map(({ sources, writer }, node): NodeLog => {
     const offset = offsets[node] as ClockOffset;
     const { firstMs, nowMs, forward, backward } = writer.clock;
@@ -88,6 +97,7 @@ export function assembleIncident(read: readonly SourceLog[], given: readonly (st
   const times = nodes.flatMap(({ firstMs, lastMs }) => [firstMs, lastMs]).filter((time) => time !== undefined);
   return {
     logs,
+    meter,
     names,
     writers: nodes,
     events: nameLostLeaders(mergeEvents(placed, nodes)),
@@ -100,8 +110,12 @@ function startsOf(
   events: readonly NodeEvent[],
   writers: readonly { readonly writer: LogWriter }[],
 ): readonly (number | undefined)[] {
+  const starts = groupBy(
+    events.filter(({ event }) => event.type === 'process_started'),
+    ({ node }) => node,
+  );
   return writers.map(({ writer: { clock } }, node) => {
-    const start = events.find((each) => each.node === node && each.event.type === 'process_started');
+    const start = starts.get(node)?.[0];
     return start !== undefined && start.atMs - (clock.firstMs ?? 0) < BEGINS_WITH_START_MS ? clock.firstMs : undefined;
   });
 }

@@ -33,7 +33,9 @@ export interface Silence {
   readonly untilMs: number;
 }
 
-const SPANS_MAX = 1000;
+const STEPS_MAX = 1000;
+/** A restart is dated by the silence before it, so a long log needs many. */
+const SILENCES_MAX = 50_000;
 const HALF_YEAR_MS = 183 * 86_400_000;
 const YEAR_MS = 366 * 86_400_000;
 
@@ -114,10 +116,10 @@ function pass(clock: NodeClock, stamp: TimeStamp): void {
   if (before === undefined) return;
   if (ms > before) {
     clock.forward++;
-    if (ms - before >= SILENCE_MIN_MS && clock.silences.length < 2 * SPANS_MAX) clock.silences.push(before, ms);
+    if (ms - before >= SILENCE_MIN_MS && clock.silences.length < 2 * SILENCES_MAX) clock.silences.push(before, ms);
   } else {
     clock.backward++;
-    if (clock.steps.length < 2 * SPANS_MAX) clock.steps.push(before, ms);
+    if (clock.steps.length < 2 * STEPS_MAX) clock.steps.push(before, ms);
   }
 }
 

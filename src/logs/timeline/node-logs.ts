@@ -70,7 +70,7 @@ interface Place {
 function placesOf(paths: readonly string[]): readonly Place[] {
   const stems = paths.map(stemOf);
   if (new Set(stems).size === stems.length) return stems.map((name) => ({ machine: machineIn(name), name }));
-  const folders = paths.map((path) => path.split('/').slice(0, -1));
+  const folders = paths.map((path) => path.split(SEPARATOR).slice(0, -1));
   let shared = 0;
   while (folders.every((folder) => folder[shared] !== undefined && folder[shared] === folders[0]?.[shared])) shared++;
   return stems.map((stem, source) => {
@@ -90,9 +90,16 @@ function machineIn(stem: string): string {
   return words.length === 0 ? stem : words.join('-');
 }
 
+/** Either kind on every platform, because logs from Windows are also analyzed elsewhere. */
+const SEPARATOR = /[\\/]/;
+
+export function fileNameOf(path: string): string {
+  return path.split(SEPARATOR).at(-1) ?? path;
+}
+
 function stemOf(path: string): string {
-  const file = path.slice(path.lastIndexOf('/') + 1);
-  return file.replace(/(\.(log|txt|out|err|md|gz|jsonl?|\d+))+$/, '') || file;
+  const file = fileNameOf(path);
+  return file.replace(/(\.(log|txt|out|err|md|gz|jsonl?|\d+))+$/i, '') || file;
 }
 
 /** Systems that supervise a database which has a log of its own. */

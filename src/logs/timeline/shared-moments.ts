@@ -17,7 +17,7 @@ export interface NodeEvent {
 }
 
 /** For each thing that was logged, when each node did, by its own clock. */
-export type SharedMoments = ReadonlyMap<string, ReadonlyMap<number, readonly number[]>>;
+type SharedMoments = ReadonlyMap<string, ReadonlyMap<number, readonly number[]>>;
 
 const TIMES_MAX = 6;
 
