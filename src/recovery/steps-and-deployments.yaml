@@ -146,7 +146,7 @@ steps:
     action: Back up the data directory of {{name}}, which is stopped. If there is no room, name another disk as topology.settings.backup_dir
     kind: backup
     command: '{{has_room}} && {{files}}tar -C {{to_copy}} -cf {{copy_file}} . || df -h {{backup_dir}}'
-    check: "{{files}}tar -C {{to_copy}} -df {{copy_file}} && echo 'backup matches'"
+    check: "{{files}}tar -C {{to_copy}} -df {{copy_file}} && tar -tf {{copy_file}} | grep -q . && echo 'backup matches'"
     expect: backup matches
   aside:
     action: Move what is in the data directory aside
