@@ -180,6 +180,10 @@ describe('input that the reader cannot use', () => {
     expect(() => check(history)).toThrow(expect.objectContaining({ failure }));
   });
 
+  test.each(['\n', '\r\n'])('a tab-separated row may end with an empty cell (%j)', (lineEnd) => {
+    expect(check(table().replaceAll(',', '\t').replaceAll('\n', lineEnd)).verdict).toBe('holds');
+  });
+
   test.each<[string, string, object?]>([
     [table('Total'), 'Line 4 was skipped as not an operation.'],
     [table('2,read,,5,50,60,slow'), 'Fields not looked at: "note".'],

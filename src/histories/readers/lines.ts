@@ -8,7 +8,8 @@ export interface SourceLine {
   readonly text: string;
 }
 
-export function* readLines(chunks: Iterable<string>): Generator<SourceLine> {
+/** `withoutEnd` gets each line without its line feed; by default it removes all trailing white space. */
+export function* readLines(chunks: Iterable<string>, withoutEnd = withoutTrailingSpace): Generator<SourceLine> {
   const cursor = new TextCursor(chunks);
   let searched = cursor.position;
   for (;;) {
@@ -30,8 +31,7 @@ export function* readLines(chunks: Iterable<string>): Generator<SourceLine> {
   }
 }
 
-/** Nor blanks there. */
-function withoutEnd(line: string): string {
+function withoutTrailingSpace(line: string): string {
   return line.charCodeAt(line.length - 1) <= SPACE ? line.trimEnd() : line;
 }
 

@@ -38,7 +38,8 @@ export function headerIn(lines: readonly string[], names: Names): Header | undef
 
 export function* tableRecords(chunks: Iterable<string>, names: Names, notes: SourceNotes): Generator<SourceRecord> {
   const above: { line: number; text: string }[] = [];
-  const lines = readLines(chunks)[Symbol.iterator]();
+  // A trailing tab separates an empty last cell, so only the carriage return goes.
+  const lines = readLines(chunks, (line) => line.replace(/\r$/, ''))[Symbol.iterator]();
   let header: Header | undefined;
   for (let next = lines.next(); next.done !== true; next = lines.next()) {
     above.push(next.value);
