@@ -10,20 +10,25 @@ import { performance } from 'node:perf_hooks';
 /** Later, a port may have another owner. */
 const VALID_MS = 100;
 
+/** By port; undefined for a socket that none of the programs has open. */
+type Owners = ReadonlyMap<number, number | undefined>;
+
+const TIME_WAIT = '06';
+
 /** `groups` are the numbers of the programs' process groups; the result is one of them. */
 export function createConnectionOwners(groups: () => ReadonlySet<number>): (port: number) => number | undefined {
-  let owners: ReadonlyMap<number, number> = new Map();
+  let owners: Owners = new Map();
   let lookedMs = -Infinity;
   return (port) => {
     if (!owners.has(port) || performance.now() - lookedMs > VALID_MS) {
-      owners = attemptOr<ReadonlyMap<number, number>>(new Map(), () => groupsByPort(groups()));
+      owners = attemptOr<Owners>(new Map(), () => groupsByPort(groups()));
       lookedMs = performance.now();
     }
     return owners.get(port);
   };
 }
 
-function groupsByPort(groups: ReadonlySet<number>): ReadonlyMap<number, number> {
+function groupsByPort(groups: ReadonlySet<number>): Owners {
   const groupsBySocket = new Map<string, number>();
   for (const process of readdirSync('/proc').filter((name) => /^\d+$/.test(name))) {
     const group = attemptOr(0, () => groupOf(process));
@@ -37,13 +42,15 @@ function groupsByPort(groups: ReadonlySet<number>): ReadonlyMap<number, number> 
   }
   // `0: 0100007F:8AE6 0100007F:0929 01 …`: local and remote address, both hexadecimal, and as the tenth field the socket.
   const rows = readFileSync('/proc/net/tcp', 'utf8').split('\n').slice(1);
-  return new Map(
-    rows.flatMap((row): (readonly [number, number])[] => {
-      const fields = row.trim().split(/\s+/);
-      const group = groupsBySocket.get(`socket:[${fields[9]}]`);
-      return group === undefined ? [] : [[Number.parseInt(fields[1]?.split(':')[1] ?? '', 16), group]];
-    }),
-  );
+  const owners = new Map<number, number | undefined>();
+  for (const row of rows) {
+    const [, local, , state, , , , , , socket] = row.trim().split(/\s+/);
+    if (local === undefined || state === TIME_WAIT) continue;
+    // Sockets without an owner are listed too: a backlog of abandoned connections would otherwise cost one scan each.
+    const port = Number.parseInt(local.split(':')[1] ?? '', 16);
+    owners.set(port, owners.get(port) ?? groupsBySocket.get(`socket:[${socket}]`));
+  }
+  return owners;
 }
 
 /** After the name in parentheses come the state, the parent and the group. */

@@ -207,13 +207,16 @@ export class ServerGroup implements Cluster {
   /** Where nobody can tell who opened a connection, a server with any cut link is cut off from all. */
   private isOpen(owner: () => RunningProgram | undefined, to: number): boolean {
     if (to === this.dying) return false;
-    // Finding the owner is slow.
-    if (this.dying === undefined && this.disturbances.size === 0) return true;
+    const disturbances = [...this.disturbances.keys()];
+    const isCut = (from: number): boolean =>
+      from === this.dying || disturbances.some(({ concerns }) => concerns(from, to, false));
+    const senders = this.names.flatMap((_, node) => (node === to ? [] : [node]));
+    const cut = senders.filter(isCut);
+    // Finding the owner is slow, so it is skipped where it cannot change the result.
+    if (cut.length === 0) return true;
     const program = owner();
     const from = program === undefined ? -1 : this.servers.indexOf(program);
-    if (from === this.dying) return false;
-    const senders = from >= 0 ? [from] : this.names.flatMap((_, node) => (node === to ? [] : [node]));
-    return ![...this.disturbances.keys()].some(({ concerns }) => senders.some((sender) => concerns(sender, to, false)));
+    return from >= 0 ? !isCut(from) : cut.every((node) => node === this.dying);
   }
 
   private refresh(): void {

@@ -170,6 +170,7 @@ class Trial {
   private isStalled = false;
   /** The time by which faults have been extended. Later faults and the end of the run move by as much. */
   private extensionMs = 0;
+  private extension: Promise<void> | undefined;
   private faultsUnderWay = 0;
   private faultsJudged = 0;
   private nextLookMs = Infinity;
@@ -258,11 +259,7 @@ class Trial {
       : faults.filter((fault): fault is PlannedFault => typeof fault !== 'string');
     const replayedMs = faults.some(isKind) ? 0 : durationOf(planned);
     const strikes = planned.map(async (fault) => {
-      for (let sleptMs = 0; sleptMs < fault.afterMs + this.extensionMs; ) {
-        const dueMs = fault.afterMs + this.extensionMs;
-        await this.sleepOrEnd(dueMs - sleptMs);
-        sleptMs = dueMs;
-      }
+      await this.sleepUntilDue(fault);
       if (!this.services.signal.aborted && !this.isBroken) await this.strike(fault);
     });
     // In the quiet time at the end.
@@ -276,6 +273,17 @@ class Trial {
     if (this.isBroken) for (const wake of this.sleeping) wake();
     await Promise.all(strikes);
     if (this.needsFallback()) await this.strike(fallbackPause(this.services.programs.nowMs() - workStartMs));
+  }
+
+  /** A fault is postponed by the extensions of earlier ones, and never begins during one. */
+  private async sleepUntilDue({ afterMs }: PlannedFault): Promise<void> {
+    let sleptMs = 0;
+    while (sleptMs < afterMs + this.extensionMs) {
+      const dueMs = afterMs + this.extensionMs;
+      await this.sleepOrEnd(dueMs - sleptMs);
+      sleptMs = dueMs;
+      await this.extension;
+    }
   }
 
   /** Default faults that all missed, because the nodes exchange no messages, would leave the run without any fault. */
@@ -352,7 +360,8 @@ class Trial {
     const strike = strikeLinks(fault.kind, target, aim.random, this.stageUntil(fromMs + fault.forMs));
     const end = strike === undefined ? this.stopNodes(fault.kind, target.processes) : this.disturb(strike);
     await this.sleepOrEnd(fault.forMs);
-    await this.extend(struck, strike);
+    this.extension = this.extend(struck, strike);
+    await this.extension;
     await end();
     struck.toMs = services.programs.nowMs();
     struck.acknowledgedAfter = cluster.lastAcknowledged;

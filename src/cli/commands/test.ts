@@ -3,6 +3,7 @@
  */
 
 import type { Command } from 'commander';
+import { withNotes } from '../../kernel/verdict.ts';
 import { inputSchemaOf, type JsonSchema } from '../../registry/json-schema.ts';
 import type { Session } from '../command-line.ts';
 import { addCommand, type Examples } from '../help.ts';
@@ -114,27 +115,33 @@ export function addTestCommand(program: Command, commandLine: Session): void {
     .option('--log <file>', 'write the log of all nodes')
     .option('--junit <file>', 'write results for a CI server')
     .option('--json', 'print the answer as an agent gets it')
-    .action(async (words: string[], flags: TestFlags) => {
-      const tool = commandLine.registry.find('test_implementation');
-      const files = answerFiles(FILES, flags);
-      const schema = inputSchemaOf(tool);
-      const asked = inputOf(words, flags, files, schema);
-      const { stdin } = commandLine.terminal;
-      const input = flags.replay === undefined ? asked : await repeatTrial(flags.replay, stdin.chunks, asked, schema);
-      const startMs = commandLine.terminal.nowMs();
-      const code = await answerCall(commandLine, tool, input, {
-        json: flags.json === true,
-        shown: async (answer, executor) => {
-          const { terminal } = commandLine;
-          const seconds = (terminal.nowMs() - startMs) / 1_000;
-          const report = renderTrialJunit(answer, `quorate test ${words.join(' ')}`.trim(), seconds);
-          if (flags.junit !== undefined) await writeText(flags.junit, report, terminal);
-          const shown = await writeAnswerFiles(answer, files, executor, terminal);
-          return flags.json === true ? shown : trialForReaders(shown);
-        },
-      });
-      commandLine.setExitCode(code);
-    });
+    .action((words: string[], flags: TestFlags) => runTest(commandLine, words, flags));
+}
+
+async function runTest(commandLine: Session, words: readonly string[], flags: TestFlags): Promise<void> {
+  const tool = commandLine.registry.find('test_implementation');
+  const files = answerFiles(FILES, flags);
+  const schema = inputSchemaOf(tool);
+  const asked = inputOf(words, flags, files, schema);
+  const { stdin } = commandLine.terminal;
+  const { input, notes } =
+    flags.replay === undefined
+      ? { input: asked, notes: [] }
+      : await repeatTrial(flags.replay, stdin.chunks, asked, schema);
+  const startMs = commandLine.terminal.nowMs();
+  const code = await answerCall(commandLine, tool, input, {
+    json: flags.json === true,
+    shown: async (answer, executor) => {
+      const { terminal } = commandLine;
+      const seconds = (terminal.nowMs() - startMs) / 1_000;
+      const noted = withNotes({ ...answer, summary: String(answer.summary) }, notes);
+      const report = renderTrialJunit(noted, `quorate test ${words.join(' ')}`.trim(), seconds);
+      if (flags.junit !== undefined) await writeText(flags.junit, report, terminal);
+      const shown = await writeAnswerFiles(noted, files, executor, terminal);
+      return flags.json === true ? shown : trialForReaders(shown);
+    },
+  });
+  commandLine.setExitCode(code);
 }
 
 function inputOf(words: readonly string[], flags: TestFlags, files: readonly AnswerFile[], schema: JsonSchema): object {

@@ -13,11 +13,13 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 const REPLAY = { seed: 7, faults: [] };
 
-function repeat(answer: object, asked: object): Promise<object> {
+function repeatWithNotes(answer: object, asked: object): ReturnType<typeof repeatTrial> {
   const file = join(folder, 'failing.json');
   writeFileSync(file, JSON.stringify(answer));
   return repeatTrial(file, (async function* () {})(), asked, inputSchemaOf(registry.find('test_implementation')));
 }
+
+const repeat = async (answer: object, asked: object): Promise<object> => (await repeatWithNotes(answer, asked)).input;
 
 const answered = (input: object) => ({
   replay: REPLAY,
@@ -34,6 +36,14 @@ test('what is asked for anew wins, and another program takes the place of a stor
   const earlier = answered({ store: 'etcd', nodes: 3, seconds: 5 });
   expect(await repeat(earlier, { program: ['./node'], seconds: 9 })).toEqual({
     ...{ program: ['./node'], nodes: 3, seconds: 9, replay: REPLAY },
+  });
+});
+
+test('a saved answer whose options were too long to keep says so', async () => {
+  const earlier = answered({ program: ['x'.repeat(100_000)], workload: 'echo' });
+  expect(await repeatWithNotes(earlier, { program: ['./node'] })).toEqual({
+    input: { program: ['./node'], replay: REPLAY },
+    notes: [expect.stringContaining('does not contain its options')],
   });
 });
 

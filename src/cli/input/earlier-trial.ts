@@ -18,7 +18,7 @@ export async function repeatTrial(
   stdin: AsyncIterable<Uint8Array>,
   asked: object,
   schema: JsonSchema,
-): Promise<object> {
+): Promise<{ readonly input: object; readonly notes: readonly string[] }> {
   const answer = parseJson(await readText(file, stdin), nameOf(file)) as Partial<Record<string, unknown>> | null;
   const { replay, reproduce } = answer ?? {};
   if (typeof replay !== 'object' || typeof reproduce !== 'string') {
@@ -31,8 +31,12 @@ export async function repeatTrial(
   }
   // quorate call test_implementation workload=broadcast …, or for very long inputs --input and a file that nobody has.
   const [, , , ...fields] = wordsOf(reproduce);
-  const earlier = fields[0] === '--input' ? {} : (applyAssignments({}, fields, schema) as object);
+  const isLost = fields[0] === '--input';
+  const earlier = isLost ? {} : (applyAssignments({}, fields, schema) as object);
   const left = TESTED.some((field) => field in asked) ? [...OF_THE_RUN, ...TESTED] : OF_THE_RUN;
   const kept = Object.entries(earlier).filter(([field]) => !left.includes(field));
-  return { ...Object.fromEntries(kept), ...asked, replay };
+  return {
+    input: { ...Object.fromEntries(kept), ...asked, replay },
+    notes: isLost ? ['Only the faults and the seed were replayed: the saved answer does not contain its options.'] : [],
+  };
 }
