@@ -8,11 +8,12 @@ import { arityIn, modulesDefining } from '../modules/library.ts';
 import { wordMeant } from '../syntax/likely-meant.ts';
 import { PROBLEMS_MAX, type Problem } from '../syntax/problem.ts';
 import { positionOf } from '../syntax/source.ts';
-import type { Declaration, Expression, Name, PathStep } from '../syntax/syntax-tree.ts';
-import { ACTION, CONSTANT, levelOfDeclaration, TEMPORAL } from './levels.ts';
+import type { Declaration, Definition, Expression, Name, PathStep } from '../syntax/syntax-tree.ts';
+import { ACTION, CONSTANT, levelOf, levelOfDeclaration, TEMPORAL } from './levels.ts';
 import { linkExpression } from './link-expression.ts';
 import { describeLevel, type Linking, useOf, withNames } from './linking.ts';
 import { definitionOfPart } from './part-of-definition.ts';
+import { reachableExpressions, reachableFrom } from './reachable.ts';
 import type { Entry, InstanceEntry } from './scope.ts';
 
 /** What a name leads to, with the arguments of all steps that lead there. */
@@ -42,7 +43,29 @@ export function linkName(linking: Linking, name: Name, limit: number): number {
     return CONSTANT;
   }
   const own = noteUse(linking, name, to, limit);
-  return given.reduce((level, each, index) => Math.max(level, linkGiven(linking, to, each, index, limit)), own);
+  const levels = given.map((each, index) => linkGiven(linking, to, each, index, limit));
+  if (to.kind === 'definition' && linking.instances.originals.has(to)) refuseCapturedAction(linking, to, given);
+  return Math.max(own, ...levels);
+}
+
+/**
+ * In I!Fair(I!Next), the substitution in I!Next comes first, so the ENABLED in Fair must not choose the variables of
+ * that argument. The evaluator cannot tell them from those in Fair itself.
+ */
+function refuseCapturedAction({ problems }: Linking, operator: Definition, given: readonly Expression[]): void {
+  for (const argument of given) {
+    if (levelOf(argument) !== ACTION) continue;
+    const variables = reachableFrom(argument);
+    const isCaptured = reachableExpressions(operator.body).some(
+      (each) => 'instanceVariables' in each && each.instanceVariables?.some((chosen) => variables.has(chosen)),
+    );
+    if (isCaptured)
+      problems.push({
+        at: argument.at,
+        message: `an action of an instance cannot be passed to "${operator.name}", which uses ENABLED, WF or SF of the same instance`,
+        nextStep: 'Apply the operator to the action inside the instantiated module, and use that definition.',
+      });
+  }
 }
 
 /** The level of what is named, apart from its arguments. */
@@ -145,7 +168,11 @@ function follow(linking: Linking, entry: Entry, steps: readonly PathStep[], inde
   if (entry.kind === 'instance') return followInstance(linking, entry, steps, index);
   if (index === steps.length - 1) return { to: entry, given: step.arguments };
   const part = entry.kind === 'definition' ? definitionOfPart(entry, steps.slice(index + 1)) : undefined;
-  if (part !== undefined) return { to: part, given: steps.slice(index).flatMap((each) => each.arguments) };
+  if (part !== undefined) {
+    // An instance must substitute in the part as it does in the whole.
+    if (entry.kind === 'definition' && linking.instances.open.has(entry)) linking.instances.open.add(part);
+    return { to: part, given: steps.slice(index).flatMap((each) => each.arguments) };
+  }
   linking.problems.push({
     at: step.at,
     message: `"${step.name}" has no such part`,

@@ -149,7 +149,8 @@ export class Overrides {
     // s1 = s1 declares a model value that another setting uses.
     if (value.kind === 'name' && value.name === name && this.#modelValues.has(name)) return;
     const closest = closestName(name, [...this.#linking.scope.names()]);
-    const hint = closest === undefined ? '' : ` (did you mean ${closest}?)`;
+    // Any short name is close to an operator such as +.
+    const hint = closest === undefined || name.length < 3 ? '' : ` (did you mean ${closest}?)`;
     const message = `the value of ${name} is ignored, because the specification has no such name${hint}`;
     this.warnings.push({ at, message });
   }

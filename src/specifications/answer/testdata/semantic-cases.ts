@@ -183,6 +183,19 @@ export const INSTANCES: readonly SemanticCase[] = [
     ['Busy INVARIANT Enabled', 2],
     ['Busy INVARIANT Outside', /a' is used before it has a value/],
   ]),
+  ...mapped('Job WITH done <- a, tries <- a', 'Passed == ~I!Can(I!Finish)', [
+    ['Busy INVARIANT Passed', /cannot be passed to "I!Can"/, 'TLC supports it'],
+  ]),
+  ...mapped('Job WITH done <- a + b, tries <- 0', 'Part == I!Init!1 = a + b', [['Busy INVARIANT Part', 2]]),
+  ...mapped('Job WITH done <- a, tries <- 0', String.raw`P(v, k) == INSTANCE Job WITH done <- v, tries <- k
+Each == \A k \in 0 .. 1 : P(a, k)!Weak
+Twice == P(a, a)!Weak
+Own == a = 0 /\ b = 0 /\ [][P(a, b)!Finish]_<<a, b>> /\ WF_<<a, b>>(P(a, b)!Finish)`, [
+    ['Busy PROPERTY Each', 2],
+    ['Idle PROPERTY Each', 'violated'],
+    ['Idle PROPERTY Twice', 'violated'],
+    ['Own PROPERTY Each', 2],
+  ]),
   ...mapped('Job WITH done <- a, tries <- b', JOB_FORMULAS, [
     ['Busy PROPERTY Weak', 2],
     ['Idle PROPERTY Weak', 'violated'],
