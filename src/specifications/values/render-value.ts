@@ -38,7 +38,9 @@ function render(store: ValueStore, value: number, lengthMax: number): string {
 }
 
 function renderItems(store: ValueStore, value: number, lengthMax: number): string {
-  return joined(store.sizeOf(value), ', ', lengthMax, (index) => render(store, store.item(value, index), lengthMax));
+  return joined(store, store.sizeOf(value), ', ', lengthMax, (index) =>
+    render(store, store.item(value, index), lengthMax),
+  );
 }
 
 function renderFunction(store: ValueStore, value: number, lengthMax: number): string {
@@ -47,10 +49,10 @@ function renderFunction(store: ValueStore, value: number, lengthMax: number): st
   const valueAt = (index: number): string => render(store, store.item(value, index + 1), lengthMax);
   if (areFieldNames(store, domain)) {
     const field = (index: number): string => `${store.nameOf(store.item(domain, index))} |-> ${valueAt(index)}`;
-    return `[${joined(size, ', ', lengthMax, field)}]`;
+    return `[${joined(store, size, ', ', lengthMax, field)}]`;
   }
   const pair = (index: number): string => `${render(store, store.item(domain, index), lengthMax)} :> ${valueAt(index)}`;
-  return `(${joined(size, ' @@ ', lengthMax, pair)})`;
+  return `(${joined(store, size, ' @@ ', lengthMax, pair)})`;
 }
 
 /** Record syntax needs identifiers: [1 |-> 0] is not TLA+, and would read as if the key were a number. */
@@ -73,13 +75,21 @@ function renderInfinite(store: ValueStore, value: number): string {
     : (INFINITE_NAMES[which] as string);
 }
 
-function joined(size: number, separator: string, lengthMax: number, part: (index: number) => string): string {
+function joined(
+  store: ValueStore,
+  size: number,
+  separator: string,
+  lengthMax: number,
+  part: (index: number) => string,
+): string {
   const parts: string[] = [];
   for (let index = 0, length = 0; index < size; index++) {
     if (length > lengthMax) return [...parts, '…'].join(separator);
     const text = part(index);
     parts.push(text);
     length += text.length + separator.length;
+    // Shortened texts are small, and are needed to report that the memory limit was reached.
+    if (lengthMax === Number.POSITIVE_INFINITY) store.reserveText(length);
   }
   return parts.join(separator);
 }

@@ -13,9 +13,8 @@ export interface SemanticCase {
   readonly tlcDiffers?: string;
 }
 
-/** AnyState gives cases that only count states an invariant to check. */
 function modules(root: string, others: Readonly<Record<string, string>> = {}): string {
-  return Object.entries({ M: `${root}\nAnyState == TRUE`, ...others })
+  return Object.entries({ M: root, ...others })
     .map(([name, body]) => `---- MODULE ${name} ----\n${body.trim()}\n====\n`)
     .join('');
 }
@@ -26,7 +25,7 @@ function casesOf(text: string, shared: string, rows: readonly Row[]): SemanticCa
   return rows.map(([config, expected, tlcDiffers]) => ({
     name: config,
     text,
-    config: `${shared} ${config} INVARIANT AnyState CHECK_DEADLOCK FALSE`,
+    config: `${shared} ${config} CHECK_DEADLOCK FALSE`,
     expected,
     ...(tlcDiffers !== undefined && { tlcDiffers }),
   }));
