@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { afterAll, describe, expect, test, vi } from 'vitest';
+import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { registry } from '../../tools/index.ts';
 import { applyAssignments } from '../cli/input/assignments.ts';
 import { callCommand } from '../registry/call-command.ts';
@@ -42,7 +42,7 @@ interface Ended {
 /** A search prints nothing to a pipe until it ends, but an idle process never uses this much memory. */
 async function searchHasBegun({ pid }: ChildProcessWithoutNullStreams): Promise<void> {
   const residentKb = (): number => Number(execFileSync('ps', ['-o', 'rss=', '-p', String(pid)], { encoding: 'utf8' }));
-  await vi.waitUntil(() => residentKb() > 200_000, { timeout: 50_000, interval: 100 });
+  await vi.waitUntil(() => residentKb() > 160_000, { timeout: 50_000, interval: 100 });
 }
 
 async function end(child: ChildProcessWithoutNullStreams): Promise<Ended> {
@@ -130,6 +130,7 @@ describe('commands', () => {
 
   test('an interrupt ends a search with what it explored, and a checkpoint that continues it', async () => {
     const child = start(['check-model', 'raft', '--nodes', '5', '--max-term', '5', '--json']);
+    onTestFinished(() => void child.kill('SIGKILL'));
     const ended = end(child);
     await searchHasBegun(child);
     child.kill('SIGINT');
