@@ -7,7 +7,7 @@ import { environmentOfFasterClock } from './faster-clock.ts';
 /** Whole prefixes, so that a variable that quorate or the Anthropic SDK reads in the future is covered too. */
 const OWN_VARIABLE = /^(?:QUORATE|ANTHROPIC)_/;
 
-export interface ProgramSettings {
+interface ProgramSettings {
   readonly temporaryFolder?: string | undefined;
   readonly clockSpeed?: number;
   /** Folders with the system's commands, as in PATH. */
