@@ -253,7 +253,8 @@ async function answersTo(tool: string, [base, added, note]: Case): Promise<reado
 }
 
 /** Run ids derive from the call. */
-function computed({ summary: _, reproduce: __, ...fields }: ToolAnswer): string {
+function computed(answer: ToolAnswer): string {
+  const { summary: _, reproduce: __, ...fields } = answer;
   return JSON.stringify(fields).replaceAll(/[0-9a-f]{32}|quorate call [^"]*/g, '');
 }
 

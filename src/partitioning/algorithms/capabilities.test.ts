@@ -35,5 +35,5 @@ test.each(Object.keys(ALGORITHMS))('%s reads exactly the inputs that it declares
     return KEYS.map((key) => placement.place(key, 0, key.length)).join();
   };
   if (owners(1) !== owners(5)) read.add('weights');
-  expect([...read].sort()).toEqual(CAPABILITIES[algorithm]?.toSorted());
+  expect(read).toEqual(new Set(CAPABILITIES[algorithm]));
 });

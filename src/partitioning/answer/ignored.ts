@@ -207,7 +207,11 @@ function overriddenNodeNames(request: PartitionRequest): IgnoredArgument[] {
 }
 
 /** The paths of this field in the listed nodes that have it. */
-function nodeFields(request: PartitionRequest, field: string, isMatch = (_: object): boolean => true): string[] {
+function nodeFields(
+  request: PartitionRequest,
+  field: string,
+  isMatch: (node: object) => boolean = () => true,
+): string[] {
   const list = NODES.find((name) => request[name] !== undefined) ?? 'nodes';
   const nodes: unknown = request[list];
   if (!Array.isArray(nodes)) return [];
