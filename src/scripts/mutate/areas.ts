@@ -19,7 +19,7 @@ export const AREAS: readonly Area[] = [
     name: 'tla',
     share: 0.3,
     sources: /^src\/specifications\/(check|compile|values)\//,
-    excludedSources: /\/(trace|trace-lanes|changes|render-.*|value-error)\.ts$/,
+    excludedSources: /\/(trace|trace-lanes|changes|largest-variable|render-.*|value-error)\.ts$/,
     tests: /^(src\/specifications\/|tools\/check-specification)/,
   },
   {
@@ -47,7 +47,12 @@ export const AREAS: readonly Area[] = [
     tests: /^src\/trials\//,
     excludedTests: /\/planted-mistakes\.test\.ts$/,
   },
-  { name: 'verdict', share: 0.02, sources: /^src\/kernel\/verdict\.ts$/, tests: /^src\/kernel\/verdict/ },
+  {
+    name: 'verdict',
+    share: 0.02,
+    sources: /^src\/kernel\/verdict\.ts$/,
+    tests: /^(src\/kernel\/verdict|tools\/check-specification\.)/,
+  },
 ];
 
 export function sourcesOf({ sources, excludedSources }: Area, files: readonly string[]): string[] {

@@ -10,9 +10,13 @@ export function moduleOf(...definitions: readonly string[]): string {
 }
 
 /** `options` are arguments of the tool. Deadlock checking is off unless they turn it on. */
-export function checkModule(specification: string, options: object = {}): Promise<SpecificationReport> {
+export function checkModule(
+  specification: string,
+  options: object = {},
+  steps = 100_000_000,
+): Promise<SpecificationReport> {
   return answerSpecification(specificationRequestSchema.parse({ specification, check_deadlock: false, ...options }), {
-    budget: stepBudget(100_000_000),
+    budget: stepBudget(steps),
     progress: () => undefined,
     elapsedMs: () => 0,
     files: createTextFiles([]),
