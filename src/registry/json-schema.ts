@@ -107,9 +107,11 @@ function wordsOf({ enum: words }: JsonSchema): string {
   return words === undefined ? '' : ` (${(words as readonly string[]).join('|')})`;
 }
 
-/** The closing fields of every answer, not repeated for each tool. */
-const CLOSING: ReadonlySet<string> = new Set([
+/** Fields that every answer, or every verdict, has. The list of tools does not repeat them. */
+const COMMON_FIELDS: ReadonlySet<string> = new Set([
   'evidence',
+  'basis',
+  'exercised',
   'assumptions',
   'references',
   'next_steps',
@@ -119,7 +121,7 @@ const CLOSING: ReadonlySet<string> = new Set([
 
 /** The names of a tool's own answer fields. As a sentence they cost half of what they cost as properties. */
 export function outputOutlineOf(tool: AnyTool): JsonSchema {
-  const names = Object.keys(outputSchemaOf(tool).properties).filter((name) => !CLOSING.has(name));
+  const names = Object.keys(outputSchemaOf(tool).properties).filter((name) => !COMMON_FIELDS.has(name));
   return { type: 'object', description: names.join(', ') };
 }
 
