@@ -31,6 +31,7 @@ export default {
     'nginx',
     'oxlint',
     'publint',
+    'quorate',
     'redis-server',
     'temporal',
     'tsc',
