@@ -5,6 +5,7 @@ import type { TransitionSystem } from '../transition-system.ts';
 import { Exploration, STANDARD_EXPLORATION } from './exploration.ts';
 import { IterativeDeepening } from './iterative-deepening.ts';
 import { ByteReader, ByteWriter } from './saved-bytes.ts';
+import { ExactSet } from './state-set.ts';
 
 /** A complete binary tree with the nodes 1 to 2^depth - 1, and an edge from every node back to the root. */
 function tree(depth: number): TransitionSystem {
@@ -83,4 +84,12 @@ test('iterative deepening reports the states at its depth limit as unexplored', 
   search.run(stepBudget(1e6));
   expect(search.ending?.kind).toBe('stopped');
   expect(search.measures).toMatchObject({ unique: 31, frontier: 16, depth: 5 });
+});
+
+test('an exact set finds each state under its number, also after it has grown', () => {
+  const set = new ExactSet(2);
+  const states = Array.from({ length: 10_000 }, (_, index) => Int32Array.of(index % 100, Math.floor(index / 100)));
+  for (const state of states) set.insert(state, 0);
+  expect(states.filter((state, index) => set.find(state, 0) !== index)).toEqual([]);
+  expect(set.find(Int32Array.of(-1, 0), 0)).toBe(-1);
 });

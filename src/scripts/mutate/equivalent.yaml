@@ -1,3 +1,19 @@
-# Mutants that no test can kill, because they change no result: at most the time or memory that it takes.
+# Mutants that change no result, at most the time or memory that it takes. They do not count towards the score.
 # The key is the id that `npm run mutate` prints. It changes when the mutated line does.
-{}
+
+# src/histories
+4e424d04ee: "configuration-set.ts, slot + 1: linear probing works in either direction, and this is the only probe loop."
+144219519a: "configuration-set.ts, isDead || !hasOpen: a dead row in a chain matches no state, and chains are not read without open operations."
+ea9d049697: "configuration-set.ts, word <= stride: the extra write is beyond a typed array and is ignored."
+48b56514d0: "stream-problem.ts, 4 * states: only changes how often the automaton is rebuilt."
+ba243fa0eb: "search-problem.ts, at <= events.length: the extra round writes to index -1 of a typed array, which is ignored."
+11a60eec67: "search-problem.ts, place <= count: the extra write is beyond a typed array and is ignored."
+fa02876878: "search-problem.ts, index <= kinds.length: the extra round writes beyond the result, and nothing follows it."
+f0567135cb: "commit-order-search.ts, key <= writers.length: the extra key has no writers, so it adds no pair."
+a43dc51212: "list-append.ts, firstFailed <= last: one is the position of a failed writer and one of a committed writer, so they never are equal."
+075582edc3: "visibility-axioms.ts, t <= table.size: the extra transaction is not committed, so it is skipped."
+84bce58cf7: "legal-order-search.ts, chain <= chains.length: the extra chain has no head, so it is skipped."
+
+# src/model-checking
+dbda53ca23: "operation-history.ts, failed.size >= 0: the test only saves a lookup in an empty set."
+acb18f820a: "exploration.ts, findsAgain: allocates an index that this search never reads."

@@ -55,7 +55,7 @@ function selectTests(mutant: Mutant, tests: readonly TestRecord[], options: Test
   const isStatic = tests.some(({ reachedBefore }) => reachedBefore.includes(mutant.id));
   const candidates = tests.filter(({ reached }) => isStatic || reached.includes(mutant.id));
   const distance = ({ file }: TestRecord): number => relative(dirname(mutant.file), file).split(sep).length;
-  const rank = (test: TestRecord): number => (test.cpuSeconds + 0.05) * distance(test) ** 2;
+  const rank = (test: TestRecord): number => (test.cpuSeconds + 0.05) * distance(test) ** 3;
   const known = candidates.filter(({ name }) => name === options.knownKillers[mutant.id]);
   const others: TestRecord[] = [];
   let cpuSeconds = 0;

@@ -45,7 +45,7 @@ function register(rng: Prng): ReferenceObject<Value> {
 }
 
 function keyValue(rng: Prng): ReferenceObject<string> {
-  const letters = rng.nextInt(2) === 0 ? [...'abcdefghijklmnop'] : [...'abababababababab'];
+  const letters = rng.nextInt(2) === 0 ? 'abcdefghijklmnop'.split('') : 'abababababababab'.split('');
   const piece = (): Value => letters.pop() as string;
   return {
     spec: { name: 'kv', initial: '' },
