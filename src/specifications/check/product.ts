@@ -19,6 +19,8 @@ export class Product {
   /** Pairs of a state of the specification and a state of the automaton. */
   private readonly nodes = new ExactSet(2);
   private readonly pair = new Int32Array(2);
+  /** By state, the first node that has it, plus one. Most states have only that node, which saves a hash lookup. */
+  private readonly firstNodes: Int32Array;
   private readonly firstEdges = new GrowingWords();
   private readonly targets = new GrowingWords();
   /** By edge, the step of the graph and the transition of the automaton. */
@@ -28,6 +30,7 @@ export class Product {
   constructor(graph: StepGraph, automaton: Automaton) {
     this.graph = graph;
     this.automaton = automaton;
+    this.firstNodes = new Int32Array(graph.count);
     for (let state = 0; state < graph.initialStates; state++) this.nodeOf(state, 0);
     this.initialNodes = this.count;
   }
@@ -43,8 +46,9 @@ export class Product {
   }
 
   get bytes(): number {
-    const { nodes, firstEdges, targets, steps, transitions, automaton } = this;
-    return nodes.bytes + firstEdges.bytes + targets.bytes + steps.bytes + transitions.bytes + automaton.bytes;
+    const { nodes, firstNodes, firstEdges, targets, steps, transitions, automaton } = this;
+    const edges = firstEdges.bytes + targets.bytes + steps.bytes + transitions.bytes;
+    return nodes.bytes + firstNodes.byteLength + edges + automaton.bytes;
   }
 
   stateOf(node: number): number {
@@ -78,11 +82,15 @@ export class Product {
   }
 
   private nodeOf(state: number, phase: number): number {
-    const { nodes, pair } = this;
+    const { nodes, pair, firstNodes } = this;
+    const first = (firstNodes[state] as number) - 1;
+    if (first >= 0 && this.wordOf(first, 1) === phase) return first;
     pair[0] = state;
     pair[1] = phase;
-    const known = nodes.find(pair, 0);
-    return known >= 0 ? known : nodes.insert(pair, 0);
+    const known = first < 0 ? -1 : nodes.find(pair, 0);
+    if (known >= 0) return known;
+    if (first < 0) firstNodes[state] = nodes.count + 1;
+    return nodes.insert(pair, 0);
   }
 
   private addEdges(node: number, meter: Meter): void {

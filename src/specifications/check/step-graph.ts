@@ -73,7 +73,7 @@ export class StepGraph {
     this.initialStates = all.count;
   }
 
-  private get count(): number {
+  get count(): number {
     return this.all?.count ?? this.searched;
   }
 

@@ -180,13 +180,14 @@ export function fieldValue(machine: Machine, { record, name }: ExpressionOf<'fie
   return () => {
     const value = evaluate();
     if (!store.isKind(value, KIND.function)) throw new ValueError(`expected a record, found ${told(store, value)}`);
-    const domain = store.item(value, 0);
+    const entry = value - FIRST_REFERENCE;
+    const domain = store.words[entry + 1] as number;
     if (domain !== knownDomain) {
       const found = indexIn(store, domain, key);
       if (found < 0) failOutside(store, value, key);
       [knownDomain, position] = [domain, found];
     }
-    return store.item(value, position + 1);
+    return store.words[entry + position + 2] as number;
   };
 }
 

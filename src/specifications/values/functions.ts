@@ -75,13 +75,13 @@ export function concatenated(store: ValueStore, a: number, b: number): number {
   }
   requireSequence(store, a);
   requireSequence(store, b);
-  for (const each of [a, b]) pushItems(store, each, 0, store.sizeOf(each));
+  for (const each of [a, b]) store.pushItems(each, 0, store.sizeOf(each));
   return store.tuple(store.sizeOf(a) + store.sizeOf(b));
 }
 
 export function appended(store: ValueStore, sequence: number, item: number): number {
   requireSequence(store, sequence);
-  pushItems(store, sequence, 0, store.sizeOf(sequence));
+  store.pushItems(sequence, 0, store.sizeOf(sequence));
   store.push(item);
   return store.tuple(store.sizeOf(sequence) + 1);
 }
@@ -93,7 +93,7 @@ export function subsequence(store: ValueStore, sequence: number, from: number, t
   const size = store.sizeOf(sequence);
   if (from < 1 || to > size)
     throw new ValueError(`SubSeq from ${from} to ${to} leaves the sequence ${told(store, sequence)}`);
-  pushItems(store, sequence, from - 1, to);
+  store.pushItems(sequence, from - 1, to);
   return store.tuple(to - from + 1);
 }
 
@@ -105,15 +105,11 @@ export function head(store: ValueStore, sequence: number): number {
 export function tail(store: ValueStore, sequence: number): number {
   requireNonempty(store, sequence, 'Tail');
   const size = store.sizeOf(sequence);
-  pushItems(store, sequence, 1, size);
+  store.pushItems(sequence, 1, size);
   return store.tuple(size - 1);
 }
 
 function requireNonempty(store: ValueStore, sequence: number, operator: string): void {
   requireSequence(store, sequence);
   if (store.sizeOf(sequence) === 0) throw new ValueError(`${operator} of the empty sequence`);
-}
-
-function pushItems(store: ValueStore, sequence: number, from: number, to: number): void {
-  for (let index = from; index < to; index++) store.push(store.item(sequence, index));
 }

@@ -121,15 +121,16 @@ function merge(store: ValueStore, a: number, b: number, keeps: number): number {
   const from = store.depth;
   let [atA, atB] = [0, 0];
   while (atA < sizeA && atB < sizeB) {
-    const [left, right] = [store.item(a, atA), store.item(b, atB)];
+    const left = store.item(a, atA);
+    const right = store.item(b, atB);
     const order = left === right ? 0 : compareValues(store, left, right);
     if (order <= 0) atA += 1;
     if (order >= 0) atB += 1;
     if (order === 0 ? (keeps & INTERSECTION) !== 0 : order < 0 ? (keeps & DIFFERENCE) !== 0 : keeps === UNION)
       store.push(order <= 0 ? left : right);
   }
-  if ((keeps & DIFFERENCE) !== 0) for (; atA < sizeA; atA++) store.push(store.item(a, atA));
-  if (keeps === UNION) for (; atB < sizeB; atB++) store.push(store.item(b, atB));
+  if ((keeps & DIFFERENCE) !== 0) store.pushItems(a, atA, sizeA);
+  if (keeps === UNION) store.pushItems(b, atB, sizeB);
   return store.sortedSet(store.depth - from);
 }
 
@@ -139,7 +140,7 @@ export function unionOfAll(store: ValueStore, sets: number): number {
   const from = store.depth;
   for (let index = 0; index < store.sizeOf(sets); index++) {
     const set = requireFinite(store, store.item(sets, index));
-    for (let element = 0; element < store.sizeOf(set); element++) store.push(store.item(set, element));
+    store.pushItems(set, 0, store.sizeOf(set));
   }
   return store.set(store.depth - from);
 }

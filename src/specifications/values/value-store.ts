@@ -136,6 +136,17 @@ export class ValueStore {
     this.stack[this.depth++] = value;
   }
 
+  /** Pushes the elements of a set or tuple from index `from` to before `to`. */
+  pushItems(value: number, from: number, to: number): void {
+    this.meter.spend(to - from);
+    while (this.depth + to - from > this.stack.length) this.growStack();
+    const { words, stack } = this;
+    const first = value - FIRST_REFERENCE + 1;
+    let { depth } = this;
+    for (let index = from; index < to; index++) stack[depth++] = words[first + index] as number;
+    this.depth = depth;
+  }
+
   boolean(value: boolean): number {
     return value ? this.TRUE : this.FALSE;
   }
