@@ -5,7 +5,7 @@
 import { renderSequenceDiagram, type SequenceStep } from '../../diagrams/sequence-diagram.ts';
 import { renderStepLanes } from '../../diagrams/step-lanes.ts';
 import { renderStepsPage } from '../../diagrams/steps-page.ts';
-import type { Budget, Progress } from '../../kernel/budget.ts';
+import { type Budget, type Progress, reservingTime } from '../../kernel/budget.ts';
 import type { CheckpointStore, TextFiles } from '../../kernel/call-services.ts';
 import { defined } from '../../kernel/defined.ts';
 import { fail } from '../../kernel/failure.ts';
@@ -33,6 +33,8 @@ export interface SpecificationContext {
 }
 
 const BYTES_PER_MB = 1024 ** 2;
+/** The share of the time limit for checking; the rest is for writing a checkpoint. */
+const CHECKING_SHARE = 0.95;
 
 export async function answerSpecification(
   given: SpecificationRequest,
@@ -47,11 +49,12 @@ export async function answerSpecification(
     bytesMax: input.max_memory_mb * BYTES_PER_MB,
     goesOnAfterBreach: input.full_space === true,
   };
+  const budget = reservingTime(context.budget, CHECKING_SHARE);
   const explored = evaluating(() => {
     const start = (saved?: ByteReader): SpecificationCheck =>
-      new SpecificationCheck(specification, limits, saved, context.budget);
+      new SpecificationCheck(specification, limits, saved, budget);
     const { check, note: restoringNote } = restored(start, from, 'check');
-    return { check, restoringNote, outcome: check.run(context.budget, progressOf(check, input, context)) };
+    return { check, restoringNote, outcome: check.run(budget, progressOf(check, input, context)) };
   });
   if (explored instanceof LimitError) return reportOnLimit(specification, explored);
   if ('problem' in explored) return reportOnProblems([explored.problem]);
