@@ -85,7 +85,7 @@ async function install(major: string, repository: string, options: ProgramOption
 async function interruptSearch({ cwd, env }: ProgramOptions): Promise<string> {
   const child = spawn('quorate', ['check-model', 'raft', '--nodes', '5', '--json'], { cwd, env });
   const ended = Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]);
-  while (child.exitCode === null && child.signalCode === null && cpuSeconds(child.pid) < 2) await sleep(50);
+  while (child.exitCode === null && child.signalCode === null && cpuSeconds(child.pid) < 4) await sleep(50);
   child.kill('SIGINT');
   const [stdout, stderr, [exitCode]] = await ended;
   expectThat(exitCode === 3 && /^Interrupted\..*\n$/.test(stderr), `exit code ${exitCode}, standard error: ${stderr}`);
