@@ -27,7 +27,7 @@ export const BPMN: DefinitionTarget = {
   title: 'BPMN 2.0 for Camunda 8',
   format: 'xml',
   patterns: ORCHESTRATED,
-  validatedBy: 'bpmn-moddle 10.3 with zeebe-bpmn-moddle 2.0, and all recommended rules of bpmnlint 12',
+  validatedBy: 'bpmn-moddle 10.3 with zeebe-bpmn-moddle 2.0, and all recommended rules of bpmnlint 11',
   emit: ({ name, activities }) => {
     const jobs = nameOperations(activities, JOBS);
     const nodes = [
