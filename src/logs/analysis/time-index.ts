@@ -10,7 +10,7 @@ export interface Span {
   readonly untilMs: number;
 }
 
-export const ALWAYS: Span = { fromMs: Number.NEGATIVE_INFINITY, untilMs: Number.POSITIVE_INFINITY };
+const ALWAYS: Span = { fromMs: Number.NEGATIVE_INFINITY, untilMs: Number.POSITIVE_INFINITY };
 
 type Key = string | number;
 type Test<Item> = (item: Item) => boolean;
