@@ -131,7 +131,7 @@ runbooks:
         action: Start {{name}} unless it is running, and only when there is a leader; Patroni makes it a replica, or fills it if it is empty. If it does not replicate in time, rebuild it with the scenario replica-diverged
         kind: destroy
         for: affected
-        command: '{{health}} && {{start}}'
+        command: '{{health}} && {{start_without_waiting}}'
         # A replica that could not be rewound reports "running" too.
         check: >-
           { {{inside}}curl -sfm 5 http://{{address}}:{{rest_port}}/read-write | grep -q running || for NODE in {{rest_addresses}};
@@ -173,7 +173,11 @@ runbooks:
         for: affected
       - &start
         use: start
+        action: Start Patroni on {{name}}; a diverged PostgreSQL may not start, and the next step does not need it
         for: affected
+        command: '{{start_without_waiting}}'
+        check: "{{inside}}curl -s http://{{address}}:{{rest_port}}/patroni 2>&1 | grep -o '\"state\"'"
+        seesOutage: true
         danger: With pg_rewind allowed its own writes are undone now.
       - &rebuild
         action: Rebuild {{affected.name}}
