@@ -122,3 +122,7 @@ describe('the status of each property', () => {
     expect(await statuses(CYCLE, asked)).toEqual(['violated', 'unknown']);
   });
 });
+
+test('only the assumptions that were evaluated count as exercised', async () => {
+  expect((await check('ASSUME TRUE\nASSUME FALSE\nASSUME TRUE')).exercised).toMatchObject({ assumptions: 2 });
+});

@@ -20,7 +20,7 @@ export function verdictOf(specification: Specification, outcome: CheckOutcome, r
   const { finding, stop, isWhole, isSampled, requirements } = outcome;
   const evidence = {
     basis: isSampled ? 'sampled' : 'exhaustive',
-    exercised: exercisedBy(specification, outcome),
+    exercised: exercisedBy(outcome),
   } as const;
   const states = statesOf(outcome);
   if (finding !== undefined) {
@@ -57,11 +57,11 @@ export function stopText({ limit, subject, at, largest }: Stop): string {
   return `Undecided: ${limit.reason}${during}${place}.${growth}`;
 }
 
-function exercisedBy({ assumptions }: Specification, { counts, properties }: CheckOutcome): Exercised {
+function exercisedBy({ counts, properties, assumptions }: CheckOutcome): Exercised {
   return {
     states: counts.distinct,
     properties: properties.filter(({ status }) => status !== 'unknown').length,
-    ...(assumptions.length > 0 && { assumptions: assumptions.length }),
+    ...(assumptions > 0 && { assumptions }),
   };
 }
 

@@ -57,6 +57,8 @@ export interface Stop extends Pick<LimitError, 'limit' | 'at' | 'subject'> {
 export interface CheckOutcome {
   readonly verdict: VerdictStatus;
   readonly counts: Counts;
+  /** The number of ASSUME statements that were evaluated to the end. */
+  readonly assumptions: number;
   /** Whether every state was explored. */
   readonly isWhole: boolean;
   readonly properties: readonly PropertyOutcome[];
@@ -82,6 +84,7 @@ export class SpecificationCheck {
   private finding: Finding | undefined;
   private readonly liveness: LivenessCheck;
   private stop: Stop | undefined;
+  private assumptions = 0;
 
   /**
    * `saved` by a check of the same specification; limits may have been others. Compiling evaluates constants, so it
@@ -136,6 +139,7 @@ export class SpecificationCheck {
     for (const [index, holds] of compileAssumptions(model).entries()) {
       const { name, body } = this.specification.assumptions[index] as Specification['assumptions'][number];
       const finding = judged('assumption', name, holds, body.at);
+      if (finding?.kind !== 'error') this.assumptions += 1;
       if (finding !== undefined) return finding;
     }
     return undefined;
@@ -180,6 +184,7 @@ export class SpecificationCheck {
     return {
       verdict,
       counts: search.counts,
+      assumptions: this.assumptions,
       isWhole: search.ending === 'exhausted',
       requirements,
       hasSomethingToCheck: hasSomethingToCheck(search.model),
