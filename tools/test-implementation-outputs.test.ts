@@ -18,7 +18,7 @@ async function call(
   format: AnswerFormat = 'concise',
   showPage?: (html: string) => void,
 ) {
-  const node = createSharedStore(String(input.workload ?? 'lin-kv'));
+  const node = createSharedStore((input.workload ?? 'lin-kv') as string);
   const programs = Object.assign(new SimulatedPrograms(1, { node }), { close: () => {} });
   const executor = createInProcessExecutor({ registry, programs, runs: createMemoryRunStore(), nowMs: () => 0 });
   const outcome = await programs.run(

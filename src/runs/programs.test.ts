@@ -23,7 +23,7 @@ function failureOf(programs: StartedPrograms, command: readonly string[]) {
 async function serve(port: number, listener: RequestListener): Promise<void> {
   const server = createServer(listener);
   await new Promise<void>((resolve) => server.listen(port, '127.0.0.1', resolve));
-  onTestFinished(() => void server.close().closeAllConnections());
+  onTestFinished(() => server.close().closeAllConnections());
 }
 
 function readWith(programs: StartedPrograms, command: readonly string[]): Promise<unknown> {

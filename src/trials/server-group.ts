@@ -258,9 +258,9 @@ export class ServerGroup implements Cluster {
     if (outcome === undefined) this.journal.keep(node, `a client printed what is no outcome: ${text}`);
     if (outcome === undefined || asked === undefined) return;
     this.pending.delete(outcome.id);
-    const { body } = outcome;
+    const { body, error = '' } = outcome;
     if (body.type === 'ok') asked.answered({ node, body: { ...body, type: `${asked.f}_ok` } });
-    else asked.answered({ node, body, error: String(body.text) });
+    else asked.answered({ node, body, error });
   }
 }
 
@@ -268,14 +268,14 @@ const TEMPORARILY_UNAVAILABLE = 11;
 const CRASH = 13;
 
 /** As a node of our own protocol would say it. */
-function outcomeOf(text: string): { readonly id: number; readonly body: Body } | undefined {
+function outcomeOf(text: string): { readonly id: number; readonly body: Body; readonly error?: string } | undefined {
   try {
     const { id, outcome, value = null, error = '' } = JSON.parse(text) as Record<string, Value>;
     if (typeof id !== 'number') return undefined;
     if (outcome === 'ok') return { id, body: { type: 'ok', value } };
     const code = outcome === 'failed' ? TEMPORARILY_UNAVAILABLE : CRASH;
-    const said = error === '' ? `outcome ${outcome}` : error;
-    return { id, body: errorBody(code, typeof said === 'string' ? said : JSON.stringify(said)) };
+    const message = error === '' ? `outcome ${asText(outcome)}` : asText(error);
+    return { id, body: errorBody(code, message), error: message };
   } catch {
     return undefined;
   }
@@ -306,4 +306,8 @@ export function commandsOf(server: readonly string[], client: readonly string[])
     (place: ServerPlace): readonly string[] =>
       words.map((word) => word.replace(placeholder, (text, name: string) => PLACEHOLDERS[name]?.(place) ?? text));
   return { server: filled(server), client: filled(client), hasPeerPort: server.join(' ').includes('{peer_port}') };
+}
+
+function asText(value: Value | undefined): string {
+  return typeof value === 'string' ? value : JSON.stringify(value);
 }

@@ -128,7 +128,7 @@ describe('quorate sweep', () => {
 
   test.each([
     [['run_simulation', '--seeds', '100000000000', '--per-job', '1'], 'too many jobs'],
-    [['run_simulation', ...[...'abcdefghijklmnop'].flatMap((name) => ['-e', `${name}=1,2,3,4`])], 'too many jobs'],
+    [['run_simulation', ...'abcdefghijklmnop'.split('').flatMap((name) => ['-e', `${name}=1,2,3,4`])], 'too many jobs'],
     [['run_simulation', '--seeds', '5', '-e', 'seed=1,2'], 'overwritten by --seeds'],
     [['run_simulation', '-e', 'settings.pre_vote=true', '-e', 'settings={}'], 'overwritten by --each settings'],
     [['analyze_quorum', '--queue', ''], 'not the address of a queue'],

@@ -86,7 +86,7 @@ async function runSweepCommand(
     flags.queue === undefined
       ? await createJobRunner(threads, { fileRoots, programPlace })
       : await openQueue({ url: flags.queue, version, onNotice }, sweep, flags.name ?? sweep.fingerprint);
-  const result = await runSweep(sweep, {
+  const running = runSweep(sweep, {
     stateDirectory,
     sources: {
       files: createTextFiles(fileRoots),
@@ -96,10 +96,8 @@ async function runSweepCommand(
     workers,
     onNotice,
     onProgress: ({ done, jobs, verdicts }) => bar.report?.(done, jobs, describeCounts(verdicts)),
-  }).finally(() => {
-    bar.clear();
-    return workers.close();
   });
+  const result = await thenClose(running, bar, workers);
   const report = { ...withNotes(result, notes) };
   if (report.done < report.jobs) onNotice('Stopped. Run the same command again to resume.');
   const page = pageFor(terminal.out, terminal.environment);
@@ -153,7 +151,7 @@ export function addWorkerCommand(program: Command, commandLine: CommandLine): vo
       const onNotice = noticeWriter(terminal, bar);
       const access =
         fileRoots.length === 0 ? 'no files; --files FOLDER allows a folder' : `files in ${fileRoots.join(', ')}`;
-      await workForQueue(runner, {
+      const working = workForQueue(runner, {
         url,
         version,
         signal: interruption(),
@@ -163,9 +161,21 @@ export function addWorkerCommand(program: Command, commandLine: CommandLine): vo
             `Working for ${withoutPassword(url)} with ${runner.threads} threads, until Ctrl-C. Jobs may read ${access}.`,
           ),
         onDone: (done) => bar.report?.(0, 1, `${done} jobs done`),
-      }).finally(() => {
-        bar.clear();
-        return runner.close();
       });
+      await thenClose(working, bar, runner);
     });
+}
+
+/** Open threads and connections would keep the process alive after a failure. */
+async function thenClose<Value>(
+  work: Promise<Value>,
+  bar: { readonly clear: () => void },
+  workers: { readonly close: () => Promise<void> },
+): Promise<Value> {
+  try {
+    return await work;
+  } finally {
+    bar.clear();
+    await workers.close();
+  }
 }

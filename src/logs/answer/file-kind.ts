@@ -13,7 +13,7 @@ const TAR_HEADER = /^[^\n]{150,257}ustar[\0 ]/;
 export function describeBinary(start: string): string | undefined {
   if (TAR_HEADER.test(start)) return 'a tar archive; unpack it';
   const sample = start.slice(0, SAMPLE_LENGTH).replaceAll('\0', '');
-  const controls = [...sample].filter((character) => character < ' ' && !TEXT_CONTROLS.includes(character));
+  const controls = sample.split('').filter((character) => character < ' ' && !TEXT_CONTROLS.includes(character));
   return controls.length > sample.length * CONTROL_SHARE_MAX ? 'binary' : undefined;
 }
 

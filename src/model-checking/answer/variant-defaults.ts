@@ -70,7 +70,7 @@ function argumentsOf(definition: AnyDefinition, check: PathSearch): Arguments {
       partitions: faults.partitions,
     }),
     // No recorded search has an administrative command, whose nodes would have to be named.
-    operations: check.operations?.map((commands) => commands.map(({ nodes: _, ...command }) => command)),
+    operations: check.operations?.map((commands) => commands.map((command) => ({ ...command, nodes: undefined }))),
     first_steps: check.firstSteps && [...check.firstSteps],
   });
 }

@@ -44,7 +44,7 @@ describe('a run without a violation', () => {
       'No write was acknowledged (4 × "denied", 2 × "b", 1 × "a"): make sure that the clients can write.',
     ],
     [
-      { operations: [...reads, ...[...'abcd'].flatMap((text) => failures(1, 0, text))] },
+      { operations: [...reads, ...['a', 'b', 'c', 'd'].flatMap((text) => failures(1, 0, text))] },
       'No write was acknowledged (1 × "a", 1 × "b", 1 × "c", 1 other error)',
     ],
     [{ workload: 'broadcast', operations: reads }, 'No write was acknowledged:'],
