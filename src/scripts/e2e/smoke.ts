@@ -72,10 +72,10 @@ async function install(major: string, repository: string, options: ProgramOption
   const [command] = /\bnpm ci && npm link[ \w-]*/.exec(readFileSync(join(options.cwd, 'README.md'), 'utf8')) ?? [];
   expectThat(command !== undefined, 'README.md has no "npm ci && npm link"');
   const { stderr } = await runToSuccess('sh', ['-c', command], { ...options, timeoutMs: INSTALL_TIMEOUT_MS });
-  // The warnings of npm itself depend on its version and the registry.
+  // Apart from an unsupported engine, the warnings of npm depend on its version and the registry.
   const lines = stderr.split('\n').filter((line) => line !== '');
   expectThat(
-    lines.every((line) => line.startsWith('npm ')),
+    lines.every((line) => line.startsWith('npm ') && !line.includes('EBADENGINE')),
     `${command}\nprinted to standard error:\n${stderr}`,
   );
   return `${version}, ${command}, ${lines.length} lines of npm warnings`;
