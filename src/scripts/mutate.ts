@@ -54,7 +54,7 @@ for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.e
 
 const samples = drawSamples();
 if (options.list) for (const { mutants } of samples) for (const mutant of mutants) print(describeMutant(mutant));
-else await testSamples();
+else await testSamples().catch((error: Error) => command.error(error.message));
 
 function positiveInteger(text: string): number {
   if (!/^[1-9]\d*$/.test(text)) throw new InvalidArgumentError('Expected a positive integer, e.g. 20.');

@@ -17,3 +17,13 @@ a43dc51212: "list-append.ts, firstFailed <= last: one is the position of a faile
 # src/model-checking
 dbda53ca23: "operation-history.ts, failed.size >= 0: the test only saves a lookup in an empty set."
 acb18f820a: "exploration.ts, findsAgain: allocates an index that this search never reads."
+443360c0e0: "verdict.ts, only === undefined: without `only`, the control search repeats a search that found nothing."
+
+# src/specifications
+ac29e2f3a2: "call-memory.ts, size >= KEYS_MAX: calls with four keys are evaluated instead of memoized."
+55f4e8e92d: "binders.ts, first === undefined: the parser accepts no function without a binder."
+68aa2e57d2: "actions.ts, index <= positions.length: the extra round writes to index NaN of a typed array, which is ignored."
+d1ee1484e8: "symmetry.ts, word <= width: the extra word is not stored, and can only turn an order of 0 into NaN."
+fc070a5e9c: "accepting-loops.ts, parts.length >= 1: a conjunction or disjunction of one condition is that condition."
+f2b933f0c0: "model.ts, makeNextStates: without a behavior there is no state whose successors could be made."
+dda631e81c: "acceptance.ts, distributing [] and <>: the rewrite preserves meaning, and without it the automaton decides the formula."

@@ -50,7 +50,7 @@ export async function runTests(sandbox: string, request: RunRequest): Promise<Ru
   });
   const [errors] = await Promise.all([text(child.stderr), once(child, 'exit')]);
   if (existsSync(resultFile)) return JSON.parse(readFileSync(resultFile, 'utf8')) as RunResult;
-  if (errors.includes('heap out of memory'))
+  if (/heap out of memory|invalid size error/.test(errors))
     return { status: 'timeout', message: 'out of memory', tests: [], cpuSeconds: 0 };
   throw new Error(`The test runner ended without a result:\n${errors}`);
 }

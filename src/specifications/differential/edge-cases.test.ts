@@ -168,3 +168,9 @@ test('a step is named after the one action that its guard is conjoined with', as
   const { counterexample } = await checkModule(text, { invariants: ['x = 0'] });
   expect(counterexample?.steps[1]).toMatchObject({ action: 'Add', with: { n: '3' } });
 });
+
+test('the false conjunct of an invariant is found inside the argument of an operator', async () => {
+  const text = moduleOf(...COUNTER, 'Require(P) == P', 'Inv == Require(x >= 0 /\\ x + 1 < 3)');
+  const { counterexample } = await checkModule(text, { invariants: ['Inv'] });
+  expect(counterexample?.broken?.text).toBe('x + 1 < 3');
+});

@@ -1,0 +1,14 @@
+import { expect, test, vi } from 'vitest';
+import { concatenated } from './functions.ts';
+import { sortOperands } from './order.ts';
+import { ValueStore } from './value-store.ts';
+
+test('a concatenation that is too long is an error of the specification, and is never built', () => {
+  const store = new ValueStore(sortOperands);
+  const half = store.string('x');
+  // Storing a string of this length would take seconds.
+  vi.spyOn(store, 'nameOf').mockReturnValue('x'.repeat(2 ** 27 + 1));
+  const build = vi.spyOn(store, 'string').mockReturnValue(half);
+  expect(() => concatenated(store, half, half)).toThrow('too long');
+  expect(build).not.toHaveBeenCalled();
+});
