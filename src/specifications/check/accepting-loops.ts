@@ -141,10 +141,17 @@ export class LoopSearch {
     const { product, indexes, meter } = this;
     const { nodes } = region;
     if (nodes.length === 1) return [nodes];
+    if (nodes.length === product.count && region.filters.length === 0)
+      return componentsOf(product, nodes, () => {
+        meter.spend(WORK_PER_EDGE);
+        return true;
+      });
     this.enter(nodes);
     const firstEdges = new Int32Array(nodes.length + 1);
-    for (const [index, node] of nodes.entries())
+    for (let index = 0; index < nodes.length; index++) {
+      const node = nodes[index] as number;
       firstEdges[index + 1] = (firstEdges[index] as number) + product.firstEdge(node + 1) - product.firstEdge(node);
+    }
     const targets = new Int32Array(firstEdges[nodes.length] as number);
     let at = 0;
     for (const node of nodes)

@@ -65,7 +65,7 @@ export class Product {
 
   postpones(edge: number, eventuality: bigint): boolean {
     const { postponed } = this.automaton.transitions[this.transitions.at(edge)] as Transition;
-    return (postponed & eventuality) !== 0n;
+    return postponed === eventuality || (postponed !== 0n && (postponed & eventuality) !== 0n);
   }
 
   /** Evaluates a formula without temporal operators on an edge that leaves `node`. */
