@@ -1,6 +1,6 @@
 /** Mutation testing of the code that decides verdicts: `npm run mutate -- --help`. */
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Command, InvalidArgumentError, Option } from 'commander';
@@ -13,7 +13,7 @@ import { type Outcome, testMutants } from './mutate/test-mutants.ts';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const EQUIVALENT_FILE = 'src/scripts/mutate/equivalent.yaml';
-const KILLERS_FILE = join(ROOT, 'node_modules/.cache/mutation-killers.json');
+const KILLERS_FILE = join(ROOT, 'node_modules/.cache/mutation-killers.txt');
 const SCORE_MIN = 90;
 
 interface Options {
@@ -121,11 +121,13 @@ async function testArea(sandbox: string, area: Area, mutants: readonly Mutant[])
   return [...outcomes, ...skipped.map((mutant): Outcome => ({ mutant, status: 'equivalent', cpuSeconds: 0 }))];
 }
 
+/** One `id test` per line. Appending lets several runs share the file, and the last line for an id counts. */
 function readKillers(): Record<string, string> {
-  return existsSync(KILLERS_FILE) ? (JSON.parse(readFileSync(KILLERS_FILE, 'utf8')) as Record<string, string>) : {};
+  const lines = existsSync(KILLERS_FILE) ? readFileSync(KILLERS_FILE, 'utf8').matchAll(/^(\w+) (.*)$/gm) : [];
+  return Object.fromEntries([...lines].map(([, id = '', killer = '']) => [id, killer]));
 }
 
 function saveKiller({ id }: Mutant, killer: string): void {
   mkdirSync(dirname(KILLERS_FILE), { recursive: true });
-  writeFileSync(KILLERS_FILE, JSON.stringify({ ...readKillers(), [id]: killer }, undefined, 2));
+  appendFileSync(KILLERS_FILE, `${id} ${killer}\n`);
 }

@@ -1,3 +1,4 @@
+import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
 import { mutantsOf, sample } from './mutants.ts';
 import { scoreOf } from './report.ts';
@@ -38,7 +39,7 @@ test('an instrumented program behaves like the program with only the active muta
   const source = 'const f = (a, b) => { if (!(a < b) && a + 1 !== b * 2) return a - b; return Math.min(a, b) % 3; };';
   const mutants = mutantsOf('a.ts', source);
   const results = (program: string, active?: string): unknown =>
-    new Function('globalThis', `${program} return [0, 1, 2, 5].map((a) => [0, 1, 3, 5].map((b) => f(a, b)));`)({
+    runInNewContext(`${program} [0, 1, 2, 5].map((a) => [0, 1, 3, 5].map((b) => f(a, b))).join();`, {
       isMutantActive: (id: string) => id === active,
     });
   const instrumented = instrument(source, mutants);
