@@ -2,6 +2,7 @@
  * Runs interruptible calls on a worker thread. Node delivers a signal only to an idle main thread, so a search that ran
  * there could not notice Ctrl-C. The interrupt exhausts the call's budget, and the call answers with what it explored.
  */
+import { performance } from 'node:perf_hooks';
 import { getHeapStatistics } from 'node:v8';
 import type { Pool } from 'workerpool';
 import { cancelledCall, crashedCall } from './call-failures.ts';
@@ -18,9 +19,19 @@ export function createInterruptibleExecutor(start: WorkerStart, inProcess: ToolE
       const { interruption, progress, showPage, signal = new AbortController().signal } = options;
       if (interruption === undefined) return inProcess.call(toolName, args, options);
       const heapMaxMb = Math.floor(getHeapStatistics().heap_size_limit / 1024 ** 2);
+      // The user's clock has been running since the command was entered.
+      const sinceEpochMs = pool === undefined ? performance.timeOrigin : undefined;
       pool ??= startThreads({ ...start, threads: 1, waitingMax: Number.POSITIVE_INFINITY, heapMaxMb });
       const argsText = JSON.stringify(args);
-      const call = { toolName, argsText, timeLeftMs: Number.POSITIVE_INFINITY, progress, showPage, interruption };
+      const call = {
+        toolName,
+        argsText,
+        sinceEpochMs,
+        timeLeftMs: Number.POSITIVE_INFINITY,
+        progress,
+        showPage,
+        interruption,
+      };
       try {
         return (await runOnThread(pool, call, () => {}, signal)) ?? cancelledCall(toolName);
       } catch (error) {

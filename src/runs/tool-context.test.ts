@@ -8,7 +8,12 @@ import { createTextFiles } from './text-files.ts';
 import { createToolContext } from './tool-context.ts';
 import { CALL_TIME_MAX_MS } from './worker-pool.ts';
 
-function budgetAt(nowMs: () => number, input: { readonly time_limit_ms?: number }, timeLeftMs?: number) {
+function budgetAt(
+  nowMs: () => number,
+  input: { readonly time_limit_ms?: number },
+  timeLeftMs?: number,
+  startUpMs?: number,
+) {
   const environment = {
     runs: createMemoryRunStore(),
     checkpoints: createMemoryCheckpointStore(),
@@ -18,6 +23,7 @@ function budgetAt(nowMs: () => number, input: { readonly time_limit_ms?: number 
     signal: new AbortController().signal,
     isCancelled: () => false,
     timeLeftMs,
+    startUpMs,
   };
   return createToolContext(poolTools.find('wait_for_abort'), input, environment).budget;
 }
@@ -34,6 +40,19 @@ test.each([
   now += 1;
   expect(budget.spend(1_000_000)).toBe(false);
   expect(budget.exhausted).toBe(`time limit of ${limitMs} ms reached`);
+});
+
+test.each([
+  [600, 1_400],
+  [5_000, 1_000],
+])('a start-up of %i ms leaves %i ms of a limit of 2000', (startUpMs, leftMs) => {
+  let now = 0;
+  const budget = budgetAt(() => now, { time_limit_ms: 2_000 }, undefined, startUpMs);
+  now = leftMs - 1;
+  expect(budget.spend(1_000_000)).toBe(true);
+  now += 1;
+  expect(budget.spend(1_000_000)).toBe(false);
+  expect(budget.exhausted).toBe('time limit of 2000 ms reached');
 });
 
 test('the longest time limit ends a search before the pool ends its call', () => {

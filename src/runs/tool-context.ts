@@ -33,6 +33,8 @@ export interface CallEnvironment {
   readonly runParts?: PartRunner | undefined;
   /** Replaces the time limit of the call. */
   readonly timeLimitMs?: number | undefined;
+  /** Time that passed before the call could begin. It counts against the time limit, up to half of it. */
+  readonly startUpMs?: number | undefined;
   /** What is left for a call that had to wait: its own time limit may be shorter, but not longer. */
   readonly timeLeftMs?: number | undefined;
 }
@@ -46,10 +48,11 @@ export function createToolContext(
   const { nowMs, progress, isCancelled, timeLimitMs, timeLeftMs = Number.POSITIVE_INFINITY } = environment;
   const limitMs = Math.min(timeLeftMs, timeLimitMs ?? input.time_limit_ms ?? TIME_LIMIT_MS_DEFAULT);
   const startMs = nowMs();
+  const availableMs = limitMs - Math.min(environment.startUpMs ?? 0, limitMs / 2);
   const budgetOf = (forMs: number): Budget =>
     createBudget({ steps: STEPS_MAX, deadline: { nowMs, atMs: nowMs() + forMs, limitMs }, isInterrupted: isCancelled });
-  const leftMs = (): number => Math.max(1, Math.round(startMs + limitMs - nowMs()));
-  const budget = budgetOf(limitMs);
+  const leftMs = (): number => Math.max(1, Math.round(startMs + availableMs - nowMs()));
+  const budget = budgetOf(availableMs);
   return {
     seed: input.seed ?? 0,
     budget,

@@ -49,6 +49,8 @@ export interface WorkerCall {
   readonly argsText: string | undefined;
   /** The longest time limit that it may have now. */
   readonly timeLeftMs: number;
+  /** The wall-clock time from which its time limit counts; by default, from when the tool begins. */
+  readonly sinceEpochMs?: number | undefined;
   readonly wantsProgress: boolean;
   /** See `ToolContext.showPage`. */
   readonly wantsPage: boolean;
@@ -150,6 +152,7 @@ export function startToolWorker(findTool: FindTool): void {
       isCancelled: () => Atomics.load(cancelled, 0) !== 0,
       runParts: createThreadedParts({ script, runDirectory, fileRoots }, threadsPerCall, cancelled),
       timeLeftMs,
+      startUpMs: request.sinceEpochMs && Date.now() - request.sinceEpochMs,
       timeLimitMs: isLimited ? undefined : timeLimitMs,
     };
     try {
