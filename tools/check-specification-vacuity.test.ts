@@ -126,3 +126,11 @@ describe('the status of each property', () => {
 test('only the assumptions that were evaluated count as exercised', async () => {
   expect((await check('ASSUME TRUE\nASSUME FALSE\nASSUME TRUE')).exercised).toMatchObject({ assumptions: 2 });
 });
+
+test('a model that never leaves its initial states holds, and the summary says so', async () => {
+  const asked = { invariants: ['x < 1'], check_deadlock: false };
+  expect(await check("Init == x = 0\nNext == x > 0 /\\ x' = 1", asked)).toMatchObject({
+    verdict: 'holds',
+    summary: expect.stringMatching(/Only initial states were checked: Next never fired\.$/),
+  });
+});

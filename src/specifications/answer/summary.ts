@@ -1,4 +1,5 @@
 /** The verdict of `check_specification` and its summary. */
+import { listed } from '../../kernel/format.ts';
 import {
   type Exercised,
   holdsIfExercised,
@@ -24,7 +25,7 @@ export function verdictOf(specification: Specification, outcome: CheckOutcome, r
   } as const;
   const states = statesOf(outcome);
   if (finding !== undefined) {
-    const extent = isWhole ? ` There are ${states} in all.` : ` Until then, ${states} had been reached.`;
+    const extent = isWhole ? ` The model has ${states}.` : ` Until then, ${states} had been reached.`;
     const summary = `${sentence(findingText(finding))}${specification.checked.behavior === undefined ? '' : extent}`;
     return (finding.kind === 'error' ? unknown : violated)({ ...evidence, summary });
   }
@@ -33,7 +34,7 @@ export function verdictOf(specification: Specification, outcome: CheckOutcome, r
     const summary = `${stopText(stop)} ${reached}, and no violation was found so far${boundOf(specification, outcome)}.`;
     return unknown({ ...evidence, summary });
   }
-  const summary = holdsText(specification, outcome);
+  const summary = `${holdsText(specification, outcome)}${idleNote(outcome)}`;
   return holdsIfExercised({ ...evidence, summary, requires: [...requirements, somethingAsked(outcome, request)] });
 }
 
@@ -90,6 +91,12 @@ function holdsText({ name, checked }: Specification, outcome: CheckOutcome): str
   }
   const subject = second === undefined ? `${shortened(only.name)} holds` : `All ${properties.length} properties hold`;
   return `${subject} in every ${isSampled ? 'sampled ' : ''}behavior of ${name}${within}: ${states}.${sampling}`;
+}
+
+/** A model that stays in its initial states is a common way to test operators, and a common sign of a wrong guard. */
+function idleNote({ counts, neverFired }: CheckOutcome): string {
+  if (counts.depth > 1 || neverFired.length === 0) return '';
+  return ` Only initial states were checked: ${listed(neverFired.map(({ name }) => name))} never fired.`;
 }
 
 /** An unfinished search is breadth-first, so it has checked every state up to the last complete level. */
