@@ -36,7 +36,7 @@ export async function callTool(
     assertEvidence(output);
     const shaped = isBrief(args, context.showPage !== undefined) ? briefAnswer(tool, input, output) : output;
     const ignored = describeIgnored(args, (isGiven) => tool.ignored?.(input, isGiven) ?? []);
-    const answer = withNotes({ ...shaped, summary: String(shaped.summary) }, ignored);
+    const answer = ignored.length === 0 ? shaped : withNotes({ ...shaped, summary: String(shaped.summary) }, ignored);
     return { ok: true, value: await boundAnswer({ tool, input, reproduce }, answer, context.runs) };
   } catch (error) {
     if (error instanceof FailureError) return { ok: false, failure: error.failure };
