@@ -13,7 +13,7 @@ export interface Observed {
   readonly record: Pick<TrialRecord, 'operations' | 'faults' | 'peerTraffic'>;
 }
 
-/** Where only the leader of five nodes answers, one request in five succeeds; half of that share is still accepted. */
+/** If only the leader of five nodes answers, one request in five succeeds; half of that share is still accepted. */
 const REQUESTS_PER_ANSWER_MAX = 10;
 const ANSWERS_MIN = 10;
 /** This many answers suffice however many requests failed. */

@@ -57,7 +57,7 @@ export async function begin(given: SpecificationRequest, files: TextFiles, store
   };
 }
 
-/** What is given counts; limits are always those of this call. */
+/** Arguments of the resuming call replace the stored ones; limits always come from the resuming call. */
 function continued(before: SpecificationRequest, given: SpecificationRequest): SpecificationRequest {
   const isNamed = given.specification !== undefined || given.path !== undefined;
   const kept = isNamed ? { ...before, specification: undefined, path: undefined } : before;

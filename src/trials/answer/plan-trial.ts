@@ -77,8 +77,8 @@ function usualFaults({ program, workload }: TrialRequest): readonly FaultKind[] 
   return hasLeaders ? ['succession', 'pause', 'cut'] : ['cut', 'pause'];
 }
 
-/** What happens to single messages, which nobody sees between servers. */
-const OF_MESSAGES: ReadonlySet<string> = new Set(['loss', 'delay', 'duplicate']);
+/** Faults on single messages. Servers exchange byte streams, so these do not apply to them. */
+const MESSAGE_FAULTS: ReadonlySet<string> = new Set(['loss', 'delay', 'duplicate']);
 
 function commandOf(request: TrialRequest): TrialPlan['command'] {
   const { program, server, client, store, workload, consistency } = request;
@@ -104,7 +104,7 @@ function commandOf(request: TrialRequest): TrialPlan['command'] {
     });
   }
   if (program !== undefined) return program;
-  if (workload !== 'lin-kv' || faults.some((kind) => OF_MESSAGES.has(kind))) {
+  if (workload !== 'lin-kv' || faults.some((kind) => MESSAGE_FAULTS.has(kind))) {
     return fail('input/conflict', {
       message: 'servers are tested with the workload lin-kv, and their links can only be cut',
       path: workload === 'lin-kv' ? 'faults' : 'workload',
