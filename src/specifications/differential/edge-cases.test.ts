@@ -49,6 +49,11 @@ test.each([
   ['x # "a"', 'compared'],
   ['x \\notin {"a"}', 'compared'],
   ['{x} # <<x>>', 'compared'],
+  ['x[1] = 0', 'expected a function'],
+  ['[x EXCEPT ![1] = 2] = x', 'expected a function'],
+  ['(x = 0) + 1 > 0', 'expected an integer'],
+  ['(x = 7) + 1 > 0', 'expected an integer'],
+  ['x # Nat', 'compared'],
   ['x < {}', 'expected an integer'],
   ['x \\notin SUBSET {1}', 'expected a set'],
   ['x \\notin [{1} -> {1}]', 'expected a function'],
@@ -74,6 +79,10 @@ test.each([
   '[<<1>> EXCEPT ![x + 2] = @ + {}] = <<1>>',
   '[<<1, 2>> EXCEPT ![0] = 5, ![3] = 5] = <<1, 2>>',
   'SubSeq(<<1, 2, 3>>, x + 1, x + 1) = <<x + 1>> /\\ SubSeq(<<>>, x + 5, x) = <<>>',
+  '{x} # Nat /\\ Nat # Int',
+  '(0 :> x) \\notin Seq(Nat) /\\ (0 :> x) \\notin Nat \\X Nat',
+  '<<x>> \\in UNION {[1 .. n -> Nat] : n \\in 0 .. 2} /\\ x \\in UNION SUBSET (0 .. 2)',
+  'LET Naturals == Nat \\ {7} Has(S) == x \\in S IN Has(Naturals) /\\ Has([n \\in {1} |-> {x}][1])',
   '"a" \\o "b" = "ab" /\\ Len("ab") = 2',
   '{0 :> 1, 2 :> 1, 0 :> 2} = {0 :> 2, 2 :> 1, 0 :> 1} /\\ Cardinality({0 :> x, 2 :> x, <<x>>}) = 3',
   'LET N == Nat double[n \\in N] == 2 * n IN double[x] = x + x',
@@ -173,4 +182,13 @@ test('the false conjunct of an invariant is found inside the argument of an oper
   const text = moduleOf(...COUNTER, 'Require(P) == P', 'Inv == Require(x >= 0 /\\ x + 1 < 3)');
   const { counterexample } = await checkModule(text, { invariants: ['Inv'] });
   expect(counterexample?.broken?.text).toBe('x + 1 < 3');
+});
+
+test.each([
+  ['<>(x = 1)', { kind: 'postcondition' }],
+  ['<>(x = 7)', { kind: 'temporal' }],
+])('a false postcondition is reported unless %s is violated', async (property, counterexample) => {
+  const text = moduleOf(...COUNTER, 'Spec == Init /\\ [][Next]_x /\\ WF_x(Next)', 'Post == TLCGet("distinct") = 4');
+  const report = await checkModule(text, { config: 'SPECIFICATION Spec POSTCONDITION Post', properties: [property] });
+  expect(report).toMatchObject({ verdict: 'violated', counterexample });
 });

@@ -53,6 +53,11 @@ test.each(range(1, 8))('random formulas under random fairness, seed %i', async (
       const lasso = lassoOf(counterexample!);
       expect(isBehaviorOf(graph, lasso), context).toBe(true);
       expect(satisfies(lasso, property), context).toBe(false);
+      // A lasso lists no stuttering step.
+      expect(
+        lasso.states.filter((state, step) => state === lasso.states[step + 1]),
+        context,
+      ).toEqual([]);
       // As in TLC, the safety part of a property is checked without regard to fairness.
       if (counterexample!.kind === 'temporal') expect(satisfies(lasso, assumed), context).toBe(true);
       continue;
