@@ -5,6 +5,7 @@ import { defineConfig } from 'vitest/config';
  * leaves it to `npm run test:long`. CI runs both.
  */
 const LONG = [
+  'src/bin/quorate.test.ts',
   'src/bin/sweep.test.ts',
   'src/evals/answer-keys.test.ts',
   'src/evals/families/node-program/node-program.test.ts',
@@ -29,6 +30,7 @@ const LONG = [
   'src/simulation/mistake-search.test.ts',
   'src/sweeps/queue.test.ts',
   'src/trials/answer/planted-mistakes.test.ts',
+  'tools/interpret-logs-limits.test.ts',
   'tools/large-inputs.test.ts',
   'tools/range-ends.test.ts',
   'tools/solve-problem-types.test.ts',
