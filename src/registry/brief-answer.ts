@@ -22,8 +22,10 @@ export function briefAnswer(tool: AnyTool, input: Fields, answer: ToolAnswer): T
   const { assumptions, references, next_steps, run, ...own } = rest;
   const kept: Fields = tool.brief?.(answer, input) ?? own;
   const closing = { assumptions, references: idsOf(references), next_steps, run };
+  // A violation rests on its counterexample, not on counts.
+  const counts = verdict === 'violated' ? undefined : exercised;
   // The tool's own fields come first, and replace closing fields of the same name.
-  return withoutGaps({ summary, verdict, basis, exercised, ...kept, ...closing, ...kept }, closing);
+  return withoutGaps({ summary, verdict, basis, exercised: counts, ...kept, ...closing, ...kept }, closing);
 }
 
 /** `quorate://references/{id}` has the rest. */
