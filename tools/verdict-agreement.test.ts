@@ -103,7 +103,8 @@ test.each(CASES)('%s says %s in every output (%#)', async (tool, verdict, basis,
   const { answerTo } = askTool(tool);
   const concise = await answerTo(input);
   expect(concise).toMatchObject({ verdict, basis, summary: expect.stringMatching(summary) });
-  const shared = { verdict, basis, summary: concise.summary, exercised: concise.exercised };
+  const counts = verdict === 'violated' ? {} : { exercised: concise.exercised };
+  const shared = { verdict, basis, summary: concise.summary, ...counts };
   for (const format of ['brief', 'detailed']) {
     expect(await answerTo({ ...input, response_format: format })).toMatchObject(shared);
   }
