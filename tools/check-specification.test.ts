@@ -78,7 +78,11 @@ describe('check_specification', () => {
 
   test.each([
     ['Assert(x < 1, "too large.")', '', /^An assertion fails in step 2: too large\. Until then/],
-    ['TRUE', 'POSTCONDITION Post', /^The postcondition Post cannot be evaluated: Head of the empty sequence\. The model/],
+    [
+      'TRUE',
+      'POSTCONDITION Post',
+      /^The postcondition Post cannot be evaluated: Head of the empty sequence\. The model/,
+    ],
   ])('says where %s fails with "%s"', async (guard, more, summary) => {
     const specification = `EXTENDS Naturals, Sequences, TLC\nVARIABLE x\nInit == x = 0\nNext == ${guard} /\\ x' = 1\nPost == Head(<<>>)`;
     expect((await check({ specification, config: `INIT Init NEXT Next ${more}` })).summary).toMatch(summary);
