@@ -27,3 +27,16 @@ d1ee1484e8: "symmetry.ts, word <= width: the extra word is not stored, and can o
 fc070a5e9c: "accepting-loops.ts, parts.length >= 1: a conjunction or disjunction of one condition is that condition."
 f2b933f0c0: "model.ts, makeNextStates: without a behavior there is no state whose successors could be made."
 dda631e81c: "acceptance.ts, distributing [] and <>: the rewrite preserves meaning, and without it the automaton decides the formula."
+
+# From the sample of seed 2
+b5bd53b385: "symmetry.ts, value < FIRST_REFERENCE: an integer indexes before the store, so its kind reads as boolean and `rename` returns it unchanged."
+25c2a018bf: "sets.ts, order <= 0: this branch is only reached when order is not 0."
+703db4c31c: "sets.ts, a === EMPTY_SET: merging with the empty set gives the same set, or the same error if the operand is not a finite set."
+aaf9417dd0: "judge-transactions.ts, type !== 'no-commit-order': that anomaly is only looked for when no other is forbidden, so all candidates get the same penalty."
+5acfe7c95d: "models/transactions.ts, removed === undefined && removed.isRead: the index is always valid, and a read-only transaction has no writes that another could read."
+42a7eb3798: "edge-list.ts, e <= list.count: the extra slot has kind 0 or is beyond the typed array, so it matches no kind and is skipped."
+8d83d4dcef: "list-append.ts, !same: the last element of a writer's run still adds the ww edge. Earlier elements add at most a duplicate of it, which only costs steps."
+2a78e3501f: "event-list.ts, index <= length + 2: the extra writes are beyond typed arrays and are ignored."
+62d5ab40e0: "nothing-lost.ts, completed >= lastRead: one is the number of a completion event and one of an invocation event (or -1), so they are never equal."
+9d9de01f89: "legal-order-search.ts, bytes >= BYTES_MAX: lowers the memory limit of 150 MB by one byte."
+632e7723dd: "state-set.ts, mask - 1: the table loses its last two slots, which both probe loops then skip as occupied; it is at most two thirds full."
