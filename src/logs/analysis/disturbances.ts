@@ -46,8 +46,8 @@ export function findDisturbances(incident: Incident): readonly Disturbance[] {
   const { meter } = incident;
   const activities = findActivities(incident);
   const outages = findOutages(incident).filter((outage) => !wasFalseAlarm(outage, activities[outage.node]));
-  const surroundings = surroundingsOf(outages, activities, incident);
-  const judged = outages.map((outage) => judgeOutage(outage, surroundings));
+  const context = outageContextOf(outages, activities, incident);
+  const judged = outages.map((outage) => judgeOutage(outage, context));
   const noticed = indexSpans(judged, ({ node }) => node, meter);
   const unnoticed = activities.flatMap(({ restarts, node }) =>
     restarts
@@ -95,7 +95,7 @@ function onceEach(disturbances: readonly Disturbance[]): readonly Disturbance[] 
 
 const DOWN: ReadonlySet<Disturbance['kind']> = new Set(['crash', 'stop']);
 
-interface Surroundings extends ObserverChecks {
+interface OutageContext extends ObserverChecks {
   readonly activities: readonly Activity[];
   readonly incident: Incident;
   /** These are indexed by the node that logged them. */
@@ -107,7 +107,11 @@ interface Surroundings extends ObserverChecks {
   readonly goodbyes: TimeIndex<IncidentEvent>;
 }
 
-function surroundingsOf(outages: readonly Outage[], activities: readonly Activity[], incident: Incident): Surroundings {
+function outageContextOf(
+  outages: readonly Outage[],
+  activities: readonly Activity[],
+  incident: Incident,
+): OutageContext {
   const { events, meter } = incident;
   const writerOf = ({ node }: IncidentEvent): number => node;
   const pauses = events.filter(
@@ -137,11 +141,11 @@ function pauseOf({ timeMs, details: { durationMs = 0 } }: IncidentEvent): Span {
   return { fromMs: timeMs - durationMs, untilMs: timeMs };
 }
 
-function judgeOutage(outage: Outage, surroundings: Surroundings): Disturbance {
+function judgeOutage(outage: Outage, context: OutageContext): Disturbance {
   const { node, complaints, fromMs, untilMs } = outage;
-  const own = surroundings.activities[node];
+  const own = context.activities[node];
   const evidence = firstOfEach(complaints);
-  const restart = surroundings.restarts.find(
+  const restart = context.restarts.find(
     node,
     widened(outage, START_MS),
     ({ downMs, startMs }) => startMs > fromMs - START_MS && downMs < untilMs + START_MS,
@@ -150,21 +154,20 @@ function judgeOutage(outage: Outage, surroundings: Surroundings): Disturbance {
     const hasSaidSo = restart.stop !== undefined || own?.hasLoggedCrash(restart.downMs) === true;
     return restarted(node, restart, onsetOf(outage, restart.downMs, hasSaidSo || fromMs >= restart.startMs), evidence);
   }
-  const isOthersFault = surroundings.isMissed(outage);
-  if (own !== undefined && !isOthersFault && hasEnded(outage, own, surroundings)) return ended(own, outage, evidence);
-  const pause = surroundings.pauses.find(node, outage);
+  const isOthersFault = context.isMissed(outage);
+  if (own !== undefined && !isOthersFault && hasEnded(outage, own, context)) return ended(own, outage, evidence);
+  const pause = context.pauses.find(node, outage);
   if (pause !== undefined) return { kind: 'standstill', node, ...pauseOf(pause), evidence, apart: [] };
-  const goodbye =
-    own === undefined ? surroundings.goodbyes.find(node, { fromMs: fromMs - NOTICED_MS, untilMs }) : undefined;
+  const goodbye = own === undefined ? context.goodbyes.find(node, { fromMs: fromMs - NOTICED_MS, untilMs }) : undefined;
   if (goodbye !== undefined)
     return { kind: 'stop', node, fromMs, untilMs, evidence: [goodbye, ...evidence], apart: [] };
   const isRefused = complaints.some(({ details }) => details.kind === 'refused');
-  const isAway = !isOthersFault && (isRefused || !surroundings.isMissedByLoner(outage));
-  const silence = own !== undefined && isAway ? quietTime(outage, own, surroundings) : undefined;
+  const isAway = !isOthersFault && (isRefused || !context.isMissedByLoner(outage));
+  const silence = own !== undefined && isAway ? quietTime(outage, own, context) : undefined;
   if (isRefused && (own === undefined || silence !== undefined))
     return { kind: 'crash', node, fromMs, untilMs, ...silence, evidence: refusedFirst(evidence), apart: [] };
   if (silence !== undefined) return { kind: 'standstill', node, ...silence, evidence, apart: [] };
-  const alone = own === undefined || isOthersFault ? [] : aloneAfter(outage, own, surroundings);
+  const alone = own === undefined || isOthersFault ? [] : aloneAfter(outage, own, context);
   const apart = [...new Set(complaints.filter((told) => isStated(told) || alone.length > 0).map((told) => told.node))];
   return {
     kind: own === undefined ? 'gone' : 'cut',
@@ -206,7 +209,7 @@ function isStated({ type }: IncidentEvent): boolean {
   return type !== 'leader_elected';
 }
 
-function hasEnded({ complaints, fromMs }: Outage, { lastMs }: Activity, { incident }: Surroundings): boolean {
+function hasEnded({ complaints, fromMs }: Outage, { lastMs }: Activity, { incident }: OutageContext): boolean {
   const { untilMs = 0 } = incident;
   return complaints.some(isStated) && lastMs < fromMs + START_MS && untilMs - lastMs > QUIET_END_MS;
 }
@@ -223,12 +226,12 @@ function ended(own: Activity, outage: Outage, told: readonly IncidentEvent[]): D
  * The silence of a node that was missed, if it stood still: none if it had missed others itself when it fell silent,
  * or was alone for a while when it spoke again. Then it just had nothing to say.
  */
-function quietTime(outage: Outage, own: Activity, surroundings: Surroundings): (Span & Onset) | undefined {
+function quietTime(outage: Outage, own: Activity, context: OutageContext): (Span & Onset) | undefined {
   const { node, fromMs, untilMs } = outage;
   const silence = own.silenceOver(fromMs, untilMs);
-  if (silence === undefined || aloneAfter(outage, own, surroundings).length > 0) return undefined;
+  if (silence === undefined || aloneAfter(outage, own, context).length > 0) return undefined;
   const before = { fromMs: Math.min(fromMs, silence.fromMs) - START_MS, untilMs: silence.fromMs + STAMP_STEP_MS };
-  if (surroundings.complaints.has(node, before, ({ timeMs }) => timeMs > before.fromMs)) return undefined;
+  if (context.complaints.has(node, before, ({ timeMs }) => timeMs > before.fromMs)) return undefined;
   return silence.fromMs < fromMs ? { ...silence, ...onsetOf(outage, silence.fromMs) } : silence;
 }
 
@@ -239,7 +242,7 @@ function quietTime(outage: Outage, own: Activity, surroundings: Surroundings): (
 function aloneAfter(
   { fromMs, untilMs }: Outage,
   { node, lastMs, silenceOver }: Activity,
-  { events }: Surroundings,
+  { events }: OutageContext,
 ): readonly IncidentEvent[] {
   const atMs = silenceOver(fromMs, untilMs)?.untilMs;
   if (atMs === undefined || lastMs < atMs + STAMP_STEP_MS) return [];
