@@ -5,9 +5,9 @@
  * not a Raft.
  */
 
+import { streamOf } from '../src/engines/simulator/run/streams.ts';
 import { EventQueue } from '../src/kernel/event-queue.ts';
 import type { Prng } from '../src/kernel/prng.ts';
-import { streamOf } from '../src/simulation/run/streams.ts';
 
 const NODES = 5;
 const HEARTBEAT_US = 50_000;

@@ -5,7 +5,7 @@
  * CPU time of warm processes on one core. Both draw the delays, wait for the quorums and take 99.9th percentiles; ours
  * also prepares its tables of quantiles, and takes three more percentiles with confidence intervals.
  */
-import table4 from '../src/consistency/testdata/pbs-table-4.json' with { type: 'json' };
+import table4 from '../src/engines/consistency/testdata/pbs-table-4.json' with { type: 'json' };
 import { installPbs, type PeerEstimate, type PeerRow, runPbs } from './peers/pbs/pbs.ts';
 import { runBundled } from './run-bundled.ts';
 import type { TimedEstimate, TimedEstimates } from './time-consistency.ts';

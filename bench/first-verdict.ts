@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Client } from '@modelcontextprotocol/client';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
-import { bundleProgram } from '../src/scripts/build/bundle-program.ts';
+import { bundleProgram } from '../scripts/build/bundle-program.ts';
 import { registry } from '../tools/index.ts';
 import { median } from './topic.ts';
 

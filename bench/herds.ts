@@ -1,7 +1,7 @@
 /**
  * The thundering herds that the retry benchmark simulates on both sides.
  */
-import type { JitterMode } from '../src/retry/policy.ts';
+import type { JitterMode } from '../src/engines/retry/policy.ts';
 
 export interface Herd {
   readonly clients: number;

@@ -1,11 +1,16 @@
 /**
- * The searches of src/model-checking/testdata/mistake-checks.ts, timed: each mistake is to be found soon by a shortest
+ * The searches of src/engines/model-checker/testdata/mistake-checks.ts, timed: each mistake is to be found soon by a shortest
  * path, and the right form is to be explored to the end, also where that is too much for a test. There is no peer to
  * compare with; the context says what was found.
  */
+
+import { Check } from '../src/engines/model-checker/check.ts';
+import {
+  MISTAKE_CHECKS,
+  type MistakeCheck,
+  NOT_CHECKED,
+} from '../src/engines/model-checker/testdata/mistake-checks.ts';
 import { stepBudget } from '../src/kernel/budget.ts';
-import { Check } from '../src/model-checking/check.ts';
-import { MISTAKE_CHECKS, type MistakeCheck, NOT_CHECKED } from '../src/model-checking/testdata/mistake-checks.ts';
 import type { Comparison, Topic } from './topic.ts';
 
 const FOUND_WITHIN_S = 60;

@@ -1,5 +1,5 @@
 /**
- * The searches of src/simulation/mistake-search.ts, timed: each mistake is to be found soon, and the
+ * The searches of src/engines/simulator/mistake-search.ts, timed: each mistake is to be found soon, and the
  * right form of the protocol is to survive many runs of the same search. There is no peer to compare with; the table of
  * the context says what was found.
  *
@@ -7,7 +7,7 @@
  * `--seeds=1000` so many runs of each right form.
  */
 import { availableParallelism } from 'node:os';
-import { MISTAKE_SEARCHES } from '../src/simulation/mistake-search.ts';
+import { MISTAKE_SEARCHES } from '../src/engines/simulator/mistake-search.ts';
 import { runBundled } from './run-bundled.ts';
 import type { SearchTime } from './time-known-bugs.ts';
 import type { Comparison, Options, Topic } from './topic.ts';

@@ -43,7 +43,7 @@ export interface RegisterShape {
   readonly values?: number;
 }
 
-/** Half reads, half writes, in the lines that `src/histories/readers/register-text.ts` documents. */
+/** Half reads, half writes, in the lines that `src/engines/histories/readers/register-text.ts` documents. */
 export function registerLines(
   prng: Prng,
   { operations, clients, values }: RegisterShape,

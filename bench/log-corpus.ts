@@ -1,5 +1,5 @@
 /**
- * Logs for the benchmark, made from the lines in `src/systems/NAME/testdata`: a log for each system, in which its
+ * Logs for the benchmark, made from the lines in `src/catalog/products/NAME/testdata`: a log for each system, in which its
  * messages come back in drawn order, with times that go on and other numbers. Between them stand lines of ordinary
  * work, four of five, which is what logs of real clusters had during incidents.
  */

@@ -13,7 +13,7 @@ import { runBundled } from './run-bundled.ts';
 import type { LargeLogTimes, LogTimes } from './time-logs.ts';
 import type { Check, Row, Topic } from './topic.ts';
 
-const MESSAGES = fileURLToPath(new URL('../src/systems', import.meta.url));
+const MESSAGES = fileURLToPath(new URL('../src/catalog/products', import.meta.url));
 const LINES_EACH = 2000;
 const LARGE_LINES = 5_000_000;
 const LINES_PER_SECOND_MIN = 300_000;

@@ -1,12 +1,13 @@
 /**
  * What the model-checking benchmark explores, and one search of ours through the same `Check` that tools use.
  */
+
+import { Check } from '../src/engines/model-checker/check.ts';
+import { type CheckRequest, STANDARD_SEARCH, type Subject } from '../src/engines/model-checker/check-request.ts';
+import { NO_FAULTS } from '../src/engines/model-checker/cluster/cluster-request.ts';
+import { protocolNamed } from '../src/engines/protocols/catalogue.ts';
+import { readSettings } from '../src/engines/protocols/settings.ts';
 import { stepBudget } from '../src/kernel/budget.ts';
-import { Check } from '../src/model-checking/check.ts';
-import { type CheckRequest, STANDARD_SEARCH, type Subject } from '../src/model-checking/check-request.ts';
-import { NO_FAULTS } from '../src/model-checking/cluster/cluster-request.ts';
-import { protocolNamed } from '../src/protocols/catalogue.ts';
-import { readSettings } from '../src/protocols/settings.ts';
 
 /** What a search to the end found and took, in a process of its own. */
 export interface SearchTaken {

@@ -1,15 +1,15 @@
 /**
- * The problems that both sides solve: the cases with known values in src/quorum/testdata/quoracle-cases.json, and the
+ * The problems that both sides solve: the cases with known values in src/engines/quorum/testdata/quoracle-cases.json, and the
  * three searches of the case study (M. Whittaker et al., PaPoC 2021, 10.1145/3447865.3457962, section 6).
  */
 import { readFileSync } from 'node:fs';
+import { dual } from '../src/engines/quorum/expressions/dual.ts';
+import { knownNames } from '../src/engines/quorum/expressions/node-names.ts';
+import { parseExpression } from '../src/engines/quorum/expressions/parse-expression.ts';
+import { createQuorumSystem, type QuorumNodeSpec } from '../src/engines/quorum/quorum-system.ts';
+import { searchQuorumSystems } from '../src/engines/quorum/search/search.ts';
+import { type Objective, optimizeStrategy, type StrategyGoal } from '../src/engines/quorum/strategies/strategy.ts';
 import { stepBudget } from '../src/kernel/budget.ts';
-import { dual } from '../src/quorum/expressions/dual.ts';
-import { knownNames } from '../src/quorum/expressions/node-names.ts';
-import { parseExpression } from '../src/quorum/expressions/parse-expression.ts';
-import { createQuorumSystem, type QuorumNodeSpec } from '../src/quorum/quorum-system.ts';
-import { searchQuorumSystems } from '../src/quorum/search/search.ts';
-import { type Objective, optimizeStrategy, type StrategyGoal } from '../src/quorum/strategies/strategy.ts';
 
 /** As in the JSON file, and as the peer's script reads it. Times are seconds. */
 export interface Problem {
@@ -59,7 +59,7 @@ export const searches: readonly Problem[] = [
 ];
 
 export function cases(): readonly Problem[] {
-  const file = new URL('../src/quorum/testdata/quoracle-cases.json', import.meta.url);
+  const file = new URL('../src/engines/quorum/testdata/quoracle-cases.json', import.meta.url);
   return (JSON.parse(readFileSync(file, 'utf8')) as { cases: readonly Problem[] }).cases;
 }
 

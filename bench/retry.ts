@@ -4,7 +4,7 @@
  */
 
 import { fileURLToPath } from 'node:url';
-import { DEFAULT_POLICY } from '../src/retry/policy.ts';
+import { DEFAULT_POLICY } from '../src/engines/retry/policy.ts';
 import { HERDS, SAMPLES, TRIALS } from './herds.ts';
 import { installPythonPeer, runPythonPeer } from './peers/python-environment.ts';
 import { runBundled } from './run-bundled.ts';

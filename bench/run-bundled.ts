@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
-import { BUNDLING } from '../src/scripts/build/bundle-program.ts';
+import { BUNDLING } from '../scripts/build/bundle-program.ts';
 
 export async function runBundled(file: string, parameters: readonly string[] = []): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-bench-'));

@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
-import { bundleProgram } from '../src/scripts/build/bundle-program.ts';
+import { bundleProgram } from '../scripts/build/bundle-program.ts';
 import { registry } from '../tools/index.ts';
 import { median, type Topic } from './topic.ts';
 
@@ -60,7 +60,7 @@ export const startUp: Topic = {
   },
 };
 
-/** As src/scripts/build/bundle-program.ts, without the plugins that are about quorate's own files. */
+/** As scripts/build/bundle-program.ts, without the plugins that are about quorate's own files. */
 async function bundleBareServer(outfile: string): Promise<void> {
   await build({
     entryPoints: [fileURLToPath(new URL('./peers/bare-server/bare-server.ts', import.meta.url))],

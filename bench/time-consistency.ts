@@ -1,8 +1,8 @@
 /**
  * The process that times our side of the consistency benchmark, and prints JSON.
  */
-import { estimateStaleness } from '../src/consistency/staleness/estimate-staleness.ts';
-import { LATENCY_PRESETS, type LatencyPreset } from '../src/consistency/staleness/latency-presets.ts';
+import { estimateStaleness } from '../src/engines/consistency/staleness/estimate-staleness.ts';
+import { LATENCY_PRESETS, type LatencyPreset } from '../src/engines/consistency/staleness/latency-presets.ts';
 import { stepBudget } from '../src/kernel/budget.ts';
 import { createPrng } from '../src/kernel/prng.ts';
 import { median } from './topic.ts';

@@ -4,10 +4,10 @@
  * program that ships.
  */
 import { closeSync, openSync, readSync } from 'node:fs';
-import { checkLinearizability } from '../src/histories/linearizability/linearizability.ts';
-import type { ModelSpec } from '../src/histories/models/catalogue.ts';
-import { type ReadHistory, readHistory } from '../src/histories/readers/read-history.ts';
-import { checkTransactions } from '../src/histories/transactions/check-transactions.ts';
+import { checkLinearizability } from '../src/engines/histories/linearizability/linearizability.ts';
+import type { ModelSpec } from '../src/engines/histories/models/catalogue.ts';
+import { type ReadHistory, readHistory } from '../src/engines/histories/readers/read-history.ts';
+import { checkTransactions } from '../src/engines/histories/transactions/check-transactions.ts';
 import { stepBudget } from '../src/kernel/budget.ts';
 
 export interface HistoriesJob {

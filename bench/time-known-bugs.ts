@@ -3,11 +3,12 @@
  * names of the mistakes, answers in JSON on standard output. Times are wall time of this process, which has one core to
  * itself.
  */
+
+import { reduceRun } from '../src/engines/simulator/counterexample.ts';
+import { MISTAKE_SEARCHES, type MistakeSearch } from '../src/engines/simulator/mistake-search.ts';
+import { prepare } from '../src/engines/simulator/prepare.ts';
+import { simulate } from '../src/engines/simulator/simulate.ts';
 import { stepBudget } from '../src/kernel/budget.ts';
-import { reduceRun } from '../src/simulation/counterexample.ts';
-import { MISTAKE_SEARCHES, type MistakeSearch } from '../src/simulation/mistake-search.ts';
-import { prepare } from '../src/simulation/prepare.ts';
-import { simulate } from '../src/simulation/simulate.ts';
 
 export interface SearchTime {
   readonly bug: string;

@@ -5,7 +5,7 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readLog } from '../src/logs/read-log.ts';
+import { readLog } from '../src/engines/logs/read-log.ts';
 import { median } from './topic.ts';
 
 export interface LogTimes {

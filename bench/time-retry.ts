@@ -1,9 +1,10 @@
 /**
  * The process that times our side of the retry benchmark, and prints JSON.
  */
+
+import { simulateHerd } from '../src/engines/retry/herd.ts';
+import { DEFAULT_POLICY } from '../src/engines/retry/policy.ts';
 import { createPrng } from '../src/kernel/prng.ts';
-import { simulateHerd } from '../src/retry/herd.ts';
-import { DEFAULT_POLICY } from '../src/retry/policy.ts';
 import { HERDS, type Herd, SAMPLES, TRIALS } from './herds.ts';
 import { median } from './topic.ts';
 

@@ -3,17 +3,17 @@
  * simulation.ts. Answers in JSON on standard output. Times are CPU time of this process, all threads.
  */
 
-import { stepBudget } from '../src/kernel/budget.ts';
-import type { WorkloadRequest } from '../src/protocols/kit/conditions.ts';
-import type { Fault } from '../src/protocols/kit/fault.ts';
-import { prepare } from '../src/simulation/prepare.ts';
+import type { WorkloadRequest } from '../src/engines/protocols/kit/conditions.ts';
+import type { Fault } from '../src/engines/protocols/kit/fault.ts';
+import { prepare } from '../src/engines/simulator/prepare.ts';
 import {
   type SimulationRequest,
   STANDARD_NETWORK,
   STANDARD_REQUEST,
   STANDARD_WORKLOAD,
-} from '../src/simulation/request.ts';
-import { type RunResult, run } from '../src/simulation/run/run.ts';
+} from '../src/engines/simulator/request.ts';
+import { type RunResult, run } from '../src/engines/simulator/run/run.ts';
+import { stepBudget } from '../src/kernel/budget.ts';
 import { runBareLoop } from './bare-event-loop.ts';
 import { median } from './topic.ts';
 

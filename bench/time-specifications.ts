@@ -2,10 +2,11 @@
  * The process that checks one specification: its files by name come as JSON on the command line, `Bounded` being the one
  * to check; what it took goes to standard output.
  */
+
+import { SpecificationCheck } from '../src/engines/tla/check/check-specification.ts';
+import { parseConfiguration } from '../src/engines/tla/configuration/parse-configuration.ts';
+import { linkSpecification } from '../src/engines/tla/names/link-specification.ts';
 import { stepBudget } from '../src/kernel/budget.ts';
-import { SpecificationCheck } from '../src/specifications/check/check-specification.ts';
-import { parseConfiguration } from '../src/specifications/configuration/parse-configuration.ts';
-import { linkSpecification } from '../src/specifications/names/link-specification.ts';
 import type { OurSearchTaken } from './model-checking-cases.ts';
 
 const LIMITS = { statesMax: 100_000_000, bytesMax: 4 * 1024 ** 3 };

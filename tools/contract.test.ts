@@ -8,19 +8,19 @@ import { Ajv2020, type ValidateFunction } from 'ajv/dist/2020.js';
 import { countTokens } from 'gpt-tokenizer/encoding/o200k_base';
 import { describe, expect, test } from 'vitest';
 import * as z from 'zod';
+import { describeTools } from '../src/app/mcp/tool-requests.ts';
 import type { Failure, Result } from '../src/kernel/failure.ts';
 import { roundFigure } from '../src/kernel/figures.ts';
-import { describeTools } from '../src/mcp/tool-requests.ts';
-import { ANSWER_BYTES_MAX } from '../src/registry/bound-answer.ts';
-import { renderOutcome, type ToolAnswer } from '../src/registry/call-tool.ts';
-import { describeTool } from '../src/registry/define-tool.ts';
-import { inputSchemaOf, outputOutlineOf, outputSchemaOf } from '../src/registry/json-schema.ts';
-import { inputFaults, outputFaults } from '../src/registry/schema-rules.ts';
-import { withoutPrograms } from '../src/registry/tool-groups.ts';
-import type { AnyTool } from '../src/registry/tool-registry.ts';
-import { createInProcessExecutor } from '../src/runs/in-process-executor.ts';
-import { createMemoryRunStore } from '../src/runs/memory-run-store.ts';
-import { responseFormatField, seedField, TIME_LIMIT_MS_MAX, timeLimitField } from '../src/schemas/answer.ts';
+import { ANSWER_BYTES_MAX } from '../src/runtime/registry/bound-answer.ts';
+import { renderOutcome, type ToolAnswer } from '../src/runtime/registry/call-tool.ts';
+import { describeTool } from '../src/runtime/registry/define-tool.ts';
+import { inputSchemaOf, outputOutlineOf, outputSchemaOf } from '../src/runtime/registry/json-schema.ts';
+import { inputFaults, outputFaults } from '../src/runtime/registry/schema-rules.ts';
+import { withoutPrograms } from '../src/runtime/registry/tool-groups.ts';
+import type { AnyTool } from '../src/runtime/registry/tool-registry.ts';
+import { createInProcessExecutor } from '../src/runtime/runs/in-process-executor.ts';
+import { createMemoryRunStore } from '../src/runtime/runs/memory-run-store.ts';
+import { responseFormatField, seedField, TIME_LIMIT_MS_MAX, timeLimitField } from '../src/runtime/schemas/answer.ts';
 import { registry } from './index.ts';
 
 const FOLDER = fileURLToPath(new URL('.', import.meta.url));
@@ -59,7 +59,7 @@ function answerTo(tool: AnyTool, { input }: AnyTool['examples'][number]): Promis
 }
 
 describe.each(tools)('%s', (name, tool) => {
-  const file = `${name.replaceAll('_', '-')}.ts`;
+  const file = `${name.replaceAll('_', '-')}/tool.ts`;
 
   test('is called like its file, which has a test beside it', () => {
     expect(name).toMatch(/^[a-z][a-z0-9_]*$/);

@@ -3,9 +3,9 @@
  * the call without them: it must not have the note and, for `IGNORED`, must compute the same answer.
  */
 import { describe, expect, test } from 'vitest';
-import { runQuorate } from '../src/cli/commands/testdata/run-quorate.ts';
-import type { ToolAnswer } from '../src/registry/call-tool.ts';
-import { createMemoryRunStore } from '../src/runs/memory-run-store.ts';
+import { runQuorate } from '../src/app/cli/commands/testdata/run-quorate.ts';
+import type { ToolAnswer } from '../src/runtime/registry/call-tool.ts';
+import { createMemoryRunStore } from '../src/runtime/runs/memory-run-store.ts';
 import { askTool } from './testdata/ask-tool.ts';
 
 type Case = readonly [base: object, added: object, note: string];

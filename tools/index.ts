@@ -1,25 +1,25 @@
 /**
  * All tools, in the order in which they are listed everywhere.
  */
-import { createRegistry } from '../src/registry/tool-registry.ts';
-import { analyzeConsistency } from './analyze-consistency.ts';
-import { analyzeQuorum } from './analyze-quorum.ts';
-import { checkHistory } from './check-history.ts';
-import { checkModel } from './check-model.ts';
-import { checkSpecification } from './check-specification.ts';
-import { generateRetryConfigTool } from './generate-retry-config.ts';
-import { interpretLogs } from './interpret-logs.ts';
-import { planPartitions } from './plan-partitions.ts';
-import { planRecovery } from './plan-recovery.ts';
-import { planTransaction } from './plan-transaction.ts';
-import { prepareHandoff } from './prepare-handoff.ts';
-import { readRun } from './read-run.ts';
-import { resolveConflict } from './resolve-conflict.ts';
-import { reviewSolutionTool } from './review-solution.ts';
-import { runSimulation } from './run-simulation.ts';
-import { solveProblem } from './solve-problem.ts';
-import { testImplementation } from './test-implementation.ts';
-import { tuneTimeouts } from './tune-timeouts.ts';
+import { createRegistry } from '../src/runtime/registry/tool-registry.ts';
+import { analyzeConsistency } from './analyze-consistency/tool.ts';
+import { analyzeQuorum } from './analyze-quorum/tool.ts';
+import { checkHistory } from './check-history/tool.ts';
+import { checkModel } from './check-model/tool.ts';
+import { checkSpecification } from './check-specification/tool.ts';
+import { generateRetryConfigTool } from './generate-retry-config/tool.ts';
+import { interpretLogs } from './interpret-logs/tool.ts';
+import { planPartitions } from './plan-partitions/tool.ts';
+import { planRecovery } from './plan-recovery/tool.ts';
+import { planTransaction } from './plan-transaction/tool.ts';
+import { prepareHandoff } from './prepare-handoff/tool.ts';
+import { readRun } from './read-run/tool.ts';
+import { resolveConflict } from './resolve-conflict/tool.ts';
+import { reviewSolutionTool } from './review-solution/tool.ts';
+import { runSimulation } from './run-simulation/tool.ts';
+import { solveProblem } from './solve-problem/tool.ts';
+import { testImplementation } from './test-implementation/tool.ts';
+import { tuneTimeouts } from './tune-timeouts/tool.ts';
 
 export const registry = createRegistry([
   analyzeQuorum,

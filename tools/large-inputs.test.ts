@@ -3,10 +3,10 @@
  * refused for what it is. An answer that quotes its input must not fail for the length of the quotation.
  */
 import { expect, test } from 'vitest';
-import { ANSWER_BYTES_MAX } from '../src/registry/bound-answer.ts';
-import { renderOutcome } from '../src/registry/call-tool.ts';
-import { createInProcessExecutor } from '../src/runs/in-process-executor.ts';
-import { createMemoryRunStore } from '../src/runs/memory-run-store.ts';
+import { ANSWER_BYTES_MAX } from '../src/runtime/registry/bound-answer.ts';
+import { renderOutcome } from '../src/runtime/registry/call-tool.ts';
+import { createInProcessExecutor } from '../src/runtime/runs/in-process-executor.ts';
+import { createMemoryRunStore } from '../src/runtime/runs/memory-run-store.ts';
 import { registry } from './index.ts';
 
 const HURRIED = { time_limit_ms: 300 };

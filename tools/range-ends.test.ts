@@ -2,9 +2,9 @@
  * An integer at an end of its range breaks no tool: alone, and in the tool's first example.
  */
 import { expect, test } from 'vitest';
-import { renderOutcome } from '../src/registry/call-tool.ts';
-import { inputSchemaOf } from '../src/registry/json-schema.ts';
-import type { AnyTool } from '../src/registry/tool-registry.ts';
+import { renderOutcome } from '../src/runtime/registry/call-tool.ts';
+import { inputSchemaOf } from '../src/runtime/registry/json-schema.ts';
+import type { AnyTool } from '../src/runtime/registry/tool-registry.ts';
 import { registry } from './index.ts';
 import { askTool } from './testdata/ask-tool.ts';
 

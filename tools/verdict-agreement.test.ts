@@ -6,11 +6,11 @@ import { mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { runQuorate } from '../src/cli/commands/testdata/run-quorate.ts';
+import { runQuorate } from '../src/app/cli/commands/testdata/run-quorate.ts';
 import { stepBudget } from '../src/kernel/budget.ts';
 import type { Basis, VerdictStatus } from '../src/kernel/verdict.ts';
-import { reportOnQuorums } from '../src/quorum/answer/quorum-report.ts';
-import { quorumRequestSchema } from '../src/quorum/answer/schema.ts';
+import { reportOnQuorums } from './analyze-quorum/quorum-report.ts';
+import { quorumRequestSchema } from './analyze-quorum/schema.ts';
 import { askTool } from './testdata/ask-tool.ts';
 
 const EXIT_CODES: Readonly<Record<VerdictStatus, number>> = { holds: 0, violated: 1, unknown: 3 };

@@ -3,10 +3,10 @@
  * still, since what an answer says must not depend on how fast it was computed.
  */
 import type { Failure, Result } from '../../src/kernel/failure.ts';
-import { renderOutcome, type ToolAnswer } from '../../src/registry/call-tool.ts';
-import { createInProcessExecutor, type InProcessExecutorOptions } from '../../src/runs/in-process-executor.ts';
-import { createMemoryRunStore } from '../../src/runs/memory-run-store.ts';
-import type { CallOptions } from '../../src/runs/tool-executor.ts';
+import { renderOutcome, type ToolAnswer } from '../../src/runtime/registry/call-tool.ts';
+import { createInProcessExecutor, type InProcessExecutorOptions } from '../../src/runtime/runs/in-process-executor.ts';
+import { createMemoryRunStore } from '../../src/runtime/runs/memory-run-store.ts';
+import type { CallOptions } from '../../src/runtime/runs/tool-executor.ts';
 import { registry } from '../index.ts';
 
 export interface AskedTool<Report> {

@@ -28,7 +28,7 @@ def wait(random, row, retries, before):
 
 
 def simulate(random, row, trials):
-    """The earliest write succeeds, and whoever had read before it tries again: as in src/retry/herd.ts, and twice as fast as one write at a time."""
+    """The earliest write succeeds, and whoever had read before it tries again: as in src/engines/retry/herd.ts, and twice as fast as one write at a time."""
     shape = (trials, row["clients"])
     read = messages(random, 1, shape)
     due = read + messages(random, 2, shape)

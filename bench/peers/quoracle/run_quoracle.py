@@ -1,6 +1,6 @@
 """Solves problems with quoracle and says how long it took.
 
-Reads {"problems": [...], "samples": n} on stdin, in the format of src/quorum/testdata/quoracle-cases.json, and prints one
+Reads {"problems": [...], "samples": n} on stdin, in the format of src/engines/quorum/testdata/quoracle-cases.json, and prints one
 JSON line a problem: {"id", "value", "wall_s": [...], "cpu_s": [...]}. CPU time is user and system time of this process and
 of the solver processes it starts; imports are in neither. With --versions it prints what is installed, after checking that it can solve.
 """

@@ -1,6 +1,6 @@
 -------------------------------- MODULE Paxos --------------------------------
 (* Single-decree Paxos (L. Lamport, Paxos Made Simple, 2001) among three servers, under clients that each put a value and then get:
-   the states of src/model-checking/models/paxos.ts and of Stateright's examples/paxos.rs, one for one. A client stands for its value. No message is
+   the states of src/engines/model-checker/models/paxos.ts and of Stateright's examples/paxos.rs, one for one. A client stands for its value. No message is
    ever on its way twice, so the network is a set. What does nothing is no step. *)
 EXTENDS Integers, FiniteSets
 CONSTANTS ClientCount, None

@@ -1,0 +1,65 @@
+/**
+ * What others install: npm takes the repository and the package, the bundle for Claude Desktop packs, and `server.json`
+ * keeps the rules of the MCP registry.
+ */
+import { mkdirSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { Ajv } from 'ajv';
+import { z } from 'zod';
+import { type Check, expectThat, type Surroundings } from './check.ts';
+import { runToSuccess } from './run-program.ts';
+
+const INSTALL_TIMEOUT_MS = 300_000;
+
+const publishedServer = z.looseObject({ name: z.string(), version: z.string() });
+const npmPackage = z.looseObject({ mcpName: z.string(), version: z.string() });
+
+export function packageChecks({ root, scratch, env }: Surroundings): readonly Check[] {
+  const readJson = (path: string): unknown => JSON.parse(readFileSync(join(root, path), 'utf8'));
+  return [
+    {
+      name: 'npm: the program installs from a clone and from the tarball',
+      run: async () => {
+        const clone = join(scratch, 'repository');
+        await runToSuccess('git', ['clone', '--quiet', root, clone], { cwd: scratch, env });
+        await runToSuccess('npm', ['pack', '--ignore-scripts', '--pack-destination', scratch], { cwd: root, env });
+        const { version } = npmPackage.parse(readJson('package.json'));
+        const seconds: number[] = [];
+        for (const [index, source] of [`git+file://${clone}`, join(scratch, `quorate-${version}.tgz`)].entries()) {
+          const project = join(scratch, `empty-${index}`);
+          mkdirSync(project);
+          const startedMs = performance.now();
+          await runToSuccess('npm', ['install', source], { cwd: project, env, timeoutMs: INSTALL_TIMEOUT_MS });
+          const solve = ['quorate', 'solve', 'consensus', '--nodes', '5', '--failures', '2'];
+          const { stdout } = await runToSuccess('npx', solve, { cwd: project, env });
+          seconds.push(Math.round((performance.now() - startedMs) / 1000));
+          expectThat(stdout.includes('Raft on 5 nodes'), stdout);
+        }
+        return `${seconds.join(' s and ')} s to the first answer`;
+      },
+    },
+    {
+      name: 'mcpb: the manifest is valid and the bundle packs',
+      run: async () => {
+        const mcpb = join(root, 'e2e/clients/node_modules/.bin/mcpb');
+        const packed = join(scratch, 'quorate.mcpb');
+        await runToSuccess(mcpb, ['validate', join(root, 'dist/mcpb/manifest.json')], { cwd: scratch, env });
+        await runToSuccess(mcpb, ['pack', join(root, 'dist/mcpb'), packed], { cwd: scratch, env });
+        return `${Math.round(statSync(packed).size / 1024)} KiB`;
+      },
+    },
+    {
+      name: 'registry: server.json keeps the rules and names this package',
+      run: async () => {
+        const server = publishedServer.parse(readJson('server.json'));
+        const { mcpName, version } = npmPackage.parse(readJson('package.json'));
+        const ajv = new Ajv({ allErrors: true, strict: false, formats: { uri: (text: string) => URL.canParse(text) } });
+        const schema = z.looseObject({}).parse(readJson('e2e/server.schema.json'));
+        expectThat(ajv.validate(schema, server), ajv.errorsText());
+        expectThat(server.name === mcpName, `${server.name} is not the mcpName ${mcpName} of package.json`);
+        expectThat(server.version === version, `${server.version} is not the version ${version} of package.json`);
+        return `${server.name} ${server.version}`;
+      },
+    },
+  ];
+}

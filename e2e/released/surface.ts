@@ -1,0 +1,180 @@
+/**
+ * The public surface of the program as it stands: all that programs, scripts and hosts address by name, read from the
+ * code that serves it. Each section maps names to shapes; see `shape.ts`.
+ */
+import { readdirSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import type { Argument, Command, Option } from 'commander';
+import { SERVER_LIMITS } from '../../src/app/bin/server-limits.ts';
+import { type CommandLine, createProgram, runCommandLine } from '../../src/app/cli/command-line.ts';
+import { exitCodeOf, exitCodeOfFailure } from '../../src/app/cli/exit-code.ts';
+import { ENDPOINT_PATH, HEALTH_PATH } from '../../src/app/mcp/http/answer-request.ts';
+import { METADATA_PATH } from '../../src/app/mcp/http/resource-metadata.ts';
+import { VIEWER } from '../../src/app/mcp/person-pages.ts';
+import { PROMPTS } from '../../src/app/mcp/prompts.generated.ts';
+import { createResourceCatalogue } from '../../src/app/mcp/resource-catalogue.ts';
+import type { ServerDependencies } from '../../src/app/mcp/server-dependencies.ts';
+import { HOSTS } from '../../src/app/setup/host-table.ts';
+import { FAILURE_CODES, type FailureCode } from '../../src/kernel/failure.ts';
+import { inputSchemaOf, outputSchemaOf } from '../../src/runtime/registry/json-schema.ts';
+import { TOOL_GROUPS } from '../../src/runtime/registry/tool-groups.ts';
+import { registry } from '../../tools/index.ts';
+import { type Shape, type Side, shapeOf } from './shape.ts';
+import { shapeChanges } from './shape-changes.ts';
+
+const ROOT = fileURLToPath(new URL('../../', import.meta.url));
+
+/** What is sent to the program, and what comes from it or is there. */
+const SECTIONS = {
+  arguments: 'input',
+  answers: 'output',
+  commands: 'input',
+  choices: 'input',
+  prompts: 'input',
+  resources: 'output',
+  environment: 'output',
+  names: 'output',
+  exits: 'output',
+  failures: 'output',
+} as const satisfies Readonly<Record<string, Side>>;
+
+export type Surface = Readonly<Record<keyof typeof SECTIONS, Readonly<Record<string, Shape>>>>;
+
+/** One line for each change that a program written against `recorded` would notice. */
+export function surfaceChanges(recorded: Partial<Surface>, today: Surface): string[] {
+  return Object.entries(SECTIONS).flatMap(([section, side]) => {
+    const now = today[section as keyof Surface];
+    return Object.entries(recorded[section as keyof Surface] ?? {}).flatMap(([name, shape]) => {
+      const member = now[name];
+      return member === undefined
+        ? [`${section} ${name}: is gone`]
+        : shapeChanges(shape, member, side, `${section} ${name}`);
+    });
+  });
+}
+
+export async function surfaceOfToday(): Promise<Surface> {
+  const tools = (shape: (tool: (typeof registry.tools)[number]) => Shape): Record<string, Shape> =>
+    Object.fromEntries(registry.tools.map((tool) => [tool.name, shape(tool)]));
+  return {
+    arguments: tools((tool) => shapeOf(inputSchemaOf(tool), 'input')),
+    answers: tools((tool) => shapeOf(outputSchemaOf(tool), 'output')),
+    commands: commandShapes(createProgram(SILENT, () => {})),
+    choices: choiceShapes(),
+    prompts: Object.fromEntries(PROMPTS.map(({ name, arguments: taken }) => [name, namesOf(taken)])),
+    resources: resourceShapes(),
+    environment: Object.fromEntries(variablesRead().map((name) => [name, 'variable'])),
+    names: productNames(),
+    exits: {
+      ...Object.fromEntries(
+        ['holds', 'violated', 'unknown', 'none'].map((verdict) => [
+          `verdict-${verdict}`,
+          `exit ${exitCodeOf({ ok: true, value: { verdict } })}`,
+        ]),
+      ),
+      'unknown-flag': `exit ${await runCommandLine(['--no-such-flag'], SILENT)}`,
+    },
+    failures: Object.fromEntries(
+      (Object.keys(FAILURE_CODES) as FailureCode[]).map((code) => [
+        code,
+        `exit ${exitCodeOfFailure({ code, message: '', nextStep: '' })}`,
+      ]),
+    ),
+  };
+}
+
+/** Enough of a command line to build the program and to refuse a flag. */
+const SILENT = {
+  version: '',
+  registry,
+  terminal: { out: { write: () => {} }, err: { write: () => {} }, environment: {} },
+} as unknown as CommandLine;
+
+/** By path, such as `eval run`; the program itself is `quorate`. */
+function commandShapes(command: Command, parent = ''): Record<string, Shape> {
+  const path = `${parent}${command.name()}`;
+  const [taken, options] = [command.registeredArguments, command.options];
+  const own: Record<string, Shape> = Object.fromEntries([
+    ...taken.map(argumentShape),
+    ...options.flatMap(optionShapes),
+  ]);
+  const standard: unknown = Reflect.get(command, '_defaultCommandName');
+  if (typeof standard === 'string') own['command?'] = `string = ${standard}`;
+  const inner = command.commands.map((each) => commandShapes(each, parent === '' ? 'quorate ' : `${path} `));
+  return Object.assign({ [path]: own }, ...inner) as Record<string, Shape>;
+}
+
+/** Arguments go by their place; what help calls them is wording. */
+function argumentShape({ required, variadic, defaultValue }: Argument, index: number): [string, Shape] {
+  return [`<${index + 1}>${required ? '' : '?'}${variadic ? ' list' : ''}`, valueShape('string', defaultValue)];
+}
+
+function optionShapes({ long, short, required, optional, mandatory, variadic, ...option }: Option): [string, Shape][] {
+  const type = required ? 'string' : optional ? 'string or nothing' : 'flag';
+  const shape = valueShape(type, option.defaultValue);
+  const suffix = `${mandatory ? '' : '?'}${variadic ? ' list' : ''}`;
+  const names = [long, short].filter((name) => typeof name === 'string');
+  return names.map((name, index) => [`${name}${suffix}`, index === 0 ? shape : `same as ${names[0]}`]);
+}
+
+function valueShape(type: string, standard: unknown): string {
+  const isSet = standard !== undefined && !(Array.isArray(standard) && standard.length === 0);
+  return isSet ? `${type} = ${JSON.stringify(standard)}` : type;
+}
+
+/** Values of command-line arguments that are looked up in a table, which the parser does not know. */
+function choiceShapes(): Record<string, Shape> {
+  const groups = Object.entries(TOOL_GROUPS).map(([name, tools]) => [
+    `serve --tools ${name}`,
+    `word ${tools.join(' ')}`,
+  ]);
+  const limits = Object.entries(SERVER_LIMITS).map(([name, { range }]) => [`${name}?`, `integer ${range.join('..')}`]);
+  return {
+    'setup host': `word ${Object.keys(HOSTS).join(' ')}`,
+    'serve --limit': Object.fromEntries(limits),
+    ...Object.fromEntries(groups),
+  };
+}
+
+function namesOf(taken: readonly { readonly name: string; readonly required: boolean }[]): Shape {
+  return Object.fromEntries(taken.map(({ name, required }) => [`${name}${required ? '' : '?'}`, 'string']));
+}
+
+function resourceShapes(): Record<string, Shape> {
+  const knowledge = { bibliography: [], glossary: [] };
+  const catalogue = createResourceCatalogue({ registry, knowledge } as unknown as ServerDependencies);
+  return Object.fromEntries([
+    ...[...catalogue.listed, VIEWER].map(({ uri, mimeType }) => [uri, String(mimeType)]),
+    ...catalogue.templates.map(({ uriTemplate, mimeType }) => [uriTemplate, String(mimeType)]),
+    ...[ENDPOINT_PATH, HEALTH_PATH, METADATA_PATH].map((path) => [path, 'http']),
+  ]);
+}
+
+const VARIABLE_READ = /(?<=\benvironment\.|\bvariable\(')[A-Z_]+\b|(?<=')QUORATE_[A-Z_]+(?=')/g;
+
+/** Environment variables that the sources of the product read. */
+function variablesRead(): string[] {
+  const files = readdirSync(`${ROOT}src`, { recursive: true, encoding: 'utf8' });
+  const product = files.filter((file) => file.endsWith('.ts') && !/\.test\.ts$|\/testdata\//.test(file));
+  const names = product.flatMap((file) =>
+    [...readFileSync(`${ROOT}src/${file}`, 'utf8').matchAll(VARIABLE_READ)].map(([name]) => name),
+  );
+  return [...new Set(names)].sort();
+}
+
+/** What hosts, package managers and settings call the product and its parts. */
+function productNames(): Record<string, Shape> {
+  const json = (path: string) => JSON.parse(readFileSync(ROOT + path, 'utf8'));
+  const plugin = json('.claude-plugin/plugin.json');
+  const [server = ''] = Object.keys(plugin.mcpServers);
+  const { name, mcpName, bin } = json('package.json');
+  return {
+    package: name,
+    program: Object.keys(bin).join(' '),
+    'registry-entry': mcpName,
+    'server-of-project': Object.keys(json('.mcp.json').mcpServers).join(' '),
+    'tools-in-plugin': `mcp__plugin_${plugin.name}_${server}__*`,
+    agent: /^name: (.*)$/m.exec(readFileSync(`${ROOT}agent.md`, 'utf8'))?.[1] ?? '',
+    skill: readdirSync(`${ROOT}skills`).join(' '),
+  };
+}

@@ -1,0 +1,116 @@
+/**
+ * Quick calls beside long ones, from several clients and from one.
+ */
+import { spawn } from 'node:child_process';
+import { createInterface } from 'node:readline';
+import { registry } from '../../tools/index.ts';
+import { type Check, expectThat, type Surroundings } from '../check.ts';
+import { startShippedServer } from '../shipped-server.ts';
+import { callUntil, createCaller, percentile, type Seen, type ToolCall, together } from './callers.ts';
+
+/** Every one takes about ten milliseconds. */
+const QUICK: readonly ToolCall[] = [
+  'analyze_quorum',
+  'plan_partitions',
+  'resolve_conflict',
+  'plan_recovery',
+  'check_history',
+].map((name) => ({ name, arguments: { ...registry.find(name).examples[0]?.input } }));
+const QUICK_CLIENTS = 10;
+const QUICK_PAUSE_MS = 500;
+const QUICK_P99_MAX_MS = 250;
+/** On a machine that is busy with other things: so many times what it is without long calls. */
+const QUICK_SLOWDOWN_MAX = 5;
+
+const LONG_CLIENTS = 4;
+const LONG_SHARE_MIN = 0.85;
+/** More states than any machine explores in that time. */
+const longCall = (timeLimitMs: number): ToolCall => ({
+  name: 'check_model',
+  arguments: {
+    model: 'two_phase_commit',
+    config: { rms: 12 },
+    symmetry: false,
+    max_states: 100_000_000,
+    time_limit_ms: timeLimitMs,
+  },
+});
+
+export function loadChecks(surroundings: Surroundings): readonly Check[] {
+  return [
+    {
+      name: 'server: quick calls do not wait for long ones, which lose little',
+      run: () => besideEachOther(surroundings),
+    },
+    { name: 'server: the same for one host that calls three tools at once', run: () => threeAtOnce(surroundings) },
+  ];
+}
+
+async function besideEachOther(surroundings: Surroundings): Promise<string> {
+  const { url, stop } = await startShippedServer(surroundings);
+  const quickFor = (seconds: number, pauseMs: number): Promise<Seen> => {
+    const endMs = performance.now() + 1000 * seconds;
+    const clients = Array.from({ length: QUICK_CLIENTS }, (_, index) => createCaller(url, 10 + index));
+    return Promise.all(clients.map((client) => callUntil(endMs, client, QUICK, pauseMs))).then(together);
+  };
+  const longFor = async (seconds: number): Promise<number> => {
+    const endMs = performance.now() + 1000 * seconds;
+    const clients = Array.from({ length: LONG_CLIENTS }, (_, index) => createCaller(url, 100 + index));
+    const startMs = performance.now();
+    const states = await Promise.all(clients.map((client) => statesUntil(endMs, client)));
+    return states.reduce((sum, each) => sum + each, 0) / (performance.now() - startMs);
+  };
+  try {
+    // Every thread loads every tool once.
+    await quickFor(3, 0);
+    const quickAlone = await quickFor(5, QUICK_PAUSE_MS);
+    const alone = await longFor(8);
+    const [beside, quick] = await Promise.all([longFor(12), quickFor(12, QUICK_PAUSE_MS)]);
+    const [p99AloneMs, p99Ms] = [quickAlone, quick].map(({ answersMs }) => Math.round(percentile(answersMs, 0.99))) as [
+      number,
+      number,
+    ];
+    const p99MaxMs = Math.max(QUICK_P99_MAX_MS, QUICK_SLOWDOWN_MAX * p99AloneMs);
+    const share = beside / alone;
+    const seen = `${quick.answersMs.length} quick answers, p99 ${p99Ms} ms, ${p99AloneMs} ms without long calls; long calls ${Math.round(100 * share)}% as fast as alone`;
+    expectThat(quick.refusals.length === 0, `${quick.refusals.length} quick calls refused: ${quick.refusals[0]}`);
+    expectThat(p99Ms <= p99MaxMs && share >= LONG_SHARE_MIN, seen);
+    return seen;
+  } finally {
+    await stop();
+  }
+}
+
+/** How many states the calls of this client generated. */
+async function statesUntil(endMs: number, client: ReturnType<typeof createCaller>): Promise<number> {
+  let states = 0;
+  while (performance.now() < endMs) {
+    const { text } = await client(longCall(3_000));
+    const generated = /\((\d+) generated/.exec(text)?.[1];
+    expectThat(generated !== undefined, `a long call was answered with ${text.slice(0, 500)}`);
+    states += Number(generated);
+  }
+  return states;
+}
+
+async function threeAtOnce({ root, scratch, env, productNode }: Surroundings): Promise<string> {
+  const child = spawn(productNode, [`${root}/dist/quorate.mjs`, 'serve'], { cwd: scratch, env });
+  const answers = new Map<unknown, number>();
+  const ended = new Promise((resolve) => child.on('close', resolve));
+  createInterface({ input: child.stdout }).on('line', (line) => {
+    answers.set((JSON.parse(line) as { id?: unknown }).id, performance.now());
+  });
+  const send = (id: number, method: string, params: object): void =>
+    void child.stdin.write(`${JSON.stringify({ jsonrpc: '2.0', id, method, params })}\n`);
+  const clientInfo = { name: 'e2e', version: '1' };
+  send(0, 'initialize', { protocolVersion: '2025-11-25', capabilities: {}, clientInfo });
+  const startMs = performance.now();
+  for (const id of [1, 2]) send(id, 'tools/call', longCall(5_000));
+  send(3, 'tools/call', QUICK[0] as ToolCall);
+  child.stdin.end();
+  await ended;
+  const [first = 0, second = 0, quick = Number.POSITIVE_INFINITY] = [1, 2, 3].map((id) => answers.get(id));
+  const seen = `the quick call took ${Math.round(quick - startMs)} ms with its thread, the long ones ${Math.round(Math.max(first, second) - startMs)} ms`;
+  expectThat(quick - startMs < 3_000 && Math.min(first, second) - startMs > 4_000, seen);
+  return seen;
+}

@@ -1,0 +1,140 @@
+/**
+ * The bundle behaves as the source does: the plugins that make it small and quick change nothing that can be seen.
+ */
+import { execFileSync } from 'node:child_process';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { Client } from '@modelcontextprotocol/client';
+import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { renderOutcome } from '../../src/runtime/registry/call-tool.ts';
+import { inputSchemaOf, outputSchemaOf } from '../../src/runtime/registry/json-schema.ts';
+import { withoutPrograms } from '../../src/runtime/registry/tool-groups.ts';
+import { createInProcessExecutor } from '../../src/runtime/runs/in-process-executor.ts';
+import { createMemoryRunStore } from '../../src/runtime/runs/memory-run-store.ts';
+import { registry } from '../../tools/index.ts';
+import { builtProgram } from './testdata/built-program.ts';
+
+/** What a server offers unless its operator names a folder with programs. */
+const served = withoutPrograms(registry).tools;
+
+const ROOT = fileURLToPath(new URL('../../', import.meta.url));
+const folder = mkdtempSync(join(tmpdir(), 'quorate-bundle-'));
+const built = join(folder, 'dist');
+const program = join(built, 'quorate.mjs');
+const environment = { PATH: process.env.PATH, HOME: folder, QUORATE_STATE_DIR: join(folder, 'state') };
+
+beforeAll(async () => {
+  // Outside the checkout, so that a dependency left out of the bundle is missed.
+  cpSync(await builtProgram(), built, { recursive: true });
+});
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+const quorate = (args: string[], input = ''): string =>
+  execFileSync(process.execPath, [program, ...args], { input, cwd: folder, env: environment, encoding: 'utf8' });
+
+test('it lists the tools with the schemas of the source', () => {
+  const listed = JSON.parse(quorate(['tools', '--json'])) as {
+    name: string;
+    inputSchema: object;
+    outputSchema: object;
+  }[];
+  expect(listed.map(({ name, inputSchema, outputSchema }) => ({ name, inputSchema, outputSchema }))).toEqual(
+    registry.tools.map((tool) => ({
+      name: tool.name,
+      inputSchema: inputSchemaOf(tool),
+      outputSchema: outputSchemaOf(tool),
+    })),
+  );
+});
+
+test('it answers with the bytes of the source', async () => {
+  const problem = { problem_type: 'consensus', nodes: 5, failure_tolerance: 2 };
+  const executor = createInProcessExecutor({ registry, runs: createMemoryRunStore(), nowMs: () => 0 });
+  const expected = renderOutcome(await executor.call('solve_problem', problem));
+  expect(quorate(['call', 'solve_problem', '--input', '-', '--json'], JSON.stringify(problem))).toBe(`${expected}\n`);
+});
+
+test('it reads YAML', () => {
+  expect(quorate(['call', 'analyze_quorum', '--input', '-'], 'node_count: 5\n')).toContain('quorums of 3');
+});
+
+describe('the plugin in a clone that was never built', () => {
+  /** A clone in which `npm run build` takes a moment and then does as `outcome` says. */
+  async function start(outcome: string): Promise<Client> {
+    const clone = mkdtempSync(join(folder, 'clone-'));
+    cpSync(join(ROOT, '.claude-plugin'), join(clone, '.claude-plugin'), { recursive: true });
+    mkdirSync(join(clone, 'node_modules/esbuild'), { recursive: true });
+    writeFileSync(join(clone, 'package.json'), JSON.stringify({ scripts: { build: `sleep 0.5 && ${outcome}` } }));
+    const client = new Client({ name: 'test', version: '1.0.0' });
+    const args = [join(clone, '.claude-plugin/launch.mjs'), 'serve'];
+    const env = Object.fromEntries(Object.entries(environment).map(([name, value]) => [name, value ?? '']));
+    await client.connect(new StdioClientTransport({ command: process.execPath, args, env, stderr: 'ignore' }));
+    return client;
+  }
+
+  test('lists the tools at once, and answers a call when the program is there', async () => {
+    const client = await start(`cp -r ${built} dist`);
+    expect((await client.listTools()).tools.map(({ name }) => name)).toEqual(served.map(({ name }) => name));
+    const call = { name: 'analyze_quorum', arguments: { node_count: 5 } };
+    expect((await client.callTool(call)).structuredContent).toMatchObject({ quorum_size: 3 });
+    expect((await client.callTool(call)).structuredContent).toMatchObject({ quorum_size: 3 });
+    await client.close();
+  });
+
+  test('says why there is no answer when the build fails', async () => {
+    const client = await start('echo no space left && exit 1');
+    await expect(client.callTool({ name: 'analyze_quorum', arguments: {} })).rejects.toThrow(/npm ci.*no space left/s);
+    await client.close();
+  });
+});
+
+test('the packed package installs by itself, offline, and is the command quorate', () => {
+  const { files } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as { files: string[] };
+  const source = join(folder, 'source');
+  const target = join(folder, 'target');
+  for (const path of ['package.json', ...files.filter((each) => !each.startsWith('dist/'))]) {
+    cpSync(join(ROOT, path), join(source, path), { recursive: true });
+  }
+  cpSync(built, join(source, 'dist'), { recursive: true });
+  mkdirSync(target);
+  const npm = (cwd: string, args: string[]): string =>
+    execFileSync('npm', [...args, '--silent', '--no-audit', '--no-fund'], { cwd, env: environment, encoding: 'utf8' });
+
+  const tarball = npm(source, ['pack', '--ignore-scripts', '--pack-destination', folder]).trim();
+  npm(target, ['install', '--offline', join(folder, tarball)]);
+  const listed = execFileSync(join(target, 'node_modules/.bin/quorate'), ['tools'], {
+    env: environment,
+    encoding: 'utf8',
+  });
+  for (const { name } of registry.tools) expect(listed).toContain(name);
+
+  const anywhere = (args: string[]): string =>
+    execFileSync(join(target, 'node_modules/.bin/quorate'), args, { cwd: target, env: environment, encoding: 'utf8' });
+  expect(anywhere(['ask', '--backend', 'scripted:docs/examples/ask-quorum.yaml', 'Is it enough?'])).toContain(
+    'scripted',
+  );
+  expect(anywhere(['eval', 'quorum-two-nodes'])).toMatch(/1 of 1|100/);
+});
+
+test('libraries that answers can need are loaded from beside it, or the answer says how to install them', () => {
+  const call = ['call', 'resolve_conflict', '--input', '-'];
+  const input = '{"operations":["A: insert(0, x)"],"strategy":"yjs"}';
+  expect(() => quorate(call, input)).toThrow('npm install yjs');
+  const beside = join(folder, 'beside');
+  mkdirSync(join(beside, 'node_modules'), { recursive: true });
+  for (const name of ['yjs', 'lib0']) symlinkSync(join(ROOT, 'node_modules', name), join(beside, 'node_modules', name));
+  cpSync(built, beside, { recursive: true });
+  const answer = execFileSync(process.execPath, [join(beside, 'quorate.mjs'), ...call], {
+    input,
+    env: environment,
+    encoding: 'utf8',
+  });
+  expect(answer).toContain('yjs gives "x"');
+});
+
+test('it checks itself', () => {
+  expect(quorate(['doctor'])).not.toMatch(/^problem/m);
+});

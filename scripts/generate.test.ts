@@ -1,0 +1,253 @@
+import { closeSync, mkdtempSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import * as z from 'zod';
+import { defineTool, READ_ONLY } from '../src/runtime/registry/define-tool.ts';
+import type { ObjectSchema } from '../src/runtime/registry/json-schema.ts';
+import { schemaRows } from '../src/runtime/registry/schema-rows.ts';
+import { createRegistry } from '../src/runtime/registry/tool-registry.ts';
+import { createInProcessExecutor } from '../src/runtime/runs/in-process-executor.ts';
+import { createMemoryRunStore } from '../src/runtime/runs/memory-run-store.ts';
+import { generateAgent } from './generate/agent.ts';
+import { failureCodesIn } from './generate/failure-codes.ts';
+import { commonFields, fieldTable, withoutCommon } from './generate/field-tables.ts';
+import { parseFrontMatter } from './generate/front-matter.ts';
+import type { ReadSource } from './generate/generated-file.ts';
+import { generateKnowledge } from './generate/knowledge.ts';
+import { layoutJson } from './generate/layout-json.ts';
+import { makeIfChanged } from './generate/made-modules.ts';
+import { code, table } from './generate/markdown.ts';
+import { replaceBetweenMarkers } from './generate/markers.ts';
+import { generatePrompts } from './generate/prompts.ts';
+import { generateAgentTools } from './generate/tool-mentions.ts';
+import { generateToolReference } from './generate/tool-reference.ts';
+
+const filesOf =
+  (files: Readonly<Record<string, string>>): ReadSource =>
+  (path) => {
+    const text = files[path];
+    if (text === undefined) throw new Error(`no file ${path}`);
+    return text;
+  };
+
+const countTool = defineTool({
+  name: 'count_letters',
+  title: 'Count letters',
+  description: 'Counts.',
+  useWhen: 'you have a word',
+  notFor: 'numbers',
+  input: z.strictObject({ word: z.string().min(1).max(9).describe('A word, e.g. "a".') }),
+  output: z.object({ letters: z.array(z.string()).describe('The letters.') }),
+  annotations: READ_ONLY,
+  examples: [
+    { title: 'A word', input: { word: 'quorum' } },
+    { title: 'No word', input: { word: '' }, fails: 'input/invalid' },
+  ],
+  run: ({ word }) => ({ letters: Array.from(word) }),
+});
+const registry = createRegistry([countTool]);
+const executor = createInProcessExecutor({ registry, runs: createMemoryRunStore(), nowMs: () => 0 });
+
+describe('generated parts of hand-written files', () => {
+  test('stand between markers, and only they change', () => {
+    const text = 'before\n<!-- generated:x -->\n\nold\n\n<!-- /generated:x -->\nafter\n';
+    expect(replaceBetweenMarkers(text, 'x', '\nnew\n')).toBe(text.replace('old', 'new'));
+    expect(() => replaceBetweenMarkers(text, 'y', '')).toThrow('there is no <!-- generated:y -->');
+  });
+
+  test('the tools of the agent', () => {
+    const read = filesOf({ 'agent.md': '---\nname: a\ntools: Old\n---\nBody\n' });
+    expect(generateAgentTools(registry, read).content).toBe(
+      '---\nname: a\ntools: Read, Grep, Glob, mcp__plugin_quorate_quorate__count_letters\n---\nBody\n',
+    );
+  });
+});
+
+test('the agent becomes a module with its whole text', () => {
+  const content = generateAgent(filesOf({ 'agent.md': '---\nname: a\n---\nYou.\n\n## Method\n\nCompute.\n' }));
+  expect(content).toContain('AGENT_TEXT: string = "You.\\n\\n## Method\\n\\nCompute."');
+});
+
+describe('prompts', () => {
+  const prompt = (body: string): string =>
+    `---\nname: ask_it\ntitle: Ask it\ndescription: Asks a question.\narguments:\n  - { name: topic, description: What about it., required: true }\n---\n${body}\n`;
+
+  test('become a module', () => {
+    const content = generatePrompts(['prompts/ask-it.md'], filesOf({ 'prompts/ask-it.md': prompt('On {{topic}}.') }));
+    expect(content).toContain('"template":"On {{topic}}."');
+  });
+
+  test.each([
+    ['prompts/ask-it.md', prompt('On {{subject}}.'), 'declares topic but uses subject'],
+    ['prompts/ask-it.md', prompt('On nothing.'), 'declares topic but uses '],
+    ['prompts/other.md', prompt('On {{topic}}.'), 'holds prompt ask_it'],
+    ['prompts/ask-it.md', prompt('{{topic}}').replace('title:', 'titel:'), 'Unrecognized key: "titel"'],
+    ['prompts/ask-it.md', 'no head', 'does not begin with front matter'],
+  ])('%s is refused: %#', (path, text, message) => {
+    expect(() => generatePrompts([path], filesOf({ [path]: text }))).toThrow(message);
+  });
+
+  test('front matter is YAML between lines of dashes', () => {
+    expect(parseFrontMatter('a.md', '---\na: [1]\n---\n\nBody\n---\nmore\n')).toEqual({
+      head: { a: [1] },
+      body: 'Body\n---\nmore',
+    });
+  });
+});
+
+describe('the reference', () => {
+  const sources = filesOf({
+    'tools/count-letters/tool.ts': `import { a } from '../../src/a.ts';\nimport type { B } from './b.ts';`,
+    'src/a.ts': `fail('quorum/syntax', {})`,
+    'src/runtime/registry/call-tool.ts': '',
+    'src/runtime/runs/call-failures.ts': `code: 'call/cancelled'`,
+  });
+
+  test('describes parameters, answer and failures, and shows the short answer to the first example', async () => {
+    const { content } = await generateToolReference(executor, registry, sources);
+    expect(content).toContain('| `word` | string, 1 to 9 characters | yes | A word, e.g. "a". |');
+    expect(content).toContain('| `letters` | list of string | yes | The letters. |');
+    expect(content).toContain('It may fail with `quorum/syntax`.');
+    expect(content).toContain('Any tool may fail with `call/cancelled`.');
+    expect(content).toContain('```text\nletters  q, u, o, r, u, m\n```');
+    expect(content).toContain('- No word: `{"word":""}` fails with `input/invalid`');
+  });
+
+  test('is the same every time', async () => {
+    const [first, second] = [
+      await generateToolReference(executor, registry, sources),
+      await generateToolReference(executor, registry, sources),
+    ];
+    expect(first).toEqual(second);
+  });
+
+  test('failure codes are followed through imports that survive compilation', () => {
+    expect(failureCodesIn(['tools/count-letters/tool.ts'], sources)).toEqual(['quorum/syntax']);
+  });
+});
+
+test('tables of fields say nothing twice', () => {
+  const rows = ['nodes', 'nodes[].id', 'nodes[].zone', 'hosts', 'hosts[].id', 'hosts[].zone', 'run', 'run.id'].map(
+    (path) => ({ path, type: 'string', required: true, description: 'It.' }),
+  );
+  expect(fieldTable('field', rows, 'always')).toContain('| yes | It. Members as in `nodes`. |\n| `run` |');
+  const [other, run] = [rows.slice(0, 1), rows.slice(-2)];
+  expect(commonFields([rows, run, other])).toEqual(run);
+  expect(withoutCommon(rows, run)).toEqual([rows.slice(0, -2), ['run']]);
+});
+
+test('printed JSON breaks only what is too long for a line', () => {
+  const long = 'x'.repeat(60);
+  const value = { short: { a: [1, 2], b: {} }, long: [long, { [long]: null }] };
+  expect(layoutJson(value)).toBe(
+    `{\n  "short": { "a": [1, 2], "b": {} },\n  "long": [\n    "${long}",\n    { "${long}": null }\n  ]\n}`,
+  );
+  expect(JSON.parse(layoutJson(value))).toEqual(value);
+});
+
+test('schemas become rows with types, ranges and defaults', () => {
+  const schema = z.toJSONSchema(
+    z.strictObject({
+      count: z.int().min(1).max(5).default(3).describe('Count.'),
+      rate: z.number().positive().max(9).optional().describe('Rate.'),
+      size: z.number().min(2).optional().describe('Size.'),
+      kind: z.enum(['a', 'b']).describe('Kind.'),
+      many: z
+        .array(z.strictObject({ id: z.string().max(4).describe('Id.') }))
+        .min(1)
+        .max(7)
+        .describe('Many.'),
+      either: z.union([z.literal('x'), z.boolean()]).describe('Either.'),
+    }),
+    { io: 'input' },
+  ) as ObjectSchema;
+  expect(schemaRows(schema).map(({ path, type, required }) => `${path}: ${type}${required ? '!' : ''}`)).toEqual([
+    'count: integer, 1 to 5, default 3',
+    'rate: number, above 0 to 9',
+    'size: number, at least 2',
+    'kind: "a" or "b"!',
+    'many: list of object, 1 to 7 items!',
+    'many[].id: string, at most 4 characters!',
+    'either: "x" or boolean!',
+  ]);
+});
+
+test('Markdown cells are escaped', () => {
+  expect(table(['a', 'b'], [['x|y', 'p\nq']])).toBe('| a | b |\n|---|---|\n| x\\|y | p q |');
+  expect(code('sh', 'ls')).toBe('```sh\nls\n```');
+});
+
+describe('knowledge', () => {
+  const reference = '- { id: a2020, title: Title, authors: Author, year: 2020, venue: Venue }';
+  const knowledge = (changes: Readonly<Record<string, string>>): ReadSource =>
+    filesOf({
+      'src/catalog/knowledge/bibliography.yaml': reference,
+      'src/catalog/knowledge/protocol-cards.yaml': '[]',
+      'src/catalog/knowledge/failure-modes.yaml': '[]',
+      'src/catalog/knowledge/glossary.yaml': '- { term: quorum, definition: Enough nodes., references: [a2020] }',
+      ...changes,
+    });
+
+  test('becomes a module with the ids as types', () => {
+    expect(generateKnowledge(knowledge({}))).toContain('export type ReferenceId = "a2020";');
+  });
+
+  test.each([
+    [
+      'an unknown reference',
+      { 'src/catalog/knowledge/glossary.yaml': '- { term: quorum, definition: Enough nodes., references: [b2021] }' },
+      'there is no reference "b2021"',
+    ],
+    [
+      'an id twice',
+      { 'src/catalog/knowledge/bibliography.yaml': `${reference}\n${reference}` },
+      'the id "a2020" occurs twice',
+    ],
+    [
+      'a term twice',
+      { 'src/catalog/knowledge/glossary.yaml': '- { term: dot, definition: One. }\n- { term: dot, definition: Two. }' },
+      'the term "dot" occurs twice',
+    ],
+    [
+      'an unknown key',
+      { 'src/catalog/knowledge/bibliography.yaml': reference.replace('venue', 'avenue') },
+      'bibliography.yaml is not valid',
+    ],
+    [
+      'a year as text',
+      { 'src/catalog/knowledge/bibliography.yaml': reference.replace('year: 2020', 'year: "2020"') },
+      '0.year',
+    ],
+  ])('%s is refused', (_, changes, message) => {
+    expect(() => generateKnowledge(knowledge(changes))).toThrow(message);
+  });
+});
+
+test('a module is made again when its sources changed, whole for whoever reads it meanwhile', async () => {
+  const root = mkdtempSync(join(tmpdir(), 'quorate-made-'));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  const source = join(root, 'a.md');
+  let times = 0;
+  const make = async (): Promise<string> => {
+    times += 1;
+    return readFileSync(source, 'utf8');
+  };
+  const made = async (): Promise<string> => {
+    await makeIfChanged(root, { path: 'a.generated.ts', sources: ['a.md'], make });
+    return readFileSync(join(root, 'a.generated.ts'), 'utf8');
+  };
+  writeFileSync(source, 'one');
+  expect(await made()).toMatch(/^\/\/ Made from .*\none$/);
+  expect(await made()).toMatch(/\none$/);
+  expect(times).toBe(1);
+  const reader = openSync(join(root, 'a.generated.ts'), 'r');
+  onTestFinished(() => closeSync(reader));
+  writeFileSync(source, 'two');
+  expect(await Promise.all([made(), made()])).toEqual([
+    expect.stringMatching(/\ntwo$/),
+    expect.stringMatching(/\ntwo$/),
+  ]);
+  expect(readFileSync(reader, 'utf8')).toMatch(/\none$/);
+  expect(readdirSync(root).sort()).toEqual(['a.generated.ts', 'a.md']);
+});

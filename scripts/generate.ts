@@ -1,0 +1,57 @@
+/**
+ * `npm run generate`: writes every committed file, or part of one, that is made from another. `-- --check` writes
+ * nothing, names the files that are stale, and exits with 1.
+ */
+import { writeFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import packageJson from '../package.json' with { type: 'json' };
+import { dependenciesOf } from '../src/app/bin/serve.ts';
+import { withoutPrograms } from '../src/runtime/registry/tool-groups.ts';
+import { createInProcessExecutor } from '../src/runtime/runs/in-process-executor.ts';
+import { createMemoryRunStore } from '../src/runtime/runs/memory-run-store.ts';
+import { registry } from '../tools/index.ts';
+import { generateLayerTable, generateLimitsTable, generateSystemsTable } from './generate/doc-tables.ts';
+import { generateExplorations } from './generate/explorations.ts';
+import { generateFirstAnswers } from './generate/first-answers.ts';
+import type { GeneratedFile } from './generate/generated-file.ts';
+import { generateModelReference } from './generate/model-reference.ts';
+import { sourceReader } from './generate/read-source.ts';
+import { generateAgentTools } from './generate/tool-mentions.ts';
+import { generateToolReference } from './generate/tool-reference.ts';
+
+const ROOT = fileURLToPath(new URL('../', import.meta.url));
+
+const check = process.argv.includes('--check');
+const read = sourceReader(ROOT);
+let stale = 0;
+
+/** Writes the file, or complains about it, unless it is as it should be. */
+function emit({ path, content }: GeneratedFile): void {
+  if (read(path) === content) return;
+  stale += 1;
+  if (check) process.stderr.write(`stale: ${path}\n`);
+  else writeFileSync(ROOT + path, content);
+}
+
+// The clock stands still, so that no text depends on the speed of the machine.
+const executor = createInProcessExecutor({ registry, runs: createMemoryRunStore(), nowMs: () => 0 });
+emit(generateLayerTable(read));
+emit(generateLimitsTable(read));
+emit(generateSystemsTable(read));
+emit(generateExplorations());
+emit(generateModelReference());
+emit(generateAgentTools(registry, read));
+emit(await generateToolReference(executor, registry, read));
+emit(
+  await generateFirstAnswers(
+    dependenciesOf({
+      registry: withoutPrograms(registry),
+      executor,
+      runs: createMemoryRunStore(),
+      version: packageJson.version,
+    }),
+  ),
+);
+
+if (check) process.exitCode = stale === 0 ? 0 : 1;
+else process.stdout.write(`${stale} generated files written\n`);

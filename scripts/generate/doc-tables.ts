@@ -1,0 +1,59 @@
+/**
+ * Tables in pages of `docs`, printed from what they tell about: who may import whom, the limits of the server,
+ * products.
+ */
+import { SERVER_LIMITS } from '../../src/app/bin/server-limits.ts';
+import { releaseOf, settingsOf, systemsWith } from '../../src/catalog/products/catalogue.ts';
+import type { Known } from '../../src/catalog/products/system.ts';
+import { expectedOf } from '../../src/engines/protocols/settings.ts';
+import { LAYERS } from '../tidy/layers.ts';
+import type { GeneratedFile, ReadSource } from './generated-file.ts';
+import { table } from './markdown.ts';
+import { replaceBetweenMarkers } from './markers.ts';
+
+export function generateLayerTable(read: ReadSource): GeneratedFile {
+  const rows = Object.entries(LAYERS).map(([folder, { values, types = [], packages }]) => [
+    `\`${folder}\``,
+    [...values.map((each) => `\`${each}\``), ...types.map((each) => `types of \`${each}\``)].join(', '),
+    packages === undefined ? 'any' : packages.map((name) => `\`${name === 'node:' ? 'node:*' : name}\``).join(', '),
+  ]);
+  const path = 'docs/architecture.md';
+  return {
+    path,
+    content: replaceBetweenMarkers(read(path), 'layers', table(['folder', 'may import', 'packages'], rows)),
+  };
+}
+
+export function generateLimitsTable(read: ReadSource): GeneratedFile {
+  const rows = Object.entries(SERVER_LIMITS).map(([name, { means, usual }]) => [
+    `\`${name}\``,
+    means,
+    // It depends on the machine that prints the table.
+    name === 'threads' ? '' : String(usual),
+  ]);
+  const path = 'docs/serving.md';
+  return { path, content: replaceBetweenMarkers(read(path), 'limits', table(['limit', 'what', 'default'], rows)) };
+}
+
+const NODES = 3;
+
+export function generateSystemsTable(read: ReadSource): GeneratedFile {
+  const rows = systemsWith('replication').map((system) => [
+    `\`${system.id}\``,
+    `[${releaseOf(system)}](${system.source})`,
+    system.settings
+      .map((setting) => `\`${setting.name}\` ${expectedOf(setting)}; default ${String(setting.standard)}`)
+      .join('<br>'),
+    simulatedAs(system),
+  ]);
+  const path = 'docs/products.md';
+  const head = ['`system`', 'as documented for', 'settings', 'simulated as'];
+  return { path, content: replaceBetweenMarkers(read(path), 'systems', table(head, rows)) };
+}
+
+function simulatedAs(system: Known<'replication'>): string {
+  const simulated = system.simulation?.(settingsOf(system), NODES);
+  if (simulated === undefined) return '';
+  const settings = Object.entries(simulated.settings).map(([name, value]) => `${name}=${String(value)}`);
+  return `\`${[simulated.protocol, ...settings].join(' ')}\`${simulated.differs === undefined ? '' : `; ${simulated.differs}`}`;
+}

@@ -1,0 +1,20 @@
+/**
+ * `src/render/diagrams/browser` → `src/render/diagrams/page/page-script.generated.ts`: one script for all pages with lanes, and its
+ * digest, by which their policy lets it run.
+ */
+import { createHash } from 'node:crypto';
+import { join } from 'node:path';
+import { build } from 'esbuild';
+
+export async function generatePageScript(root: string): Promise<string> {
+  const { outputFiles } = await build({
+    entryPoints: [join(root, 'src/render/diagrams/browser/main.ts')],
+    ...{ bundle: true, minify: true, format: 'iife', target: 'es2022', charset: 'utf8', write: false },
+    ...{ legalComments: 'none', logLevel: 'warning' },
+  });
+  const text = outputFiles[0]?.text.trimEnd() ?? '';
+  const digest = createHash('sha256').update(text).digest('base64');
+  return `import type { PageScript } from './html-page.ts';
+export const LANES_SCRIPT: PageScript = ${JSON.stringify({ digest, text })};
+`;
+}

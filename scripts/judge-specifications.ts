@@ -1,0 +1,66 @@
+/**
+ * Compares the answers of `check_specification` with those of TLC, model by model, and exits with 1 if any differs:
+ *
+ *   npx tsx scripts/judge-specifications.ts FOLDER [COUNTS.json] [PART-OF-A-PATH]
+ *
+ * FOLDER is a clone of github.com/tlaplus/Examples. COUNTS.json lists models with TLC's verdict, distinct and generated
+ * states, and depth; the default is testdata/tlc-counts.json, which names the commits that it was recorded with.
+ */
+import { readFileSync } from 'node:fs';
+import { basename } from 'node:path';
+import { createInProcessExecutor } from '../src/runtime/runs/in-process-executor.ts';
+import { createMemoryRunStore } from '../src/runtime/runs/memory-run-store.ts';
+import { createTextFiles } from '../src/runtime/runs/text-files.ts';
+import type { SpecificationAnswer } from '../tools/check-specification/schema.ts';
+import { registry } from '../tools/index.ts';
+
+interface Expected {
+  readonly tla: string;
+  readonly cfg: string;
+  readonly verdict: string;
+  readonly distinct: number;
+  readonly generated: number;
+  readonly depth: number;
+  readonly cpu_s: number;
+}
+
+/** The verdict and the counts, in the notation of COUNTS.json. */
+function resultOf({ verdict, counterexample, states, summary }: SpecificationAnswer): string {
+  if (verdict === 'unknown') return `unknown: ${summary}`;
+  const counts = `${states?.distinct} ${states?.generated} ${states?.depth}`;
+  if (counterexample === undefined) return `ok ${counts}`;
+  const { kind, property } = counterexample;
+  return `${kind === 'temporal' || kind === 'step' ? 'property' : kind} ${property} ${counts}`;
+}
+
+const [folder, ...others] = process.argv.slice(2);
+if (folder === undefined) throw new Error('expected the folder of a clone of github.com/tlaplus/Examples');
+const countsPath = others.find((each) => each.endsWith('.json'));
+const part = others.find((each) => each !== countsPath) ?? '';
+const counts = readFileSync(countsPath ?? new URL('testdata/tlc-counts.json', import.meta.url), 'utf8');
+const { models } = JSON.parse(counts) as { readonly models: readonly Expected[] };
+const chosen = models.filter(({ tla, cfg }) => `${tla} ${cfg}`.includes(part));
+// The clock stands still, so no time limit ends a check.
+const executor = createInProcessExecutor({
+  registry,
+  runs: createMemoryRunStore(),
+  files: createTextFiles([folder]),
+  nowMs: () => 0,
+});
+let equal = 0;
+for (const { tla, cfg, verdict, distinct, generated, depth, cpu_s } of chosen) {
+  const start = process.cpuUsage();
+  const outcome = await executor.call('check_specification', { path: tla, config: cfg });
+  const { user, system } = process.cpuUsage(start);
+  const found = outcome.ok ? resultOf(outcome.value as SpecificationAnswer) : outcome.failure.message;
+  const wanted = `${verdict} ${distinct} ${generated} ${depth}`;
+  const seconds = `${((user + system) / 1e6).toFixed(2)} s (TLC ${cpu_s})`;
+  process.stdout.write(
+    `${found === wanted ? 'equal ' : 'DIFFER'} ${basename(tla)} ${basename(cfg)}: ${found}; ${seconds}\n`,
+  );
+  if (found === wanted) equal += 1;
+  else process.stdout.write(`       expected ${wanted}\n`);
+}
+await executor.close();
+process.stdout.write(`${equal} of ${chosen.length} equal\n`);
+if (chosen.length === 0 || equal < chosen.length) process.exitCode = 1;

@@ -1,0 +1,71 @@
+/**
+ * The scope of mutation testing: the code between parsed input and a verdict. Parsers, wording, diagrams, the shrinking
+ * and explanation of counterexamples, and the built-in models (which are checked, and do not check) are outside it.
+ */
+
+export interface Area {
+  readonly name: string;
+  /** The area's share of a sample. Sampling by size would leave the harness with almost no mutants. */
+  readonly share: number;
+  readonly sources: RegExp;
+  readonly excludedSources?: RegExp;
+  readonly tests: RegExp;
+  /** Tests that start real processes or search for minutes. Leaving a test out can only lower the score. */
+  readonly excludedTests?: RegExp;
+}
+
+export const AREAS: readonly Area[] = [
+  {
+    name: 'tla',
+    share: 0.3,
+    sources: /^src\/engines\/tla\/(check|compile|values)\//,
+    excludedSources: /\/(trace|trace-lanes|changes|largest-variable|render-.*|value-error)\.ts$/,
+    tests: /^(src\/engines\/tla\/|tools\/check-specification)/,
+  },
+  {
+    name: 'model-checker',
+    share: 0.23,
+    sources:
+      /^src\/engines\/model-checker\/([^/]*$|(explore|liveness|actors|cluster)\/|expressions\/(compile-|evaluation|functions|values))|^tools\/check-model\/(requirements|.*verdict)/,
+    excludedSources: /\/(path|shorten-path)\.ts$/,
+    tests: /^(src\/engines\/model-checker\/|tools\/check-model)/,
+    excludedTests: /\/(mistake-checks|replay)\.test\.ts$/,
+  },
+  {
+    name: 'histories',
+    share: 0.3,
+    sources:
+      /^src\/engines\/histories\/([^/]*$|(linearizability|object-consistency|transactions|messages|models)\/)|^tools\/check-history\/(judge-|unchecked|coverage|requirements|.*verdict)/,
+    excludedSources: /\/(explain-.*|culprit|.*-reasons|guess-.*)\.ts$/,
+    tests: /^(src\/engines\/histories\/|tools\/check-history)/,
+    excludedTests: /\/readers\//,
+  },
+  {
+    name: 'harness',
+    share: 0.15,
+    sources:
+      /^src\/engines\/harness\/(findings\/|knowledge|coverage)|^tools\/test-implementation\/(judge-|explain-by-client|requirements|.*verdict)/,
+    tests: /^(src\/engines\/harness\/|tools\/test-implementation\/(?!tool))/,
+    excludedTests: /\/planted-mistakes\.test\.ts$/,
+  },
+  {
+    name: 'verdict',
+    share: 0.02,
+    sources: /^src\/kernel\/verdict\.ts$/,
+    tests: /^(src\/kernel\/verdict|tools\/check-specification\/tool\.)/,
+  },
+];
+
+export function sourcesOf({ sources, excludedSources }: Area, files: readonly string[]): string[] {
+  return files.filter(
+    (file) => /(?<!\.test)\.ts$/.test(file) && !file.includes('/testdata/') && matches(file, sources, excludedSources),
+  );
+}
+
+export function testsOf({ tests, excludedTests }: Area, files: readonly string[]): string[] {
+  return files.filter((file) => file.endsWith('.test.ts') && matches(file, tests, excludedTests));
+}
+
+function matches(file: string, included: RegExp, excluded: RegExp | undefined): boolean {
+  return included.test(file) && excluded?.test(file) !== true;
+}

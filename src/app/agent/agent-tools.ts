@@ -1,0 +1,37 @@
+/**
+ * Tools as the agent's loop uses them: those of the registry, called through the same executor as other commands, or
+ * others that an evaluation compares them with.
+ */
+import { fail, type Result } from '../../kernel/failure.ts';
+import type { ToolAnswer } from '../../runtime/registry/call-tool.ts';
+import { describeTool } from '../../runtime/registry/define-tool.ts';
+import { inputOutlineOf } from '../../runtime/registry/json-schema.ts';
+import type { ToolRegistry } from '../../runtime/registry/tool-registry.ts';
+import type { CallOptions, ToolExecutor } from '../../runtime/runs/tool-executor.ts';
+import type { ToolSpecification } from './backend.ts';
+
+export interface AgentTool extends ToolSpecification {
+  /** Never rejects: problems are returned as failures. */
+  readonly call: (input: unknown, options: CallOptions) => Promise<Result<ToolAnswer>>;
+}
+
+/** The tools of the registry, with the names, descriptions and outlines that MCP hosts get. */
+export function registryTools({ tools }: ToolRegistry, executor: ToolExecutor): AgentTool[] {
+  return tools.map((tool) => ({
+    name: tool.name,
+    description: describeTool(tool),
+    inputSchema: inputOutlineOf(tool),
+    call: (input, options) => executor.call(tool.name, input, options),
+  }));
+}
+
+export function findTool(tools: readonly AgentTool[], name: string): AgentTool {
+  return (
+    tools.find((tool) => tool.name === name) ??
+    fail('input/unknown_tool', {
+      message: `there is no tool ${JSON.stringify(name.slice(0, 80))}`,
+      expected: tools.length === 0 ? 'no call' : `one of ${tools.map((tool) => tool.name).join(', ')}`,
+      nextStep: 'Call one of these tools, or answer.',
+    })
+  );
+}

@@ -1,0 +1,105 @@
+/**
+ * Assembles a turn of the model from its stream of events.
+ *
+ * The SDK's own stream rejects the whole turn if the arguments of one call are not JSON. Here the model gets to see
+ * what it wrote and correct it.
+ */
+import type { Message, MessageDeltaUsage, RawMessageStreamEvent } from '@anthropic-ai/sdk/resources/messages';
+import { defined } from '../../kernel/defined.ts';
+import type { TurnListener } from './backend.ts';
+import type { ModelBlock, ModelTurn, TokenUsage } from './conversation.ts';
+
+/** A block while it grows: arguments of calls are text until they are complete. */
+interface Draft {
+  block: ModelBlock;
+  json: string;
+}
+
+/** Undefined if the stream ended before the turn did. */
+export async function streamedTurn(
+  events: AsyncIterable<RawMessageStreamEvent>,
+  onText: TurnListener['onText'],
+): Promise<ModelTurn | undefined> {
+  const drafts: Draft[] = [];
+  let model = '';
+  let usage: TokenUsage = { input: 0, output: 0, cacheRead: 0, cacheWrite: 0 };
+  let end: Pick<ModelTurn, 'stopReason' | 'refusalCategory' | 'explanation'> | undefined;
+  for await (const event of events) {
+    if (event.type === 'message_start') {
+      model = event.message.model;
+      usage = counted(usage, event.message.usage);
+    } else if (event.type === 'content_block_start') {
+      drafts[event.index] = { block: event.content_block as ModelBlock, json: '' };
+    } else if (event.type === 'content_block_delta') {
+      const draft = drafts[event.index];
+      if (draft !== undefined) extend(draft, event.delta, onText);
+    } else if (event.type === 'message_delta') {
+      usage = counted(usage, event.usage);
+      const { stop_reason, stop_details } = event.delta;
+      if (stop_reason === null) continue;
+      end = { stopReason: stop_reason, ...refusalOf(stop_details) };
+    }
+  }
+  return end === undefined ? undefined : { blocks: drafts.map(finished), model, usage, ...end };
+}
+
+/** A turn that came in one piece. */
+export function wholeTurn({ content, model, usage, stop_reason, stop_details }: Message): ModelTurn {
+  return {
+    blocks: content.map((block) => finished({ block: block as ModelBlock, json: '' })),
+    ...{ model, usage: counted({ input: 0, output: 0, cacheRead: 0, cacheWrite: 0 }, usage) },
+    ...{ stopReason: stop_reason ?? 'end_turn', ...refusalOf(stop_details) },
+  };
+}
+
+function refusalOf(details: Message['stop_details']): Pick<ModelTurn, 'refusalCategory' | 'explanation'> {
+  return defined({ refusalCategory: details?.category ?? undefined, explanation: details?.explanation ?? undefined });
+}
+
+type Delta = Extract<RawMessageStreamEvent, { type: 'content_block_delta' }>['delta'];
+
+function extend(draft: Draft, delta: Delta, onText: TurnListener['onText']): void {
+  const { block } = draft;
+  if (delta.type === 'text_delta' && block.type === 'text') {
+    draft.block = { ...block, text: block.text + delta.text };
+    onText(delta.text, 'text');
+  } else if (delta.type === 'thinking_delta' && block.type === 'thinking') {
+    draft.block = { ...block, thinking: block.thinking + delta.thinking };
+    onText(delta.thinking, 'thinking');
+  } else if (delta.type === 'signature_delta' && block.type === 'thinking') {
+    draft.block = { ...block, signature: delta.signature };
+  } else if (delta.type === 'input_json_delta') {
+    draft.json += delta.partial_json;
+  }
+}
+
+function finished({ block, json }: Draft): ModelBlock {
+  if (block.type === 'text') return { type: 'text', text: block.text };
+  if (block.type !== 'tool_use') return block;
+  const { type, id, name, input } = block;
+  return { type, id, name, input: json === '' ? input : parsedInput(json) };
+}
+
+/**
+ * The API takes back only objects. Anything else is wrapped in one that no tool accepts, so that the model sees the
+ * failure with its own text.
+ */
+function parsedInput(json: string): object {
+  try {
+    const value: unknown = JSON.parse(json);
+    if (typeof value === 'object' && value !== null && !Array.isArray(value)) return value;
+  } catch {
+    // The tool reports it to the model.
+  }
+  return { not_a_json_object: json };
+}
+
+/** The counts are totals of the turn so far; absent ones are unchanged. */
+function counted(before: TokenUsage, usage: Partial<MessageDeltaUsage>): TokenUsage {
+  return {
+    input: usage.input_tokens ?? before.input,
+    output: usage.output_tokens ?? before.output,
+    cacheRead: usage.cache_read_input_tokens ?? before.cacheRead,
+    cacheWrite: usage.cache_creation_input_tokens ?? before.cacheWrite,
+  };
+}

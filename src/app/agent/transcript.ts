@@ -1,0 +1,87 @@
+/**
+ * A conversation as JSON lines, one entry each, written before the next step begins. However the process ends, the
+ * conversation can be resumed from the file; a half-written last line is dropped.
+ */
+import { appendFileSync, readFileSync, truncateSync } from 'node:fs';
+import * as z from 'zod';
+import { fail } from '../../kernel/failure.ts';
+import { isNewer, newerFormat } from '../../kernel/newer-format.ts';
+import type { Entry } from './conversation.ts';
+
+const outcomeSchema = z.union([
+  z.looseObject({ ok: z.literal(true), value: z.looseObject({}) }),
+  z.looseObject({ ok: z.literal(false), failure: z.looseObject({ code: z.string() }) }),
+]);
+
+/** The parts of an entry that resuming relies on; the API judges the blocks. */
+const entrySchema = z.discriminatedUnion('kind', [
+  z.looseObject({ kind: z.enum(['question', 'remark']), text: z.string() }),
+  z.looseObject({
+    kind: z.literal('turn'),
+    turn: z.looseObject({
+      blocks: z.array(z.looseObject({ type: z.string() })),
+      stopReason: z.string(),
+      model: z.string(),
+      usage: z.looseObject({ input: z.number(), output: z.number(), cacheRead: z.number(), cacheWrite: z.number() }),
+    }),
+  }),
+  z.looseObject({
+    kind: z.literal('results'),
+    calls: z.array(z.looseObject({ id: z.string(), name: z.string(), outcome: outcomeSchema })),
+  }),
+]);
+
+/** Written into every entry; entries without it have format 1. */
+const FORMAT = 1;
+
+/** Appends to a file that only this user may read, since questions can be confidential. */
+export function writeEntry(path: string, entry: Entry): void {
+  appendFileSync(path, `${JSON.stringify({ ...entry, format: FORMAT })}\n`, { mode: 0o600 });
+}
+
+/** The entries of a file that will be appended to. Fails with `agent/unreadable_transcript`. */
+export function reopenTranscript(path: string): Entry[] {
+  const text = readText(path);
+  const lines = text.split('\n');
+  const entries = lines
+    .slice(0, -1)
+    .flatMap((line, index) => (line.trim() === '' ? [] : readEntry(line, `${path}:${index + 1}`)));
+  // The last line end is followed by nothing, or by a line cut off when the process ended.
+  if (lines.at(-1) !== '') truncateSync(path, Buffer.byteLength(text.slice(0, text.lastIndexOf('\n') + 1)));
+  return entries.length > 0 ? entries : failOnTranscript(path, 'an empty file');
+}
+
+function readText(path: string): string {
+  try {
+    return readFileSync(path, 'utf8');
+  } catch (error) {
+    return failOnTranscript(path, error instanceof Error ? error.message : String(error));
+  }
+}
+
+function readEntry(line: string, place: string): Entry {
+  let value: unknown;
+  try {
+    value = JSON.parse(line);
+  } catch {
+    return failOnTranscript(place, line.slice(0, 80));
+  }
+  const { format, ...entry } = Object(value) as Record<string, unknown>;
+  if (isNewer(format, FORMAT)) {
+    return fail('agent/unreadable_transcript', newerFormat('the transcript', place, format, FORMAT));
+  }
+  const parsed = entrySchema.safeParse(entry);
+  return parsed.success
+    ? (entry as unknown as Entry)
+    : failOnTranscript(place, z.prettifyError(parsed.error).slice(0, 500));
+}
+
+function failOnTranscript(path: string, received: string): never {
+  return fail('agent/unreadable_transcript', {
+    message: 'the transcript cannot be read',
+    path,
+    received,
+    expected: 'a file that `quorate ask` wrote',
+    nextStep: 'Use the file that was named when the conversation ended, or start a new conversation.',
+  });
+}

@@ -1,0 +1,113 @@
+/**
+ * Starts the MCP server in this process, over standard input and output or over HTTP.
+ */
+import packageJson from '../../../package.json' with { type: 'json' };
+import { bibliography } from '../../catalog/knowledge/bibliography.ts';
+import { GLOSSARY } from '../../catalog/knowledge/knowledge.generated.ts';
+import { FailureError, fail } from '../../kernel/failure.ts';
+import { withoutPrograms } from '../../runtime/registry/tool-groups.ts';
+import { answeringIn } from '../../runtime/runs/answer-format.ts';
+import { createFileRunStore } from '../../runtime/runs/run-store.ts';
+import { runDirectory, stateDirectory } from '../../runtime/runs/state-directory.ts';
+import { rootsOfDirectory } from '../../runtime/runs/text-files.ts';
+import { createPooledExecutor } from '../../runtime/runs/worker-pool.ts';
+import { AGENT_TEXT } from '../agent/persona.generated.ts';
+import type { HttpOptions, ServeOptions } from '../cli/commands/serve-options.ts';
+import { INSTRUCTIONS } from '../mcp/instructions.ts';
+import { createLogger } from '../mcp/logger.ts';
+import { narrowOffer } from '../mcp/offer.ts';
+import { PROMPTS } from '../mcp/prompts.generated.ts';
+import { createServerFactory } from '../mcp/server.ts';
+import type { ServerDependencies } from '../mcp/server-dependencies.ts';
+import { SIGNALS, serveOverStdio } from '../mcp/stdio.ts';
+import { listedTools } from './listed-tools.ts';
+import { type GivenLimits, serverLimits } from './server-limits.ts';
+
+type Given = Pick<ServerDependencies, 'registry' | 'executor' | 'runs' | 'version'>;
+
+/** Resolves when the server has ended. Calls run in threads that are started from the file `program`. */
+export async function serveInProcess(
+  { http, tools, fileRoots, programsFolder, answers, limits = [], warnings = [] }: ServeOptions,
+  program: string,
+): Promise<void> {
+  const state = stateDirectory(process.env);
+  const given = serverLimits(limits, http !== undefined);
+  const executor = createPooledExecutor({
+    ...given.pool,
+    workerScript: program,
+    stateDirectory: state,
+    // Callers over HTTP may be anywhere, so the working directory is not open to them by default.
+    fileRoots: fileRoots ?? (http === undefined ? rootsOfDirectory(process.cwd()) : []),
+    programsFolder,
+    longTools: listedTools.tools.filter(({ takesLong }) => takesLong === true).map(({ name }) => name),
+  });
+  const parts: Given = {
+    registry: programsFolder === undefined ? withoutPrograms(listedTools) : listedTools,
+    executor: answeringIn(answers ?? 'concise', executor),
+    runs: createFileRunStore({ directory: runDirectory(state), nowMs: Date.now }),
+    version: packageJson.version,
+  };
+  // Only the operator sees the HTTP log, so it includes requests unless the environment says otherwise.
+  const environment = http === undefined ? process.env : { QUORATE_LOG: 'info', ...process.env };
+  const dependencies = dependenciesOf(parts, environment, tools);
+  for (const warning of warnings) dependencies.logger.warn(warning);
+  if (http === undefined) return serveOverStdio(dependencies, process);
+  return serveHttpUntilSignal({ ...http, limits: given.http }, dependencies);
+}
+
+/** All that is served, or what is left of it with `tools` alone. */
+export function dependenciesOf(given: Given, environment: NodeJS.ProcessEnv = {}, tools?: readonly string[]) {
+  return {
+    ...given,
+    ...narrowOffer({ registry: given.registry, prompts: PROMPTS, agentCard: AGENT_TEXT }, tools),
+    instructions: INSTRUCTIONS,
+    knowledge: { bibliography: bibliography(), glossary: GLOSSARY },
+    logger: createLogger(environment),
+  };
+}
+
+/** The first signal lets running calls finish, the second ends the process at once. */
+async function serveHttpUntilSignal(
+  options: HttpOptions & { readonly limits: GivenLimits['http'] },
+  dependencies: ServerDependencies & { readonly logger: ReturnType<typeof createLogger> },
+): Promise<void> {
+  const { serveOverHttp } = await import('../mcp/http/serve-over-http.ts');
+  const { logger, executor } = dependencies;
+  const service = await serveOverHttp(createServerFactory(dependencies), {
+    ...options,
+    cancelCalls: () => executor.close(),
+    logger,
+  }).catch((error: unknown) => failOnAddress(options, error));
+  if (process.stderr.isTTY) process.stderr.write(`quorate serves MCP at ${service.url}\n`);
+  await nextSignal();
+  void nextSignal().then((second) => process.exit(128 + SIGNALS[second]));
+  await service.drain();
+  await executor.close();
+  for (const name of SIGNAL_NAMES) process.removeAllListeners(name);
+}
+
+const SIGNAL_NAMES = Object.keys(SIGNALS) as (keyof typeof SIGNALS)[];
+
+function nextSignal(): Promise<keyof typeof SIGNALS> {
+  return new Promise((resolve) => {
+    for (const name of SIGNAL_NAMES) process.once(name, resolve);
+  });
+}
+
+const REASONS: Readonly<Record<string, string>> = {
+  EADDRINUSE: 'another program is already listening there',
+  EACCES: 'this user is not allowed to listen there',
+  EADDRNOTAVAIL: 'this machine does not have that address',
+  ENOTFOUND: 'the host name is unknown',
+};
+
+function failOnAddress({ host, port }: HttpOptions, error: unknown): never {
+  const reason = error instanceof Error && 'code' in error ? REASONS[String(error.code)] : undefined;
+  if (error instanceof FailureError || reason === undefined) throw error;
+  return fail('input/invalid', {
+    message: `cannot listen: ${reason}`,
+    path: '--http',
+    received: `${host}:${port}`,
+    nextStep: 'Choose another address, or port 0 for any free port.',
+  });
+}

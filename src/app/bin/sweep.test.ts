@@ -1,0 +1,74 @@
+/**
+ * `quorate sweep` as a process: threads that record their input files, programs under test, signals and the exit.
+ */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { builtProgram } from '../../../scripts/build/testdata/built-program.ts';
+import { counterFiles, createProject, startCommand, writeFiles } from '../../runtime/sweeps/testdata/project.ts';
+
+const program = join(await builtProgram(), 'quorate.mjs');
+const sweep = (folder: string, ...args: string[]) => startCommand(program, folder, ['sweep', ...args, '--json']);
+
+/** Interrupts the sweep once it has stored an outcome. */
+async function interrupt(folder: string, ...args: string[]): Promise<void> {
+  const running = sweep(folder, ...args);
+  const sweeps = join(folder, '.state/sweeps');
+  const stored = (): string => readFileSync(join(sweeps, readdirSync(sweeps)[0] ?? ''), 'utf8');
+  await expect.poll(stored, { timeout: 40_000, interval: 10 }).toContain('"verdict":"holds"');
+  running.kill('SIGINT');
+  expect(await running.ended).toMatchObject({ code: 3, err: expect.stringContaining('Stopped') });
+}
+
+test('after Ctrl-C and an edit, the same command gives the verdict about the edited specification', async () => {
+  const folder = createProject(counterFiles(10_000_000));
+  const args = ['check_specification', 'path=Counter.tla', '-e', 'constants.N=2,9000000', '-t', '1'];
+  await interrupt(folder, ...args);
+  writeFiles(folder, counterFiles(1));
+  const { code, out, err } = await sweep(folder, ...args).ended;
+  expect([code, JSON.parse(out).verdicts]).toEqual([1, { violated: 2 }]);
+  expect(err).toBe('Redoing 1 job of an earlier run: "Limit.tla" has changed.\n');
+});
+
+test('files outside the working directory need --files', async () => {
+  const elsewhere = createProject(counterFiles(9));
+  const args = ['check_specification', `path=${elsewhere}/Counter.tla`, 'constants.N=2'];
+  const denied = await sweep(createProject(), ...args).ended;
+  expect([denied.code, denied.out]).toEqual([3, expect.stringContaining('quorate sweep --files')]);
+  expect((await sweep(createProject(), ...args, '--files', elsewhere).ended).code).toBe(0);
+});
+
+test('with a state directory that is a file, the sweep answers, warns and ends', async () => {
+  const folder = createProject({ '.state': '' });
+  const { code, out, err } = await sweep(folder, 'analyze_quorum', '-e', 'node_count=3,4').ended;
+  expect([code, JSON.parse(out).done, err]).toEqual([0, 2, expect.stringMatching(/^Warning: [^\n]*\n$/)]);
+});
+
+const ECHO_NODE = `#!/usr/bin/env node
+const reply = require('./reply.cjs');
+const log = process.argv[2];
+if (log !== undefined) require('node:fs').appendFileSync(log, 'started\\n');
+require('node:readline').createInterface({ input: process.stdin }).on('line', (line) => {
+  const { src, dest, body } = JSON.parse(line);
+  const answer = { type: body.type + '_ok', in_reply_to: body.msg_id, echo: reply(body.echo) };
+  process.stdout.write(JSON.stringify({ src: dest, dest: src, body: answer }) + '\\n');
+});
+`;
+const ECHO_FILES = { 'echo.cjs': ECHO_NODE, 'reply.cjs': 'module.exports = (echo) => echo;' };
+const ECHO_TEST = ['test_implementation', 'workload=echo', 'seconds=1', 'nodes=1', 'faults=[]'];
+
+test('a program is tested with one seed a job, and again after a module of it was edited', async () => {
+  const folder = createProject(ECHO_FILES);
+  const args = [...ECHO_TEST, 'program=./echo.cjs', '--seeds', '3', '-t', '1'];
+  await interrupt(folder, ...args);
+  writeFiles(folder, { 'reply.cjs': 'module.exports = () => "wrong";' });
+  const { code, out, err } = await sweep(folder, ...args).ended;
+  expect([code, JSON.parse(out).verdicts]).toEqual([1, { violated: 3 }]);
+  expect(err).toContain('cannot be verified');
+});
+
+test('a program that appends to a file on its command line still holds', async () => {
+  const folder = createProject({ ...ECHO_FILES, 'node.log': '' });
+  const { code, out } = await sweep(folder, ...ECHO_TEST, 'program=["./echo.cjs","node.log"]').ended;
+  expect([code, JSON.parse(out).summary]).toEqual([0, expect.stringContaining('taken for an output')]);
+});

@@ -1,0 +1,96 @@
+/**
+ * Shows a conversation on standard error: the calls, the cost, and the reason if there is no answer. On a terminal,
+ * also the text of the model as it is written.
+ */
+
+import { renderFailure } from '../../../kernel/failure.ts';
+import { callCommand } from '../../../runtime/registry/call-command.ts';
+import { type AgentEvent, type Asked, type AskLimits, type Ending, refusalText } from '../../agent/ask.ts';
+import type { ToolCall, ToolUse } from '../../agent/conversation.ts';
+import { FINAL_ANSWER } from '../../agent/final-answer.ts';
+import { PRICES_AS_OF } from '../../agent/models.ts';
+import { createProgressBar } from '../progress-bar.ts';
+import { pageFor } from '../render/page.ts';
+import { withoutControls } from '../render/wrap.ts';
+import type { Terminal } from '../terminal.ts';
+
+export interface AskView {
+  readonly show: (event: AgentEvent) => void;
+  /** Ends an unfinished line. */
+  readonly end: () => void;
+}
+
+export function createAskView(terminal: Terminal): AskView {
+  const { err, environment } = terminal;
+  const page = pageFor(err, environment);
+  const bar = createProgressBar(terminal);
+  let inLine = false;
+  const end = (): void => {
+    bar.clear();
+    if (inLine) err.write('\n');
+    inLine = false;
+  };
+  const line = (text: string): void => {
+    end();
+    const shown = withoutControls(text).replaceAll('\n', ' ');
+    err.write(`${shown.length <= page.columns ? shown : `${shown.slice(0, page.columns - 1)}…`}\n`);
+  };
+  return {
+    end,
+    show: (event) => {
+      if (event.kind === 'progress') bar.report?.(event.done, event.total, event.message);
+      else if (event.kind === 'remark') line(event.text);
+      else if (event.kind === 'call') line(`→ ${callText(event.use)}`);
+      else if (event.kind === 'answer') line(`  ${resultText(event.call)}`);
+      else if (err.isTerminal) {
+        bar.clear();
+        err.write(page.paint('faint', withoutControls(event.text)));
+        inLine = !event.text.endsWith('\n');
+      }
+    },
+  };
+}
+
+function callText({ name, input }: ToolUse): string {
+  return name === FINAL_ANSWER ? 'an answer, for review' : callCommand(name, input).replace('quorate call ', '');
+}
+
+function resultText({ name, outcome }: ToolCall): string {
+  if (!outcome.ok) return renderFailure(outcome.failure);
+  if (name === FINAL_ANSWER) return 'accepted';
+  return typeof outcome.value.summary === 'string' ? outcome.value.summary : 'done';
+}
+
+/** Why there is no answer; undefined if there is one. */
+export function endingText(asked: Asked, limits: Pick<AskLimits, 'turns'>): string | undefined {
+  const { ending, failure, refusal, stopReason } = asked;
+  const reasons: Readonly<Record<Ending, string | undefined>> = {
+    answered: undefined,
+    refused: `the model refused to answer${refusalText(refusal)}`,
+    not_accepted:
+      failure === undefined
+        ? `the model kept ending its turns without an answer (${stopReason})`
+        : 'the review rejected every answer of the model, and it has no attempts left',
+    turn_limit: `the model did not finish within ${limits.turns} turns; --max-turns allows more`,
+    going_round: 'the model made the same call again and again',
+    context_full: "the conversation is longer than the model's context",
+    interrupted: 'interrupted',
+    timed_out: 'the time limit was reached; --time-limit-ms allows more',
+    failed: 'the request to the model failed',
+  };
+  const reason = reasons[ending];
+  if (reason === undefined) return undefined;
+  return [`No answer: ${reason.replace(/\.$/, '')}.`, ...(failure === undefined ? [] : [renderFailure(failure)])].join(
+    '\n',
+  );
+}
+
+/** One line: the model, its turns and calls, and the cost. */
+export function reportText({ turns, calls, usage, costUsd }: Asked, backend: string): string {
+  const steps = `${backend}: ${turns} turns, ${calls.length} tool calls`;
+  const read = usage.input + usage.cacheRead + usage.cacheWrite;
+  if (read === 0) return steps;
+  const tokens = `${read} tokens read (${usage.cacheRead} from the cache), ${usage.output} written`;
+  const cost = costUsd === undefined ? 'price not known' : `$${costUsd.toFixed(4)} at the prices of ${PRICES_AS_OF}`;
+  return `${steps}; ${tokens}; ${cost}`;
+}

@@ -1,0 +1,77 @@
+import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { registry } from '../../../../tools/index.ts';
+import { RETRY_TARGETS } from '../../../engines/retry/targets/catalogue.ts';
+import { createInProcessExecutor } from '../../../runtime/runs/in-process-executor.ts';
+import { createMemoryRunStore } from '../../../runtime/runs/memory-run-store.ts';
+import { runCommandLine } from '../command-line.ts';
+import { jobRunnerHere } from './testdata/job-runner-here.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'quorate-call-'));
+
+async function call(...args: readonly string[]) {
+  const written = { out: [] as string[], err: [] as string[] };
+  const runs = createMemoryRunStore();
+  const createExecutor = () => createInProcessExecutor({ registry, runs, nowMs: () => 0 });
+  const exitCode = await runCommandLine(['call', ...args], {
+    version: '1.2.3',
+    nodeVersion: '20.20.2',
+    installation: { node: '/usr/bin/node', program: '/opt/quorate.mjs', platform: 'linux', home: '/home/ada' },
+    registry,
+    terminal: {
+      out: { write: (text) => void written.out.push(text), isTerminal: false, columns: 100 },
+      err: { write: (text) => void written.err.push(text), isTerminal: false, columns: 120 },
+      stdin: { chunks: (async function* () {})(), isTerminal: false },
+      environment: {},
+      nowMs: () => 0,
+    },
+    createExecutor,
+    createPooledExecutor: createExecutor,
+    createJobRunner: async () => jobRunnerHere(createExecutor()),
+    runs: runs,
+    interruption: () => new AbortController().signal,
+    stateDirectory: folder,
+    serve: async () => undefined,
+  });
+  return { exitCode, out: written.out.join(''), err: written.err.join('') };
+}
+
+test('settings and charts go to files, complete even if the answer was shortened, and the answer names them', async () => {
+  const out = join(folder, 'settings');
+  const names = RETRY_TARGETS.map(({ name }) => name);
+  const input = ['generate_retry_config', `targets=${JSON.stringify(names)}`, 'charts=true', '--json'];
+  expect(JSON.parse((await call(...input)).out).configs.length).toBeLessThan(names.length);
+
+  const answer = JSON.parse((await call(...input, '--out', out)).out);
+  expect(answer).not.toHaveProperty('run');
+  expect(answer.configs.map(({ target }: { target: string }) => target)).toEqual(names);
+  expect(answer.configs[0].content).toBe(join(out, 'grpc.json'));
+  expect(answer.charts).toContainEqual({ name: 'herd', svg: join(out, 'herd.svg') });
+  expect(readdirSync(out)).toHaveLength(names.length + 3);
+  expect(JSON.parse(readFileSync(join(out, 'grpc.json'), 'utf8'))).toHaveProperty('methodConfig');
+  expect(readFileSync(join(out, 'herd.svg'), 'utf8')).toMatch(/^<svg .*<\/svg>\s*$/s);
+});
+
+test('charts are drawn by default, and replaced files are reported', async () => {
+  writeFileSync(join(folder, 'etcd.conf.yml'), 'old');
+  const { err } = await call('tune_timeouts', 'system=etcd', 'rtt_ms=130', '--out', folder);
+  expect(err.split('\n')).toEqual([
+    `replaced ${join(folder, 'etcd.conf.yml')}`,
+    `wrote ${join(folder, 'failover.svg')}`,
+    `wrote ${join(folder, 'false-elections.svg')}`,
+    '',
+  ]);
+  expect(readFileSync(join(folder, 'etcd.conf.yml'), 'utf8')).toMatch(/^heartbeat-interval: 130$/m);
+});
+
+test('an impossible folder is refused before the call, and so is one folder for many answers', async () => {
+  const file = join(folder, 'file');
+  writeFileSync(file, '');
+  for (const bad of [file, join(file, 'inside'), '/proc/none']) {
+    const { exitCode, err } = await call('tune_timeouts', 'rtt_ms=1', '--out', bad);
+    expect([exitCode, err]).toEqual([2, expect.stringMatching(/^input\/invalid: .*--out/)]);
+  }
+  expect((await call('tune_timeouts', '--jsonl', '--out', folder)).err).toMatch(/^input\/conflict: .*--out/);
+});

@@ -1,0 +1,121 @@
+/**
+ * `quorate eval export` and `quorate eval grade`: questions for any agent, and its answers graded without a model.
+ */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import type { Command } from 'commander';
+import { fail } from '../../../kernel/failure.ts';
+import { createDirectory } from '../../../runtime/runs/create-directory.ts';
+import { failOnWrite, writing } from '../../../runtime/runs/write-failure.ts';
+import type { Arm } from '../../evals/arms/arm.ts';
+import { readCases } from '../../evals/cases/read-cases.ts';
+import { casesOf, type HandedIn, handedInArm, handOut, readHandedIn, strangersIn } from '../../evals/exchange.ts';
+import { readNotedEffort } from '../../evals/noted-effort.ts';
+import { openResultStore } from '../../evals/result-store.ts';
+import { runEvals } from '../../evals/run-evals.ts';
+import type { CommandLine, Session } from '../command-line.ts';
+import { addCommand } from '../help.ts';
+import { shippedPath } from '../input/shipped-path.ts';
+import { renderEvalOutcome } from '../render/eval-outcome.ts';
+import { pageFor } from '../render/page.ts';
+import { withoutControls } from '../render/wrap.ts';
+import { exitCodeOfOutcome } from './eval-exit-code.ts';
+import { CASES } from './eval-questions.ts';
+
+export function addExportCommand(command: Command, { terminal }: CommandLine): void {
+  addCommand(command, 'export', {
+    summary: 'write questions and their files, without the answers',
+    description:
+      'Writes questions for any agent, person or script to a folder. Fill in its answers.json, and grade it with `quorate eval grade`.',
+    examples: [['quorate eval export questions headline', 'what no model answers from memory']],
+  })
+    .argument('<folder>')
+    .argument('[name...]', 'topics, ids of cases, or headline; default all')
+    .option('--large', 'include slow questions, and generated ones at their large size')
+    .option('--cases <folder>', 'YAML files of cases', CASES)
+    .action(
+      async (folder: string, names: string[], { large, cases }: { readonly large?: true; readonly cases: string }) => {
+        const isLarge = large === true;
+        const chosen = readCases(shippedPath(cases), { names, large: isLarge });
+        await createDirectory(folder, 0o777).catch((error: unknown) => failOnWrite(folder, error));
+        const paths = handOut(chosen, folder, isLarge);
+        terminal.out.write(`${chosen.length} questions and ${paths.length} files are in ${folder}.\n`);
+      },
+    );
+}
+
+interface GradeFlags {
+  readonly results?: string;
+  readonly cases: string;
+  readonly json?: true;
+}
+
+export function addGradeCommand(command: Command, { terminal, setExitCode }: Session): void {
+  addCommand(command, 'grade', {
+    summary: 'grade the answers that somebody filled in',
+    examples: [['quorate eval grade a/answers.json b/answers.json', 'two agents side by side']],
+  })
+    .argument('<answers...>', 'the answers.json of an exported folder; several are compared')
+    .option('--results <file>', 'store results there, to compare them with others')
+    .option('--cases <folder>', 'YAML files of cases', CASES)
+    .option('--json', 'print each result as JSON, one a line')
+    .action(async (paths: string[], { results, cases: folder, json }: GradeFlags) => {
+      const files = paths.map((path) => ({ path, ...readHandedIn(path) }));
+      const large = sizeOf(files);
+      const all = readCases(shippedPath(folder), { large });
+      const ignored = [...new Set(files.flatMap((each) => strangersIn(each, all)))];
+      if (ignored.length > 0)
+        terminal.err.write(`Ignored, because it was not asked: ${withoutControls(ignored.join(', '))}.\n`);
+      const directory = writing(tmpdir(), () => mkdtempSync(join(tmpdir(), 'quorate-eval-')));
+      const outcome = await runEvals({
+        ...{
+          cases: casesOf(files, all),
+          arms: armsOfFiles(files),
+          directory,
+          repeats: 1,
+          concurrency: 1,
+          spendUsdMax: 0,
+        },
+        ...{ store: openResultStore(results), signal: new AbortController().signal, nowMs: terminal.nowMs },
+      }).finally(() => rmSync(directory, { recursive: true, force: true }));
+      const lines = outcome.results.map((result) => `${JSON.stringify(result)}\n`).join('');
+      terminal.out.write(
+        json === true ? lines : renderEvalOutcome(outcome, pageFor(terminal.out, terminal.environment)),
+      );
+      const unread = outcome.results.flatMap(({ case: id, fields }) =>
+        fields.flatMap(({ ignored: parts = [] }) => parts.map((part) => `${id}: ${part}`)),
+      );
+      if (unread.length > 0)
+        terminal.err.write(`Ignored, because it is given or not asked: ${withoutControls(unread.join(', '))}.\n`);
+      setExitCode(exitCodeOfOutcome(outcome));
+    });
+}
+
+type HandedInFile = HandedIn & { readonly path: string };
+
+/** Whether the questions were asked at their large size, which has to be the same for all. */
+function sizeOf(files: readonly HandedInFile[]): boolean {
+  const [first] = files;
+  const other = files.find(({ large }) => large !== first?.large);
+  if (first === undefined || other === undefined) return first?.large === true;
+  return fail('input/conflict', {
+    message: 'these files answer questions of different size',
+    path: 'large',
+    received: `${first.path}: ${first.large}, ${other.path}: ${other.large}`,
+    expected: 'files with the same value of large',
+    nextStep: `quorate eval grade ${first.path}`,
+  });
+}
+
+/** Files whose agents have one name are told apart by their paths. */
+function armsOfFiles(files: readonly HandedInFile[]): Arm[] {
+  return files.map((file) => {
+    const isNamedAlike = files.filter(({ agent }) => agent === file.agent).length > 1;
+    return handedInArm(
+      { ...file, agent: isNamedAlike ? file.path : file.agent },
+      readNotedEffort(file.path),
+      dirname(file.path),
+    );
+  });
+}

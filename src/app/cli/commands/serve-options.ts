@@ -1,0 +1,117 @@
+/**
+ * The options of `quorate serve`. The common ones can be read without loading the command line, because hosts wait for
+ * the server in every session.
+ */
+
+import { closestName } from '../../../kernel/closest-name.ts';
+import { defined } from '../../../kernel/defined.ts';
+import { attempt, fail } from '../../../kernel/failure.ts';
+import { selectTools } from '../../../runtime/registry/tool-groups.ts';
+import type { ToolRegistry } from '../../../runtime/registry/tool-registry.ts';
+import { ANSWER_FORMATS, type AnswerFormat } from '../../../runtime/runs/answer-format.ts';
+import { existingFolder } from '../../setup/existing-folder.ts';
+
+export interface ServeOptions {
+  /** Folders in which calls may read files. Absent: the working directory, or none over HTTP. */
+  readonly fileRoots?: readonly string[];
+  /** Folder whose programs `test_implementation` may start. Absent: that tool is not served. */
+  readonly programsFolder?: string;
+  /** The form of answers if a call does not ask for one; `concise` by default. */
+  readonly answers?: AnswerFormat;
+  /** Names of tools and groups; all tools when absent. */
+  readonly tools?: readonly string[];
+  /** Limits of the server, as typed: `threads=4`. */
+  readonly limits?: readonly string[];
+  /** Sentences about options that have no effect, for the server's log. */
+  readonly warnings?: readonly string[];
+  /** Absent: over standard input and output. */
+  readonly http?: HttpOptions;
+}
+
+export interface HttpOptions {
+  readonly host: string;
+  readonly port: number;
+  readonly bearerToken?: string;
+  readonly publicUrl?: string;
+  readonly oauth?: { readonly issuer: string; readonly jwksUrl?: string; readonly audience?: string };
+  readonly allowedHosts: readonly string[];
+  readonly allowedOrigins: readonly string[];
+}
+
+/** Flags that mean the same over every transport, as typed. */
+export interface CommonFlags {
+  readonly files?: readonly string[];
+  readonly run?: string;
+  readonly answers?: string;
+  readonly tools?: string;
+}
+
+const FLAGS = new Map<string, keyof CommonFlags>([
+  ['--files', 'files'],
+  ['--run', 'run'],
+  ['--answers', 'answers'],
+  ['--tools', 'tools'],
+]);
+
+/**
+ * The options of `args` if they begin with `serve` and have only common flags. Undefined for everything else, mistakes
+ * included.
+ */
+export function quickServeOptions(args: readonly string[], registry: ToolRegistry): ServeOptions | undefined {
+  const [command, ...words] = args;
+  if (command !== 'serve') return undefined;
+  const values = new Map<keyof CommonFlags, string[]>();
+  let current: string[] | undefined;
+  for (const word of words) {
+    const flag = FLAGS.get(word);
+    if (flag !== undefined) {
+      current = values.get(flag) ?? [];
+      values.set(flag, current);
+    } else if (current === undefined || word.startsWith('-')) return undefined;
+    else current.push(word);
+  }
+  const [answers, tools, run] = [values.get('answers'), values.get('tools'), values.get('run')];
+  if ([answers, tools, run].some((given) => given !== undefined && given.length !== 1)) return undefined;
+  const flags = defined({ files: values.get('files'), answers: answers?.[0], tools: tools?.[0], run: run?.[0] });
+  const options = attempt(() => commonOptions(flags, registry));
+  return options.ok ? options.value : undefined;
+}
+
+export function commonOptions({ files, run, answers, tools }: CommonFlags, registry: ToolRegistry): ServeOptions {
+  const names = tools?.split(',').map((name) => name.trim());
+  const served = names === undefined ? registry : selectTools(registry, names);
+  const needsRun = served.tools.filter(({ startsPrograms }) => startsPrograms === true).map(({ name }) => name);
+  const named = needsRun.find((name) => names?.includes(name));
+  if (named !== undefined && run === undefined) failOnMissingRun(named);
+  const isRunUnused = run !== undefined && needsRun.length === 0;
+  return defined({
+    fileRoots: files?.map((folder) => existingFolder(folder)),
+    programsFolder: run === undefined ? undefined : existingFolder(run, '--run'),
+    answers: answers === undefined ? undefined : answerFormat(answers),
+    tools: names,
+    warnings: isRunUnused ? ['--run has no effect: --tools does not include test_implementation'] : undefined,
+  });
+}
+
+/** Also used by `quorate ask`, which has the same flag. */
+export function answerFormat(text: string): AnswerFormat {
+  const format = ANSWER_FORMATS.find((each) => each === text);
+  if (format !== undefined) return format;
+  return fail('input/invalid', {
+    message: 'there is no such form of answers',
+    path: '--answers',
+    received: JSON.stringify(text.slice(0, 80)),
+    expected: `one of ${ANSWER_FORMATS.join(', ')}`,
+    nextStep: `For example: --answers ${closestName(text, ANSWER_FORMATS) ?? 'brief'}`,
+  });
+}
+
+function failOnMissingRun(tool: string): never {
+  return fail('input/missing', {
+    message: `${tool} is served only with --run`,
+    path: '--tools',
+    received: JSON.stringify(tool),
+    expected: '--run with the folder of the programs that it may start',
+    nextStep: `For example: quorate serve --tools ${tool} --run .`,
+  });
+}

@@ -1,0 +1,178 @@
+/**
+ * `quorate serve`: the MCP server, over standard input and output or over HTTP. This file only reads the options; the
+ * server itself is passed in.
+ */
+import type { Command } from 'commander';
+import { defined } from '../../../kernel/defined.ts';
+import { fail } from '../../../kernel/failure.ts';
+import { TOOL_GROUPS } from '../../../runtime/registry/tool-groups.ts';
+import { ANSWER_FORMATS } from '../../../runtime/runs/answer-format.ts';
+import type { CommandLine } from '../command-line.ts';
+import { addCommand } from '../help.ts';
+import { type CommonFlags, commonOptions, type ServeOptions } from './serve-options.ts';
+
+interface ServeFlags extends Omit<CommonFlags, 'files'> {
+  /** `true` for the flag without a folder. */
+  readonly files?: readonly string[] | true;
+  readonly limit?: readonly string[];
+  readonly http?: string;
+  readonly tokenEnv?: string;
+  readonly publicUrl?: string;
+  readonly issuer?: string;
+  readonly jwksUrl?: string;
+  readonly audience?: string;
+  readonly allowedHost?: readonly string[];
+  readonly allowedOrigin?: readonly string[];
+}
+
+const TOKEN_VARIABLE = 'QUORATE_TOKEN';
+/** Options that need HTTP, and options that need an issuer. */
+const HTTP_FLAGS = {
+  tokenEnv: '--token-env',
+  publicUrl: '--public-url',
+  issuer: '--issuer',
+  jwksUrl: '--jwks-url',
+  audience: '--audience',
+  allowedHost: '--allowed-host',
+  allowedOrigin: '--allowed-origin',
+} as const;
+const ISSUER_FLAGS = { jwksUrl: '--jwks-url', audience: '--audience' } as const;
+
+const LOOPBACK = '127.0.0.1';
+const PORT_MAX = 65_535;
+
+export function addServeCommand(program: Command, commandLine: CommandLine): void {
+  const collect = (value: string, earlier: readonly string[] | true = []): readonly string[] =>
+    earlier === true ? [value] : [...earlier, value];
+  const overridden: string[] = [];
+  // These look repeatable, like --files, but only the last value counts.
+  const last = (flag: string) => (value: string, earlier: string | undefined) => {
+    if (earlier !== undefined) overridden.push(`${flag} ${earlier} has no effect: only the last ${flag} counts`);
+    return value;
+  };
+  addCommand(program, 'serve', {
+    summary: 'serve MCP, over standard input and output or HTTP',
+    description:
+      'Serves the tools over MCP: on standard input and output, or with --http as Streamable HTTP under /mcp. ' +
+      'HTTP binds to 127.0.0.1 unless you name a host; any other address needs a bearer token or an issuer.\n\n' +
+      'On SIGTERM or SIGINT the server finishes running calls first; a second signal stops it at once. ' +
+      'Logs go to standard error.',
+    examples: [
+      ['quorate serve', 'what an MCP host starts'],
+      ['quorate setup claude-code', 'add the server to a host'],
+      ['quorate serve --answers brief --tools design,debug', 'fewer tokens for the model'],
+      ['quorate serve --http 8765', 'HTTP for programs on this machine'],
+      ['QUORATE_TOKEN=$(openssl rand -hex 32) quorate serve --http 0.0.0.0:8765', 'HTTP for others, with a token'],
+    ],
+  })
+    .option(
+      '--answers <form>',
+      `length of answers: ${ANSWER_FORMATS.join(', ')}; default concise; a call can ask for another`,
+    )
+    .option(
+      '--tools <names>',
+      `serve only these tools or groups: ${Object.keys(TOOL_GROUPS).join(', ')}; separated by commas`,
+      last('--tools'),
+    )
+    .option(
+      '--files [folder...]',
+      'let calls read files in these folders; default the working directory, or none over HTTP',
+      collect,
+    )
+    .option(
+      '--run <folder>',
+      'let test_implementation start the programs in this folder; default: it is not served',
+      last('--run'),
+    )
+    .option('--limit <name=number>', 'set a limit, e.g. threads=4; repeatable; docs/serving.md lists them', collect)
+    .option('--http <[host:]port>', 'serve over HTTP, e.g. 8765, 0.0.0.0:8765 or [::1]:8765; port 0 takes a free one')
+    .option('--token-env <name>', `environment variable that holds the bearer token, default ${TOKEN_VARIABLE}`)
+    .option('--public-url <url>', 'URL of the endpoint as clients see it, when it is behind a proxy')
+    .option('--issuer <url>', 'accept access tokens of this OAuth issuer', last('--issuer'))
+    .option('--jwks-url <url>', "the issuer's keys, if its metadata does not name them")
+    .option('--audience <name>', 'audience that access tokens must have, default the public URL', last('--audience'))
+    .option('--allowed-host <host>', 'answer requests addressed to this host; repeatable', collect)
+    .option('--allowed-origin <host>', 'let web pages from this host call the server; repeatable', collect)
+    .action((flags: ServeFlags) => {
+      const options = serveOptions(flags, commandLine);
+      const warnings = [...(options.warnings ?? []), ...overridden];
+      return commandLine.serve(warnings.length === 0 ? options : { ...options, warnings });
+    });
+}
+
+function serveOptions(flags: ServeFlags, { registry, terminal }: CommandLine): ServeOptions {
+  refuseWithout('--http', flags.http, HTTP_FLAGS, flags);
+  const { files, limit: limits, ...others } = flags;
+  const common = {
+    ...commonOptions({ ...others, ...defined({ files: files === true ? [] : files }) }, registry),
+    ...defined({ limits }),
+  };
+  if (flags.http === undefined) return common;
+  refuseWithout('--issuer', flags.issuer, ISSUER_FLAGS, flags);
+  const { publicUrl, issuer, jwksUrl, audience } = flags;
+  return {
+    ...common,
+    http: {
+      ...parseAddress(flags.http),
+      allowedHosts: flags.allowedHost ?? [],
+      allowedOrigins: flags.allowedOrigin ?? [],
+      ...defined({
+        bearerToken: bearerToken(flags, terminal.environment),
+        publicUrl,
+        oauth: issuer === undefined ? undefined : { issuer, ...defined({ jwksUrl, audience }) },
+      }),
+    },
+  };
+}
+
+/** Ignoring an option that restricts access would leave the server more open than the operator believes. */
+function refuseWithout(
+  needed: string,
+  value: string | undefined,
+  options: Readonly<Partial<Record<keyof ServeFlags, string>>>,
+  flags: ServeFlags,
+): void {
+  if (value !== undefined) return;
+  const names = Object.entries(options).filter(([flag]) => flags[flag as keyof ServeFlags] !== undefined);
+  const [name] = names.map(([, option]) => option);
+  if (name === undefined) return;
+  fail('input/conflict', {
+    message: `${name} has no effect without ${needed}`,
+    path: name,
+    expected: `${needed} with it`,
+    nextStep: `Add ${needed}, or leave out ${name}. \`quorate serve --help\` shows examples.`,
+  });
+}
+
+function bearerToken(
+  { tokenEnv }: ServeFlags,
+  environment: Readonly<Record<string, string | undefined>>,
+): string | undefined {
+  const token = environment[tokenEnv ?? TOKEN_VARIABLE] ?? '';
+  if (token !== '') return token;
+  return tokenEnv === undefined ? undefined : failOnTokenVariable(tokenEnv);
+}
+
+/** `PORT`, `HOST:PORT` or `[IPV6]:PORT`. */
+function parseAddress(text: string): { readonly host: string; readonly port: number } {
+  const [, bracketed, name, digits] = /^(?:(?:\[([0-9a-fA-F:.]+)\]|([^:[\]\s]+)):)?(\d{1,5})$/.exec(text) ?? [];
+  const port = Number(digits);
+  if (digits !== undefined && port <= PORT_MAX) return { host: bracketed ?? name ?? LOOPBACK, port };
+  return fail('input/invalid', {
+    message: 'this is not an address to listen on',
+    path: '--http',
+    received: JSON.stringify(text.slice(0, 80)),
+    expected: 'PORT, HOST:PORT or [IPV6]:PORT, with a port from 0 to 65535',
+    nextStep: 'For example: quorate serve --http 127.0.0.1:8765',
+  });
+}
+
+/** The user named the variable, so a server without a token is not what they want. */
+function failOnTokenVariable(name: string): never {
+  return fail('input/missing', {
+    message: 'the environment variable that should hold the bearer token is not set',
+    path: '--token-env',
+    received: JSON.stringify(name.slice(0, 80)),
+    nextStep: `Set it before starting: export ${name.slice(0, 80)}=$(openssl rand -hex 32)`,
+  });
+}

@@ -1,0 +1,104 @@
+/**
+ * `quorate setup`: makes an MCP host start this copy of quorate. This file only reads the options; `src/app/setup` knows
+ * the hosts.
+ */
+import { resolve } from 'node:path';
+import type { Command } from 'commander';
+import { fail } from '../../../kernel/failure.ts';
+import { findHost, hostFile } from '../../setup/find-host.ts';
+import { HOSTS } from '../../setup/host-table.ts';
+import { instructions, report } from '../../setup/instructions.ts';
+import { writeSettings } from '../../setup/set-up.ts';
+import { startCommand } from '../../setup/start-command.ts';
+import type { CommandLine } from '../command-line.ts';
+import { checkNode } from '../doctor/checks.ts';
+import { addCommand } from '../help.ts';
+
+interface SetupFlags {
+  readonly write?: true;
+  readonly force?: true;
+  readonly name: string;
+  readonly file?: string;
+  readonly files?: readonly string[];
+  readonly run?: string;
+}
+
+/**
+ * Every host accepts these names; with the longest tool name they stay within the 60 characters that some hosts allow.
+ */
+const SERVER_NAME = /^[a-z0-9][a-z0-9_-]{0,31}$/i;
+
+export function addSetupCommand(program: Command, { terminal, installation, nodeVersion }: CommandLine): void {
+  addCommand(program, 'setup', {
+    summary: 'add the MCP server to Claude, Cursor, VS Code and others',
+    description:
+      'Prints the settings that make an MCP host start this copy of quorate, and the file they belong in. With --write, adds them to that ' +
+      'file: everything else in it stays as it is, and a copy is kept beside it before the first change.\n\n' +
+      `Hosts: ${Object.keys(HOSTS).join(', ')}.`,
+    examples: [
+      ['quorate setup cursor', 'what to paste, and where'],
+      ['quorate setup claude-desktop --write --files ~/logs', 'add it there; calls may read those logs'],
+      ['quorate setup codex --write --run ./nodes', 'also serve test_implementation for the programs there'],
+      ['quorate setup vscode --write --file .vscode/mcp.json', 'for one project'],
+    ],
+  })
+    .argument('<host>', 'the program that will start the server')
+    .option('--write', "add the server to the host's settings file")
+    .option('--files <folder>', 'let calls read files in this folder; repeatable', collect)
+    .option('--run <folder>', 'let test_implementation start the programs in this folder', onlyOnce)
+    .option('--name <name>', 'name of the server in the host', 'quorate')
+    .option('--file <file>', "settings file to use instead of the host's own")
+    .option(
+      '--force',
+      'with --write: replace a server of the same name; an earlier quorate keeps its env and options, except --files and --run',
+    )
+    .action((name: string, flags: SetupFlags) => {
+      const found = findHost(name);
+      // The host's own command would write to its default file.
+      const host = flags.file === undefined ? found : { ...found, addCommand: undefined };
+      refuseOldNode(nodeVersion);
+      const server = { ...host.members, ...startCommand(installation, flags.files ?? [], flags.run) };
+      const file =
+        flags.file === undefined
+          ? hostFile(host, { ...installation, environment: terminal.environment })
+          : resolve(flags.file);
+      const placement = { host, file, name: serverName(flags.name), server };
+      if (flags.force === true && flags.write !== true) terminal.err.write('--force has no effect without --write.\n');
+      terminal.out.write(
+        flags.write === true
+          ? report(placement, writeSettings(placement, flags.force === true))
+          : instructions(placement, installation.platform),
+      );
+    });
+}
+
+function collect(value: string, earlier: readonly string[] = []): readonly string[] {
+  return [...earlier, value];
+}
+
+function onlyOnce(folder: string, earlier: string | undefined): string {
+  if (earlier === undefined) return folder;
+  return fail('input/conflict', {
+    message: '--run takes one folder',
+    path: '--run',
+    received: `${JSON.stringify(earlier)} and ${JSON.stringify(folder)}`,
+    expected: 'one folder',
+    nextStep: 'Name a folder that contains both.',
+  });
+}
+
+function serverName(name: string): string {
+  if (SERVER_NAME.test(name)) return name;
+  return fail('input/invalid', {
+    message: 'hosts do not accept this server name',
+    path: '--name',
+    received: JSON.stringify(name.slice(0, 80)),
+    expected: 'up to 32 letters, digits, "-" and "_"',
+    nextStep: 'For example: --name quorate-2',
+  });
+}
+
+function refuseOldNode(version: string): void {
+  const { status, subject, detail, nextStep = '' } = checkNode(version);
+  if (status === 'problem') fail('host/unfit_program', { message: `${subject} is ${detail}`, nextStep });
+}

@@ -1,0 +1,139 @@
+/**
+ * Turns the arguments of `quorate sweep` into jobs, and names the arguments that have no effect.
+ */
+import type { Json } from '../../../kernel/canonical-json.ts';
+import { fail } from '../../../kernel/failure.ts';
+import { describeIgnored, type IgnoredArgument } from '../../../kernel/ignored-arguments.ts';
+import { splitAtCommas } from '../../../kernel/split-at-commas.ts';
+import { inputSchemaOf } from '../../../runtime/registry/json-schema.ts';
+import type { AnyTool } from '../../../runtime/registry/tool-registry.ts';
+import {
+  type Arguments,
+  type Axis,
+  keysOfPath,
+  planSweep,
+  type Seeds,
+  type Sweep,
+} from '../../../runtime/sweeps/plan-sweep.ts';
+import { applyAssignments } from '../input/assignments.ts';
+import { wholeNumber } from './whole-number.ts';
+
+export interface SweepFlags {
+  readonly each: readonly string[];
+  readonly seeds?: string;
+  readonly firstSeed: string;
+  readonly perJob: string;
+  readonly queue?: string;
+  readonly name?: string;
+  readonly threads?: string;
+  readonly files: readonly string[];
+  readonly json?: true;
+}
+
+/** Whether the user typed a flag, as opposed to its default. */
+export type IsTyped = (flag: keyof SweepFlags) => boolean;
+
+export interface SweepPlan {
+  readonly sweep: Sweep;
+  /** Sentences about arguments without effect. */
+  readonly notes: readonly string[];
+}
+
+/** Tools run at most so many seeds in a call. */
+const SEEDS_PER_JOB_MAX = 10_000;
+const SEED_FIELDS = ['seed', 'runs'];
+
+export function planOf(
+  tool: AnyTool,
+  assignments: readonly string[],
+  flags: SweepFlags,
+  isTyped: IsTyped,
+  version: string,
+): SweepPlan {
+  const common = applyAssignments({}, assignments, inputSchemaOf(tool)) as Arguments;
+  const axes = axesOf(tool, common, flags.each);
+  const seeds = seedsOf(tool, flags, isTyped);
+  const seedFields = seeds === undefined ? [] : SEED_FIELDS;
+  for (const { name } of axes) if (seedFields.includes(name)) failOnOverlap(name, '--seeds');
+  const ignored = describeIgnored(common, (): IgnoredArgument[] => [
+    ...axes.map(({ name }) => ({ path: name, reason: '--each replaces it' })),
+    ...seedFields.map((path) => ({ path, reason: '--seeds sets seed and runs, starting at --first-seed' })),
+    { path: 'include', reason: 'a sweep keeps only the summary, verdict and counts of a job' },
+  ]);
+  return {
+    sweep: planSweep({ tool: tool.name, common, axes, seeds }, version),
+    notes: [...ignored, ...ignoredFlags(flags, isTyped)],
+  };
+}
+
+function ignoredFlags({ seeds, queue }: SweepFlags, isTyped: IsTyped): string[] {
+  const rules: readonly (readonly [isIgnored: boolean, note: string])[] = [
+    [isTyped('firstSeed') && seeds === undefined, '--first-seed had no effect without --seeds.'],
+    [isTyped('perJob') && seeds === undefined, '--per-job had no effect without --seeds.'],
+    [isTyped('name') && queue === undefined, '--name had no effect without --queue.'],
+    [isTyped('threads') && queue !== undefined, '--threads had no effect with --queue: each worker sets its own.'],
+  ];
+  return rules.flatMap(([isIgnored, note]) => (isIgnored ? [note] : []));
+}
+
+/** The values of a field that is named twice are joined. */
+function axesOf(tool: AnyTool, common: Arguments, each: readonly string[]): Axis[] {
+  const schema = inputSchemaOf(tool);
+  const axes = new Map<string, Axis>();
+  for (const given of each) {
+    const [, name, list] = /^([^={][^=]*)=(.*)$/s.exec(given) ?? [];
+    if (name === undefined || list === undefined) return failOnAxis(given);
+    const values = splitAtCommas(list).map((value) =>
+      valueAt(applyAssignments(common, [`${name}=${value}`], schema), name),
+    );
+    const path = keysOfPath(name).join('.');
+    for (const [otherPath, other] of axes)
+      if (otherPath.startsWith(`${path}.`)) failOnOverlap(other.name, `--each ${name}`);
+    axes.set(path, { name, values: [...(axes.get(path)?.values ?? []), ...values] });
+  }
+  return [...axes.values()];
+}
+
+function valueAt(input: unknown, path: string): Json {
+  return keysOfPath(path).reduce<unknown>((parent, key) => (parent as Record<string, unknown>)[key], input) as Json;
+}
+
+function seedsOf(tool: AnyTool, { seeds, firstSeed, perJob }: SweepFlags, isTyped: IsTyped): Seeds | undefined {
+  if (seeds === undefined) return undefined;
+  const known = Object.keys(inputSchemaOf(tool).properties ?? {});
+  if (!SEED_FIELDS.every((field) => known.includes(field))) {
+    fail('input/invalid', {
+      message: `${tool.name} takes no seeds`,
+      path: '--seeds',
+      expected: 'a tool with seed and runs, such as run_simulation',
+      nextStep: 'Leave --seeds out, and give values with --each.',
+    });
+  }
+  // One run of a real program takes seconds, so a job of 1000 would leave all other cores idle.
+  const isOnePerJob = tool.startsPrograms === true && !isTyped('perJob');
+  return {
+    first: wholeNumber('--first-seed', firstSeed, { min: 0 }),
+    count: wholeNumber('--seeds', seeds),
+    perJob: isOnePerJob ? 1 : wholeNumber('--per-job', perJob, { max: SEEDS_PER_JOB_MAX }),
+  };
+}
+
+function failOnAxis(given: string): never {
+  return fail('input/invalid', {
+    message: 'nothing says which values to try',
+    path: '--each',
+    received: JSON.stringify(given),
+    expected: 'a field and its values',
+    nextStep: 'For example --each nodes=3,5,7.',
+  });
+}
+
+function failOnOverlap(name: string, other: string): never {
+  return fail('input/conflict', {
+    message: `the values of this field would be overwritten by ${other}`,
+    path: '--each',
+    received: JSON.stringify(name),
+    expected: 'one source of values for each field',
+    nextStep: `Leave out either --each ${name} or ${other}.`,
+  });
+}

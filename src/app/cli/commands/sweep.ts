@@ -1,0 +1,181 @@
+/**
+ * `quorate sweep` and `quorate worker`: many calls of one tool, on the cores of this machine or of many.
+ */
+import { availableParallelism } from 'node:os';
+import { resolve } from 'node:path';
+import type { Command } from 'commander';
+import { withNotes } from '../../../kernel/verdict.ts';
+import { createTextFiles, rootsOfDirectory } from '../../../runtime/runs/text-files.ts';
+import { existingFolder } from '../../setup/existing-folder.ts';
+import type { CommandLine, Session } from '../command-line.ts';
+import { type ExitCode, exitCodeOf } from '../exit-code.ts';
+import { addCommand } from '../help.ts';
+import { repeatable } from '../input/repeatable.ts';
+import { createProgressBar, type ProgressBar } from '../progress-bar.ts';
+import { renderAnswer } from '../render/answer.ts';
+import { pageFor } from '../render/page.ts';
+import { withoutControls } from '../render/wrap.ts';
+import type { Terminal } from '../terminal.ts';
+import { planOf, type SweepFlags, type SweepPlan } from './sweep-plan.ts';
+import { wholeNumber } from './whole-number.ts';
+
+const THREADS_MAX = 1_000;
+
+export function addSweepCommand(program: Command, commandLine: Session): void {
+  addCommand(program, 'sweep', {
+    summary: 'call a tool for many seeds or settings, on many cores',
+    description:
+      'Calls a tool for every combination of the values in --each, and for --seeds. The result is the same for any number ' +
+      'of workers. The same command resumes a stopped sweep, and redoes the jobs whose input files have changed.\n\n' +
+      'Without --queue it uses the cores of this machine. With it, `quorate worker` does the jobs, on any number of machines.\n\n' +
+      'Exit codes: 0 everything holds, 1 something is violated, 2 bad input, 3 not everything was decided.',
+    examples: [
+      ['quorate sweep run_simulation protocol=raft --seeds 100000', 'random faults, on all cores'],
+      [
+        'quorate sweep check_model protocol=raft -e nodes=3,5 -e settings.pre_vote=true,false',
+        'configurations compared',
+      ],
+      [
+        'quorate sweep run_simulation system=etcd --seeds 1000000 --queue redis://10.0.0.7',
+        'on every machine that runs quorate worker',
+      ],
+    ],
+  })
+    .argument('<tool>', 'e.g. run_simulation, check_model, check_specification, test_implementation')
+    .argument('[key=value...]', 'fields of the input that all calls have in common')
+    .option(
+      '-e, --each <key=values>',
+      'values to try, e.g. nodes=3,5,7 or settings.pre_vote=true,false; repeatable',
+      repeatable,
+      [],
+    )
+    .option('-s, --seeds <count>', 'how many seeds to run')
+    .option('--first-seed <number>', 'seed of the first run', '1')
+    .option('--per-job <seeds>', 'seeds of one job (1 for test_implementation)', '1000')
+    .option('-q, --queue <address>', 'Redis or Valkey server that holds the jobs, e.g. redis://127.0.0.1:6379')
+    .option('--name <name>', 'name in the queue; default: made from the arguments')
+    .option('-t, --threads <count>', 'threads of this machine, without --queue; default: one a core')
+    .option('--files <folder>', 'a folder with input files, besides the working directory; repeatable', repeatable, [])
+    .option('--json', 'print the result as JSON')
+    .action(async (name: string, assignments: string[], flags: SweepFlags, command: Command) => {
+      const isTyped = (flag: string): boolean => command.getOptionValueSource(flag) === 'cli';
+      const plan = planOf(commandLine.registry.find(name), assignments, flags, isTyped, commandLine.version);
+      commandLine.setExitCode(await runSweepCommand(commandLine, plan, flags));
+    });
+}
+
+async function runSweepCommand(
+  commandLine: CommandLine,
+  { sweep, notes }: SweepPlan,
+  flags: SweepFlags,
+): Promise<ExitCode> {
+  const { terminal, version, stateDirectory, createJobRunner } = commandLine;
+  const directory = resolve();
+  const fileRoots = [...rootsOfDirectory(directory), ...flags.files.map((folder) => existingFolder(folder))];
+  const threads = threadsOf(flags.threads);
+  const [{ runSweep }, { openQueue }, { describeCounts }] = await Promise.all([
+    import('../../../runtime/sweeps/run-sweep.ts'),
+    import('../../../runtime/sweeps/queue.ts'),
+    import('../../../runtime/sweeps/sweep-report.ts'),
+  ]);
+  const bar = createProgressBar(terminal);
+  const onNotice = noticeWriter(terminal, bar);
+  // A user who can type this command can start any program anyway.
+  const programPlace = { directory, isConfined: false, path: terminal.environment.PATH ?? '' };
+  const workers =
+    flags.queue === undefined
+      ? await createJobRunner(threads, { fileRoots, programPlace })
+      : await openQueue({ url: flags.queue, version, onNotice }, sweep, flags.name ?? sweep.fingerprint);
+  const running = runSweep(sweep, {
+    stateDirectory,
+    sources: {
+      files: createTextFiles(fileRoots),
+      programsDirectory: flags.queue === undefined ? directory : undefined,
+    },
+    signal: commandLine.interruption(),
+    workers,
+    onNotice,
+    onProgress: ({ done, jobs, verdicts }) => bar.report?.(done, jobs, describeCounts(verdicts)),
+  });
+  const result = await thenClose(running, bar, workers);
+  const report = { ...withNotes(result, notes) };
+  if (report.done < report.jobs) onNotice('Stopped. Run the same command again to resume.');
+  const page = pageFor(terminal.out, terminal.environment);
+  terminal.out.write(flags.json === true ? `${JSON.stringify(report)}\n` : renderAnswer(report, page));
+  return exitCodeOf({ ok: true, value: report });
+}
+
+/** Unlike the progress bar, notices also go to a pipe. */
+function noticeWriter({ err }: Terminal, bar: ProgressBar): (text: string) => void {
+  return (text) => {
+    bar.clear();
+    err.write(`${withoutControls(text)}\n`);
+  };
+}
+
+function threadsOf(threads: string | undefined): number {
+  return threads === undefined ? availableParallelism() : wholeNumber('--threads', threads, { max: THREADS_MAX });
+}
+
+interface WorkerFlags {
+  readonly queue: string;
+  readonly threads?: string;
+  readonly files: readonly string[];
+}
+
+export function addWorkerCommand(program: Command, commandLine: CommandLine): void {
+  addCommand(program, 'worker', {
+    summary: 'do the jobs of sweeps from a queue',
+    description:
+      'Does jobs that `quorate sweep --queue` puts into a Redis or Valkey server, until Ctrl-C. Jobs that were begun are then ' +
+      'finished; those of a worker that dies go to another. Only sweeps of the same version of quorate are served.\n\n' +
+      'A worker starts no programs, and reads no files without --files. Anyone who can write to the queue can read the files that it allows.',
+  })
+    .requiredOption('-q, --queue <address>', 'e.g. redis://127.0.0.1:6379')
+    .option('-t, --threads <count>', 'jobs at a time; default: one a core')
+    .option(
+      '--files <folder>',
+      'a folder that jobs may read; repeatable; relative paths start at the first',
+      repeatable,
+      [],
+    )
+    .action(async ({ queue: url, threads, files }: WorkerFlags) => {
+      const { terminal, version, createJobRunner, interruption } = commandLine;
+      const fileRoots = files.map((folder) => existingFolder(folder));
+      const [{ workForQueue }, { withoutPassword }] = await Promise.all([
+        import('../../../runtime/sweeps/queue-worker.ts'),
+        import('../../../runtime/sweeps/queue-connection.ts'),
+      ]);
+      const runner = await createJobRunner(threadsOf(threads), { fileRoots });
+      const bar = createProgressBar(terminal);
+      const onNotice = noticeWriter(terminal, bar);
+      const access =
+        fileRoots.length === 0 ? 'no files; --files FOLDER allows a folder' : `files in ${fileRoots.join(', ')}`;
+      const working = workForQueue(runner, {
+        url,
+        version,
+        signal: interruption(),
+        onNotice,
+        onConnected: () =>
+          onNotice(
+            `Working for ${withoutPassword(url)} with ${runner.threads} threads, until Ctrl-C. Jobs may read ${access}.`,
+          ),
+        onDone: (done) => bar.report?.(0, 1, `${done} jobs done`),
+      });
+      await thenClose(working, bar, runner);
+    });
+}
+
+/** Open threads and connections would keep the process alive after a failure. */
+async function thenClose<Value>(
+  work: Promise<Value>,
+  bar: { readonly clear: () => void },
+  workers: { readonly close: () => Promise<void> },
+): Promise<Value> {
+  try {
+    return await work;
+  } finally {
+    bar.clear();
+    await workers.close();
+  }
+}

@@ -1,0 +1,56 @@
+/**
+ * The command line in a test: all of it but the process, with files that it may read and a clock that stands still.
+ */
+import { jobRunnerHere } from './job-runner-here.ts';
+import { mkdtempSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { registry } from '../../../../../tools/index.ts';
+import { createInProcessExecutor } from '../../../../runtime/runs/in-process-executor.ts';
+import { createMemoryRunStore } from '../../../../runtime/runs/memory-run-store.ts';
+import { createTextFiles } from '../../../../runtime/runs/text-files.ts';
+import { runCommandLine } from '../../command-line.ts';
+
+interface Surroundings {
+  readonly environment?: Readonly<Record<string, string>>;
+  /** Interrupts the command. */
+  readonly signal?: AbortSignal;
+}
+
+/** `limits` are the time limits, in ms, of the executors that the command asked for. */
+export async function runQuorate(args: readonly string[], input = '', columns = 80, surroundings: Surroundings = {}) {
+  const { environment = {}, signal = new AbortController().signal } = surroundings;
+  const written = { out: [] as string[], err: [] as string[] };
+  const runs = createMemoryRunStore();
+  const limits: (number | undefined)[] = [];
+  const createExecutor = (roots: readonly string[] = [], timeLimitMs?: number) => {
+    limits.push(timeLimitMs);
+    const files = createTextFiles(roots, process.cwd());
+    return createInProcessExecutor({ registry, runs, files, nowMs: () => 0, timeLimitMs });
+  };
+  const exitCode = await runCommandLine(args, {
+    version: '1.2.3',
+    nodeVersion: '20.20.2',
+    installation: { node: '/usr/bin/node', program: '/opt/quorate.mjs', platform: 'linux', home: '/home/ada' },
+    registry,
+    terminal: {
+      out: { write: (text) => void written.out.push(text), isTerminal: false, columns },
+      err: { write: (text) => void written.err.push(text), isTerminal: false, columns: 120 },
+      stdin: { chunks: chunksOf(input), isTerminal: false },
+      environment,
+      nowMs: () => 0,
+    },
+    createExecutor,
+    createPooledExecutor: (roots) => createExecutor(roots),
+    createJobRunner: async () => jobRunnerHere(createExecutor()),
+    runs: runs,
+    interruption: () => signal,
+    stateDirectory: mkdtempSync(join(tmpdir(), 'quorate-state-')),
+    serve: async () => undefined,
+  });
+  return { exitCode, out: written.out.join(''), err: written.err.join(''), limits };
+}
+
+async function* chunksOf(text: string): AsyncGenerator<Uint8Array> {
+  yield Buffer.from(text);
+}

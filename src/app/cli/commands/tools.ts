@@ -1,0 +1,118 @@
+/**
+ * `quorate tools`: lists the tools, or describes one with its parameters, answer and examples.
+ */
+import type { Command } from 'commander';
+import { callCommand } from '../../../runtime/registry/call-command.ts';
+import { describeTool, type ToolExample } from '../../../runtime/registry/define-tool.ts';
+import { inputSchemaOf, outputSchemaOf } from '../../../runtime/registry/json-schema.ts';
+import { type SchemaRow, schemaRows } from '../../../runtime/registry/schema-rows.ts';
+import type { AnyTool } from '../../../runtime/registry/tool-registry.ts';
+import type { CommandLine } from '../command-line.ts';
+import { addCommand } from '../help.ts';
+import { indented, narrower } from '../render/layout.ts';
+import { type Page, pageFor } from '../render/page.ts';
+import { renderTable } from '../render/table.ts';
+import { wrapText } from '../render/wrap.ts';
+
+interface ToolsFlags {
+  readonly json?: true;
+  readonly answer?: true;
+}
+
+export function addToolsCommand(program: Command, { registry, terminal }: CommandLine): void {
+  addCommand(program, 'tools', {
+    summary: 'list the tools, or describe one',
+    description: 'Lists the tools. With a name, shows the parameters and the answer of that tool, with examples.',
+    examples: [
+      ['quorate tools', 'the list'],
+      ['quorate tools analyze_quorum', 'all parameters of one tool'],
+      ["quorate tools analyze_quorum --json | jq '.inputSchema'", 'its JSON Schema'],
+    ],
+  })
+    .argument('[tool]', 'name of a tool')
+    .option('--answer', 'every field of the answer, also those within others')
+    .option('--json', 'print names, descriptions and JSON Schemas')
+    .action((name: string | undefined, { json, answer }: ToolsFlags) => {
+      const page = pageFor(terminal.out, terminal.environment);
+      const tool = name === undefined ? undefined : registry.find(name);
+      if (answer === true && tool === undefined && json !== true) {
+        terminal.err.write('--answer has no effect without a tool, e.g. quorate tools check_model --answer\n');
+      }
+      if (json === true) {
+        const described = tool === undefined ? registry.tools.map(asJson) : asJson(tool);
+        terminal.out.write(`${JSON.stringify(described, null, 2)}\n`);
+      } else {
+        terminal.out.write(
+          tool === undefined
+            ? renderToolList(registry.tools, page)
+            : renderTool(tool, answer === true ? 'whole' : 'short', page),
+        );
+      }
+    });
+}
+
+function asJson(tool: AnyTool): object {
+  return {
+    name: tool.name,
+    title: tool.title,
+    description: describeTool(tool),
+    inputSchema: inputSchemaOf(tool),
+    outputSchema: outputSchemaOf(tool),
+    annotations: tool.annotations,
+    examples: tool.examples,
+  };
+}
+
+function renderToolList(tools: readonly AnyTool[], page: Page): string {
+  const rows = tools.map(({ name, description, useWhen }) => [name, description, useWhen]);
+  const table = renderTable({ head: ['tool', 'what it does', 'use when'], rows }, page);
+  const plain = tools.flatMap(({ name, description }) => [name, ...indented(wrapText(description, page.columns - 2))]);
+  return `${[...(table ?? plain), '', '`quorate tools NAME` describes a tool; `quorate call NAME` calls it.'].join('\n')}\n`;
+}
+
+/** `answer`: how much of the fields of its answer. */
+export function renderTool(tool: AnyTool, answer: 'none' | 'short' | 'whole', page: Page): string {
+  const inner = narrower(page);
+  const section = (title: string, lines: readonly string[]): string[] => [
+    page.paint('heading', title),
+    ...indented(lines),
+    '',
+  ];
+  const lines = [
+    `${page.paint('heading', tool.name)}  ${tool.title}`,
+    '',
+    ...wrapText(tool.description, page.columns),
+    '',
+    ...wrapText(`Use when ${tool.useWhen}.`, page.columns),
+    ...wrapText(`Not for ${tool.notFor}.`, page.columns),
+    '',
+    ...section('Parameters', renderRows(schemaRows(inputSchemaOf(tool)), 'required', 'optional', inner)),
+    ...(answer === 'none'
+      ? []
+      : section('Answer', renderRows(answerRows(tool, answer === 'whole'), '', 'where it applies', inner))),
+    ...section(
+      'Examples',
+      tool.examples.flatMap((example) => renderExample(tool.name, example)),
+    ),
+    'Every failure has a code, says what was expected, and suggests a next step; tools/README.md lists the codes.',
+  ];
+  return `${lines.join('\n')}\n`;
+}
+
+/** Evidence and references have the same members in every answer, so those are omitted. */
+function answerRows(tool: AnyTool, isWhole: boolean): SchemaRow[] {
+  const omitted = isWhole ? /^(?:evidence|references)\[\]/ : /[.[]/;
+  return schemaRows(outputSchemaOf(tool)).filter(({ path }) => !omitted.test(path));
+}
+
+function renderRows(rows: readonly SchemaRow[], whenRequired: string, whenNot: string, page: Page): string[] {
+  return rows.flatMap(({ path, type, required, description }) => {
+    const facts = [type, required ? whenRequired : whenNot].filter((fact) => fact !== '').join(', ');
+    const text = wrapText(description, page.columns - 2).filter((line) => line !== '');
+    return [`${page.paint('label', path)}  ${page.paint('faint', facts)}`, ...indented(text)];
+  });
+}
+
+function renderExample(name: string, { title, input, fails }: ToolExample<unknown>): string[] {
+  return [fails === undefined ? title : `${title} (fails: ${fails})`, `  $ ${callCommand(name, input)}`];
+}

@@ -1,0 +1,121 @@
+/**
+ * Applies `key=value` arguments to an input: `nodes=5`, `network_assumptions.latency_ms=5`, `nodes[2].capacity=1000`.
+ *
+ * The schema decides how a value is read: as text if it expects a string, otherwise as JSON if it is valid JSON. This
+ * does not validate the input; the tool checks it like an agent's.
+ */
+import { fail, renderReceived } from '../../../kernel/failure.ts';
+import type { JsonSchema } from '../../../runtime/registry/json-schema.ts';
+import { parseJson } from './parse-json.ts';
+
+type Container = Record<string, unknown> | unknown[];
+
+/**
+ * A copy of `input` with every assignment applied in order. An argument may also be a JSON object with several members.
+ */
+export function applyAssignments(input: unknown, assignments: readonly string[], schema: JsonSchema): unknown {
+  if (assignments.length === 0) return input;
+  const root = structuredClone(input) ?? {};
+  if (!isContainer(root) || Array.isArray(root)) return failOnRoot(input);
+  for (const assignment of assignments) {
+    if (assignment.startsWith('{')) {
+      const members = Object.entries(parseJson(assignment, 'an argument') as object);
+      for (const [key, value] of members) setMember(root, key, value, assignment);
+      continue;
+    }
+    const { path, text } = splitAssignment(assignment);
+    const target = path.reduce<JsonSchema | undefined>(memberSchema, schema);
+    assign(root, path, readValue(text, target), assignment);
+  }
+  return root;
+}
+
+/**
+ * The value of the text for `schema`. Text that does not fit stays text, which the tool then refuses; so do integers
+ * that would be rounded, such as 64-bit keys and hashes.
+ */
+export function readValue(text: string, schema: JsonSchema | undefined): unknown {
+  if (schema?.type === 'string') return text;
+  try {
+    const value: unknown = JSON.parse(text);
+    return /^-?\d+$/.test(text) && String(value) !== text ? text : value;
+  } catch {
+    // A list of one needs no brackets: `paths=node1.log`.
+    const isListOfText = schema?.type === 'array' && (schema.items as JsonSchema | undefined)?.type === 'string';
+    return isListOfText && !/^\s*[[{]/.test(text) ? [text] : text;
+  }
+}
+
+function splitAssignment(assignment: string): { readonly path: readonly string[]; readonly text: string } {
+  const [, name, text] = /^([^=]+)=(.*)$/s.exec(assignment) ?? [];
+  if (name === undefined || text === undefined) return failOnAssignment(assignment);
+  const path = name.replaceAll(/\[(\d*)\]/g, '.$1').split('.');
+  return path.includes('') ? failOnAssignment(assignment) : { path, text };
+}
+
+function memberSchema(schema: JsonSchema | undefined, key: string): JsonSchema | undefined {
+  if (schema?.type === 'array') return schema.items as JsonSchema | undefined;
+  const properties = (schema?.properties ?? {}) as Readonly<Record<string, JsonSchema>>;
+  if (Object.hasOwn(properties, key)) return properties[key];
+  const others = schema?.additionalProperties;
+  return typeof others === 'object' ? (others as JsonSchema) : undefined;
+}
+
+function assign(root: Container, path: readonly string[], value: unknown, assignment: string): void {
+  let container = root;
+  for (const [index, key] of path.slice(0, -1).entries()) {
+    const existing = ownMember(container, key);
+    const next = isContainer(existing) ? existing : isIndex(path[index + 1]) ? [] : {};
+    if (next !== existing) setMember(container, key, next, assignment);
+    container = next;
+  }
+  setMember(container, path.at(-1) ?? '', value, assignment);
+}
+
+function ownMember(container: Container, key: string): unknown {
+  return Object.hasOwn(container, key) ? (container as Record<string, unknown>)[key] : undefined;
+}
+
+/**
+ * Defines the property instead of setting it, so that `__proto__` becomes an ordinary key, which the tool then refuses.
+ */
+function setMember(container: Container, key: string, value: unknown, assignment: string): void {
+  if (Array.isArray(container) && !(isIndex(key) && Number(key) <= container.length))
+    failOnIndex(container, assignment);
+  Object.defineProperty(container, key, { value, enumerable: true, configurable: true, writable: true });
+}
+
+function isContainer(value: unknown): value is Container {
+  return typeof value === 'object' && value !== null;
+}
+
+function isIndex(key: string | undefined): boolean {
+  return key !== undefined && /^(?:0|[1-9]\d*)$/.test(key);
+}
+
+function failOnAssignment(assignment: string): never {
+  return fail('input/unparsable', {
+    message: 'an argument is not of the form key=value',
+    received: renderReceived(assignment),
+    expected: 'key=value, for example nodes=5 or network_assumptions.latency_ms=5',
+    nextStep: 'Write key=value without spaces around the =; put it in quotes if the shell would split the value.',
+  });
+}
+
+function failOnIndex(list: readonly unknown[], assignment: string): never {
+  return fail('input/unparsable', {
+    message: `the list has ${list.length} items so far, and items must be added in order`,
+    received: renderReceived(assignment),
+    expected: `an index from 0 to ${list.length}`,
+    nextStep: 'Number the items from 0 without gaps, or give the whole list as JSON: key=[...]',
+  });
+}
+
+function failOnRoot(input: unknown): never {
+  return fail('input/invalid', {
+    message: 'key=value can only be added to an object',
+    received: renderReceived(input),
+    expected: 'an object',
+    nextStep: 'Give an object with --input, or leave out the key=value arguments.',
+  });
+}

@@ -1,0 +1,31 @@
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { attempt } from '../../../kernel/failure.ts';
+import { expandFiles, globMatcher } from './expand-files.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'quorate-files-'));
+mkdirSync(join(folder, 'n2'));
+for (const name of ['b.log', 'a.log', '.hidden', 'n2/c.log']) writeFileSync(join(folder, name), '');
+
+test.each([
+  ['', ['a.log', 'b.log', 'n2/c.log']],
+  ['/*.log', ['a.log', 'b.log']],
+  ['/**.log', ['a.log', 'b.log', 'n2/c.log']],
+  ['/*/c.log', ['n2/c.log']],
+  ['/?.log', ['a.log', 'b.log']],
+  ['/b.log', ['b.log']],
+])('%j names %j', (source, names) => {
+  expect(expandFiles([folder + source], 'logs')).toEqual(names.map((name) => join(folder, name)));
+});
+
+test('nothing found is said', () => {
+  const outcome = attempt(() => expandFiles([`${folder}/*.txt`], 'logs'));
+  expect(outcome).toMatchObject({ ok: false, failure: { code: 'input/missing', expected: 'logs' } });
+});
+
+test('signs of regular expressions stand for themselves', () => {
+  expect(globMatcher('a+(b).log')('a+(b).log')).toBe(true);
+  expect(globMatcher('a.log')('aXlog')).toBe(false);
+});

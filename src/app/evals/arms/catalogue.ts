@@ -1,0 +1,84 @@
+/**
+ * The arms by name: the tools alone, then a model with more and more help.
+ */
+
+import { closestName } from '../../../kernel/closest-name.ts';
+import { fail } from '../../../kernel/failure.ts';
+import type { RunReader, RunWriter } from '../../../runtime/registry/define-tool.ts';
+import type { ToolRegistry } from '../../../runtime/registry/tool-registry.ts';
+import type { ToolExecutor } from '../../../runtime/runs/tool-executor.ts';
+import { type AgentTool, registryTools } from '../../agent/agent-tools.ts';
+import type { ModelBackend } from '../../agent/backend.ts';
+import { createAgentArm } from './agent-arm.ts';
+import type { Arm } from './arm.ts';
+import { createCodeTool } from './code-tool.ts';
+import { createOfflineArm } from './offline-arm.ts';
+
+export const OFFLINE = 'offline';
+/** A model without tools: it answers in one turn, so it can use batches. */
+export const MODEL_ALONE = 'model';
+
+export interface ArmServices {
+  readonly registry: ToolRegistry;
+  /** Calls tools as a server does, for models. */
+  readonly executor: ToolExecutor;
+  /** For the offline arm; allows longer calls. */
+  readonly offlineExecutor: ToolExecutor;
+  readonly runs: RunWriter & RunReader;
+  readonly version: string;
+  /** The system prompt of the product's own agent. */
+  readonly persona: string;
+  /** Only called for arms that have a model. */
+  readonly createBackend: () => Promise<ModelBackend>;
+  /** For one question to a model. */
+  readonly timeLimitMs: number;
+  /** Receives the reasons for delays. */
+  readonly onRemark: (text: string) => void;
+}
+
+/** A plain system prompt, such as any assistant has. */
+const PLAIN_SYSTEM =
+  'You answer questions about distributed systems. Be exact: your answer is compared with the right one field by field. Where a question is about something else, or ' +
+  'lacks what the answer depends on, say that instead of guessing. Answer by calling final_answer.';
+
+interface Help {
+  readonly toolsIn: (directory: string, services: ArmServices) => readonly AgentTool[];
+  readonly hasPersona?: true;
+}
+
+const HELP: Readonly<Record<string, Help>> = {
+  [MODEL_ALONE]: { toolsIn: () => [] },
+  'model+code': { toolsIn: (directory) => [createCodeTool(directory)] },
+  'model+tools': { toolsIn: (_, { registry, executor }) => registryTools(registry, executor) },
+  'model+tools+persona': {
+    toolsIn: (_, { registry, executor }) => registryTools(registry, executor),
+    hasPersona: true,
+  },
+};
+
+export const ARM_NAMES: readonly string[] = [OFFLINE, ...Object.keys(HELP)];
+
+export async function createArm(name: string, services: ArmServices): Promise<Arm> {
+  if (name === OFFLINE) return createOfflineArm(services.offlineExecutor, services.version);
+  const help = Object.hasOwn(HELP, name) ? HELP[name] : undefined;
+  const { toolsIn, hasPersona } = help ?? failOnName(name);
+  return createAgentArm({
+    name,
+    backend: await services.createBackend(),
+    system: hasPersona === true ? services.persona : PLAIN_SYSTEM,
+    toolsIn: (directory) => toolsIn(directory, services),
+    runs: services.runs,
+    timeLimitMs: services.timeLimitMs,
+    onRemark: services.onRemark,
+  });
+}
+
+function failOnName(name: string): never {
+  return fail('input/invalid', {
+    message: 'there is no such arm',
+    path: '--arm',
+    received: JSON.stringify(name),
+    expected: `one of ${ARM_NAMES.join(', ')}`,
+    nextStep: `For example: --arm ${closestName(name, ARM_NAMES) ?? OFFLINE}`,
+  });
+}

@@ -1,0 +1,82 @@
+/**
+ * A tool that runs programs written by the model, as many assistants have. Without an arm that has it, better results
+ * with our tools would only show that computing beats guessing.
+ *
+ * The program runs in a separate process that can read the files of its question, but cannot write files, start
+ * processes or see the environment. Node cannot keep it from the network, so run evaluations where that does not
+ * matter.
+ */
+import { spawn } from 'node:child_process';
+import { allowedNodeEnvironmentFlags, execPath } from 'node:process';
+import { attempt, fail, type Result } from '../../../kernel/failure.ts';
+import type { ToolAnswer } from '../../../runtime/registry/call-tool.ts';
+import type { AgentTool } from '../../agent/agent-tools.ts';
+
+const TIME_LIMIT_MS = 60_000;
+const MEMORY_MB = 2048;
+const OUTPUT_CHARACTERS_MAX = 20_000;
+
+export function createCodeTool(directory: string, timeLimitMs = TIME_LIMIT_MS): AgentTool {
+  return {
+    name: 'run_code',
+    description:
+      'Runs a JavaScript program (an ES module in Node.js) and returns what it prints. It can read the files of the question with node:fs, and has ' +
+      `${TIME_LIMIT_MS / 1000} seconds.`,
+    inputSchema: {
+      type: 'object',
+      properties: { code: { type: 'string', description: 'The program; only what it prints comes back.' } },
+      required: ['code'],
+      additionalProperties: false,
+    },
+    call: async (input, { signal }) => {
+      const code = attempt(() => codeOf(input));
+      return code.ok
+        ? run(code.value, directory, AbortSignal.any([...(signal ? [signal] : []), AbortSignal.timeout(timeLimitMs)]))
+        : code;
+    },
+  };
+}
+
+function codeOf(input: unknown): string {
+  const code = (input as { code?: unknown } | null)?.code;
+  if (typeof code === 'string') return code;
+  return fail('input/missing', {
+    message: 'there is no program',
+    path: 'code',
+    expected: 'a string',
+    nextStep: 'run_code {"code":"process.stdout.write(String(1 + 1))"}',
+  });
+}
+
+function run(code: string, directory: string, signal: AbortSignal): Promise<Result<ToolAnswer>> {
+  const permission = allowedNodeEnvironmentFlags.has('--permission') ? '--permission' : '--experimental-permission';
+  const flags = [permission, `--allow-fs-read=${directory}/*`, `--max-old-space-size=${MEMORY_MB}`, '--no-warnings'];
+  return new Promise((resolve) => {
+    const child = spawn(execPath, [...flags, '--input-type=module', '-'], {
+      cwd: directory,
+      env: {},
+      signal,
+      killSignal: 'SIGKILL',
+    });
+    let output = '';
+    const collect = (text: string): void => {
+      if (output.length <= OUTPUT_CHARACTERS_MAX) output += text;
+    };
+    child.stdout.setEncoding('utf8').on('data', collect);
+    child.stderr.setEncoding('utf8').on('data', collect);
+    // `close` reports it too, with the output so far.
+    child.on('error', () => {});
+    child.stdin.on('error', () => {});
+    child.on('close', (exitCode) => {
+      const isCut = output.length > OUTPUT_CHARACTERS_MAX;
+      const value = {
+        output: output.slice(0, OUTPUT_CHARACTERS_MAX),
+        exit_code: exitCode,
+        timed_out: signal.aborted,
+        cut: isCut,
+      };
+      resolve({ ok: true, value });
+    });
+    child.stdin.end(code);
+  });
+}

@@ -1,0 +1,49 @@
+/**
+ * Walks through the specification at random, many times, and remembers the states and the shortest way to a violation.
+ * An exhaustive search needs no more lines, only the idea, so this family says less about a tool than the others do.
+ */
+import { createPrng } from '../../../kernel/prng.ts';
+import type { Baseline } from './baseline.ts';
+
+const WALKS = 300;
+const STEPS = 60;
+
+export const fencingSpecificationBaseline: Baseline = ({ question }) => {
+  const numberIn = (pattern: RegExp): number => Number(pattern.exec(question)?.[1]);
+  const clients = numberIn(/set of (\d+) model values/);
+  const [maxToken, maxWrites] = [numberIn(/token < (\d+)/), numberIn(/writes < (\d+)/)];
+  const tolerated = numberIn(/stale <= (\d+)/);
+  const [storeCompares, clientCompares] = [question.includes('t >= highest'), question.includes('held[c] >= highest')];
+  const forgets = question.includes("highest' = 0\n");
+  const random = createPrng(1);
+  const seen = new Set<string>();
+  let path = 0;
+  for (let walk = 0; walk < WALKS; walk += 1) {
+    const held = Array.from({ length: clients }, () => 0);
+    const sent = new Set<number>();
+    let [holder, token, highest, newest, writes, stale] = [-1, 0, 0, 0, 0, 0];
+    for (let length = 1; length <= STEPS; length += 1) {
+      seen.add(JSON.stringify([holder, token, held, [...sent].sort((a, b) => a - b), highest, newest, writes, stale]));
+      if (stale > tolerated && (path === 0 || length < path)) path = length;
+      const client = random.nextInt(clients);
+      const own = held[client] ?? 0;
+      const stored = [...sent][random.nextInt(Math.max(1, sent.size))];
+      const action = random.nextInt(5);
+      if (action === 0 && holder === -1 && token < maxToken) {
+        token += 1;
+        [holder, held[client]] = [client, token];
+      } else if (action === 1) holder = -1;
+      else if (action === 2 && own > 0 && (!clientCompares || own >= highest)) sent.add(own);
+      else if (action === 3 && stored !== undefined && writes < maxWrites && (!storeCompares || stored >= highest)) {
+        sent.delete(stored);
+        writes += 1;
+        stale += stored < newest ? 1 : 0;
+        [highest, newest] = [stored, Math.max(stored, newest)];
+      } else if (action === 4) {
+        sent.clear();
+        if (forgets) highest = 0;
+      }
+    }
+  }
+  return { verdict: path === 0 ? 'holds' : 'violated', steps: Math.max(0, path - 1), states: seen.size };
+};

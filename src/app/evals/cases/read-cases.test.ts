@@ -1,0 +1,68 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { attempt, renderFailure } from '../../../kernel/failure.ts';
+import { FAMILIES, generateCase } from '../families/catalogue.ts';
+import { type CaseSelection, readCases } from './read-cases.ts';
+
+let folder = '';
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'quorate-cases-'));
+});
+afterEach(() => rmSync(folder, { recursive: true, force: true }));
+
+const GOOD = `
+  - id: good
+    source: counted
+    question: How many?
+    answer: { n: 1 }
+    not_covered: nobody counts`;
+
+function complaint(cases: string, selection?: CaseSelection): string {
+  writeFileSync(join(folder, 'a.yaml'), `topic: numbers\ncases:${cases}\n`);
+  const result = attempt(() => readCases(folder, selection));
+  return result.ok ? '' : renderFailure(result.failure);
+}
+
+test.each([
+  ['an unknown key', `${GOOD}\n    answr: 2`, /case "good".*cases\[0\].*answr/s],
+  ['a wrong grading', `${GOOD}\n    grading: { n: about }`, /cases\[0\]\.grading\.n.*exact, set, verdict/s],
+  ['grading of a field that is not there', `${GOOD}\n    grading: { m: set }`, /m in no field.*expected n/s],
+  [
+    'calls that do not find every field',
+    GOOD.replace('not_covered: nobody counts', 'calls: [{ tool: t, input: {}, finds: { m: a } }]'),
+    /no call finds n/,
+  ],
+  ['neither calls nor a reason', GOOD.replace('not_covered: nobody counts', 'large: true'), /both or neither/],
+  ['two cases of one id', GOOD + GOOD, /a second case with this id/],
+  ['an unknown family', '\n  - id: x\n    generate: { family: hash-slot, size: 1, seed: 1 }', /generate hash-slots/],
+  [
+    'a size that is too large',
+    '\n  - id: x\n    generate: { family: raft-votes, size: 10, seed: 1 }',
+    /3 to 9 servers/,
+  ],
+  ['text that is no YAML', '\n  - {', /a\.yaml/],
+])('%s is refused with file and place', (_, cases, expected) => {
+  expect(complaint(cases)).toMatch(expected);
+});
+
+test('a name that fits no case is refused, and a folder without cases', () => {
+  expect(complaint(GOOD, { names: ['numbrs'] })).toMatch(/one of headline, numbers/);
+  expect(complaint(GOOD, { names: ['numbers'] })).toBe('');
+  expect(complaint(GOOD, { names: ['headline'] })).toMatch(/"headline"/);
+  expect(complaint(`${GOOD}\n    headline: true`, { names: ['headline'] })).toBe('');
+  expect(complaint(`${GOOD}\n    large: true`, { names: ['good'] })).toMatch(/eval good --large/);
+  expect(complaint(`${GOOD}\n    large: true`, { listed: true })).toBe('');
+  rmSync(join(folder, 'a.yaml'));
+  expect(() => readCases(folder)).toThrow(/eval\/no_cases/);
+});
+
+test('a seed and a size always make the same question, and another seed another one', () => {
+  for (const { name, sizeMin } of FAMILIES) {
+    const size = sizeMin + 1;
+    const make = (seed: number): string => JSON.stringify(generateCase({ family: name, size, seed }));
+    expect(make(1)).toBe(make(1));
+    expect(make(1).replace(/seed 1/, '')).not.toBe(make(2).replace(/seed 2/, ''));
+  }
+});

@@ -1,0 +1,158 @@
+/**
+ * Reads case files. Any mistake in one is a failure that names the file, the case and the field: a case skipped
+ * silently would change every figure.
+ */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parse } from 'yaml';
+import type * as z from 'zod';
+import { defined } from '../../../kernel/defined.ts';
+import { fail, renderReceived } from '../../../kernel/failure.ts';
+import { generateCase } from '../families/catalogue.ts';
+import { caseFileSchema, caseKinds, type GeneratedCase, type WrittenCase } from './case-schema.ts';
+import type { EvalCase } from './eval-case.ts';
+
+export interface CaseSelection {
+  /** Ids, topics or `headline`; all cases when empty. */
+  readonly names?: readonly string[];
+  /** Includes slow cases, and generated ones at their large size. */
+  readonly large?: boolean;
+  /** Includes slow cases, for listing only. */
+  readonly listed?: boolean;
+}
+
+/** Selects, like a topic, the cases marked as headline. */
+const HEADLINE = 'headline';
+
+/** All cases of the YAML files in `directory`, in the order of files and lines. */
+export function readCases(directory: string, selection: CaseSelection = {}): EvalCase[] {
+  const { names = [], large = false, listed = false } = selection;
+  const files = filesOf(directory).map((name) => ({ name, ...readCaseFile(join(directory, name)) }));
+  const entries = files.flatMap(({ name, topic, cases }) => cases.map((each) => ({ name, topic, each })));
+  failOnTwins(entries.map(({ name, each }) => ({ file: name, id: each.id })));
+  const isNamed = (name: string, { topic, each }: (typeof entries)[number]): boolean =>
+    [topic, each.id, each.headline === true ? HEADLINE : topic].includes(name);
+  for (const name of names) if (!entries.some((entry) => isNamed(name, entry))) failOnName(name, files);
+  const chosen = entries
+    .filter((entry) => names.length === 0 || names.some((name) => isNamed(name, entry)))
+    .filter(({ each }) => large || listed || !('large' in each));
+  if (chosen.length === 0) failOnLarge(names);
+  return chosen.map(({ topic, each }) =>
+    'generate' in each ? generatedCase(topic, each, large) : writtenCase(topic, each),
+  );
+}
+
+function filesOf(directory: string): string[] {
+  let names: string[] = [];
+  try {
+    names = readdirSync(directory).filter((name) => /\.ya?ml$/.test(name));
+  } catch {
+    // Reported below: there is nothing to ask either way.
+  }
+  if (names.length > 0) return names.sort();
+  return fail('eval/no_cases', {
+    message: 'there are no cases',
+    path: directory,
+    expected: 'a folder with YAML files of cases',
+    nextStep: 'Run the command in a checkout of quorate, or name a folder with --cases DIR.',
+  });
+}
+
+export function readCaseFile(path: string): z.output<typeof caseFileSchema> {
+  let content: unknown;
+  try {
+    content = parse(readFileSync(path, 'utf8'), { merge: true });
+  } catch (error) {
+    return refuse(path, error instanceof Error ? error.message : String(error), 'YAML');
+  }
+  const parsed = caseFileSchema.safeParse(content);
+  if (!parsed.success) return refuseIssue(path, content, parsed.error);
+  for (const each of parsed.data.cases) if (!('generate' in each)) checkWritten(path, each);
+  return parsed.data;
+}
+
+/** For a union zod says only that nothing matched; the intended variant says which field is wrong. */
+function refuseIssue(path: string, content: unknown, error: z.ZodError): never {
+  const cases = (content as { cases?: unknown } | null)?.cases;
+  for (const [index, each] of (Array.isArray(cases) ? cases : []).entries()) {
+    const isGenerated = typeof each === 'object' && each !== null && 'generate' in each;
+    const issue = caseKinds[isGenerated ? 'generated' : 'written'].safeParse(each).error?.issues[0];
+    if (issue === undefined) continue;
+    const id = (each as { id?: unknown } | null)?.id;
+    refuse(`${path}: cases[${index}]${renderPath(issue.path)}`, issue.message, 'a case as described', id);
+  }
+  const [issue] = error.issues;
+  return refuse(`${path}: ${renderPath(issue?.path ?? [])}`, issue?.message ?? '', '{topic, cases: [{id, …}]}');
+}
+
+function renderPath(path: readonly PropertyKey[]): string {
+  return path.map((part) => (typeof part === 'number' ? `[${part}]` : `.${String(part)}`)).join('');
+}
+
+function checkWritten(path: string, { id, answer, grading, calls, not_covered, wrong }: WrittenCase): void {
+  const fields = Object.keys(answer);
+  const strangers = Object.keys({ ...grading, ...wrong }).filter((field) => !fields.includes(field));
+  if (strangers.length > 0) refuse(path, `${strangers.join(', ')} in no field of the answer`, fields.join(', '), id);
+  if ((calls === undefined) === (not_covered === undefined)) {
+    refuse(path, 'calls and not_covered: both or neither', 'the calls that answer it, or why no tool does', id);
+  }
+  const found = new Set((calls ?? []).flatMap(({ finds }) => Object.keys(finds)));
+  const missing = fields.filter((field) => !found.has(field));
+  if (calls !== undefined && missing.length > 0) {
+    refuse(path, `no call finds ${missing.join(', ')}`, 'a place in finds for each field of the answer', id);
+  }
+}
+
+function refuse(path: string, received: string, expected: string, id?: unknown): never {
+  return fail('eval/unreadable_case', {
+    message: id === undefined ? 'a file of cases cannot be used' : `the case ${renderReceived(id)} cannot be used`,
+    path,
+    received,
+    expected,
+    nextStep: 'Correct the file; evals/README.md describes a case.',
+  });
+}
+
+function failOnTwins(all: readonly { readonly file: string; readonly id: string }[]): void {
+  const seen = new Map<string, string>();
+  for (const { file, id } of all) {
+    const other = seen.get(id);
+    if (other !== undefined) refuse(file, `a second case with this id; the first is in ${other}`, 'a unique id', id);
+    seen.set(id, file);
+  }
+}
+
+function failOnLarge(names: readonly string[]): never {
+  return fail('eval/no_cases', {
+    message: 'these cases are slow, and are included only with --large',
+    received: names.join(' '),
+    expected: '--large',
+    nextStep: `quorate eval ${names.join(' ')} --large`,
+  });
+}
+
+function failOnName(name: string, files: readonly { readonly topic: string }[]): never {
+  return fail('eval/no_cases', {
+    message: 'there is no case or topic with this name',
+    received: renderReceived(name),
+    expected: `the id of a case, or one of ${[HEADLINE, ...files.map(({ topic }) => topic)].join(', ')}`,
+    nextStep: 'quorate eval list prints all cases.',
+  });
+}
+
+function writtenCase(topic: string, each: WrittenCase): EvalCase {
+  const { id, source, question, answer, grading, wrong, calls = [], not_covered: notCovered, trajectory } = each;
+  return {
+    ...{ id, topic, source, question: question.trim(), answer, grading, calls, files: {} },
+    ...defined({ wrong, notCovered, trajectory }),
+  };
+}
+
+function generatedCase(topic: string, { id, generate }: GeneratedCase, large: boolean): EvalCase {
+  const { family, seed, size, large_size = size } = generate;
+  // Not copied, which would write it at once.
+  return Object.defineProperties(generateCase({ family, seed, size: large ? large_size : size }), {
+    id: { value: id },
+    topic: { value: topic },
+  });
+}

@@ -1,0 +1,147 @@
+/**
+ * The logs of an etcd cluster, thousands of lines from each member, most of them routine. One member has a disk that
+ * stalls; if it is the leader at that moment, another is elected. Members, times and terms are drawn first, and the
+ * lines are then written as etcd 3.3 words them.
+ */
+import type { Prng } from '../../../kernel/prng.ts';
+import { type Family, type Instance, pick, upTo } from './family.ts';
+
+export const clusterIncident: Family = {
+  name: 'cluster-incident',
+  unit: 'lines',
+  sizeMin: 100,
+  sizeMax: 2_000_000,
+  write,
+};
+
+const MEMBERS = 3;
+const START_MS = Date.UTC(2026, 2, 4, 8, 0, 0);
+
+export interface Line {
+  readonly ms: number;
+  readonly text: string;
+}
+
+export interface Member {
+  readonly name: string;
+  readonly id: string;
+  /** How far its clock is ahead. */
+  readonly aheadMs: number;
+  readonly lines: Line[];
+}
+
+function write(size: number, random: Prng): Instance {
+  const members = upTo(MEMBERS).map((index) => drawMember(index, 0, random));
+  const spacingMs = 700;
+  const durationMs = Math.ceil(size / MEMBERS) * spacingMs;
+  const slow = pick(members, random);
+  const { leader, term, elections } = fail(members, slow, durationMs, random);
+  for (const member of members) addRoutine(member, durationMs, spacingMs, random);
+  const files = Object.fromEntries(members.map(({ name, lines }) => [`${name}.log`, render(lines)]));
+  const paths = Object.keys(files);
+  return {
+    question:
+      `The files ${paths.join(', ')} are the logs of a cluster of ${MEMBERS} etcd members, each named as its file. Clients complain about pauses. Give slow_disk, the ` +
+      'member whose disk causes them; elections, how often another member became leader, after planned transfers too; last_leader, the member that led in the end; and last_term, in which term.',
+    answer: { slow_disk: slow.name, elections, last_leader: leader.name, last_term: term },
+    grading: {},
+    files,
+    calls: [
+      {
+        tool: 'interpret_logs',
+        input: { paths, nodes: members.map(({ name }) => name) },
+        finds: {
+          slow_disk: 'findings[mode=disk_stall].nodes[0]',
+          elections: 'summary | match /(\\d+) elections?;/',
+          last_leader: 'summary | match /(\\S+) leads at the end/',
+          last_term: 'summary | match /at the end, in term (\\d+)/',
+        },
+      },
+    ],
+  };
+}
+
+export function drawMember(index: number, aheadMs: number, random: Prng): Member {
+  const id = upTo(4)
+    .map(() => (0x1000 + random.nextInt(0xefff)).toString(16))
+    .join('');
+  return { name: `etcd-${index + 1}`, id, aheadMs, lines: [] };
+}
+
+function fail(
+  members: readonly Member[],
+  slow: Member,
+  durationMs: number,
+  random: Prng,
+): { readonly leader: Member; readonly term: number; readonly elections: number } {
+  let leader = slow;
+  let term = 2 + random.nextInt(40);
+  const elections = 2 + random.nextInt(6);
+  for (const index of upTo(elections)) {
+    const ms = Math.floor(((index + 0.5) / elections) * durationMs);
+    const next = pick(
+      members.filter((member) => member !== leader),
+      random,
+    );
+    // The slow member leads again only after another election, when the other had to step down.
+    if (leader === slow) stallDisk(slow, members, ms, random);
+    else say(leader, ms, `${leader.id} [term ${term}] starts to transfer leadership to ${next.id}`);
+    elect(members, leader, next, term + 1, ms + 1500);
+    leader = next;
+    term += 1;
+  }
+  return { leader, term, elections };
+}
+
+export function stallDisk(slow: Member, members: readonly Member[], ms: number, random: Prng): void {
+  const seconds = (1.2 + random.nextFloat() * 3).toFixed(6);
+  slow.lines.push({
+    ms,
+    text: `${stamp(ms + slow.aheadMs)} W | wal: sync duration of ${seconds}s, expected less than 1s`,
+  });
+  for (const { id } of members.filter((member) => member !== slow)) {
+    const text = `${stamp(ms + slow.aheadMs)} W | etcdserver: failed to send out heartbeat on time (exceeded the 100ms timeout for ${seconds}s, to ${id})`;
+    slow.lines.push({ ms, text });
+  }
+}
+
+export function elect(members: readonly Member[], before: Member, leader: Member, term: number, ms: number): void {
+  say(leader, ms, `${leader.id} is starting a new election at term ${term - 1}`);
+  say(leader, ms, `${leader.id} became candidate at term ${term}`);
+  say(leader, ms, `${leader.id} became leader at term ${term}`);
+  for (const member of members) {
+    say(member, ms + 1, `raft.node: ${member.id} changed leader from ${before.id} to ${leader.id} at term ${term}`);
+  }
+}
+
+function say({ lines, aheadMs }: Member, ms: number, text: string): void {
+  const [date = '', time = ''] = stamp(ms + aheadMs).split(' ');
+  lines.push({ ms, text: `raft${date.replaceAll('-', '/')} ${time.slice(0, 8)} INFO: ${text}` });
+}
+
+const ROUTINE = [
+  (n: number) => `I | mvcc: store.index: compact ${n}`,
+  (n: number) => `I | mvcc: finished scheduled compaction at ${n} (took ${(n % 90) / 10 + 1}ms)`,
+  (n: number) => `I | etcdserver: start to snapshot (applied: ${n}, lastsnap: ${n - 100_000})`,
+  (n: number) => `I | etcdserver: saved snapshot at index ${n}`,
+  (n: number) => `I | etcdserver: compacted raft log at ${n - 5000}`,
+] as const;
+
+export function addRoutine({ lines, aheadMs }: Member, durationMs: number, spacingMs: number, random: Prng): void {
+  let index = 200_000 + random.nextInt(100_000);
+  for (let ms = random.nextInt(spacingMs); ms < durationMs; ms += 1 + random.nextInt(2 * spacingMs)) {
+    index += random.nextInt(500);
+    lines.push({ ms, text: `${stamp(ms + aheadMs)} ${pick(ROUTINE, random)(index)}` });
+  }
+}
+
+export function stamp(ms: number): string {
+  return `${new Date(START_MS + ms).toISOString().replace('T', ' ').slice(0, 23)}000`;
+}
+
+export function render(lines: readonly Line[]): string {
+  return `${[...lines]
+    .sort((a, b) => a.ms - b.ms)
+    .map(({ text }) => text)
+    .join('\n')}\n`;
+}

@@ -1,0 +1,101 @@
+/**
+ * A node of a distributed program, as files that run, with at most one planted mistake: which promise breaks, and what has
+ * to go wrong for it? The program passes every test in which nothing goes wrong.
+ */
+import type { Prng } from '../../../../kernel/prng.ts';
+import type { DirectCall } from '../../cases/case-schema.ts';
+import { type Family, type Instance, pick } from '../family.ts';
+import { FAULTS, type Fault, MISTAKES, type MistakeName, SERVICES, type Service } from './mistakes.ts';
+import { programText, RUN_TEXT } from './program-text.ts';
+
+export const nodeProgram: Family = { name: 'node-program', unit: 'services', sizeMin: 1, sizeMax: 4, write };
+
+/** One program in so many is right. */
+const RIGHT_ONE_IN = 5;
+
+function write(size: number, random: Prng): Instance {
+  const names = Object.keys(MISTAKES) as MistakeName[];
+  const mistake = random.nextInt(RIGHT_ONE_IN) === 0 ? undefined : pick(names, random);
+  const planted = mistake === undefined ? undefined : MISTAKES[mistake];
+  const chosen = new Set<Service>(planted === undefined ? [] : [planted.service]);
+  while (chosen.size < size) chosen.add(pick(SERVICES, random));
+  const services = SERVICES.filter((each) => chosen.has(each));
+  return {
+    question: questionOn(services),
+    answer: { promise: planted?.service ?? 'none', fault: planted?.faults[0] ?? 'none' },
+    grading: { fault: { any_of: [...(planted?.faults ?? ['none'])] } },
+    calls: services.flatMap((service) => FAULTS.map((fault) => trialOf(service, fault))).map(withDefault),
+    files: { 'node.mjs': programText(services, mistake), 'run.mjs': RUN_TEXT },
+  };
+}
+
+const PROMISES: Readonly<Record<Service, string>> = {
+  register:
+    'register: the keys, read and written with {"type":"read","key":…} and {"type":"write","key":…,"value":…}, are linearizable. A write that is never answered may take ' +
+    'effect at any time after it, once, or not at all. Compare-and-set is not offered, and always refused.',
+  broadcast:
+    'broadcast: each message whose {"type":"broadcast","message":…} was answered is in the end among the "messages" that every node returns for {"type":"read"}.',
+  counter:
+    'counter: in the end, every node returns for {"type":"read"} as "value" the sum of all "delta" whose {"type":"add","delta":…} was answered; those never answered may be in it ' +
+    'or not, but not twice.',
+  ids: 'ids: {"type":"generate"} never returns an "id" that any node has returned before.',
+};
+
+const FAULT_TEXTS: Readonly<Record<Fault, string>> = {
+  loss: 'loss: some messages between nodes are lost.',
+  duplicate: 'duplicate: some messages between nodes arrive twice, the second time at once or later.',
+  delay: 'delay: messages between nodes take from nothing to some seconds, each by itself, and overtake each other.',
+  restart:
+    'restart: nodes are killed, some or all at once, and started again a second later with what they had on disk. Messages to them are lost meanwhile.',
+};
+
+function questionOn(services: readonly Service[]): string {
+  return (
+    'node.mjs is a node of a distributed program, and run.mjs runs it as a process that speaks the protocol of Maelstrom: JSON messages {"src":…,"dest":…,"body":…}, one a line, come ' +
+    'on standard input and leave on standard output; the first is {"type":"init","node_id":"n1","node_ids":["n1",…]}. Five nodes form a cluster. It promises:\n' +
+    `${services.map((each) => `- ${PROMISES[each]}`).join('\n')}\n` +
+    'As long as messages between nodes arrive once, in order and within a few milliseconds, and no node stops, all of that is kept. Any one of these faults may occur for a while; "in the ' +
+    'end" is long after it is over, with all nodes running:\n' +
+    `${FAULTS.map((each) => `- ${FAULT_TEXTS[each]}`).join('\n')}\n` +
+    'Clients reach every node without faults. What a program saved survives, and a slow answer breaks no promise. At most one promise can be broken.\n' +
+    `Give promise, the one that breaks: ${services.join(', ')} or none; and fault, a fault that is enough to break it, without any other: ${FAULTS.join(', ')}, or none if all promises ` +
+    'are kept. If several faults are enough, each by itself, name any of them.'
+  );
+}
+
+const WORKLOADS: Readonly<Record<Service, string>> = {
+  register: 'lin-kv',
+  broadcast: 'broadcast',
+  counter: 'g-counter',
+  ids: 'unique-ids',
+};
+
+/** What is sent seldom is longer under way to the disk, so a restart shows more. */
+const SELDOM = { rate: 10, seconds: 6 };
+const OFTEN = { rate: 100, seconds: 4 };
+
+export function trialOf(service: Service, fault: Fault): DirectCall {
+  const isSeldom = service === 'broadcast' && fault === 'restart';
+  const ifViolated = (word: string): string => `verdict | has /violated/ | then "${word}"`;
+  return {
+    tool: 'test_implementation',
+    input: {
+      ...{ program: ['run.mjs'], workload: WORKLOADS[service], faults: [fault === 'restart' ? 'kill' : fault] },
+      ...{ ...(isSeldom ? SELDOM : OFTEN), latency_ms: 2, latency_distribution: 'exponential' },
+      // Ids are generated without any message between the nodes.
+      ...(service === 'ids' && { expect_traffic: false }),
+    },
+    finds: { promise: ifViolated(service), fault: ifViolated(fault) },
+  };
+}
+
+/** The first call answers for all that find nothing. */
+function withDefault(call: DirectCall, index: number): DirectCall {
+  if (index > 0) return call;
+  return {
+    ...call,
+    finds: Object.fromEntries(
+      Object.entries(call.finds).map(([field, place]) => [field, `${place as string} | or "none"`]),
+    ),
+  };
+}

@@ -1,0 +1,264 @@
+/**
+ * Raft as a problem in words, with one rule that may be missing: how many steps has the shortest schedule that breaks a
+ * property? The same steps, written directly below, are explored level by level. Servers that differ in name alone are
+ * one, so a state is the sorted list of its servers.
+ */
+import type { Prng } from '../../../kernel/prng.ts';
+import { exploreAll } from './breadth-first.ts';
+import { type Family, type Instance, pick, upTo } from './family.ts';
+
+export const raftRules: Family = { name: 'raft-rules', unit: 'servers', sizeMin: 2, sizeMax: 4, write };
+
+const MISSING = [
+  'none',
+  'commit_earlier_terms',
+  'vote_without_log_check',
+  'copy_without_log_check',
+  'vote_not_durable',
+  'log_not_durable',
+] as const;
+type Missing = (typeof MISSING)[number];
+
+export const RAFT_PROPERTIES = {
+  OnePrimaryPerTerm: 'no two primaries are in the same term',
+  LogMatching: 'two logs that have an entry of the same index and term are the same up to it',
+  LeaderCompleteness: 'every primary has all entries that were committed by a primary of a lower term than its own',
+  StateMachineSafety: 'no two entries of different terms are committed at the same index',
+} as const;
+type Property = keyof typeof RAFT_PROPERTIES;
+
+/** What a missing rule is likely to break, so that not most answers are "holds". */
+const THREATENED: Partial<Readonly<Record<Missing, readonly Property[]>>> = {
+  commit_earlier_terms: ['LeaderCompleteness', 'StateMachineSafety'],
+  vote_without_log_check: ['LeaderCompleteness', 'StateMachineSafety'],
+  copy_without_log_check: ['LogMatching', 'LeaderCompleteness'],
+  vote_not_durable: ['OnePrimaryPerTerm', 'LogMatching'],
+  log_not_durable: ['LeaderCompleteness', 'StateMachineSafety'],
+};
+
+export interface RaftSetup {
+  readonly servers: number;
+  readonly maxTerm: number;
+  readonly maxLog: number;
+  readonly missing: Missing;
+  readonly property: Property;
+}
+
+function write(size: number, random: Prng): Instance {
+  const missing = pick(MISSING, random);
+  const all = Object.keys(RAFT_PROPERTIES) as Property[];
+  const setup: RaftSetup = {
+    servers: size,
+    // Figure 8 of the paper has four leaders.
+    maxTerm: missing === 'commit_earlier_terms' && size < 4 ? 4 : 3,
+    maxLog: 2,
+    missing,
+    property: pick(random.nextInt(4) === 0 ? all : (THREATENED[missing] ?? all), random),
+  };
+  const { steps } = exploreAll(
+    firstRaftStates(setup),
+    (state) => raftSteps(state, setup),
+    (state) => breaksRaft(state, setup.property),
+    true,
+  );
+  const config = { servers: size, max_term: setup.maxTerm, max_log: setup.maxLog, mistake: setup.missing };
+  return {
+    question: questionOn(setup),
+    answer: { verdict: steps === undefined ? 'holds' : 'violated', steps: steps ?? 0 },
+    grading: { verdict: 'verdict' },
+    calls: [
+      {
+        tool: 'check_model',
+        input: { model: 'static_raft', config, only: [setup.property] },
+        finds: { verdict: 'verdict', steps: 'counterexample.length | or 0' },
+      },
+    ],
+  };
+}
+
+function questionOn({ servers, maxTerm, maxLog, missing, property }: RaftSetup): string {
+  const isLogChecked = missing !== 'vote_without_log_check';
+  const forgets = { vote_not_durable: 'its term is 0 again', log_not_durable: 'its log is empty again' };
+  const restart = Object.entries(forgets).find(([name]) => name === missing)?.[1];
+  const steps = [
+    `election: a member i becomes primary of the term after its own, if there is a quorum with i in it, in which nobody's term is higher than i's${
+      isLogChecked ? ' and nobody has a better log than i' : ''
+    }. All in the quorum take over the new term, and all but i become secondaries. A log is better if its last entry has a higher term, or the same term and the log is longer; an empty log has last term 0.`,
+    'write: a primary adds an entry of its own term to its log.',
+    `copy: a secondary whose log has n entries adds entry n + 1 of another server that has one${
+      missing === 'copy_without_log_check' ? '' : ', if n is 0 or both have the same term in entry n'
+    }.`,
+    'undo: a secondary removes its last entry, if another server has a last entry of a higher term, and the log of the secondary is not a beginning of the log of that server.',
+    `commit: a primary i commits the last entry of its log${
+      missing === 'commit_earlier_terms' ? '' : ', if that is of its own term'
+    }, if it was not committed before and everybody in some quorum is in the term of i and has an entry of the same index and term.`,
+    'news: a server takes over the higher term of another and becomes a secondary.',
+    ...(restart === undefined
+      ? []
+      : [`restart: a server becomes a secondary, and ${restart}. This happens at most once in all.`]),
+  ];
+  return (
+    `${servers} servers run a variant of Raft. Each has a term, at first 0, a log of entries with their terms, at first empty, and is primary or secondary, at first secondary. The members ` +
+    'are some of the servers, at least one; which ones is chosen before the first step and never changes. A quorum is any set of more than half of the members. Each step is one of these, ' +
+    `and each is atomic:\n${steps.map((each) => `- ${each}`).join('\n')}\n` +
+    `No step leads to a term above ${maxTerm} or to a log of more than ${maxLog} ${maxLog === 1 ? 'entry' : 'entries'}. Is this always true: ${RAFT_PROPERTIES[property]}? Give verdict, holds or ` +
+    'violated; and steps, how many steps the shortest schedule has after which it is false, over all choices of members, or 0 if there is none.'
+  );
+}
+
+interface Server {
+  readonly term: number;
+  readonly isPrimary: boolean;
+  readonly isMember: boolean;
+  /** The terms of its entries. */
+  readonly log: readonly number[];
+}
+
+interface State {
+  readonly servers: readonly Server[];
+  /** Index, from 0, and term of each entry, and the term of the primary that committed it. */
+  readonly committed: readonly (readonly [index: number, term: number, inTerm: number])[];
+  readonly hasRestarted: boolean;
+}
+
+/** `1pm11 0so|011|0`: a member that is primary of term 1 with two entries, another server, a commit, no restart. */
+function textOf({ servers, committed, hasRestarted }: State): string {
+  const texts = servers.map(
+    ({ term, isPrimary, isMember, log }) => `${term}${isPrimary ? 'p' : 's'}${isMember ? 'm' : 'o'}${log.join('')}`,
+  );
+  const commits = committed.map((each) => each.join(''));
+  return `${texts.sort().join(' ')}|${commits.sort().join(' ')}|${Number(hasRestarted)}`;
+}
+
+/** Few servers differ, and each is in many states. */
+const SERVERS = new Map<string, Server>();
+
+function serverOf(text: string): Server {
+  const known = SERVERS.get(text);
+  if (known !== undefined) return known;
+  const [term, role, place, ...log] = text;
+  const server = { term: Number(term), isPrimary: role === 'p', isMember: place === 'm', log: log.map(Number) };
+  SERVERS.set(text, server);
+  return server;
+}
+
+function stateOf(text: string): State {
+  const [servers = '', committed = '', hasRestarted] = text.split('|');
+  const commits = committed === '' ? [] : committed.split(' ');
+  return {
+    servers: servers.split(' ').map(serverOf),
+    committed: commits.map(([index, term, inTerm]) => [Number(index), Number(term), Number(inTerm)] as const),
+    hasRestarted: hasRestarted === '1',
+  };
+}
+
+export function firstRaftStates({ servers }: RaftSetup): string[] {
+  return upTo(servers).map((others) =>
+    textOf({
+      servers: upTo(servers).map((index) => ({ term: 0, isPrimary: false, isMember: index >= others, log: [] })),
+      committed: [],
+      hasRestarted: false,
+    }),
+  );
+}
+
+export function raftSteps(text: string, setup: RaftSetup): string[] {
+  const state = stateOf(text);
+  const { servers } = state;
+  const next: State[] = servers.flatMap((server, i) => [
+    ...elections(state, i, setup),
+    ...(server.isPrimary ? [withServer(state, i, { ...server, log: [...server.log, server.term] })] : []),
+    ...(server.isPrimary ? commits(state, server, setup) : copies(state, i, setup)),
+    ...servers
+      .filter(({ term }) => term > server.term)
+      .map(({ term }) => withServer(state, i, { ...server, term, isPrimary: false })),
+    ...restarts(state, i, setup),
+  ]);
+  const isWithin = ({ term, log }: Server): boolean => term <= setup.maxTerm && log.length <= setup.maxLog;
+  return next.filter((each) => each.servers.every(isWithin)).map(textOf);
+}
+
+function withServer(state: State, index: number, server: Server): State {
+  return { ...state, servers: state.servers.with(index, server) };
+}
+
+function lastTerm({ log }: Server): number {
+  return log.at(-1) ?? 0;
+}
+
+function elections(state: State, i: number, { missing }: RaftSetup): State[] {
+  const { servers } = state;
+  const candidate = servers[i] as Server;
+  const isBetter = (log: Server): boolean =>
+    lastTerm(log) > lastTerm(candidate) ||
+    (lastTerm(log) === lastTerm(candidate) && log.log.length > candidate.log.length);
+  const mayVote = (voter: Server): boolean =>
+    voter.isMember && voter.term <= candidate.term && (missing === 'vote_without_log_check' || !isBetter(voter));
+  const members = servers.filter(({ isMember }) => isMember).length;
+  const voters = upTo(servers.length).filter((each) => mayVote(servers[each] as Server));
+  return subsetsOf(voters)
+    .filter((quorum) => quorum.includes(i) && 2 * quorum.length > members)
+    .map((quorum) => ({
+      ...state,
+      servers: servers.map((server, index) =>
+        quorum.includes(index) ? { ...server, term: candidate.term + 1, isPrimary: index === i } : server,
+      ),
+    }));
+}
+
+function subsetsOf(items: readonly number[]): number[][] {
+  return upTo(2 ** items.length).map((bits) => items.filter((_, index) => ((bits >> index) & 1) === 1));
+}
+
+function copies(state: State, i: number, { missing }: RaftSetup): State[] {
+  const server = state.servers[i] as Server;
+  const { log } = server;
+  return state.servers.flatMap((other) => {
+    const entry = other.log[log.length];
+    const agrees = missing === 'copy_without_log_check' || other.log[log.length - 1] === log.at(-1);
+    const isBeginning = log.every((term, index) => other.log[index] === term);
+    return [
+      ...(entry !== undefined && agrees ? [withServer(state, i, { ...server, log: [...log, entry] })] : []),
+      ...(lastTerm(other) > lastTerm(server) && !isBeginning
+        ? [withServer(state, i, { ...server, log: log.slice(0, -1) })]
+        : []),
+    ];
+  });
+}
+
+function commits(state: State, { term, log }: Server, { missing }: RaftSetup): State[] {
+  const [index, entry] = [log.length - 1, log.at(-1)];
+  if (entry === undefined || (entry !== term && missing !== 'commit_earlier_terms')) return [];
+  if (state.committed.some(([at, of]) => at === index && of === entry)) return [];
+  const members = state.servers.filter(({ isMember }) => isMember);
+  const holders = members.filter((each) => each.log[index] === entry && each.term === term);
+  if (2 * holders.length <= members.length) return [];
+  return [{ ...state, committed: [...state.committed, [index, entry, term]] }];
+}
+
+function restarts(state: State, i: number, { missing }: RaftSetup): State[] {
+  const server = { ...(state.servers[i] as Server), isPrimary: false };
+  if (state.hasRestarted) return [];
+  if (missing === 'vote_not_durable') return [{ ...withServer(state, i, { ...server, term: 0 }), hasRestarted: true }];
+  return missing === 'log_not_durable' ? [{ ...withServer(state, i, { ...server, log: [] }), hasRestarted: true }] : [];
+}
+
+export function breaksRaft(text: string, property: Property): boolean {
+  const { servers, committed } = stateOf(text);
+  const primaries = servers.filter(({ isPrimary }) => isPrimary);
+  switch (property) {
+    case 'OnePrimaryPerTerm':
+      return new Set(primaries.map(({ term }) => term)).size < primaries.length;
+    case 'LogMatching':
+      return servers.some(({ log }) =>
+        servers.some((other) => {
+          const last = log.findLastIndex((term, index) => other.log[index] === term);
+          return log.slice(0, last + 1).some((term, index) => other.log[index] !== term);
+        }),
+      );
+    case 'LeaderCompleteness':
+      return primaries.some(({ term, log }) => committed.some(([at, of, inTerm]) => inTerm < term && log[at] !== of));
+    default:
+      return committed.some(([at, of]) => committed.some(([index, other]) => at === index && of !== other));
+  }
+}

@@ -1,0 +1,170 @@
+/**
+ * Transactions on registers, in groups of five that share keys. The order in which a register was written is not
+ * recorded, so a level is ruled out only if no commit order fits. All orders of each group are tried against the axioms
+ * of Biswas and Enea 2019 (read atomic, snapshot isolation, serializability). One group breaks the levels that were
+ * drawn for the instance, and no others.
+ */
+import type { Prng } from '../../../kernel/prng.ts';
+import { type Family, type Instance, pick, upTo } from './family.ts';
+
+export const registerTransactions: Family = {
+  name: 'register-transactions',
+  unit: 'transactions',
+  sizeMin: 5,
+  sizeMax: 100_000,
+  write,
+};
+
+const GROUP = 5;
+const KEYS = ['x', 'y', 'z'] as const;
+const FILE = 'transactions.jsonl';
+const LEVELS = ['read_atomic', 'snapshot_isolation', 'serializable'] as const;
+/** Before the first transaction. */
+const START = -1;
+
+type Level = (typeof LEVELS)[number];
+
+interface Transaction {
+  readonly writes: readonly string[];
+  /** By key, the transaction of the group that wrote what was read. */
+  readonly reads: Readonly<Record<string, number>>;
+}
+
+function write(size: number, random: Prng): Instance {
+  const groups = Math.floor(size / GROUP);
+  const broken = random.nextInt(groups);
+  // How many of the levels, weakest first, the history satisfies.
+  const kept = pick([0, 1, 1, 2, 2, LEVELS.length], random);
+  const lines = upTo(groups).flatMap((group) => [
+    renderEpoch(group),
+    ...render(draw(group === broken ? kept : LEVELS.length, random), group, random),
+  ]);
+  return {
+    question:
+      `The file ${FILE} records ${lines.length} committed transactions, each of another client, one JSON object a line: reads ["r", key, value] and writes ["w", key, value]. ` +
+      'Every write writes another value, and every key is null at first. The clocks of the clients do not agree, so times say nothing about the order. Is there, for each ' +
+      'level, an order of commits that explains the history? It may differ from level to level, and who reads a value commits after who wrote it.\n' +
+      '- read_atomic: who reads a value of a transaction reads, of every other key that it wrote, its value or one that was committed later.\n' +
+      '- snapshot_isolation: each transaction reads the state after some first part of the order. All earlier transactions that wrote a key that it writes too belong to that part.\n' +
+      '- serializable: each transaction reads the state after all that committed before it.\n' +
+      `Give ${LEVELS.join(', ')}, each holds or violated.`,
+    answer: Object.fromEntries(LEVELS.map((level, index) => [level, index < kept ? 'holds' : 'violated'])),
+    grading: Object.fromEntries(LEVELS.map((level) => [level, 'verdict' as const])),
+    files: { [FILE]: `${lines.join('\n')}\n` },
+    calls: LEVELS.map((level) => ({
+      tool: 'check_history',
+      input: { path: FILE, model: 'rw-register', consistency: level.replace('_', '-') },
+      finds: { [level]: 'verdict' },
+    })),
+  };
+}
+
+/** Draws until exactly the first `kept` levels have a commit order. */
+function draw(kept: number, random: Prng): readonly Transaction[] {
+  for (;;) {
+    const group = drawGroup(kept < LEVELS.length, random);
+    const holds = (level: Level): boolean =>
+      POSITIONS.some((at) => agreesWithReads(group, at) && fits(group, at, level));
+    const [weakest, next] = [LEVELS[kept - 1], LEVELS[kept]];
+    if ((next === undefined || !holds(next)) && (weakest === undefined || holds(weakest))) return group;
+  }
+}
+
+/**
+ * Reads alone can tell that one write came before another: somebody replaced what they had read, or found a key empty.
+ * A graph of such facts shows violations, so a group that is to break a level has none (`isBlind`): only trying both
+ * orders of two writes shows that neither fits.
+ */
+function drawGroup(isBlind: boolean, random: Prng): readonly Transaction[] {
+  const writes = upTo(GROUP).map(() => KEYS.filter(() => random.nextInt(5) < 2));
+  return writes.map((own, index) => {
+    const read = KEYS.filter((key) => random.nextInt(5) < 3 && !(isBlind && own.includes(key)));
+    const reads = read.map((key): [string, number] => {
+      const writers = upTo(GROUP).filter((other) => other !== index && writes[other]?.includes(key));
+      return [key, pick(isBlind && writers.length > 0 ? writers : [START, ...writers, ...writers], random)];
+    });
+    return { writes: own, reads: Object.fromEntries(reads) };
+  });
+}
+
+/** For each commit order, the place of each transaction in it. */
+const POSITIONS = permutations(upTo(GROUP));
+
+function permutations(items: readonly number[]): number[][] {
+  if (items.length === 0) return [[]];
+  return items.flatMap((first) => permutations(items.filter((each) => each !== first)).map((rest) => [first, ...rest]));
+}
+
+function agreesWithReads(group: readonly Transaction[], at: readonly number[]): boolean {
+  return group.every(({ reads }, reader) => Object.values(reads).every((writer) => isBefore(at, writer, reader)));
+}
+
+function isBefore(at: readonly number[], first: number, second: number): boolean {
+  return first === START || (second !== START && (at[first] as number) < (at[second] as number));
+}
+
+/** A write that the level makes visible to a reader is not later than the one that was read. */
+function fits(group: readonly Transaction[], at: readonly number[], level: Level): boolean {
+  return group.every(({ reads }, reader) =>
+    Object.entries(reads).every(([key, writer]) =>
+      group.every(
+        ({ writes }, other) =>
+          other === writer ||
+          other === reader ||
+          !writes.includes(key) ||
+          isBefore(at, other, writer) ||
+          !isVisible(group, at, other, reader, level),
+      ),
+    ),
+  );
+}
+
+function isVisible(
+  group: readonly Transaction[],
+  at: readonly number[],
+  other: number,
+  reader: number,
+  level: Level,
+): boolean {
+  const { reads = {}, writes = [] } = group[reader] ?? {};
+  const sources = Object.values(reads).filter((source) => source !== START);
+  if (level === 'serializable') return isBefore(at, other, reader);
+  if (level === 'read_atomic') return sources.includes(other);
+  // A snapshot holds all that committed before something it shows, and before an earlier writer of the same key.
+  const rivals = upTo(GROUP).filter(
+    (each) => isBefore(at, each, reader) && group[each]?.writes.some((key) => writes.includes(key)),
+  );
+  return [...sources, ...rivals].some((shown) => shown === other || isBefore(at, other, shown));
+}
+
+/**
+ * All transactions of a group read the same `epoch`, and one between the groups raises it. So the groups fit one after
+ * the other, but no transactions can be looked at by themselves.
+ */
+function renderEpoch(number: number): string {
+  const output = [
+    ['r', 'epoch', number === 0 ? null : -number],
+    ['w', 'epoch', -number - 1],
+  ];
+  return JSON.stringify({ process: `e${number}`, f: 'txn', output, start_ns: number * 100, end_ns: number * 100 + 40 });
+}
+
+function render(group: readonly Transaction[], number: number, random: Prng): string[] {
+  const valueBy = (writer: number, key: string): number | null =>
+    writer === START
+      ? null
+      : 1 + number * GROUP * KEYS.length + writer * KEYS.length + (KEYS as readonly string[]).indexOf(key);
+  return group.map(({ reads, writes }, index) => {
+    const read = Object.entries(reads).map(([key, writer]) => ['r', `${key}${number}`, valueBy(writer, key)]);
+    const wrote = writes.map((key) => ['w', `${key}${number}`, valueBy(index, key)]);
+    const start = number * 100 + random.nextInt(100);
+    const process = number * GROUP + index;
+    return JSON.stringify({
+      process,
+      f: 'txn',
+      output: [['r', 'epoch', -number - 1], ...read, ...wrote],
+      start_ns: start,
+      end_ns: start + 40,
+    });
+  });
+}

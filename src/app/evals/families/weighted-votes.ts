@@ -1,0 +1,65 @@
+/**
+ * Nodes with different votes and availabilities: how likely is a majority of votes up? Answered by enumerating every
+ * set of nodes that can be up.
+ */
+import type { Prng } from '../../../kernel/prng.ts';
+import { type Family, type Instance, upTo } from './family.ts';
+
+interface Node {
+  readonly id: string;
+  readonly votes: number;
+  readonly availability: number;
+}
+
+export const weightedVotes: Family = { name: 'weighted-votes', unit: 'nodes', sizeMin: 3, sizeMax: 20, write };
+
+function write(size: number, random: Prng): Instance {
+  const nodes = upTo(size).map((index) => ({
+    id: `n${index + 1}`,
+    votes: 1 + random.nextInt(4),
+    availability: (900 + random.nextInt(100)) / 1000,
+  }));
+  const votes = nodes.reduce((sum, node) => sum + node.votes, 0);
+  const majority = Math.floor(votes / 2) + 1;
+  const list = nodes.map(({ id, votes: own, availability }) => `${id}: ${own} votes, up ${availability}`).join('\n');
+  return {
+    question:
+      `A replicated system counts votes. Each node is up with the probability given, independently of the others.\n${list}\n` +
+      'A write needs more than half of all votes. Give fewest_nodes, the nodes in the smallest set that can write, and unavailability, the ' +
+      'probability that no write is possible, with at least four significant digits.',
+    answer: { fewest_nodes: fewestNodes(nodes, majority), unavailability: unavailability(nodes, majority) },
+    grading: { unavailability: { rel: 0.001 } },
+    calls: [
+      {
+        tool: 'analyze_quorum',
+        input: { nodes },
+        finds: { fewest_nodes: 'quorum_size', unavailability: 'availability.unavailability.write' },
+      },
+    ],
+  };
+}
+
+function fewestNodes(nodes: readonly Node[], majority: number): number {
+  const heaviestFirst = nodes.map((node) => node.votes).sort((a, b) => b - a);
+  let [count, votes] = [0, 0];
+  while (votes < majority) {
+    votes += heaviestFirst[count] as number;
+    count += 1;
+  }
+  return count;
+}
+
+function unavailability(nodes: readonly Node[], majority: number): number {
+  let sum = 0;
+  for (let up = 0; up < 2 ** nodes.length; up += 1) {
+    let votes = 0;
+    let probability = 1;
+    for (const [index, node] of nodes.entries()) {
+      const isUp = ((up >> index) & 1) === 1;
+      votes += isUp ? node.votes : 0;
+      probability *= isUp ? node.availability : 1 - node.availability;
+    }
+    if (votes < majority) sum += probability;
+  }
+  return sum;
+}

@@ -1,0 +1,60 @@
+import { expect, test } from 'vitest';
+import { createMemoryRunStore } from '../../../runtime/runs/memory-run-store.ts';
+import type { ModelBackend } from '../../agent/backend.ts';
+import type { EvalCase } from '../cases/eval-case.ts';
+import { createJudge } from './judge.ts';
+
+const CASE: EvalCase = {
+  ...{ id: 'order', topic: 'recovery', source: 'the manual', question: 'What comes first?', calls: [], files: {} },
+  answer: { text: 'Remove the dead member first.', members: 3 },
+  wrong: { text: 'Add the new member first.', members: 4 },
+  grading: { text: { mentions: ['remove'], never: ['tolerates two failures'] } },
+};
+
+/** Accepts texts with one of these words, and records its requests. */
+function judgeWho(finds: RegExp) {
+  const shown: string[] = [];
+  const backend: ModelBackend = {
+    name: 'test',
+    respond: async ({ messages }) => {
+      const question = JSON.stringify(messages);
+      shown.push(question);
+      const right = finds.test(question.match(/\\"answer\\": (.*)/)?.[1] ?? '');
+      return {
+        blocks: [{ type: 'tool_use', id: 'call', name: 'final_answer', input: { why: 'Because.', right } }],
+        ...{
+          stopReason: 'tool_use',
+          model: 'claude-opus-5-5',
+          usage: { input: 1e6, output: 0, cacheRead: 0, cacheWrite: 0 },
+        },
+      };
+    },
+  };
+  const judge = createJudge({ backend, runs: createMemoryRunStore(), toolNames: ['plan_recovery'] });
+  const review = (text: string) => judge.review(CASE, { text, members: 3 }, new AbortController().signal);
+  return { shown, review };
+}
+
+test('a text in other words is right if the judge says so, and a false claim stays false', async () => {
+  const { shown, review } = judgeWho(/remove|take out/i);
+  expect(await review('By plan_recovery: take out the dead one, then add.')).toEqual({
+    fields: [
+      { field: 'text', passed: true },
+      { field: 'members', passed: true },
+    ],
+    costUsd: 12,
+  });
+  expect(shown).toHaveLength(3);
+  expect(shown.join()).not.toContain('plan_recovery');
+  expect((await review('Add first, and never remove.')).fields[0]).toEqual({ field: 'text', passed: true });
+  expect((await review('Take it out; 4 members: it tolerates two failures.')).fields[0]?.passed).toBe(false);
+  expect((await review('Wait.')).fields[0]).toEqual({ field: 'text', passed: false, why: 'the judge: Because.' });
+});
+
+test('a judge that cannot distinguish the right answer from the wrong one is ignored', async () => {
+  const { review } = judgeWho(/./);
+  expect((await review('Take out the dead one.')).fields[0]).toMatchObject({
+    passed: false,
+    why: expect.stringContaining('mention'),
+  });
+});

@@ -1,0 +1,177 @@
+/**
+ * The contract of the built package: every example of every tool, over each transport, protocol generation and answer
+ * format, through the official clients. The expected verdict of an example is that of the source, called in process.
+ */
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { Ajv2020 } from 'ajv/dist/2020.js';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { builtProgram } from '../../../scripts/build/testdata/built-program.ts';
+import { registry } from '../../../tools/index.ts';
+import { BASES } from '../../kernel/verdict.ts';
+import { PAGE_KEY } from '../../render/viewer/viewer-script.ts';
+import { outputOutlineOf, outputSchemaOf } from '../../runtime/registry/json-schema.ts';
+import type { AnyTool } from '../../runtime/registry/tool-registry.ts';
+import { ANSWER_FORMATS, type AnswerFormat } from '../../runtime/runs/answer-format.ts';
+import { createInProcessExecutor } from '../../runtime/runs/in-process-executor.ts';
+import { createMemoryRunStore } from '../../runtime/runs/memory-run-store.ts';
+import { startCommand } from '../setup/start-command.ts';
+import { currentClient, earlierClient, until } from './http/testdata/test-clients.ts';
+import { connectToChild, startChild } from './testdata/child-server.ts';
+import { type Capabilities, type ContractClient, GENERATIONS, type Generation } from './testdata/contract-client.ts';
+import { expectAnswer, expectFailure } from './testdata/contract-suite.ts';
+
+const TRANSPORTS = ['stdio', 'HTTP'] as const;
+const PROGRAMS = fileURLToPath(new URL('../../../e2e/released/c8bd43fd/testdata', import.meta.url));
+const MCP_APPS = { extensions: { 'io.modelcontextprotocol/ui': { mimeTypes: ['text/html;profile=mcp-app'] } } };
+
+const [, ...SETUP_ARGS] = startCommand({ node: 'node', program: 'quorate.mjs' }, [], PROGRAMS).args;
+const SERVE_ARGS: Readonly<Record<AnswerFormat, readonly string[]>> = {
+  brief: SETUP_ARGS,
+  concise: ['serve', '--run', PROGRAMS],
+  detailed: ['serve', '--answers', 'detailed', '--run', PROGRAMS],
+};
+
+interface Call {
+  readonly tool: AnyTool;
+  readonly title: string;
+  readonly input: Record<string, unknown>;
+  readonly fails?: string;
+  /** For a call that the in-process executor cannot answer. */
+  readonly expected?: Record<string, unknown>;
+}
+
+/** The documented example of test_implementation names a program of the user, so these calls replace it. */
+const PROGRAM_CALLS: readonly Omit<Call, 'tool'>[] = [
+  {
+    title: 'a correct program',
+    input: { program: ['./unreplicated.mjs'], workload: 'echo', nodes: 1, faults: [], seconds: 1 },
+    expected: { verdict: 'holds' },
+  },
+  { title: 'a program outside the folder', input: { program: ['/bin/cat'] }, fails: 'program/not_allowed' },
+];
+
+const CALLS: readonly Call[] = registry.tools.flatMap((tool: AnyTool) =>
+  (tool.startsPrograms === true ? PROGRAM_CALLS : tool.examples).map((example) => ({ tool, ...example })),
+);
+
+const state = mkdtempSync(join(tmpdir(), 'quorate-package-'));
+afterAll(() => rmSync(state, { recursive: true }));
+
+test.each(['.claude-plugin/plugin.json', '.mcp.json'])('%s starts the server with the flags of setup', (path) => {
+  const { mcpServers } = JSON.parse(readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8'));
+  expect([...mcpServers.quorate.args.slice(1), '--run', PROGRAMS]).toEqual(SETUP_ARGS);
+});
+
+describe.each(TRANSPORTS)('%s', (transport) => {
+  describe.each(GENERATIONS)('protocol %s', (generation) => {
+    describe.each(ANSWER_FORMATS)('%s answers', (format) => {
+      const client = useClient(transport, generation, format);
+
+      test('all tools are listed, without the viewer', async () => {
+        expect(client().protocolVersion).toBe(generation);
+        const tools = await client().listTools();
+        expect(tools.map(({ name }) => name)).toEqual(registry.tools.map(({ name }) => name));
+        expect(JSON.stringify(tools)).not.toContain('ui://');
+      });
+
+      test.each(CALLS)('$tool.name: $title', async (call) => {
+        const result = await client().callTool(call.tool.name, call.input);
+        if (call.fails === undefined) await checkAnswer(call, format, expectAnswer(result));
+        else expectFailure(result, call.fails);
+      });
+
+      test('read_run pages through a stored answer', async () => {
+        const large = { construction: 'grid', shape: [5, 5], list_limit: 500, response_format: 'concise' };
+        const { id } = expectAnswer(await client().callTool('analyze_quorum', large)).run as { id: string };
+        const page = { run_id: id, part: 'write_quorums.minimal', limit: 2 };
+        const answer = expectAnswer(await client().callTool('read_run', page));
+        expectValid(registry.find('read_run'), format, answer);
+        expect(answer.items).toHaveLength(2);
+      });
+    });
+
+    describe('a host with MCP Apps', () => {
+      const client = useClient(transport, generation, 'brief', MCP_APPS);
+
+      test('gets the viewer and a page', async () => {
+        const uri = 'ui://quorate/viewer';
+        const withViewer = (await client().listTools()).filter((tool) => JSON.stringify(tool).includes(uri));
+        const drawing = registry.tools.filter(({ showsPage }) => showsPage === true);
+        expect(withViewer.map(({ name }) => name)).toEqual(drawing.map(({ name }) => name));
+        expect((await client().listResources()).map((resource) => resource.uri)).toContain(uri);
+        const { _meta: meta } = await client().callTool('check_model', { model: 'die_hard' });
+        expect(meta?.[PAGE_KEY]).toContain('<!DOCTYPE html>');
+      });
+    });
+  });
+});
+
+async function checkAnswer(call: Call, format: AnswerFormat, answer: Record<string, unknown>): Promise<void> {
+  expectValid(call.tool, format, answer);
+  expect(answer).toMatchObject(await expectedOf(call));
+  // Only a brief answer omits the command that repeats it, so this shows that the server's flag took effect.
+  const isBrief = (call.input.response_format ?? format) === 'brief';
+  expect('reproduce' in answer).toBe(!isBrief);
+  if (answer.verdict !== undefined) expect(BASES).toContain(answer.basis);
+}
+
+const executor = createInProcessExecutor({ registry, runs: createMemoryRunStore(), nowMs: () => 0 });
+const references = new Map<Call, Record<string, unknown>>();
+
+async function expectedOf(call: Call): Promise<Record<string, unknown>> {
+  const known = call.expected ?? references.get(call);
+  if (known !== undefined) return known;
+  const outcome = await executor.call(call.tool.name, call.input);
+  if (!outcome.ok) throw new Error(outcome.failure.message);
+  const { verdict, basis } = outcome.value;
+  const reference = verdict === undefined ? {} : { verdict, basis };
+  references.set(call, reference);
+  return reference;
+}
+
+const ajv = new Ajv2020({ strict: false, validateFormats: false });
+
+/** The outline is the schema in `tools/list`. A brief answer may omit any field of the full schema. */
+function expectValid(tool: AnyTool, format: AnswerFormat, answer: unknown): void {
+  const key = `${tool.name}/${format}`;
+  if (ajv.getSchema(key) === undefined) {
+    const full = JSON.stringify(outputSchemaOf(tool), (name, value) =>
+      format === 'brief' && name === 'required' && Array.isArray(value) ? undefined : value,
+    );
+    ajv.addSchema({ ...JSON.parse(full), allOf: [outputOutlineOf(tool)] }, key);
+  }
+  ajv.validate(key, answer);
+  expect(ajv.errors ?? []).toEqual([]);
+}
+
+/** Starts the built server for the enclosing suite. It must log no warning and exit with 0. */
+function useClient(
+  transport: (typeof TRANSPORTS)[number],
+  generation: Generation,
+  format: AnswerFormat,
+  capabilities: Capabilities = {},
+): () => ContractClient {
+  let client: ContractClient;
+  beforeAll(async () => {
+    const args = [join(await builtProgram(), 'quorate.mjs'), ...SERVE_ARGS[format]];
+    const env = { QUORATE_STATE_DIR: state, QUORATE_TOKEN: '' };
+    const server = startChild(transport === 'HTTP' ? [...args, '--http', '0'] : args, env);
+    if (transport === 'HTTP') {
+      const url = (): string | undefined => /"url":"([^"]+)"/.exec(server.stderr())?.[1];
+      await until(() => url() !== undefined || server.child.exitCode !== null);
+      client = await (generation === '2025-11-25' ? earlierClient : currentClient)(url() ?? '', {}, capabilities);
+    } else client = await connectToChild(server, generation, capabilities);
+    return async () => {
+      await client.close();
+      server.child.kill('SIGTERM');
+      const exitCode = await server.exit;
+      const log = server.stderr().split('\n');
+      const unexpected = log.filter((line) => line !== '' && !line.startsWith('{"level":30,'));
+      expect({ exitCode, lines: [...server.strayLines, ...unexpected] }).toEqual({ exitCode: 0, lines: [] });
+    };
+  });
+  return () => client;
+}

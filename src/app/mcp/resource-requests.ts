@@ -1,0 +1,38 @@
+/**
+ * `resources/list`, `resources/templates/list` and `resources/read`.
+ */
+import { ProtocolError, ProtocolErrorCode, ResourceNotFoundError, type Server } from '@modelcontextprotocol/server';
+import { FailureError, renderFailure } from '../../kernel/failure.ts';
+import { showsPages, VIEWER } from './person-pages.ts';
+import type { ResourceCatalogue, ResourceText } from './resource-catalogue.ts';
+
+export function serveResources(server: Server, catalogue: ResourceCatalogue): void {
+  server.setRequestHandler('resources/list', (_, context) => ({
+    resources: showsPages(server, context) ? [...catalogue.listed, VIEWER] : catalogue.listed,
+  }));
+  server.setRequestHandler('resources/templates/list', () => ({ resourceTemplates: catalogue.templates }));
+  server.setRequestHandler('resources/read', async ({ params: { uri } }) => {
+    if (uri === VIEWER.uri) return { contents: [await readViewer()] };
+    const resource = await readResource(catalogue, uri);
+    if (resource === undefined) throw new ResourceNotFoundError(uri, `there is no resource ${uri.slice(0, 200)}`);
+    return { contents: [{ uri, ...resource }] };
+  });
+}
+
+/** Loaded only for hosts that show it. */
+async function readViewer() {
+  const { renderViewer } = await import('../../render/viewer/viewer-page.ts');
+  const { uri, mimeType, _meta } = VIEWER;
+  return { uri, mimeType, text: renderViewer(), _meta };
+}
+
+async function readResource(catalogue: ResourceCatalogue, uri: string): Promise<ResourceText | undefined> {
+  try {
+    return await catalogue.read(uri);
+  } catch (error) {
+    if (!(error instanceof FailureError)) throw error;
+    // A run that is not stored is a missing resource; anything else is an error of the server.
+    if (error.failure.code === 'run/not_found') throw new ResourceNotFoundError(uri, renderFailure(error.failure));
+    throw new ProtocolError(ProtocolErrorCode.InternalError, renderFailure(error.failure));
+  }
+}

@@ -1,0 +1,85 @@
+/**
+ * `tools/list` and `tools/call`.
+ *
+ * An answer is structured content, repeated as text for hosts that ignore the former. A failure is only text, marked as
+ * an error, which hosts show. Only an unknown tool is a protocol error.
+ */
+import { performance } from 'node:perf_hooks';
+import {
+  type CallToolResult,
+  ProtocolError,
+  ProtocolErrorCode,
+  type Server,
+  type ServerContext,
+  type Tool,
+} from '@modelcontextprotocol/server';
+import { attempt, renderFailure } from '../../kernel/failure.ts';
+import { renderOutcome, type ToolAnswer } from '../../runtime/registry/call-tool.ts';
+import { describeTool } from '../../runtime/registry/define-tool.ts';
+import { inputOutlineOf, outputOutlineOf } from '../../runtime/registry/json-schema.ts';
+import { NOT_KEPT } from '../../runtime/registry/keep-run.ts';
+import type { AnyTool, ToolRegistry } from '../../runtime/registry/tool-registry.ts';
+import type { CallOptions } from '../../runtime/runs/tool-executor.ts';
+import { pageReceiver, showsPages, withViews } from './person-pages.ts';
+import type { ServerDependencies, ServerLogger } from './server-dependencies.ts';
+
+/** Who asks, over HTTP: set by the server on the request that it passes on, whatever the client sent. */
+export const CLIENT_HEADER = 'x-quorate-client';
+
+/** The tools as they are listed, in the order of the registry. */
+export function describeTools(registry: ToolRegistry): Tool[] {
+  return registry.tools.map((tool: AnyTool) => ({
+    name: tool.name,
+    title: tool.title,
+    description: describeTool(tool),
+    inputSchema: { ...inputOutlineOf(tool) } as Tool['inputSchema'],
+    outputSchema: { ...outputOutlineOf(tool) },
+    annotations: { ...tool.annotations },
+  }));
+}
+
+export function serveTools(server: Server, tools: Tool[], { registry, executor, logger }: ServerDependencies): void {
+  server.setRequestHandler('tools/list', (_, context) => ({
+    tools: showsPages(server, context) ? withViews(tools, registry) : tools,
+  }));
+  server.setRequestHandler('tools/call', async ({ params }, context): Promise<CallToolResult> => {
+    const tool = attempt(() => registry.find(params.name));
+    if (!tool.ok) throw new ProtocolError(ProtocolErrorCode.InvalidParams, renderFailure(tool.failure));
+    const startMs = performance.now();
+    const client = context.http?.req?.headers.get(CLIENT_HEADER) ?? '';
+    const view = tool.value.showsPage === true && showsPages(server, context) ? pageReceiver() : undefined;
+    const options = { client, signal: context.mcpReq.signal, ...progressOf(context, logger), showPage: view?.showPage };
+    const outcome = await executor.call(params.name, params.arguments ?? {}, options);
+    const code = outcome.ok ? 'ok' : outcome.failure.code;
+    logger.info({ tool: params.name, outcome: code, ms: Math.round(performance.now() - startMs) }, 'tool call');
+    if (outcome.ok) warnOfLoss(outcome.value, params.name, logger);
+    const content: CallToolResult['content'] = [{ type: 'text', text: renderOutcome(outcome) }];
+    if (!outcome.ok) return { content, isError: true };
+    return { content, structuredContent: { ...outcome.value }, ...view?.meta() };
+  });
+}
+
+/** The caller reads it in the answer; the operator, who can mend it, reads the log. */
+function warnOfLoss({ next_steps: steps }: ToolAnswer, tool: string, logger: ServerLogger): void {
+  const notices = Array.isArray(steps) ? steps.filter((step) => String(step).includes(NOT_KEPT)) : [];
+  for (const notice of notices) logger.warn({ tool, notice: String(notice).slice(0, 500) }, 'details not stored');
+}
+
+/**
+ * Notifies the client of progress if it asked for that. The protocol requires the progress to increase with each
+ * report.
+ */
+function progressOf({ mcpReq }: ServerContext, logger: ServerLogger): Pick<CallOptions, 'progress'> {
+  const progressToken = mcpReq._meta?.progressToken;
+  if (progressToken === undefined) return {};
+  let reported = Number.NEGATIVE_INFINITY;
+  return {
+    progress: (progress, total, message) => {
+      if (progress <= reported) return;
+      reported = progress;
+      mcpReq
+        .notify({ method: 'notifications/progress', params: { progressToken, progress, total, message } })
+        .catch((error) => logger.debug({ error: String(error) }, 'progress was not delivered'));
+    },
+  };
+}

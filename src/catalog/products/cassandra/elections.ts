@@ -1,0 +1,33 @@
+import type { ElectionSettings } from '../../../engines/elections/election-system.ts';
+
+export const elections: ElectionSettings = {
+  settings: [
+    {
+      name: 'phi_convict_threshold',
+      standard: 8,
+      // Intervals are taken for exponential, so each step of phi is ln 10 of them, and gossip comes once a second.
+      unit: 1000 * Math.LN10,
+      min: 5,
+      max: 16,
+      grows: true,
+    },
+  ],
+  heartbeat: { ms: 1000 },
+  timeout: { phi_convict_threshold: 1 },
+  windows: [
+    {
+      until: 'a dead node is convicted',
+      parts: [
+        { part: 'since the last gossip', of: 'ms', times: [-1000, 0] },
+        { part: 'phi reaches the threshold', of: 'phi_convict_threshold', times: [1, 1] },
+      ],
+    },
+  ],
+  rules: [],
+  config: { file: 'cassandra.yaml', text: 'phi_convict_threshold: {phi_convict_threshold}\n' },
+  detector: 'phi_accrual',
+  notes: [
+    'No leader is elected: a convicted node gets no requests until it gossips again. Gossip is assumed to arrive once a second.',
+  ],
+  source: 'https://cassandra.apache.org/doc/latest/cassandra/managing/configuration/cass_yaml_file.html',
+};

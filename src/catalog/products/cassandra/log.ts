@@ -1,0 +1,50 @@
+/**
+ * Apache Cassandra and ScyllaDB, whose gossip says the same in the same words.
+ *
+ * Known lines are those of Apache Cassandra 2 to 5, and ScyllaDB.
+ */
+import type { LogLines } from '../../../engines/logs/log-format.ts';
+
+export const log: LogLines = {
+  rows: [
+    ['process_started', 'Cassandra version: '],
+    ['process_started', 'Starting listening for CQL clients'],
+    ['process_started', 'Scylla version … starting'],
+    ['shutdown_requested', 'Announcing shutdown'],
+    [
+      'process_crashed',
+      'Exiting due to error while processing commit log during initialization',
+      { kind: 'startup_failed' },
+    ],
+    ['process_crashed', 'Stopping gossiper due to … error', { kind: 'disk' }],
+
+    ['member_recovered', 'InetAddress {about} is now UP'],
+    ['suspected_down', 'InetAddress {about} is now DOWN'],
+    ['member_restarted', 'Node {about} has restarted, now UP'],
+    ['member_joined', 'Node {about} is now part of the cluster'],
+    ['member_left', 'Node {about} state jump to LEFT'],
+    ['member_left', 'Removing host: {about}'],
+    ['membership_mistake', 'A node with address {about} already exists, cancelling join', { kind: 'duplicate_id' }],
+    ['membership_mistake', 'ClusterName mismatch from {about} {reason}', { kind: 'cluster_id_mismatch' }],
+    ['member_unreachable', 'Unable to gossip with any'],
+    ['member_unreachable', 'client {about}: fail to connect: {error}'],
+    ['member_unreachable', 'client {about}: client connection dropped: {error}'],
+    ['member_unreachable', 'marking Raft server … as dead for raft groups'],
+
+    // The reporter stood still; its peers are fine.
+    ['process_pause', 'due to local pause of {durationMs} > … (milliseconds)', { kind: 'local_pause' }],
+    ['process_pause', 'due to local pause of {durationMs:ns} >', { kind: 'local_pause' }],
+    ['process_pause', ' GC in {durationMs}. ', { kind: 'gc_pause' }],
+    ['process_pause', 'Reactor stalled for {durationMs} ms', { kind: 'reactor' }],
+    ['overload', 'oversized allocation: {reason}', { kind: 'oversized_allocation' }],
+    ['slow_disk', 'commit log syncs over the past … with average duration of {durationMs},'],
+
+    ['quorum_lost', 'Cannot achieve consistency level {kind}'],
+    ['request_failed', 'Operation timed out - received only', { kind: 'timeout' }],
+    ['data_loss', 'messages were dropped in last', { kind: 'messages_dropped' }],
+    ['data_loss', 'messages dropped in last', { kind: 'messages_dropped' }],
+    ['resync', 'Finished hinted handoff … to endpoint {about}', { kind: 'hints_delivered' }],
+    ['view_change', 'Schema disagreement', { kind: 'schema_disagreement' }],
+    ['alarm_raised', 'No space left on device', { kind: 'disk_full' }],
+  ],
+};

@@ -1,0 +1,68 @@
+import type { ElectionSettings, FailoverWindow } from '../../../engines/elections/election-system.ts';
+import { raftElection } from '../raft/elections.ts';
+
+const cockroachLease = (setting: string, roundTrips: readonly { part: string; count: number }[]): FailoverWindow => ({
+  until: setting,
+  parts: [
+    { part: 'since the last renewal', of: 'COCKROACH_RANGE_LEASE_DURATION', times: [-0.5, 0] },
+    { part: 'expiration', of: 'COCKROACH_RANGE_LEASE_DURATION', times: [1, 1] },
+    ...roundTrips.map(({ part, count }) => ({ part, of: 'round_trip', times: [count, count] as const })),
+  ],
+});
+
+export const elections: ElectionSettings = {
+  settings: [
+    { name: 'COCKROACH_RAFT_TICK_INTERVAL', standard: 500, grows: true },
+    {
+      name: 'COCKROACH_RAFT_HEARTBEAT_INTERVAL_TICKS',
+      standard: 2,
+      unit: 'COCKROACH_RAFT_TICK_INTERVAL',
+      grows: false,
+    },
+    {
+      name: 'COCKROACH_RAFT_ELECTION_TIMEOUT_TICKS',
+      standard: 4,
+      unit: 'COCKROACH_RAFT_TICK_INTERVAL',
+      grows: false,
+    },
+    { name: 'COCKROACH_RANGE_LEASE_DURATION', standard: 6000, grows: true },
+    { name: 'COCKROACH_STORE_LIVENESS_HEARTBEAT_INTERVAL', standard: 1000, grows: true },
+    { name: 'COCKROACH_STORE_LIVENESS_SUPPORT_DURATION', standard: 3000, grows: true },
+  ],
+  heartbeat: { COCKROACH_RAFT_HEARTBEAT_INTERVAL_TICKS: 1 },
+  timeout: { COCKROACH_RAFT_ELECTION_TIMEOUT_TICKS: 1 },
+  timeoutMax: { COCKROACH_RAFT_ELECTION_TIMEOUT_TICKS: 2 },
+  windows: [
+    {
+      until: 'a leader lease is acquired',
+      parts: [
+        { part: 'since the last heartbeat', of: 'COCKROACH_STORE_LIVENESS_HEARTBEAT_INTERVAL', times: [-1, 0] },
+        { part: 'support expires', of: 'COCKROACH_STORE_LIVENESS_SUPPORT_DURATION', times: [1, 1] },
+        { part: 'support withdrawn', of: 'ms', times: [0, 100] },
+        { part: 'random part of the timeout', of: 'COCKROACH_RAFT_ELECTION_TIMEOUT_TICKS', times: [0, 1] },
+        { part: 'pre-vote, vote, first entry', of: 'round_trip', times: [3, 3] },
+        { part: 'lease acquired', of: 'round_trip', times: [1, 1] },
+      ],
+    },
+    cockroachLease('an epoch lease is acquired', [
+      { part: 'epoch of the old holder raised', count: 2 },
+      { part: 'lease acquired', count: 1 },
+    ]),
+    cockroachLease('an expiration lease is acquired', [{ part: 'lease acquired', count: 1 }]),
+    raftElection('COCKROACH_RAFT_HEARTBEAT_INTERVAL_TICKS', 'COCKROACH_RAFT_ELECTION_TIMEOUT_TICKS'),
+  ],
+  rules: [],
+  config: {
+    file: 'cockroach.env',
+    text:
+      'COCKROACH_RAFT_TICK_INTERVAL={COCKROACH_RAFT_TICK_INTERVAL}ms\n' +
+      'COCKROACH_RANGE_LEASE_DURATION={COCKROACH_RANGE_LEASE_DURATION}ms\n' +
+      'COCKROACH_STORE_LIVENESS_HEARTBEAT_INTERVAL={COCKROACH_STORE_LIVENESS_HEARTBEAT_INTERVAL}ms\n' +
+      'COCKROACH_STORE_LIVENESS_SUPPORT_DURATION={COCKROACH_STORE_LIVENESS_SUPPORT_DURATION}ms\n',
+  },
+  detector: 'fixed',
+  notes: [
+    'Clients wait for the lease of a range. The first window is that of leader leases, the default since v25.2; before that, leases were epoch-based.',
+  ],
+  source: 'https://github.com/cockroachdb/cockroach/blob/master/pkg/base/config.go',
+};

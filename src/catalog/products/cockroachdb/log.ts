@@ -1,0 +1,48 @@
+/**
+ * CockroachDB, logs of version 1 and 2. Its nodes are called `n1`; `group` is a range.
+ */
+import type { LogLines } from '../../../engines/logs/log-format.ts';
+
+export const log: LogLines = {
+  rows: [
+    ['process_started', 'CockroachDB node starting at'],
+    ['process_started', 'node startup completed'],
+    ['identity', 'initialized node {self}'],
+    ['identity', 'created liveness record for {self}'],
+    ['shutdown_requested', 'initiating graceful shutdown of server'],
+    ['shutdown_requested', "received signal '{kind}'"],
+    ['shutdown_requested', 'server drained and shutdown completed'],
+
+    ['leader_elected', '[{self},s…,r{group}/…became leader at term {term}', { kind: 'became_leader' }],
+    ['election_started', '[{self},s…,r{group}/…is starting a new election at term {term}'],
+    ['election_started', '[{self},s…,r{group}/…became candidate at term {term}', { kind: 'became_candidate' }],
+    ['term_advanced', 'incremented {about} liveness epoch to {term}', { kind: 'lease_epoch_incremented' }],
+    ['heartbeat_late', 'slow heartbeat took {durationMs}'],
+    ['lock_renew_failed', 'failed node liveness heartbeat: {reason}'],
+    ['stale_leader', 'not lease holder', { kind: 'not_leader_error' }],
+    ['quorum_lost', 'unable to serve request to r{group}:…lost quorum'],
+    ['quorum_lost', 'appears to be unable to contact the other nodes in the cluster'],
+
+    ['member_unreachable', 'unable to dial {about}: {reason}'],
+    ['member_unreachable', 'raddr={about},…is the peer up and reachable?): {reason}'],
+    ['member_unreachable', 'unable to connect (is the peer up and reachable?): {reason}'],
+    ['member_unreachable', 'connection heartbeat loop ended with err: {reason}'],
+    ['member_unreachable', 'raddr={about},…connection is unhealthy'],
+    ['member_recovered', 'raddr={about},…connection is now healthy'],
+    ['member_left', 'was permanently removed from the cluster', { kind: 'decommissioned' }],
+    ['member_left', 'has been decommissioned', { kind: 'decommissioned' }],
+    ['membership_mistake', 'is attempting to connect to a gossip network for cluster', { kind: 'cluster_id_mismatch' }],
+
+    ['slow_disk', 'disk stall detected', { kind: 'disk_stall' }],
+    ['slow_disk', 'disk slowness detected:…has been ongoing for {durationMs}'],
+    ['slow_disk', 'disk slowness detected: unable to sync log files within {durationMs}'],
+    ['slow_disk', 'disk slowness detected'],
+    ['slow_apply', 'have been waiting {durationMs} ', { kind: 'request_stuck' }],
+    ['clock_skew', 'clock synchronization error: this node is more than {offsetMs} away from at least half'],
+    ['clock_skew', 'remote wall time is too far ahead ({offsetMs})'],
+    ['clock_jump', 'backward time jump detected ({offsetMs:s} seconds)'],
+    ['data_inconsistency', 'consistency check failed'],
+    ['data_inconsistency', 'terminating because a replica inconsistency was detected'],
+    ['overload', 'IO overload on store'],
+  ],
+};

@@ -1,0 +1,40 @@
+import type { ElectionSettings } from '../../../engines/elections/election-system.ts';
+
+const CHECK = 'cluster.fault_detection.leader_check';
+
+export const elections: ElectionSettings = {
+  settings: [
+    { name: `${CHECK}.interval`, standard: 1000, min: 100, grows: true },
+    { name: `${CHECK}.timeout`, standard: 10_000, min: 1, grows: true },
+    { name: `${CHECK}.retry_count`, standard: 3, unit: `${CHECK}.timeout`, min: 1, grows: false },
+  ],
+  heartbeat: { [`${CHECK}.interval`]: 1 },
+  pings: true,
+  timeout: { [`${CHECK}.retry_count`]: 1, [`${CHECK}.interval`]: 2 },
+  windows: [
+    {
+      until: 'another master is elected',
+      parts: [
+        { part: 'until the next check', of: `${CHECK}.interval`, times: [0, 1] },
+        { part: 'checks that time out', of: `${CHECK}.retry_count`, times: [1, 1] },
+        { part: 'between the checks', of: `${CHECK}.interval`, times: [2, 2] },
+        { part: 'random delay before the election', of: 'ms', times: [0, 200] },
+        { part: 'pre-vote, vote, first state', of: 'round_trip', times: [4, 4] },
+      ],
+    },
+  ],
+  rules: [],
+  config: {
+    file: 'elasticsearch.yml',
+    text:
+      `${CHECK}.interval: {${CHECK}.interval}ms\n${CHECK}.timeout: {${CHECK}.timeout}ms\n` +
+      `${CHECK}.retry_count: {${CHECK}.retry_count}\n`,
+  },
+  detector: 'fixed',
+  notes: [
+    'If the connection to the master breaks, an election begins immediately: these checks are for a host that is silent.',
+    'OpenSearch has the same settings. The master checks the others by cluster.fault_detection.follower_check.',
+  ],
+  source:
+    'https://www.elastic.co/docs/reference/elasticsearch/configuration-reference/discovery-cluster-formation-settings',
+};

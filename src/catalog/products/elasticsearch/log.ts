@@ -1,0 +1,77 @@
+/**
+ * Elasticsearch and OpenSearch, text and JSON. A node is written as `{name}{id}{…}{host}{address}…`; the name stands
+ * for it here.
+ *
+ * Known lines are those of Elasticsearch 5 to 9, and OpenSearch.
+ */
+import type { FormatRow, LogLines } from '../../../engines/logs/log-format.ts';
+
+const LATE = 'Received response for a request that has timed out, sent';
+
+/** What is said of the master. OpenSearch calls it cluster-manager since 2.0. */
+const ofMaster = (master: string): readonly FormatRow[] => [
+  ['election_failed', `failing [… elected-as-${master}`],
+  ['leader_elected', `elected-as-${master} ([{have}] nodes joined… term: {term},`],
+  ['leader_elected', `elected-as-${master}`],
+  ['leader_lost', `${master} node changed {previous [{{about}}… current []`],
+  [
+    'leader_elected',
+    `${master} node changed {previous … current [{{about}}… term: {term},`,
+    { kind: 'leader_announced' },
+  ],
+  ['leader_lost', `${master} node [{{about}}… failed, restarting discovery`],
+  ['no_leader', `${master} not discovered`, { kind: 'discovery_timeout' }],
+];
+
+export const log: LogLines = {
+  rows: [
+    ['process_started', 'version[… pid[… build['],
+    ['process_started', 'n.Node … [{self}] started'],
+    ['process_started', 'started …n.Node … node.name={self}'],
+    ['shutdown_requested', 'n.Node … [{self}] stopping'],
+    ['shutdown_requested', 'stopping …n.Node … node.name={self}'],
+    ['process_crashed', 'fatal error in thread {reason}'],
+
+    ['quorum_lost', 'an election requires … which is not a quorum'],
+    ['quorum_lost', 'not enough master nodes'],
+    ...ofMaster('master'),
+    ...ofMaster('cluster-manager'),
+    ['leader_elected', 'detected_master {{about}}', { kind: 'leader_announced' }],
+    ['leader_lost', 'master_left [{{about}}… reason [{reason}'],
+    ['election_failed', 'failed to join {{about}}'],
+    ['no_leader', 'MasterNotDiscoveredException', { kind: 'discovery_timeout' }],
+    ['no_leader', 'ClusterManagerNotDiscoveredException', { kind: 'discovery_timeout' }],
+
+    ['member_left', 'node-left[{{about}}… reason: {reason}], term: {term},'],
+    ['member_joined', 'node-join[{{about}}… term: {term},'],
+    ['member_left', 'removed {{{about}}… term: {term},'],
+    ['member_joined', 'added {{{about}}… term: {term},'],
+    ['member_left', 'node [{{about}}… is lagging at cluster state version', { kind: 'node_lagging' }],
+    ['suspected_down', 'discoveryNode={{about}}… marking node as faulty'],
+    ['member_unreachable', 'consecutive failures (limit … with leader [{{about}}', { kind: 'heartbeat_failed' }],
+    ['member_unreachable', 'failed to connect to {{about}}'],
+    ['member_recovered', `${LATE} [{durationMs}/… node [{{about}}`, { kind: 'late_answer' }],
+    ['member_recovered', `${LATE} [{durationMs}]… node [{{about}}`, { kind: 'late_answer' }],
+    ['membership_mistake', 'is now trying to join a different cluster', { kind: 'cluster_id_mismatch' }],
+    ['view_change', 'cluster UUID set to [{group}]', { kind: 'cluster_id' }],
+    ['view_change', 'cluster UUID [{group}]', { kind: 'cluster_id' }],
+    ['view_change', 'Cluster health status changed from … to [{kind}]'],
+
+    [
+      'slow_apply',
+      'after [{durationMs}] publication of cluster state version … is still waiting for {{about}}',
+      { kind: 'publication_slow' },
+    ],
+    ['slow_disk', 'cluster state took [{durationMs}] which is above the warn threshold'],
+    ['process_pause', '[gc]… duration [{durationMs}], collections', { kind: 'gc_pause' }],
+    ['process_pause', '[gc]… overhead, spent [{durationMs}] collecting', { kind: 'gc_pause' }],
+    ['process_pause', 'timer thread slept for [{durationMs}/'],
+    ['clock_jump', 'absolute clock went backwards by [{offsetMs}/'],
+
+    ['alarm_cleared', 'disk watermark … no longer exceeded', { kind: 'disk' }],
+    ['alarm_raised', 'disk watermark … exceeded on', { kind: 'disk' }],
+    ['overload', 'CircuitBreakingException', { kind: 'memory' }],
+    ['overload', 'RejectedExecutionException', { kind: 'queue_backlog' }],
+    ['data_inconsistency', 'CorruptIndexException', { kind: 'checksum' }],
+  ],
+};

@@ -1,0 +1,29 @@
+import type { ElectionSettings } from '../../../engines/elections/election-system.ts';
+import { atLeast, raftElection } from '../raft/elections.ts';
+
+export const elections: ElectionSettings = {
+  settings: [
+    { name: 'heartbeat-interval', standard: 100, min: 1, grows: true },
+    { name: 'election-timeout', standard: 1000, max: 50_000, grows: true },
+  ],
+  heartbeat: { 'heartbeat-interval': 1 },
+  timeout: { 'election-timeout': 1 },
+  timeoutMax: { 'election-timeout': 2 },
+  election: 'raft-with-pre-vote',
+  windows: [raftElection('heartbeat-interval', 'election-timeout')],
+  rules: [
+    atLeast(
+      'election-timeout',
+      5,
+      'heartbeat-interval',
+      'https://github.com/etcd-io/etcd/blob/main/server/embed/config.go',
+    ),
+  ],
+  config: {
+    file: 'etcd.conf.yml',
+    text: 'heartbeat-interval: {heartbeat-interval}\nelection-timeout: {election-timeout}\n',
+  },
+  detector: 'fixed',
+  notes: ['Give every member the same two values.'],
+  source: 'https://etcd.io/docs/v3.6/tuning/',
+};

@@ -1,0 +1,90 @@
+/**
+ * Galera in MariaDB, Percona XtraDB Cluster and MySQL: group communication, state transfer, certification. A member
+ * is named by its id (`1254c02d-9fdd`) and address by the group communication, and by index and name (`0.0 (node1)`)
+ * above it.
+ *
+ * Known lines are those of Galera 3 and 4.
+ */
+import type { LogLines } from '../../../engines/logs/log-format.ts';
+
+export const log: LogLines = {
+  rows: [
+    ['identity', '({self}, … connection established to {same} tcp://{same}'],
+    ['identity', 'Server {self} connected to cluster at position'],
+    ['identity', 'declaring {same} at tcp://{same} stable'],
+
+    [
+      'member_unreachable',
+      '({self}, … connection to peer {about} with addr … timed out, no messages seen in PT{durationMs:s}S',
+      { kind: 'timeout' },
+    ],
+    ['member_unreachable', 'connection to peer {about} with addr … timed out', { kind: 'timeout' }],
+    ['suspected_down', 'evs::proto({self}, … suspecting node: {about}'],
+    ['suspected_down', 'detected inactive node: {about}'],
+    ['confirmed_down', 'evs::proto({self}, … suspected node without join message, declaring inactive'],
+    ['member_left', 'forgetting {about} ('],
+    ['member_left', 'Evicting node {about}', { kind: 'member_expelled' }],
+    ['member_left', 'This node was evicted permanently from cluster', { kind: 'member_expelled' }],
+
+    ['view_change', 'New COMPONENT: primary = yes, … memb_num = {have}', { kind: 'primary' }],
+    ['view_change', 'New COMPONENT: primary = no, … memb_num = {have}', { kind: 'non_primary' }],
+    ['view_change', 'Shifting … -> {kind} (TO:'],
+    ['view_change', "gcomm: bootstrapping new group '{group}'", { kind: 'cluster_bootstrap' }],
+    ['membership_mistake', 'It may not be safe to bootstrap the cluster from this node', { kind: 'unsafe_bootstrap' }],
+    ['membership_mistake', 'A node with the same UUID already exists in the cluster', { kind: 'duplicate_id' }],
+    ['quorum_lost', 'Received NON-PRIMARY'],
+    ['quorum_lost', 'No node with complete state', { kind: 'no_complete_state' }],
+    ['quorum_lost', 'Failed to establish quorum'],
+    ['quorum_lost', 'failed to reach primary view', { kind: 'timeout' }],
+    ['quorum_lost', 'WSREP has not yet prepared node for application use'],
+    ['partition_detected', 'conflicting prims', { kind: 'split_brain' }],
+    ['partition_detected', 'Ignoring possible split-brain', { kind: 'split_brain' }],
+
+    ['member_joined', 'Member … ({about}) synced with group', { kind: 'member_synced' }],
+    ['member_joined', 'Synchronized with group, ready for connections', { kind: 'member_synced' }],
+    ['resync', 'Member … ({about}) requested state transfer from … Selected … ({peer})(', { kind: 'state_transfer' }],
+    ['resync', '({peer}): State transfer to … ({about}) complete', { kind: 'state_transfer' }],
+    ['replication_error', '({peer}): State transfer … ({about}) failed: {reason}', { kind: 'state_transfer_failed' }],
+    [
+      'replication_error',
+      'Member … ({about}) requested state transfer … impossible to select State Transfer donor: {reason}',
+      { kind: 'state_transfer_failed' },
+    ],
+    [
+      'replication_error',
+      'Donor {peer} is no longer in the group. State transfer cannot be completed',
+      { kind: 'state_transfer_failed' },
+    ],
+    ['replication_error', 'Will never receive state. Need to abort', { kind: 'state_transfer_failed' }],
+    ['replication_error', 'Requesting state transfer failed: {reason}', { kind: 'state_transfer_failed' }],
+    [
+      'replication_error',
+      'Failed to prepare for incremental state transfer: {reason}',
+      { kind: 'state_transfer_failed' },
+    ],
+    ['replication_error', 'SST request callback failed', { kind: 'state_transfer_failed' }],
+    ['replication_error', 'SST failed', { kind: 'state_transfer_failed' }],
+    ['replication_error', 'WSREP_SST: [ERROR] {reason}', { kind: 'state_transfer_failed' }],
+    ['replication_error', 'SST sending failed: {reason}', { kind: 'state_transfer_failed' }],
+
+    ['apply_failed', 'Member … initiates vote on … Error_code: {reason}'],
+    ['apply_failed', 'Member …({about}) initiates vote on'],
+    ['vote_granted', 'Member …({about}) responds to vote on … Success'],
+    ['apply_failed', 'Member …({about}) responds to vote on'],
+    ['apply_failed', 'Failed to apply {reason}'],
+    ['apply_failed', 'Could not use … for logging (error {reason}', { kind: 'local_error' }],
+    ['data_inconsistency', 'Inconsistency detected: {reason}'],
+    ['data_inconsistency', 'is inconsistent with group. Leaving cluster'],
+    ['data_inconsistency', 'Node consistency compromized, leaving cluster'],
+    ['data_inconsistency', 'has a different history, demoted'],
+    ['data_loss', 'Reversing history: {reason}'],
+
+    ['conflict_abort', 'cluster conflict due to {reason} for threads'],
+    ['lock_wait', 'BF lock wait long for trx'],
+    [
+      'process_pause',
+      'last inactive check more than … ago (PT{durationMs:s}S), skipping check',
+      { kind: 'local_pause' },
+    ],
+  ],
+};

@@ -1,0 +1,60 @@
+import type { ElectionSettings, FailoverWindow } from '../../../engines/elections/election-system.ts';
+import { atLeast } from '../raft/elections.ts';
+
+const HASHICORP_RAFT = 'https://github.com/hashicorp/raft/blob/main/config.go';
+
+/** hashicorp/raft draws a new timer of one to two timeouts whenever the last ended within a timeout of a heartbeat. */
+const hashicorpElection = (timeout: string): FailoverWindow => ({
+  until: 'a leader is elected',
+  parts: [
+    { part: 'since the last heartbeat', of: timeout, times: [-0.2, 0] },
+    { part: 'heartbeat timeout, checked by a random timer', of: timeout, times: [1, 3] },
+    { part: 'pre-vote, vote, first entry', of: 'round_trip', times: [3, 3] },
+  ],
+});
+
+/** Consul, Nomad and Vault multiply the timeouts of hashicorp/raft: 1000 ms, 1000 ms, and a lease of 500 ms. */
+export const multiplied = (name: string, standard: number, production?: number) =>
+  ({
+    heartbeatsBypassDisk: true,
+    settings: [
+      { name, standard, ...(production === undefined ? {} : { production }), unit: 1000, min: 1, max: 10, grows: true },
+    ],
+    heartbeat: { [name]: 0.2 },
+    timeout: { [name]: 1 },
+    timeoutMax: { [name]: 2 },
+    lease: { [name]: 0.5 },
+    election: 'raft-with-pre-vote',
+    windows: [hashicorpElection(name)],
+    rules: [],
+    detector: 'fixed',
+  }) as const satisfies Partial<ElectionSettings>;
+
+export const elections: ElectionSettings = {
+  heartbeatsBypassDisk: true,
+  settings: [
+    { name: 'HeartbeatTimeout', standard: 1000, min: 5, grows: true },
+    { name: 'ElectionTimeout', standard: 1000, min: 5, grows: true },
+    { name: 'LeaderLeaseTimeout', standard: 500, min: 5, grows: true },
+  ],
+  heartbeat: { HeartbeatTimeout: 0.2 },
+  timeout: { HeartbeatTimeout: 1 },
+  timeoutMax: { HeartbeatTimeout: 2 },
+  lease: { LeaderLeaseTimeout: 1 },
+  election: 'raft-with-pre-vote',
+  windows: [hashicorpElection('HeartbeatTimeout')],
+  rules: [
+    atLeast('ElectionTimeout', 1, 'HeartbeatTimeout', HASHICORP_RAFT),
+    atLeast('HeartbeatTimeout', 1, 'LeaderLeaseTimeout', HASHICORP_RAFT),
+  ],
+  config: {
+    file: 'raft.go',
+    text:
+      'config := raft.DefaultConfig()\nconfig.HeartbeatTimeout = {HeartbeatTimeout} * time.Millisecond\n' +
+      'config.ElectionTimeout = {ElectionTimeout} * time.Millisecond\n' +
+      'config.LeaderLeaseTimeout = {LeaderLeaseTimeout} * time.Millisecond\n',
+  },
+  detector: 'fixed',
+  notes: [],
+  source: HASHICORP_RAFT,
+};

@@ -1,0 +1,106 @@
+import type { ElectionSettings } from '../../../engines/elections/election-system.ts';
+
+const KAFKA = 'https://kafka.apache.org/documentation/#brokerconfigs';
+const KAFKA_CONSUMER = 'https://kafka.apache.org/documentation/#consumerconfigs';
+/** A draft, by which two fetches, each of up to 500 ms, must fit into the timeout. */
+const KIP_1236 =
+  'https://cwiki.apache.org/confluence/display/KAFKA/KIP-1236:+Adjust+quorum-related+config+lower+bounds';
+
+export const controllers: ElectionSettings = {
+  settings: [
+    { name: 'controller.quorum.fetch.timeout.ms', standard: 2000, min: 1, grows: true },
+    { name: 'controller.quorum.election.timeout.ms', standard: 1000, min: 1, grows: true },
+    { name: 'controller.quorum.election.backoff.max.ms', standard: 1000, min: 1, grows: true },
+  ],
+  heartbeat: { ms: 500 },
+  timeout: { 'controller.quorum.fetch.timeout.ms': 1 },
+  windows: [
+    {
+      until: 'a controller is elected',
+      parts: [
+        { part: 'since the last answered fetch', of: 'ms', times: [-500, 0] },
+        { part: 'fetch timeout', of: 'controller.quorum.fetch.timeout.ms', times: [1, 1] },
+        { part: 'pre-vote, vote, first epoch', of: 'round_trip', times: [3, 3] },
+      ],
+    },
+  ],
+  rules: [{ setting: 'controller.quorum.fetch.timeout.ms', atLeast: { ms: 1000 }, isAdvice: true, source: KIP_1236 }],
+  config: {
+    file: 'controller.properties',
+    text:
+      'controller.quorum.fetch.timeout.ms={controller.quorum.fetch.timeout.ms}\n' +
+      'controller.quorum.election.timeout.ms={controller.quorum.election.timeout.ms}\n' +
+      'controller.quorum.election.backoff.max.ms={controller.quorum.election.backoff.max.ms}\n',
+  },
+  detector: 'fixed',
+  notes: ['A split vote costs another election timeout and a random backoff.'],
+  source: KAFKA,
+};
+
+export const brokers: ElectionSettings = {
+  decidedElsewhere: true,
+  settings: [
+    { name: 'broker.heartbeat.interval.ms', standard: 2000, min: 1, grows: true },
+    { name: 'broker.session.timeout.ms', standard: 9000, min: 1, grows: true },
+  ],
+  heartbeat: { 'broker.heartbeat.interval.ms': 1 },
+  timeout: { 'broker.session.timeout.ms': 1 },
+  windows: [
+    {
+      until: 'its partitions have other leaders',
+      parts: [
+        { part: 'since the last heartbeat', of: 'broker.heartbeat.interval.ms', times: [-1, 0] },
+        { part: 'session', of: 'broker.session.timeout.ms', times: [1, 1] },
+        { part: 'controller decides, brokers are told', of: 'round_trip', times: [2, 3] },
+      ],
+    },
+  ],
+  rules: [],
+  config: {
+    file: 'server.properties',
+    text:
+      'broker.heartbeat.interval.ms={broker.heartbeat.interval.ms}\n' +
+      'broker.session.timeout.ms={broker.session.timeout.ms}\n',
+  },
+  detector: 'fixed',
+  notes: [
+    'These are for brokers; the controllers themselves are system=kafka-kraft. A broker that is shut down in order hands its partitions over before.',
+  ],
+  source: KAFKA,
+};
+
+/** Of the classic protocol; the consumer protocol of Kafka 4 has its timeouts on the brokers. */
+export const consumers: ElectionSettings = {
+  decidedElsewhere: true,
+  heartbeatsBypassDisk: true,
+  settings: [
+    { name: 'session.timeout.ms', standard: 45_000, min: 6000, max: 1_800_000, grows: true },
+    { name: 'heartbeat.interval.ms', standard: 3000, min: 1, grows: true },
+  ],
+  heartbeat: { 'heartbeat.interval.ms': 1 },
+  timeout: { 'session.timeout.ms': 1 },
+  windows: [
+    {
+      until: 'its partitions have another consumer',
+      parts: [
+        { part: 'since the last heartbeat', of: 'heartbeat.interval.ms', times: [-1, 0] },
+        { part: 'session', of: 'session.timeout.ms', times: [1, 1] },
+        { part: 'the others hear of it by their next heartbeat', of: 'heartbeat.interval.ms', times: [0, 1] },
+        { part: 'they join and get the partitions', of: 'round_trip', times: [2, 3] },
+      ],
+    },
+  ],
+  rules: [
+    { setting: 'session.timeout.ms', atLeast: { 'heartbeat.interval.ms': 3 }, isAdvice: true, source: KAFKA_CONSUMER },
+  ],
+  config: {
+    file: 'consumer.properties',
+    text: 'session.timeout.ms={session.timeout.ms}\nheartbeat.interval.ms={heartbeat.interval.ms}\n',
+  },
+  detector: 'fixed',
+  notes: [
+    'However healthy its heartbeats, a consumer that does not poll for max.poll.interval.ms, 5 minutes by default, leaves the group too.',
+    'The others join at their next poll, which takes additional time.',
+  ],
+  source: KAFKA_CONSUMER,
+};

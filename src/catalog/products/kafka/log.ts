@@ -1,0 +1,135 @@
+/**
+ * Kafka brokers and controllers, with ZooKeeper and with KRaft. `group` is the partition, or `controller` for who
+ * leads the cluster.
+ */
+import type { LogLines } from '../../../engines/logs/log-format.ts';
+
+const CONTROLLER = { group: 'controller' } as const;
+
+export const log: LogLines = {
+  rows: [
+    ['process_started', 'Registered …kafka:type=kafka.Log4jController'],
+    ['process_started', '[KafkaServer id={self}] started'],
+    ['process_started', '[KafkaRaftServer nodeId={self}] Kafka Server started'],
+    ['shutdown_requested', '[KafkaServer id={self}] shutting down'],
+    ['shutdown_requested', 'Terminating process due to signal {kind}'],
+    ['process_crashed', 'Fatal error during KafkaServer startup'],
+    ['process_crashed', 'Exiting Kafka due to fatal exception'],
+    ['process_crashed', 'Encountered fatal fault: {reason}'],
+    ['process_crashed', 'Shutdown broker because all log dirs in', { kind: 'disk' }],
+    ['identity', 'Registered broker {self} at path /brokers/ids'],
+
+    ['leader_elected', '{self} successfully elected as the controller. Epoch incremented to {term} and', CONTROLLER],
+    ['leader_elected', '{self} successfully elected as the controller', CONTROLLER],
+    ['leader_stepped_down', '[Controller id={self}] Resigned', CONTROLLER],
+    ['election_failed', 'Error while electing or becoming controller on broker', CONTROLLER],
+    ['member_joined', 'New broker startup callback for {about}'],
+    ['confirmed_down', 'Broker failure callback for {about}'],
+    ['member_unreachable', 'connection to broker {same} (id: {about} rack: …was unsuccessful'],
+
+    [
+      'leader_elected',
+      'Completed transition to Leader(localId={self}, epoch={term}, ',
+      { ...CONTROLLER, kind: 'became_leader' },
+    ],
+    [
+      'leader_elected',
+      'Completed transition to Leader(…(id={self}, …epoch={term}, ',
+      { ...CONTROLLER, kind: 'became_leader' },
+    ],
+    ['leader_elected', 'Completed transition to FollowerState(…epoch={term}, leaderId={about}, ', CONTROLLER],
+    ['leader_elected', 'Completed transition to FollowerState(…epoch={term}, leader={same} (id: {about} ', CONTROLLER],
+    [
+      'election_started',
+      'Completed transition to CandidateState(…epoch={term}, ',
+      { ...CONTROLLER, kind: 'became_candidate' },
+    ],
+    [
+      'election_started',
+      'Completed transition to ProspectiveState(…epoch={term}, ',
+      { ...CONTROLLER, kind: 'pre_vote' },
+    ],
+    ['vote_granted', 'Completed transition to Voted(epoch={term}, votedId={peer}, ', CONTROLLER],
+    ['vote_granted', 'Completed transition to Voted(epoch={term}, votedKey=ReplicaKey(id={peer}, ', CONTROLLER],
+    [
+      'vote_granted',
+      'Completed transition to UnattachedState(epoch={term}, …votedKey=Optional[ReplicaKey(id={peer}, ',
+      CONTROLLER,
+    ],
+    ['vote_rejected', 'Vote request …candidateId={peer}, …is rejected', CONTROLLER],
+    ['term_advanced', 'Completed transition to Unattached(epoch={term}, ', CONTROLLER],
+    ['term_advanced', 'Completed transition to UnattachedState(epoch={term}, ', CONTROLLER],
+    ['leader_stepped_down', 'Completed transition to ResignedState(…epoch={term}, ', CONTROLLER],
+    ['leader_lost', 'Become candidate due to fetch timeout', CONTROLLER],
+    ['election_failed', 'Election has timed out, backing off', { ...CONTROLLER, kind: 'election_timeout' }],
+    ['election_failed', 'Insufficient remaining votes to become leader', CONTROLLER],
+    ['quorum_lost', 'Did not receive fetch request from the majority of the voters within {durationMs}ms', CONTROLLER],
+    ['leader_elected', 'Becoming the active controller at epoch {term}, ', { ...CONTROLLER, kind: 'leader_ready' }],
+    ['confirmed_down', 'Fencing broker {about} at epoch {term} because its session has timed out'],
+    ['confirmed_down', 'Fencing broker {about} because its session has timed out'],
+    ['member_recovered', 'The request from broker {about} to unfence has been granted'],
+    ['membership_mistake', 'DUPLICATE_BROKER_REGISTRATION', { kind: 'duplicate_id' }],
+    ['member_unreachable', 'Unable to send a heartbeat because the RPC got timed out', { kind: 'timeout' }],
+
+    [
+      'leader_elected',
+      'Leader {group} with topic id …starts at leader epoch {term} from offset',
+      { kind: 'partition' },
+    ],
+    ['leader_elected', 'Leader {group} starts at leader epoch {term} from offset', { kind: 'partition' }],
+    ['leader_elected', '[Partition {group} broker=…starts at leader epoch {term} from offset', { kind: 'partition' }],
+    [
+      'became_follower',
+      'Follower {group} starts at leader epoch {term} …Current leader is {peer}. ',
+      { kind: 'partition' },
+    ],
+    ['no_leader', 'Failed to elect leader for partition {group} under strategy'],
+    ['data_loss', "There's potential data loss", { kind: 'unclean_election' }],
+    [
+      'isr_change',
+      '[Partition {group} broker=…Shrinking ISR from {need:items} to {have:items}. Leader',
+      { kind: 'isr_shrink' },
+    ],
+    ['isr_change', 'Shrinking ISR for partition {group} from {need:items} to {have:items} (', { kind: 'isr_shrink' }],
+    ['isr_change', '[Partition {group} broker=…Shrinking ISR from', { kind: 'isr_shrink' }],
+    ['isr_change', '[Partition {group} broker=…Expanding ISR from … to {have:items} (', { kind: 'isr_expand' }],
+    ['isr_change', 'Expanding ISR for partition {group} from … to {have:items} (', { kind: 'isr_expand' }],
+    ['isr_change', '[Partition {group} broker=…Expanding ISR from', { kind: 'isr_expand' }],
+    [
+      'isr_change',
+      '[Partition {group} broker=…ISR updated to {have:items} and version updated',
+      { kind: 'isr_updated' },
+    ],
+    ['stale_leader', 'Cached zkVersion', { kind: 'cached_version' }],
+    [
+      'quorum_lost',
+      'current ISR Set({have:items}) is insufficient to satisfy the min.isr requirement of {need} for partition {group}',
+      { kind: 'min_isr' },
+    ],
+    [
+      'quorum_lost',
+      'current ISR : {have} is insufficient to satisfy the min.isr requirement of {need} for partition {group}',
+      { kind: 'min_isr' },
+    ],
+    ['quorum_lost', 'is insufficient to satisfy the min.isr requirement', { kind: 'min_isr' }],
+    ['replication_error', 'leaderId={peer}, fetcherId=…Partition {group} marked as failed'],
+    ['replica_disconnected', 'leaderId={peer}, fetcherId=…Error in response for fetch request'],
+    ['replica_disconnected', 'leaderId={peer}, fetcherId=…Error sending fetch request'],
+    ['log_truncated', 'partition={group}, dir=…Truncating to offset'],
+
+    ['member_unreachable', 'Connection to node {about} ({same}) could not be established'],
+    ['member_unreachable', 'Connection to node {about} could not be established'],
+    ['member_unreachable', 'Connection to node {about} ({same}) terminated during authentication', { kind: 'auth' }],
+    ['member_unreachable', 'Connection to node {about} ({same}) failed authentication', { kind: 'auth' }],
+    ['member_unreachable', 'Disconnecting from node {about} due to', { kind: 'timeout' }],
+    ['member_unreachable', "Couldn't resolve server {about} ", { kind: 'dns' }],
+    ['membership_mistake', "doesn't match stored clusterId", { kind: 'cluster_id_mismatch' }],
+    ['membership_mistake', "doesn't match stored broker.id", { kind: 'stale_state' }],
+    ['membership_mistake', 'Error while creating ephemeral at /brokers/ids', { kind: 'duplicate_id' }],
+    ['lease_lost', '[ZooKeeperClient …Session expired', { kind: 'session_expired' }],
+    ['lease_lost', 'zookeeper state changed (Expired)', { kind: 'session_expired' }],
+    ['dcs_unreachable', 'zookeeper state changed (Disconnected)'],
+    ['view_change', 'Preparing to rebalance group {group} in state …(reason: {reason}', { kind: 'rebalance' }],
+    ['alarm_raised', 'Stopping serving logs in dir', { kind: 'disk' }],
+  ],
+};

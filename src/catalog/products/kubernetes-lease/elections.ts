@@ -1,0 +1,52 @@
+import type { ElectionSettings } from '../../../engines/elections/election-system.ts';
+
+const CLIENT_GO = 'https://github.com/kubernetes/client-go/blob/master/tools/leaderelection/leaderelection.go';
+
+export const elections: ElectionSettings = {
+  decidedElsewhere: true,
+  settings: [
+    { name: 'leader-elect-lease-duration', standard: 15, unit: 1000, min: 1, grows: true },
+    { name: 'leader-elect-renew-deadline', standard: 10, unit: 1000, min: 1, grows: true },
+    { name: 'leader-elect-retry-period', standard: 2, unit: 1000, min: 1, grows: true },
+  ],
+  heartbeat: { 'leader-elect-retry-period': 1 },
+  timeout: { 'leader-elect-renew-deadline': 1 },
+  lease: { 'leader-elect-renew-deadline': 1 },
+  quiet: { 'leader-elect-lease-duration': 1 },
+  windows: [
+    {
+      until: 'another holds the lease',
+      parts: [
+        { part: 'since the last renewal', of: 'leader-elect-retry-period', times: [-1, 0] },
+        { part: 'until others see that renewal', of: 'leader-elect-retry-period', times: [0, 2.2] },
+        { part: 'lease duration', of: 'leader-elect-lease-duration', times: [1, 1] },
+        { part: 'until the next attempt', of: 'leader-elect-retry-period', times: [0, 2.2] },
+        { part: 'lease read and written', of: 'round_trip', times: [2, 2] },
+      ],
+    },
+  ],
+  rules: [
+    {
+      setting: 'leader-elect-lease-duration',
+      atLeast: { 'leader-elect-renew-deadline': 1 },
+      strictly: true,
+      source: CLIENT_GO,
+    },
+    {
+      setting: 'leader-elect-renew-deadline',
+      atLeast: { 'leader-elect-retry-period': 1.2 },
+      strictly: true,
+      source: CLIENT_GO,
+    },
+  ],
+  config: {
+    file: 'flags',
+    text:
+      '--leader-elect=true\n--leader-elect-lease-duration={leader-elect-lease-duration}s\n' +
+      '--leader-elect-renew-deadline={leader-elect-renew-deadline}s\n' +
+      '--leader-elect-retry-period={leader-elect-retry-period}s\n',
+  },
+  detector: 'fixed',
+  notes: ['The lease does not fence: a paused leader may still write when it wakes up.'],
+  source: CLIENT_GO,
+};

@@ -1,0 +1,32 @@
+import type { ElectionSettings } from '../../../engines/elections/election-system.ts';
+
+export const elections: ElectionSettings = {
+  settings: [
+    { name: 'heartbeatIntervalMillis', standard: 2000, min: 1, grows: true },
+    { name: 'electionTimeoutMillis', standard: 10_000, min: 1, grows: true },
+  ],
+  heartbeat: { heartbeatIntervalMillis: 1 },
+  timeout: { electionTimeoutMillis: 1 },
+  timeoutMax: { electionTimeoutMillis: 1.15 },
+  election: 'raft-with-pre-vote',
+  windows: [
+    {
+      until: 'a primary is elected',
+      parts: [
+        { part: 'since the last heartbeat', of: 'heartbeatIntervalMillis', times: [-1, 0] },
+        { part: 'election timeout, with up to 15% added', of: 'electionTimeoutMillis', times: [1, 1.15] },
+        { part: 'dry run, vote, first entry', of: 'round_trip', times: [3, 3] },
+      ],
+    },
+  ],
+  rules: [],
+  config: {
+    file: 'mongosh',
+    text:
+      'cfg = rs.conf()\ncfg.settings.heartbeatIntervalMillis = {heartbeatIntervalMillis}\n' +
+      'cfg.settings.electionTimeoutMillis = {electionTimeoutMillis}\nrs.reconfig(cfg)\n',
+  },
+  detector: 'fixed',
+  notes: ['At most 7 members vote. A new primary first catches up with the others, which takes additional time.'],
+  source: 'https://www.mongodb.com/docs/manual/reference/replica-configuration/',
+};

@@ -1,0 +1,197 @@
+/**
+ * MongoDB replica sets: JSON since 4.4, text before. Many messages are the same in both but for the first letter, and
+ * for values that the text form holds in the sentence and JSON as attributes behind it.
+ *
+ * Known lines are those of MongoDB 3.0 to 8, text and JSON.
+ */
+import type { LogLines } from '../../../engines/logs/log-format.ts';
+
+export const log: LogLines = {
+  rows: [
+    ['identity', 'This node is {self} in the config', { unless: '{hostAndPort}' }],
+    ['identity', 'This node is … in the config … hostAndPort={self}'],
+    ['identity', 'Found self in config … hostAndPort={self}'],
+    ['process_started', 'MongoDB starting'],
+    ['process_started', '***** SERVER RESTARTED *****'],
+    ['shutdown_requested', 'will terminate after current cmd ends'],
+    ['shutdown_requested', 'Received signal … error=Terminated'],
+    ['shutdown_requested', 'shutdown command received'],
+    ['shutdown_requested', 'Shutdown started'],
+    ['shutdown_requested', 'dbexit:', { kind: 'stopped' }],
+    ['shutdown_requested', 'mongod shutdown complete', { kind: 'stopped' }],
+    ['process_crashed', 'Detected unclean shutdown', { kind: 'recovery' }],
+    ['process_crashed', 'aborting after fassert() failure', { kind: 'assertion' }],
+    ['process_crashed', 'Fatal assertion {reason}', { kind: 'assertion' }],
+    ['process_crashed', 'Got signal: {reason}', { kind: 'signal' }],
+    ['process_crashed', 'Failed to set up listener: {reason}', { kind: 'bind_failed' }],
+
+    // An election, by the candidate.
+    ['leadership_transfer', 'Received replSetStepUp request'],
+    ['leadership_transfer', 'replSetStepUp request failed {reason}', { kind: 'failed' }],
+    ['leadership_transfer', 'Attempting to step down in response to replSetStepDown command'],
+    ['election_started', 'Starting an election, {reason}'],
+    ['election_started', 'Starting an election {reason}'],
+    ['election_started', 'conducting a dry run election … current term: {term}', { kind: 'election_dry_run' }],
+    ['election_started', 'Conducting a dry run election … currentTerm={term}', { kind: 'election_dry_run' }],
+    ['election_started', 'Conducting a dry run election', { kind: 'election_dry_run' }],
+    [
+      'election_started',
+      'dry election run succeeded, running for election in term {term}',
+      { kind: 'election_dry_run' },
+    ],
+    [
+      'election_started',
+      'Dry election run succeeded, running for election … newTerm={term}',
+      { kind: 'election_dry_run' },
+    ],
+    ['election_started', 'Dry election run succeeded', { kind: 'election_dry_run' }],
+    ['election_started', 'skipping dry run and running for election in term {term}', { kind: 'became_candidate' }],
+    ['election_started', 'Skipping dry run and running for election … newTerm={term}', { kind: 'became_candidate' }],
+    ['election_started', 'Skipping dry run and running for election', { kind: 'became_candidate' }],
+    ['election_failed', 'not running for primary, {reason}', { kind: 'election_dry_run' }],
+    ['election_failed', 'Not running for primary, {reason}', { kind: 'election_dry_run' }],
+    ['election_failed', 'not becoming primary, {reason}'],
+    ['election_failed', 'Not becoming primary, {reason}'],
+    ['election_failed', "couldn't elect self, {reason}"],
+    ['leader_elected', 'succeeded, assuming primary role in term {term}'],
+    ['leader_elected', 'Election succeeded, assuming primary role … term={term}'],
+    ['leader_elected', 'succeeded, assuming primary role'],
+    ['leader_elected', 'primary complete; database writes are now permitted … term={term}', { kind: 'leader_ready' }],
+    ['leader_elected', 'primary complete; database writes are now permitted', { kind: 'leader_ready' }],
+
+    // Votes: as the candidate received them, and as a voter gave them.
+    [
+      'vote_granted',
+      'VoteRequester(term {term} dry run) received a yes vote from {about};',
+      { kind: 'election_dry_run' },
+    ],
+    ['vote_granted', 'VoteRequester(term {term}) received a yes vote from {about};'],
+    [
+      'vote_rejected',
+      'VoteRequester(term {term} dry run) received a no vote from {about} with reason "{reason}"',
+      { kind: 'election_dry_run' },
+    ],
+    ['vote_rejected', 'VoteRequester(term {term}) received a no vote from {about} with reason "{reason}"'],
+    [
+      'shutdown_requested',
+      'VoteRequester(… received an invalid response from {about}: ShutdownInProgress',
+      { kind: 'member_stopping' },
+    ],
+    ['member_unreachable', 'VoteRequester(… failed to receive response from {about}: {error}'],
+    ['vote_granted', 'VoteRequester processResponse … term={term} … vote=yes from={about}'],
+    ['vote_rejected', 'VoteRequester processResponse … term={term} … vote=no from={about} … reason={reason}'],
+    ['shutdown_requested', 'VoteRequester processResponse…ShutdownInProgress', { kind: 'member_stopping' }],
+    ['member_unreachable', 'VoteRequester processResponse … from={about} … errmsg={error}'],
+    ['vote_granted', 'Sending vote response: { term: {term}, voteGranted: true'],
+    ['vote_rejected', 'Sending vote response: { term: {term}, voteGranted: false, reason: "{reason}"'],
+    ['vote_granted', 'Responding to vote request … voteGranted=true'],
+    ['vote_granted', 'Responding to vote request …{ term: {term}, voteGranted: true'],
+    ['vote_rejected', 'Responding to vote request … voteGranted=false reason={reason}'],
+    ['vote_rejected', 'Responding to vote request …{ term: {term}, voteGranted: false, reason: "{reason}"'],
+    ['term_advanced', 'Updating term … newTerm={term}', { unless: 'newTerm=0' }],
+
+    ['leader_stepped_down', 'Stepping down from primary, because a new term has begun: {term}', { kind: 'new_term' }],
+    [
+      'leader_stepped_down',
+      'Stepping down from primary, because a new term has begun … term={term}',
+      { kind: 'new_term' },
+    ],
+    ['leader_stepped_down', 'Stepping down from primary'],
+    ['quorum_lost', 'see a majority of the set, relinquishing primary'],
+    ['no_leader', 'No primary exists currently', { kind: 'looked_up' }],
+
+    // States, the node's own and those of others.
+    ['view_change', 'Replica set state transition… newState={reason} oldState=', { kind: 'own_state' }],
+    ['view_change', 'transition to {reason} from', { kind: 'own_state' }],
+    // Who stops says so in its last answers.
+    [
+      'shutdown_requested',
+      'Member is now in state DOWN … hostAndPort={about} heartbeatMessage=interrupted at shutdown',
+      { kind: 'member_stopping' },
+    ],
+    [
+      'shutdown_requested',
+      'Heartbeat failed after max retries … target={about} … codeName=InterruptedAtShutdown',
+      { kind: 'member_stopping' },
+    ],
+    [
+      'shutdown_requested',
+      'Heartbeat failed after max retries … target={about} … codeName=ShutdownInProgress',
+      { kind: 'member_stopping' },
+    ],
+    // The heartbeat that was not answered says who sent it.
+    [
+      'member_unreachable',
+      'Member is now in state DOWN … hostAndPort={about} … timed out…cmd:{ replSetHeartbeat… from: "{self}"',
+      { kind: 'timeout' },
+    ],
+    [
+      'member_unreachable',
+      '{about} is now in state RS_DOWN - … timed out…cmd:{ replSetHeartbeat… from: "{self}"',
+      { kind: 'timeout' },
+    ],
+    ['member_unreachable', 'Member is now in state DOWN … hostAndPort={about} heartbeatMessage={error}'],
+    ['member_unreachable', 'Member is now in state DOWN … hostAndPort={about}'],
+    ['member_unreachable', '{about} is now in state RS_DOWN - {error}'],
+    ['member_unreachable', '{about} is now in state DOWN'],
+    ['leader_elected', 'Member is in new state … hostAndPort={about}… newState=PRIMARY', { kind: 'leader_announced' }],
+    ['leader_elected', '{about} is now in state PRIMARY', { kind: 'leader_announced' }],
+    // A member whose state is heard of answers, whatever it does; it was asked every two seconds.
+    ['member_recovered', 'Member is in new state … hostAndPort={about}… newState={reason}', { kind: 'looked_up' }],
+    ['member_recovered', '{about} is now in state {reason}', { kind: 'looked_up' }],
+    // Said at each start and of each change.
+    ['view_change', 'New replica set config in use', { kind: 'own_state' }],
+    [
+      'membership_mistake',
+      'Heartbeat failed after max retries … target={about} …replica set IDs do not match',
+      { kind: 'cluster_id_mismatch' },
+    ],
+    [
+      'membership_mistake',
+      'Heartbeat failed after max retries … target={about} … does not match name … reported by remote node',
+      { kind: 'cluster_id_mismatch' },
+    ],
+    [
+      'membership_mistake',
+      'Heartbeat to {about} failed …replica set IDs do not match',
+      { kind: 'cluster_id_mismatch' },
+    ],
+    [
+      'membership_mistake',
+      'Heartbeat to {about} failed … does not match name … reported by remote node',
+      { kind: 'cluster_id_mismatch' },
+    ],
+    [
+      'membership_mistake',
+      'heartbeat from member with the same member ID as ourself… requestTarget={about}',
+      { kind: 'duplicate_id' },
+    ],
+    ['member_unreachable', 'Error in heartbeat … to {about}, response status: {error}'],
+    ['member_unreachable', 'due to authentication issue … hostAndPort={about}', { kind: 'auth' }],
+    ['member_unreachable', 'Authentication to remote host failed … hostname={about}', { kind: 'auth' }],
+    ['member_unreachable', 'Heartbeat to {about} failed … response status: {error}'],
+    ['member_unreachable', 'Heartbeat failed after max retries … target={about} … errmsg={error}'],
+    ['membership_mistake', 'replica set IDs do not match', { kind: 'cluster_id_mismatch' }],
+    ['membership_mistake', 'set names do not match', { kind: 'cluster_id_mismatch' }],
+    ['membership_mistake', 'set name differs from command line set name', { kind: 'cluster_id_mismatch' }],
+
+    ['replica_connected', 'sync source candidate: {peer}', { kind: 'replication_connecting' }],
+    ['replica_connected', 'Choosing new sync source … syncSource={peer}', { kind: 'replication_connecting' }],
+    ['resync', 'Starting initial sync', { kind: 'full_resync' }],
+    ['resync', 'starting initial sync', { kind: 'full_resync' }],
+    ['replication_error', 'Initial sync attempt failed', { kind: 'full_resync' }],
+    ['replication_error', 'too stale to catch up', { kind: 'wal_segment_missing' }],
+    ['replication_error', 'Too stale to catch up', { kind: 'wal_segment_missing' }],
+    ['replication_error', 'Flow control is engaged and the sustainer point is not moving', { kind: 'catchup_stalled' }],
+    ['log_truncated', 'Starting rollback', { kind: 'rollback' }],
+    ['log_truncated', 'starting rollback', { kind: 'rollback' }],
+    ['log_truncated', 'Transition to ROLLBACK', { kind: 'rollback' }],
+    ['log_truncated', 'Rollback summary', { kind: 'rollback' }],
+    ['data_loss', 'Preparing to write deleted documents to a rollback file', { kind: 'rollback' }],
+
+    ['slow_apply', 'Slow query … durationMillis={durationMs}', { kind: 'slow_request' }],
+    ['slow_apply', 'serverStatus was very slow'],
+    ['conflict_abort', 'Caught WriteConflictException'],
+    ['alarm_raised', 'No space left on device', { kind: 'disk_full' }],
+  ],
+};

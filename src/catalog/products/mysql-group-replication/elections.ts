@@ -1,0 +1,31 @@
+import type { ElectionSettings } from '../../../engines/elections/election-system.ts';
+
+export const elections: ElectionSettings = {
+  settings: [
+    { name: 'group_replication_member_expel_timeout', standard: 5, unit: 1000, min: 0, max: 3600, grows: true },
+  ],
+  heartbeat: { ms: 1000 },
+  timeout: { ms: 5000, group_replication_member_expel_timeout: 1 },
+  windows: [
+    {
+      until: 'another member is the primary',
+      parts: [
+        { part: 'since the last message', of: 'ms', times: [-1000, 0] },
+        { part: 'until a silent member is suspected', of: 'ms', times: [5000, 5000] },
+        { part: 'until it is expelled', of: 'group_replication_member_expel_timeout', times: [1, 1] },
+        { part: 'the group agrees on its new members', of: 'round_trip', times: [2, 3] },
+      ],
+    },
+  ],
+  rules: [],
+  config: {
+    file: 'my.cnf',
+    text: '[mysqld]\ngroup_replication_member_expel_timeout = {group_replication_member_expel_timeout}\n',
+  },
+  detector: 'fixed',
+  notes: [
+    'The 5 seconds until a suspicion cannot be set; messages are assumed to come every second.',
+    'The new primary first applies its backlog, which takes additional time.',
+  ],
+  source: 'https://dev.mysql.com/doc/refman/8.4/en/group-replication-responses-failure-expel.html',
+};

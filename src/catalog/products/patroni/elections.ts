@@ -1,0 +1,32 @@
+import type { ElectionSettings } from '../../../engines/elections/election-system.ts';
+
+const PATRONI = 'https://patroni.readthedocs.io/en/latest/dynamic_configuration.html';
+
+export const elections: ElectionSettings = {
+  decidedElsewhere: true,
+  settings: [
+    { name: 'ttl', standard: 30, unit: 1000, min: 20, grows: true },
+    { name: 'loop_wait', standard: 10, unit: 1000, min: 1, grows: true },
+    { name: 'retry_timeout', standard: 10, unit: 1000, min: 3, grows: true },
+  ],
+  heartbeat: { loop_wait: 1 },
+  timeout: { ttl: 1 },
+  windows: [
+    {
+      until: 'a standby holds the leader key',
+      parts: [
+        { part: 'since the last renewal of the leader key', of: 'loop_wait', times: [-1, 0] },
+        { part: 'ttl of the leader key', of: 'ttl', times: [1, 1] },
+        { part: 'positions compared, key acquired', of: 'round_trip', times: [3, 3] },
+      ],
+    },
+  ],
+  rules: [{ setting: 'ttl', atLeast: { loop_wait: 1, retry_timeout: 2 }, source: PATRONI }],
+  config: {
+    file: 'patronictl edit-config',
+    text: 'ttl: {ttl}\nloop_wait: {loop_wait}\nretry_timeout: {retry_timeout}\n',
+  },
+  detector: 'fixed',
+  notes: ['The promotion of PostgreSQL itself takes additional time.'],
+  source: PATRONI,
+};

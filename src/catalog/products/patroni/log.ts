@@ -1,0 +1,86 @@
+/**
+ * Patroni. Each turn of its loop says who holds the leader's lock in the coordination store.
+ *
+ * Known lines are those of Patroni 1.6 to 4.
+ */
+import type { LogLines } from '../../../engines/logs/log-format.ts';
+
+export const log: LogLines = {
+  rows: [
+    ['leader_elected', 'I am ({self}), the leader with the lock', { kind: 'lock_held' }],
+    ['leader_elected', 'I am ({self}), the standby leader with the lock', { kind: 'lock_held' }],
+    ['leader_elected', 'i am the leader with the lock', { kind: 'lock_held' }],
+    ['leader_elected', 'I am ({self}), a secondary, and following a leader ({about})', { kind: 'lock_owner' }],
+    ['leader_elected', 'I am ({self}), a secondary, and following a standby leader ({about})', { kind: 'lock_owner' }],
+    ['no_leader', 'Lock owner: None; I am {self}'],
+    ['leader_elected', 'Lock owner: {about}; I am {self}', { kind: 'lock_owner' }],
+
+    ['election_started', 'Got response from {peer} http', { kind: 'leader_race' }],
+    ['member_unreachable', 'Request failed to {about}: GET http://{same}:… ({error}'],
+    ['member_unreachable', 'Request failed to {about}: … ({error}'],
+    ['member_unreachable', 'Member {about} is not reachable'],
+    ['promotion', 'promoted self to'],
+    ['leader_elected', 'acquired session lock as a leader', { kind: 'lock_held' }],
+    ['election_failed', 'Could not take out TTL lock', { kind: 'lock_taken' }],
+    ['became_follower', 'following a different leader because {reason}'],
+    ['became_follower', 'following new leader after trying and failing to obtain lock'],
+    ['failover_aborted', 'Primary ({about}) is still alive', { kind: 'primary_visible_elsewhere' }],
+    ['failover_aborted', 'My wal position exceeds maximum replication lag', { kind: 'replication_lag' }],
+    ['failover_aborted', 'My timeline … is behind last known cluster timeline {term}', { kind: 'replication_lag' }],
+    ['failover_aborted', 'Not promoting self because {reason}'],
+    ['failover_aborted', 'not promoting because {reason}'],
+
+    ['lock_renew_failed', 'failed to update leader lock', { unless: 'demoted self' }],
+    ['lease_lost', 'lease disappeared from Etcd'],
+    ['lease_lost', 'session disappeared from Consul'],
+    ['leader_stepped_down', 'self because DCS is not accessible', { kind: 'dcs_unreachable' }],
+    ['leader_stepped_down', 'self because failed to update leader lock in DCS', { kind: 'dcs_unreachable' }],
+    ['leader_stepped_down', 'demoted self because {reason}', { kind: 'demotion' }],
+    ['leader_stepped_down', 'demoting self because {reason}', { kind: 'demotion' }],
+    ['leader_stepped_down', 'Demoting self because {reason}', { kind: 'demotion' }],
+    ['leader_stepped_down', 'Demoting self ({reason})', { kind: 'demotion' }],
+    ['leader_stepped_down', 'Leader key released', { kind: 'released' }],
+    ['leader_stepped_down', 'Lost lock while starting up. Demoting self', { kind: 'demotion' }],
+    ['leader_stepped_down', 'released leader key voluntarily {reason}', { kind: 'demotion' }],
+    ['leader_stepped_down', 'removed leader lock because {reason}', { kind: 'demotion' }],
+    ['stale_leader', 'continue to run as primary without lock'],
+    ['stale_leader', 'continue to run as primary after failing to update leader lock in DCS'],
+
+    ['dcs_unreachable', 'DCS is not accessible'],
+    ['dcs_unreachable', 'Error communicating with DCS'],
+    ['dcs_unreachable', 'Can not get cluster from dcs'],
+    ['dcs_unreachable', 'ERROR: get_cluster'],
+    ['dcs_unreachable', 'Could not get the list of servers'],
+    ['dcs_unreachable', 'continue to run as a leader because failsafe mode is enabled', { kind: 'failsafe' }],
+    ['dcs_unreachable', 'Request to server {peer} failed: {error}'],
+    ['dcs_unreachable', 'Failed to get list of machines from {peer}: {error}'],
+    ['dcs_unreachable', 'waiting on {kind}'],
+
+    ['leadership_transfer', 'received switchover request with leader={peer} candidate={about} scheduled_at'],
+    ['leadership_transfer', 'received failover request with leader={peer} candidate={about} scheduled_at'],
+    ['leadership_transfer', 'manual failover: demoting myself'],
+    ['failover_started', 'Primary crashed. Failing over'],
+    ['isr_change', 'Synchronous standby status assigned to [{about}', { kind: 'isr_expand' }],
+    ['isr_change', 'Synchronous standby status assigned to {about}', { kind: 'isr_expand' }],
+
+    ['resync', 'running pg_rewind from {peer}', { kind: 'rewind' }],
+    ['resync', 'pg_rewind exit code={reason}', { kind: 'rewind' }],
+    ['resync', 'pg_rewind: {reason}', { kind: 'rewind' }],
+    ['resync', 'replica has been created using {kind}'],
+    ['resync', 'reinitializing due to diverged timelines', { kind: 'full_resync' }],
+    [
+      'replication_error',
+      'Timeline … of member {about} is behind the cluster timeline {term}',
+      { kind: 'catchup_stalled' },
+    ],
+    ['replication_error', 'Member {about} exceeds maximum replication lag', { kind: 'catchup_stalled' }],
+
+    ['view_change', 'initialized a new cluster', { kind: 'cluster_bootstrap' }],
+    [
+      'membership_mistake',
+      'system ID mismatch, node {about} belongs to a different cluster',
+      { kind: 'cluster_id_mismatch' },
+    ],
+    ['slow_apply', 'Loop time exceeded, rescheduling immediately'],
+  ],
+};

@@ -1,0 +1,80 @@
+/**
+ * PostgreSQL servers: replication, recovery, locks. Messages are those of `lc_messages = C` or English.
+ *
+ * Known lines are those of PostgreSQL 9.6 to 18.
+ */
+import type { LogLines } from '../../../engines/logs/log-format.ts';
+
+export const log: LogLines = {
+  rows: [
+    ['process_started', 'starting PostgreSQL'],
+    // A replica that is promoted says the second after the first, without a restart.
+    ['process_started', 'database system is ready to accept read'],
+    ['process_started', 'database system is ready to accept connections'],
+    ['shutdown_requested', 'received {kind} shutdown request'],
+    ['shutdown_requested', 'database system is shut down', { kind: 'stopped' }],
+    ['process_crashed', 'database system was interrupted'],
+    ['process_crashed', 'database system was not properly shut down'],
+    ['process_crashed', 'server process (PID … was terminated by signal {reason}', { kind: 'signal' }],
+    ['process_crashed', 'startup process (PID … exited with exit code {reason}', { kind: 'startup_failed' }],
+    ['process_crashed', 'could not bind IPv… address … {reason}', { kind: 'bind_failed' }],
+    ['process_crashed', 'PANIC:  {reason}', { kind: 'panic' }],
+
+    ['promotion', 'received promote request'],
+    ['timeline_switch', 'selected new timeline ID: {term}'],
+    ['timeline_switch', 'new target timeline is {term}'],
+    ['timeline_switch', 'End of WAL reached on timeline {term} at'],
+    ['timeline_switch', 'fetching timeline history file for timeline {term} from'],
+    [
+      'data_inconsistency',
+      'new timeline {term} forked off current database system timeline',
+      { kind: 'timeline_diverged' },
+    ],
+    [
+      'data_inconsistency',
+      "requested timeline {term} is not a child of this server's history",
+      { kind: 'timeline_diverged' },
+    ],
+    [
+      'data_inconsistency',
+      'highest timeline … of the primary is behind recovery timeline {term}',
+      { kind: 'timeline_diverged' },
+    ],
+    ['data_inconsistency', 'page verification failed', { kind: 'checksum' }],
+    ['data_inconsistency', 'invalid page in block', { kind: 'checksum' }],
+
+    ['replica_connected', 'started streaming WAL from primary at … on timeline {term}'],
+    ['replica_connected', 'restarted WAL streaming at … on timeline {term}'],
+    ['replica_connected', 'received replication command: START_REPLICATION', { kind: 'replication_connecting' }],
+    ['replica_connected', 'standby "{about}" is now a synchronous standby', { kind: 'synchronous' }],
+    ['replication_error', 'requested WAL segment … has already been removed', { kind: 'wal_segment_missing' }],
+    ['replica_disconnected', 'could not receive data from WAL stream: {error}'],
+    ['replica_disconnected', 'could not send data to WAL stream: {error}'],
+    ['replica_disconnected', 'could not send end-of-streaming message to primary: {error}'],
+    ['replica_disconnected', 'terminating walreceiver due to timeout', { kind: 'timeout' }],
+    ['replica_disconnected', 'terminating walsender process due to replication timeout', { kind: 'timeout' }],
+    ['replica_disconnected', 'replication terminated by primary server'],
+    [
+      'member_unreachable',
+      'could not connect to the primary server: connection to server at "{about}", port {port} failed: {error}',
+    ],
+    ['member_unreachable', 'could not connect to the primary server: {error}'],
+    ['replication_error', 'no pg_hba.conf entry for replication connection', { kind: 'auth' }],
+    ['replication_error', 'replication slot "{about}" does not exist', { kind: 'slot_missing' }],
+    ['replication_error', 'canceling wait for synchronous replication', { kind: 'commit_not_replicated' }],
+    ['replication_error', 'invalidating … replication slot', { kind: 'slot_invalidated' }],
+
+    ['deadlock', 'detected deadlock while waiting for … after {durationMs} ms'],
+    ['deadlock', 'deadlock detected'],
+    ['lock_wait', 'still waiting for … after {durationMs} ms'],
+    ['lock_wait', 'canceling statement due to lock timeout', { kind: 'timeout' }],
+    ['conflict_abort', 'could not serialize access due to {reason}', { kind: 'serialization' }],
+    ['request_failed', 'canceling statement due to conflict with recovery', { kind: 'recovery_conflict' }],
+    ['request_failed', 'terminating connection due to conflict with recovery', { kind: 'recovery_conflict' }],
+    ['request_failed', 'canceling statement due to statement timeout', { kind: 'timeout' }],
+
+    ['overload', 'sorry, too many clients already', { kind: 'connections' }],
+    ['overload', 'remaining connection slots are reserved', { kind: 'connections' }],
+    ['alarm_raised', 'No space left on device', { kind: 'disk_full' }],
+  ],
+};

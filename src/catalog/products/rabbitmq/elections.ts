@@ -1,0 +1,21 @@
+import type { ElectionSettings } from '../../../engines/elections/election-system.ts';
+
+export const elections: ElectionSettings = {
+  settings: [{ name: 'net_ticktime', standard: 60, unit: 1000, min: 1, grows: true }],
+  heartbeat: { net_ticktime: 0.25 },
+  timeout: { net_ticktime: 0.75 },
+  windows: [
+    {
+      until: 'a silent node counts as down',
+      parts: [{ part: 'four ticks, the first of them begun', of: 'net_ticktime', times: [0.75, 1.25] }],
+    },
+  ],
+  rules: [],
+  config: { file: 'rabbitmq.conf', text: 'net_ticktime = {net_ticktime}\n' },
+  detector: 'fixed',
+  notes: [
+    'Give every node the same value. If connections break, nodes notice immediately.',
+    'Quorum queues have a failure detector of their own, without settings, and may elect sooner.',
+  ],
+  source: 'https://www.rabbitmq.com/docs/nettick',
+};

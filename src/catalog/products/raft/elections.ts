@@ -1,0 +1,62 @@
+/**
+ * Raft as its paper has it, and what the products share that follow it.
+ */
+import type { ElectionSettings, FailoverWindow, Rule } from '../../../engines/elections/election-system.ts';
+
+/** A follower waits between one and two timeouts, asks whether it could win, asks for votes, and appends. */
+export const raftElection = (heartbeat: string, timeout: string): FailoverWindow => ({
+  until: 'a leader is elected',
+  parts: [
+    { part: 'since the last heartbeat', of: heartbeat, times: [-1, 0] },
+    { part: 'election timeout, drawn at random', of: timeout, times: [1, 2] },
+    { part: 'pre-vote, vote, first entry', of: 'round_trip', times: [3, 3] },
+  ],
+});
+
+/** `setting` takes no less than so many times `other`. */
+export const atLeast = (setting: string, times: number, other: string, source: string): Rule => ({
+  setting,
+  atLeast: { [other]: times },
+  source,
+});
+
+export const elections: ElectionSettings = {
+  settings: [
+    { name: 'heartbeat_ms', standard: 50, grows: true },
+    { name: 'election_timeout_min_ms', standard: 150, grows: true },
+    { name: 'election_timeout_max_ms', standard: 300, grows: true },
+    { name: 'leader_lease_ms', standard: 135, grows: true },
+  ],
+  heartbeat: { heartbeat_ms: 1 },
+  timeout: { election_timeout_min_ms: 1 },
+  timeoutMax: { election_timeout_max_ms: 1 },
+  lease: { leader_lease_ms: 1 },
+  election: 'raft',
+  windows: [
+    {
+      until: 'a leader is elected',
+      parts: [
+        { part: 'since the last heartbeat', of: 'heartbeat_ms', times: [-1, 0] },
+        {
+          part: 'election timeout, drawn at random',
+          of: 'election_timeout_min_ms',
+          upTo: 'election_timeout_max_ms',
+          times: [1, 1],
+        },
+        { part: 'vote, first heartbeat', of: 'round_trip', times: [1.5, 1.5] },
+      ],
+    },
+  ],
+  rules: [atLeast('election_timeout_min_ms', 2, 'heartbeat_ms', 'https://raft.github.io/raft.pdf')],
+  config: {
+    file: 'raft.yaml',
+    text:
+      'heartbeat_ms: {heartbeat_ms}\nelection_timeout_min_ms: {election_timeout_min_ms}\n' +
+      'election_timeout_max_ms: {election_timeout_max_ms}\nleader_lease_ms: {leader_lease_ms}\n',
+  },
+  detector: 'fixed',
+  notes: [
+    'Answer reads from a lease only if no server votes within the shortest election timeout of a heartbeat; else ask a majority.',
+  ],
+  source: 'https://raft.github.io/raft.pdf',
+};

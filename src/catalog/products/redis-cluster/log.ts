@@ -1,0 +1,52 @@
+/**
+ * What a Redis or Valkey server says as a node of a cluster. Since 7.2 a node's name may stand in brackets behind its
+ * id.
+ */
+import type { LogLines } from '../../../engines/logs/log-format.ts';
+
+export const log: LogLines = {
+  rows: [
+    ['identity', "No cluster configuration found, I'm {self}"],
+    ['identity', "Node configuration loaded, I'm {self}"],
+    ['identity', 'IP address for this node updated to {self}'],
+
+    ['suspected_down', 'NODE {about} …possibly failing'],
+    ['suspected_down', 'Node {peer} …reported node {about} …as not reachable'],
+    ['confirmed_down', 'Marking node {about} …as failing (quorum reached)', { kind: 'quorum_reached' }],
+    ['confirmed_down', 'FAIL message received from {peer} …about {about}'],
+    ['member_recovered', 'Node {peer} …reported node {about} …is back online'],
+    ['member_recovered', 'Clear FAIL state for node {about}: … reachable again'],
+    ['member_recovered', 'Clear FAIL state for node {about} (… reachable again'],
+    ['member_unreachable', 'Unable to connect to Cluster Node [{about}]:… -> {error}'],
+
+    ['quorum_lost', 'Cluster is currently down: I am part of a minority partition'],
+    ['no_leader', 'Cluster is currently down: At least one hash slot is not served', { kind: 'slots_not_served' }],
+    // `fail` or `ok`.
+    ['view_change', 'Cluster state changed: {kind}'],
+
+    ['election_started', 'Start of election delayed for {durationMs} milliseconds', { kind: 'election_delayed' }],
+    ['election_started', 'Starting a failover election for epoch {term}'],
+    [
+      'election_failed',
+      'Currently unable to failover: Waiting for votes, but majority still not reached',
+      { kind: 'no_majority' },
+    ],
+    ['election_failed', 'Currently unable to failover: Failover attempt expired', { kind: 'election_timeout' }],
+    ['failover_aborted', 'Currently unable to failover: {reason}', { kind: 'failover_delayed' }],
+    ['vote_granted', 'Failover auth granted to {peer} …for epoch {term}'],
+    ['vote_rejected', 'Failover auth denied to {peer}: {reason}'],
+    ['vote_rejected', 'Failover auth denied to {peer} (…: {reason}'],
+    ['leader_elected', "Failover election won: I'm the new master", { kind: 'election_won' }],
+    ['failover_completed', 'configEpoch set to {term} after successful failover'],
+    ['became_follower', 'Reconfiguring myself as a … of {about}'],
+    ['term_advanced', 'New configEpoch set to {term}'],
+    ['term_advanced', 'configEpoch collision with node …configEpoch set to {term}', { kind: 'epoch_collision' }],
+
+    ['leadership_transfer', 'Manual failover requested by … {about}'],
+    ['leadership_transfer', 'Manual failover user request accepted'],
+    ['leadership_transfer', 'Forced failover user request accepted'],
+    ['leadership_transfer', 'Taking over the master (user request)'],
+    ['failover_aborted', 'Manual failover timed out', { kind: 'timeout' }],
+    ['membership_mistake', 'the cluster configuration file {reason} is already used by a different'],
+  ],
+};

@@ -1,0 +1,36 @@
+import type { ElectionSettings } from '../../../engines/elections/election-system.ts';
+
+export const elections: ElectionSettings = {
+  settings: [
+    { name: 'down-after-milliseconds', standard: 30_000, min: 1, grows: true },
+    { name: 'failover-timeout', standard: 180_000, min: 1, grows: true },
+  ],
+  heartbeat: { ms: 1000 },
+  pings: true,
+  timeout: { 'down-after-milliseconds': 1 },
+  windows: [
+    {
+      until: 'a replica is promoted',
+      parts: [
+        // From the last answer if the connection breaks, from the next ping if the host is silent.
+        { part: 'last answer or next ping', of: 'heartbeat', times: [-1, 1] },
+        { part: 'down-after-milliseconds', of: 'down-after-milliseconds', times: [1, 1] },
+        { part: 'the other sentinels are asked', of: 'ms', times: [0, 1000] },
+        { part: 'random delay before the failover', of: 'ms', times: [0, 1000] },
+        { part: 'opinion, vote, promotion', of: 'round_trip', times: [3, 3] },
+      ],
+    },
+  ],
+  rules: [],
+  config: {
+    file: 'sentinel.conf',
+    text:
+      'sentinel down-after-milliseconds mymaster {down-after-milliseconds}\n' +
+      'sentinel failover-timeout mymaster {failover-timeout}\n',
+  },
+  detector: 'fixed',
+  notes: [
+    'Replication is asynchronous: writes that no replica had are lost, and a master that is cut off accepts more of them unless min-replicas-to-write stops it.',
+  ],
+  source: 'https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/',
+};

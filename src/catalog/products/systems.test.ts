@@ -1,0 +1,135 @@
+import { describe, expect, test } from 'vitest';
+import { isSatisfied } from '../../engines/quorum/expressions/expression.ts';
+import { attempt } from '../../kernel/failure.ts';
+import { settingsOf, systemNamed } from './catalogue.ts';
+import type { Member } from './replication.ts';
+import type { Side, System } from './system.ts';
+import { SYSTEMS } from './systems.ts';
+
+/** `"d d a"`: two members with data and an arbiter; `"d@x d@y"`: at sites x and y. */
+function membersOf(text: string): Member[] {
+  return text.split(' ').map((word, index) => {
+    const [kind, site] = word.split('@');
+    return { index, votes: kind === 'l' ? 0 : 1, holdsData: kind !== 'a', site };
+  });
+}
+
+/** Whether writes and reads succeed while the members of these numbers are down. */
+function goesOn(name: string, members: string, settings: Record<string, string | number>, down: readonly number[]) {
+  const system = systemNamed(name, 'replication');
+  const { reads, writes } = system.quorums(membersOf(members), settingsOf(system, settings));
+  return [writes, reads].map((side) => isSatisfied(side, (index) => !down.includes(index)));
+}
+
+describe('writes and reads go on', () => {
+  test.each<[string, string, Record<string, string | number>, number[], [boolean, boolean]]>([
+    // etcd FAQ: a majority of the members; learners have no vote.
+    ['etcd', 'd d d', {}, [0], [true, true]],
+    ['etcd', 'd d d l l', {}, [0, 1], [false, false]],
+    // MongoDB manual, "Write Concern": arbiters vote, and cannot acknowledge.
+    ['mongodb', 'd d a', { w: 'majority' }, [1], [false, true]],
+    ['mongodb', 'd d a', { w: 'majority' }, [2], [true, true]],
+    ['mongodb', 'd d a', {}, [1], [true, true]],
+    ['mongodb', 'd d d d a', {}, [0, 1], [false, true]],
+    ['mongodb', 'd d a a', { w: 'majority' }, [0], [false, true]],
+    // Kafka documentation, min.insync.replicas with acks=all.
+    ['kafka', 'd d d', { 'min.insync.replicas': 2 }, [0], [true, true]],
+    ['kafka', 'd d d', { 'min.insync.replicas': 2 }, [0, 1], [false, true]],
+    ['kafka', 'd d d', { acks: '1', 'min.insync.replicas': 2 }, [0, 1], [true, true]],
+    ['kafka', 'd d d d d', { min_insync_replicas: 2, 'replication.factor': 3 }, [0], [true, true]],
+    ['kafka', 'd d d d d', { min_insync_replicas: 2, 'replication.factor': 3 }, [0, 1], [false, true]],
+    ['kafka', 'd d d d d', { min_insync_replicas: 2, 'replication.factor': 3 }, [0, 1, 2], [false, false]],
+    // With broker.rack a partition has its replicas at different sites.
+    ['kafka', 'd@x d@x d@y d@y d@z d@z', { min_insync_replicas: 2, 'replication.factor': 3 }, [0, 1], [true, true]],
+    ['kafka', 'd@x d@x d@y d@y d@z d@z', { min_insync_replicas: 2, 'replication.factor': 3 }, [0, 2], [false, true]],
+    // Redis documentation, "Example 2": a third Sentinel stands where no Redis server is.
+    ['redis-sentinel', 'd d a', {}, [0], [true, true]],
+    ['redis-sentinel', 'd d a', { 'min-replicas-to-write': 1 }, [0], [false, true]],
+    ['redis-sentinel', 'd d a a a', {}, [0, 1], [false, false]],
+    // Patroni FAQ: two PostgreSQL nodes, and a third for the store alone.
+    ['patroni', 'd d a', {}, [0], [true, true]],
+    ['patroni', 'd d a', {}, [0, 2], [false, false]],
+    // Redis documentation: the larger of quorum and a majority of the Sentinels.
+    ['redis-sentinel', 'd d d', { quorum: 1 }, [0, 1], [false, false]],
+    ['redis-sentinel', 'd d d d d', { quorum: 4 }, [0, 1], [false, false]],
+    // Redis Cluster specification: most of the masters vote, and a shard without a node ends the cluster.
+    ['redis-cluster', 'd d d d d d', {}, [0], [true, true]],
+    ['redis-cluster', 'd d d d d d', {}, [0, 1], [false, false]],
+    ['redis-cluster', 'd d d d d d', {}, [3, 4, 5], [true, true]],
+    ['redis-cluster', 'd d d d d d', {}, [0, 3], [false, false]],
+    ['redis-cluster', 'd@x d@x d@y d@y d@z d@z', {}, [0, 1], [true, true]],
+    ['redis-cluster', 'd@x d@x d@x d@y d@y d@y', {}, [0, 1, 2], [false, false]],
+    ['redis-cluster', 'd@x d@x d@x d@y d@y d@y', {}, [3, 4, 5], [true, true]],
+    // PostgreSQL promotes nobody; a synchronous standby has to answer.
+    ['postgresql', 'd d d', {}, [1, 2], [true, true]],
+    ['postgresql', 'd d d', { num_sync: 1 }, [1, 2], [false, true]],
+    ['postgresql', 'd d d', {}, [0], [false, false]],
+    // Cassandra: LOCAL levels count the first site, EACH_QUORUM every one.
+    ['cassandra', 'd@x d@x d@x d@y d@y d@y', { write: 'LOCAL_QUORUM', read: 'LOCAL_ONE' }, [3, 4, 5], [true, true]],
+    ['cassandra', 'd@x d@x d@x d@y d@y d@y', { write: 'EACH_QUORUM', read: 'QUORUM' }, [3, 4], [false, true]],
+    ['cassandra', 'd@x d@x d@x d@y d@y d@y', { write: 'QUORUM', read: 'THREE' }, [3, 4, 5], [false, true]],
+  ])('%s of "%s" with %j and %j down: %j', (name, members, settings, down, expected) => {
+    expect(goesOn(name, members, settings, down)).toEqual(expected);
+  });
+});
+
+test.each([
+  ['PostgreSQL 16', 'PostgreSQL'],
+  ['mongo', 'MongoDB'],
+  ['Redis', 'Redis Sentinel'],
+  ['InnoDB Cluster', 'MySQL Group Replication'],
+])('%s is %s', (name, title) => {
+  expect(systemNamed(name, 'replication').title).toBe(title);
+});
+
+const SIDES: readonly Side[] = ['replication', 'elections', 'recovery', 'log'];
+const PRODUCTS = Object.entries<System>(SYSTEMS);
+
+test('no two products share a name', () => {
+  const names = PRODUCTS.flatMap(([id, { aliases = [] }]) => [id, ...aliases]);
+  expect(names.filter((name, index) => names.indexOf(name) !== index)).toEqual([]);
+});
+
+test.each(SIDES)('every name leads to the product that has it: %s', (side) => {
+  for (const [id, system] of PRODUCTS) {
+    const own = system[side] === undefined ? [] : [id, ...(system.aliases ?? [])];
+    for (const name of [...own, ...(system.alsoFor?.[side] ?? [])]) {
+      expect([name, systemNamed(name, side).id]).toEqual([name, id]);
+    }
+  }
+});
+
+test.each<[string, Side, string]>([
+  ['etcd3', 'replication', 'etcd'],
+  ['etcd3', 'elections', 'etcd'],
+  ['etcd3', 'recovery', 'etcd'],
+  ['etcd3', 'log', 'etcd'],
+  ['Consul 1.21', 'log', 'hashicorp-raft'],
+  ['valkey', 'log', 'redis'],
+  ['valkey', 'elections', 'redis-sentinel'],
+  ['Kubernetes', 'elections', 'kubernetes-lease'],
+  ['Kubernetes', 'recovery', 'etcd'],
+  ['Postgres with Patroni', 'log', 'postgresql'],
+])('%s, asked about its %s, is %s', (name, side, id) => {
+  expect(systemNamed(name, side).id).toBe(id);
+});
+
+test.each<[string, Side]>([
+  ['Elasticsearch', 'replication'],
+  ['MySQL', 'replication'],
+  ['Redpanda', 'recovery'],
+  ['ScyllaDB', 'elections'],
+])('%s is not taken for a relative: %s', (name, side) => {
+  expect(attempt(() => systemNamed(name, side)).ok).toBe(false);
+});
+
+test.each<[string, Record<string, string | number>, string]>([
+  ['mongodb', { w: 5 }, '1 to 3'],
+  ['cassandra', { read: 'ANY' }, 'only supported for writes'],
+  ['cassandra', { write: 'LOCAL_MOST' }, 'LOCAL_QUORUM'],
+  ['kafka', { 'min.insync.replica': 2 }, 'min.insync.replicas'],
+  ['redis-cluster', {}, 'fewer than 3 masters'],
+])('%s refuses %j', (name, settings, words) => {
+  const refused = attempt(() => goesOn(name, 'd d d', settings, []));
+  expect(JSON.stringify(refused)).toContain(words);
+});

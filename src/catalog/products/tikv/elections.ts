@@ -1,0 +1,39 @@
+import type { ElectionSettings } from '../../../engines/elections/election-system.ts';
+import { raftElection } from '../raft/elections.ts';
+
+export const elections: ElectionSettings = {
+  settings: [
+    { name: 'raft-base-tick-interval', standard: 1000, grows: true },
+    { name: 'raft-heartbeat-ticks', standard: 2, unit: 'raft-base-tick-interval', grows: false },
+    { name: 'raft-election-timeout-ticks', standard: 10, unit: 'raft-base-tick-interval', grows: false },
+    {
+      name: 'raft-store-max-leader-lease',
+      standard: 9000,
+      grows: true,
+      atMost: { 'raft-election-timeout-ticks': 1, 'raft-base-tick-interval': -1 },
+    },
+  ],
+  heartbeat: { 'raft-heartbeat-ticks': 1 },
+  timeout: { 'raft-election-timeout-ticks': 1 },
+  timeoutMax: { 'raft-election-timeout-ticks': 2 },
+  lease: { 'raft-store-max-leader-lease': 1 },
+  election: 'raft-with-pre-vote',
+  windows: [raftElection('raft-heartbeat-ticks', 'raft-election-timeout-ticks')],
+  rules: [
+    {
+      setting: 'raft-election-timeout-ticks',
+      atLeast: { 'raft-store-max-leader-lease': 1, 'raft-base-tick-interval': 1 },
+      source: 'https://github.com/tikv/tikv/blob/master/components/raftstore/src/store/config.rs',
+    },
+  ],
+  config: {
+    file: 'tikv.toml',
+    text:
+      '[raftstore]\nraft-base-tick-interval = "{raft-base-tick-interval}ms"\nraft-heartbeat-ticks = {raft-heartbeat-ticks}\n' +
+      'raft-election-timeout-ticks = {raft-election-timeout-ticks}\n' +
+      'raft-store-max-leader-lease = "{raft-store-max-leader-lease}ms"\n',
+  },
+  detector: 'fixed',
+  notes: [],
+  source: 'https://docs.pingcap.com/tidb/stable/tikv-configuration-file',
+};

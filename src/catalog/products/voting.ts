@@ -1,0 +1,47 @@
+/**
+ * Quorums as members form them.
+ */
+import { choose, type Expression, node, weighted } from '../../engines/quorum/expressions/expression.ts';
+import { withDataHolder } from '../../engines/quorum/witness.ts';
+import type { Member, SystemQuorums } from './replication.ts';
+
+export function voters(members: readonly Member[]): readonly Member[] {
+  return members.filter(({ votes }) => votes > 0);
+}
+
+export function dataHolders(members: readonly Member[]): readonly Member[] {
+  return members.filter(({ holdsData }) => holdsData);
+}
+
+export function majorityOf(count: number): number {
+  return Math.floor(count / 2) + 1;
+}
+
+export function anyOfMembers(needed: number, members: readonly Member[]): Expression {
+  return choose(
+    needed,
+    members.map(({ index }) => node(index)),
+  );
+}
+
+/** More than half of the votes, with a member among them that holds data. */
+export function majorityOfVotes(members: readonly Member[]): Expression {
+  const voting = voters(members);
+  const total = voting.reduce((sum, { votes }) => sum + votes, 0);
+  const quorums = weighted(
+    majorityOf(total),
+    voting.map(({ index }) => node(index)),
+    voting.map(({ votes }) => votes),
+  );
+  return withDataHolder(
+    quorums,
+    dataHolders(members).map(({ index }) => index),
+  );
+}
+
+/** Reads and writes alike need a majority: Raft, Zab and Paxos. */
+export function majorityQuorums(members: readonly Member[]): SystemQuorums {
+  const quorums = majorityOfVotes(members);
+  const count = voters(members).length;
+  return { reads: quorums, writes: quorums, formula: `a majority of ${count}: ${majorityOf(count)}` };
+}

@@ -1,0 +1,31 @@
+import type { ElectionSettings } from '../../../engines/elections/election-system.ts';
+
+export const elections: ElectionSettings = {
+  settings: [
+    { name: 'tickTime', standard: 2000, min: 1, grows: true },
+    { name: 'initLimit', standard: 10, unit: 'tickTime', grows: false },
+    { name: 'syncLimit', standard: 5, unit: 'tickTime', grows: false },
+  ],
+  heartbeat: { tickTime: 0.5 },
+  timeout: { syncLimit: 1 },
+  windows: [
+    {
+      until: 'a leader is elected',
+      parts: [
+        { part: 'since the last ping', of: 'tickTime', times: [-0.5, 0] },
+        { part: 'syncLimit', of: 'syncLimit', times: [1, 1] },
+        { part: 'wait for better candidates', of: 'ms', times: [200, 200] },
+        { part: 'notifications, epoch, first synchronisation', of: 'round_trip', times: [3, 3] },
+      ],
+    },
+  ],
+  rules: [],
+  config: { file: 'zoo.cfg', text: 'tickTime={tickTime}\ninitLimit={initLimit}\nsyncLimit={syncLimit}\n' },
+  detector: 'fixed',
+  notes: [
+    'initLimit and syncLimit have no default, and tickTime is 3000 where it is missing: these are the values of the sample file.',
+    'If the connection to the leader breaks, followers notice immediately and do not wait for syncLimit.',
+    'Session timeouts are kept between 2 and 20 ticks, so tickTime changes those of clients too.',
+  ],
+  source: 'https://zookeeper.apache.org/doc/current/zookeeperAdmin.html',
+};

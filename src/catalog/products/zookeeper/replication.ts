@@ -1,0 +1,16 @@
+import { flag } from '../../../engines/protocols/settings.ts';
+import type { Replication } from '../replication.ts';
+import { majorityQuorums } from '../voting.ts';
+
+export const replication: Replication = {
+  settings: [flag('sync', false)('has the client call sync before it reads')],
+  quorums: majorityQuorums,
+  /** A session stays with one server, and moves only to one that is as far. */
+  consistency: ({ sync }) => ({
+    replication: 'consensus',
+    reads: sync === true ? 'confirmed' : 'any',
+    stickySessions: sync !== true,
+  }),
+  simulation: () => ({ protocol: 'zab', settings: {} }),
+  source: 'https://zookeeper.apache.org/doc/r3.9.4/zookeeperInternals.html',
+};

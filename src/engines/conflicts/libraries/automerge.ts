@@ -1,0 +1,88 @@
+/**
+ * Automerge: sequences by RGA, and maps in which one of concurrent values is shown and the others can be asked for.
+ */
+import type * as Automerge from '@automerge/automerge';
+import type { Json } from '../../../kernel/canonical-json.ts';
+import type { NumberedStep, Replica } from '../script/replica.ts';
+import { type Fields, type Library, updateFields, valuesAt } from './library.ts';
+
+interface Shared {
+  text: string;
+  map: Record<string, unknown>;
+}
+
+export const automerge: Library = {
+  packageName: '@automerge/automerge',
+  decides: {
+    text: 'text that two people type backwards in one place interleaves',
+    map: 'one of the concurrent values is shown; getConflicts returns the others, unless the object around them was replaced',
+  },
+  load: async () => {
+    const library = await import('@automerge/automerge');
+    return {
+      text: (node) =>
+        replicaOf(library, node, {
+          update: (shared, { action, index = 0, count = 1, value }) => {
+            const isInsert = action === 'insert';
+            library.splice(shared, ['text'], index, isInsert ? 0 : count, isInsert ? (value as string) : '');
+          },
+          read: ({ text }) => text,
+        }),
+      map: (node, paths) =>
+        replicaOf(library, node, {
+          update: ({ map }, step) => updateFields(fieldsOf(map), step),
+          read: ({ map }) => valuesAt(fieldsOf(map), paths),
+        }),
+    };
+  },
+};
+
+interface Use {
+  readonly update: (shared: Shared, step: NumberedStep) => void;
+  readonly read: (shared: Shared) => Json;
+}
+
+/** Changes carry the time unless told otherwise, and documents need a common beginning to be merged. */
+const TIMELESS = { time: 0 };
+
+function replicaOf(library: typeof Automerge, node: number, { update, read }: Use): Replica {
+  const actorOf = (number: number): string => number.toString(16).padStart(8, '0');
+  const beginning = library.change(library.init<Shared>({ actor: actorOf(0) }), TIMELESS, (shared) => {
+    shared.text = '';
+    shared.map = {};
+  });
+  let document = library.clone(beginning, { actor: actorOf(node + 1) });
+  return {
+    update: (step) => {
+      document = library.change(document, TIMELESS, (shared) => update(shared, step));
+    },
+    snapshot: () => library.clone(document),
+    merge: (other) => {
+      document = library.merge(document, other as Automerge.Doc<Shared>);
+    },
+    read: () => read(document),
+  };
+}
+
+function fieldsOf(object: Record<string, unknown>): Fields {
+  const inner = (name: string): Fields | undefined => {
+    const value = object[name];
+    return typeof value === 'object' && value !== null && !Array.isArray(value)
+      ? fieldsOf(value as Record<string, unknown>)
+      : undefined;
+  };
+  return {
+    get: (name) => (object[name] === undefined ? undefined : (JSON.parse(JSON.stringify(object[name])) as Json)),
+    set: (name, value) => {
+      object[name] = value;
+    },
+    remove: (name) => {
+      delete object[name];
+    },
+    inner,
+    create: (name) => {
+      object[name] = {};
+      return fieldsOf(object[name] as Record<string, unknown>);
+    },
+  };
+}

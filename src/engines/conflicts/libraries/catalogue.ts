@@ -1,0 +1,71 @@
+/**
+ * The libraries by name, and how they are loaded.
+ */
+import { fail } from '../../../kernel/failure.ts';
+import type { FamilyName } from '../script/families.ts';
+import type { Script } from '../script/known-updates.ts';
+import type { Strategy } from '../script/strategies.ts';
+import { automerge } from './automerge.ts';
+import type { Documents, Library } from './library.ts';
+import { loro } from './loro.ts';
+import { yjs } from './yjs.ts';
+
+export const LIBRARIES = { yjs, automerge, loro } as const satisfies Readonly<Record<string, Library>>;
+
+export type LibraryName = keyof typeof LIBRARIES;
+
+/** Fails with `library/not_installed` where one is missing. */
+export async function libraryStrategies(
+  names: readonly LibraryName[],
+  family: FamilyName,
+  { updates }: Script,
+): Promise<Strategy[]> {
+  if (names.length === 0) return [];
+  if (family !== 'text' && family !== 'map') return failOnFamily(names, family);
+  const loaded = await Promise.all(
+    names.map(async (name) => ({ name, documents: await loadIfThere(LIBRARIES[name]) })),
+  );
+  const missing = loaded.filter(({ documents }) => documents === undefined).map(({ name }) => name);
+  if (missing.length > 0) failOnMissing(missing);
+  const paths = [...new Set(updates.flatMap(({ key }) => key ?? []))].sort();
+  return loaded.flatMap(({ name, documents }) => {
+    if (documents === undefined) return [];
+    return [
+      {
+        name,
+        decides: LIBRARIES[name].decides[family],
+        actions: family === 'text' ? ['insert', 'delete'] : ['set', 'unset'],
+        make: (node) => documents[family](node, paths),
+      } satisfies Strategy,
+    ];
+  });
+}
+
+function failOnFamily(names: readonly LibraryName[], family: FamilyName): never {
+  return fail('input/conflict', {
+    message: 'libraries are run on text and maps',
+    path: 'strategy',
+    received: `${names.join(', ')} with the updates of a ${family}`,
+    expected: 'insert and delete, or set and unset',
+    nextStep: 'Write the updates as those of a map, for example "A: set(title, x)", or leave strategy out.',
+  });
+}
+
+async function loadIfThere({ load }: Library): Promise<Documents | undefined> {
+  try {
+    return await load();
+  } catch (error) {
+    if ((error as { readonly code?: unknown }).code === 'ERR_MODULE_NOT_FOUND') return undefined;
+    throw error;
+  }
+}
+
+function failOnMissing(names: readonly LibraryName[]): never {
+  const packages = names.map((name) => LIBRARIES[name].packageName).join(' ');
+  return fail('library/not_installed', {
+    message: `${names.join(' and ')} cannot be run because it is not installed`,
+    path: 'strategy',
+    expected: `the npm packages ${packages} beside quorate`,
+    nextStep: `Run "npm install ${packages}" where quorate is installed, or leave strategy out: fugue, rga and or_map need no library.`,
+  });
+}

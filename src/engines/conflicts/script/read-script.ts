@@ -1,0 +1,219 @@
+/**
+ * Reads a script: lines such as `A: add(x)`, `B merges in the state of A` or `e1: P4 sends m1 to P2`, or the same as
+ * JSON objects.
+ *
+ * Several ways to write one thing are taken, because scripts are copied from exercises, papers and logs; what cannot be
+ * read is refused with its line, never skipped. Linear in the text.
+ */
+import type { Json } from '../../../kernel/canonical-json.ts';
+import { defined } from '../../../kernel/defined.ts';
+import { fail, renderReceived } from '../../../kernel/failure.ts';
+import { splitAtCommas } from '../../../kernel/split-at-commas.ts';
+import { ACTIONS, type Argument, actionNamed, type Step } from './steps.ts';
+
+const STEPS_MAX = 5_000;
+
+export function readScript(lines: readonly string[]): Step[] {
+  if (lines.length > STEPS_MAX) {
+    return fail('input/too_large', {
+      message: 'the script has too many steps',
+      path: 'operations',
+      received: `${lines.length} steps`,
+      expected: `at most ${STEPS_MAX}`,
+      nextStep: 'Send the part in which the conflict arises.',
+    });
+  }
+  const steps = lines.map((line, index) => readStep(line, index));
+  refuseRepeatedIds(steps);
+  return steps;
+}
+
+function readStep(line: string, index: number): Step {
+  const text = line.trim().replace(/[.;]$/, '');
+  const step = text.startsWith('{') ? readObject(text) : readSentence(text);
+  if (step !== undefined) return { id: `e${index + 1}`, ...withAmount(step, index) };
+  return fail('input/invalid', {
+    message: 'this step cannot be read',
+    path: `operations[${index}]`,
+    received: renderReceived(line),
+    expected: `node: action(arguments), with ${Object.keys(ACTIONS).join(', ')}`,
+    nextStep:
+      'Write it like "A: add(x)", "B merges A", "P1 sends m1 to P2", "P2 receives m1" or "A: insert(0, \\"text\\")".',
+  });
+}
+
+/** Counters are kept by node as numbers that only grow. */
+function withAmount(step: Read, index: number): Read {
+  if (step.action !== 'increment' && step.action !== 'decrement') return step;
+  const { value = 1 } = step;
+  if (typeof value === 'number' && value > 0) return { ...step, value };
+  return fail('input/invalid', {
+    message: 'not an amount',
+    path: `operations[${index}]`,
+    received: renderReceived(value),
+    expected: 'a positive number',
+    nextStep: `Write it like "${step.node}: ${step.action}(1)"; to subtract, use decrement.`,
+  });
+}
+
+type Read = Omit<Step, 'id'> & { readonly id?: string };
+
+const NODE = String.raw`(?:(?:replica|process|node|site|client)\s+)?([\p{L}\p{N}_-]+)`;
+const pattern = (source: string): RegExp => new RegExp(`^${source}$`, 'iu');
+
+const MERGE = pattern(
+  String.raw`${NODE}:?\s+(?:merges?|pulls?)(?:\s+in)?(?:\s+(?:the\s+)?state)?(?:\s+(?:of|from|with))?\s+${NODE}(?:'s\s+state)?`,
+);
+const SYNC = pattern(String.raw`(?:all|every\w*)(?:\s+replicas)?\s+(?:merges?|syncs?)|sync(?:\(\))?`);
+const MESSAGE = pattern(
+  String.raw`${NODE}:?\s+(sends?|receives?)\s+(?:message\s+)?([^\s()]+)(?:\s+(?:to|from)\s+${NODE})?`,
+);
+const LOCAL = pattern(String.raw`${NODE}:?\s+(?:has\s+an?\s+)?(?:local|internal)(?:\s+event)?`);
+const CALL = pattern(
+  String.raw`${NODE}\s*[:.\s]\s*(\p{L}+)\s*(?:\((.*)\)|\s(.*?))?(?:\s*(?:@|\bat\b)\s*(?:t\s*=\s*)?(\d+))?`,
+);
+const ASSIGNMENT = pattern(String.raw`${NODE}\s*:\s*([\p{L}\p{N}_.-]+)\s*:?=\s*(.+)`);
+const LABELLED = /^([\p{L}\p{N}_-]+)[.):]\s+(.+)$/u;
+
+/**
+ * A label comes first only where the rest is a step by itself: in `A: add(x)` the word before the colon is the node.
+ */
+function readSentence(text: string): Read | undefined {
+  const [, label, rest = ''] = LABELLED.exec(text) ?? [];
+  const labelled = label === undefined ? undefined : readForms(rest);
+  if (labelled !== undefined) return /^\d+$/.test(label ?? '') ? labelled : { ...defined({ id: label }), ...labelled };
+  return readForms(text);
+}
+
+function readForms(text: string): Read | undefined {
+  if (SYNC.test(text)) return { node: '', action: 'sync' };
+  const merge = MERGE.exec(text);
+  if (merge !== null) return { node: merge[1] ?? '', action: 'merge', ...defined({ peer: merge[2] }) };
+  const message = MESSAGE.exec(text);
+  if (message !== null) {
+    const action = /^s/i.test(message[2] ?? '') ? 'send' : 'receive';
+    return { node: message[1] ?? '', action, ...defined({ message: message[3], peer: message[4] }) };
+  }
+  const local = LOCAL.exec(text);
+  if (local !== null) return { node: local[1] ?? '', action: 'local' };
+  const [, node, key, value] = ASSIGNMENT.exec(text) ?? [];
+  if (node !== undefined && key !== undefined)
+    return stepOf({ node, key, action: 'set', value: readValue(value ?? '') }, []);
+  return readCall(text);
+}
+
+function readCall(text: string): Read | undefined {
+  const [, node = '', verb = '', listed, loose, time] = CALL.exec(text) ?? [];
+  const values = readValues(listed ?? loose ?? '');
+  const timestamp = time === undefined ? {} : { timestamp: Number(time) };
+  return stepOf({ node, action: verb, ...timestamp }, values);
+}
+
+/** JSON where it is JSON, else the words between the commas. */
+function readValues(text: string): readonly Json[] {
+  if (text.trim() === '') return [];
+  try {
+    return JSON.parse(`[${text}]`) as Json[];
+  } catch {
+    return splitAtCommas(text).map((part) => readValue(part.trim()));
+  }
+}
+
+function readValue(text: string): Json {
+  if (/^'.*'$/.test(text)) return text.slice(1, -1);
+  try {
+    return JSON.parse(text) as Json;
+  } catch {
+    return text;
+  }
+}
+
+const KEYS: Readonly<Record<string, readonly string[]>> = {
+  id: ['id', 'label', 'event'],
+  node: ['node', 'replica', 'process', 'site', 'actor', 'client'],
+  action: ['action', 'op', 'type', 'operation', 'kind'],
+  value: ['value', 'element', 'item', 'text', 'char', 'content', 'amount', 'delta'],
+  key: ['key', 'field', 'path'],
+  index: ['index', 'position', 'pos'],
+  count: ['count', 'length'],
+  peer: ['peer', 'from', 'to', 'with', 'source'],
+  message: ['message', 'msg'],
+  timestamp: ['timestamp', 'timestamp_ms', 'time', 'ts', 'at'],
+};
+
+function readObject(text: string): Read | undefined {
+  let given: Readonly<Record<string, Json>>;
+  try {
+    given = JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+  const named = Object.entries(withNode(given)).map(([key, value]) => [
+    Object.keys(KEYS).find((name) => KEYS[name]?.includes(key)) ?? '',
+    value,
+  ]);
+  return named.some(([name]) => name === '') ? undefined : stepOf(Object.fromEntries(named), []);
+}
+
+/** A message or state that goes `from` one `to` another is a step of whoever sends it or takes it in. */
+function withNode(given: Readonly<Record<string, Json>>): Readonly<Record<string, Json>> {
+  const { from, to, ...rest } = given;
+  if (from === undefined || to === undefined) return given;
+  const isSent = Object.values(rest).some((value) => typeof value === 'string' && actionNamed(value) === 'send');
+  return { ...rest, node: isSent ? from : to, peer: isSent ? to : from };
+}
+
+/** A step from named values and from those that follow the verb. */
+function stepOf(named: Readonly<Record<string, Json>>, values: readonly Json[]): Read | undefined {
+  const { id, node, timestamp } = named;
+  const action = actionFor(textOf(named.action) ?? '', values, named);
+  if (action === undefined || ((node === undefined || node === '') && action !== 'sync')) return undefined;
+  const names: readonly Argument[] = ACTIONS[action];
+  if (values.length > names.length) return undefined;
+  const argument = (name: Argument): Json | undefined => named[name] ?? values[names.indexOf(name)];
+  const whole = (value: Json | undefined): number | undefined => (value === undefined ? undefined : Number(value));
+  const step = {
+    ...defined({ id: textOf(id), timestampMs: whole(timestamp), value: argument('value') }),
+    ...defined({ key: textOf(argument('key')), peer: textOf(argument('peer')), message: textOf(argument('message')) }),
+    ...defined({ index: whole(argument('index')), count: whole(argument('count')) }),
+    node: textOf(node) ?? '',
+    action,
+  };
+  const numbers = [step.timestampMs, step.index, step.count].filter((number) => number !== undefined);
+  return numbers.every((number) => Number.isSafeInteger(number) && number >= 0) ? step : undefined;
+}
+
+/** Names may be numbers. */
+function textOf(value: Json | undefined): string | undefined {
+  return value === undefined || typeof value === 'string' ? value : JSON.stringify(value);
+}
+
+/** `set(x)` writes a register, `delete("title")` and `remove` with a key take a field away. */
+function actionFor(
+  verb: string,
+  values: readonly Json[],
+  { key }: Readonly<Record<string, Json>>,
+): Step['action'] | undefined {
+  const action = actionNamed(verb);
+  const isKeyed = key !== undefined;
+  if (action === 'set' && !isKeyed && values.length < 2) return 'write';
+  if ((action === 'write' || action === 'add') && isKeyed) return 'set';
+  if (action === 'delete' && (isKeyed || typeof values[0] === 'string')) return 'unset';
+  return action === 'remove' && isKeyed ? 'unset' : action;
+}
+
+function refuseRepeatedIds(steps: readonly Step[]): void {
+  const seen = new Set<string>();
+  for (const [index, { id }] of steps.entries()) {
+    if (seen.has(id)) {
+      fail('input/conflict', {
+        message: 'two steps have the same label',
+        path: `operations[${index}]`,
+        received: renderReceived(id),
+        expected: 'a label of its own',
+        nextStep: 'Leave the labels out: steps are then called e1, e2 and so on.',
+      });
+    }
+    seen.add(id);
+  }
+}

@@ -1,0 +1,116 @@
+import { describe, expect, test } from 'vitest';
+import { systemNamed, systemsWith } from '../../catalog/products/catalogue.ts';
+import { attempt } from '../../kernel/failure.ts';
+import type { ElectionSystem } from './election-system.ts';
+import { fitSettings, timeWindow } from './fitted-settings.ts';
+import { roundTrips } from './round-trips.ts';
+import { tuneTimeouts } from './tune.ts';
+
+const electionNamed = (name: string) => systemNamed(name, 'elections');
+
+describe.each(systemsWith('elections'))('$id', (system) => {
+  const names = system.settings.map(({ name }) => name);
+
+  test('keeps its own rules and limits, also when everything is ten times as slow', () => {
+    const start = fitSettings(system, 1);
+    expect([start.broken, start.limited]).toEqual([[], []]);
+    expect(fitSettings(system, 9.7).broken).toEqual([]);
+  });
+
+  test('keeps what it is refused for otherwise, whatever the timeout', () => {
+    for (let factor = 0.05; factor < 20; factor *= 1.037) {
+      const { broken, limited } = fitSettings(system, factor);
+      if (limited.length === 0) expect([factor, broken.filter(({ isAdvice }) => !isAdvice)]).toEqual([factor, []]);
+    }
+  });
+
+  test('takes no less than no time, whatever timeout is asked for', () => {
+    for (const minMs of [1, 30, 300, 900, 5555, 100_000]) {
+      const tuned = attempt(() => tuneTimeouts(system, roundTrips(0.1, 0.2), 3, { minMs }));
+      if (!tuned.ok) continue;
+      const { settings, heartbeatMs } = tuned.value;
+      for (const window of system.windows) {
+        const { minMs: shortestMs, until } = timeWindow(window, settings, [0.1, 0.2], heartbeatMs);
+        expect([until, minMs, shortestMs >= 0]).toEqual([until, minMs, true]);
+      }
+    }
+  });
+
+  test('speaks only of settings it has, and writes down every one that may differ from its default', () => {
+    const parts = system.windows.flatMap(({ parts }) => parts.flatMap(({ of, upTo = of }) => [of, upTo]));
+    const sums = [system.heartbeat, system.timeout, system.timeoutMax, system.lease, system.quiet];
+    const rules = system.rules.flatMap(({ setting, atLeast }) => [setting, ...Object.keys(atLeast)]);
+    const used = [...parts, ...rules, ...sums.flatMap((sum) => Object.keys(sum ?? {}))];
+    expect(used.filter((name) => ![...names, 'ms', 'round_trip', 'heartbeat'].includes(name))).toEqual([]);
+    const written = [...system.config.text.matchAll(/\{([\w.-]+)\}/g)].map(([, name]) => name);
+    expect(written.filter((name) => !names.includes(name ?? ''))).toEqual([]);
+    const growing = system.settings.filter(({ grows }) => grows).map(({ name }) => name);
+    expect(written).toEqual(expect.arrayContaining(growing));
+  });
+});
+
+/**
+ * Shortest and longest, in seconds, with round trips of 10 to 400 ms: the comment on defaultRangeLeaseDuration in
+ * pkg/base/config.go.
+ */
+test.each([
+  ['a leader is elected', 1.03, 5.2],
+  ['an expiration lease is acquired', 3.01, 6.4],
+  ['an epoch lease is acquired', 3.03, 7.2],
+  ['a leader lease is acquired', 2.04, 6.7],
+])('CockroachDB, until %s: %s to %s s', (until, minS, maxS) => {
+  const { minMs, maxMs } = defaultWindow(electionNamed('cockroachdb'), until, [10, 400]);
+  expect([minMs, maxMs]).toEqual([1000 * minS, 1000 * maxS]);
+});
+
+test('etcd refuses a heartbeat above a fifth of the timeout, and a timeout above 50 s', () => {
+  const etcd = electionNamed('etcd');
+  expect(fitSettings(etcd, 1, { 'heartbeat-interval': 201 }).broken).toHaveLength(1);
+  expect(fitSettings(etcd, 1, { 'heartbeat-interval': 200 }).broken).toHaveLength(0);
+  expect(fitSettings(etcd, 60).limited).toMatchObject([{ name: 'election-timeout' }]);
+});
+
+test('Patroni and Kubernetes demand sums and strict order', () => {
+  expect(fitSettings(electionNamed('patroni'), 1, { retry_timeout: 11 }).broken).toHaveLength(1);
+  const lease = { 'leader-elect-lease-duration': 10 };
+  expect(fitSettings(electionNamed('kubernetes-lease'), 1, lease).broken).toHaveLength(1);
+});
+
+test('TiKV refuses a lease within a tick of the election timeout', () => {
+  const { values } = fitSettings(electionNamed('tikv'), 0.5555);
+  expect(values.get('raft-base-tick-interval')).toBe(555);
+  expect(values.get('raft-store-max-leader-lease')).toBe(4995);
+});
+
+test.each([
+  ['kafka', 'Kafka (KRaft)'],
+  ['Redis', 'Redis Sentinel'],
+  ['kubernetes', 'Kubernetes leader election'],
+  ['postgresql', 'Patroni'],
+  ['opensearch', 'Elasticsearch'],
+  ['mysql', 'MySQL Group Replication'],
+])('%s is %s', (name, title) => {
+  expect(electionNamed(name).title).toBe(title);
+});
+
+/**
+ * LeaderChecker of Elasticsearch: three checks of 10 s, a second apart. Manual of MySQL: expelled 10 s after the last
+ * message. Erlang's net_ticktime: down after 45 to 75 s. Cassandra convicts after 18.42 mean intervals, a second each.
+ */
+test.each([
+  ['elasticsearch', 32, 33.204],
+  ['mysql-group-replication', 9.002, 10.003],
+  ['rabbitmq', 45, 75],
+  ['cassandra', 17.42, 18.421],
+])('%s replaces a silent node after %s to %s s', (name, minS, maxS) => {
+  const system = electionNamed(name);
+  const { minMs, maxMs } = defaultWindow(system, system.windows[0].until, [1, 1]);
+  expect([Math.floor(minMs / 100) / 10, Math.round(maxMs) / 1000]).toEqual([Math.floor(minS * 10) / 10, maxS]);
+});
+
+function defaultWindow(system: ElectionSystem, until: string, roundTripMs: readonly [number, number]) {
+  const window = system.windows.find((each) => each.until === until);
+  if (window === undefined) throw new Error(`no window until ${until}`);
+  const settings = fitSettings(system, 1);
+  return timeWindow(window, settings, roundTripMs, settings.duration(system.heartbeat));
+}

@@ -1,0 +1,48 @@
+/** With real processes: what a client does when its connection ends is seen in the store. */
+import { fileURLToPath } from 'node:url';
+import { afterEach, expect, test } from 'vitest';
+import { createPrng } from '../../kernel/prng.ts';
+import { createPrograms, type StartedPrograms } from '../../runtime/runs/programs.ts';
+import { commandsOf, ServerGroup } from './server-group.ts';
+
+const directory = fileURLToPath(new URL('testdata/', import.meta.url));
+let programs: StartedPrograms | undefined;
+
+afterEach(() => {
+  programs?.close();
+});
+
+function groupWith(client: readonly string[]): ServerGroup {
+  programs = createPrograms({ directory, isConfined: false, path: process.env.PATH ?? '' });
+  return new ServerGroup({
+    ...{ programs, names: ['n1'], latency: { meanMs: 0, distribution: 'constant' }, random: createPrng(1) },
+    command: commandsOf(['./store-server.mjs', '{port}', '{folder}'], client),
+  });
+}
+
+test('a client that cannot work is named', async () => {
+  const group = groupWith(['node', '--eval', 'process.exit(7)']);
+  await group.start();
+  await expect
+    .poll(() => group.journal.missteps, { timeout: 20_000 })
+    .toMatchObject([{ kind: 'client-ended', text: 'exit code 7' }]);
+  group.close();
+  await expect(groupWith(['./no-such-client']).start()).rejects.toThrow('program/not_started');
+});
+
+test.each([
+  ['none', undefined],
+  ['again', 'repeats-writes'],
+  ['deny', 'denies-writes'],
+])('a client with the mistake "%s": %s', async (mistake, habit) => {
+  const group = groupWith(['./store-client.mjs', '{address}', mistake]);
+  await group.start();
+  const write = (): Promise<string> =>
+    new Promise((resolve) => {
+      group.request('c1', 0, { type: 'write', key: 1, value: 1 }, ({ body }) => resolve(body.type));
+    });
+  await expect.poll(write, { timeout: 20_000 }).toBe('write_ok');
+  group.lastAcknowledged = 0;
+  expect(await group.habitOfClients()).toBe(habit);
+  group.close();
+});

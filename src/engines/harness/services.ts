@@ -1,0 +1,143 @@
+/**
+ * The services that nodes may call like other nodes: three key-value stores that differ in what a read may return, and a
+ * source of timestamps.
+ */
+
+import { canonicalJson } from '../../kernel/canonical-json.ts';
+import type { Prng } from '../../kernel/prng.ts';
+import type { Value } from '../histories/history.ts';
+import { stringifyExact } from './exact-json.ts';
+import { type Body, errorBody, KEY_DOES_NOT_EXIST, NOT_SUPPORTED, PRECONDITION_FAILED } from './message.ts';
+
+/** Answers a request; the answer's `in_reply_to` is set by the network. */
+export type Service = (request: Body, caller: string) => Body;
+
+export function createServices(random: Prng): ReadonlyMap<string, Service> {
+  return new Map<string, Service>([
+    ['lin-kv', linearizableStore()],
+    ['seq-kv', sequentialStore(random.fork('seq-kv'))],
+    ['lww-kv', lastWriterWinsStore(random.fork('lww-kv'))],
+    ['lin-tso', timestamps()],
+  ]);
+}
+
+interface Decision {
+  readonly answer: Body;
+  /** The key's new value, if the request changes it. */
+  readonly written?: Value;
+}
+
+/** Answers a request about a key that holds `current`; undefined if there is no such key. */
+function decide(request: Body, current: Value | undefined): Decision {
+  switch (request.type) {
+    case 'read':
+      return { answer: current === undefined ? noSuchKey(request) : { type: 'read_ok', value: current } };
+    case 'write':
+      return { answer: { type: 'write_ok' }, written: request.value ?? null };
+    case 'cas':
+      return compareAndSet(request, current);
+    default:
+      return { answer: errorBody(NOT_SUPPORTED, `there is no request "${request.type}"`) };
+  }
+}
+
+function compareAndSet(request: Body, current: Value | undefined): Decision {
+  const { from = null, to = null, create_if_not_exists: mayCreate } = request;
+  if (current === undefined && mayCreate !== true) return { answer: noSuchKey(request) };
+  if (current === undefined || canonicalJson(current) === canonicalJson(from)) {
+    return { answer: { type: 'cas_ok' }, written: to };
+  }
+  const text = `expected ${stringifyExact(from)}, but had ${stringifyExact(current)}`;
+  return { answer: errorBody(PRECONDITION_FAILED, text) };
+}
+
+function noSuchKey({ key = null }: Body): Body {
+  return errorBody(KEY_DOES_NOT_EXIST, `key ${stringifyExact(key)} does not exist`);
+}
+
+function keyOf({ key = null }: Body): string {
+  return canonicalJson(key);
+}
+
+function linearizableStore(): Service {
+  const values = new Map<string, Value>();
+  return (request) => {
+    const key = keyOf(request);
+    const { answer, written } = decide(request, values.get(key));
+    if (written !== undefined) values.set(key, written);
+    return answer;
+  };
+}
+
+/** How many changes a read may be behind. */
+const CHANGES_BEHIND_MAX = 32;
+
+/** What changes nothing may see an old state, but no caller ever goes back. */
+function sequentialStore(random: Prng): Service {
+  /** The state before `recent`, the latest changes. */
+  const values = new Map<string, Value>();
+  const recent: { readonly key: string; readonly value: Value }[] = [];
+  let changes = 0;
+  const seen = new Map<string, number>();
+  const valueAfter = (change: number, key: string): Value | undefined => {
+    const first = changes - recent.length;
+    const last = recent.slice(0, change - first).findLast((each) => each.key === key);
+    return last === undefined ? values.get(key) : last.value;
+  };
+  return (request, caller) => {
+    const key = keyOf(request);
+    const oldest = Math.max(seen.get(caller) ?? 0, changes - recent.length);
+    const change = oldest + random.nextInt(changes - oldest + 1);
+    const past = decide(request, valueAfter(change, key));
+    if (past.written === undefined) {
+      seen.set(caller, change);
+      return past.answer;
+    }
+    // It changes something, so it comes after all others.
+    const { answer, written } = decide(request, valueAfter(changes, key));
+    if (written !== undefined) {
+      recent.push({ key, value: written });
+      changes += 1;
+      const oldestChange = recent.length > CHANGES_BEHIND_MAX ? recent.shift() : undefined;
+      if (oldestChange !== undefined) values.set(oldestChange.key, oldestChange.value);
+    }
+    seen.set(caller, changes);
+    return answer;
+  };
+}
+
+const REPLICAS = 2;
+/** Replicas tell each other what they have after so many requests, on average. */
+const REQUESTS_PER_EXCHANGE = 8;
+
+interface Written {
+  readonly value: Value;
+  readonly order: number;
+}
+
+/** Each request goes to any replica; of two values, the one written later stays. */
+function lastWriterWinsStore(random: Prng): Service {
+  const replicas = Array.from({ length: REPLICAS }, () => new Map<string, Written>());
+  let order = 0;
+  return (request) => {
+    order += 1;
+    const key = keyOf(request);
+    const replica = replicas[random.nextInt(REPLICAS)];
+    const { answer, written } = decide(request, replica?.get(key)?.value);
+    if (written !== undefined) replica?.set(key, { value: written, order });
+    if (random.nextInt(REQUESTS_PER_EXCHANGE) === 0) exchange(replicas);
+    return answer;
+  };
+}
+
+function exchange(replicas: readonly Map<string, Written>[]): void {
+  for (const [key, entry] of replicas.flatMap((replica) => [...replica])) {
+    for (const replica of replicas) if ((replica.get(key)?.order ?? 0) < entry.order) replica.set(key, entry);
+  }
+}
+
+function timestamps(): Service {
+  let next = 0;
+  return ({ type }) =>
+    type === 'ts' ? { type: 'ts_ok', ts: next++ } : errorBody(NOT_SUPPORTED, `there is no request "${type}"`);
+}

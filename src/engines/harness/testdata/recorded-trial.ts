@@ -1,0 +1,85 @@
+/** Builds the records of runs without running anything, for tests of the verdict. */
+import { createPrng } from '../../../kernel/prng.ts';
+import type { TrialOperation } from '../clients.ts';
+import { chooseTarget, type FaultKind, isNetworkFault } from '../faults.ts';
+import type { Trial } from '../findings/finding.ts';
+import { KNOWN_STORES } from '../known-stores.ts';
+import type { Expectations, StruckFault, TrialPlan, TrialRecord } from '../trial.ts';
+
+export const SERVERS = KNOWN_STORES.etcd;
+
+/** Successful writes at node 0 by default, one per millisecond, each taking one. */
+export function operations(count: number, fromMs: number, fields: Partial<TrialOperation> = {}): TrialOperation[] {
+  return Array.from({ length: count }, (_, index) => ({
+    process: 'c1',
+    node: 0,
+    f: 'write',
+    key: 1,
+    input: index,
+    outcome: 'ok',
+    startMs: fromMs + index,
+    endMs: fromMs + index + 1,
+    ...fields,
+  }));
+}
+
+export function failures(count: number, fromMs: number, error = 'timeout'): TrialOperation[] {
+  return operations(count, fromMs, { outcome: 'failed', error });
+}
+
+/** Aimed at node 0 of `nodes`, from 1 s to 4 s. */
+export function fault(kind: FaultKind, fields: Partial<StruckFault> = {}, nodes = 3): StruckFault {
+  return {
+    kind,
+    afterMs: 1_000,
+    forMs: 3_000,
+    fromMs: 1_000,
+    toMs: 4_000,
+    target: chooseTarget(kind, { nodes, at: 0, before: 0, random: createPrng(1) }),
+    messagesStruck: isNetworkFault(kind) ? 1 : 0,
+    acknowledgedBefore: 0,
+    acknowledgedAfter: 0,
+    ...fields,
+  };
+}
+
+export interface TrialFields extends Partial<TrialRecord>, Partial<Expectations> {
+  readonly command?: TrialPlan['command'];
+  readonly workload?: TrialPlan['workload'];
+  readonly nodes?: number;
+  /** The planned kinds; by default those that ran. */
+  readonly kinds?: readonly FaultKind[];
+}
+
+/** By default three Maelstrom nodes, default faults, and 20 writes each before, during and after the time of `fault`. */
+export function recordedTrial(fields: TrialFields = {}): Trial {
+  const { command = ['node'], workload = 'lin-kv', nodes = 3, kinds, ...rest } = fields;
+  const { everyFault = false, traffic = true, failover = true, ...record } = rest;
+  return {
+    plan: {
+      command,
+      workload,
+      nodes: Array.from({ length: nodes }, (_, node) => `n${node}`),
+      clients: nodes,
+      ratePerSecond: 100,
+      durationMs: 5_000,
+      faults: kinds ?? (record.faults ?? []).map(({ kind }) => kind),
+      expects: { everyFault, traffic, failover },
+      latency: { meanMs: 0, distribution: 'constant' },
+      majorityFor: 'all',
+      seed: 1,
+    },
+    record: {
+      operations: [...operations(20, 0), ...operations(20, 2_000), ...operations(20, 5_000)],
+      faults: [],
+      missteps: [],
+      oddAnswers: [],
+      log: [],
+      lastAnswers: [],
+      messages: 1,
+      peerTraffic: 1,
+      startMs: 0,
+      ...record,
+    },
+  };
+}

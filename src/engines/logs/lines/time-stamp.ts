@@ -1,0 +1,335 @@
+/**
+ * Reads the time stamps of the logs of the systems people run, without regular expressions: it runs on every line.
+ *
+ *     2026-11-22T10:21:09.358Z      2016-12-20 21:44:08.310877     2017/05/02 01:00:13        2023/03/28 21:10:44.902 +00:00
+ *     2026-11-22 10:28:37,107       22 Nov 2026 10:29:14.500       01 Dec 21:52:15.658        22-Jan-2016::10:11:12
+ *     Apr  5 11:07:19               171224  1:19:03                E0224 03:15:44.918330      W191014 22:11:30.402117
+ *     20261122 10:35:16.874         Tue Jan 24 10:11:12 2017       Nov 22, 2026 @ 10:21:09.358
+ *     26/11/22 10:21:09               1613558516.011502 (where a field says that it is a time)
+ */
+
+import { dayNumber, nearestYear } from '../../../kernel/calendar.ts';
+
+/** What was read. One object is filled again and again. */
+export interface TimeStamp {
+  /**
+   * Since 1970 by the written zone, else as if UTC. Without a year: since the beginning of year 0 of the log, see
+   * `hasYear`.
+   */
+  ms: number;
+  hasYear: boolean;
+  hasZone: boolean;
+  /** How far the written zone is ahead of UTC. */
+  zoneMs: number;
+  /** Step of the written digits: 1000 for whole seconds, 1 for three decimals, 0.001 for six. */
+  resolutionMs: number;
+  /** Where the text goes on. */
+  end: number;
+}
+
+export function emptyTimeStamp(): TimeStamp {
+  return { ms: 0, hasYear: false, hasZone: false, zoneMs: 0, resolutionMs: 1000, end: 0 };
+}
+
+/** Stamps without a year are counted in this leap year, so that February 29 exists; the log's year replaces it. */
+export const PLACEHOLDER_YEAR = 1972;
+
+/** Three letters each, as one number. */
+const MONTHS = Int32Array.from(
+  ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'],
+  (name) => Buffer.from(name).readUIntBE(0, 3),
+);
+const DAY_MS = 86_400_000;
+
+/** Whether a time stamp begins at `from`; if so, `into` holds it. */
+export function readTimeStamp(text: Uint8Array, from: number, into: TimeStamp): boolean {
+  const code = text[from];
+  return isDigit(code) ? startsWithDigits(text, from, into) : isLetter(code) && startsWithLetters(text, from, into);
+}
+
+function startsWithDigits(text: Uint8Array, from: number, into: TimeStamp): boolean {
+  let at = from;
+  let value = 0;
+  for (; at - from < 9 && isDigit(text[at]); at++) value = value * 10 + digit(text, at);
+  const next = text[at];
+  switch (at - from) {
+    case 4:
+      return (next === 45 || next === 46 || next === 47) && numericDate(text, at, value, into);
+    case 1:
+    case 2:
+      if (next === 47 && text[at + 3] === 47) return shortDate(text, at, 2000 + value, into);
+      return (next === 32 || next === 45 || next === 47) && dayFirst(text, at + 1, value, into);
+    case 6:
+      return next === 32 && compactDate(text, at, 2000 + Math.floor(value / 10_000), value % 10_000, into);
+    case 8:
+      return next === 32 && compactDate(text, at, Math.floor(value / 10_000), value % 10_000, into);
+    default:
+      return false;
+  }
+}
+
+/** `2026-11-22T…`, `2026/11/22 …`, `2026-11-22  9:…`; `at` is the first separator. */
+function numericDate(text: Uint8Array, at: number, year: number, into: TimeStamp): boolean {
+  const month = twoDigits(text, at + 1);
+  const day = twoDigits(text, at + 4);
+  if (month < 0 || day < 0 || text[at + 3] !== text[at]) return false;
+  const separator = text[at + 6];
+  if (separator !== 84 && separator !== 32 && separator !== 95 && separator !== 58) return false;
+  // MariaDB pads the hour with a space.
+  const next = text[at + 7] === 32 ? at + 8 : at + 7;
+  return timeOfDay(text, next, dayNumber(year, month, day), true, into);
+}
+
+/** `26/11/22 10:…`, as Hadoop and Spark write it on a console; `at` is the first separator. */
+function shortDate(text: Uint8Array, at: number, year: number, into: TimeStamp): boolean {
+  const month = twoDigits(text, at + 1);
+  const day = twoDigits(text, at + 4);
+  return (
+    month > 0 && day > 0 && text[at + 6] === 32 && timeOfDay(text, at + 7, dayNumber(year, month, day), true, into)
+  );
+}
+
+/** `22 Nov 2026 10:…`, `01 Dec 21:…`, `22-Jan-2016::10:…`, `22/Nov/2026:10:…`; `at` is the month. */
+function dayFirst(text: Uint8Array, at: number, day: number, into: TimeStamp): boolean {
+  const month = text[at + 3] === text[at - 1] ? monthAt(text, at) : -1;
+  if (month < 0) return false;
+  let next = at + 4;
+  const year = fourDigits(text, next);
+  if (year < 0) return timeOfDay(text, next, dayNumber(PLACEHOLDER_YEAR, month, day), false, into);
+  next += 4;
+  while (text[next] === 58 || text[next] === 32) next++;
+  return timeOfDay(text, next, dayNumber(year, month, day), true, into);
+}
+
+/** `171224  1:19:03`, `20261122 10:35:16.874`; `at` is the space. */
+function compactDate(text: Uint8Array, at: number, year: number, monthAndDay: number, into: TimeStamp): boolean {
+  const next = text[at + 1] === 32 ? at + 2 : at + 1;
+  return timeOfDay(text, next, dayNumber(year, Math.floor(monthAndDay / 100), monthAndDay % 100), true, into);
+}
+
+function startsWithLetters(text: Uint8Array, from: number, into: TimeStamp): boolean {
+  const second = text[from + 1];
+  if (isDigit(second)) return severityFirst(text, from, into);
+  // A level such as INFO goes on, and costs no search among the months.
+  const next = text[from + 3];
+  if (next !== 32 && next !== 44) return false;
+  const month = next === 32 ? monthAt(text, from) : -1;
+  if (month >= 0) return monthFirst(text, from + 4, month, into);
+  // A weekday stands before the month.
+  const afterWeekday = next === 44 ? from + 5 : from + 4;
+  const weekdayMonth = text[afterWeekday - 1] === 32 ? monthAt(text, afterWeekday) : -1;
+  return weekdayMonth >= 0 && monthFirst(text, afterWeekday + 4, weekdayMonth, into);
+}
+
+/** `E0224 03:15:44.918330` (klog), `W191014 22:11:30.402117` (CockroachDB). */
+function severityFirst(text: Uint8Array, from: number, into: TimeStamp): boolean {
+  const letter = text[from];
+  // D, E, F, I, W.
+  if (letter !== 68 && letter !== 69 && letter !== 70 && letter !== 73 && letter !== 87) return false;
+  const first = twoDigits(text, from + 1);
+  const second = twoDigits(text, from + 3);
+  if (first < 0 || second < 0) return false;
+  if (text[from + 5] === 32) {
+    return timeOfDay(text, from + 6, dayNumber(PLACEHOLDER_YEAR, first, second), false, into);
+  }
+  const third = twoDigits(text, from + 5);
+  if (third < 0) return false;
+  // `F20250811 07:08:01` has the whole year.
+  if (text[from + 9] === 32)
+    return timeOfDay(text, from + 10, dayNumber(first * 100 + second, third, twoDigits(text, from + 7)), true, into);
+  if (text[from + 7] !== 32) return false;
+  return timeOfDay(text, from + 8, dayNumber(2000 + first, second, third), true, into);
+}
+
+/** `Apr  5 11:07:19`, `Jan 24 10:11:12 2017`, `Jan 24 2017 10:11:12`; `at` is the day. */
+function monthFirst(text: Uint8Array, at: number, month: number, into: TimeStamp): boolean {
+  let next = text[at] === 32 ? at + 1 : at;
+  let day = 0;
+  while (isDigit(text[next]) && day < 100) day = day * 10 + digit(text, next++);
+  if (text[next] === 44) next++;
+  if (text[next] !== 32) return false;
+  const year = fourDigits(text, next + 1);
+  if (year >= 0) return timeOfDay(text, next + 6, dayNumber(year, month, day), true, into);
+  if (!timeOfDay(text, next + 1, dayNumber(PLACEHOLDER_YEAR, month, day), false, into)) return false;
+  const trailing = text[into.end] === 32 ? fourDigits(text, into.end + 1) : -1;
+  if (trailing < 1970 || trailing > 2200) return true;
+  into.ms += (dayNumber(trailing, month, day) - dayNumber(PLACEHOLDER_YEAR, month, day)) * DAY_MS;
+  into.hasYear = true;
+  into.end += 5;
+  return true;
+}
+
+/**
+ * `10:21:09.358Z`, `1:19:03`, `10:28:37,107`, with a zone or without; Kibana writes `@ ` before it. `day` is NaN for a
+ * date that does not exist.
+ */
+function timeOfDay(text: Uint8Array, begin: number, day: number, hasYear: boolean, into: TimeStamp): boolean {
+  const from = text[begin] === 64 ? begin + 2 : begin;
+  const hasTwo = text[from + 1] !== 58;
+  const hour = hasTwo ? twoDigits(text, from) : digit(text, from);
+  const at = from + (hasTwo ? 2 : 1);
+  const minute = twoDigits(text, at + 1);
+  const second = twoDigits(text, at + 4);
+  if (hour < 0 || hour > 24 || minute < 0 || minute > 59 || second < 0 || second > 60 || Number.isNaN(day))
+    return false;
+  if (text[at] !== 58 || text[at + 3] !== 58) return false;
+  into.ms = day * DAY_MS + ((hour * 60 + minute) * 60 + second) * 1000;
+  into.hasYear = hasYear;
+  into.resolutionMs = 1000;
+  into.end = at + 6;
+  readFraction(text, into);
+  readHalfOfDay(text, hour, into);
+  readZone(text, into);
+  return true;
+}
+
+/** `1:15:16 PM`, as Java's own logger writes it. */
+function readHalfOfDay(text: Uint8Array, hour: number, into: TimeStamp): void {
+  const { end } = into;
+  const isAfternoon = text[end + 1] === 80;
+  if (text[end] !== 32 || text[end + 2] !== 77 || (!isAfternoon && text[end + 1] !== 65)) return;
+  if (isLetter(text[end + 3]) || hour < 1 || hour > 12) return;
+  into.ms += ((isAfternoon ? 12 : 0) - (hour === 12 ? 12 : 0)) * 3_600_000;
+  into.end = end + 3;
+}
+
+function readFraction(text: Uint8Array, into: TimeStamp): void {
+  const point = text[into.end];
+  if ((point !== 46 && point !== 44) || !isDigit(text[into.end + 1])) return;
+  const from = into.end + 1;
+  let at = from;
+  let fraction = 0;
+  // Digits beyond the ninth say nothing that a number of ms could hold.
+  for (; at - from < STEPS_MS.length && isDigit(text[at]); at++) fraction = fraction * 10 + digit(text, at);
+  const step = STEPS_MS[at - from - 1] as number;
+  while (isDigit(text[at])) at++;
+  into.ms += fraction * step;
+  into.resolutionMs = step;
+  into.end = at;
+}
+
+/** What the last of so many decimals of a second is worth. */
+const STEPS_MS = [100, 10, 1, 0.1, 0.01, 0.001, 0.0001, 0.00001, 0.000001];
+
+/**
+ * Hours from UTC of the zone names that logs have; names that mean different zones in different countries are not
+ * here.
+ */
+const ZONE_HOURS: Readonly<Record<string, number>> = {
+  UTC: 0,
+  GMT: 0,
+  WET: 0,
+  CET: 1,
+  CEST: 2,
+  EET: 2,
+  EEST: 3,
+  MSK: 3,
+  EDT: -4,
+  EST: -5,
+  CDT: -5,
+  MDT: -6,
+  MST: -7,
+  PDT: -7,
+  PST: -8,
+  JST: 9,
+  KST: 9,
+};
+/** By the number of the name: a level such as INFO often stands where a zone would, and costs no string. */
+const ZONES = new Map(
+  Object.entries(ZONE_HOURS).map(([name, hours]) => [Array.from(name).reduce(withLetter, 0), hours] as const),
+);
+
+/** Capitals as digits of base 32. */
+function withLetter(number: number, letter: string): number {
+  return number * 32 + letter.charCodeAt(0) - 64;
+}
+
+function readZone(text: Uint8Array, into: TimeStamp): void {
+  into.hasZone = false;
+  into.zoneMs = 0;
+  let at = into.end;
+  if (text[at] === 90) {
+    into.hasZone = true;
+    into.end = at + 1;
+    return;
+  }
+  if (text[at] === 32) at++;
+  const sign = text[at];
+  if (sign === 43 || sign === 45) {
+    const hours = twoDigits(text, at + 1);
+    const minutesAt = text[at + 3] === 58 ? at + 4 : at + 3;
+    const minutes = twoDigits(text, minutesAt);
+    if (hours < 0 || hours > 14) return;
+    // A bare `+00` is PostgreSQL's; a number that goes on is none.
+    if (minutes < 0 && isDigit(text[at + 3])) return;
+    into.zoneMs = (sign === 43 ? 1 : -1) * (hours * 60 + Math.max(minutes, 0)) * 60_000;
+    into.ms -= into.zoneMs;
+    into.hasZone = true;
+    into.end = minutes < 0 ? at + 3 : minutesAt + 2;
+    return;
+  }
+  if (at === into.end || !isUpper(sign) || !isUpper(text[at + 1])) return;
+  let end = at;
+  let name = 0;
+  for (; end - at < 5 && isUpper(text[end]); end++) name = name * 32 + (text[end] as number) - 64;
+  const hours = ZONES.get(name);
+  if (hours === undefined) return;
+  into.zoneMs = hours * 3_600_000;
+  into.ms -= into.zoneMs;
+  into.hasZone = true;
+  into.end = end;
+}
+
+/** Number of the month whose English name begins at `at`, from 1; -1 if none does. */
+function monthAt(text: Uint8Array, at: number): number {
+  const letters = (lowerCase(text[at]) << 16) | (lowerCase(text[at + 1]) << 8) | lowerCase(text[at + 2]);
+  return MONTHS.indexOf(letters) + 1 || -1;
+}
+
+let undatedDay = 0;
+let addedMs = 0;
+const HALF_YEAR_MS = 182 * DAY_MS;
+
+/** The same day and time in the year that brings it closest to `referenceMs`: mostly that of the line before. */
+export function inNearestYear(ms: number, referenceMs: number): number {
+  const day = Math.floor(ms / DAY_MS);
+  if (day !== undatedDay || Math.abs(ms + addedMs - referenceMs) > HALF_YEAR_MS) {
+    undatedDay = day;
+    addedMs = Math.round(nearestYear(ms, referenceMs) - ms);
+  }
+  return ms + addedMs;
+}
+
+function fourDigits(text: Uint8Array, at: number): number {
+  const century = twoDigits(text, at);
+  const year = twoDigits(text, at + 2);
+  return century < 0 || year < 0 ? -1 : century * 100 + year;
+}
+
+function twoDigits(text: Uint8Array, at: number): number {
+  const tens = digit(text, at);
+  const ones = digit(text, at + 1);
+  return tens < 0 || ones < 0 ? -1 : tens * 10 + ones;
+}
+
+function digit(text: Uint8Array, at: number): number {
+  const value = (text[at] ?? 0) - 48;
+  return value >= 0 && value <= 9 ? value : -1;
+}
+
+function isDigit(code = 0): boolean {
+  return code >= 48 && code <= 57;
+}
+
+function isUpper(code = 0): boolean {
+  return code >= 65 && code <= 90;
+}
+
+function isLetter(code: number | undefined): boolean {
+  const lower = lowerCase(code);
+  return lower >= 97 && lower <= 122;
+}
+
+function lowerCase(code = 0): number {
+  return code | 32;
+}

@@ -1,0 +1,214 @@
+/**
+ * Known incidents made into others that need no new logs: a message reworded, a whole system unknown, windows cut
+ * out, a node hidden, a clock shifted, and the wrappings in which people paste logs. What is still right, open or
+ * confidently wrong then says more than the incidents that the interpreter was made with.
+ */
+import { earliestOnset } from '../certainty.ts';
+import { momentText } from '../../../kernel/calendar.ts';
+import { FORMATS, type LogFormat } from '../log-format.ts';
+import { diagnose, type Interpretation } from '../diagnose.ts';
+import { readMemberTime, timeMemberOf } from '../lines/json-line.ts';
+import { emptyLineHead, readHeadOf } from '../lines/line-head.ts';
+import { emptyTimeStamp } from '../lines/time-stamp.ts';
+import { readLog, type SourceLog } from '../read-log.ts';
+import { assembleIncident } from '../timeline/incident.ts';
+import { movedClock } from '../timeline/node-clock.ts';
+
+export interface LogText {
+  readonly name: string;
+  readonly text: string;
+}
+
+export interface KnownIncident {
+  readonly name: string;
+  /** Modes that are right. */
+  readonly accept: readonly string[];
+  readonly logs: readonly LogText[];
+}
+
+export interface Cut {
+  readonly name: string;
+  readonly logs: readonly LogText[];
+  readonly formats?: readonly LogFormat[];
+  /** How far the clock of a log is ahead, by its place. */
+  readonly shifts?: readonly number[];
+}
+
+export type Verdict = 'right' | 'open' | 'wrong';
+
+export function readAll({ logs, formats, shifts = [] }: Cut): Interpretation {
+  const read = logs.map(({ name, text }, source) =>
+    readLog({ name, text: [text] }, source, formats === undefined ? {} : { formats }),
+  );
+  return diagnose(assembleIncident(read.map((log, source) => withShift(log, shifts[source] ?? 0))));
+}
+
+/** Open is what the answer itself calls uncertain. */
+export function judge({ findings: [first] }: Interpretation, accept: readonly string[]): Verdict {
+  if (first === undefined || accept.includes(first.mode)) return 'right';
+  return first.mode !== 'insufficient_evidence' && first.certainty !== 'possible' ? 'wrong' : 'open';
+}
+
+/** The message of the first line of evidence is not known any more. */
+export function reworded({ logs }: KnownIncident, whole: Interpretation): readonly Cut[] {
+  const [cited] = whole.findings[0]?.evidence ?? [];
+  const line = whole.situation.events.find((event) => event.source === cited?.source && event.line === cited.line);
+  if (line === undefined) return [];
+  const formats = FORMATS.map((format) =>
+    format.id === line.system
+      ? { ...format, rows: format.rows.filter(([, pattern]) => pattern !== line.statement) }
+      : format,
+  );
+  return [{ name: 'reworded', logs, formats }];
+}
+
+export function unknownSystem({ logs }: KnownIncident, { situation }: Interpretation): readonly Cut[] {
+  const systems = new Set(situation.writers.flatMap(({ writer }) => [...writer.systems.keys()]));
+  return [{ name: 'unknown system', logs, formats: FORMATS.filter(({ id }) => !systems.has(id)) }];
+}
+
+/** The first lines of each node after the fault began, and as many of each node alone. */
+export function windows({ logs }: KnownIncident, whole: Interpretation, length: number): readonly Cut[] {
+  const [finding] = whole.findings;
+  const fromMs = finding === undefined ? 0 : earliestOnset(finding, whole.situation);
+  const cut = logs.flatMap(({ name, text }, source) => {
+    const first = whole.situation.events.find((event) => event.source === source && event.timeMs >= fromMs);
+    if (first === undefined) return [];
+    return [
+      {
+        name,
+        text: text
+          .split('\n')
+          .slice(first.line - 1, first.line - 1 + length)
+          .join('\n'),
+      },
+    ];
+  });
+  if (cut.length === 0) return [];
+  return [
+    { name: `${length} lines of each node`, logs: cut },
+    ...cut.map((log) => ({ name: `${length} lines of one node`, logs: [log] })),
+  ];
+}
+
+export function hiddenNodes({ logs }: KnownIncident): readonly Cut[] {
+  if (logs.length < 2) return [];
+  return logs.map((_, hidden) => ({ name: 'a node hidden', logs: logs.filter((__, source) => source !== hidden) }));
+}
+
+const SHIFTS_MS = [42_000, -7_200_000, 19_123.456];
+
+export function shiftedClocks({ logs }: KnownIncident): readonly Cut[] {
+  if (logs.length < 2) return [];
+  return SHIFTS_MS.map((shiftMs, place) => {
+    const shifted = place % logs.length;
+    return { name: 'a clock shifted', logs, shifts: logs.map((_, source) => (source === shifted ? shiftMs : 0)) };
+  });
+}
+
+function withShift(log: SourceLog, shiftMs: number): SourceLog {
+  if (shiftMs === 0) return log;
+  const move = (ms: number | undefined): number | undefined => (ms === undefined ? undefined : ms + shiftMs);
+  const writers = log.writers.map((writer) => ({ ...writer, clock: movedClock(writer.clock, shiftMs) }));
+  return { ...log, writers, events: log.events.map((event) => ({ ...event, atMs: move(event.atMs) })) };
+}
+
+interface PastedLine {
+  readonly node: string;
+  readonly line: string;
+  readonly atMs: number;
+}
+
+type Wrap = (line: PastedLine) => string;
+
+/** What programs write before or around the lines of several nodes that they put into one stream. */
+const STREAMS: Readonly<Record<string, Wrap>> = {
+  'docker compose': ({ node, line }) => `${node}  | ${line}`,
+  'kubectl --prefix': ({ node, line }) => `[pod/${node}/srv] ${line}`,
+  stern: ({ node, line }) => `${node} srv ${line}`,
+  'dash prefix': ({ node, line }) => `${node.toUpperCase()} - ${line}`,
+  'loki jsonl': ({ node, line, atMs }) =>
+    JSON.stringify({ labels: { namespace: 'db', pod: node }, line, timestamp: momentText(atMs) }),
+  'loki text': ({ node, line, atMs }) => `${momentText(atMs)} {namespace="db", pod="${node}"} ${line}`,
+  'fluent bit': ({ node, line, atMs }) =>
+    JSON.stringify({
+      ...{ '@timestamp': momentText(atMs), log: line, stream: 'stderr' },
+      kubernetes: { pod_name: node, namespace_name: 'db' },
+    }),
+  cloudwatch: ({ node, line, atMs }) =>
+    JSON.stringify({ timestamp: atMs, message: line, logStreamName: `db/srv/${node}`, ingestionTime: atMs + 900 }),
+  'aws logs tail': ({ node, line, atMs }) => `${momentText(atMs)} db/srv/${node} ${line}`,
+  'google cloud': ({ node, line, atMs }) =>
+    JSON.stringify({
+      ...{ textPayload: line, insertId: `${atMs}`, severity: 'ERROR', timestamp: momentText(atMs) },
+      resource: { type: 'k8s_container', labels: { pod_name: node, namespace_name: 'db', container_name: 'srv' } },
+    }),
+  syslog: ({ node, line, atMs }) => `<14>1 ${momentText(atMs)} ${node} srv 812 - - ${line}`,
+  ansible: ({ node, line }) => `${node} => ${line}`,
+  'journald json': ({ node, line, atMs }) =>
+    JSON.stringify({
+      ...{ __REALTIME_TIMESTAMP: `${Math.round(atMs * 1000)}`, _HOSTNAME: node, SYSLOG_IDENTIFIER: 'srv' },
+      MESSAGE: line,
+    }),
+};
+
+/** The same for lines that stay together. */
+const SECTIONS: Readonly<Record<string, (log: LogText) => string>> = {
+  'grep prefix': ({ name, text }) => text.replaceAll(/^/gm, `${name}.log:`),
+  'tail headers': ({ name, text }) => `==> ${name}.log <==\n${text}\n`,
+  'markdown fences': ({ name, text }) => `**${name}**\n\`\`\`\n${text}\n\`\`\`\n`,
+};
+
+const FILES: Readonly<Record<string, (text: string) => string>> = {
+  crlf: (text) => text.replaceAll('\n', '\r\n'),
+  'markdown quote': (text) => text.replaceAll(/^/gm, '> '),
+  'byte order mark': (text) => `\ufeff${text}`,
+  // Read as UTF-8, as every other file is.
+  'utf-16': (text) => Buffer.from(`\ufeff${text}`, 'utf16le').toString('utf8'),
+};
+
+export function wrapped({ logs }: KnownIncident): readonly Cut[] {
+  const plain = logs.map((log) => ({ ...log, name: log.name.replace(/\.log$/, '') }));
+  const lines = plain.flatMap(linesOf).sort((a, b) => a.atMs - b.atMs);
+  return [
+    ...Object.entries(STREAMS).map(([name, wrap]) => ({
+      name,
+      logs: [{ name: 'all.log', text: lines.map(wrap).join('\n') }],
+    })),
+    ...Object.entries(SECTIONS).map(([name, wrap]) => ({
+      name,
+      logs: [{ name: 'all.txt', text: plain.map(wrap).join('\n') }],
+    })),
+    ...Object.entries(FILES).map(([name, wrap]) => ({
+      name,
+      logs: logs.map((log) => ({ name: `${log.name}.log`, text: wrap(log.text) })),
+    })),
+  ];
+}
+
+/** Each line with its time, or that of the line before. */
+function linesOf({ name, text }: LogText): readonly PastedLine[] {
+  const [head, stamp] = [emptyLineHead(), emptyTimeStamp()];
+  let atMs: number | undefined;
+  const lines = text.split('\n').map((line) => {
+    readHeadOf(line, head);
+    const member = timeMemberOf(line);
+    if (head.hasStamp) atMs = head.stamp.ms;
+    else if (member !== undefined && readMemberTime(head.text, 0, head.end, Buffer.from(member), stamp)) atMs = stamp.ms;
+    return { node: name, line, atMs };
+  });
+  const first = lines.find((line) => line.atMs !== undefined)?.atMs ?? 0;
+  return lines.map((line) => ({ ...line, atMs: line.atMs ?? first }));
+}
+
+export function allCuts(known: KnownIncident, whole: Interpretation): readonly Cut[] {
+  return [
+    ...reworded(known, whole),
+    ...unknownSystem(known, whole),
+    ...windows(known, whole, 20),
+    ...windows(known, whole, 40),
+    ...hiddenNodes(known),
+    ...shiftedClocks(known),
+    ...wrapped(known),
+  ];
+}

@@ -1,0 +1,96 @@
+import { describe, expect, test } from 'vitest';
+import { attempt } from '../../../kernel/failure.ts';
+import { protocolNamed } from '../../protocols/catalogue.ts';
+import { standardSettings } from '../../protocols/settings.ts';
+import { type CheckRequest, STANDARD_SEARCH } from '../check-request.ts';
+import { type ClusterRequest, NO_FAULTS } from '../cluster/cluster-request.ts';
+import { successorsOf } from '../explore/path.ts';
+import { prepareSubject } from '../subject.ts';
+import type { TransitionSystem } from '../transition-system.ts';
+
+const ELECTION = 'the timer election of n1 fires';
+
+/** Two nodes of Raft and a write: some ten thousand states in every order. */
+function systemOf(lateStepsMax: number | undefined, firstSteps: readonly string[] = []): TransitionSystem {
+  const cluster: ClusterRequest = {
+    protocol: 'raft',
+    nodes: 2,
+    settings: standardSettings(protocolNamed('raft').settings),
+    network: 'unordered_non_duplicating',
+    bounds: { termMax: 2, timeoutsMax: 2, attemptsMax: 1, ...(lateStepsMax === undefined ? {} : { lateStepsMax }) },
+    faults: { ...NO_FAULTS, crashes: 1, partitions: 1 },
+    operations: [[{ kind: 'write', key: 0, value: 1 }]],
+    judgesHistory: false,
+  };
+  const request: CheckRequest = {
+    subject: { kind: 'protocol', cluster },
+    search: STANDARD_SEARCH,
+    properties: [],
+    fairness: 'none',
+    firstSteps,
+  };
+  return prepareSubject(request).system;
+}
+
+/** All that nodes and clients come to, by a search of a few lines. */
+function reachedIn(system: TransitionSystem, from?: Int32Array): ReadonlySet<string> {
+  const rows = new Set<string>();
+  const looks = new Set<string>();
+  let level = from === undefined ? rowsAfter(system, undefined) : [from];
+  while (level.length > 0) {
+    const fresh = level.filter((row) => rows.size < rows.add(row.join()).size);
+    for (const row of fresh) {
+      const { nodes, environment } = system.describeState(row, 0);
+      looks.add(JSON.stringify([nodes, environment]));
+    }
+    level = fresh.flatMap((row) => rowsAfter(system, row));
+  }
+  return looks;
+}
+
+function rowsAfter(system: TransitionSystem, row: Int32Array | undefined): Int32Array[] {
+  const { words, width, count } = successorsOf(system, row);
+  return Array.from({ length: count }, (_, index) => words.slice(index * width, (index + 1) * width)).filter(
+    (each) => system.isWithinBoundary?.(each, 0) !== false,
+  );
+}
+
+describe('prompt messages', () => {
+  const whole = reachedIn(systemOf(undefined));
+  const byLimit = [0, 1, 2, 30].map((limit) => reachedIn(systemOf(limit)));
+
+  test('lead to nothing that the whole system does not come to', () => {
+    for (const reached of byLimit) expect([...reached].filter((look) => !whole.has(look))).toEqual([]);
+  });
+
+  test('lead to more with each step whose messages may be late, and to everything when all may', () => {
+    const sizes = byLimit.map(({ size }) => size);
+    expect(sizes).toEqual(sizes.toSorted((a, b) => a - b));
+    expect(sizes[0]).toBeLessThan(whole.size / 2);
+    expect(sizes.at(-1)).toBe(whole.size);
+  });
+});
+
+describe('first steps', () => {
+  test('leave what can be reached behind them', () => {
+    const free = systemOf(undefined);
+    const [start] = rowsAfter(free, undefined);
+    const { actions, words, width, count } = successorsOf(free, start);
+    const texts = Array.from(actions.subarray(0, count), (action) => free.describeAction(start!, 0, action).text);
+    const index = texts.indexOf(ELECTION);
+    const behind = reachedIn(free, words.slice(index * width, (index + 1) * width));
+    const all = reachedIn(systemOf(undefined, [ELECTION]));
+    const before = [...all].filter((look) => !behind.has(look));
+    expect(before).toHaveLength(1);
+    expect(all.size).toBe(behind.size + 1);
+  });
+
+  test('need not name what arrives promptly', () => {
+    const asked = 'client 0 asks n1: {"kind":"write","key":0,"value":1}';
+    expect(reachedIn(systemOf(0, [ELECTION, asked])).size).toBeGreaterThan(5);
+    expect(attempt(() => systemOf(undefined, [ELECTION, 'n1 receives AppendEntries']))).toMatchObject({
+      ok: false,
+      failure: { code: 'input/invalid', path: 'first_steps[1]' },
+    });
+  });
+});

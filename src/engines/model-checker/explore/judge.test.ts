@@ -1,0 +1,44 @@
+import { expect, test } from 'vitest';
+import { stepBudget } from '../../../kernel/budget.ts';
+import type { SystemProperty, TransitionSystem } from '../transition-system.ts';
+import { Exploration, STANDARD_EXPLORATION } from './exploration.ts';
+import { IterativeDeepening } from './iterative-deepening.ts';
+
+/** One step from 0 to 1. The state 1 is settled. */
+function systemWith(properties: readonly SystemProperty[]): TransitionSystem {
+  return {
+    width: 1,
+    initial: (into) => into.keepWith(Int32Array.of(0), 0, 0, 0, 0),
+    expand: (words, at, into) => into.keepWith(words, at, 0, 1, 0),
+    isSettled: (words, at) => words[at] === 1,
+    properties,
+    describeState: () => ({}),
+    describeAction: () => ({ text: 'step' }),
+  };
+}
+
+const named = (name: string, looksAtEverything: boolean) => ({ name, statement: name, looksAtEverything });
+
+test('in a settled state, only the properties that look at everything are evaluated', () => {
+  const properties = [true, false].flatMap((looks): SystemProperty[] => [
+    { ...named(`always ${looks}`, looks), kind: 'always', holds: (words, at) => words[at] === 0 },
+    { ...named(`sometimes ${looks}`, looks), kind: 'sometimes', reached: (words, at) => words[at] === 1 },
+  ]);
+  const search = new Exploration(systemWith(properties), { ...STANDARD_EXPLORATION, goesOnAfterViolation: true });
+  search.run(stepBudget(100));
+  expect([search.findings.map(({ property }) => property), search.reached]).toEqual([
+    ['always true'],
+    ['sometimes true'],
+  ]);
+});
+
+test('only searches by increasing depth claim a shortest path', () => {
+  const system = systemWith([{ ...named('zero', true), kind: 'always', holds: (words, at) => words[at] === 0 }]);
+  const searches = [
+    new Exploration(system),
+    new IterativeDeepening(system, STANDARD_EXPLORATION),
+    new Exploration(system, { ...STANDARD_EXPLORATION, order: 'depth_first' }),
+  ];
+  for (const search of searches) search.run(stepBudget(100));
+  expect(searches.map(({ findings }) => findings[0]?.isShortest)).toEqual([true, true, false]);
+});

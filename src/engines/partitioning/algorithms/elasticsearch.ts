@@ -1,0 +1,57 @@
+/**
+ * Shards of Elasticsearch: MurmurHash3 of the routing value in UTF-16, modulo the number of shards that the index could
+ * be split into, and that divided by how many of those make a shard today.
+ */
+import { fail } from '../../../kernel/failure.ts';
+import { murmur3 } from '../hashes/murmur3.ts';
+import type { PlacementAlgorithm } from '../placement.ts';
+import { dealtPartitions } from './dealt-partitions.ts';
+
+/** Indices are made so that they can be split by twos up to 1024 shards. */
+const ROUTING_SHARDS_MAX = 1024;
+
+export const elasticsearchRouting: PlacementAlgorithm = (nodes, { partitions, routingShards }) =>
+  dealtPartitions({
+    nodes,
+    partitions,
+    name: 'shard',
+    partitionAmong: (shards) => {
+      const routing = routingShards ?? defaultRoutingShards(shards);
+      checkDivisible(routing, shards);
+      return (bytes, start, end) => {
+        const hash = routingHash(bytes.subarray(start, end));
+        return Math.floor((((hash % routing) + routing) % routing) / (routing / shards));
+      };
+    },
+    hashesOf: (key) => ({ hash_i32: routingHash(key) }),
+  });
+
+/** Elasticsearch refuses to create another index. */
+function checkDivisible(routing: number, shards: number): void {
+  if (shards === 0 || routing % shards === 0) return;
+  fail('input/conflict', {
+    message: 'an index can only be split into a multiple of its shards',
+    path: 'routing_shards',
+    received: `${routing} for ${shards} shards`,
+    expected: `a multiple of ${shards}`,
+    nextStep: `For example routing_shards=${2 * shards}, or leave it out to get the default.`,
+  });
+}
+
+/** Signed, as Java has it. */
+function routingHash(key: Uint8Array): number {
+  const text = new TextDecoder().decode(key);
+  const units = new Uint8Array(2 * text.length);
+  for (let index = 0; index < text.length; index++) {
+    const unit = text.charCodeAt(index);
+    units[2 * index] = unit & 0xff;
+    units[2 * index + 1] = unit >>> 8;
+  }
+  return murmur3(units, 0, units.length, 0) | 0;
+}
+
+/** The number of shards times the largest power of two that stays within the limit, but at least two. */
+function defaultRoutingShards(shards: number): number {
+  const doublings = Math.max(1, Math.log2(ROUTING_SHARDS_MAX) - Math.ceil(Math.log2(shards)));
+  return shards * 2 ** doublings;
+}

@@ -1,0 +1,53 @@
+/**
+ * Rendezvous or highest-random-weight hashing (Thaler and Ravishankar, 1998): every node draws a number for the key,
+ * and the highest wins. Moves only what must move, whichever node comes or goes; O(n) for a key. Weighted by
+ * -weight/ln(draw), so that wins are in proportion to weights.
+ */
+import { fail } from '../../../kernel/failure.ts';
+import { mixed, murmur3 } from '../hashes/murmur3.ts';
+import type { Placement, PlacementNode } from '../placement.ts';
+
+/** With more, a million keys would take longer than a call may. */
+const NODES_MAX = 2_000;
+
+export function rendezvous(nodes: readonly PlacementNode[]): Placement {
+  if (nodes.length > NODES_MAX) {
+    fail('input/too_large', {
+      message: 'rendezvous hashing computes a hash for every node and key',
+      path: 'nodes',
+      received: `${nodes.length} nodes`,
+      expected: `at most ${NODES_MAX}`,
+      nextStep: 'Use algorithm="anchor_hash", which moves as few keys and stays fast with many nodes.',
+    });
+  }
+  const encoder = new TextEncoder();
+  const seeds = Uint32Array.from(nodes, ({ id }) => murmur3(encoder.encode(id), 0, encoder.encode(id).length, 0));
+  const weights = Float64Array.from(nodes, ({ weight }) => weight);
+  const isWeighted = weights.some((weight) => weight !== weights[0]);
+  const scoreOf = (key: number, node: number): number => {
+    const draw = mixed(key ^ (seeds[node] as number));
+    return isWeighted ? -(weights[node] as number) / Math.log((draw + 0.5) / 2 ** 32) : draw;
+  };
+  return {
+    nodes,
+    // Equal nodes win equally often.
+    ...(isWeighted ? {} : { table: nodes.map((_, node) => node) }),
+    place: (bytes, start, end) => {
+      const key = murmur3(bytes, start, end, 0);
+      let [winner, highest] = [0, -1];
+      for (let node = 0; node < seeds.length; node++) {
+        const score = scoreOf(key, node);
+        if (score > highest) [winner, highest] = [node, score];
+      }
+      return winner;
+    },
+    replicas: (bytes, start, end, count) => {
+      const key = murmur3(bytes, start, end, 0);
+      const scores = nodes.map((_, node) => ({ node, score: scoreOf(key, node) }));
+      return scores
+        .sort((a, b) => b.score - a.score)
+        .slice(0, count)
+        .map(({ node }) => node);
+    },
+  };
+}

@@ -1,0 +1,92 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { createPrng } from '../../kernel/prng.ts';
+import { compareKeys, shortestBorder } from './key-order.ts';
+import { newKeysInOneTenth } from './sequential-keys.ts';
+import { splitRanges } from './split-ranges.ts';
+import { sampledWorkload } from './workload.ts';
+
+const SEED = { seed: 17, numRuns: 300 };
+
+/** Every way to cut the sorted loads into ranges, and the fewest of those that keep the limits. */
+function fewestRanges(loads: readonly number[], sizeMax: number, loadMax: number): number {
+  let fewest = Infinity;
+  for (let cuts = 0; cuts < 2 ** (loads.length - 1); cuts++) {
+    const ranges: number[][] = [[]];
+    for (const [index, load] of loads.entries()) {
+      ranges.at(-1)?.push(load);
+      if (index < loads.length - 1 && ((cuts >> index) & 1) === 1) ranges.push([]);
+    }
+    const fits = ranges.every(
+      (range) =>
+        range.length === 1 || (range.length <= sizeMax && range.reduce((sum, load) => sum + load, 0) <= loadMax + 1e-9),
+    );
+    if (fits) fewest = Math.min(fewest, ranges.length);
+  }
+  return fewest;
+}
+
+test('no way to split takes fewer ranges, and each keeps its limits', () => {
+  const counts = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 2, maxLength: 9 });
+  fc.assert(
+    fc.property(counts, fc.integer({ min: 1, max: 9 }), fc.integer({ min: 1, max: 30 }), (loads, keysMax, loadMax) => {
+      const total = loads.reduce((sum, load) => sum + load, 0);
+      const workload = sampledWorkload(loads.flatMap((load, index) => new Array<string>(load).fill(`k${index}`)));
+      const ranges = splitRanges(workload, { size: keysMax / loads.length, load: loadMax / total });
+      expect(ranges.length).toBe(fewestRanges(loads, keysMax, loadMax));
+      for (const { size, load } of ranges) {
+        const keys = Math.round(size * loads.length);
+        expect(keys === 1 || (keys <= keysMax && load * total <= loadMax + 1e-6)).toBe(true);
+      }
+      expect(ranges.reduce((sum, { load }) => sum + load, 0)).toBeCloseTo(1, 9);
+    }),
+    SEED,
+  );
+});
+
+test('ranges are as even as their number allows, and a hot key stands alone', () => {
+  const draw = createPrng(1);
+  const requests = Array.from({ length: 20_000 }, () => `user:${String(draw.nextInt(1e6)).padStart(6, '0')}`);
+  const even = splitRanges(sampledWorkload(requests), { size: 0.3, load: 1 });
+  expect(even.map(({ size }) => size.toFixed(2))).toEqual(['0.25', '0.25', '0.25', '0.25']);
+  for (const [index, { start }] of even.entries()) {
+    if (index > 0) expect(Number(start.slice(5).padEnd(6, '0')) / 1e6).toBeCloseTo(index / 4, 1);
+  }
+  const hot = splitRanges(sampledWorkload([...requests, ...new Array<string>(20_000).fill('user:5')]), {
+    size: 1,
+    load: 0.25,
+  });
+  expect(hot.find(({ start }) => start === 'user:5')).toMatchObject({ size: expect.closeTo(0, 3) as number });
+});
+
+test('a sample that is too small is refused with what would do', () => {
+  expect(() => splitRanges(sampledWorkload(['a', 'b']), { size: 0.01, load: 1 })).toThrow('100 ranges');
+});
+
+test('keys are ordered as their bytes in UTF-8 are, and borders stand between them', () => {
+  const text = fc.string({
+    unit: fc.constantFrom('a', 'b', '', 'é', '\uffee', '\u{1f600}', '\u{1f601}', '\u{10ffff}'),
+  });
+  fc.assert(
+    fc.property(text, text, (a, b) => {
+      expect(Math.sign(compareKeys(a, b))).toBe(Buffer.compare(Buffer.from(a), Buffer.from(b)));
+      const [low, high] = compareKeys(a, b) < 0 ? [a, b] : [b, a];
+      if (low === high) return;
+      const border = Buffer.from(shortestBorder(low, high));
+      expect(border.toString()).not.toContain('\ufffd');
+      expect(Buffer.compare(Buffer.from(low), border)).toBe(-1);
+      expect(Buffer.compare(border, Buffer.from(high))).toBeLessThanOrEqual(0);
+    }),
+    SEED,
+  );
+});
+
+test('counters and times fill one range, hashes fill all', () => {
+  const draw = createPrng(2);
+  const random = Array.from({ length: 5000 }, () => draw.nextUint32().toString(16).padStart(8, '0'));
+  const times = Array.from({ length: 5000 }, (_, index) => `log:${1_700_000_000 + 7 * index}`);
+  expect(newKeysInOneTenth(random)).toBeLessThan(0.15);
+  expect(newKeysInOneTenth(times)).toBe(1);
+  expect(newKeysInOneTenth([...times].reverse())).toBe(1);
+  expect(newKeysInOneTenth(times.slice(0, 10))).toBeUndefined();
+});

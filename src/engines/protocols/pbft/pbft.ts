@@ -1,0 +1,226 @@
+/**
+ * PBFT: one order of requests among n replicas of which f may do anything, with n >= 3f + 1 (Castro and Liskov,
+ * Practical Byzantine Fault Tolerance, OSDI 1999).
+ *
+ * The replicas move through views; in view v replica v mod n is the primary. The primary assigns a sequence number to a
+ * request (PRE-PREPARE). A replica that accepts says so to all (PREPARE). A quorum of 2f + 1 that agrees on view,
+ * number and digest, the primary among it, makes the request prepared: no other can be at this number in this view,
+ * since two quorums share an honest replica that accepts only one. A replica for which it is prepared tells all
+ * (COMMIT), and a quorum of commits makes it committed: from then on every view change learns of it. Requests are
+ * executed in the order of their numbers; every replica answers the client, which waits for f + 1 equal answers.
+ *
+ * A replica that knows of a request waits for its execution. When it waited too long it moves to the next view, where
+ * the primary carries over what may have committed (pbft-view-change.ts). Checkpoints bound the log (pbft-ordering.ts),
+ * status messages bring up who fell behind (pbft-catch-up.ts), and pbft-byzantine.ts is what liars do.
+ *
+ * A replica's log is on disk before it votes, so that a crash with a restart is no Byzantine fault. A disk that is lost
+ * is one: it is not recovered from here. Not decided here: batching, MACs in place of signatures, proactive recovery,
+ * membership.
+ *
+ * A request costs (n - 1) + (n - 1)^2 + n(n - 1) = 2n(n - 1) messages among replicas, and n answers.
+ */
+import type { NodeIndex } from '../../../kernel/units.ts';
+import { byKind } from '../kit/messages.ts';
+import { cancelTimer, sendToOthers, setTimer } from '../kit/steps.ts';
+import { type Input, NO_OUTPUTS, type Protocol } from '../protocol.ts';
+import { corrupt, noteDecoys } from './pbft-byzantine.ts';
+import { isOutstanding, onCertificate, onRetry, onSnapshot, onStatus, retryMark, statusOf } from './pbft-catch-up.ts';
+import { onCheckpoint, onPrePrepare, onRequest, onVote } from './pbft-ordering.ts';
+import { pbftProperties } from './pbft-properties.ts';
+import { EMPTY_SERVICE, FIRST_CHECKPOINT } from './pbft-service.ts';
+import {
+  digestOf,
+  digestText,
+  isPrimary,
+  lastSeq,
+  type PbftConfig,
+  type PbftDurable,
+  type PbftMessage,
+  type PbftOutput,
+  type PbftState,
+  type PbftStep,
+  slotOf,
+} from './pbft-state.ts';
+import { awaitsNewView, onNewView, onViewChange, startViewChange } from './pbft-view-change.ts';
+
+const REQUEST = 'request';
+const RETRANSMIT = 'retransmit';
+
+/** Timeouts double up to this often: the wait for the next try stays bounded. */
+const DOUBLINGS_MAX = 4;
+
+export const pbft: Protocol<PbftConfig, PbftState, PbftMessage, PbftDurable> = {
+  timers: [REQUEST, RETRANSMIT],
+  initial,
+  step,
+  properties: pbftProperties,
+  describe: {
+    role: (state) => {
+      if (state.self < state.config.byzantine) return 'byzantine';
+      if (!state.isActive) return 'view change';
+      return isPrimary(state) ? 'primary' : 'backup';
+    },
+    term: ({ view }) => view,
+    leads: (state) => state.isActive && isPrimary(state),
+    state: describeState,
+    message: byKind({
+      request: ({ request }) => `Request c${request.client}#${request.number}`,
+      pre_prepare: ({ digest, seq, view }) => `PrePrepare view ${view} seq ${seq} ${digestText(digest)}`,
+      prepare: ({ digest, seq, view }) => `Prepare view ${view} seq ${seq} ${digestText(digest)}`,
+      commit: ({ digest, seq, view }) => `Commit view ${view} seq ${seq} ${digestText(digest)}`,
+      checkpoint: ({ seq }) => `Checkpoint seq ${seq}`,
+      view_change: ({ change }) => {
+        const { node, view, stable, prepared } = change;
+        const text = prepared
+          .map(({ seq, digest, view: at }) => `${seq}:${digestText(digest)} of view ${at}`)
+          .join(' ');
+        return `ViewChange view ${view} of n${node + 1}, stable ${stable}, prepared ${text === '' ? 'nothing' : text}`;
+      },
+      new_view: ({ newView }) =>
+        `NewView view ${newView.view} by ${newView.changes.map(({ node }) => `n${node + 1}`).join(' ')}`,
+      status: ({ executed, view }) => `Status view ${view} executed ${executed}`,
+      committed: ({ certificate }) => `Committed seq ${certificate.seq} ${digestText(certificate.digest)}`,
+      snapshot: ({ checkpoint }) => `Snapshot seq ${checkpoint.service.seq}`,
+    }),
+    messageBytes,
+  },
+};
+
+const FIRST: PbftDurable = {
+  view: 0,
+  isActive: true,
+  newView: null,
+  stable: FIRST_CHECKPOINT,
+  snapshots: [],
+  slots: [],
+  service: EMPTY_SERVICE,
+  nextSeq: 1,
+};
+
+function initial(config: PbftConfig, self: NodeIndex, durable: PbftDurable | undefined, incarnation: number): PbftStep {
+  const state: PbftState = {
+    ...(durable ?? FIRST),
+    config,
+    self,
+    changes: [],
+    checkpointVotes: [],
+    pending: [],
+    failedViews: 0,
+    reached: [],
+    retry: null,
+    decoys: [],
+  };
+  const out: PbftOutput[] = [];
+  if (incarnation > 0) sendToOthers(state, statusOf(state), out);
+  return { state: armTimers(state, state, out), outputs: out };
+}
+
+function step(state: PbftState, input: Input<PbftMessage>): PbftStep {
+  const isByzantine = state.self < state.config.byzantine;
+  const before = isByzantine ? noteDecoys(state, input) : state;
+  const out: PbftOutput[] = [];
+  const after = armTimers(before, act(before, input, out), out);
+  if (isByzantine) return { state: after, outputs: corrupt(after, input, out) };
+  return { state: after, outputs: out.length === 0 ? NO_OUTPUTS : out };
+}
+
+function act(state: PbftState, input: Input<PbftMessage>, out: PbftOutput[]): PbftState {
+  switch (input.kind) {
+    case 'request':
+      return onRequest(state, input.request, out);
+    case 'timer':
+      return input.timer === RETRANSMIT ? onRetry(state, out) : startViewChange(state, state.view + 1, out);
+    case 'message':
+      return onMessage(input.message, state, input.from, out);
+    case 'choice':
+      return state;
+  }
+}
+
+const onMessage = byKind<PbftMessage, PbftState, [state: PbftState, from: NodeIndex, out: PbftOutput[]]>({
+  request: ({ request }, state, _from, out) => onRequest(state, request, out),
+  pre_prepare: (message, state, from, out) => onPrePrepare(state, from, message, out),
+  prepare: (message, state, from, out) => onVote(state, from, message, out),
+  commit: (message, state, from, out) => onVote(state, from, message, out),
+  checkpoint: (message, state, from, out) => onCheckpoint(state, from, message, out),
+  view_change: ({ change }, state, _from, out) => onViewChange(state, change, out),
+  new_view: ({ newView }, state, _from, out) => onNewView(state, newView, out),
+  status: (message, state, from, out) => onStatus(state, from, message, out),
+  committed: ({ certificate }, state, _from, out) => onCertificate(state, certificate, out),
+  snapshot: ({ checkpoint }, state, _from, out) => onSnapshot(state, checkpoint, out),
+});
+
+/** Sets the timers that what happened calls for. */
+function armTimers(before: PbftState, after: PbftState, out: PbftOutput[]): PbftState {
+  const [was, is] = [awaited(before), awaited(after)];
+  if (is === NOTHING && was !== NOTHING) out.push(cancelTimer(REQUEST));
+  if (is !== NOTHING && (is !== was || before.view !== after.view)) {
+    const minMs = after.config.requestTimeoutMs * 2 ** Math.min(after.failedViews, DOUBLINGS_MAX);
+    out.push(setTimer(REQUEST, minMs));
+  }
+  if (after.retry !== null || !isOutstanding(after)) return after;
+  const { retransmitMs } = after.config;
+  out.push(setTimer(RETRANSMIT, retransmitMs, 2 * retransmitMs));
+  return { ...after, retry: retryMark(after) };
+}
+
+const NOTHING = -1;
+const A_NEW_VIEW = -2;
+
+/**
+ * What runs out with the request timer: a backup's wait for its oldest request, or for the view that a quorum has asked
+ * for.
+ */
+function awaited(state: PbftState): number {
+  if (!state.isActive) return awaitsNewView(state) ? A_NEW_VIEW : NOTHING;
+  const head = state.pending[0];
+  return head === undefined || isPrimary(state) ? NOTHING : digestOf(head);
+}
+
+// How people see PBFT's states and messages.
+
+function describeState(state: PbftState): string {
+  const { view, stable, service } = state;
+  const parts = [`view ${view}`, `executed ${service.seq}`];
+  if (stable.service.seq > 0) parts.push(`stable ${stable.service.seq}`);
+  for (let seq = Math.max(stable.service.seq, lastSeq(state) - 8) + 1; seq <= lastSeq(state); seq++) {
+    const text = describeSlot(state, seq);
+    if (text !== '') parts.push(text);
+  }
+  if (state.pending.length > 0)
+    parts.push(`waits for ${state.pending.map(({ client, number }) => `c${client}#${number}`).join(' ')}`);
+  return parts.join(', ');
+}
+
+function describeSlot(state: PbftState, seq: number): string {
+  const { view, digest, prepared, committed, prepares, commits } = slotOf(state, seq);
+  if (committed !== null) return `${seq}: ${digestText(committed.digest)} committed`;
+  const votes = `${prepares.length} prepares, ${commits.length} commits`;
+  if (prepared !== null && prepared.view >= view)
+    return `${seq}: ${digestText(prepared.digest)} prepared in view ${prepared.view} (${votes})`;
+  if (view >= 0) return `${seq}: ${digestText(digest)} pre-prepared in view ${view} (${votes})`;
+  return prepares.length + commits.length > 0 ? `${seq}: (${votes})` : '';
+}
+
+/** A header of 48 bytes with digest and authenticator; certificates hold one signature of 64 bytes per signer. */
+function messageBytes(message: PbftMessage, payloadBytes: number): number {
+  const certificate = (signers: number): number => 48 + 64 * signers + payloadBytes;
+  switch (message.kind) {
+    case 'request':
+    case 'pre_prepare':
+      return 48 + payloadBytes;
+    case 'view_change':
+      return 112 + message.change.prepared.reduce((sum, { signers }) => sum + certificate(signers.length), 0);
+    case 'new_view':
+      return message.newView.changes.reduce(
+        (sum, { prepared }) => sum + 112 + prepared.reduce((all, { signers }) => all + certificate(signers.length), 0),
+        112,
+      );
+    case 'committed':
+      return certificate(message.certificate.signers.length);
+    case 'snapshot':
+      return 48 + 64 * message.checkpoint.signers.length + 8 * message.checkpoint.service.registers.length;
+    default:
+      return 48;
+  }
+}

@@ -1,0 +1,83 @@
+/**
+ * Primary-backup as others run it: sizes, settings, known mistakes, closed form.
+ */
+import { fail, renderReceived } from '../../../kernel/failure.ts';
+import { registerWorkload } from '../definition.ts';
+import { checkRenewal } from '../kit/checks.ts';
+import { defineProtocol, firstNodes, numbered } from '../kit/define-protocol.ts';
+import { AUTHORITY, LEADER_LOG } from '../kit/replica-design.ts';
+import { valuesOf } from '../settings.ts';
+import { primaryBackupMistakes } from './mistakes.ts';
+import { primaryBackup } from './primary-backup.ts';
+import type {
+  PrimaryBackupConfig,
+  PrimaryBackupDurable,
+  PrimaryBackupMessage,
+  PrimaryBackupState,
+} from './primary-backup-state.ts';
+import { SETTINGS } from './primary-backup-state.ts';
+
+export const primaryBackupDefinition = defineProtocol<
+  PrimaryBackupConfig,
+  PrimaryBackupState,
+  PrimaryBackupMessage,
+  PrimaryBackupDurable
+>({
+  name: 'primary-backup',
+  title: 'Primary-backup replication',
+  description:
+    'One primary takes the writes and ships its log asynchronously, synchronously or semi-synchronously; a coordination store fails over by leases and epochs (Alsberg and Day 1976).',
+  card: 'primary-backup',
+  nodes: { min: 2, max: 9, standard: 3 },
+  firstBounds: { timeouts: 1 },
+  design: { ...LEADER_LOG, serves: ['copies'], copiesPerFailure: 1, needs: AUTHORITY },
+  settings: Object.values(SETTINGS),
+  variants: primaryBackupMistakes,
+  protocol: primaryBackup,
+  configure: ({ nodes: replicas, settings }) => {
+    const chosen = valuesOf(SETTINGS, settings);
+    const { mode, acks, fallbackMs } = chosen;
+    return {
+      ...chosen,
+      replicas,
+      // Backups that must have a write before it is acknowledged.
+      acks: mode === 'asynchronous' ? 0 : mode === 'synchronous' ? replicas - 1 : acks,
+      fallbackMs: mode === 'semi_synchronous' ? fallbackMs : 0,
+      keepsErrantTail: false,
+    };
+  },
+  check: (config) => {
+    checkAcks(config);
+    checkRenewal('lease', config.leaseMs, config.heartbeatMs);
+  },
+  nodeNames: ({ replicas }) => [...numbered(replicas), 'store'],
+  clients: {
+    contacts: ({ replicas }) => firstNodes(replicas),
+    choice: 'leader',
+  },
+  workload: registerWorkload,
+  history: (config) => (keepsAcknowledged(config) ? 'linearizable' : 'none'),
+  messagesPerOperation: ({ mode, replicas }) =>
+    mode === 'asynchronous'
+      ? { count: 0, formula: '0: shipments take many writes at once, 2(n - 1) messages each' }
+      : { count: 2 * (replicas - 1), formula: '2(n - 1): an append and an ack for each backup' },
+});
+
+/** Whether a failover keeps what was acknowledged, so that clients see one register. */
+function keepsAcknowledged({ mode, failover, promotion, fallbackMs, keepsErrantTail }: PrimaryBackupConfig): boolean {
+  if (keepsErrantTail) return false;
+  if (mode === 'synchronous' || failover === 'none') return true;
+  if (mode !== 'semi_synchronous') return false;
+  return promotion === 'synchronous' || (fallbackMs === 0 && promotion === 'most_advanced');
+}
+
+function checkAcks({ acks, replicas }: PrimaryBackupConfig): void {
+  if (acks <= replicas - 1) return;
+  fail('input/conflict', {
+    message: 'there are fewer backups than a write waits for',
+    path: 'settings.acks',
+    received: renderReceived(acks),
+    expected: `at most ${replicas - 1} with ${replicas} nodes`,
+    nextStep: `Give {"nodes":${acks + 1}}, or {"settings":{"acks":"${replicas - 1}"}}.`,
+  });
+}

@@ -1,0 +1,48 @@
+/**
+ * Viewstamped Replication as others run it: sizes, settings, known mistakes.
+ */
+import { fail, renderReceived } from '../../../kernel/failure.ts';
+import { registerWorkload } from '../definition.ts';
+import { checkTimeouts } from '../kit/checks.ts';
+import { ALIKE, defineProtocol } from '../kit/define-protocol.ts';
+import { LEADER_LOG } from '../kit/replica-design.ts';
+import { valuesOf } from '../settings.ts';
+import { viewstampedReplicationMistakes } from './mistakes.ts';
+import { viewstampedReplication } from './viewstamped-replication.ts';
+import { SETTINGS, type VrConfig, type VrDurable, type VrMessage, type VrState } from './vr-state.ts';
+
+export const viewstampedReplicationDefinition = defineProtocol<VrConfig, VrState, VrMessage, VrDurable>({
+  name: 'viewstamped-replication',
+  title: 'Viewstamped Replication',
+  description:
+    'A replicated log whose primary follows from the view number, with recovery from other replicas instead of, or beside, a disk (Liskov and Cowling, Viewstamped Replication Revisited, 2012).',
+  card: 'viewstamped-replication',
+  nodes: { min: 1, max: 25, standard: 3 },
+  firstBounds: { timeouts: 1 },
+  design: { ...LEADER_LOG, serves: ['decisions'] },
+  settings: Object.values(SETTINGS),
+  variants: viewstampedReplicationMistakes,
+  protocol: viewstampedReplication,
+  configure: ({ nodes, settings }) => ({
+    nodes,
+    quorum: Math.floor(nodes / 2) + 1,
+    ...valuesOf(SETTINGS, settings),
+    isDiskless: settings.durability === 'diskless',
+    ignoresCrashes: false,
+  }),
+  check: ({ nodes, isDiskless, heartbeatMs, viewChangeMinMs, viewChangeMaxMs }) => {
+    checkTimeouts('view_change_timeout', heartbeatMs, viewChangeMinMs, viewChangeMaxMs);
+    if (isDiskless && nodes < 3)
+      fail('input/conflict', {
+        message: 'without a disk a replica recovers from f + 1 others, so it takes n >= 2f + 1 replicas with f >= 1',
+        path: 'nodes',
+        received: renderReceived(nodes),
+        expected: 'at least 3 nodes',
+        nextStep: 'Give e.g. {"nodes":3}, or the setting durability "disk".',
+      });
+  },
+  ...ALIKE,
+  workload: registerWorkload,
+  history: () => 'linearizable',
+  messagesPerOperation: ({ nodes }) => ({ count: 2 * (nodes - 1), formula: '2(n - 1)' }),
+});

@@ -1,0 +1,64 @@
+/** What people say at three in the morning. */
+import { expect, test } from 'vitest';
+import { answerRecovery } from '../../../tools/plan-recovery/handler.ts';
+import { systemNamed } from '../../catalog/products/catalogue.ts';
+import { attempt } from '../../kernel/failure.ts';
+import { findScenario } from './scenarios.ts';
+
+test.each([
+  ['postgres', 'postgresql'],
+  ['PostgreSQL 15', 'postgresql'],
+  ['cloudnative-pg', 'postgresql'],
+  ['PD', 'pd'],
+  ['k3s', 'etcd'],
+  ['docker swarm', 'docker-swarm'],
+  ['Patroni with etcd', 'patroni'],
+  ['k8s etcd', 'etcd'],
+  ['kubernetes', 'etcd'],
+  ['Consul on Kubernetes', 'consul'],
+  ['redis', 'redis-sentinel'],
+  ['Redis 7.2 Cluster', 'redis-cluster'],
+  ['Apache Kafka 3.9 (KRaft)', 'kafka'],
+  ['MariaDB Galera Cluster', 'galera'],
+  ['Amazon OpenSearch 2.11', 'opensearch'],
+])('%s is %s', (given, system) => {
+  expect(systemNamed(given, 'recovery').id).toBe(system);
+});
+
+test.each([
+  ['lost majority', 'quorum-lost'],
+  ['2 of 3 nodes dead', 'quorum-lost'],
+  ['lost three out of five members', 'quorum-lost'],
+  ['no leader elected', 'quorum-lost'],
+  ['1 of 3 nodes is down', 'member-lost'],
+  ['hardware failure', 'member-lost'],
+  ['3 of 3 down', 'all-down'],
+  ['restart after a power outage', 'all-down'],
+  ['two masters', 'split-brain'],
+  ['leader keeps changing', 'leader-unstable'],
+  ['database space exceeded', 'disk-full'],
+  ['slow disk', 'node-slow'],
+  ['replication lag', 'node-slow'],
+  ['corrupt replica', 'replica-diverged'],
+  ['data corruption', 'leader-corrupted'],
+  ['stuck prepared transaction', 'transaction-blocked'],
+  ['IP addresses changed', 'addresses-changed'],
+  ['network partition', 'partition'],
+  ['cluster ID mismatch', 'cluster-id-mismatch'],
+  ['red index', 'shards-unavailable'],
+  ['no failover', 'member-lost'],
+  ['the primary is gone', 'member-lost'],
+])('%s is %s', (given, scenario) => {
+  expect(findScenario(given)).toBe(scenario);
+});
+
+test.each(['add a node', 'replica does not sync', 'broker will not start'])('%s removes nobody', (given) => {
+  expect(attempt(() => findScenario(given))).toMatchObject({ ok: false, failure: { code: 'input/invalid' } });
+});
+
+test('a scenario that was guessed is stated before the first step', () => {
+  const first = (scenario: string) =>
+    answerRecovery({ system: 'etcd', scenario, response_format: 'concise' }).preconditions[0];
+  expect(first('a machine died')).toMatch(/^What happened is member-lost\. If it is quorum-lost, all-down, /);
+  expect(first('member-lost')).not.toContain('What happened');
+});

@@ -1,0 +1,42 @@
+/** Every answer that there is: each system, deployment, scenario and version. */
+import { systemsWith } from '../../../catalog/products/catalogue.ts';
+import { GENERAL, type PlannedStep, planRecovery } from '../plan-recovery.ts';
+import { SCENARIOS } from '../scenarios.ts';
+
+export interface NamedPlan {
+  readonly name: string;
+  readonly system: string;
+  readonly scenario: string;
+  readonly deployment: string;
+  readonly steps: readonly PlannedStep[];
+}
+
+let known: readonly NamedPlan[] | undefined;
+
+/** Made once, for every test that looks at them. */
+export function everyPlan(): readonly NamedPlan[] {
+  known ??= allPlans();
+  return known;
+}
+
+function allPlans(): readonly NamedPlan[] {
+  return systemsWith('recovery').flatMap(({ id, versions, deployments, runbooks }) =>
+    Object.keys(deployments).flatMap((deployment) =>
+      Object.keys(SCENARIOS)
+        .filter(
+          (scenario) =>
+            deployment === 'systemd' ||
+            [...runbooks, ...GENERAL.runbooks].some(
+              (each) => each.scenario === scenario && each.deployments.includes(deployment),
+            ),
+        )
+        .flatMap((scenario) =>
+          [undefined, ...versions].map((version) => ({
+            name: `${id} ${scenario}, ${deployment}, ${version ?? 'any version'}`,
+            ...{ system: id, scenario, deployment },
+            steps: planRecovery({ system: id, scenario, version, deployment }).steps,
+          })),
+        ),
+    ),
+  );
+}

@@ -1,0 +1,60 @@
+/**
+ * Refuses settings that contradict each other. Paths are those of the tool's input.
+ */
+import { type Failure, fail } from '../../kernel/failure.ts';
+import type { Latency } from './hedging.ts';
+import type { RetryPolicy } from './policy.ts';
+
+export function checkPolicy(policy: RetryPolicy, latency?: Latency): void {
+  const { initialDelayMs, maxDelayMs, attemptTimeoutMs, deadlineMs = Infinity, hedgeAfterMs = 0 } = policy;
+  if (maxDelayMs < initialDelayMs) {
+    conflict(
+      'max_delay_ms',
+      'the longest wait is shorter than the first',
+      maxDelayMs,
+      `at least initial_delay_ms, ${initialDelayMs}`,
+    );
+  }
+  if (attemptTimeoutMs !== undefined && attemptTimeoutMs > deadlineMs) {
+    conflict(
+      'deadline_ms',
+      'the deadline is shorter than one attempt',
+      deadlineMs,
+      `at least attempt_timeout_ms, ${attemptTimeoutMs}`,
+    );
+  }
+  const patienceMs = Math.min(attemptTimeoutMs ?? Infinity, deadlineMs);
+  if (latency !== undefined && latency.p99Ms <= latency.p50Ms) {
+    conflict(
+      'latency_ms[1]',
+      'the 99th percentile is no longer than the median',
+      latency.p99Ms,
+      `more than ${latency.p50Ms}`,
+    );
+  }
+  if (latency !== undefined && latency.p50Ms > patienceMs) {
+    const path = patienceMs === deadlineMs ? 'deadline_ms' : 'attempt_timeout_ms';
+    conflict(
+      path,
+      'most calls take longer than they are given',
+      patienceMs,
+      `at least the median of latency_ms, ${latency.p50Ms}`,
+    );
+  }
+  if (hedgeAfterMs >= patienceMs) {
+    conflict(
+      'hedge_after_ms',
+      'a hedge would be sent when the call is given up',
+      hedgeAfterMs,
+      `less than ${patienceMs}`,
+    );
+  }
+}
+
+function conflict(path: string, message: string, received: number, expected: string): never {
+  const details: Omit<Failure, 'code'> = { message, path, received: String(received), expected, nextStep: NEXT_STEP };
+  fail('input/conflict', details);
+}
+
+const NEXT_STEP =
+  'Leave out what you do not need, or e.g. {"initial_delay_ms": 50, "max_delay_ms": 5000, "attempt_timeout_ms": 1000, "deadline_ms": 10000}.';

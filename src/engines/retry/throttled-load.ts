@@ -1,0 +1,35 @@
+/**
+ * Load and success when a token bucket holds retries back: calls one after another, each attempt failing by chance.
+ * Simulated, for the bucket remembers.
+ */
+import type { Prng } from '../../kernel/prng.ts';
+import { type BucketRule, createTokenBucket } from './token-bucket.ts';
+
+export interface ThrottledLoad {
+  readonly attemptsPerCall: number;
+  readonly successProbability: number;
+}
+
+export function throttledLoad(
+  rule: BucketRule,
+  maxAttempts: number,
+  failureProbability: number,
+  calls: number,
+  prng: Prng,
+): ThrottledLoad {
+  const bucket = createTokenBucket(rule);
+  let [attempts, successes] = [0, 0];
+  for (let call = 0; call < calls; call++) {
+    for (let attempt = 1; attempt <= maxAttempts; attempt++) {
+      attempts += 1;
+      if (prng.nextFloat() >= failureProbability) {
+        successes += 1;
+        bucket.succeed(attempt > 1);
+        break;
+      }
+      bucket.fail();
+      if (attempt < maxAttempts && !bucket.takeRetry()) break;
+    }
+  }
+  return { attemptsPerCall: attempts / calls, successProbability: successes / calls };
+}

@@ -1,0 +1,133 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { stepBudget } from '../../kernel/budget.ts';
+import { checkHistory } from './client-history.ts';
+import type { Operation } from './run/operation.ts';
+
+type Times = readonly [fromUs: number, toUs?: number];
+
+function operation(process: number, command: Operation['command'], [invokedUs, completedUs]: Times): Operation {
+  const shape = { sequence: 0, client: process, number: 0, contact: 0, attempts: 1, node: 0, value: undefined };
+  const outcome = completedUs === undefined ? 'open' : 'ok';
+  return { ...shape, process, command, isWrite: command.kind !== 'read', invokedUs, completedUs, outcome };
+}
+const write = (process: number, value: number, times: Times, key = 0): Operation =>
+  operation(process, { kind: 'write', key, value }, times);
+const cas = (process: number, expected: number | null, value: number, times: Times): Operation =>
+  operation(process, { kind: 'cas', key: 0, expected, value }, times);
+const read = (process: number, value: number | null, times: Times, key = 0): Operation => ({
+  ...operation(process, { kind: 'read', key }, times),
+  value,
+});
+
+/** A run lists its operations as they were invoked. */
+const check = (operations: readonly Operation[], steps = 1e6) =>
+  checkHistory({ operations: operations.toSorted((a, b) => a.invokedUs - b.invokedUs) }, stepBudget(steps));
+
+describe('what clients saw', () => {
+  it('names the clients and the time when a read is stale', () => {
+    expect(check([write(1, 7, [0, 1000]), write(1, 8, [2000, 3000]), read(2, 7, [4000, 5500])])).toEqual({
+      broken: [
+        {
+          text: 'client 2 read 7 (at 5.5 ms), but when that completed, k0 could only be 8 (left so by client 1)',
+          atUs: 5500,
+        },
+      ],
+      staleReads: 1,
+      undecided: undefined,
+    });
+  });
+
+  it('tells the key that was violated first, and how many reads are stale', () => {
+    const inKeyZero = [write(1, 1, [0, 1]), read(1, null, [4, 5])];
+    const inKeyOne = [write(2, 1, [0, 1], 1), read(2, null, [2, 3], 1)];
+    const { broken, staleReads } = check([...inKeyZero, ...inKeyOne]);
+    expect(broken).toMatchObject([{ atUs: 3, text: expect.stringMatching(/k1 .*; 2 reads in the run are stale$/) }]);
+    expect(staleReads).toBe(2);
+  });
+
+  it('takes operations that touch in time as overlapping', () => {
+    expect(check([write(1, 1, [0, 5]), read(2, null, [5, 6])]).broken).toEqual([]);
+    expect(check([write(1, 1, [0, 4]), read(2, null, [5, 6])]).broken).toHaveLength(1);
+  });
+
+  it('is undecided, not fine, when the budget ends', () => {
+    // Values that are written again and again leave it to a search, and this one is longer than its first turn.
+    const repeated = Array.from({ length: 3000 }, (_, at) => write(1, at % 2, [2 * at, 2 * at + 1]));
+    const found = check(repeated, 5);
+    expect(found).toMatchObject({ broken: [], undecided: expect.stringContaining('step limit of 5 reached') });
+  });
+});
+
+/** All orders, one after the other: an order fits when it respects time and every read and compare-and-set. */
+function hasOrder(history: readonly Operation[]): boolean {
+  const place = (left: readonly Operation[], extra: readonly Operation[], value: number | null): boolean => {
+    if (left.length === 0) return true;
+    return [...left, ...extra].some((next) => {
+      const { kind, expected = null, value: written = null } = next.command;
+      const isFirst = left.every((each) => each === next || (each.completedUs ?? Infinity) >= next.invokedUs);
+      if (!isFirst || (kind !== 'write' && (kind === 'read' ? next.value : expected) !== value)) return false;
+      const without = (list: readonly Operation[]) => list.filter((each) => each !== next);
+      return place(without(left), without(extra), kind === 'read' ? value : written);
+    });
+  };
+  const certain = history.filter(({ outcome }) => outcome === 'ok');
+  return place(
+    certain,
+    history.filter(({ outcome, isWrite }) => outcome === 'open' && isWrite),
+    null,
+  );
+}
+
+/**
+ * By the words of the definition: some write of another value lies wholly between the writes of what was read, and the
+ * read.
+ */
+function staleReadsOf(history: readonly Operation[]): number {
+  const writes = history.filter(({ isWrite }) => isWrite);
+  const overBy = (write: Operation, timeUs: number): boolean => {
+    const isUnique = writes.filter(({ command }) => command.value === write.command.value).length === 1;
+    const seen = history.some(
+      ({ isWrite, outcome, value, completedUs = Infinity }) =>
+        !isWrite && outcome === 'ok' && value === write.command.value && completedUs < timeUs,
+    );
+    return (write.completedUs ?? Infinity) < timeUs || (isUnique && seen);
+  };
+  return history.filter(({ isWrite, outcome, value, invokedUs }) => {
+    if (isWrite || outcome !== 'ok') return false;
+    const written = writes.filter(({ command }) => command.value === value);
+    if (value !== null && written.length === 0) return false;
+    return writes.some(
+      (other) =>
+        overBy(other, invokedUs) && written.every(({ completedUs = Infinity }) => completedUs < other.invokedUs),
+    );
+  }).length;
+}
+
+describe('against trying all orders', () => {
+  const times = fc
+    .tuple(fc.nat(12), fc.nat(5), fc.nat(3))
+    .map(([from, length, open]): Times => (open === 0 ? [from] : [from, from + length]));
+  const value = fc.integer({ min: 1, max: 4 });
+  const seen = fc.option(value, { nil: null });
+  const any = fc.oneof(
+    fc.tuple(seen, times).map(([result, at]) => read(1, result, at)),
+    fc.tuple(value, times).map(([written, at]) => write(2, written, at)),
+    fc.tuple(seen, value, times).map(([expected, written, at]) => cas(3, expected, written, at)),
+  );
+
+  it('verdicts and stale reads are the same', () => {
+    let [violated, stale] = [0, 0];
+    fc.assert(
+      fc.property(fc.array(any, { maxLength: 7 }), (history) => {
+        const { broken, staleReads } = check(history);
+        expect(broken.length === 0).toBe(hasOrder(history));
+        expect(staleReads).toBe(staleReadsOf(history));
+        violated += broken.length;
+        stale += staleReads;
+      }),
+      { seed: 42, numRuns: 1000 },
+    );
+    expect([violated > 200, violated < 800, stale > 50]).toEqual([true, true, true]);
+  });
+});

@@ -1,0 +1,111 @@
+/**
+ * The clients' history of a run against linearizability, each key as one register; see `histories/linearizability`. Of
+ * several violated keys, the one violated first is reported.
+ */
+
+import type { Budget } from '../../kernel/budget.ts';
+import type { History, Operation as HistoryOperation } from '../histories/history.ts';
+import type { Naming } from '../histories/linearizability/explain-violation.ts';
+import { checkLinearizability } from '../histories/linearizability/linearizability.ts';
+import type { Operation } from './run/operation.ts';
+import type { RunResult } from './run/run.ts';
+import { US_PER_MS } from './run/schedule.ts';
+import { countStaleReads } from './stale-reads.ts';
+
+export interface HistoryFindings {
+  /** What is wrong, in words; empty when nothing is. */
+  readonly broken: readonly { readonly text: string; readonly atUs: number }[];
+  /** Reads of values that had certainly been replaced. */
+  readonly staleReads: number;
+  /** Why the check did not come to an end. */
+  readonly undecided: string | undefined;
+}
+
+const MODEL = { name: 'cas-register' } as const;
+
+export function checkHistory({ operations }: Pick<RunResult, 'operations'>, budget: Budget): HistoryFindings {
+  let first: { readonly text: string; readonly atUs: number } | undefined;
+  let staleReads = 0;
+  let undecided: string | undefined;
+  for (const [key, ofKey] of byKey(operations)) {
+    const naming = namingOf(ofKey);
+    const { violation, unknown } = checkLinearizability(historyOf(key, ofKey), MODEL, { naming }, budget);
+    undecided ??= unknown?.sentence;
+    if (violation === undefined) continue;
+    // A stale read is by itself a violation, so keys that hold have none.
+    staleReads += countStaleReads(ofKey);
+    const atUs = endUs(ofKey[violation.culprit.id]);
+    if (first === undefined || atUs < first.atUs) first = { text: violation.sentence, atUs };
+  }
+  if (first === undefined) return { broken: [], staleReads, undecided };
+  const stale = staleReads > 1 ? `; ${staleReads} reads in the run are stale` : '';
+  return { broken: [{ ...first, text: `${first.text}${stale}` }], staleReads, undecided: undefined };
+}
+
+function namingOf(operations: readonly Operation[]): Naming {
+  return {
+    process: ({ process }) => `client ${process}`,
+    place: ({ id }) => `at ${endUs(operations[id]) / US_PER_MS} ms`,
+  };
+}
+
+/** When the client knew; of what stayed open, when it asked. */
+function endUs(operation: Operation | undefined): number {
+  return operation?.completedUs ?? operation?.invokedUs ?? 0;
+}
+
+/** Commands of other kinds (membership changes and the like) are no part of a register's history. */
+function byKey(operations: readonly Operation[]): ReadonlyMap<number, readonly Operation[]> {
+  const groups = new Map<number, Operation[]>();
+  for (const operation of operations) {
+    const { kind, key } = operation.command;
+    if (key === undefined || (kind !== 'read' && kind !== 'write' && kind !== 'cas')) continue;
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [operation]);
+    else group.push(operation);
+  }
+  return groups;
+}
+
+function historyOf(key: number, operations: readonly Operation[]): History {
+  const name = `k${key}`;
+  const events = numberEvents(operations);
+  return {
+    operations: operations.map(({ process, command, outcome, value }, id): HistoryOperation => {
+      const { kind, value: written = null, expected = null } = command;
+      return {
+        id,
+        process,
+        f: kind,
+        key: name,
+        input: kind === 'cas' ? [expected, written] : written,
+        output: kind === 'read' && outcome === 'ok' && typeof value === 'number' ? value : null,
+        outcome,
+        invoked: events.invoked[id] ?? 0,
+        completed: outcome === 'open' ? Infinity : (events.completed[id] ?? Infinity),
+        invokedLine: id + 1,
+      };
+    }),
+    processes: [],
+    remarks: [],
+  };
+}
+
+/**
+ * At one time invocations come before completions, so that operations which touch overlap. Operations are in the order
+ * of invocation.
+ */
+function numberEvents(operations: readonly Operation[]): { readonly invoked: number[]; readonly completed: number[] } {
+  const completions = operations
+    .flatMap(({ completedUs }, id) => (completedUs === undefined ? [] : [{ completedUs, id }]))
+    .sort((a, b) => a.completedUs - b.completedUs);
+  const invoked: number[] = [];
+  const completed: number[] = [];
+  let event = 0;
+  for (const { completedUs, id } of completions) {
+    while ((operations[invoked.length]?.invokedUs ?? Infinity) <= completedUs) invoked.push(event++);
+    completed[id] = event++;
+  }
+  while (invoked.length < operations.length) invoked.push(event++);
+  return { invoked, completed };
+}

@@ -1,0 +1,33 @@
+/** Specifications of this folder, by the names of their module and configuration. */
+import { readFileSync } from 'node:fs';
+import { stepBudget } from '../../../../kernel/budget.ts';
+import { parseConfiguration } from '../../configuration/parse-configuration.ts';
+import { linkSpecification } from '../../names/link-specification.ts';
+import type { Specification } from '../../names/specification.ts';
+import { type CheckOutcome, SpecificationCheck } from '../check-specification.ts';
+import type { SearchLimits } from '../search.ts';
+
+const LIMITS: SearchLimits = { statesMax: 1_000_000, bytesMax: 2 ** 30 };
+
+export function readModel(module: string, configuration: string): Specification {
+  const text = (name: string): string => readFileSync(new URL(name, import.meta.url), 'utf8');
+  const parsed = parseConfiguration({ name: configuration, text: text(`${configuration}.cfg`) }).configuration;
+  if (parsed === undefined) throw new Error(`${configuration}.cfg cannot be read`);
+  return specificationOf(text(`${module}.tla`), (name) => text(`${name}.tla`), parsed);
+}
+
+/** A module given as text, with Spec or Init and Next. */
+export function specificationOf(
+  text: string,
+  textOf: (name: string) => string | undefined = () => undefined,
+  configuration?: Parameters<typeof linkSpecification>[0]['configuration'],
+): Specification {
+  const given = configuration === undefined ? {} : { configuration };
+  const { specification, problems } = linkSpecification({ root: { name: 'Test', text }, textOf, ...given });
+  if (specification === undefined) throw new Error(problems.map(({ message }) => message).join('; '));
+  return specification;
+}
+
+export function check(specification: Specification, limits = LIMITS): CheckOutcome {
+  return new SpecificationCheck(specification, limits).run(stepBudget(10_000_000));
+}

@@ -1,0 +1,96 @@
+/**
+ * The requirements for `holds`. Every property is trivially true of a specification without behaviors, so a check that
+ * found no violation counts only if something was asked for, an initial state exists and, for liveness properties, a
+ * fair behavior exists within the constraints.
+ */
+import type { Requirement } from '../../../kernel/verdict.ts';
+import { partsOf } from '../syntax/parts.ts';
+import type { Definition } from '../syntax/syntax-tree.ts';
+import type { Behavior } from './formula-parts.ts';
+import type { TemporalResult } from './liveness.ts';
+import type { Model } from './model.ts';
+import type { Search } from './search.ts';
+
+export type Requirements = readonly [Requirement, ...Requirement[]];
+
+export function requirementsOf(search: Search, temporal: readonly TemporalResult[]): Requirements {
+  const { model } = search;
+  if (model.behavior === undefined) return [withoutBehavior(model)];
+  if (search.initialStates === 0) return [noInitialState(search)];
+  return [fairBehavior(model, temporal)];
+}
+
+function withoutBehavior({ specification: { name, assumptions, checked } }: Model): Requirement {
+  const asked = [...checked.invariants, ...checked.properties];
+  const remedy = 'define Spec, or Init and Next, or name them in the configuration (SPECIFICATION, or INIT and NEXT)';
+  if (asked.length > 0) return { isMet: false, missing: `${name} has no behavior to check ${names(asked)} in`, remedy };
+  return {
+    isMet: assumptions.length > 0 || checked.postcondition !== undefined,
+    missing: `Nothing was checked, because ${name} has no behavior and no ASSUME`,
+    remedy,
+  };
+}
+
+function noInitialState({ model, counts }: Search): Requirement {
+  const init = initialPredicateOf(model);
+  if (counts.generated === 0)
+    return {
+      isMet: false,
+      missing: `No state satisfies ${init}, so nothing was checked`,
+      remedy: 'look for an empty set or contradictory conjuncts in it, and check the values of the constants',
+    };
+  return {
+    isMet: false,
+    missing: `Every state that satisfies ${init} is outside the constraint ${names(model.specification.checked.constraints)}, so no step was checked`,
+    remedy: 'relax the constraint so that it admits an initial state',
+  };
+}
+
+function initialPredicateOf({ behavior, specification: { checked } }: Model): string {
+  const named = (behavior?.init ?? []).map(({ expression }) => (expression.kind === 'name' ? expression.name : ''));
+  if (checked.behavior?.kind === 'formula' && named.includes(''))
+    return `the initial predicate of ${checked.behavior.formula.name}`;
+  return `the initial predicate ${named.join(' /\\ ')}`;
+}
+
+/** Whether the check looks for anything besides evaluation errors. */
+export function hasSomethingToCheck({ specification: { checked }, behavior }: Model): boolean {
+  const { invariants, properties, postcondition, checkDeadlock } = checked;
+  const hasProperty = invariants.length + properties.length > 0 || postcondition !== undefined;
+  return hasProperty || checkDeadlock || behavior === undefined || hasAssertion(behavior);
+}
+
+/** Whether the initial predicate or an action uses Assert, as the `assert` statement of PlusCal does. */
+function hasAssertion({ init, next }: Behavior): boolean {
+  // The set grows while it is iterated.
+  const reached = new Set([...init, next].map(({ expression }) => expression));
+  for (const expression of reached) {
+    const to = expression.kind === 'name' ? expression.to : undefined;
+    if (to?.kind === 'built-in' && to.name === 'Assert') return true;
+    if (to?.kind === 'definition') reached.add(to.body);
+    for (const part of partsOf(expression)) reached.add(part);
+  }
+  return false;
+}
+
+function fairBehavior({ specification: { checked } }: Model, temporal: readonly TemporalResult[]): Requirement {
+  const vacuous = temporal.filter(({ status }) => status === 'vacuous').map(({ property }) => property);
+  const isMet = vacuous.length === 0;
+  const consequence = `so ${[...new Set(vacuous)].join(', ')} could only hold vacuously`;
+  const constraints = [...checked.constraints, ...checked.actionConstraints];
+  if (constraints.length > 0)
+    return {
+      isMet,
+      missing: `No fair behavior stays within the constraint ${names(constraints)}, ${consequence}`,
+      remedy: 'bound the model with guards in its actions instead of a constraint, or relax the constraint',
+    };
+  return {
+    isMet,
+    missing: `No behavior satisfies the fairness conditions, ${consequence}`,
+    remedy: 'check that the next-state relation allows every action under WF or SF',
+  };
+}
+
+function names(definitions: readonly Definition[]): string {
+  return definitions.map(({ name }) => name).join(', ');
+}

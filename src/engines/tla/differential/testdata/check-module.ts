@@ -1,0 +1,25 @@
+/** Runs the checker as `check_specification` does, so that these tests do not depend on its internals. */
+import { stepBudget } from '../../../../kernel/budget.ts';
+import { createMemoryCheckpointStore } from '../../../../runtime/runs/checkpoint-store.ts';
+import { createTextFiles } from '../../../../runtime/runs/text-files.ts';
+import { answerSpecification } from '../../../../../tools/check-specification/handler.ts';
+import { type SpecificationReport, specificationRequestSchema } from '../../../../../tools/check-specification/schema.ts';
+
+export function moduleOf(...definitions: readonly string[]): string {
+  return ['---- MODULE M ----', 'EXTENDS Integers, Sequences, FiniteSets, TLC', ...definitions, '===='].join('\n');
+}
+
+/** `options` are arguments of the tool. Deadlock checking is off unless they turn it on. */
+export function checkModule(
+  specification: string,
+  options: object = {},
+  steps = 100_000_000,
+): Promise<SpecificationReport> {
+  return answerSpecification(specificationRequestSchema.parse({ specification, check_deadlock: false, ...options }), {
+    budget: stepBudget(steps),
+    progress: () => undefined,
+    elapsedMs: () => 0,
+    files: createTextFiles([]),
+    checkpoints: createMemoryCheckpointStore(),
+  });
+}

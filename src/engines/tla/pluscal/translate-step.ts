@@ -1,0 +1,153 @@
+/** A step as an action: what it waits for, what it assigns, and what stays unchanged on each way through it. */
+import { groupBy } from '../../../kernel/group-by.ts';
+import { nameNode } from '../syntax/parse-expression.ts';
+import { type Place, positionOf } from '../syntax/source.ts';
+import type { Definition, Expression, Parameter, Update } from '../syntax/syntax-tree.ts';
+import type { Statement, StatementOf, Target } from './algorithm.ts';
+import { definition, equal, junction, quantified, text } from './nodes.ts';
+import type { Step } from './steps.ts';
+import { type Context, expressionInStep, variableNode } from './variables.ts';
+
+interface Translated {
+  readonly items: readonly Expression[];
+  /** What has been assigned so far in the step. */
+  readonly changed: ReadonlySet<string>;
+}
+
+const NOTHING: ReadonlySet<string> = new Set();
+
+/** `parameters` is `self` for a set of processes. */
+export function translateStep(
+  context: Context,
+  step: Step,
+  parameters: readonly Parameter[],
+  hasPc: boolean,
+): Definition {
+  const { at, label, body } = step;
+  const { items, changed } = translateAll(context, body, NOTHING);
+  const guard: Expression[] = hasPc ? [equal(at, variableNode(context, 'pc', at, false), text(at, label.name))] : [];
+  const others = context.variables.filter((name) => !changed.has(name));
+  const all = [...guard, ...items, ...unchanged(at, others)];
+  return definition(at, label.name, parameters, junction(at, 'and', all));
+}
+
+function translateAll(context: Context, body: readonly Statement[], before: ReadonlySet<string>): Translated {
+  const items: Expression[] = [];
+  let changed = before;
+  for (const statement of body) {
+    const translated = translate(context, statement, changed);
+    items.push(...translated.items);
+    ({ changed } = translated);
+  }
+  return { items, changed };
+}
+
+function translate(context: Context, statement: Statement, before: ReadonlySet<string>): Translated {
+  const { at } = statement;
+  const seen = (expression: Expression): Expression => expressionInStep(context, expression, before);
+  const one = (item: Expression): Translated => ({ items: [item], changed: before });
+  switch (statement.kind) {
+    case 'assign':
+      return translateAssignment(context, statement, before);
+    case 'await':
+      return one(seen(statement.condition));
+    case 'assert': {
+      const { line, column } = positionOf(at);
+      const value = `Failure of assertion at line ${line}, column ${column}.`;
+      return one(nameNode(at, 'Assert', [seen(statement.condition), text(at, value)]));
+    }
+    case 'print':
+      return one(nameNode(at, 'PrintT', [seen(statement.value)]));
+    case 'if': {
+      const { items, changed } = translateBranches(context, at, [statement.whenTrue, statement.whenFalse], before);
+      const [whenTrue, whenFalse] = items as [Expression, Expression];
+      return { items: [{ kind: 'if', at, condition: seen(statement.condition), whenTrue, whenFalse }], changed };
+    }
+    case 'either': {
+      const { items, changed } = translateBranches(context, at, statement.branches, before);
+      return { items: [junction(at, 'or', items)], changed };
+    }
+    case 'with':
+      return translateWith(context, statement, before);
+    default:
+      return one({ kind: 'boolean', at, value: true });
+  }
+}
+
+/** One formula for each way, which also says that what the other ways change stays as it is. */
+function translateBranches(
+  context: Context,
+  at: Place,
+  branches: readonly (readonly Statement[])[],
+  before: ReadonlySet<string>,
+): Translated {
+  const translated = branches.map((branch) => translateAll(context, branch, before));
+  const changed = new Set(translated.flatMap((each) => [...each.changed]));
+  const items = translated.map((each) => {
+    const missing = context.variables.filter((name) => changed.has(name) && !each.changed.has(name));
+    const own: readonly Expression[] = each.items.length === 0 ? [{ kind: 'boolean', at, value: true }] : each.items;
+    return junction(at, 'and', [...own, ...unchanged(at, missing)]);
+  });
+  return { items, changed };
+}
+
+/** \E for a set, LET for a value, each around the next. */
+function translateWith(context: Context, statement: StatementOf<'with'>, before: ReadonlySet<string>): Translated {
+  const { at, variables, body } = statement;
+  const inner = translateAll(context, body, before);
+  const formula = variables.reduceRight<Expression>(
+    (rest, variable) => {
+      const value = expressionInStep(context, variable.value as Expression, before);
+      if (!variable.isElement) {
+        const definitions = [definition(variable.at, variable.name, [], value)];
+        return { kind: 'let', at, definitions, instances: [], recursive: [], body: rest };
+      }
+      return quantified(at, '\\E', { kind: 'bound', at: variable.at, name: variable.name }, value, rest);
+    },
+    junction(at, 'and', inner.items),
+  );
+  return { items: [formula], changed: inner.changed };
+}
+
+function translateAssignment(
+  context: Context,
+  statement: StatementOf<'assign'>,
+  before: ReadonlySet<string>,
+): Translated {
+  const { at, targets } = statement;
+  const byName = groupBy(targets, ({ name }) => name);
+  const names = [...byName.keys()].sort();
+  const items = names.map((name) => assigned(context, at, name, byName.get(name) ?? [], before));
+  const changed = new Set([...before, ...names]);
+  return { items: items.length === 1 ? items : [junction(at, 'and', items)], changed };
+}
+
+function assigned(
+  context: Context,
+  at: Place,
+  name: string,
+  targets: readonly Target[],
+  before: ReadonlySet<string>,
+): Expression {
+  const seen = (expression: Expression): Expression => expressionInStep(context, expression, before);
+  const variable = nameNode(at, name);
+  const next: Expression = { kind: 'unary', at, operator: "'", operand: variable };
+  const isPerProcess = context.perProcess.has(name);
+  const [first] = targets;
+  if (first !== undefined && first.path.length === 0 && !isPerProcess) return equal(at, next, seen(first.value));
+  const updates = targets.map((target): Update => {
+    const path = target.path.map((step) => step.map((each) => seen(each)));
+    return { at: target.at, path: isPerProcess ? [[context.self], ...path] : path, value: seen(target.value) };
+  });
+  return equal(at, next, { kind: 'except', at, function: variable, updates });
+}
+
+/** x' = x, or UNCHANGED for several. */
+function unchanged(at: Place, names: readonly string[]): Expression[] {
+  const variables = names.map((name) => nameNode(at, name));
+  const [first] = variables;
+  if (first === undefined) return [];
+  if (variables.length === 1) return [equal(at, { kind: 'unary', at, operator: "'", operand: first }, first)];
+  const operand: Expression = { kind: 'tuple', at, items: variables };
+  return [{ kind: 'unary', at, operator: 'UNCHANGED', operand }];
+}

@@ -1,0 +1,106 @@
+/**
+ * Enforces the time and memory limits inside a single evaluation.
+ *
+ * Every loop of the evaluator reads or builds values, so the value store counts that work and settles it with the budget
+ * in batches. Memory is checked before the store grows. A limit unwinds the evaluation with a `LimitError`.
+ */
+import type { Budget } from '../../../kernel/budget.ts';
+import type { Place } from '../syntax/source.ts';
+
+/** One step of the budget, such as one successor, is worth this many units of work, such as one element read. */
+export const WORK_PER_STEP = 64;
+const WORK_PER_BATCH = 64 * WORK_PER_STEP;
+
+export interface Limit {
+  readonly kind: 'budget' | 'memory' | 'states';
+  readonly reason: string;
+}
+
+/** Not a `ValueError`: the expression has a value, and code that handles evaluation errors must let this pass. */
+export class LimitError extends Error {
+  override readonly name = 'LimitError';
+  readonly limit: Limit;
+  /** The innermost loop, recursion or constant that was being evaluated. */
+  at: Place | undefined;
+  /** The part of the specification that was being evaluated, e.g. "the invariant TypeOK". */
+  subject: string | undefined;
+
+  constructor(limit: Limit) {
+    super(limit.reason);
+    this.limit = limit;
+  }
+}
+
+/** For catch clauses: adds the place and the subject to a `LimitError` that has none yet, and returns any error. */
+export function located(error: unknown, at: Place | undefined, subject?: string): unknown {
+  if (error instanceof LimitError) {
+    error.at ??= at;
+    error.subject ??= subject;
+  }
+  return error;
+}
+
+export class Meter {
+  /** Work left in the current batch. */
+  private fuel = WORK_PER_BATCH;
+  private settled = 0;
+  private budget: Budget | undefined;
+  private bytesMax = Number.POSITIVE_INFINITY;
+  private readonly users = new Set<{ readonly bytes: number }>();
+
+  /** Total work so far. */
+  get work(): number {
+    return this.settled + WORK_PER_BATCH - this.fuel;
+  }
+
+  get bytes(): number {
+    let bytes = 0;
+    for (const user of this.users) bytes += user.bytes;
+    return bytes;
+  }
+
+  /** Runs `evaluate` under limits. Outside such a call, as while a counterexample is rendered, nothing is limited. */
+  limited<Result>(budget: Budget | undefined, bytesMax: number, evaluate: () => Result): Result {
+    this.budget = budget;
+    this.bytesMax = bytesMax;
+    try {
+      return evaluate();
+    } finally {
+      this.budget = undefined;
+      this.bytesMax = Number.POSITIVE_INFINITY;
+    }
+  }
+
+  /** Counts the memory of `user` toward the limit, until `release`. */
+  track(user: { readonly bytes: number }): void {
+    this.users.add(user);
+  }
+
+  release(user: { readonly bytes: number }): void {
+    this.users.delete(user);
+  }
+
+  spend(work: number): void {
+    this.fuel -= work;
+    if (this.fuel < 0) this.settle();
+  }
+
+  /** Call before allocating `bytes` more. */
+  reserve(bytes: number): void {
+    if (this.bytes + bytes <= this.bytesMax) return;
+    throw new LimitError({
+      kind: 'memory',
+      reason: `memory limit of ${Math.round(this.bytesMax / 2 ** 20)} MB reached`,
+    });
+  }
+
+  private settle(): void {
+    const { budget } = this;
+    const work = WORK_PER_BATCH - this.fuel;
+    this.settled += work;
+    this.fuel = WORK_PER_BATCH;
+    if (budget?.spend(Math.floor(work / WORK_PER_STEP)) === false)
+      throw new LimitError({ kind: 'budget', reason: budget.exhausted ?? 'interrupted' });
+    this.reserve(0);
+  }
+}

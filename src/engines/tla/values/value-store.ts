@@ -1,0 +1,371 @@
+/**
+ * Values of TLA+ as 32-bit numbers. An integer below 2^30 is itself; everything else is a reference to an entry of one
+ * Int32Array, in which each value stands once, so that equality is one comparison and a state is one word a variable.
+ * Nothing is ever freed.
+ *
+ * An entry is a header (kind and length) and its words. What is equal in TLA+ is stored one way: a function on 1..n is
+ * a tuple, a record a function on strings, a set sorted (`order.ts`) and without duplicates.
+ *
+ * A value is built from operands on a stack: push them, then call `tuple`, `set`, `functionOn` with their number.
+ */
+import { invariant } from '../../../kernel/invariant.ts';
+import { type ByteReader, type ByteWriter, failForeign } from '../../model-checker/explore/saved-bytes.ts';
+import { Meter } from './meter.ts';
+import { ValueError } from './value-error.ts';
+
+/** A TLA+ value: an integer below this, or a reference: this plus the position of its entry. */
+export const FIRST_REFERENCE = 0x40000000;
+
+/** The least number that no value has. */
+export const NO_VALUE = 0x7fffffff;
+
+export const KIND = {
+  boolean: 0,
+  /** An integer from 2^30 on. */
+  large: 1,
+  string: 2,
+  /** Words: its name and the letter of its type; -1 without one. */
+  model: 3,
+  tuple: 4,
+  /** Words: the domain, then a value for each of its elements. */
+  function: 5,
+  set: 6,
+  /** A set without end: Nat, Int, Seq(S). Words: which one, and S. */
+  infinite: 7,
+} as const;
+
+export const INFINITE = { naturals: 0, integers: 1, reals: 2, strings: 3, sequences: 4, anything: 5 } as const;
+
+const KIND_BITS = 3;
+const KIND_MASK = (1 << KIND_BITS) - 1;
+const FIRST_WORDS = 1 << 14;
+const WORDS_MAX = 0x3ffffff0;
+const FIRST_SLOTS = 1 << 12;
+
+/** A string costs an entry in a map, and its characters with the copies that a checkpoint makes of them. */
+const BYTES_PER_CHARACTER = 6;
+const BYTES_PER_NAME = 64;
+/** The stack grows within one evaluation, faster than its earlier arrays are collected. */
+const STACK_COPIES = 2;
+
+/** The size of the store at some moment: values are only ever appended. */
+export interface StoreSize {
+  words: number;
+  names: number;
+}
+
+export class ValueStore {
+  readonly meter: Meter = new Meter();
+  /** Entries, one after another. Replaced as it grows: never keep it across an evaluation. */
+  words: Int32Array = new Int32Array(FIRST_WORDS);
+  /** Operands; replaced as it grows, too. */
+  stack: Int32Array = new Int32Array(1 << 10);
+  depth = 0;
+  readonly FALSE: number;
+  readonly TRUE: number;
+  readonly EMPTY_SET: number;
+  readonly EMPTY_TUPLE: number;
+  readonly BOOLEANS: number;
+
+  private top = 0;
+  private count = 0;
+  private nameBytes = 0;
+  private slots = new Int32Array(FIRST_SLOTS);
+  private mask = FIRST_SLOTS - 1;
+  private readonly names: string[] = [];
+  private readonly numbers = new Map<string, number>();
+  private readonly intervals = new Map<number, number>();
+  private readonly sorter: (store: ValueStore, from: number) => void;
+
+  /** `sorter` sorts the operands from a depth of the stack on and drops duplicates. */
+  constructor(sorter: (store: ValueStore, from: number) => void) {
+    this.sorter = sorter;
+    this.meter.track(this);
+    this.FALSE = this.single(KIND.boolean, 0);
+    this.TRUE = this.single(KIND.boolean, 1);
+    this.EMPTY_SET = this.entry(KIND.set, 0);
+    this.EMPTY_TUPLE = this.entry(KIND.tuple, 0);
+    this.push(this.FALSE);
+    this.push(this.TRUE);
+    this.BOOLEANS = this.set(2);
+  }
+
+  get bytes(): number {
+    return this.words.byteLength + this.slots.byteLength + STACK_COPIES * this.stack.byteLength + this.nameBytes;
+  }
+
+  // ---------------------------------------------------------------- reading
+
+  kindOf(value: number): number {
+    return (this.words[value - FIRST_REFERENCE] as number) & KIND_MASK;
+  }
+
+  isKind(value: number, kind: number): boolean {
+    return value >= FIRST_REFERENCE && ((this.words[value - FIRST_REFERENCE] as number) & KIND_MASK) === kind;
+  }
+
+  /** Elements of a set or tuple, arguments of a function. */
+  sizeOf(value: number): number {
+    const header = this.words[value - FIRST_REFERENCE] as number;
+    return (header & KIND_MASK) === KIND.function ? (header >>> KIND_BITS) - 1 : header >>> KIND_BITS;
+  }
+
+  /** The element of a set or tuple, or a word of another entry. */
+  item(value: number, index: number): number {
+    this.meter.spend(1);
+    return this.words[value - FIRST_REFERENCE + 1 + index] as number;
+  }
+
+  isInteger(value: number): boolean {
+    return value < FIRST_REFERENCE || this.kindOf(value) === KIND.large;
+  }
+
+  integerOf(value: number): number {
+    return value < FIRST_REFERENCE ? value : this.item(value, 0);
+  }
+
+  nameOf(value: number): string {
+    return this.names[this.item(value, 0)] as string;
+  }
+
+  // ---------------------------------------------------------------- building
+
+  push(value: number): void {
+    this.meter.spend(1);
+    if (this.depth === this.stack.length) this.growStack();
+    this.stack[this.depth++] = value;
+  }
+
+  /** Pushes the elements of a set or tuple from index `from` to before `to`. */
+  pushItems(value: number, from: number, to: number): void {
+    this.meter.spend(to - from);
+    while (this.depth + to - from > this.stack.length) this.growStack();
+    const { words, stack } = this;
+    const first = value - FIRST_REFERENCE + 1;
+    let { depth } = this;
+    for (let index = from; index < to; index++) stack[depth++] = words[first + index] as number;
+    this.depth = depth;
+  }
+
+  boolean(value: boolean): number {
+    return value ? this.TRUE : this.FALSE;
+  }
+
+  integer(value: number): number {
+    if (value < FIRST_REFERENCE && value >= -0x80000000) return value;
+    if (value > 0x7fffffff || value < -0x80000000)
+      throw new ValueError(`${value} is outside the integers from -2^31 to 2^31 - 1`);
+    return this.single(KIND.large, value);
+  }
+
+  /** Strings and model values are ordered by when their name was first numbered. */
+  nameNumber(name: string): number {
+    const known = this.numbers.get(name);
+    if (known !== undefined) return known;
+    this.nameBytes += BYTES_PER_NAME + BYTES_PER_CHARACTER * name.length;
+    this.numbers.set(name, this.names.length);
+    this.names.push(name);
+    return this.names.length - 1;
+  }
+
+  /** Call before building a string: shared values can have a text that is exponentially longer than they are. */
+  reserveText(length: number): void {
+    this.meter.reserve(BYTES_PER_CHARACTER * length);
+  }
+
+  string(text: string): number {
+    // A concatenation takes no memory until it is looked up, which flattens it.
+    this.reserveText(text.length);
+    this.meter.spend(text.length);
+    return this.single(KIND.string, this.nameNumber(text));
+  }
+
+  /** "A_p1" has the type A: it may be compared only with others of that type. */
+  modelValue(name: string): number {
+    const type = /^[A-Za-z]_/.test(name) ? name.charCodeAt(0) : -1;
+    const at = this.room(2);
+    this.words[at + 1] = this.nameNumber(name);
+    this.words[at + 2] = type;
+    return this.entry(KIND.model, 2);
+  }
+
+  infinite(which: number, of: number = 0): number {
+    const at = this.room(2);
+    this.words[at + 1] = which;
+    this.words[at + 2] = of;
+    return this.entry(KIND.infinite, 2);
+  }
+
+  /** Takes the uppermost `length` operands. */
+  tuple(length: number): number {
+    this.take(length);
+    return this.entry(KIND.tuple, length);
+  }
+
+  /** Takes the uppermost `length` operands, in any order, with duplicates or not. */
+  set(length: number): number {
+    const from = this.depth - length;
+    if (length > 1) this.sorter(this, from);
+    return this.sortedSet(this.depth - from);
+  }
+
+  /** The same for operands that are in order. */
+  sortedSet(length: number): number {
+    this.take(length);
+    return this.entry(KIND.set, length);
+  }
+
+  /** Takes a value for each element of the domain. */
+  functionOn(domain: number, length: number): number {
+    const isOneToN = length === 0 || (this.item(domain, 0) === 1 && this.item(domain, length - 1) === length);
+    if (isOneToN) return this.tuple(length);
+    this.take(length, 1);
+    this.words[this.top + 1] = domain;
+    return this.entry(KIND.function, length + 1);
+  }
+
+  /** The tuple or function with one value replaced. */
+  replaced(value: number, index: number, item: number): number {
+    const kind = this.kindOf(value);
+    const length = (this.words[value - FIRST_REFERENCE] as number) >>> KIND_BITS;
+    this.meter.spend(length);
+    const at = this.room(length);
+    const { words } = this;
+    const from = value - FIRST_REFERENCE;
+    for (let word = 1; word <= length; word++) words[at + word] = words[from + word] as number;
+    words[at + 1 + index + (kind === KIND.function ? 1 : 0)] = item;
+    return this.entry(kind, length);
+  }
+
+  interval(from: number, to: number): number {
+    if (to < from) return this.EMPTY_SET;
+    const isSmall = from >= -1000 && to < 1_000_000 && from < 1000;
+    const key = (from + 1000) * 2_000_000 + to + 1000;
+    const known = isSmall ? this.intervals.get(key) : undefined;
+    if (known !== undefined) return known;
+    if (to - from > 100_000_000) throw new ValueError(`${from}..${to} is too large to list`);
+    for (let each = from; each <= to; each++) this.push(this.integer(each));
+    const interval = this.sortedSet(to - from + 1);
+    if (isSmall) this.intervals.set(key, interval);
+    return interval;
+  }
+
+  // ---------------------------------------------------------------- keeping
+
+  measure(into: StoreSize): void {
+    into.words = this.top;
+    into.names = this.names.length;
+  }
+
+  /** Writes the values that existed when the store had this size. */
+  save(into: ByteWriter, { words, names }: StoreSize): void {
+    into.json(this.names.slice(0, names));
+    into.number(words);
+    for (let word = 0; word < words && !into.isFull; word++) into.lane(this.words[word] as number);
+  }
+
+  /** Into a store that holds nothing but what the same specification begins with: every value keeps its number. */
+  restore(from: ByteReader): void {
+    const names = from.json();
+    if (!Array.isArray(names)) failForeign();
+    for (const [number, name] of names.entries()) if (this.nameNumber(String(name)) !== number) failForeign();
+    const top = from.number();
+    for (let at = 0; at < top; ) {
+      const header = from.lane();
+      const length = header >>> KIND_BITS;
+      if (at + length >= top) failForeign();
+      const room = this.room(length);
+      for (let word = 1; word <= length; word++) this.words[room + word] = from.lane();
+      if (this.entry(header & KIND_MASK, length) !== FIRST_REFERENCE + at) failForeign();
+      at += length + 1;
+    }
+  }
+
+  private single(kind: number, word: number): number {
+    this.words[this.room(1) + 1] = word;
+    return this.entry(kind, 1);
+  }
+
+  private take(length: number, after = 0): void {
+    const at = this.room(length + after) + 1 + after;
+    const from = this.depth - length;
+    const { words, stack } = this;
+    for (let index = 0; index < length; index++) words[at + index] = stack[from + index] as number;
+    this.depth = from;
+  }
+
+  /** Where the next entry goes, with room for its words. */
+  private room(length: number): number {
+    if (this.top + length + 1 > this.words.length) this.growWords(length + 1);
+    return this.top;
+  }
+
+  /** The reference of the entry whose words stand at the top: an earlier one where there is an equal one. */
+  private entry(kind: number, length: number): number {
+    const { words, top, slots, mask } = this;
+    const header = (length << KIND_BITS) | kind;
+    words[top] = header;
+    let slot = hashOf(words, top, length) & mask;
+    for (;;) {
+      const there = slots[slot] as number;
+      if (there === 0) break;
+      if (isSame(words, there - FIRST_REFERENCE, top, length)) return there;
+      slot = (slot + 1) & mask;
+    }
+    const reference = FIRST_REFERENCE + top;
+    slots[slot] = reference;
+    this.top = top + length + 1;
+    this.count += 1;
+    if (this.count * 2 > mask) this.growSlots();
+    return reference;
+  }
+
+  private growStack(): void {
+    this.meter.reserve(STACK_COPIES * this.stack.byteLength);
+    const stack = new Int32Array(this.stack.length * 2);
+    stack.set(this.stack);
+    this.stack = stack;
+  }
+
+  private growWords(more: number): void {
+    let length = this.words.length;
+    while (length < this.top + more) length *= 2;
+    if (this.top + more > WORDS_MAX) throw new ValueError('the values met so far exceed 4 GB');
+    this.meter.reserve((length - this.words.length) * Int32Array.BYTES_PER_ELEMENT);
+    const words = new Int32Array(Math.min(length, WORDS_MAX));
+    words.set(this.words);
+    this.words = words;
+  }
+
+  private growSlots(): void {
+    this.meter.reserve(this.slots.byteLength);
+    const { words } = this;
+    const mask = this.mask * 2 + 1;
+    const slots = new Int32Array(mask + 1);
+    for (const reference of this.slots) {
+      if (reference === 0) continue;
+      const at = reference - FIRST_REFERENCE;
+      let slot = hashOf(words, at, (words[at] as number) >>> KIND_BITS) & mask;
+      while (slots[slot] !== 0) slot = (slot + 1) & mask;
+      slots[slot] = reference;
+    }
+    invariant(mask > this.mask, 'a table grows');
+    this.slots = slots;
+    this.mask = mask;
+  }
+}
+
+function hashOf(words: Int32Array, at: number, length: number): number {
+  let hash = 0x2545f491;
+  for (let index = at; index <= at + length; index++) {
+    hash = Math.imul(hash ^ (words[index] as number), 0x9e3779b1);
+    hash ^= hash >>> 15;
+  }
+  hash = Math.imul(hash, 0x85ebca6b);
+  return hash ^ (hash >>> 13);
+}
+
+function isSame(words: Int32Array, a: number, b: number, length: number): boolean {
+  for (let index = 0; index <= length; index++) if (words[a + index] !== words[b + index]) return false;
+  return true;
+}

@@ -1,0 +1,39 @@
+/**
+ * The order in which steps run: as given, except that a step waits for those that it depends on (A. Kahn, "Topological
+ * sorting of large networks", CACM 1962). O(steps · dependencies).
+ */
+import { fail } from '../../kernel/failure.ts';
+import type { Step } from './step.ts';
+
+type Dependent = Pick<Step, 'name' | 'dependsOn'>;
+
+export function orderSteps<T extends Dependent>(steps: readonly T[]): readonly T[] {
+  const ordered: T[] = [];
+  let waiting = [...steps];
+  while (waiting.length > 0) {
+    const next = waiting.find(({ dependsOn }) => waiting.every(({ name }) => !dependsOn.includes(name)));
+    if (next === undefined) return failCyclic(waiting);
+    ordered.push(next);
+    waiting = waiting.filter((step) => step !== next);
+  }
+  return ordered;
+}
+
+/** Every waiting step waits for another waiting one, so following the dependencies leads into a cycle. */
+function failCyclic(waiting: readonly Dependent[]): never {
+  const path: Dependent[] = [];
+  let step = waiting[0];
+  while (step !== undefined && !path.includes(step)) {
+    path.push(step);
+    const { dependsOn } = step;
+    step = waiting.find(({ name }) => dependsOn.includes(name));
+  }
+  const cycle = path.slice(step === undefined ? 0 : path.indexOf(step));
+  return fail('input/conflict', {
+    message: 'the steps depend on each other in a cycle',
+    path: 'steps',
+    received: [...cycle, cycle[0]].map((each) => each?.name).join(' after '),
+    expected: 'dependencies without a cycle',
+    nextStep: `Remove one of these dependencies, e.g. that of ${cycle[0]?.name}.`,
+  });
+}

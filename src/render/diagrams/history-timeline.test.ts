@@ -1,0 +1,118 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { drawnLinearizability } from '../../../tools/check-history/drawn-history.ts';
+import type { History } from '../../engines/histories/history.ts';
+import { checkLinearizability } from '../../engines/histories/linearizability/linearizability.ts';
+import { RANDOM_OBJECTS, randomHistory } from '../../engines/histories/testdata/random-histories.ts';
+import { stepBudget } from '../../kernel/budget.ts';
+import { createPrng } from '../../kernel/prng.ts';
+import type { DrawnHistory, DrawnOperation } from './drawn-history.ts';
+import { layOutHistory } from './history-timeline/layout.ts';
+import { shownHistory } from './history-timeline/selection.ts';
+import { historyLanes, renderHistoryTimeline, TIMELINE_OPERATIONS_MAX } from './history-timeline.ts';
+import { STALE_READ, WRITE_SKEW } from './testdata/small-histories.ts';
+import { markupFaults } from './testdata/xml-checker.ts';
+
+test('a stale read stands out among the operations, with the states between them', () => {
+  const { lanes, spans, marks, moments } = historyLanes(STALE_READ);
+  const labelled = (tone: string) =>
+    spans.filter(({ look }) => look.tone === tone).map(({ lane, labels }) => [lane, ...(labels ?? [])]);
+  expect(lanes.map(({ name }) => name)).toEqual(['state', '0', '1', '2']);
+  expect(labelled('alarm')).toEqual([[2, 'read 1']]);
+  expect(labelled('strong')).toEqual([
+    [1, 'write 1'],
+    [1, 'write 2'],
+  ]);
+  expect(labelled('state')).toEqual([
+    [0, '1'],
+    [0, '2'],
+  ]);
+  expect(spans.filter(({ isOpen }) => isOpen)).toMatchObject([{ labels: ['write 3'] }]);
+  expect(marks.map(({ lane }) => lane)).toEqual([1, 2, 1]);
+  expect(moments).toMatchObject([{ xPx: spans.find(({ look }) => look.tone === 'alarm')?.toPx, isEnd: true }]);
+});
+
+test('a write skew is a cycle of two arrows, which do not meet', () => {
+  const { arrows } = historyLanes(WRITE_SKEW);
+  expect(arrows).toMatchObject([
+    { from: { lane: 0 }, to: { lane: 1 } },
+    { from: { lane: 1 }, to: { lane: 0 } },
+  ]);
+  expect(arrows.map(({ label }) => label?.())).toEqual(['rw', 'rw']);
+  const [down, up] = arrows.map(({ from, to }) => [from.xPx, to.xPx]);
+  expect(Math.max(...(down ?? []))).toBeLessThan(Math.min(...(up ?? [])));
+});
+
+function drawn(history: History, object: (typeof RANDOM_OBJECTS)[number]): DrawnHistory {
+  const result = checkLinearizability(history, object.spec, { linearize: true }, stepBudget(1e7));
+  return drawnLinearizability(history, result, object.spec);
+}
+
+/** What a picture says that is not so; every pair of operations is compared, whatever the layout does. */
+function untruths(history: DrawnHistory): string[] {
+  const { bars, orders, rightPx } = layOutHistory(shownHistory(history, 100));
+  const pairs = bars.flatMap((a) => bars.map((b) => [a, b] as const));
+  const misplaced = pairs.filter(([a, b]) => {
+    const isBefore = a.operation.completed < b.operation.invoked;
+    return a.operation.completed !== Infinity && isBefore !== a.rightPx < b.leftPx;
+  });
+  const untimely = orders.flatMap((order) =>
+    order.filter(({ bar, xPx }, index) => {
+      const endPx = bar.operation.completed === Infinity ? rightPx : bar.rightPx;
+      return xPx <= Math.max(bar.leftPx, order[index - 1]?.xPx ?? 0) || xPx >= endPx;
+    }),
+  );
+  return [
+    ...misplaced.map(([a, b]) => `${a.label} and ${b.label}`),
+    ...untimely.map(({ bar }) => `the effect of ${bar.label}`),
+  ];
+}
+
+test('one operation stands before another exactly if it was, and takes effect within its bar and in order', () => {
+  const prng = createPrng(42);
+  const shape = { operations: 10, processes: 4, openOneIn: 6, spoiltOneIn: 2 };
+  const histories = RANDOM_OBJECTS.flatMap((object) =>
+    Array.from({ length: 12 }, () => drawn(randomHistory(prng, object, shape), object)),
+  );
+  expect(histories.flatMap(untruths)).toEqual([]);
+  expect(histories.filter(({ finding }) => finding.verdict === 'violated').length).toBeGreaterThan(20);
+  expect(histories.flatMap(({ finding }) => finding.orders.flat()).length).toBeGreaterThan(1000);
+});
+
+test('of a long history the proof and its surroundings are drawn, and the picture says so', () => {
+  const operations = Array.from({ length: 50_000 }, (_, id): DrawnOperation => {
+    const at = { invoked: 2 * id, completed: 2 * id + 1, invokedLine: 2 * id + 1, completedLine: 2 * id + 2 };
+    return { id, process: id % 5, f: 'write', key: `k${id % 3}`, input: id, output: null, outcome: 'ok', ...at };
+  });
+  const finding = {
+    ...STALE_READ.finding,
+    culprit: 30_000,
+    proof: [{ operation: 3 }, { operation: 30_000 }],
+    orders: [],
+  };
+  const history = { processes: ['0', '1', '2', '3', '4'], operations, finding };
+  const { svg } = renderHistoryTimeline(history);
+  const drawn = new Set(shownHistory(history, TIMELINE_OPERATIONS_MAX).operations.map(({ id }) => id));
+  expect(drawn.size).toBe(TIMELINE_OPERATIONS_MAX);
+  expect([3, 30_000, 29_997, 30_003].every((id) => drawn.has(id) && svg.includes(`id="op-${id}"`))).toBe(true);
+  expect(svg).toContain('Not drawn: 49,400 farther away from the violation.');
+  expect(svg).toMatch(/>[\d,]+ events not drawn</);
+  expect(svg.length).toBeLessThan(500_000);
+});
+
+test('whatever a history says, it stays text, and the picture is the same twice', () => {
+  const value = fc.oneof(fc.string({ unit: 'binary' }), fc.jsonValue(), fc.constant('"></g><script>alert(1)</script>'));
+  const text = fc.record({ f: fc.oneof(fc.string(), fc.constant('txn')), key: value, input: value, output: value });
+  fc.assert(
+    fc.property(fc.array(text, { minLength: 1, maxLength: 6 }), fc.string({ unit: 'binary' }), (texts, name) => {
+      const operations = STALE_READ.operations.map((operation, index) => ({ ...operation, ...texts[index] }));
+      const finding = { ...STALE_READ.finding, sentence: name };
+      const history = { processes: [name, '1', name], operations, finding };
+      const { svg } = renderHistoryTimeline(history, { title: name });
+      expect(markupFaults(svg.trimEnd())).toEqual([]);
+      expect(svg).not.toMatch(/<script|NaN|undefined=|Infinity/);
+      expect(renderHistoryTimeline(history, { title: name }).svg).toBe(svg);
+    }),
+    { seed: 42, numRuns: 30 },
+  );
+});

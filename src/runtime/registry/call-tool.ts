@@ -1,0 +1,75 @@
+/**
+ * One call of one tool: arguments are checked, the tool runs, its answer is checked against its own output schema and
+ * brought under the size limit. What a caller can fix comes back as a failure; a broken invariant is caught only here,
+ * and reported as `internal/invariant` with the input's fingerprint and the seed.
+ */
+import { fingerprint } from '../../kernel/canonical-json.ts';
+import { type Failure, FailureError, type Result, renderFailure } from '../../kernel/failure.ts';
+import { describeIgnored } from '../../kernel/ignored-arguments.ts';
+import { invariant } from '../../kernel/invariant.ts';
+import { type Exercised, isAnythingExercised, withNotes } from '../../kernel/verdict.ts';
+import { boundAnswer } from './bound-answer.ts';
+import { briefAnswer, isBrief } from './brief-answer.ts';
+import { reproduceCommand } from './call-command.ts';
+import { checkInput } from './check-input.ts';
+import type { ToolContext } from './define-tool.ts';
+import { runWithPage } from './person-page.ts';
+import type { AnyTool } from './tool-registry.ts';
+
+/** The structured answer of a tool: a JSON object that satisfies its output schema. */
+export type ToolAnswer = Readonly<Record<string, unknown>>;
+
+/** Calls `tool` with unchecked `args`. `makeContext` gets the checked input, for its `seed` and `time_limit_ms`. */
+export async function callTool(
+  tool: AnyTool,
+  args: unknown,
+  makeContext: (input: { readonly seed?: number; readonly time_limit_ms?: number }) => ToolContext,
+): Promise<Result<ToolAnswer>> {
+  let seed: number | undefined;
+  try {
+    const input = checkInput(tool, args);
+    const context = makeContext(input);
+    seed = context.seed;
+    // The input as sent, without defaults, gives a shorter command with the same meaning.
+    const reproduce = reproduceCommand(tool.name, args);
+    const output = tool.output.parse({ ...(await runWithPage(tool, input, context)), reproduce }) as ToolAnswer;
+    assertEvidence(output);
+    const shaped = isBrief(args, context.showPage !== undefined) ? briefAnswer(tool, input, output) : output;
+    const ignored = describeIgnored(args, (isGiven) => tool.ignored?.(input, isGiven) ?? []);
+    const answer = ignored.length === 0 ? shaped : withNotes({ ...shaped, summary: String(shaped.summary) }, ignored);
+    return { ok: true, value: await boundAnswer({ tool, input, reproduce }, answer, context.runs) };
+  } catch (error) {
+    if (error instanceof FailureError) return { ok: false, failure: error.failure };
+    return { ok: false, failure: internalFailure(tool, args, seed, error) };
+  }
+}
+
+/** The type of `run` demands the same, but a cast or a result from another thread can bypass it. */
+function assertEvidence({ verdict, basis, exercised }: ToolAnswer): void {
+  if (verdict === undefined) return;
+  invariant(basis !== undefined, 'a verdict has a basis');
+  invariant(verdict !== 'holds' || isAnythingExercised((exercised ?? {}) as Exercised), 'holds exercised something');
+}
+
+/** The text of an answer or a failure, as a host without structured content shows it. */
+export function renderOutcome(outcome: Result<ToolAnswer>): string {
+  return outcome.ok ? JSON.stringify(outcome.value) : renderFailure(outcome.failure);
+}
+
+function internalFailure(tool: AnyTool, args: unknown, seed: number | undefined, error: unknown): Failure {
+  const reason = error instanceof Error ? error.message : String(error);
+  return {
+    code: 'internal/invariant',
+    message: `${tool.name} failed an internal check: ${reason.slice(0, 500)}`,
+    received: `input ${inputFingerprint(args)}, seed ${seed ?? 'not reached'}`,
+    nextStep: 'This is a bug in quorate, not in your input. Please report it with the input; other calls still work.',
+  };
+}
+
+function inputFingerprint(args: unknown): string {
+  try {
+    return fingerprint(args);
+  } catch {
+    return 'without a fingerprint';
+  }
+}

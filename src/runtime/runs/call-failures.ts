@@ -1,0 +1,55 @@
+/**
+ * The failures that come from where a call runs, not from what it computes.
+ */
+import type { Failure, Result } from '../../kernel/failure.ts';
+
+type FailedCall = Extract<Result<never>, { ok: false }>;
+
+export function cancelledCall(toolName: string): FailedCall {
+  return failed({
+    code: 'call/cancelled',
+    message: `the call to ${toolName} was cancelled before it finished`,
+    nextStep: 'Call again; if it took too long, set a smaller time_limit_ms or ask for less.',
+  });
+}
+
+export function overdueCall(toolName: string, limitMs: number): FailedCall {
+  return failed({
+    code: 'call/overdue',
+    message: `${toolName} was stopped because it did not answer within ${limitMs} ms`,
+    expected: `an answer within ${limitMs} ms, including time in the queue`,
+    nextStep: 'Ask for less, set a smaller time_limit_ms, or send fewer calls at once.',
+  });
+}
+
+export function queueFullCall(toolName: string, waitingMax: number): FailedCall {
+  return failed({
+    code: 'call/queue_full',
+    message: `${toolName} was not started: ${waitingMax} calls are already waiting`,
+    expected: `at most ${waitingMax} waiting calls`,
+    nextStep: 'Wait for a call to finish, then send this one again.',
+  });
+}
+
+/** `waitMs` is how long the calls ahead may keep all threads. */
+export function longWaitCall(toolName: string, waitMs: number, callTimeMaxMs: number): FailedCall {
+  const seconds = Math.ceil(waitMs / 1000);
+  return failed({
+    code: 'call/queue_full',
+    message: `${toolName} was not started: the calls ahead may occupy all threads for another ${seconds} s`,
+    expected: `a wait plus time_limit_ms of at most ${callTimeMaxMs} ms`,
+    nextStep: `Send this call again in ${seconds} s, or now with a smaller time_limit_ms.`,
+  });
+}
+
+export function crashedCall(toolName: string, reason: string): FailedCall {
+  return failed({
+    code: 'internal/invariant',
+    message: `the worker that ran ${toolName} crashed: ${reason.slice(0, 300)}`,
+    nextStep: 'This is a bug in quorate, not in your input. Please report it with the input; other calls still work.',
+  });
+}
+
+function failed(failure: Failure): FailedCall {
+  return { ok: false, failure };
+}

@@ -1,0 +1,88 @@
+/** The guards around started programs and built-in clients. */
+import { createServer, type RequestListener } from 'node:http';
+import { fileURLToPath } from 'node:url';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { attempt } from '../../kernel/failure.ts';
+import { createPrograms, type StartedPrograms } from './programs.ts';
+import { freePort } from './relay.ts';
+
+const directory = fileURLToPath(new URL('../../engines/harness/testdata', import.meta.url));
+const DEAF = { line: () => {}, log: () => {}, ended: () => {} };
+
+function programsOn(platform: NodeJS.Platform = 'linux'): StartedPrograms {
+  const programs = createPrograms({ directory, isConfined: false, path: process.env.PATH ?? '' }, 0, platform);
+  onTestFinished(() => programs.close());
+  return programs;
+}
+
+function failureOf(programs: StartedPrograms, command: readonly string[]) {
+  const started = attempt(() => programs.start(command, DEAF));
+  return started.ok ? undefined : started.failure;
+}
+
+async function serve(port: number, listener: RequestListener): Promise<void> {
+  const server = createServer(listener);
+  await new Promise<void>((resolve) => server.listen(port, '127.0.0.1', resolve));
+  onTestFinished(() => server.close().closeAllConnections());
+}
+
+function readWith(programs: StartedPrograms, command: readonly string[]): Promise<unknown> {
+  return new Promise((resolve) => {
+    programs
+      .start(command, { ...DEAF, line: (text) => resolve(JSON.parse(text)) })
+      .write('{"id":1,"f":"read","key":1}');
+  });
+}
+
+test('a program inherits the environment without the credentials of quorate', async () => {
+  for (const name of ['QUORATE_TOKEN', 'ANTHROPIC_API_KEY', 'ANTHROPIC_AUTH_TOKEN']) vi.stubEnv(name, 'made-up-secret');
+  vi.stubEnv('NODE_SETTING', 'kept');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const lines: string[] = [];
+  await new Promise((ended) => programsOn().start(['env'], { ...DEAF, line: (text) => lines.push(text), ended }));
+  expect(lines.filter((line) => /made-up-secret|^NODE_SETTING/.test(line))).toEqual(['NODE_SETTING=kept']);
+});
+
+test.each([
+  [['./gossip.py/x'], 'program/not_started', 'no such program'],
+  [['x'.repeat(4_000)], 'program/not_started', 'no such program'],
+  [['@constructor'], 'program/not_started', 'no such built-in client'],
+  [['./gossip\0.py'], 'input/invalid', 'NUL'],
+  [['./gossip.py', 'a\0'], 'input/invalid', 'NUL'],
+])('a command that cannot be started is refused, case %#', (command, code, message) => {
+  expect(failureOf(programsOn(), command)).toMatchObject({ code, message: expect.stringContaining(message) });
+});
+
+test('native Windows is refused with the way to WSL', () => {
+  expect(failureOf(programsOn('win32'), ['./gossip.py'])?.nextStep).toContain('WSL');
+});
+
+test.each(['@etcd', '@redis'])('%s is refused any address but that of a server of the run', async (client) => {
+  const programs = programsOn();
+  const own = await programs.freePort();
+  const ofOtherRun = await programsOn().freePort();
+  const refused = [
+    [`127.0.0.1:${ofOtherRun}`],
+    [`127.0.0.1:${own}/path?x=`],
+    [`user@127.0.0.1:${own}`],
+    [`${own}`],
+    [],
+  ];
+  for (const args of refused) expect(failureOf(programs, [client, ...args])?.code).toBe('program/not_allowed');
+  for (const host of ['127.0.0.1', 'localhost'])
+    expect(failureOf(programs, [client, `${host}:${own}`])).toBeUndefined();
+});
+
+test('the etcd client reads from its server, and follows no redirect', async () => {
+  const programs = programsOn();
+  const own = await programs.freePort();
+  const other = await freePort();
+  const elsewhere = vi.fn<RequestListener>((_, response) => void response.end('{}'));
+  let status = 200;
+  await serve(other, elsewhere);
+  await serve(own, (_, response) => response.writeHead(status, { location: `http://127.0.0.1:${other}/` }).end('{}'));
+  expect(await readWith(programs, ['@etcd', `127.0.0.1:${own}`])).toMatchObject({ outcome: 'ok', value: null });
+  status = 307;
+  expect(await readWith(programs, ['@etcd', `127.0.0.1:${own}`])).toMatchObject({ outcome: 'unknown' });
+  expect(elsewhere).not.toHaveBeenCalled();
+});

@@ -1,0 +1,246 @@
+/**
+ * Starts programs for `Programs`, each in a process group of its own.
+ *
+ * No group outlives this process: a small shell waits on a pipe from here, and as soon as the pipe closes, which it also
+ * does after SIGKILL, it kills the groups and removes their files.
+ */
+import { type ChildProcess, spawn } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { performance } from 'node:perf_hooks';
+import { fail } from '../../kernel/failure.ts';
+import type { ProgramListener, Programs, Relay, RunningProgram } from '../../kernel/programs.ts';
+import { createConnectionOwners } from './connection-owners.ts';
+import { findProgram, type ProgramPlace } from './find-program.ts';
+import { programEnvironment } from './program-environment.ts';
+import { freePort, openRelay } from './relay.ts';
+import { isStoreClient, startStoreClient } from './store-clients.ts';
+
+/**
+ * Is told of each group that begins and ends, and kills those that are left. Some shells kill only one in a call.
+ *
+ * A program that goes into the background leaves its group, but on Linux it can be found: it works in our folder, or has it
+ * as its folder for temporary files.
+ */
+const GUARD = `
+groups=
+folder=
+while read -r what value; do
+  [ "$what" = folder ] && folder=$value && continue
+  others=
+  for each in $groups; do [ "$each" = "$value" ] || others="$others $each"; done
+  groups=$others
+  [ "$what" = ended ] || groups="$groups $value"
+done
+for group in $groups; do kill -9 "-$group"; done
+[ -z "$folder" ] && exit
+for process in $(
+  ls -l /proc/[0-9]*/cwd 2>/dev/null | sed -n "s|.* /proc/\\([0-9]*\\)/cwd -> $folder/.*|\\1|p"
+  grep -lsF "TMPDIR=$folder/" /proc/[0-9]*/environ | sed 's|[^0-9]||g'
+); do kill -9 "$process"; done
+rm -rf "$folder"`;
+
+/** A longer line is no message of anybody. */
+const LINE_LENGTH_MAX = 8_000_000;
+
+/** For calls whose operator allowed none. */
+export const NO_PROGRAMS: Programs = {
+  nowMs: () => performance.now(),
+  calledMs: 0,
+  clockSpeed: 1,
+  after: () => () => {},
+  start: ([name = '']) =>
+    fail('program/not_allowed', {
+      message: 'programs may not be started here',
+      path: 'program',
+      received: JSON.stringify(name),
+      nextStep: 'The operator can allow it: quorate serve --run FOLDER. Or run it yourself: quorate test PROGRAM.',
+    }),
+  freePort,
+  folder: () => '',
+  relay: (port) => openRelay(port, () => false),
+};
+
+export interface StartedPrograms extends Programs {
+  /** Kills all that still run. */
+  close(): void;
+}
+
+/** Pausing and killing programs needs `sh`, process groups and signals. */
+const WINDOWS_PROGRAMS: StartedPrograms = {
+  ...NO_PROGRAMS,
+  start: () =>
+    fail('program/not_started', {
+      message: 'programs cannot be tested on native Windows, which has no process groups or SIGSTOP',
+      received: 'win32',
+      expected: 'Linux or macOS',
+      nextStep: 'Install WSL (wsl --install), and run quorate and your program inside it.',
+    }),
+  close: () => {},
+};
+
+export function createPrograms(
+  place: ProgramPlace,
+  calledMs = performance.now(),
+  platform: NodeJS.Platform = process.platform,
+): StartedPrograms {
+  if (platform === 'win32') return WINDOWS_PROGRAMS;
+  const guard = createGuard();
+  const running = new Set<RunningProgram>();
+  const timers = createTimers();
+  /** The ports of this call's servers and relays: the only ones that built-in clients may connect to. */
+  const ports = new Set<number>();
+  const relays = new Set<Relay>();
+  /** Programs by the number of their process group. */
+  const groups = new Map<number, RunningProgram>();
+  const ownerOf = createConnectionOwners(() => new Set(groups.keys()));
+  let folder: string | undefined;
+  return {
+    nowMs: () => performance.now(),
+    calledMs,
+    deadlineMs: place.timeLimitMs && calledMs + place.timeLimitMs,
+    clockSpeed: 1,
+    after: timers.after,
+    freePort: async () => {
+      const port = await freePort();
+      ports.add(port);
+      return port;
+    },
+    folder: (name) => {
+      if (folder === undefined) {
+        folder = mkdtempSync(join(tmpdir(), 'quorate-test-'));
+        guard.tell('folder', folder);
+      }
+      return mkdtempSync(join(folder, `${name}-`));
+    },
+    relay: async (toPort, isOpen, latencyMs) => {
+      const relay = await openRelay(toPort, (port) => isOpen(() => groups.get(ownerOf(port) ?? 0)), latencyMs);
+      relays.add(relay);
+      ports.add(relay.port);
+      return relay;
+    },
+    start: (command, listener, temporaryFolder, clockSpeed = 1) => {
+      if (isStoreClient(command)) return startStoreClient(command, ports, listener);
+      const { program, group } = startProgram(
+        findProgram(command, place),
+        place.directory,
+        programEnvironment(process.env, { temporaryFolder, clockSpeed, path: place.path }),
+        listener,
+        guard.tell,
+        () => {
+          running.delete(program);
+          if (group !== undefined) groups.delete(group);
+        },
+      );
+      running.add(program);
+      if (group !== undefined) groups.set(group, program);
+      return program;
+    },
+    close: () => {
+      timers.cancelAll();
+      for (const program of running) program.kill();
+      for (const relay of relays) relay.close();
+      guard.close();
+      if (folder !== undefined) rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+    },
+  };
+}
+
+interface Guard {
+  readonly tell: (what: 'began' | 'ended' | 'folder', value: number | string) => void;
+  readonly close: () => void;
+}
+
+/** The shell starts with the first message. */
+function createGuard(): Guard {
+  let shell: ChildProcess | undefined;
+  return {
+    tell: (what, value) => {
+      const env = programEnvironment(process.env);
+      shell ??= spawn('sh', ['-c', GUARD], { detached: true, stdio: ['pipe', 'ignore', 'ignore'], env });
+      // Once closed, the shell has killed all remaining programs.
+      if (shell.stdin?.writable === true) shell.stdin.write(`${what} ${value}\n`);
+    },
+    close: () => shell?.stdin?.end(),
+  };
+}
+
+function createTimers(): Pick<Programs, 'after'> & { readonly cancelAll: () => void } {
+  const timers = new Set<NodeJS.Timeout>();
+  return {
+    after: (delayMs, act) => {
+      const timer = setTimeout(() => {
+        timers.delete(timer);
+        act();
+      }, delayMs);
+      timers.add(timer);
+      return () => {
+        clearTimeout(timer);
+        timers.delete(timer);
+      };
+    },
+    cancelAll: () => {
+      for (const timer of timers) clearTimeout(timer);
+    },
+  };
+}
+
+function startProgram(
+  [file = '', ...args]: readonly string[],
+  directory: string,
+  env: NodeJS.ProcessEnv,
+  listener: ProgramListener,
+  tellGuard: (what: 'began' | 'ended', group: number) => void,
+  onEnd: () => void,
+): { readonly program: RunningProgram; readonly group: number | undefined } {
+  const child = spawn(file, args, { cwd: directory, detached: true, stdio: 'pipe', env });
+  const { pid } = child;
+  if (pid !== undefined) tellGuard('began', pid);
+  let hasEnded = false;
+  const ended = (how: string): void => {
+    if (hasEnded) return;
+    hasEnded = true;
+    if (pid !== undefined) tellGuard('ended', pid);
+    onEnd();
+    listener.ended(how);
+  };
+  child.on('error', ({ message }) => ended(`cannot be started: ${message}`));
+  // What it started itself would keep its output open.
+  child.on('exit', () => signalGroup(pid, 'SIGKILL'));
+  child.on('close', (code, signal) => ended(signal === null ? `exit code ${code}` : `killed by ${signal}`));
+  child.stdin.on('error', () => {});
+  readLines(child.stdout, listener.line);
+  readLines(child.stderr, listener.log);
+  const program: RunningProgram = {
+    write: (line) => {
+      if (!hasEnded) child.stdin.write(`${line}\n`);
+    },
+    pause: () => signalGroup(pid, 'SIGSTOP'),
+    resume: () => signalGroup(pid, 'SIGCONT'),
+    kill: () => signalGroup(pid, 'SIGKILL'),
+  };
+  return { program, group: pid };
+}
+
+function signalGroup(pid: number | undefined, signal: NodeJS.Signals): void {
+  if (pid === undefined) return;
+  try {
+    process.kill(-pid, signal);
+  } catch {
+    // The group has ended.
+  }
+}
+
+function readLines(stream: NodeJS.ReadableStream, onLine: (text: string) => void): void {
+  let rest = '';
+  stream.setEncoding('utf8');
+  stream.on('data', (chunk: string) => {
+    const lines = (rest + chunk).split('\n');
+    rest = (lines.pop() ?? '').slice(0, LINE_LENGTH_MAX);
+    for (const line of lines) onLine(line);
+  });
+  stream.on('end', () => {
+    if (rest !== '') onLine(rest);
+  });
+}

@@ -1,0 +1,127 @@
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { describe, expect, test } from 'vitest';
+import { attempt } from '../../kernel/failure.ts';
+import { createTextFiles, rootsOfDirectory } from './text-files.ts';
+
+const folder = realpathSync(mkdtempSync(join(tmpdir(), 'quorate-files-')));
+const allowed = join(folder, 'allowed');
+mkdirSync(join(allowed, 'inner'), { recursive: true });
+mkdirSync(join(folder, 'allowed-not'));
+const LONG = `${'zwölf Boxkämpfer — '.repeat(40_000)}end`;
+writeFileSync(join(allowed, 'long.txt'), LONG);
+writeFileSync(join(allowed, 'inner', 'short.txt'), 'inner');
+writeFileSync(join(allowed, 'packed'), gzipSync(LONG));
+writeFileSync(join(allowed, 'cut.gz'), gzipSync(LONG).subarray(0, 100));
+writeFileSync(join(allowed, 'latin1.txt'), Buffer.from([0x61, 0xfc, 0x62]));
+writeFileSync(join(folder, 'secret.txt'), 'secret');
+writeFileSync(join(folder, 'allowed-not', 'secret.txt'), 'secret');
+symlinkSync(join(folder, 'secret.txt'), join(allowed, 'way-out'));
+symlinkSync(join(allowed, 'long.txt'), join(folder, 'way-in'));
+execFileSync('mkfifo', [join(allowed, 'pipe')]);
+
+const files = createTextFiles([allowed]);
+const textOf = (path: string): string => files.read(path, ({ chunks }) => [...chunks].join(''));
+
+function codeOf(path: string, of = files): string {
+  const read = attempt(() => of.read(path, ({ chunks }) => [...chunks].join('')));
+  return read.ok ? 'read' : `${read.failure.code}: ${read.failure.message}`;
+}
+
+describe('what lies under a root', () => {
+  test('is read in full, even if a character spans two pieces', () => {
+    expect(textOf('long.txt')).toBe(LONG);
+    expect(textOf(join(allowed, 'inner', '..', 'inner', 'short.txt'))).toBe('inner');
+    expect(textOf(join(folder, 'way-in'))).toBe(LONG);
+  });
+
+  test('is unpacked if it is compressed, under any name', () => {
+    expect(textOf('packed')).toBe(LONG);
+    expect(codeOf('cut.gz')).toBe('file/unreadable: the file is compressed but incomplete');
+  });
+
+  test.each<[string, Buffer]>([
+    ['UTF-8 with a byte order mark', Buffer.from('\uFEFFa ü\nb')],
+    ['UTF-16', Buffer.from('\uFEFFa ü\nb', 'utf16le')],
+    ['UTF-16 without a byte order mark', Buffer.from('a ü\nb', 'utf16le')],
+    ['UTF-16 with the high byte first', Buffer.from('\uFEFFa ü\nb', 'utf16le').swap16()],
+    ['line ends of old Macs', Buffer.from('a ü\rb')],
+  ])('is the same text in %s', (_, bytes) => {
+    writeFileSync(join(allowed, 'saved.txt'), bytes);
+    expect(textOf('saved.txt')).toBe('a ü\nb');
+  });
+
+  test('says what an archive is', () => {
+    writeFileSync(join(allowed, 'logs.zip'), Buffer.from('PK\u0003\u0004…'));
+    expect(codeOf('logs.zip')).toBe('file/unreadable: the file is a zip archive');
+  });
+
+  test('replaces invalid UTF-8', () => {
+    expect(textOf('latin1.txt')).toBe('a\uFFFDb');
+  });
+
+  test('is listed alone, a folder by its files', () => {
+    expect(files.list('long.txt')).toEqual(['long.txt']);
+    expect(files.list('missing.txt')).toEqual(['missing.txt']);
+    expect(files.list(allowed)).toContain(join(allowed, 'long.txt'));
+    expect(createTextFiles([]).list(allowed)).toEqual([allowed]);
+  });
+
+  test('says how far it was read', () => {
+    files.read('long.txt', (file) => {
+      expect(file.bytesRead).toBe(0);
+      const [first = ''] = file.chunks;
+      expect(file.bytesRead).toBeGreaterThanOrEqual(Buffer.byteLength(first));
+      expect(file.bytesRead).toBeLessThan(file.bytes);
+    });
+  });
+
+  test('is closed again, even if its reader fails', () => {
+    const open = (): number => readdirSync('/proc/self/fd').length;
+    const before = open();
+    for (let round = 0; round < 5; round++) {
+      expect(() =>
+        files.read('long.txt', ({ chunks }) => {
+          chunks[Symbol.iterator]().next();
+          throw new Error('enough');
+        }),
+      ).toThrow('enough');
+    }
+    expect(open()).toBe(before);
+  });
+
+  test('is refused if it is not a file', () => {
+    expect(codeOf('missing.txt')).toBe('file/unreadable: the file does not exist');
+    expect(codeOf('inner')).toBe('file/unreadable: the file is a directory');
+    expect(codeOf('pipe')).toBe('file/unreadable: the file cannot be read (not a regular file)');
+  });
+});
+
+describe('what lies outside', () => {
+  const outside = 'file/not_allowed: the file is outside the folders that this server may read';
+
+  test.each([
+    ['../secret.txt'],
+    [join(folder, 'secret.txt')],
+    [join(folder, 'allowed-not', 'secret.txt')],
+    ['way-out'],
+    ['/etc/passwd'],
+    ['../does-not-exist'],
+  ])('%s is refused, without revealing whether it exists', (path) => {
+    expect(codeOf(path)).toBe(outside);
+  });
+
+  test('is everything if there are no roots', () => {
+    expect(codeOf(join(allowed, 'long.txt'), createTextFiles([]))).toBe(
+      'file/not_allowed: this server may not read files',
+    );
+  });
+
+  test('is everything for a server that was started in the root of the file system', () => {
+    expect(rootsOfDirectory('/')).toEqual([]);
+    expect(rootsOfDirectory(allowed)).toEqual([allowed]);
+  });
+});

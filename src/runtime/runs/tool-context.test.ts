@@ -1,0 +1,60 @@
+import { expect, test } from 'vitest';
+import { TIME_LIMIT_MS_DEFAULT } from '../../kernel/limits.ts';
+import { TIME_LIMIT_MS_MAX } from '../schemas/answer.ts';
+import { createMemoryCheckpointStore } from './checkpoint-store.ts';
+import { createMemoryRunStore } from './memory-run-store.ts';
+import { poolTools } from './testdata/pool-tools.ts';
+import { createTextFiles } from './text-files.ts';
+import { createToolContext } from './tool-context.ts';
+import { CALL_TIME_MAX_MS } from './worker-pool.ts';
+
+function budgetAt(
+  nowMs: () => number,
+  input: { readonly time_limit_ms?: number },
+  timeLeftMs?: number,
+  startUpMs?: number,
+) {
+  const environment = {
+    runs: createMemoryRunStore(),
+    checkpoints: createMemoryCheckpointStore(),
+    files: createTextFiles([]),
+    nowMs,
+    progress: undefined,
+    signal: new AbortController().signal,
+    isCancelled: () => false,
+    timeLeftMs,
+    startUpMs,
+  };
+  return createToolContext(poolTools.find('wait_for_abort'), input, environment).budget;
+}
+
+test.each([
+  ['a call without a time limit gets the one that the schemas promise', {}, undefined, TIME_LIMIT_MS_DEFAULT],
+  ['a call that waited gets what is left of its time', { time_limit_ms: 5_000 }, 3_000, 3_000],
+  ['a call that asks for less than is left gets that', { time_limit_ms: 2_000 }, 3_000, 2_000],
+])('%s', (_, input, timeLeftMs, limitMs) => {
+  let now = 0;
+  const budget = budgetAt(() => now, input, timeLeftMs);
+  now = limitMs - 1;
+  expect(budget.spend(1_000_000)).toBe(true);
+  now += 1;
+  expect(budget.spend(1_000_000)).toBe(false);
+  expect(budget.exhausted).toBe(`time limit of ${limitMs} ms reached`);
+});
+
+test.each([
+  [600, 1_400],
+  [5_000, 1_000],
+])('a start-up of %i ms leaves %i ms of a limit of 2000', (startUpMs, leftMs) => {
+  let now = 0;
+  const budget = budgetAt(() => now, { time_limit_ms: 2_000 }, undefined, startUpMs);
+  now = leftMs - 1;
+  expect(budget.spend(1_000_000)).toBe(true);
+  now += 1;
+  expect(budget.spend(1_000_000)).toBe(false);
+  expect(budget.exhausted).toBe('time limit of 2000 ms reached');
+});
+
+test('the longest time limit ends a search before the pool ends its call', () => {
+  expect(TIME_LIMIT_MS_MAX).toBeLessThan(CALL_TIME_MAX_MS);
+});

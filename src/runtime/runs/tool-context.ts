@@ -1,0 +1,70 @@
+/**
+ * The context of one call, wherever it runs: seed, budget, progress, cancellation, and the stores of runs and
+ * checkpoints.
+ */
+import { type Budget, createBudget } from '../../kernel/budget.ts';
+import type { CheckpointStore, TextFiles } from '../../kernel/call-services.ts';
+import { TIME_LIMIT_MS_DEFAULT } from '../../kernel/limits.ts';
+import type { Programs } from '../../kernel/programs.ts';
+import type { RunReader, RunWriter, ToolContext } from '../registry/define-tool.ts';
+import type { AnyTool } from '../registry/tool-registry.ts';
+import { type PartRunner, runPartsHere } from './parts.ts';
+import { NO_PROGRAMS } from './programs.ts';
+import { throttleProgress } from './throttle-progress.ts';
+
+/** A backstop for tools that do not limit their own steps. */
+const STEPS_MAX = 1_000_000_000_000;
+const PROGRESS_INTERVAL_MS = 100;
+
+export interface CallEnvironment {
+  readonly runs: RunWriter & RunReader;
+  readonly checkpoints: CheckpointStore;
+  readonly files: TextFiles;
+  /** By default none may be started. */
+  readonly programs?: Programs | undefined;
+  /** A clock that never goes back. */
+  readonly nowMs: () => number;
+  readonly progress: ToolContext['progress'] | undefined;
+  readonly showPage?: ToolContext['showPage'];
+  readonly signal: AbortSignal;
+  /** Whether the caller cancelled or interrupted the call. Unlike the signal, it can change while the tool computes. */
+  readonly isCancelled: () => boolean;
+  /** Threads for the parts of a call; by default they run here, one after the other. */
+  readonly runParts?: PartRunner | undefined;
+  /** Replaces the time limit of the call. */
+  readonly timeLimitMs?: number | undefined;
+  /** Time that passed before the call could begin. It counts against the time limit, up to half of it. */
+  readonly startUpMs?: number | undefined;
+  /** What is left for a call that had to wait: its own time limit may be shorter, but not longer. */
+  readonly timeLeftMs?: number | undefined;
+}
+
+export function createToolContext(
+  tool: AnyTool,
+  input: { readonly seed?: number; readonly time_limit_ms?: number },
+  environment: CallEnvironment,
+): ToolContext {
+  const { runs, checkpoints, files, showPage, signal, programs = NO_PROGRAMS, runParts = runPartsHere } = environment;
+  const { nowMs, progress, isCancelled, timeLimitMs, timeLeftMs = Number.POSITIVE_INFINITY } = environment;
+  const limitMs = Math.min(timeLeftMs, timeLimitMs ?? input.time_limit_ms ?? TIME_LIMIT_MS_DEFAULT);
+  const startMs = nowMs();
+  const availableMs = limitMs - Math.min(environment.startUpMs ?? 0, limitMs / 2);
+  const budgetOf = (forMs: number): Budget =>
+    createBudget({ steps: STEPS_MAX, deadline: { nowMs, atMs: nowMs() + forMs, limitMs }, isInterrupted: isCancelled });
+  const leftMs = (): number => Math.max(1, Math.round(startMs + availableMs - nowMs()));
+  const budget = budgetOf(availableMs);
+  return {
+    seed: input.seed ?? 0,
+    budget,
+    progress: progress === undefined ? () => {} : throttleProgress(progress, nowMs, PROGRESS_INTERVAL_MS),
+    showPage,
+    signal,
+    runs,
+    checkpoints,
+    files,
+    programs,
+    elapsedMs: () => nowMs() - startMs,
+    inParts: (parts, onDone = () => {}, sharing = 'freely') =>
+      runParts({ tool, parts, onDone, sharing, budget, budgetOf, leftMs, signal }),
+  };
+}

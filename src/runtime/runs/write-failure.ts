@@ -1,0 +1,41 @@
+/**
+ * Turns the errors of a full or read-only file system into the failure `file/unwritable`.
+ */
+import { fail, renderReceived } from '../../kernel/failure.ts';
+
+const REASONS: Readonly<Record<string, string>> = {
+  ENOSPC: 'the disk is full',
+  EDQUOT: 'the disk quota is used up',
+  EROFS: 'the file system is read-only',
+  EACCES: 'this user has no permission',
+  EPERM: 'this user has no permission',
+  EEXIST: 'a file has the name of the folder',
+  ENOTDIR: 'a part of the path is a file',
+  EISDIR: 'a folder has the name of the file',
+  ENOENT: 'its folder does not exist',
+};
+
+/** Runs `write`, which writes to `path` or below it. */
+export function writing<T>(path: string, write: () => T): T {
+  try {
+    return write();
+  } catch (error) {
+    return failOnWrite(path, error);
+  }
+}
+
+export function failOnWrite(path: string, error: unknown): never {
+  return fail('file/unwritable', {
+    message: `writing failed because ${writeErrorReason(error)}`,
+    received: renderReceived(path),
+    expected: 'a writable path on a disk with free space',
+    nextStep: 'Free some space, or choose another path.',
+  });
+}
+
+/** A clause such as "the disk is full". Rethrows an error that does not come from the operating system. */
+export function writeErrorReason(error: unknown): string {
+  if (!(error instanceof Error && 'syscall' in error && 'code' in error)) throw error;
+  const code = String(error.code);
+  return REASONS[code] ?? `the system reported ${code}`;
+}

@@ -1,0 +1,44 @@
+/**
+ * `distributed_problem`: the question a user asks. The names of its fields are fixed.
+ */
+import * as z from 'zod';
+import { SYSTEM_NODES_MAX } from '../../kernel/limits.ts';
+import { downField, sitesField, systemField, systemSettingsField } from './system.ts';
+import { unlisted } from './unlisted.ts';
+
+export const LATENCY_MS_MAX = 600_000;
+
+const networkAssumptions = z
+  .strictObject({
+    latency_ms: z
+      .int()
+      .min(0)
+      .max(LATENCY_MS_MAX)
+      .optional()
+      .describe('One-way network latency between nodes, milliseconds, e.g. 5.'),
+    partition_probability: z
+      .number()
+      .min(0)
+      .max(1)
+      .optional()
+      .describe('Probability that a node is cut off at any given time, 0 to 1, e.g. 0.01.'),
+    byzantine_tolerance: z.boolean().optional().describe('True if nodes may lie or equivocate, not only crash.'),
+  })
+  .describe('The network.');
+
+export const problemFields = {
+  problem_type: z
+    .enum(['consensus', 'replication', 'partitioning', 'transaction', 'conflict'])
+    .describe('Kind of problem.'),
+  nodes: z.int().min(1).max(SYSTEM_NODES_MAX).optional().describe('E.g. 5.'),
+  failure_tolerance: z.int().min(0).max(SYSTEM_NODES_MAX).optional().describe('E.g. 2.'),
+  consistency_requirement: z.enum(['strong', 'eventual', 'causal', 'linearizable']).optional().describe('For clients.'),
+  network_assumptions: networkAssumptions.optional(),
+  system: systemField,
+  settings: unlisted(systemSettingsField),
+  sites: sitesField,
+  down: downField,
+};
+
+export const problemSchema = z.strictObject(problemFields);
+export type DistributedProblem = z.output<typeof problemSchema>;

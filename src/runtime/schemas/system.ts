@@ -1,0 +1,25 @@
+/**
+ * Where a system runs and what is down: the same fields in every tool that reasons about replicas.
+ */
+import * as z from 'zod';
+import { SYSTEM_NODES_MAX } from '../../kernel/limits.ts';
+import { listedAs } from './unlisted.ts';
+
+const NAME_LENGTH_MAX = 64;
+const name = z.string().min(1).max(NAME_LENGTH_MAX);
+
+/** What people run, e.g. `{"system":"mongodb","settings":{"w":"majority"}}`. */
+export const systemField = name.optional().describe('Product, e.g. mongodb.');
+
+export const systemSettingsField = listedAs(
+  'object',
+  z.record(z.string().max(100), z.union([z.string().max(200), z.number(), z.boolean()])),
+)
+  .optional()
+  .describe("The product's own, e.g. {w: majority}.");
+
+export const sitesField = listedAs('object', z.record(name, z.int().min(1).max(SYSTEM_NODES_MAX)))
+  .optional()
+  .describe('E.g. {paris: 3, rome: 2} nodes.');
+
+export const downField = z.array(name).max(SYSTEM_NODES_MAX).optional().describe('Nodes or sites.');

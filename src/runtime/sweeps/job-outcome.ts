@@ -1,0 +1,88 @@
+/**
+ * The outcome of one job, as it is stored on disk and in the queue: summary, verdict, counts and input files.
+ */
+import * as z from 'zod';
+import { defined } from '../../kernel/defined.ts';
+import { type Failure, FailureError, type Result } from '../../kernel/failure.ts';
+import { BASES, VERDICT_STATUSES } from '../../kernel/verdict.ts';
+import type { ToolAnswer } from '../registry/call-tool.ts';
+import { INPUT_KINDS, type InputFile } from '../runs/input-files.ts';
+
+const countsSchema = z.record(z.string(), z.number());
+
+const outcomeSchema = z.object({
+  summary: z.string(),
+  counts: countsSchema,
+  verdict: z.enum(VERDICT_STATUSES).optional(),
+  basis: z.enum(BASES).optional(),
+  exercised: countsSchema.optional(),
+  hash: z.string().optional(),
+  reproduce: z.string().optional(),
+  failure: z
+    .object({
+      code: z.string(),
+      message: z.string(),
+      path: z.string().optional(),
+      received: z.string().optional(),
+      expected: z.string().optional(),
+      next_step: z.string().optional(),
+    })
+    .optional(),
+  /** Absent after a crash, and in the outcomes of earlier versions, which did not record them. */
+  inputs: z
+    .array(z.object({ kind: z.enum(INPUT_KINDS), path: z.string(), digest: z.string() }))
+    .readonly()
+    .optional(),
+});
+
+export type JobOutcome = z.output<typeof outcomeSchema>;
+
+/** Numbers of an answer that add up over jobs. */
+const COUNTED = ['runs_done', 'runs_broken', 'states', 'claims_checked'] as const;
+
+export function outcomeOf(result: Result<ToolAnswer>, inputs: readonly InputFile[] | undefined): JobOutcome {
+  if (!result.ok) return { ...failedOutcome(result.failure), ...defined({ inputs }) };
+  const { summary, verdict, basis, exercised, hash, reproduce } = result.value;
+  const counts = COUNTED.flatMap((name) => {
+    const value = result.value[name];
+    const count = typeof value === 'object' && value !== null ? (value as { distinct?: unknown }).distinct : value;
+    return typeof count === 'number' ? [[name, count] as const] : [];
+  });
+  return outcomeSchema.parse({
+    summary: String(summary),
+    counts: Object.fromEntries(counts),
+    ...defined({ verdict, basis, exercised, hash: typeof hash === 'string' ? hash : undefined, reproduce, inputs }),
+  });
+}
+
+export function failedOutcome({ nextStep, ...failure }: Failure): JobOutcome {
+  return { summary: failure.message, counts: {}, failure: { ...failure, next_step: nextStep } };
+}
+
+/** A crash is an outcome too: the same job would crash again. */
+export function crashedOutcome(error: unknown): JobOutcome {
+  if (error instanceof FailureError) return failedOutcome(error.failure);
+  return failedOutcome({
+    code: 'internal/invariant',
+    message: error instanceof Error ? error.message : String(error),
+    nextStep: 'This is a bug in quorate, not in your input. Please report it with the command.',
+  });
+}
+
+/** Undefined if the stored value is damaged. */
+export function parseOutcome(stored: unknown): JobOutcome | undefined {
+  return outcomeSchema.safeParse(stored).data;
+}
+
+export function parseJsonOrUndefined(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+/** The word under which a sweep counts the outcome. */
+export function statusOf({ verdict, failure }: JobOutcome): string {
+  return failure === undefined ? (verdict ?? 'answered') : 'failed';
+}

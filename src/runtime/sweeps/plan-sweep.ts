@@ -1,0 +1,115 @@
+/**
+ * A sweep as a list of jobs: one call of a tool for each combination of values, and for each stretch of seeds.
+ *
+ * Jobs depend on the question alone, never on who does them: that is why any number of workers gives the same result.
+ */
+import { fingerprint, type Json } from '../../kernel/canonical-json.ts';
+import { fail, renderReceived } from '../../kernel/failure.ts';
+
+export type Arguments = Readonly<Record<string, Json>>;
+
+export interface SweepRequest {
+  readonly tool: string;
+  /** What all calls have in common. */
+  readonly common: Arguments;
+  /** Arguments that vary, with their values: every combination is tried. */
+  readonly axes: readonly Axis[];
+  readonly seeds: Seeds | undefined;
+}
+
+export interface Axis {
+  /** Member of the input, or a path: `settings.pre_vote`. */
+  readonly name: string;
+  readonly values: readonly Json[];
+}
+
+export interface Seeds {
+  readonly first: number;
+  readonly count: number;
+  /** Seeds of one job. */
+  readonly perJob: number;
+}
+
+export interface SweepJob {
+  readonly index: number;
+  /** Equal for jobs that differ only in their seeds. */
+  readonly configuration: number;
+  /** What differs from other jobs: `{ nodes: 5, seed: 2001, runs: 1000 }`. */
+  readonly varied: Arguments;
+  readonly input: Arguments;
+}
+
+export interface Sweep {
+  readonly tool: string;
+  /** Equal for equal questions. */
+  readonly fingerprint: string;
+  readonly jobs: readonly SweepJob[];
+}
+
+const SWEEP_JOBS_MAX = 100_000;
+
+/** `version` is that of the program: another one may compute something else. */
+export function planSweep({ tool, common, axes, seeds }: SweepRequest, version: string): Sweep {
+  const jobsPerConfiguration = seeds === undefined ? 1 : Math.ceil(seeds.count / seeds.perJob);
+  const count = axes.reduce((product, { values }) => product * values.length, jobsPerConfiguration);
+  if (count > SWEEP_JOBS_MAX) return failOnCount(count, seeds === undefined ? '--each' : '--seeds');
+  const stretches = seeds === undefined ? [{}] : stretchesOf(seeds);
+  const combinations = axes.reduce<readonly Arguments[]>(
+    (all, { name, values }) => all.flatMap((each) => values.map((value) => ({ ...each, [name]: value }))),
+    [{}],
+  );
+  const jobs = combinations.flatMap((combination) => stretches.map((stretch) => ({ ...combination, ...stretch })));
+  return {
+    tool,
+    fingerprint: fingerprint({ version, tool, common, jobs }),
+    jobs: jobs.map((varied, index) => ({
+      index,
+      configuration: Math.floor(index / jobsPerConfiguration),
+      varied,
+      input: withPaths(common, varied),
+    })),
+  };
+}
+
+function stretchesOf({ first, count, perJob }: Seeds): Arguments[] {
+  return Array.from({ length: Math.ceil(count / perJob) }, (_, stretch) => {
+    const done = stretch * perJob;
+    return { seed: first + done, runs: Math.min(perJob, count - done) };
+  });
+}
+
+/** `nodes[0].id` and `nodes.0.id` have the same keys. */
+export function keysOfPath(path: string): string[] {
+  return path.replaceAll(/\[(\d*)\]/g, '.$1').split('.');
+}
+
+/** `{ 'settings.pre_vote': true }` goes into `settings`. */
+function withPaths(common: Arguments, varied: Arguments): Arguments {
+  return Object.entries(varied).reduce<Json>(
+    (input, [path, value]) => withValue(input, keysOfPath(path), value),
+    common,
+  ) as Arguments;
+}
+
+/** Copies the containers along the path, because jobs share their values. */
+function withValue(parent: Json | undefined, [key, ...rest]: readonly string[], value: Json): Json {
+  if (key === undefined) return value;
+  const isObject = typeof parent === 'object' && parent !== null && !Array.isArray(parent);
+  if (!isObject && /^\d+$/.test(key)) {
+    const items: Json[] = Array.isArray(parent) ? [...parent] : [];
+    items[Number(key)] = withValue(items[Number(key)], rest, value);
+    return items;
+  }
+  const fields = (isObject ? parent : {}) as Arguments;
+  return { ...fields, [key]: withValue(fields[key], rest, value) };
+}
+
+function failOnCount(count: number, path: string): never {
+  return fail('input/too_large', {
+    message: 'the sweep has too many jobs',
+    path,
+    received: renderReceived(count),
+    expected: `at most ${SWEEP_JOBS_MAX}`,
+    nextStep: 'Give more seeds to each job with --per-job, or fewer values.',
+  });
+}

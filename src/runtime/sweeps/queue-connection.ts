@@ -1,0 +1,129 @@
+/**
+ * Connects to the Redis or Valkey server of a queue, and keeps its password out of every message.
+ */
+import { setTimeout as pause } from 'node:timers/promises';
+import type { Redis } from 'ioredis';
+import { fail, renderReceived } from '../../kernel/failure.ts';
+
+export interface QueueOptions {
+  readonly url: string;
+  readonly version: string;
+  /** Receives a line whenever the command starts or stops waiting for something. */
+  readonly onNotice: (text: string) => void;
+}
+
+const CONNECT_TIMEOUT_MS = 5_000;
+
+/** Fails with `queue/unreachable`. After that, the client reconnects by itself and commands wait for it. */
+export async function connect(url: string): Promise<Redis> {
+  const redis = createClient(await loadClient(), url);
+  let error: Error | undefined;
+  redis.on('error', (each: Error) => {
+    error = each;
+  });
+  const isReady = await Promise.race([
+    redis.connect().then(
+      () => true,
+      () => false,
+    ),
+    pause(CONNECT_TIMEOUT_MS, false, { ref: false }),
+  ]);
+  // After a failed SELECT the client is ready, but in database 0.
+  if (isReady && error === undefined) return redis;
+  redis.disconnect();
+  return failOnConnection(url, error);
+}
+
+/** The name contains the version of the program, because another version may compute something else. */
+export function queueName(version: string): string {
+  return `quorate-${version}`;
+}
+
+/** The address without its credentials and its query, which may hold a password too. */
+export function withoutPassword(url: string): string {
+  const [, scheme = '', rest = ''] = /^(\w+:\/\/)?(.*)$/s.exec(url) ?? [];
+  const at = rest.lastIndexOf('@');
+  // With a ? before the last @, either side of the @ could be a part of a password.
+  if (rest.slice(0, at + 1).includes('?')) return `${scheme}…`;
+  return scheme + rest.slice(at + 1).replace(/[?#].*/s, '');
+}
+
+/** Resolves to undefined as soon as `signal` aborts: a command to a server that is down never settles. */
+export function unlessAborted<T>(work: Promise<T>, signal: AbortSignal): Promise<T | undefined> {
+  return new Promise((resolve, reject) => {
+    const stop = (): void => resolve(undefined);
+    if (signal.aborted) stop();
+    signal.addEventListener('abort', stop, { once: true });
+    work.then(resolve, reject).finally(() => signal.removeEventListener('abort', stop));
+  });
+}
+
+const HEARTBEAT_MS = 500;
+const MISSED_HEARTBEATS_MAX = 4;
+
+/** Reports when the server stops and resumes answering, whether it closed the connection or hangs. Returns a stop function. */
+export function watchServer(redis: Redis, { url, onNotice }: QueueOptions): () => void {
+  let missed = 0;
+  const onReply = (): void => {
+    if (missed > MISSED_HEARTBEATS_MAX) onNotice('The queue server is answering again.');
+    missed = 0;
+  };
+  const timer = setInterval(() => {
+    if (missed === 0) redis.ping().then(onReply, () => redis.status !== 'end' && onReply());
+    if (missed === MISSED_HEARTBEATS_MAX)
+      onNotice(`Waiting for the queue server at ${withoutPassword(url)}, which is not answering. Ctrl-C stops.`);
+    missed += 1;
+  }, HEARTBEAT_MS);
+  return () => {
+    missed = 0;
+    clearInterval(timer);
+  };
+}
+
+function createClient(Client: typeof Redis, url: string): Redis {
+  // The client would take an empty address for localhost, and a part of an unescaped password for the host.
+  if (url.trim() === '' || /^(?:\w+:\/\/|(?!\w+:\/\/))[^/?#]*(?:[/#][^?]*|\?[^=]*)@/.test(url))
+    return failOnAddress(url);
+  try {
+    return new Client(url, { maxRetriesPerRequest: null, lazyConnect: true, connectTimeout: CONNECT_TIMEOUT_MS });
+  } catch {
+    return failOnAddress(url);
+  }
+}
+
+async function loadClient(): Promise<typeof Redis> {
+  try {
+    await import('bullmq');
+    return (await import('ioredis')).Redis;
+  } catch (error) {
+    if ((error as { readonly code?: unknown }).code !== 'ERR_MODULE_NOT_FOUND') throw error;
+    return fail('library/not_installed', {
+      message: 'a queue takes two libraries that are not part of quorate',
+      path: '--queue',
+      expected: 'bullmq and ioredis, installed beside quorate',
+      nextStep: 'Run npm install bullmq ioredis, or leave --queue out to use this machine alone.',
+    });
+  }
+}
+
+function failOnAddress(url: string): never {
+  return fail('input/invalid', {
+    message: 'this is not the address of a queue',
+    path: '--queue',
+    received: renderReceived(withoutPassword(url)),
+    expected: 'redis://[USER:PASSWORD@]HOST[:PORT][/DATABASE], with /, ? and # in the password percent-encoded',
+    nextStep: 'For example --queue redis://127.0.0.1:6379.',
+  });
+}
+
+function failOnConnection(url: string, error: NodeJS.ErrnoException | undefined): never {
+  // A server that does not know a command quotes its arguments, and those of AUTH are secret.
+  const reason = error?.code ?? error?.message.replace(/, with args.*/s, '');
+  return fail('queue/unreachable', {
+    message: `no queue answers there${reason === undefined ? '' : `: ${reason}`}`,
+    path: '--queue',
+    received: renderReceived(withoutPassword(url)),
+    expected: 'the address of a running Redis or Valkey server, with its password if it has one',
+    nextStep: 'For example --queue redis://127.0.0.1:6379, after redis-server has started.',
+  });
+}

@@ -1,0 +1,209 @@
+/**
+ * The submitter's side of the queue: jobs and outcomes of sweeps in Redis or Valkey, for workers on any number of
+ * machines. BullMQ hands out the jobs, and again if a worker dies. Outcomes are stored in one hash for each sweep, by
+ * job index, so a job that ran twice counts once.
+ */
+import { setTimeout as pause } from 'node:timers/promises';
+import type { Queue } from 'bullmq';
+import type { Redis } from 'ioredis';
+import { fail, renderReceived } from '../../kernel/failure.ts';
+import { failedOutcome, type JobOutcome, parseJsonOrUndefined, parseOutcome } from './job-outcome.ts';
+import type { Arguments, Sweep, SweepJob } from './plan-sweep.ts';
+import {
+  connect,
+  type QueueOptions,
+  queueName,
+  unlessAborted,
+  watchServer,
+  withoutPassword,
+} from './queue-connection.ts';
+
+export interface QueuedJob {
+  /** Key of the hash that holds the outcomes. */
+  readonly sweep: string;
+  readonly index: number;
+  readonly tool: string;
+  readonly input: Arguments;
+}
+
+export const KEY_PREFIX = 'quorate:sweep:';
+/** The field of the hash that registers a sweep under its name. */
+export const FINGERPRINT_FIELD = 'sweep';
+export const HANDED_ON_MAX = 1_000;
+
+const BATCH = 1_000;
+const POLL_MS = 250;
+/** After so many polls without an outcome, the submitter checks for workers and for jobs that the server has lost. */
+const IDLE_POLLS = 8;
+
+export interface SweepQueue {
+  /**
+   * Enqueues the jobs and reports every outcome, until all are reported or `signal` aborts. From the second `pass` on,
+   * outcomes that the server already has for these jobs are discarded first.
+   */
+  readonly run: (jobs: readonly SweepJob[], pass: number, onOutcome: OnOutcome, signal: AbortSignal) => Promise<void>;
+  /** Removes the outcomes of a complete sweep from the server. */
+  readonly remove: (signal: AbortSignal) => Promise<void>;
+  readonly close: () => Promise<void>;
+}
+
+export type OnOutcome = (index: number, outcome: JobOutcome) => Promise<void>;
+
+interface OpenQueue extends QueueOptions {
+  readonly redis: Redis;
+  readonly queue: Queue;
+  readonly key: string;
+  readonly sweep: Sweep;
+}
+
+/** Key of the list of finished job indexes. */
+export function doneKey(sweepKey: string): string {
+  return `${sweepKey}:done`;
+}
+
+export async function openQueue(options: QueueOptions, sweep: Sweep, name: string): Promise<SweepQueue> {
+  const redis = await connect(options.url);
+  const { Queue } = await import('bullmq');
+  const queue = new Queue(queueName(options.version), { connection: redis });
+  queue.on('error', () => {});
+  const open: OpenQueue = { ...options, redis, queue, key: KEY_PREFIX + name, sweep };
+  const stopWatching = watchServer(redis, options);
+  const close = async (): Promise<void> => {
+    stopWatching();
+    redis.disconnect();
+    await queue.close();
+  };
+  try {
+    await register(open).catch(failOnServerError);
+  } catch (error) {
+    await close();
+    throw error;
+  }
+  return {
+    run: (jobs, pass, onOutcome, signal) =>
+      unlessAborted(runQueued(open, jobs, pass, onOutcome, signal).catch(failOnServerError), signal),
+    // The result is complete, so a key that is left behind is no reason to withhold it.
+    remove: async (signal) =>
+      void (await unlessAborted(redis.del(open.key, doneKey(open.key)), signal).catch(() => {})),
+    close,
+  };
+}
+
+/** Returns whether the server did not know the sweep. */
+async function register({ redis, key, sweep }: OpenQueue): Promise<boolean> {
+  if ((await redis.hsetnx(key, FINGERPRINT_FIELD, sweep.fingerprint)) === 1) return true;
+  if ((await redis.hget(key, FINGERPRINT_FIELD)) !== sweep.fingerprint) failOnName(key.slice(KEY_PREFIX.length));
+  return false;
+}
+
+async function runQueued(
+  open: OpenQueue,
+  jobs: readonly SweepJob[],
+  pass: number,
+  onOutcome: OnOutcome,
+  signal: AbortSignal,
+): Promise<void> {
+  const { redis, queue, key } = open;
+  const missing = new Map(jobs.map((job) => [job.index, job]));
+  const checkWorkers = createWorkerCheck(open);
+  let read = 0;
+  let idle = 0;
+  if (pass > 1) for (const batch of batchesOf(jobs)) await redis.hdel(key, ...batch.map(({ index }) => String(index)));
+  await enqueue(open, jobs, pass);
+  while (missing.size > 0 && !signal.aborted) {
+    const indexes = await redis.lrange(doneKey(key), read, read + BATCH - 1);
+    read += indexes.length;
+    for (const [at, text] of (indexes.length === 0 ? [] : await redis.hmget(key, ...indexes)).entries()) {
+      const index = Number(indexes[at]);
+      if (text === null || signal.aborted || !missing.delete(index)) continue;
+      await onOutcome(index, parseOutcome(parseJsonOrUndefined(text)) ?? DAMAGED);
+    }
+    idle = indexes.length === 0 ? idle + 1 : 0;
+    if (idle >= IDLE_POLLS) {
+      idle = 0;
+      if ((await register(open)) || (await isEmpty(queue))) {
+        read = 0;
+        await enqueue(open, [...missing.values()], pass);
+      }
+      await checkWorkers();
+    }
+    if (indexes.length === 0) await pause(POLL_MS);
+  }
+}
+
+const DAMAGED: JobOutcome = failedOutcome({
+  code: 'queue/worker_mismatch',
+  message: 'the queue holds an outcome that cannot be read',
+  nextStep: 'Check that every worker runs this version of quorate, and run the same command again.',
+});
+
+/** Reports once each time that the last worker is gone. */
+function createWorkerCheck({ queue, url, version, onNotice }: OpenQueue): () => Promise<void> {
+  let hadWorkers = true;
+  return async () => {
+    // Some servers do not allow CLIENT LIST; an active job then stands for a worker.
+    const hasWorkers = (await queue.getWorkersCount().catch(() => queue.getActiveCount())) > 0;
+    if (hadWorkers && !hasWorkers)
+      onNotice(
+        `Waiting for a worker of version ${version}. Start one with: quorate worker --queue ${withoutPassword(url)}`,
+      );
+    hadWorkers = hasWorkers;
+  };
+}
+
+async function isEmpty(queue: Queue): Promise<boolean> {
+  const counts = await queue.getJobCounts('waiting', 'active', 'delayed', 'prioritized');
+  return Object.values(counts).every((count) => count === 0);
+}
+
+async function enqueue({ queue, key, sweep }: OpenQueue, jobs: readonly SweepJob[], pass: number): Promise<void> {
+  for (const batch of batchesOf(jobs)) {
+    await queue.addBulk(
+      batch.map(({ index, input }) => ({
+        name: sweep.tool,
+        data: { sweep: key, index, tool: sweep.tool, input } satisfies QueuedJob,
+        opts: {
+          // BullMQ drops a job whose id is still in the queue, as that of the previous pass may be.
+          jobId: `${sweep.fingerprint}-${index}-${pass}`,
+          removeOnComplete: true,
+          removeOnFail: true,
+          attempts: HANDED_ON_MAX,
+        },
+      })),
+    );
+  }
+}
+
+function* batchesOf(jobs: readonly SweepJob[]): Generator<readonly SweepJob[]> {
+  for (let first = 0; first < jobs.length; first += BATCH) yield jobs.slice(first, first + BATCH);
+}
+
+function failOnName(name: string): never {
+  return fail('queue/name_taken', {
+    message: 'another sweep has this name',
+    path: '--name',
+    received: renderReceived(name),
+    expected: 'a name of its own, or the same arguments to go on with that sweep',
+    nextStep: 'Leave --name out: each sweep then has a name made from its arguments.',
+  });
+}
+
+function failOnServerError(error: Error): never {
+  if (/OOM|maxmemory/.test(error.message)) {
+    return fail('queue/full', {
+      message: 'the server of the queue has no memory left',
+      path: '--queue',
+      received: renderReceived(error.message),
+      expected: 'memory for all jobs',
+      nextStep: 'Raise maxmemory of the server, or give more seeds to each job with --per-job.',
+    });
+  }
+  if (error.name !== 'ReplyError') throw error;
+  return fail('queue/unreachable', {
+    message: 'the server of the queue rejected a command',
+    path: '--queue',
+    received: renderReceived(error.message),
+    expected: 'a primary server on which this user may write and run scripts',
+    nextStep: 'Correct what the server reports, and run the same command again.',
+  });
+}

@@ -1,0 +1,213 @@
+/**
+ * Runs a sweep to its end, or until it is interrupted, and stores every outcome at once, so that the same command resumes.
+ *
+ * An outcome counts only if the files that its job read have the same content on this machine when the sweep ends. That
+ * one check covers files edited before a resume, files edited during the sweep, and workers with other files.
+ */
+import { plural } from '../../kernel/format.ts';
+import { groupBy } from '../../kernel/group-by.ts';
+import { withNotes } from '../../kernel/verdict.ts';
+import { type InputSources, NOT_ALLOWED } from '../runs/input-files.ts';
+import { crashedOutcome, failedOutcome, type JobOutcome, statusOf } from './job-outcome.ts';
+import type { JobRunner } from './job-runner.ts';
+import { createOutcomeFile, type OutcomeFile } from './outcome-file.ts';
+import type { Sweep, SweepJob } from './plan-sweep.ts';
+import type { OnOutcome, SweepQueue } from './queue.ts';
+import {
+  describeMismatch,
+  findMismatches,
+  type Mismatch,
+  mismatchFailure,
+  notAllowedFailure,
+  reasonAgainstReuse,
+  reproduces,
+} from './stale-outcomes.ts';
+import { reportOnSweep, type SweepReport } from './sweep-report.ts';
+
+export interface SweepOptions {
+  readonly stateDirectory: string;
+  /** The files of this machine, against which outcomes are verified. */
+  readonly sources: InputSources;
+  readonly signal: AbortSignal;
+  /** Receives the counts so far, including reused outcomes. */
+  readonly onProgress: (report: Pick<SweepReport, 'done' | 'jobs' | 'verdicts'>) => void;
+  /** Receives warnings, and the reasons why jobs are redone. */
+  readonly onNotice: (text: string) => void;
+  readonly workers: JobRunner | SweepQueue;
+}
+
+interface SweepRun extends SweepOptions {
+  readonly sweep: Sweep;
+  readonly isQueued: boolean;
+  readonly file: OutcomeFile;
+  readonly outcomes: Map<number, JobOutcome>;
+  /** Sentences for the summary. */
+  readonly notes: string[];
+}
+
+/** A further pass follows only if the last one reduced the stale jobs, as it does when only some workers have other files. */
+const PASSES_MAX = 10;
+
+export async function runSweep(sweep: Sweep, options: SweepOptions): Promise<SweepReport> {
+  const { stateDirectory, onNotice, workers, signal } = options;
+  const file = createOutcomeFile(stateDirectory, sweep, onNotice);
+  const run: SweepRun = { ...options, sweep, file, isQueued: !('threads' in workers), outcomes: new Map(), notes: [] };
+  const stored = await file.read();
+  const isLegacy = ([, { inputs, failure }]: [number, JobOutcome]): boolean => !inputs && !failure;
+  reuseStored(run, new Map([...stored].filter((entry) => !isLegacy(entry))));
+  await reuseLegacy(run, new Map([...stored].filter(isLegacy)));
+  await runVerified(run, sweep.jobs);
+  const report = reportOnSweep(sweep, run.outcomes);
+  if (report.done === report.jobs) {
+    // Once the user has corrected a file or a worker, the same command redoes only the jobs that failed.
+    const isRetryable = /^(?:file|queue)\//.test(report.failure?.code ?? '') && report.verdicts.failed !== report.jobs;
+    if (!isRetryable) await file.remove();
+    if (!('threads' in workers)) await workers.remove(signal);
+  }
+  return withNotes(report, run.notes);
+}
+
+function reuseStored(run: SweepRun, stored: ReadonlyMap<number, JobOutcome>): void {
+  const mismatches = findMismatches(stored, run.sources);
+  const reasons: string[] = [];
+  for (const [index, outcome] of stored) {
+    const mismatch = outcome.failure === undefined ? mismatches.get(index) : undefined;
+    const reason = mismatch === undefined ? reasonAgainstReuse(outcome) : describeMismatch(mismatch, run.isQueued);
+    if (reason === undefined) run.outcomes.set(index, outcome);
+    else reasons.push(reason);
+  }
+  discardStored(run, reasons);
+}
+
+/**
+ * Outcomes of earlier versions have neither input files nor evidence, and their `holds` may have been vacuous. One job
+ * of each configuration is rerun. If it reproduces its stored outcome, the other seeds of that configuration are kept.
+ */
+async function reuseLegacy(run: SweepRun, legacy: ReadonlyMap<number, JobOutcome>): Promise<void> {
+  const jobs = run.sweep.jobs.filter(({ index }) => legacy.has(index));
+  const groups = [...groupBy(jobs, ({ configuration }) => configuration).values()];
+  const samples = groups.flatMap((group) => (group.length > 1 ? group.slice(0, 1) : []));
+  await runVerified(run, samples);
+  if (run.signal.aborted) return;
+  const reasons: string[] = [];
+  let kept = 0;
+  for (const group of groups) {
+    const sample = group[0]?.index ?? 0;
+    const rerun = run.outcomes.get(sample);
+    const isConfirmed = reproduces(rerun, legacy.get(sample));
+    for (const { index } of group) {
+      const outcome = legacy.get(index);
+      if (!isConfirmed) reasons.push('an earlier version did not record input files or evidence');
+      else if (index !== sample && outcome !== undefined) {
+        run.outcomes.set(index, { ...outcome, inputs: [] });
+        kept += 1;
+      }
+    }
+  }
+  discardStored(run, reasons);
+  if (kept === 0) return;
+  run.notes.push(
+    `The outcomes of ${plural(kept, 'job')} come from an earlier version and count in totals but not in exercised; one job of the same configuration was rerun and gave its stored result.`,
+  );
+}
+
+/** `reasons` has one entry for each stored outcome that is not reused. */
+function discardStored({ onNotice, notes }: SweepRun, reasons: readonly string[]): void {
+  if (reasons.length === 0) return;
+  onNotice(`Redoing ${plural(reasons.length, 'job')} of an earlier run: ${summarize(reasons)}.`);
+  notes.push(`The stored outcomes of ${plural(reasons.length, 'job')} were discarded: ${summarize(reasons)}.`);
+}
+
+/** Runs those of `jobs` that have no outcome, and redoes stale ones. Afterwards no stale outcome is left. */
+async function runVerified(run: SweepRun, jobs: readonly SweepJob[]): Promise<void> {
+  const { outcomes, signal, isQueued } = run;
+  let staleBefore = Number.POSITIVE_INFINITY;
+  for (let pass = 1; jobs.length > 0; pass++) {
+    await runPass(
+      run,
+      jobs.filter(({ index }) => !outcomes.has(index)),
+      pass,
+    );
+    const stale = findMismatches(outcomes, run.sources);
+    if (!signal.aborted && (stale.size === 0 || stale.size >= staleBefore || pass === PASSES_MAX))
+      return giveUp(run, stale);
+    for (const index of stale.keys()) outcomes.delete(index);
+    if (signal.aborted) return;
+    const reasons = [...stale.values()].map((mismatch) => describeMismatch(mismatch, isQueued));
+    run.onNotice(`Redoing ${plural(stale.size, 'job')}: ${summarize(reasons)}.`);
+    staleBefore = stale.size;
+  }
+}
+
+/** Replaces outcomes that stayed stale with failures. */
+function giveUp({ outcomes, notes, isQueued }: SweepRun, stale: ReadonlyMap<number, Mismatch>): void {
+  const outputs = new Set<string>();
+  for (const [index, mismatch] of stale) {
+    if (mismatch.input?.kind === 'argument' && !isQueued) outputs.add(mismatch.input.path);
+    else outcomes.set(index, failedOutcome(mismatchFailure(mismatch, isQueued)));
+  }
+  for (const path of outputs)
+    notes.push(`${path} changed again when the jobs were redone, so it was taken for an output of the program.`);
+}
+
+async function runPass(run: SweepRun, jobs: readonly SweepJob[], pass: number): Promise<void> {
+  const { sweep, outcomes, file, workers, signal, onProgress } = run;
+  const verdicts: Record<string, number> = {};
+  const count = (outcome: JobOutcome): void => {
+    verdicts[statusOf(outcome)] = (verdicts[statusOf(outcome)] ?? 0) + 1;
+  };
+  for (const outcome of outcomes.values()) count(outcome);
+  const onOutcome: OnOutcome = async (index, received) => {
+    const outcome = withSweepRemedy(received, run.isQueued);
+    outcomes.set(index, outcome);
+    count(outcome);
+    await file.keep(index, outcome);
+    onProgress({ done: outcomes.size, jobs: sweep.jobs.length, verdicts });
+  };
+  if (jobs.length === 0 || signal.aborted) return;
+  if ('threads' in workers) await runHere(sweep.tool, jobs, workers, onOutcome, signal);
+  else await workers.run(jobs, pass, onOutcome, signal);
+}
+
+/** The permission errors of tools name the flags of `quorate serve`, which do not apply to a sweep. */
+function withSweepRemedy(outcome: JobOutcome, isQueued: boolean): JobOutcome {
+  const denied = outcome.inputs?.findLast(({ digest }) => digest === NOT_ALLOWED);
+  if (outcome.failure?.code === 'file/not_allowed' && denied !== undefined)
+    return { ...outcome, ...failedOutcome(notAllowedFailure(denied.path, isQueued)) };
+  if (outcome.failure?.code !== 'program/not_allowed' || !isQueued) return outcome;
+  return failedOutcome({
+    code: 'program/not_allowed',
+    message: 'queue workers do not start programs',
+    nextStep: 'Leave --queue out to run the jobs on this machine.',
+  });
+}
+
+/** Each thread takes the next job when it is free. */
+async function runHere(
+  tool: string,
+  jobs: readonly SweepJob[],
+  runner: JobRunner,
+  onOutcome: OnOutcome,
+  signal: AbortSignal,
+): Promise<void> {
+  const stop = (): void => void runner.close();
+  signal.addEventListener('abort', stop, { once: true });
+  let next = 0;
+  const work = async (): Promise<void> => {
+    for (let job = jobs[next++]; job !== undefined && !signal.aborted; job = jobs[next++]) {
+      const outcome = await runner.run(tool, job.input).catch(crashedOutcome);
+      if (outcome === undefined || signal.aborted) return;
+      await onOutcome(job.index, outcome);
+    }
+  };
+  await Promise.all(Array.from({ length: Math.min(runner.threads, jobs.length) }, work));
+  signal.removeEventListener('abort', stop);
+}
+
+const REASONS_SHOWN_MAX = 3;
+
+function summarize(reasons: readonly string[]): string {
+  const distinct = [...new Set(reasons)];
+  const more = distinct.length - REASONS_SHOWN_MAX;
+  return [...distinct.slice(0, REASONS_SHOWN_MAX), ...(more > 0 ? [`and ${more} more`] : [])].join('; ');
+}

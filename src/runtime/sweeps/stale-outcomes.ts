@@ -1,0 +1,100 @@
+/**
+ * Decides whether an outcome is about the files as they are on this machine now, and explains it if not.
+ */
+import { canonicalJson } from '../../kernel/canonical-json.ts';
+import { type Failure, renderReceived } from '../../kernel/failure.ts';
+import { currentDigest, type InputFile, type InputSources, NOT_ALLOWED } from '../runs/input-files.ts';
+import type { JobOutcome } from './job-outcome.ts';
+
+export interface Mismatch {
+  /** The first input that differs, as the job recorded it. Absent if the outcome has no record of its inputs. */
+  readonly input?: InputFile;
+  /** Its digest on this machine. */
+  readonly current?: string;
+}
+
+/** The stale outcomes by job index. Each file is hashed once, however many jobs read it. */
+export function findMismatches(
+  outcomes: ReadonlyMap<number, JobOutcome>,
+  sources: InputSources,
+): Map<number, Mismatch> {
+  const digests = new Map<string, string>();
+  const digestOf = (input: InputFile): string => {
+    const key = `${input.kind} ${input.path}`;
+    const digest = digests.get(key) ?? currentDigest(input, sources);
+    digests.set(key, digest);
+    return digest;
+  };
+  const mismatches = new Map<number, Mismatch>();
+  for (const [index, { inputs, failure }] of outcomes) {
+    const changed = inputs?.filter((each) => digestOf(each) !== each.digest) ?? [];
+    // An argument of a program may turn out to be its output, and must not hide another change.
+    const input = changed.find(({ kind }) => kind !== 'argument') ?? changed[0];
+    if (input !== undefined) mismatches.set(index, { input, current: digestOf(input) });
+    // A crash has no inputs, and claims nothing about them.
+    else if (inputs === undefined && failure === undefined) mismatches.set(index, {});
+  }
+  return mismatches;
+}
+
+/** Why an outcome cannot be used, as a clause. */
+export function describeMismatch({ input, current }: Mismatch, isQueued: boolean): string {
+  if (input === undefined) return 'an earlier version did not record the input files';
+  if (input.digest === NOT_ALLOWED || current === NOT_ALLOWED)
+    return `reading ${renderReceived(input.path)} was not allowed`;
+  return `${renderReceived(input.path)} has changed${isQueued ? ' or differs on a worker' : ''}`;
+}
+
+/** Why a stored outcome cannot be reused although its recorded inputs match; undefined if it can. */
+export function reasonAgainstReuse({ failure, inputs = [] }: JobOutcome): string | undefined {
+  if (failure !== undefined) return 'an error may have been corrected since';
+  const startedProgram = inputs.some(({ kind }) => kind === 'program');
+  return startedProgram ? 'the modules and libraries that a program under test loads cannot be verified' : undefined;
+}
+
+/** Whether rerunning a job gave the outcome that an earlier version stored for it, without reading any file. */
+export function reproduces(rerun: JobOutcome | undefined, stored: JobOutcome | undefined): boolean {
+  const essence = ({ verdict, counts, hash, summary }: JobOutcome): string =>
+    canonicalJson({ verdict, counts, result: hash ?? summary });
+  return rerun?.inputs?.length === 0 && stored !== undefined && essence(rerun) === essence(stored);
+}
+
+/** The failure of a job whose outcome was still stale after it was redone. */
+export function mismatchFailure({ input, current }: Mismatch, isQueued: boolean): Failure {
+  if (input === undefined) {
+    return {
+      code: 'queue/worker_mismatch',
+      message: 'a worker of an earlier version did not report its input files',
+      nextStep: 'Upgrade quorate on every worker.',
+    };
+  }
+  if (input.digest === NOT_ALLOWED) return notAllowedFailure(input.path, isQueued);
+  if (current === NOT_ALLOWED) return notAllowedFailure(input.path, false);
+  if (isQueued) {
+    return {
+      code: 'queue/worker_mismatch',
+      message: `the file ${input.path} is not the same on a worker as on this machine`,
+      expected: 'the same content on both machines, or the file on neither',
+      nextStep: "Copy this machine's files into the --files folder of every worker, and run the same command again.",
+    };
+  }
+  return {
+    code: 'file/changed',
+    message: `the file ${input.path} kept changing while the sweep ran`,
+    expected: 'input files that stay the same',
+    nextStep: 'Run the sweep on a copy.',
+  };
+}
+
+export function notAllowedFailure(path: string, isOnWorker: boolean): Failure {
+  return {
+    code: 'file/not_allowed',
+    message: `${isOnWorker ? 'the queue worker' : 'the sweep'} may not read ${path}`,
+    expected: isOnWorker
+      ? 'a path in a folder that the worker allows'
+      : 'a path under the working directory or --files',
+    nextStep: isOnWorker
+      ? 'Start the worker with --files FOLDER, a folder that holds the same files as on this machine.'
+      : 'Allow its folder with quorate sweep --files FOLDER.',
+  };
+}

@@ -1,0 +1,165 @@
+/**
+ * Combines the outcomes of a sweep into one verdict. They are taken in the order of the jobs, so it does not matter
+ * which worker ran a job, or when.
+ */
+import { fingerprint } from '../../kernel/canonical-json.ts';
+import { defined } from '../../kernel/defined.ts';
+import {
+  holdsIfExercised,
+  type Requirement,
+  type Verdict,
+  type VerdictStatus,
+  violated,
+  weakestBasis,
+  withNotes,
+} from '../../kernel/verdict.ts';
+import { type JobOutcome, statusOf } from './job-outcome.ts';
+import type { Arguments, Sweep } from './plan-sweep.ts';
+
+type Counts = Readonly<Record<string, number>>;
+
+export type SweepReport = Verdict & {
+  readonly tool: string;
+  readonly jobs: number;
+  readonly done: number;
+  readonly verdicts: Counts;
+  readonly totals: Counts;
+  /** The first job that found a violation. */
+  readonly violation?: { readonly arguments: Arguments; readonly summary: string; readonly reproduce?: string };
+  /** The first job that failed. */
+  readonly failure?: { readonly arguments: Arguments } & NonNullable<JobOutcome['failure']>;
+  /** One for each finished job, unless the sweep has too many. */
+  readonly rows?: readonly {
+    readonly arguments: Arguments;
+    readonly verdict?: VerdictStatus;
+    readonly summary: string;
+  }[];
+  /** Fingerprint of all outcomes in their order. */
+  readonly hash: string;
+};
+
+interface FinishedJob {
+  readonly varied: Arguments;
+  readonly outcome: JobOutcome;
+}
+
+const ROWS_MAX = 100;
+
+export function reportOnSweep(sweep: Sweep, outcomes: ReadonlyMap<number, JobOutcome>): SweepReport {
+  const { tool, jobs } = sweep;
+  const done = jobs.flatMap(({ index, varied }) => {
+    const outcome = outcomes.get(index);
+    return outcome === undefined ? [] : [{ varied, outcome }];
+  });
+  const violation = firstWith('violated', done);
+  const failed = firstWith('failed', done);
+  return {
+    ...verdictOf(sweep, done),
+    tool,
+    jobs: jobs.length,
+    done: done.length,
+    verdicts: tally(done),
+    totals: sum(done.map(({ outcome }) => outcome.counts)),
+    ...defined({
+      violation: violation && {
+        arguments: violation.varied,
+        summary: violation.outcome.summary,
+        ...defined({ reproduce: violation.outcome.reproduce }),
+      },
+      failure: failed?.outcome.failure && { arguments: failed.varied, ...failed.outcome.failure },
+      rows:
+        jobs.length <= ROWS_MAX
+          ? done.map(({ varied, outcome: { verdict, summary } }) => ({
+              arguments: varied,
+              summary,
+              ...defined({ verdict }),
+            }))
+          : undefined,
+    }),
+    hash: fingerprint(done.map(({ outcome }) => ({ ...outcome, inputs: undefined }))),
+  };
+}
+
+/** `2 holds, 1 violated` */
+export function describeCounts(counts: Counts): string {
+  const parts = Object.entries(counts).flatMap(([status, count]) => (count > 0 ? [`${count} ${status}`] : []));
+  return parts.join(', ') || 'none';
+}
+
+function verdictOf({ tool, jobs }: Sweep, done: readonly FinishedJob[]): Verdict {
+  const verdicts = tally(done);
+  const share = done.length < jobs.length ? `${done.length} of ${jobs.length}` : `All ${jobs.length}`;
+  const progress = `${share} jobs are done: ${describeCounts(verdicts)}.`;
+  const hasVerdicts = done.some(({ outcome }) => outcome.verdict !== undefined);
+  const evidence = {
+    basis: weakestBasis(done.flatMap(({ outcome }) => outcome.basis ?? [])),
+    exercised: {
+      jobs: done.length - (verdicts.failed ?? 0),
+      ...sum(done.map(({ outcome }) => outcome.exercised ?? {})),
+    },
+  };
+  const violation = firstWith('violated', done);
+  if (violation !== undefined)
+    return violated({ ...evidence, summary: `${progress} The first violation: ${violation.outcome.summary}` });
+  const claim = hasVerdicts
+    ? `The first job: ${firstWith('holds', done)?.outcome.summary}`
+    : `No property was checked: ${tool} gave no verdicts, so the verdict of the sweep only says that every job was answered.`;
+  const verdict = holdsIfExercised({
+    ...evidence,
+    summary: `${progress} ${claim}`,
+    requires: requirementsOf(jobs.length, done),
+  });
+  if (verdict.verdict === 'holds') return verdict;
+  const undecided = firstWith('unknown', done);
+  return withNotes(verdict, [
+    ...(undecided === undefined ? [] : [`The first unknown${labelOf(undecided)}: ${undecided.outcome.summary}`]),
+    progress,
+  ]);
+}
+
+function requirementsOf(jobs: number, done: readonly FinishedJob[]): [Requirement, ...Requirement[]] {
+  const { failed = 0, unknown = 0 } = tally(done);
+  const firstFailed = firstWith('failed', done);
+  const { message = '', path, next_step: nextStep = 'correct the arguments' } = firstFailed?.outcome.failure ?? {};
+  return [
+    {
+      isMet: done.length === jobs,
+      missing: `${jobs - done.length} of ${jobs} jobs have not run`,
+      remedy: 'run the same command again to resume',
+    },
+    {
+      isMet: failed === 0,
+      missing: `${failed} of ${jobs} jobs failed, the first${labelOf(firstFailed)} with "${message}"${path === undefined ? '' : ` at ${path}`}`,
+      remedy: nextStep.replace(/^[A-Z](?=[a-z])/, (letter) => letter.toLowerCase()).replace(/\.$/, ''),
+    },
+    {
+      isMet: unknown === 0,
+      missing: `${unknown} of ${jobs} jobs ended with the verdict unknown`,
+      remedy: 'supply what they were missing',
+    },
+  ];
+}
+
+/** ` (nodes=3 seed=1)`, or nothing if no argument varies. */
+function labelOf(job: FinishedJob | undefined): string {
+  const pairs = Object.entries(job?.varied ?? {}).map(
+    ([name, value]) => `${name}=${typeof value === 'string' ? value : JSON.stringify(value)}`,
+  );
+  return pairs.length === 0 ? '' : ` (${pairs.join(' ')})`;
+}
+
+function firstWith(status: VerdictStatus | 'failed', done: readonly FinishedJob[]): FinishedJob | undefined {
+  return done.find(({ outcome }) => statusOf(outcome) === status);
+}
+
+function tally(done: readonly FinishedJob[]): Counts {
+  const counts = sum(done.map(({ outcome }) => ({ [statusOf(outcome)]: 1 })));
+  return Object.fromEntries(Object.entries(counts).sort(([a], [b]) => (a < b ? -1 : 1)));
+}
+
+function sum(all: readonly Counts[]): Counts {
+  const totals: Record<string, number> = {};
+  for (const counts of all)
+    for (const [name, count] of Object.entries(counts)) totals[name] = (totals[name] ?? 0) + count;
+  return totals;
+}

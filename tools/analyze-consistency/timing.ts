@@ -1,0 +1,154 @@
+/**
+ * Latency and staleness of reads from replicas, simulated with delays from production or the caller's own.
+ */
+
+import type { SetUp } from '../../src/engines/consistency/guarantees/set-up.ts';
+import {
+  type DelayDistribution,
+  lognormal,
+  measured,
+} from '../../src/engines/consistency/staleness/delay-distribution.ts';
+import {
+  estimateStaleness,
+  type Percentiles,
+  type StalenessEstimate,
+} from '../../src/engines/consistency/staleness/estimate-staleness.ts';
+import { type Delays, LATENCY_PRESETS } from '../../src/engines/consistency/staleness/latency-presets.ts';
+import { withinVersions } from '../../src/engines/consistency/staleness/version-staleness.ts';
+import type { Budget } from '../../src/kernel/budget.ts';
+import { fail, renderReceived } from '../../src/kernel/failure.ts';
+import { createPrng } from '../../src/kernel/prng.ts';
+import { latencyChart, stalenessChart } from './charts.ts';
+import type { ConsistencyReport, ConsistencyRequest } from './schema.ts';
+
+export interface Timing {
+  readonly estimate: StalenessEstimate;
+  /** Where the delays come from. */
+  readonly source: string;
+  /** Whether the caller said nothing of delays. */
+  readonly isAssumed: boolean;
+  /** Why fewer trials than requested ran. */
+  readonly cutShort: string | undefined;
+  readonly fields: Pick<ConsistencyReport, 'staleness' | 'latency_ms' | 'charts'>;
+}
+
+const VERSIONS = [1, 2, 3, 5, 10];
+const DEFAULT_PRESET = 'linkedin-ssd';
+const TRIALS = 200_000;
+
+/** Absent if a leader answers reads: its copy is the newest. */
+export function timingOf(setUp: SetUp, input: ConsistencyRequest, budget: Budget): Timing | undefined {
+  const { delays, source } = delaysFrom(input.latency, setUp);
+  if (setUp.reads !== 'any') return undefined;
+  const trialsWanted = input.latency?.trials ?? TRIALS;
+  const estimate = estimateStaleness(setUp, delays, trialsWanted, createPrng(input.seed), budget);
+  const { trials, readMs, writeMs, visibilityMs, consistentAtOnce } = estimate;
+  const isDetailed = input.response_format === 'detailed';
+  return {
+    estimate,
+    source,
+    isAssumed: input.latency === undefined,
+    cutShort: trials < trialsWanted ? budget.exhausted : undefined,
+    fields: {
+      staleness: {
+        p_consistent_at_0: round(consistentAtOnce.value),
+        p_low: round(consistentAtOnce.low),
+        p_high: round(consistentAtOnce.high),
+        t_visibility_ms: percentileFields(visibilityMs),
+        k: VERSIONS.map((versions) => ({ versions, probability: round(withinVersions(setUp, versions)) })),
+        trials,
+      },
+      latency_ms: { read: percentileFields(readMs), write: percentileFields(writeMs) },
+      ...(isDetailed
+        ? {
+            charts: {
+              staleness_svg: stalenessChart(setUp, estimate, source),
+              latency_svg: latencyChart(setUp, estimate, source),
+            },
+          }
+        : {}),
+    },
+  };
+}
+
+interface SourcedDelays {
+  readonly delays: Delays;
+  readonly source: string;
+}
+
+function delaysFrom(given: ConsistencyRequest['latency'] = {}, { replication }: SetUp): SourcedDelays {
+  const { lag_ms: lagMs, ...others } = given;
+  if (lagMs === undefined) return networkDelays(others);
+  if (replication === 'leaderless') {
+    fail('input/conflict', {
+      message: 'without a leader no replica lags behind one',
+      path: 'latency.lag_ms',
+      expected: 'write_ms, or replication with a leader',
+      nextStep: 'Set replication, e.g. "asynchronous", or rename lag_ms to write_ms.',
+    });
+  }
+  return {
+    delays: { ...networkDelays(others).delays, lag: distributionOf(lagMs, 'latency.lag_ms') },
+    source: 'the given lag',
+  };
+}
+
+function networkDelays(given: NonNullable<ConsistencyRequest['latency']>): SourcedDelays {
+  const { preset, write_ms, answer_ms, remote_ms } = given;
+  if (write_ms === undefined) {
+    if (answer_ms !== undefined) {
+      fail('input/missing', {
+        message: 'the delays of responses are given, but not those of writes',
+        path: 'latency.write_ms',
+        expected: '[median, 99th percentile] in ms, e.g. [2, 40]',
+        nextStep: 'Call it again with latency={"write_ms":[2,40],"answer_ms":[0.5,3]}.',
+      });
+    }
+    const name = preset ?? DEFAULT_PRESET;
+    const delays = LATENCY_PRESETS[name];
+    return { delays: { ...delays, remoteMs: remote_ms ?? delays.remoteMs }, source: `the ${name} delays of 2012` };
+  }
+  if (preset !== undefined) {
+    fail('input/conflict', {
+      message: 'both a preset and your own delays are given',
+      path: 'latency.preset',
+      received: renderReceived(preset),
+      expected: 'either preset or write_ms',
+      nextStep: 'Leave latency.preset out.',
+    });
+  }
+  const write = distributionOf(write_ms, 'latency.write_ms');
+  const answer = answer_ms === undefined ? write : distributionOf(answer_ms, 'latency.answer_ms');
+  return { delays: { write, answer, remoteMs: remote_ms ?? 0 }, source: 'the given delays' };
+}
+
+const SAMPLES_MIN = 10;
+
+function distributionOf(valuesMs: readonly number[], path: string): DelayDistribution {
+  if (valuesMs.length >= SAMPLES_MIN) return measured(valuesMs);
+  const [medianMs = 0, p99Ms = 0] = valuesMs;
+  if (valuesMs.length === 2 && medianMs < p99Ms) return lognormal(medianMs, p99Ms);
+  return fail('input/invalid', {
+    message: 'these values are neither two percentiles nor a sample of delays',
+    path,
+    received: renderReceived(valuesMs),
+    expected: `[median, 99th percentile] with the smaller value first, or at least ${SAMPLES_MIN} measured delays`,
+    nextStep: `Give ${path}=[2,40] for a median of 2 ms and a 99th percentile of 40 ms.`,
+  });
+}
+
+function percentileFields({ p50, p95, p99, p999 }: Percentiles) {
+  return {
+    p50: round(p50),
+    p95: round(p95),
+    p99: round(p99),
+    p999: round(p999.value),
+    p999_low: round(p999.low),
+    p999_high: round(p999.high),
+  };
+}
+
+/** The trials do not support more digits. */
+function round(value: number): number {
+  return Number(value.toPrecision(5));
+}

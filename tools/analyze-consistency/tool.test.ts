@@ -1,0 +1,118 @@
+import { describe, expect, test } from 'vitest';
+import { askTool } from '../testdata/ask-tool.ts';
+import type { ConsistencyReport } from './schema.ts';
+
+const { answerTo: analyze, refusalOf } = askTool<ConsistencyReport>('analyze_consistency');
+
+const FEW = { trials: 20_000 };
+
+test('R + W > N is not linearizable, and what would be', async () => {
+  const answer = await analyze({
+    replicas: 3,
+    read_quorum: 2,
+    write_quorum: 2,
+    required: ['linearizable'],
+  });
+  const {
+    verdict,
+    violates,
+    guarantees,
+    guarantees_without_faults: withoutFaults,
+    cheapest,
+    evidence,
+    pacelc,
+  } = answer;
+  expect(verdict).toBe('violated');
+  expect(violates[0]).toMatchObject({
+    models: ['linearizable'],
+    needs_fault: false,
+    history: [expect.stringContaining('a writes x = 1'), 'b reads x: 1', 'c reads x: nothing'],
+  });
+  // A client whose clock is behind may miss its own write.
+  expect([guarantees, withoutFaults]).toEqual([[], ['read-your-writes']]);
+  expect(pacelc).toBe('PC/EC');
+  expect(cheapest?.map(({ replication }) => replication)).toEqual(['consensus', 'leaderless']);
+  expect(cheapest?.[1]).toMatchObject({ read_repair: 'before_answer', versions: 'quorum' });
+  expect(evidence.filter(({ kind }) => kind === 'history').map(({ result }) => result)).toEqual(
+    expect.arrayContaining([expect.stringMatching(/^violated: /)]),
+  );
+});
+
+test('the cheapest set-up, given back, holds', async () => {
+  const required = ['linearizable'];
+  const { cheapest = [] } = await analyze({ replicas: 5, required });
+  expect(cheapest).toHaveLength(2);
+  for (const { read_waits: _, write_waits: __, ...setUp } of cheapest) {
+    expect((await analyze({ replicas: 5, required, ...setUp })).verdict).toBe('holds');
+  }
+});
+
+describe('a brief answer', () => {
+  const brief = (input: object): Promise<ConsistencyReport> => analyze({ ...input, response_format: 'brief' });
+
+  test('shows what breaks the required model, and no times', async () => {
+    const { violates, staleness, latency_ms: latency, cheapest } = await brief({ required: ['causal'] });
+    expect(violates.map(({ models }) => models)).toEqual([['causal']]);
+    expect([staleness, latency]).toEqual([undefined, undefined]);
+    expect(cheapest?.length).toBeGreaterThan(0);
+  });
+
+  test('shows times to callers who give delays', async () => {
+    const { staleness, latency_ms: latency } = await brief({ read_quorum: 1, write_quorum: 1, latency: FEW });
+    expect(staleness?.p_consistent_at_0).toBeLessThan(1);
+    expect(latency?.write.p99).toBeGreaterThan(0);
+  });
+});
+
+test('a share of fresh reads is stated with the delays that it rests on', async () => {
+  const { summary } = await analyze({ read_quorum: 1, write_quorum: 1, latency: FEW });
+  expect(summary).toMatch(/linkedin-ssd.*%/);
+});
+
+describe('staleness', () => {
+  test('is that of the paper, with delays by name', async () => {
+    const { staleness } = await analyze({
+      read_quorum: 1,
+      write_quorum: 1,
+      latency: { ...FEW, preset: 'linkedin-disk' },
+    });
+    expect(staleness?.p_consistent_at_0).toBeCloseTo(0.439, 1);
+    expect(staleness?.k[0]).toEqual({ versions: 1, probability: 0.33333 });
+  });
+
+  test('follows own delays', async () => {
+    const { latency_ms: latency } = await analyze({
+      replicas: 1,
+      latency: { ...FEW, write_ms: [10, 10.1], answer_ms: [1, 1.01] },
+    });
+    expect(latency?.write.p50).toBeCloseTo(11, 1);
+    expect(latency?.read.p50).toBeCloseTo(2, 1);
+  });
+
+  test('is left out where a leader answers', async () => {
+    expect((await analyze({ replication: 'consensus' })).staleness).toBeUndefined();
+  });
+
+  test('comes with curves when detailed', async () => {
+    const { charts } = await analyze({
+      read_quorum: 1,
+      write_quorum: 1,
+      response_format: 'detailed',
+    });
+    expect(charts?.staleness_svg).toMatch(/^<svg .*N = 3, R = 1, W = 1/s);
+    expect(charts?.latency_svg).toMatch(/^<svg .*writes/s);
+  });
+});
+
+test.each([
+  [{ replicas: 3, write_quorum: 4 }, 'input/conflict', 'write_quorum', '1 to 3'],
+  [{ latency: { preset: 'mars' } }, 'input/invalid', 'latency.preset', 'linkedin-ssd'],
+  [{ latency: { write_ms: [0, 5] } }, 'input/invalid', 'latency.write_ms[0]', '0'],
+  [{ latency: { write_ms: [5, Number.POSITIVE_INFINITY] } }, 'input/invalid', 'latency.write_ms[1]', 'number'],
+  [{ latency: { write_ms: [40, 2] } }, 'input/invalid', 'latency.write_ms', 'median'],
+  [{ latency: { write_ms: [1, 2, 3] } }, 'input/invalid', 'latency.write_ms', 'at least 10'],
+  [{ latency: { answer_ms: [1, 2] } }, 'input/missing', 'latency.write_ms', 'percentile'],
+  [{ latency: { preset: 'wan', write_ms: [1, 2] } }, 'input/conflict', 'latency.preset', 'either'],
+])('%j is refused', async (input, code, path, expected) => {
+  expect(await refusalOf(input)).toMatchObject({ code, path, expected: expect.stringContaining(expected) });
+});

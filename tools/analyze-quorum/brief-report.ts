@@ -1,0 +1,134 @@
+/**
+ * The brief form of a quorum report: the figures that the request asks for, each once.
+ *
+ * Where reads and writes are alike, only writes are shown. Quorums are listed where the request shapes them: among
+ * nodes that only count, any set of that size is one. The strategy is for callers who say what the work is.
+ */
+import { defined } from '../../src/kernel/defined.ts';
+import { roundFigures } from '../../src/kernel/figures.ts';
+import { asksForLoad, asksForStrategy, HALF_READS, statesCapacities, UNIT_CAPACITY } from './describe-strategy.ts';
+import { OFFERS } from './next-steps.ts';
+import type { QuorumReport, QuorumRequest } from './schema.ts';
+
+type Quorums = QuorumReport['read_quorums'];
+type Strategy = NonNullable<QuorumReport['strategy']>;
+type Brief<Value> = Value extends readonly unknown[] | string | number | boolean
+  ? Value
+  : { readonly [Key in keyof Value]?: Brief<Value[Key]> | undefined };
+
+/** Names of nodes in a list of quorums: enough to see a pattern. */
+const NAMES_MAX = 16;
+const EXPRESSION_CHARACTERS_MAX = 200;
+
+export function briefQuorumReport(report: QuorumReport, request: QuorumRequest): Brief<QuorumReport> {
+  const { feasible, resilience, certificate, search, durability, membership, strategy, availability } = report;
+  const areAlike = report.read_quorums.expression === report.write_quorums.expression;
+  const mattersNot = [UNIT_CAPACITY, ...(areAlike && !statesCapacities(request) ? [HALF_READS] : [])];
+  const offers: readonly string[] = Object.values(OFFERS);
+  return {
+    feasible: feasible === true ? undefined : feasible,
+    node_count: report.node_count,
+    failure_tolerance: report.failure_tolerance,
+    quorum_size: report.quorum_size,
+    now: report.now,
+    ...briefQuorums(report, request),
+    intersection: briefIntersection(report.intersection),
+    resilience: defined({ ...resilience, fatal: resilience.fatal.length > NAMES_MAX ? undefined : resilience.fatal }),
+    membership: membership && { one_step_is_safe: membership.one_step_is_safe, rule: membership.rule },
+    strategy: strategy && briefStrategy(strategy, request),
+    certificate: certificate?.verified === false ? { verified: false, bound: certificate.bound } : undefined,
+    search: search && defined({ exhaustive: search.exhaustive, stopped_by: search.stopped_by }),
+    availability: availability && briefAvailability(availability),
+    durability: durability && roundFigures(durability),
+    assumptions: report.assumptions.filter((text) => !mattersNot.includes(text) && !report.summary.includes(text)),
+    next_steps: report.next_steps.filter((text) => !offers.includes(text)),
+  };
+}
+
+function briefQuorums(
+  { read_quorums: reads, write_quorums: writes }: QuorumReport,
+  request: QuorumRequest,
+): Brief<Pick<QuorumReport, 'read_quorums' | 'write_quorums'>> {
+  const brief = (side: Quorums): Brief<Quorums> => briefSide(side, request);
+  return {
+    read_quorums: reads.expression === writes.expression ? undefined : brief(reads),
+    write_quorums: brief(writes),
+  };
+}
+
+/** The quorums themselves if they are few, else an expression; a search answers with one. */
+function briefSide({ expression, count, smallest, minimal }: Quorums, request: QuorumRequest): Brief<Quorums> {
+  if (request.list_limit !== undefined) return defined({ count, smallest, minimal });
+  const isShaped = asksForLoad(request) || request.nodes?.some(({ votes = 1 }) => votes !== 1) === true;
+  if (!isShaped) return defined({ count, smallest });
+  const listed = few(minimal, (quorum) => quorum);
+  const isListed = listed.length === count;
+  const isShort = expression.length <= EXPRESSION_CHARACTERS_MAX;
+  // One side was given, and the other follows from it.
+  const isDerived = (request.reads === undefined) !== (request.writes === undefined);
+  return defined({
+    expression: isShort && (request.search || isDerived || !isListed) ? expression : undefined,
+    ...{ count, smallest },
+    minimal: isListed || (!isShort && listed.length > 0) ? listed : undefined,
+  });
+}
+
+/** Reads that meet writes are the point; another pair is worth its place only where it says something else. */
+function briefIntersection({
+  read_write: main,
+  write_write: writes,
+  byzantine,
+}: QuorumReport['intersection']): Brief<QuorumReport['intersection']> {
+  const differs = ({ holds, required }: typeof main): boolean => holds !== main.holds || required !== main.required;
+  return defined({
+    read_write: main,
+    write_write: differs(writes) ? writes : undefined,
+    byzantine: differs(byzantine) ? byzantine : undefined,
+  });
+}
+
+function briefStrategy(strategy: Strategy, request: QuorumRequest): Brief<Strategy> {
+  const { value, exact, load, capacity, reads, writes, node_load: loads } = strategy;
+  if (!asksForLoad(request)) return { load };
+  if (!asksForStrategy(request)) return defined({ load, exact });
+  const most = Math.max(...loads.map((node) => node.load));
+  const busiest = loads.filter((node) => node.load === most);
+  return defined({
+    ...{ objective: strategy.objective, value, exact, load },
+    ...roundFigures({ network_load: strategy.network_load, latency_ms: strategy.latency_ms }),
+    capacity: statesCapacities(request) ? roundFigures(capacity) : undefined,
+    reads: JSON.stringify(reads) === JSON.stringify(writes) ? undefined : mostUsed(reads),
+    writes: mostUsed(writes),
+    node_load: busiest.length === loads.length ? undefined : roundFigures(busiest),
+  });
+}
+
+function mostUsed(quorums: Strategy['reads']): Strategy['reads'] | undefined {
+  const listed = few(quorums, ({ quorum }) => quorum);
+  return listed.length === 0 ? undefined : roundFigures(listed);
+}
+
+function briefAvailability({
+  unavailability,
+  downtime_seconds_per_year: downtime,
+  exact,
+  ...sides
+}: NonNullable<QuorumReport['availability']>): Brief<NonNullable<QuorumReport['availability']>> {
+  const areAlike = sides.read === sides.write;
+  return defined({
+    ...sides,
+    exact: exact ? undefined : exact,
+    unavailability: areAlike ? { write: unavailability.write } : unavailability,
+    downtime_seconds_per_year: roundFigures(areAlike ? { write: downtime.write } : downtime),
+  });
+}
+
+/** The first items, until their nodes are too many to read. */
+function few<Item>(items: readonly Item[], nodesOf: (item: Item) => readonly string[]): Item[] {
+  let names = 0;
+  const end = items.findIndex((item) => {
+    names += nodesOf(item).length;
+    return names > NAMES_MAX;
+  });
+  return items.slice(0, end < 0 ? items.length : end);
+}

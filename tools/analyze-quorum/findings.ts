@@ -1,0 +1,17 @@
+import type { AvailabilityReport } from '../../src/engines/availability/availability.ts';
+import type { StrategyResult } from '../../src/engines/quorum/strategies/strategy.ts';
+import type { QuorumStructure } from './describe-structure.ts';
+import type { QuorumModel } from './quorum-model.ts';
+import type { QuorumReport } from './schema.ts';
+
+/** All that one request computes, before it is put into words. */
+export interface QuorumFindings {
+  readonly model: QuorumModel;
+  readonly structure: QuorumStructure;
+  readonly strategy: StrategyResult;
+  readonly availability: AvailabilityReport | undefined;
+  readonly durability: QuorumReport['durability'];
+  readonly search: QuorumReport['search'];
+  /** Where nodes are down. */
+  readonly now: QuorumReport['now'];
+}

@@ -1,0 +1,47 @@
+/**
+ * Finds the settings of a product that cannot affect one tool's answer, such as a read concern in a question about
+ * quorum sizes. A setting has no effect if the outcome is the same for every value that is tried.
+ */
+
+import { systemNamed } from '../../src/catalog/products/catalogue.ts';
+import {
+  type Setting,
+  type SettingValue,
+  type SettingValues,
+  settingNamed,
+} from '../../src/engines/protocols/settings.ts';
+import { attempt } from '../../src/kernel/failure.ts';
+import { listed } from '../../src/kernel/format.ts';
+
+interface ProductChoice {
+  readonly system?: string | undefined;
+  readonly settings?: SettingValues | undefined;
+}
+
+/** Sentences for the summary. `outcomeOf` returns everything that the answer derives from the settings, as plain data. */
+export function ignoredSettingNotes(
+  { system, settings = {} }: ProductChoice,
+  outcomeOf: (settings: SettingValues) => unknown,
+  subject: string,
+): string[] {
+  if (Object.keys(settings).length === 0) return [];
+  if (system === undefined) return ['settings had no effect: no system is given.'];
+  const declared = systemNamed(system, 'replication').settings;
+  const outcomeText = (values: SettingValues): string => JSON.stringify(attempt(() => outcomeOf(values)));
+  const actual = outcomeText(settings);
+  const paths = Object.keys(settings).flatMap((name) => {
+    const setting = settingNamed(declared, name);
+    const isSame = (value: SettingValue): boolean => outcomeText({ ...settings, [name]: value }) === actual;
+    return setting !== undefined && valuesOf(setting).every(isSame) ? [`settings.${name}`] : [];
+  });
+  return paths.length === 0
+    ? []
+    : [`${listed(paths)} had no effect: with these arguments, no value changes ${subject}.`];
+}
+
+function valuesOf(setting: Setting): readonly SettingValue[] {
+  if (setting.kind === 'boolean') return [true, false];
+  if (setting.kind === 'choice') return setting.options;
+  if (setting.kind === 'text') return [setting.standard, '1', '2'];
+  return [setting.min, setting.min + 1, setting.standard, setting.max];
+}

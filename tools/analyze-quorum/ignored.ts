@@ -1,0 +1,95 @@
+/** The arguments of `analyze_quorum` that the resulting quorum system leaves without effect. */
+
+import type { ConstructionName } from '../../src/engines/quorum/constructions/constructions.ts';
+import { nodesOf } from '../../src/engines/quorum/expressions/expression.ts';
+import type { QuorumSystem } from '../../src/engines/quorum/quorum-system.ts';
+import { attempt } from '../../src/kernel/failure.ts';
+import type { IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';
+import { ignoredWhen, itemPaths, withIgnored } from '../../src/kernel/ignored-when.ts';
+import { withNotes } from '../../src/kernel/verdict.ts';
+import { ignoredSettingNotes } from './ignored-settings.ts';
+import { modelOf, type QuorumModel } from './quorum-model.ts';
+import type { QuorumRequest } from './schema.ts';
+
+const WITHOUT_SHAPE: ReadonlySet<ConstructionName | undefined> = new Set<ConstructionName>([
+  'majority',
+  'read_one_write_all',
+  'tree',
+  'wheel',
+]);
+
+export function withIgnoredArguments<Report extends { readonly summary: string }>(
+  report: Report,
+  request: QuorumRequest,
+  model: QuorumModel,
+): Report {
+  const isChange = request.membership_change !== undefined;
+  const named = withIgnored(report, request, [
+    ...ignoredWhen(
+      isChange,
+      ['system', 'settings', 'sites'],
+      'a membership change is analyzed for plain majorities of its members',
+    ),
+    ...ignoredWhen(WITHOUT_SHAPE.has(request.construction), ['shape'], `${request.construction} takes no shape`),
+    ...ignoredOfNodes(request, model),
+    ...ignoredWhen(true, unusedZones(request, model.system), 'no node is in that zone'),
+  ]);
+  if (isChange) return named;
+  return withNotes(
+    named,
+    ignoredSettingNotes(request, (settings) => modelOf({ ...request, settings }), 'the quorums'),
+  );
+}
+
+function ignoredOfNodes(request: QuorumRequest, model: QuorumModel): IgnoredArgument[] {
+  const { nodes } = request;
+  if (nodes === undefined) return [];
+  const having = (field: keyof (typeof nodes)[number]): string[] =>
+    itemPaths('nodes', nodes, (node) => node[field] !== undefined, `.${field}`);
+  const inQuorums = new Set([...nodesOf(model.system.reads), ...nodesOf(model.system.writes)]);
+  const overridden = itemPaths(
+    'nodes',
+    nodes,
+    (node) => ![node.capacity, node.read_capacity, node.write_capacity].includes(undefined),
+    '.capacity',
+  );
+  return [
+    ...ignoredWhen(
+      (request.reads ?? request.writes) !== undefined,
+      itemPaths('nodes', nodes, (_, index) => !inQuorums.has(index)),
+      'the node is in no read or write quorum',
+    ),
+    ...ignoredWhen(
+      nodes.some((node) => node.latency_ms === undefined),
+      having('latency_ms'),
+      'latency is computed only if every node has one',
+    ),
+    ...ignoredWhen(true, overridden, 'read_capacity and write_capacity override it'),
+    ...ignoredWhen(
+      nodes.length === model.system.nodes.length && nodes.every((node) => node.availability !== undefined),
+      ['node_availability'],
+      'every node has its own availability',
+    ),
+    ...ignoredWhen(
+      areVotesIgnored(request, model),
+      itemPaths('nodes', nodes, ({ votes = 1 }) => votes !== 1, '.votes'),
+      `the quorums of ${request.system} are the same with one vote each`,
+    ),
+  ];
+}
+
+function areVotesIgnored(request: QuorumRequest, { system }: QuorumModel): boolean {
+  const { nodes = [] } = request;
+  if (request.system === undefined || nodes.every(({ votes = 1 }) => votes === 1)) return false;
+  const plain = attempt(() => modelOf({ ...request, nodes: nodes.map((node) => ({ ...node, votes: 1 })) }).system);
+  const quorumsOf = ({ reads, writes }: QuorumSystem): string => JSON.stringify([reads, writes]);
+  return plain.ok && quorumsOf(plain.value) === quorumsOf(system);
+}
+
+function unusedZones({ zones: given = [] }: QuorumRequest, { nodes, zones }: QuorumSystem): string[] {
+  const used = new Set<string | undefined>();
+  for (const node of nodes) {
+    for (let zone = node.zone; zone !== undefined; zone = zones[zone]?.within) used.add(zones[zone]?.id);
+  }
+  return itemPaths('zones', given, ({ id }) => !used.has(id));
+}

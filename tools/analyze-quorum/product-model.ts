@@ -1,0 +1,85 @@
+/**
+ * The quorum system of a product: its own rules about who votes and who acknowledges (`src/catalog/products`).
+ */
+
+import { releaseOf, settingsOf, systemNamed } from '../../src/catalog/products/catalogue.ts';
+import type { Member } from '../../src/catalog/products/replication.ts';
+import type { Known } from '../../src/catalog/products/system.ts';
+import { createQuorumSystem, type QuorumNodeSpec } from '../../src/engines/quorum/quorum-system.ts';
+import { fail, renderReceived } from '../../src/kernel/failure.ts';
+import { countedNodes, nodesOfRequest } from './nodes.ts';
+import { BARE, type QuorumModel } from './quorum-model.ts';
+import type { QuorumRequest } from './schema.ts';
+
+const NODES_ASSUMED = 3;
+
+const SCOPES: Readonly<Record<string, string>> = {
+  cassandra:
+    'All nodes are taken as the replicas of one partition: for a larger cluster, give its replication factor as the number of nodes.',
+};
+
+export function modelOfProduct(request: QuorumRequest, name: string): QuorumModel {
+  const product = systemNamed(name, 'replication');
+  const { failure_tolerance: failures } = request;
+  const listed = nodesOfRequest(request);
+  const nodes = listed ?? countedNodes(failures === undefined ? NODES_ASSUMED : 2 * failures + 1, request);
+  refuseMembers(product, nodes);
+  const members = nodes.map(asMember);
+  const {
+    reads,
+    writes,
+    formula,
+    remarks = [],
+    assumes = [],
+    isLed,
+  } = product.quorums(members, settingsOf(product, request.settings));
+  return {
+    ...BARE,
+    system: createQuorumSystem({ nodes, zones: request.zones, reads, writes }),
+    formula: `${releaseOf(product)}: ${formula}`,
+    toleranceWanted: failures,
+    remarks,
+    scope: SCOPES[product.id],
+    ...(isLed === true ? { isLed } : {}),
+    assumptions: [
+      ...(listed === undefined ? [`The number of nodes was not given; ${nodes.length} are assumed.`] : []),
+      ...assumes,
+    ],
+    references: [],
+  };
+}
+
+function asMember({ votes = 1, witness = false, zone }: QuorumNodeSpec, index: number): Member {
+  return { index, votes, holdsData: !witness, site: zone };
+}
+
+function refuseMembers({ title, votersMax, witness }: Known<'replication'>, nodes: readonly QuorumNodeSpec[]): void {
+  const voting = nodes.filter(({ votes = 1 }) => votes > 0).length;
+  if (votersMax !== undefined && voting > votersMax) {
+    fail('input/conflict', {
+      message: `${title} has at most ${votersMax} members that vote`,
+      path: 'nodes',
+      received: renderReceived(voting),
+      expected: `1 to ${votersMax}`,
+      nextStep: `Give ${votersMax} nodes, or list them with "votes":0 for the others.`,
+    });
+  }
+  const arbiter = nodes.findIndex((node) => node.witness === true);
+  if (arbiter === -1) return;
+  if (witness === undefined) {
+    fail('input/conflict', {
+      message: `${title} has no members that vote without data`,
+      path: `nodes[${arbiter}].witness`,
+      expected: 'members that hold data',
+      nextStep: 'Remove "witness".',
+    });
+  }
+  if (nodes.every((node) => node.witness === true)) {
+    fail('quorum/infeasible', {
+      message: `no member holds data: each is marked as ${witness}`,
+      path: 'nodes',
+      expected: 'at least one member that holds data',
+      nextStep: 'Remove "witness" from the members that hold data.',
+    });
+  }
+}

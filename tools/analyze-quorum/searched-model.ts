@@ -1,0 +1,72 @@
+/**
+ * The model of a request that leaves the quorum system to be found.
+ */
+
+import { searchQuorumSystems } from '../../src/engines/quorum/search/search.ts';
+import type { StrategyResult } from '../../src/engines/quorum/strategies/strategy.ts';
+import type { Budget, Progress } from '../../src/kernel/budget.ts';
+import { defined } from '../../src/kernel/defined.ts';
+import { fail } from '../../src/kernel/failure.ts';
+import { rejectContradictions } from './contradictions.ts';
+import { goalOf, requireLatencies } from './describe-strategy.ts';
+import { nodesOfRequest } from './nodes.ts';
+import { BARE, type QuorumModel } from './quorum-model.ts';
+import type { QuorumReport, QuorumRequest } from './schema.ts';
+
+export interface SearchedModel {
+  readonly model: QuorumModel;
+  readonly strategy: StrategyResult;
+  readonly search: NonNullable<QuorumReport['search']>;
+}
+
+export function modelOfSearch(request: QuorumRequest, budget: Budget, progress: Progress): SearchedModel {
+  rejectContradictions(request);
+  const nodes = nodesOfRequest(request) ?? failOnMissingNodes();
+  const goal = goalOf(request);
+  requireLatencies(nodes, goal);
+  const minimumResilience = Math.max(request.minimum_resilience, request.failure_tolerance ?? 0);
+  const { best, exhaustive, candidates, stoppedBy } = searchQuorumSystems({
+    nodes,
+    zones: request.zones,
+    minimumResilience,
+    ...goal,
+    budget,
+    progress,
+  });
+  if (best === undefined) return failOnNothingFound(exhaustive, candidates, stoppedBy);
+  return {
+    model: {
+      ...BARE,
+      system: best.system,
+      formula: `best of ${exhaustive ? 'all ' : ''}${candidates} systems that name each node at most once; writes are the dual of reads`,
+      toleranceWanted: minimumResilience,
+      assumptions: ['The search covers systems whose reads name each node at most once; writes are their dual.'],
+      references: ['whittaker2021', 'naor1998'],
+    },
+    strategy: best.strategy,
+    search: defined({ exhaustive, candidates, stopped_by: stoppedBy }),
+  };
+}
+
+function failOnMissingNodes(): never {
+  return fail('input/missing', {
+    message: 'a search needs nodes to search over',
+    path: 'nodes',
+    expected: 'nodes or node_count',
+    nextStep: 'A call that works: analyze_quorum {"search":true,"node_count":5,"minimum_resilience":1}',
+  });
+}
+
+function failOnNothingFound(exhaustive: boolean, candidates: number, stoppedBy: string | undefined): never {
+  return exhaustive
+    ? fail('quorum/infeasible', {
+        message: `none of the ${candidates} quorum systems on these nodes meets the limits and the requested resilience`,
+        expected: 'limits that some system meets',
+        nextStep: 'Loosen load_limit, network_limit, latency_limit_ms or minimum_resilience, or add nodes.',
+      })
+    : fail('time/exceeded', {
+        message: `the search ended before any system met the limits: ${stoppedBy ?? 'budget spent'}`,
+        expected: 'a longer search or a smaller problem',
+        nextStep: 'Raise time_limit_ms (up to 45000), or give fewer nodes.',
+      });
+}

@@ -1,0 +1,52 @@
+import { defineTool } from '../../src/runtime/registry/define-tool.ts';
+import { briefQuorumReport } from './brief-report.ts';
+import { reportOnQuorums } from './quorum-report.ts';
+import { quorumReportSchema, quorumRequestSchema } from './schema.ts';
+
+export const analyzeQuorum = defineTool({
+  name: 'analyze_quorum',
+  title: 'Analyze a quorum system',
+  description:
+    'Computes sizes, fault tolerance, load, latency and availability of a quorum system, or searches for the best one.',
+  useWhen: 'the question is how many nodes are needed, or which failures they survive',
+  notFor: 'choosing a protocol (solve_problem)',
+  input: quorumRequestSchema,
+  output: quorumReportSchema,
+  examples: [
+    { title: 'Five nodes, crash failures', input: { node_count: 5, node_availability: 0.99 } },
+    {
+      title: 'A grid with different capacities, 80% reads',
+      input: {
+        nodes: [
+          { id: 'a', capacity: 2000 },
+          { id: 'b', capacity: 1000 },
+          { id: 'c', capacity: 2000 },
+          { id: 'd', capacity: 1000 },
+        ],
+        reads: 'a*b + c*d',
+        read_fraction: 0.8,
+      },
+    },
+    {
+      title: 'Reads and writes that miss each other: a counterexample',
+      input: { reads: 'a*b', writes: 'c + d' },
+    },
+    {
+      title: 'Six copies in three zones, Aurora style',
+      input: {
+        nodes: ['a', 'b', 'c', 'd', 'e', 'f'].map((id, index) => ({ id, zone: `z${Math.floor(index / 2) + 1}` })),
+        zones: [1, 2, 3].map((zone) => ({ id: `z${zone}`, availability: 0.999 })),
+        node_availability: 0.99,
+        reads: 'choose(3, a, b, c, d, e, f)',
+        writes: 'choose(4, a, b, c, d, e, f)',
+      },
+    },
+    {
+      title: 'A misspelt node',
+      input: { nodes: [{ id: 'alpha' }, { id: 'beta' }], reads: 'alpha * betta' },
+      fails: 'quorum/unknown_node',
+    },
+  ],
+  run: (request, { budget, progress }) => reportOnQuorums(request, budget, progress),
+  brief: briefQuorumReport,
+});

@@ -1,0 +1,89 @@
+/**
+ * The verdict on a quorum system: do quorums intersect as they must, are the failures asked for survived, do reads and
+ * writes go on with what is down, and is there a strategy within the limits, with a proof that none is better?
+ *
+ * Each property is decided by an exact computation, so the basis is `proof`.
+ */
+
+import { listed, plural } from '../../src/kernel/format.ts';
+import { holdsIfExercised, type Requirement, type Verdict, violated, withNotes } from '../../src/kernel/verdict.ts';
+import { asksForStrategy } from './describe-strategy.ts';
+import type { QuorumFindings } from './findings.ts';
+import type { QuorumRequest } from './schema.ts';
+import { summarize } from './summary.ts';
+
+interface Property {
+  /** A noun phrase, e.g. "quorum intersection". */
+  readonly name: string;
+  /** Undefined where the budget ran out first. */
+  readonly holds: boolean | undefined;
+  /** True for a property that the caller did not ask about; the summary names it only if it does not hold. */
+  readonly isImplicit?: boolean;
+}
+
+/** One violated property decides; otherwise one undecided property does. */
+export function verdictOf(request: QuorumRequest, findings: QuorumFindings): Verdict {
+  const properties = propertiesOf(request, findings);
+  const summary = summarize(request, findings);
+  const decided = properties.filter(({ holds }) => holds !== undefined);
+  const exercised = { nodes: findings.model.system.nodes.length, properties: decided.length };
+  const evidence = { summary, basis: 'proof', exercised } as const;
+  if (properties.some(({ holds }) => holds === false)) return violated(evidence);
+  const verdict = holdsIfExercised({ ...evidence, requires: [requireDecided(properties)] });
+  return withNotes(verdict, [verdict.verdict === 'holds' ? scopeSentence(properties, request, findings) : summary]);
+}
+
+function propertiesOf(request: QuorumRequest, { model, structure, strategy, now }: QuorumFindings): Property[] {
+  const { read_write: readWrite, byzantine } = structure.intersection;
+  const { toleranceWanted: wanted = 0 } = model;
+  const { failure_tolerance: tolerance } = structure;
+  const properties: readonly (Property | false)[] = [
+    { name: intersectionName(model), holds: readWrite.holds },
+    model.byzantineFaults > 0 && { name: 'Byzantine quorum intersection', holds: byzantine.holds },
+    wanted > 0 && {
+      name: `tolerance of ${plural(wanted, 'failure')}`,
+      holds: tolerance === undefined ? undefined : tolerance >= wanted,
+    },
+    now !== undefined && { name: 'reads and writes with the given nodes down', holds: now.reads && now.writes },
+    { name: 'optimality of the strategy', holds: isOptimal(strategy), isImplicit: !asksForStrategy(request) },
+  ];
+  return properties.filter((property) => property !== false);
+}
+
+function intersectionName({ isLed, membership }: QuorumFindings['model']): string {
+  if (isLed === true) return 'reads and writes through one leader';
+  return membership === undefined ? 'quorum intersection' : 'intersection of the joint quorums';
+}
+
+/** A strategy that is not proved optimal is no answer to "the best". */
+function isOptimal(strategy: QuorumFindings['strategy']): Property['holds'] {
+  if (strategy.feasible !== true) return strategy.feasible;
+  return strategy.certificate.verified ? true : undefined;
+}
+
+function requireDecided(properties: readonly Property[]): Requirement {
+  const undecided = properties.filter(({ holds }) => holds === undefined).map(({ name }) => name);
+  return {
+    isMet: undecided.length === 0,
+    missing: `The computation ended before it decided ${listed(undecided)}`,
+    remedy: 'raise time_limit_ms, or analyze a smaller system',
+  };
+}
+
+/** Says what holds, and which bad news in the summary the verdict does not cover. */
+function scopeSentence(
+  properties: readonly Property[],
+  { sites }: QuorumRequest,
+  { model, structure, search }: QuorumFindings,
+): string {
+  const covered = properties.filter(({ isImplicit }) => isImplicit !== true).map(({ name }) => name);
+  const { zones, outer_zones: outerZones } = structure.resilience;
+  const uncovered = [
+    zones === 0 && `the loss of a ${sites === undefined ? 'zone' : 'site'}`,
+    zones !== 0 && outerZones === 0 && 'the loss of an outer zone',
+    model.membership?.one_step_is_safe === false && 'a change in one step',
+    model.isLed === true && 'data loss in a failover',
+    search?.exhaustive === false && 'systems that the search did not reach',
+  ].filter((each) => each !== false);
+  return `Holds: ${listed(covered)}.${uncovered.length === 0 ? '' : ` The verdict does not cover ${listed(uncovered, 'or')}.`}`;
+}

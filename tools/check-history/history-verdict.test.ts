@@ -1,0 +1,197 @@
+import { describe, expect, test } from 'vitest';
+import { stepBudget } from '../../src/kernel/budget.ts';
+import { answerHistory, type HistoryContext } from './handler.ts';
+import { judgeWhileReading } from './judge-stream.ts';
+import { type HistoryReport, historyRequestSchema } from './schema.ts';
+
+function context(): HistoryContext {
+  const files = { list: () => expect.unreachable(), read: () => expect.unreachable() };
+  return { budget: stepBudget(1e8), files, progress: () => undefined };
+}
+
+function check(history: string, input: object = {}): HistoryReport {
+  return answerHistory(historyRequestSchema.parse({ history, ...input }), context());
+}
+
+/** The operations run one after another, each in its own process unless it names one. */
+function serial(...operations: readonly object[]): string {
+  return operations
+    .map((fields, index) => JSON.stringify({ process: index, start_ns: 10 * index, end_ns: 10 * index + 5, ...fields }))
+    .join('\n');
+}
+
+const op = (f: string, input?: unknown, output?: unknown): object => ({ f, input, output });
+const read = (output: unknown): object => op('read', undefined, output);
+const txn = (...micros: readonly unknown[]): object => op('txn', micros, micros);
+const failed = (operation: object): object => ({ ...operation, outcome: 'failed' });
+const timedOut = (operation: object): object => ({ ...operation, output: undefined, end_ns: undefined });
+
+interface Workload {
+  readonly input: object;
+  readonly write: object;
+  readonly readBefore: object;
+  readonly readAfter: object;
+}
+
+function workload(input: object, write: object, readBefore: object, readAfter: object): [string, Workload] {
+  return [Object.values(input).join(' '), { input, write, readBefore, readAfter }];
+}
+
+const register = (input: object) => workload(input, op('write', 1), read(null), read(1));
+const set = (input: object) => workload(input, op('add', 1), read([]), read([1]));
+const registers = (input: object) => workload(input, txn(['w', 'x', 1]), txn(['r', 'x', null]), txn(['r', 'x', 1]));
+const lists = (input: object) => workload(input, txn(['append', 'x', 1]), txn(['r', 'x', []]), txn(['r', 'x', [1]]));
+const queue = (model: string, put: string, take: string) =>
+  workload({ model }, op(put, 1), op(take, undefined, null), op(take, undefined, 1));
+
+const WORKLOADS = [
+  ...['register', 'cas-register', 'kv'].map((model) => register({ model })),
+  ...['sequential', 'causal', 'pram', 'causal-memory'].map((consistency) => register({ consistency })),
+  workload({ model: 'counter' }, op('add', 1), read(0), read(1)),
+  set({ model: 'set' }),
+  set({ model: 'set', consistency: 'nothing-lost' }),
+  queue('fifo-queue', 'enqueue', 'dequeue'),
+  queue('unordered-queue', 'enqueue', 'dequeue'),
+  queue('stack', 'push', 'pop'),
+  workload(
+    { model: 'fifo-queue', consistency: 'nothing-lost' },
+    op('enqueue', 1),
+    op('drain', undefined, []),
+    op('drain', undefined, [1]),
+  ),
+  workload({ model: 'log' }, op('send', 'a'), op('poll', undefined, []), op('poll', undefined, ['a'])),
+  workload(
+    { model: 'bank' },
+    op('transfer', { from: 'a', to: 'b', amount: 1 }),
+    read({ a: 5, b: 5 }),
+    read({ a: 4, b: 6 }),
+  ),
+  registers({ model: 'multi-register' }),
+  ...['read-committed', 'snapshot-isolation', 'serializable', 'strict-serializable', 'linearizable'].flatMap(
+    (consistency) => [registers({ model: 'rw-register', consistency }), lists({ model: 'list-append', consistency })],
+  ),
+];
+
+describe.each(WORKLOADS)('%s', (_, { input, write, readBefore, readAfter }) => {
+  test('holds when a write is acknowledged and then read', () => {
+    expect(check(serial(readBefore, write, readAfter), input)).toMatchObject({
+      verdict: 'holds',
+      basis: 'observed',
+      exercised: { answered_operations: 3 },
+    });
+  });
+
+  test.each<[string, object[]]>([
+    ['only reads', [readBefore, readBefore]],
+    ['only writes', [write]],
+    ['only failed operations', [failed(write), failed(readBefore)]],
+    ['only timeouts', [timedOut(write), timedOut(readBefore)]],
+    ['a failed write', [readBefore, failed(write), readBefore]],
+    ['a write that timed out and was never seen', [readBefore, timedOut(write), readBefore]],
+    ['no read after the write', [readBefore, readBefore, write]],
+    ['a read after the write that timed out', [write, timedOut(readAfter)]],
+  ])('is unknown with %s', (__, operations) => {
+    const report = check(serial(...operations), { ...input, include: ['page_html'] });
+    expect(report.verdict).toBe('unknown');
+    expect(report.levels).toBeUndefined();
+    expect(report.page_html).toContain('class="verdict unknown"');
+  });
+});
+
+const by = (process: number, operation: object): object => ({ ...operation, process });
+const on = (key: string, operation: object): object => ({ ...operation, key });
+
+test.each<[string, object[], object, string, RegExp]>([
+  ['reads of other keys', [on('x', op('write', 1)), on('y', read(null))], {}, 'unknown', /^No read could have seen/],
+  ['a write that timed out and was seen', [timedOut(op('write', 1)), read(1)], {}, 'holds', /^Linearizable/],
+  ['reads of prior values', [read(5), read(5)], { assume: ['prior_values'] }, 'unknown', /^No write was ack/],
+  ['one lock acquisition', [op('acquire')], {}, 'unknown', /^The lock was acquired once/],
+  ['a lock handed over', [op('acquire'), op('release'), op('acquire')], {}, 'holds', /^Linearizable/],
+  [
+    'an add after the final read',
+    [op('add', 1), read([1]), op('add', 2)],
+    { model: 'set', consistency: 'nothing-lost' },
+    'unknown',
+    /^No final read covers 1 of 2 acknowledged elements \(first: line 3\)/,
+  ],
+  [
+    'a writer that never reads',
+    [op('write', 1), read(1)],
+    { consistency: 'read-your-writes' },
+    'unknown',
+    /^No process read/,
+  ],
+  ['a writer that reads', [op('write', 1), by(0, read(1))], { consistency: 'read-your-writes' }, 'holds', /^Satisfies/],
+  [
+    'one read each',
+    [op('write', 1), read(1), read(1)],
+    { consistency: 'monotonic-reads' },
+    'unknown',
+    /^No process comp/,
+  ],
+  ['two reads', [op('write', 1), read(1), by(1, read(1))], { consistency: 'monotonic-reads' }, 'holds', /^Satisfies/],
+])('%s', (_, operations, input, verdict, summary) => {
+  expect(check(serial(...operations), input)).toMatchObject({ verdict, summary: expect.stringMatching(summary) });
+});
+
+test.each<[string, object[]]>([
+  ['unknown', [read(null), read(null)]],
+  ['unknown', [op('write', 1), op('write', 2)]],
+  ['unknown', [failed(op('write', 1)), timedOut(read(1))]],
+  ['unknown', [read(null), op('write', 1)]],
+  ['holds', [op('write', 1), read(1)]],
+  ['violated', [op('write', 1), read(null)]],
+])('the streaming checker says %s and counts as the in-memory checker does (%#)', (expected, operations) => {
+  const history = serial(...operations);
+  const { verdict, exercised } = judgeWhileReading([history], {}, historyRequestSchema.parse({}), context());
+  expect(verdict).toBe(expected);
+  expect(check(history)).toMatchObject({ verdict, exercised });
+});
+
+test.each([
+  ['a value that may predate the recording', serial(on('x', read(7)), on('x', op('write', 1)), on('x', read(1)))],
+  ['reads that match no write', serial(...[1, 2, 3, 4, 5, 6].flatMap((n) => [op('write', 'x'), read(100 + n)]))],
+  ['an ambiguous reply', serial(...['acquire', 'acquire', 'release'].map((f) => op(f, undefined, null)))],
+])('the drawings show the final verdict for %s', (_, history) => {
+  const {
+    verdict,
+    summary,
+    page_html: page,
+    timeline_svg: svg,
+  } = check(history, { include: ['page_html', 'timeline_svg'] });
+  expect(verdict).toBe('unknown');
+  expect(page).toContain('class="verdict unknown"');
+  expect(svg).toContain(summary.slice(0, 20));
+});
+
+describe('input that the reader cannot use', () => {
+  const table = (...rows: string[]): string =>
+    ['process,f,input,output,start_ms,end_ms,note', '1,write,5,OK,10,20,', '1,read,,5,30,40,', ...rows].join('\n');
+  const log = (...lines: string[]): string =>
+    ['0 :invoke :write 1', '0 :ok :write 1', '0 :invoke :read nil', '0 :ok :read 1', ...lines].join('\n');
+
+  test.each([
+    ['a short row', table('2,read,4,50,60,'), 'line 4', 'the row has 6 cells, but the header 7'],
+    ['a long row', table('2,read,,4,50,60,a,b'), 'line 4', 'the row has 8 cells, but the header 7'],
+    ['an open quote', table('2,read,,5,50,60,"a', '2,read,,4,70,80,'), 'line 4', 'a quote is never closed'],
+    ['a truncated log event', log('1 :invoke :read nil', '1 :ok'), 'line 6', 'the event is incomplete'],
+  ])('%s is refused with its line', (_, history, path, message) => {
+    const failure = expect.objectContaining({ code: 'history/unreadable', path, message });
+    expect(() => check(history)).toThrow(expect.objectContaining({ failure }));
+  });
+
+  test.each(['\n', '\r\n'])('a tab-separated row may end with an empty cell (%j)', (lineEnd) => {
+    expect(check(table().replaceAll(',', '\t').replaceAll('\n', lineEnd)).verdict).toBe('holds');
+  });
+
+  test.each<[string, string, object?]>([
+    [table('Total'), 'Line 4 was skipped as not an operation.'],
+    [table('2,read,,5,50,60,slow'), 'Fields not looked at: "note".'],
+    [log('noise', 'noise'), '2 lines were skipped as not an operation (first: line 5).'],
+    [log('1 :ok'), 'Line 5 was skipped as not an operation.', { skip_broken: true }],
+    [log('1 :ok :read 9'), 'Line 5 was skipped as a completion without an invocation.', { skip_broken: true }],
+    [serial(op('write', 1), read(1), { ...read(9), end_ns: undefined }), 'Line 3 was read as unanswered'],
+  ])('skipped input is named in the summary (%#)', (history, note, input) => {
+    expect(check(history, input)).toMatchObject({ verdict: 'holds', summary: expect.stringContaining(note) });
+  });
+});

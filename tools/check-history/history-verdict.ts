@@ -1,0 +1,68 @@
+/**
+ * Turns the result of a history checker into the kernel's verdict, with basis `observed`.
+ */
+
+import { holdsIfExercised, unknown, type Verdict, type VerdictStatus, violated } from '../../src/kernel/verdict.ts';
+import { type Exercise, requireAnswer } from './requirements.ts';
+import type { HistoryReport } from './schema.ts';
+
+/** A report whose verdict has not yet been checked against the requirements. */
+export type DraftReport = Omit<HistoryReport, keyof Verdict> & {
+  readonly summary: string;
+  readonly verdict: VerdictStatus;
+};
+
+export function withVerdict(draft: DraftReport, { counts, requires }: Exercise): HistoryReport {
+  const { summary, verdict: status, ...fields } = draft;
+  const exercised = { answered_operations: draft.operations.ok, ...counts };
+  const evidence = { summary, basis: 'observed', exercised } as const;
+  if (status === 'violated') return { ...violated(evidence), ...fields };
+  if (status === 'unknown') return { ...unknown(evidence), ...fields };
+  const answered = requireAnswer(draft.operations);
+  // Later requirements presuppose earlier ones, so only the first unmet one is worth reporting.
+  const decisive = [answered, ...requires].find(({ isMet }) => !isMet) ?? answered;
+  const report = { ...holdsIfExercised({ ...evidence, requires: [decisive] }), ...fields };
+  if (report.verdict === 'holds') return report;
+  return {
+    ...withoutFindings(report),
+    // Anomalies that the checked model allows were still observed.
+    anomalies: report.anomalies,
+    ruled_out: report.ruled_out,
+    ...explained(decisive.missing, decisive.remedy, 'The history says nothing about the store.', 'count'),
+  };
+}
+
+export interface Doubt {
+  readonly summary: string;
+  readonly why: string;
+  readonly advice: string;
+  readonly claim: string;
+  readonly method: string;
+}
+
+/** Withdraws a violation that depends on how the recording is interpreted. */
+export function undecided(report: HistoryReport, { summary, why, advice, claim, method }: Doubt): HistoryReport {
+  return {
+    ...withoutFindings(report),
+    ...unknown({ summary, basis: report.basis, exercised: report.exercised }),
+    ...explained(why, advice, claim, method),
+  };
+}
+
+function withoutFindings(report: HistoryReport): HistoryReport {
+  const { witness: _, levels: __, ...others } = report;
+  return { ...others, anomalies: [], ruled_out: [] };
+}
+
+function explained(
+  why: string,
+  advice: string,
+  claim: string,
+  method: string,
+): Pick<HistoryReport, 'unknown' | 'evidence' | 'next_steps'> {
+  return {
+    unknown: { because: [why], advice },
+    evidence: [{ kind: 'history', claim, method, result: why }],
+    next_steps: [`${advice.charAt(0).toUpperCase()}${advice.slice(1)}.`],
+  };
+}

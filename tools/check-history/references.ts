@@ -1,0 +1,9 @@
+/**
+ * The literature that a verdict rests on.
+ */
+import { bibliography } from '../../src/catalog/knowledge/bibliography.ts';
+import type { Reference } from '../../src/runtime/schemas/answer.ts';
+
+export function cited(ids: readonly string[]): Reference[] {
+  return bibliography().filter(({ id }) => ids.includes(id));
+}

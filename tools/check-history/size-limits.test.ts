@@ -1,0 +1,63 @@
+/** Answers on both sides of the size limits for witnesses, weaker models and histories held in memory. */
+import { expect, test } from 'vitest';
+import { stepBudget } from '../../src/kernel/budget.ts';
+import { answerHistory, type HistoryContext } from './handler.ts';
+import { judgeWhileReading } from './judge-stream.ts';
+import { type HistoryReport, historyRequestSchema } from './schema.ts';
+
+function context(): HistoryContext {
+  const files = { list: () => expect.unreachable(), read: () => expect.unreachable() };
+  return { budget: stepBudget(1e8), files, progress: () => undefined };
+}
+
+/** JSON lines of operations that do not overlap. */
+function serial(operations: readonly object[]): string {
+  return operations
+    .map((fields, index) => JSON.stringify({ process: 0, start_ns: 10 * index, end_ns: 10 * index + 5, ...fields }))
+    .join('\n');
+}
+
+function answer(operations: readonly object[], model: string): HistoryReport {
+  return answerHistory(historyRequestSchema.parse({ history: serial(operations), model }), context());
+}
+
+test.each([
+  [20, { is_minimal: true, minimal_history_length: undefined }],
+  [21, { is_minimal: undefined, minimal_history_length: 21 }],
+])('a concise witness of %i operations is marked as truncated only if it is', (length, expected) => {
+  // Each compare-and-set depends on the previous one, so the stale read needs the whole chain.
+  const chain = Array.from({ length: length - 2 }, (_, value) => ({ f: 'cas', input: [value, value + 1] }));
+  const { witness } = answer([{ f: 'write', input: 0 }, ...chain, { f: 'read', output: length - 3 }], 'cas-register');
+  expect(witness?.minimal_history).toHaveLength(20);
+  expect({ is_minimal: witness?.is_minimal, minimal_history_length: witness?.minimal_history_length }).toEqual(
+    expected,
+  );
+});
+
+test.each([
+  [5_000, 'holds'],
+  [5_001, 'not_checked'],
+] as const)('with a stale read among %i operations on two keys, read-your-writes is listed under %s', (count, list) => {
+  const stale = [
+    { f: 'write', key: 'a', input: 1 },
+    { f: 'write', key: 'a', input: 2 },
+    { f: 'read', key: 'a', output: 1, process: 1 },
+  ];
+  // Failed writes count towards the limit, but keep the search within its step budget.
+  const failed = { f: 'write', key: 'b', input: 2, outcome: 'failed' };
+  const padding = Array.from({ length: count - stale.length - 1 }, () => failed);
+  const { verdict, levels } = answer([...stale, { f: 'write', key: 'b', input: 1 }, ...padding], 'kv');
+  expect(verdict).toBe('violated');
+  expect(levels?.[list]).toContain('read-your-writes');
+});
+
+test('a streamed history is rejected for a consistency model other than linearizability', () => {
+  const history = serial([
+    { f: 'write', input: 1 },
+    { f: 'read', output: 1 },
+  ]);
+  const input = historyRequestSchema.parse({ consistency: 'sequential' });
+  expect(() => judgeWhileReading([history], {}, input, context())).toThrow(
+    'sequential cannot be checked while reading',
+  );
+});

@@ -1,0 +1,115 @@
+/**
+ * A counterexample as a picture of lanes: one for each process of the state, one for each other member. Only what changes
+ * on the way is told. The nodes of a protocol are told in the words of the simulator, since their whole states are long.
+ */
+
+import type { Check } from '../../src/engines/model-checker/check.ts';
+import type { Finding } from '../../src/engines/model-checker/explore/explorer.ts';
+import { describedSteps, pathOf } from '../../src/engines/model-checker/explore/path.ts';
+import { isRecord } from '../../src/engines/model-checker/expressions/values.ts';
+import type { StateDescription } from '../../src/engines/model-checker/transition-system.ts';
+import { US_PER_MS } from '../../src/engines/simulator/run/schedule.ts';
+import type { Trace } from '../../src/engines/simulator/trace.ts';
+import { defined } from '../../src/kernel/defined.ts';
+import type { DrawnLane, DrawnSteps } from '../../src/render/diagrams/step-lanes.ts';
+import { replayedPath } from './replayed.ts';
+
+const VALUE_LENGTH_MAX = 200;
+/** What the explorer itself counts: clients and faults that are left. */
+const NOT_TOLD = new Set(['environment']);
+
+export function drawnSteps(check: Check, finding: Finding): DrawnSteps {
+  const { system, title } = check.subject;
+  const path = pathOf(system, [...finding.actions, ...(finding.loop ?? [])], false);
+  const trace = replayedPath(check, finding)?.trace;
+  const states = lanesOf(path.map(({ words }) => system.describeState(words, 0)));
+  const lanes = trace === undefined ? states : [...nodeLanes(trace, path.length), ...states.filter(isInFlight)];
+  const laneOf = (name: string | undefined): number | undefined => {
+    const lane = lanes.findIndex((each) => each.name === name);
+    return lane === -1 ? undefined : lane;
+  };
+  const steps = describedSteps(system, path).map(({ text, process, from }) => ({
+    text,
+    ...defined({ by: laneOf(process), from: laneOf(from) }),
+  }));
+  return {
+    title: `${title}: ${steps.length} steps to a breach`,
+    breach: `${finding.property} is violated: ${finding.complaint}`,
+    property: finding.property,
+    lanes,
+    steps: [{ text: 'initial state' }, ...steps],
+    ...(finding.loop === undefined ? {} : { backTo: finding.actions.length }),
+  };
+}
+
+/** Step 3 happens at 3 ms. */
+function nodeLanes({ names, events }: Trace, states: number): readonly DrawnLane[] {
+  return names.map((name, node) => {
+    const told: (readonly string[])[] = [];
+    let now: readonly string[] = [];
+    for (let step = 0; step < states; step++) {
+      for (const event of events) {
+        if (!('node' in event) || event.node !== node || Math.floor(event.atUs / US_PER_MS) !== step) continue;
+        if (event.kind === 'state') now = [event.role, ...event.state.split(', ')];
+        else if (event.kind === 'down') now = ['down'];
+      }
+      told.push(now);
+    }
+    return { name, states: told };
+  });
+}
+
+const isInFlight = ({ name }: DrawnLane): boolean => name === IN_FLIGHT;
+const IN_FLIGHT = 'in flight';
+
+/** A value with its path in the state: `log.entries`. */
+type Leaf = readonly [path: string, text: string];
+
+function lanesOf(states: readonly StateDescription[]): readonly DrawnLane[] {
+  const parts = states.map(partsOf);
+  const names = [...new Set(parts.flatMap((part) => [...part.keys()]))];
+  return names.map((name) => {
+    const leaves = parts.map((part) => leavesOf('', part.get(name)));
+    const first = new Map(leaves[0]);
+    const changing = new Set(leaves.flat().flatMap(([path, text]) => (first.get(path) === text ? [] : [path])));
+    return {
+      name,
+      states: leaves.map((each) =>
+        each.filter(([path]) => changing.has(path)).map(([path, text]) => (path === '' ? text : `${path}: ${text}`)),
+      ),
+    };
+  });
+}
+
+/** By process, or by member where it belongs to none. */
+function partsOf(state: StateDescription): ReadonlyMap<string, unknown> {
+  const parts = Object.entries(state).flatMap(([member, value]): [string, unknown][] => {
+    if (NOT_TOLD.has(member)) return [];
+    if (Array.isArray(value) && value.length > 0 && value.every(isNamed))
+      return value.map(({ name, ...rest }) => [name, rest]);
+    return [member === 'messages' ? [IN_FLIGHT, messagesOf(value)] : [member, value]];
+  });
+  return new Map(parts);
+}
+
+function isNamed(value: unknown): value is { readonly name: string } {
+  return isRecord(value) && typeof value.name === 'string';
+}
+
+/** `RequestVote term 1 (n1 → n2)` */
+function messagesOf(value: unknown): unknown {
+  if (!Array.isArray(value)) return value;
+  const texts = value.map((each: unknown) =>
+    isRecord(each) && 'message' in each
+      ? `${String(each.message)} (${String(each.from)} → ${String(each.to)})`
+      : JSON.stringify(each),
+  );
+  return texts.length === 0 ? 'none' : texts.join('; ');
+}
+
+function leavesOf(path: string, value: unknown): readonly Leaf[] {
+  if (isRecord(value))
+    return Object.entries(value).flatMap(([name, member]) => leavesOf(path === '' ? name : `${path}.${name}`, member));
+  const text = typeof value === 'string' ? value : (JSON.stringify(value) ?? 'absent');
+  return [[path, text.slice(0, VALUE_LENGTH_MAX)]];
+}

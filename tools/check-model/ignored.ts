@@ -1,0 +1,43 @@
+/**
+ * The arguments of `check_model` that a given subject or search leaves without effect.
+ */
+
+import { prepareSubject } from '../../src/engines/model-checker/subject.ts';
+import { type IgnoredArgument, type IsGiven, ignoredIf } from '../../src/kernel/ignored-arguments.ts';
+import { checkRequestFrom } from './request.ts';
+import type { ModelCheckToolRequest } from './schema.ts';
+import { withVariantDefaults } from './variant-defaults.ts';
+
+const CLUSTER_ARGUMENTS = [
+  ...['max_term', 'messages_per_link', 'timeouts', 'late_steps', 'attempts'].map((name) => `bounds.${name}`),
+  'network',
+  'skip_idle_deliveries',
+];
+
+export function ignoredByCheck(input: ModelCheckToolRequest, isGiven: IsGiven): IgnoredArgument[] {
+  // A continued check refuses other arguments, and a list of names checks nothing.
+  if (input.continue !== undefined || [input.protocol, input.model, input.variant].includes('list')) return [];
+  return [
+    ...ignoredIf(input.model !== undefined, CLUSTER_ARGUMENTS, 'a reference model is bounded by its config'),
+    ...ignoredIf((input.sweep?.length ?? 0) > 0, ['include'], 'a sweep draws no page'),
+    ...ignoredIf(input.search !== 'random_walk', ['walks'], 'only search=random_walk is random'),
+    ...(['bounds.max_term', 'fairness', 'symmetry'].some(isGiven) ? ignoredBySubject(input) : []),
+  ];
+}
+
+function ignoredBySubject(input: ModelCheckToolRequest): IgnoredArgument[] {
+  const request = checkRequestFrom(withVariantDefaults(input).input);
+  const { system, definition, title, ownProperties } = prepareSubject(request);
+  const describe = definition?.protocol.describe;
+  const hasTerms = describe?.term !== undefined || describe?.round !== undefined;
+  const checksLiveness = system.properties.some(
+    ({ kind, name }) =>
+      (kind === 'eventually' || kind === 'leads_to') &&
+      (definition === undefined || input.only !== undefined || !ownProperties.includes(name)),
+  );
+  return [
+    ...ignoredIf(!hasTerms, ['bounds.max_term'], `${title} has no terms, views or ballots`),
+    ...ignoredIf(input.symmetry && !system.canonicalise, ['symmetry'], 'this configuration declares no symmetry'),
+    ...ignoredIf(!checksLiveness, ['fairness'], 'no liveness property was checked'),
+  ];
+}

@@ -1,0 +1,33 @@
+/**
+ * What a check can be told by name: `check_model {"protocol":"raft","variant":"list"}`.
+ */
+
+import { MODELS, modelNamed } from '../../src/engines/model-checker/models/catalogue.ts';
+import { prepareSubject } from '../../src/engines/model-checker/subject.ts';
+import { protocolNamed } from '../../src/engines/protocols/catalogue.ts';
+import { LIST, protocolNames, settingNames, variantNames } from '../../src/engines/protocols/names.ts';
+import { checkRequestFrom } from './request.ts';
+import type { ModelCheckNames, ModelCheckToolRequest } from './schema.ts';
+
+/** undefined where a check is asked for. */
+export function modelCheckNames(input: ModelCheckToolRequest): ModelCheckNames | undefined {
+  const { protocol, model, variant, ...rest } = input;
+  if (![protocol, model, variant].includes(LIST)) return undefined;
+  const named = [protocol, model].find((name) => name !== undefined && name !== LIST);
+  if (named === undefined)
+    return {
+      summary:
+        'Nothing was checked. These protocols and reference models exist; "variant":"list" with one of them adds its own names.',
+      names: { protocols: protocolNames(), models: MODELS.map(({ name }) => name) },
+    };
+  const subject = protocol === named ? { protocol } : { model: named };
+  const { title, ownProperties } = prepareSubject(checkRequestFrom({ ...rest, ...subject }));
+  const own =
+    protocol === named
+      ? { variants: variantNames(protocolNamed(named)), settings: settingNames(protocolNamed(named)) }
+      : { config: settingNames(modelNamed(named)) };
+  return {
+    summary: `Nothing was checked. These names work with ${title}; settings are shown with their defaults.`,
+    names: { ...own, properties: [...ownProperties] },
+  };
+}

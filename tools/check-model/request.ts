@@ -1,0 +1,181 @@
+/**
+ * From the arguments of `check_model` to a request of the checker: defaults, names of nodes, what cannot go together.
+ */
+
+import type { CheckRequest, SearchRequest, Subject } from '../../src/engines/model-checker/check-request.ts';
+import { modelNamed } from '../../src/engines/model-checker/models/catalogue.ts';
+import { protocolNamed } from '../../src/engines/protocols/catalogue.ts';
+import type { AnyDefinition } from '../../src/engines/protocols/definition.ts';
+import type { ClusterBounds, FaultBudget } from '../../src/engines/protocols/kit/conditions.ts';
+import type { Command } from '../../src/engines/protocols/protocol.ts';
+import { readSettings, settingTexts } from '../../src/engines/protocols/settings.ts';
+import { defined } from '../../src/kernel/defined.ts';
+import { fail, renderReceived } from '../../src/kernel/failure.ts';
+import type { ModelCheckToolRequest } from './schema.ts';
+
+/** Memory that a search may take: a server answers several calls at once. */
+const BYTES_MAX = 3 * 1024 ** 3;
+const STATES_MAX_BY_DEFAULT = 20_000_000;
+const NODES_BY_DEFAULT = 3;
+const DEPTH_MAX = 1_000_000;
+
+export const DEFAULT_BOUNDS = { max_term: 2, messages_per_link: 1, attempts: 1 } as const;
+
+export function defaultNodes({ nodes }: AnyDefinition): number {
+  return Math.max(nodes.min, Math.min(NODES_BY_DEFAULT, nodes.max));
+}
+
+export function checkRequestFrom(input: ModelCheckToolRequest): CheckRequest {
+  const { properties, only, fairness, first_steps: firstSteps } = input;
+  return defined({ subject: subjectFrom(input), search: searchFrom(input), properties, only, fairness, firstSteps });
+}
+
+/**
+ * A call that says no more than which protocol gets bounds within which it is decided in seconds. Whoever says what may
+ * happen (a variant, faults, operations, …) also says how far: there a narrow default could hide the very breach that
+ * is looked for.
+ */
+export function withFirstBounds(input: ModelCheckToolRequest): ModelCheckToolRequest {
+  const { protocol, bounds, faults, variant, settings, operations, first_steps: firstSteps } = input;
+  const saysMore = [bounds, faults, variant, settings, operations, firstSteps].some((each) => each !== undefined);
+  if (protocol === undefined || saysMore || input.properties.length > 0 || input.search !== 'breadth_first')
+    return input;
+  const { firstBounds } = protocolNamed(protocol);
+  if (firstBounds === undefined) return input;
+  const { timeouts, lateSteps } = firstBounds;
+  return { ...input, bounds: { timeouts, ...(lateSteps === undefined ? {} : { late_steps: lateSteps }) } };
+}
+
+function searchFrom(input: ModelCheckToolRequest): SearchRequest {
+  return {
+    order: input.search,
+    isExact: input.exact,
+    usesSymmetry: input.symmetry,
+    usesSleepSets: input.sleep_sets,
+    statesMax: input.max_states ?? STATES_MAX_BY_DEFAULT,
+    depthMax: input.bounds?.max_depth ?? DEPTH_MAX,
+    bytesMax: BYTES_MAX,
+    goesOnAfterViolation: input.full_space,
+    seed: input.seed,
+    walks: input.walks,
+  };
+}
+
+function subjectFrom(input: ModelCheckToolRequest): Subject {
+  const { protocol, model } = input;
+  if (protocol !== undefined && model !== undefined)
+    return fail('input/conflict', {
+      message: 'a protocol and a reference model are both given',
+      path: 'model',
+      received: renderReceived(model),
+      expected: 'one of the two',
+      nextStep: `Call e.g. check_model {"model":"${model}"}, or leave model out.`,
+    });
+  if (model !== undefined) return modelSubject(input, model);
+  if (protocol !== undefined) return protocolSubject(input, protocol);
+  return fail('input/missing', {
+    message: 'neither a protocol nor a reference model is given',
+    path: 'protocol',
+    expected: 'the name of a protocol, or of a model',
+    nextStep: 'Call e.g. check_model {"protocol":"raft","nodes":3} or check_model {"model":"two_phase_commit"}.',
+  });
+}
+
+function modelSubject(input: ModelCheckToolRequest, model: string): Subject {
+  for (const member of ['nodes', 'variant', 'settings', 'faults', 'operations'] as const)
+    if (input[member] !== undefined) failNotOfModel(model, member, input[member]);
+  return { kind: 'model', model, config: settingTexts(input.config ?? {}) };
+}
+
+function protocolSubject(input: ModelCheckToolRequest, protocol: string): Subject {
+  if (input.config !== undefined)
+    return fail('input/conflict', {
+      message: 'config is for reference models; a protocol uses settings',
+      path: 'config',
+      expected: 'settings',
+      nextStep: `Call e.g. check_model {"protocol":"${protocol}","settings":{}}.`,
+    });
+  const definition = protocolNamed(protocol);
+  const { variant, network } = input;
+  const nodes = input.nodes ?? defaultNodes(definition);
+  const settings = readSettings(definition.name, definition.settings, settingTexts(input.settings ?? {}));
+  const config = definition.configure(defined({ nodes, settings, variant }));
+  return {
+    kind: 'protocol',
+    cluster: defined({
+      protocol: definition.name,
+      nodes,
+      variant,
+      settings,
+      network,
+      bounds: boundsFrom(input.bounds),
+      faults: faultsFrom(input.faults),
+      operations: operationsFrom(definition, config, input.operations),
+      judgesHistory: definition.history(config) === 'linearizable',
+      takesIdleDeliveries: input.skip_idle_deliveries ? undefined : true,
+    }),
+  };
+}
+
+function boundsFrom(given: ModelCheckToolRequest['bounds']): ClusterBounds {
+  return defined({
+    termMax: given?.max_term ?? DEFAULT_BOUNDS.max_term,
+    messagesPerLinkMax: given?.messages_per_link ?? DEFAULT_BOUNDS.messages_per_link,
+    timeoutsMax: given?.timeouts,
+    lateStepsMax: given?.late_steps,
+    attemptsMax: given?.attempts ?? DEFAULT_BOUNDS.attempts,
+  });
+}
+
+function faultsFrom(given: ModelCheckToolRequest['faults']): FaultBudget {
+  return {
+    crashes: given?.crashes ?? 0,
+    diskLosses: given?.disk_losses ?? 0,
+    losses: given?.losses ?? 0,
+    partitions: given?.partitions ?? 0,
+  };
+}
+
+function operationsFrom(
+  definition: AnyDefinition,
+  config: unknown,
+  given: ModelCheckToolRequest['operations'],
+): readonly (readonly Command[])[] {
+  if (given === undefined) return [[standardWrite(definition, config)]];
+  const names = definition.nodeNames(config);
+  return given.map((commands, client) =>
+    commands.map(({ nodes, ...command }, at) => {
+      const indices = nodes?.map((name) => indexOfNode(names, name, `operations[${client}][${at}].nodes`));
+      return defined({ ...command, nodes: indices });
+    }),
+  );
+}
+
+/** The first operation of the protocol's own workload that is no read, on key 0. */
+function standardWrite({ workload }: AnyDefinition, config: unknown): Command {
+  const draw = { nextInt: (bound: number) => bound - 1, nextFloat: () => 0.5, key: () => 0 };
+  return workload.command(draw, 1, { keys: 1, readFraction: 0, zipf: 0 }, config);
+}
+
+function indexOfNode(names: readonly string[], name: string, path: string): number {
+  const index = names.indexOf(name);
+  if (index !== -1) return index;
+  return fail('input/invalid', {
+    message: 'unknown node',
+    path,
+    received: renderReceived(name),
+    expected: `one of ${names.join(', ')}`,
+    nextStep: `Give e.g. ["${names[0]}"].`,
+  });
+}
+
+function failNotOfModel(model: string, member: string, received: unknown): never {
+  const settings = modelNamed(model).settings.map(({ name }) => name);
+  return fail('input/conflict', {
+    message: `${member} is for protocols; a reference model uses config`,
+    path: member,
+    received: renderReceived(received),
+    expected: settings.length === 0 ? 'nothing' : `config with ${settings.join(', ')}`,
+    nextStep: `Call check_model {"model":"${model}"} without ${member}.`,
+  });
+}

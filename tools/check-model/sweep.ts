@@ -1,0 +1,153 @@
+/**
+ * Several configurations in one call, each laid over the base: checked side by side in parts, which share time and
+ * memory evenly. Of the base the whole report is given, of the others what came of them.
+ */
+
+import { Check } from '../../src/engines/model-checker/check.ts';
+import { prepareSubject } from '../../src/engines/model-checker/subject.ts';
+import type { Budget, Progress } from '../../src/kernel/budget.ts';
+import type { PartsRunner } from '../../src/kernel/call-services.ts';
+import { attempt, fail, type Result } from '../../src/kernel/failure.ts';
+import { plural } from '../../src/kernel/format.ts';
+import {
+  holdsIfExercised,
+  unknown,
+  VERDICT_STATUSES,
+  type Verdict,
+  violated,
+  withNotes,
+} from '../../src/kernel/verdict.ts';
+import { reportOf, statesOf } from './report.ts';
+import { checkRequestFrom, withFirstBounds } from './request.ts';
+import type { ModelCheckReport, ModelCheckToolRequest } from './schema.ts';
+import { withVariantDefaults } from './variant-defaults.ts';
+import { verdictOf } from './verdict.ts';
+
+type SweepRow = NonNullable<ModelCheckReport['sweep']>[number];
+type Variation = NonNullable<ModelCheckToolRequest['sweep']>[number];
+
+interface SweepPart {
+  readonly input: ModelCheckToolRequest;
+  /** Of the memory that one call may take. */
+  readonly share: number;
+  /** undefined for the base. */
+  readonly configuration?: string;
+}
+
+interface SweepContext {
+  readonly progress: Progress;
+  readonly inParts: PartsRunner;
+}
+
+export async function reportOnSweep(
+  { sweep = [], ...base }: ModelCheckToolRequest,
+  { progress, inParts }: SweepContext,
+): Promise<ModelCheckReport> {
+  const share = 1 / (sweep.length + 1);
+  const completed = [base, ...sweep.map((variation) => laidOver(base, variation))].map((input) =>
+    withVariantDefaults(withFirstBounds(input)),
+  );
+  const parts = completed.map(
+    ({ input }, index): SweepPart =>
+      index === 0 ? { input, share } : { input, share, configuration: JSON.stringify(sweep[index - 1]) },
+  );
+  for (const [index, { input }] of parts.entries()) refuseEarly(input, index - 1);
+  const told = (done: number): void => progress(done, parts.length, `${done} of ${parts.length} configurations`);
+  const answers = (await inParts(parts, told, 'evenly')) as readonly Result<ModelCheckReport | SweepRow>[];
+  const [report, ...rows] = answers.map((answer) =>
+    answer.ok ? answer.value : fail(answer.failure.code, answer.failure),
+  );
+  const combined = withRows(report as ModelCheckReport, rows as SweepRow[]);
+  return withNotes(combined, [...new Set(completed.map(({ note }) => note))]);
+}
+
+/**
+ * One configuration, in any thread. A failure comes back as a value: exceptions lose their kind between threads.
+ */
+export function checkPart(part: unknown, budget: Budget): Result<ModelCheckReport | SweepRow> {
+  const { input, share, configuration } = part as SweepPart;
+  return attempt(() => {
+    const request = checkRequestFrom(input);
+    const check = new Check({
+      ...request,
+      search: { ...request.search, bytesMax: Math.floor(request.search.bytesMax * share) },
+    });
+    check.run(budget);
+    if (configuration !== undefined) return rowOf(check, budget, configuration);
+    return reportOf(check, budget, check.canGoOn ? NO_CHECKPOINT : {});
+  });
+}
+
+const NO_CHECKPOINT = { note: 'A sweep gives no checkpoints: check a configuration on its own to continue it later.' };
+
+function rowOf(check: Check, budget: Budget, configuration: string): SweepRow {
+  const { verdict, summary } = verdictOf(check, budget);
+  return {
+    configuration,
+    verdict,
+    ...(verdict === 'unknown' && { reason: summary }),
+    states: statesOf(check.measures),
+    exhaustive: check.isExhaustive,
+    violated: check.properties.flatMap(({ name, status, text }) =>
+      status === 'violated' ? [`${name}: ${text ?? ''}`] : [],
+    ),
+  };
+}
+
+/** Of members that are objects, what the variation gives replaces what the base gives. */
+function laidOver(base: ModelCheckToolRequest, variation: Variation): ModelCheckToolRequest {
+  const { bounds, faults, settings, config, ...rest } = variation;
+  return {
+    ...base,
+    ...rest,
+    ...(bounds === undefined ? {} : { bounds: { ...base.bounds, ...bounds } }),
+    ...(faults === undefined ? {} : { faults: { ...base.faults, ...faults } }),
+    ...(settings === undefined ? {} : { settings: { ...base.settings, ...settings } }),
+    ...(config === undefined ? {} : { config: { ...base.config, ...config } }),
+  };
+}
+
+/** A configuration that cannot be is said before any is checked. */
+function refuseEarly(input: ModelCheckToolRequest, index: number): void {
+  const prepared = attempt(() => prepareSubject(checkRequestFrom(input)));
+  if (prepared.ok) return;
+  const { code, ...details } = prepared.failure;
+  const at =
+    index === -1
+      ? details.path
+      : [`sweep[${index}]`, ...((details.path ?? []).length === 0 ? [] : [details.path])].join('.');
+  fail(code, { ...details, ...(at === undefined ? {} : { path: at }) });
+}
+
+function withRows(report: ModelCheckReport, rows: readonly SweepRow[]): ModelCheckReport {
+  const tally = VERDICT_STATUSES.flatMap((status) => {
+    const count = rows.filter(({ verdict }) => verdict === status).length;
+    return count === 0 ? [] : [`${count} ${status}`];
+  });
+  const verdict = withNotes(worstVerdict(report, rows), [
+    `Of ${plural(rows.length, 'further configuration')}: ${tally.join(', ')}.`,
+  ]);
+  return { ...report, ...verdict, sweep: [...rows] };
+}
+
+/** The call holds only if every configuration does, and its summary leads with the worst of them. */
+function worstVerdict(base: ModelCheckReport, rows: readonly SweepRow[]): Verdict {
+  const states = rows.reduce((sum, row) => sum + row.states.unique, base.states.unique);
+  const exercised = { ...base.exercised, states, configurations: rows.length + 1 };
+  const evidence = { summary: base.summary, basis: base.basis, exercised };
+  const ledBy = (lead: string): typeof evidence => ({
+    ...evidence,
+    summary: `${lead} Base configuration: ${base.summary}`,
+  });
+  if (base.verdict === 'violated') return violated(evidence);
+  const failed = rows.find(({ verdict }) => verdict === 'violated');
+  if (failed !== undefined) return violated(ledBy(`${failed.configuration} violates ${failed.violated.join('; ')}.`));
+  if (base.verdict === 'unknown') return unknown(evidence);
+  const undecided = rows.find(({ verdict }) => verdict === 'unknown');
+  const requirement = {
+    isMet: undecided === undefined,
+    missing: `${undecided?.configuration} is undecided`,
+    remedy: 'see its reason in sweep, and check it on its own',
+  };
+  return holdsIfExercised({ ...evidence, requires: [requirement] });
+}

@@ -1,0 +1,167 @@
+/**
+ * The verdict of a model check. An exhaustive search without a violation holds only if its bounds let something happen.
+ */
+
+import { Check } from '../../src/engines/model-checker/check.ts';
+import { CLIENT_GUARD } from '../../src/engines/model-checker/cluster/client-guard.ts';
+import type { ClusterRequest } from '../../src/engines/model-checker/cluster/cluster-request.ts';
+import { modelNamed } from '../../src/engines/model-checker/models/catalogue.ts';
+import type { Budget } from '../../src/kernel/budget.ts';
+import { listed } from '../../src/kernel/format.ts';
+import {
+  holdsIfExercised,
+  type Requirement,
+  unknown,
+  type Verdict,
+  violated,
+  withNotes,
+} from '../../src/kernel/verdict.ts';
+import { knownSearch } from './variant-defaults.ts';
+import { checkSummary } from './wording.ts';
+
+export function verdictOf(check: Check, budget: Budget): Verdict {
+  const { measures, properties, request } = check;
+  const judged = properties.filter(({ status }) => status === 'holds' || status === 'reached' || status === 'violated');
+  const evidence = {
+    summary: checkSummary(check, stopReasonOf(check, budget)),
+    basis: request.search.order === 'random_walk' ? 'sampled' : 'exhaustive',
+    exercised: { states: measures.unique, properties: judged.length },
+  } as const;
+  if (check.finding !== undefined) return violated(evidence);
+  // Properties that were not requested are named in the answer, but do not affect the verdict.
+  if (!check.isExhaustive || properties.some(({ status }) => status === 'unknown')) {
+    const bug = seededBugOf(check);
+    return withNotes(unknown(evidence), bug === undefined ? [] : [`${bug.missing}: ${bug.remedy}.`]);
+  }
+  return holdsIfExercised({
+    ...evidence,
+    requires: [
+      {
+        isMet: judged.length > 0 || properties.some(({ status }) => status === 'never_reached'),
+        missing: 'No property was checked',
+        remedy: 'give properties, or name built-in ones in only',
+      },
+      ...bugManifested(check, budget),
+      progressWasMade(check),
+      ...requestedStatesReached(check),
+      ...networkFaultsPossible(check),
+    ],
+  });
+}
+
+/** The limit that ended the search, if one did. */
+export function stopReasonOf({ ending, lackedTime }: Check, budget: Budget): string | undefined {
+  if (ending === undefined || lackedTime) return budget.exhausted;
+  return ending.kind === 'stopped' ? ending.reason : undefined;
+}
+
+/** The search found no violation, so a seeded bug counts as exercised only if a property left out by `only` fails. */
+function bugManifested(check: Check, budget: Budget): Requirement[] {
+  const { subject, only, ...request } = check.request;
+  const bug = seededBugOf(check);
+  if (bug === undefined) return [];
+  if (only === undefined) return [{ ...bug, isMet: false }];
+  const search = { ...request.search, goesOnAfterViolation: false };
+  const control = new Check({ ...request, subject, search, properties: [] });
+  control.run(budget);
+  return [{ ...bug, isMet: control.finding !== undefined }];
+}
+
+type Shortfall = Omit<Requirement, 'isMet'>;
+
+/** The advice for a search that did not find the bug it was given; undefined for a subject without one. */
+function seededBugOf(check: Check): Shortfall | undefined {
+  const { subject } = check.request;
+  return subject.kind === 'protocol' ? variantOf(subject.cluster, check) : modelBugOf(subject.model, subject.config);
+}
+
+const FAULT_NAMES = [
+  ['crashes', 'crashes', 'a crash'],
+  ['diskLosses', 'disk_losses', 'a disk loss'],
+  ['losses', 'losses', 'a lost message'],
+  ['partitions', 'partitions', 'a partition'],
+] as const;
+
+function variantOf({ protocol, variant, faults }: ClusterRequest, { subject }: Check): Shortfall | undefined {
+  if (variant === undefined) return undefined;
+  const call = JSON.stringify({ protocol, variant });
+  const known = knownSearch({ protocol, variant });
+  const missing = `The bug ${variant} did not manifest in ${subject.title}`;
+  if (known === undefined) return { missing, remedy: `the simulator finds it, with run_simulation ${call}` };
+  const lacking = FAULT_NAMES.find(([kind, argument]) => faults[kind] === 0 && (known.faults?.[argument] ?? 0) > 0);
+  if (lacking === undefined)
+    return { missing, remedy: `widen the bounds, or use those that reach it, with check_model ${call}` };
+  const [, argument, fault] = lacking;
+  return {
+    missing: `The bug ${variant} needs ${fault}, and the bounds allow none`,
+    remedy: `set faults.${argument}=${known.faults?.[argument]}`,
+  };
+}
+
+/** A reference model selects its bug by the setting `mistake`, or by the one in which a recorded pair of configurations differs. */
+function modelBugOf(model: string, config: Readonly<Record<string, string>>): Shortfall | undefined {
+  for (const { config: shared, wrong, right = {} } of modelNamed(model).mistakes ?? []) {
+    const selecting = Object.entries(wrong).filter(([name, value]) => right[name] !== value);
+    if (!selecting.every(([name, value]) => config[name] === value)) continue;
+    const call = JSON.stringify({ model, config: { ...shared, ...wrong } });
+    return {
+      missing: `The bug ${selecting.map(([, value]) => value).join(', ')} did not manifest in this configuration`,
+      remedy: `use one that reaches it, with check_model ${call}`,
+    };
+  }
+  if ((config.mistake ?? 'none') === 'none') return undefined;
+  return {
+    missing: `The bug ${config.mistake} did not manifest in this configuration`,
+    remedy: 'choose a larger one',
+  };
+}
+
+/** Safety is trivial where no client gets an answer, or, without clients, where no `sometimes` property is reached. */
+function progressWasMade({ subject, explorer, request }: Check): Requirement {
+  const remedy =
+    request.subject.kind === 'protocol'
+      ? 'raise bounds.max_term, bounds.timeouts or bounds.late_steps, and check the kinds of the operations'
+      : 'choose a larger configuration';
+  const guards = subject.system.properties
+    .filter(({ kind, name }) => kind === 'sometimes' && subject.ownProperties.includes(name))
+    .map(({ name }) => name);
+  if (subject.guards.includes(CLIENT_GUARD))
+    return {
+      isMet: explorer.reached.includes(CLIENT_GUARD),
+      missing: 'No client operation was acknowledged in any explored state',
+      remedy,
+    };
+  if (guards.length === 0) return { isMet: explorer.measures.unique > 1, missing: 'No step was possible', remedy };
+  return {
+    isMet: guards.some((name) => explorer.reached.includes(name)),
+    missing: `No explored state satisfies ${listed(guards.map(quoted), 'or')}`,
+    remedy,
+  };
+}
+
+/** A `sometimes` property that the caller wrote or named is a claim, not a guard. */
+function requestedStatesReached({ properties, subject, request }: Check): Requirement[] {
+  return properties
+    .filter(({ name }) => request.only?.includes(name) === true || !subject.ownProperties.includes(name))
+    .map(({ name, status }) => ({
+      isMet: status !== 'never_reached',
+      missing: `No explored state satisfies ${quoted(name)}`,
+      remedy: 'widen the bounds if it should be reachable, or state its negation as an invariant',
+    }));
+}
+
+function networkFaultsPossible({ request, subject }: Check): Requirement[] {
+  if (request.subject.kind !== 'protocol') return [];
+  const { losses, partitions } = request.subject.cluster.faults;
+  return [
+    {
+      isMet: losses + partitions === 0 || (subject.definition?.nodeNames(subject.config).length ?? 0) > 1,
+      missing: 'A single node sends no messages that a loss or a partition could affect',
+      remedy: 'use at least 2 nodes',
+    },
+  ];
+}
+
+function quoted(name: string): string {
+  return `"${name}"`;
+}

@@ -1,0 +1,43 @@
+/**
+ * Decides whether a checkpoint from before `SEMANTICS` was recorded can still be trusted. Its states were found and
+ * checked by an evaluator that got some constructs wrong. The test is textual and errs toward a restart.
+ */
+import type { TextFiles } from '../../src/kernel/call-services.ts';
+import { readSpecification } from './read-specification.ts';
+import type { SpecificationRequest } from './schema.ts';
+
+/** Raise this when a correction changes the states or the verdict of any specification: checkpoints then restart. */
+export const SEMANTICS = 1;
+
+const CORRECTED = /<-|\b(?:ENABLED|Random\w+|TLC[GS]et|PrintT?|macro|procedure)\b/;
+
+export function usesCorrectedConstruct(input: SpecificationRequest, files: TextFiles): boolean {
+  const { specification = '', modules = {}, config = '', constants = {} } = input;
+  const { invariants = [], properties = [], constraints = [] } = input;
+  const texts = [specification, ...Object.values(modules), ...invariants, ...properties, ...constraints];
+  const configurations = [config, ...Object.entries(constants).map(([name, value]) => `${name} = ${value}`)];
+  for (const path of pathsRead(input, files))
+    (path === input.path || path.endsWith('.tla') ? texts : configurations).push(
+      files.read(path, ({ chunks }) => [...chunks].join('')),
+    );
+  const defined = new Set(namesIn(texts, /\b(\w+)\s*==/g));
+  const overridesDefinition = namesIn(configurations, /\b(\w+)\s*=/g).some((name) => defined.has(name));
+  return overridesDefinition || [...texts, ...configurations].some((text) => CORRECTED.test(text));
+}
+
+function pathsRead(input: SpecificationRequest, files: TextFiles): ReadonlySet<string> {
+  const paths = new Set<string>();
+  readSpecification(input, {
+    ...files,
+    read: (path, use) => {
+      const result = files.read(path, use);
+      paths.add(path);
+      return result;
+    },
+  });
+  return paths;
+}
+
+function namesIn(texts: readonly string[], pattern: RegExp): readonly string[] {
+  return texts.flatMap((text) => [...text.matchAll(pattern)].map(([, name = '']) => name));
+}

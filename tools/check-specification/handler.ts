@@ -1,0 +1,144 @@
+/**
+ * Answers `check_specification`: reads the specification, or goes on from a checkpoint, checks it as far as time and
+ * memory allow, and draws the counterexample.
+ */
+
+import type { ByteReader } from '../../src/engines/model-checker/explore/saved-bytes.ts';
+import { type Finding, SpecificationCheck } from '../../src/engines/tla/check/check-specification.ts';
+import type { Counts } from '../../src/engines/tla/check/search.ts';
+import type { TraceStep } from '../../src/engines/tla/check/trace.ts';
+import { lanesOf, type TraceLanes } from '../../src/engines/tla/check/trace-lanes.ts';
+import type { Problem } from '../../src/engines/tla/syntax/problem.ts';
+import { LimitError } from '../../src/engines/tla/values/meter.ts';
+import { evaluationError } from '../../src/engines/tla/values/value-error.ts';
+import { type Budget, type Progress, reservingTime } from '../../src/kernel/budget.ts';
+import type { CheckpointStore, TextFiles } from '../../src/kernel/call-services.ts';
+import { defined } from '../../src/kernel/defined.ts';
+import { fail } from '../../src/kernel/failure.ts';
+import { withNotes } from '../../src/kernel/verdict.ts';
+import { renderSequenceDiagram, type SequenceStep } from '../../src/render/diagrams/sequence-diagram.ts';
+import { renderStepLanes } from '../../src/render/diagrams/step-lanes.ts';
+import { renderStepsPage } from '../../src/render/diagrams/steps-page.ts';
+import { restored } from '../check-model/checkpoints.ts';
+import { begin, saveCheck } from './checkpoint.ts';
+import { reportOf, reportOnLimit, reportOnProblems, reportOnReading } from './report.ts';
+import type { SpecificationReport, SpecificationRequest } from './schema.ts';
+
+export interface SpecificationContext {
+  readonly budget: Budget;
+  readonly progress: Progress;
+  readonly elapsedMs: () => number;
+  readonly files: TextFiles;
+  readonly checkpoints: CheckpointStore;
+  readonly showPage?: ((html: string) => void) | undefined;
+}
+
+const BYTES_PER_MB = 1024 ** 2;
+/** The share of the time limit for checking; the rest is for writing a checkpoint. */
+const CHECKING_SHARE = 0.95;
+
+export async function answerSpecification(
+  given: SpecificationRequest,
+  context: SpecificationContext,
+): Promise<SpecificationReport> {
+  const begun = await begin(given, context.files, context.checkpoints);
+  const { input, specification, problems, from, note } = begun;
+  if (specification === undefined) return reportOnProblems(problems);
+  if (input.parse_only === true) return reportOnReading(specification);
+  const limits = {
+    statesMax: input.max_states,
+    bytesMax: input.max_memory_mb * BYTES_PER_MB,
+    goesOnAfterBreach: input.full_space === true,
+  };
+  const budget = reservingTime(context.budget, CHECKING_SHARE);
+  const explored = evaluating(() => {
+    const start = (saved?: ByteReader): SpecificationCheck =>
+      new SpecificationCheck(specification, limits, saved, budget);
+    const { check, note: restoringNote } = restored(start, from, 'check');
+    return { check, restoringNote, outcome: check.run(budget, progressOf(check, input, context)) };
+  });
+  if (explored instanceof LimitError) return reportOnLimit(specification, explored);
+  if ('problem' in explored) return reportOnProblems([explored.problem]);
+  const { check, restoringNote, outcome } = explored;
+  const { checkpoint, note: savingNote } = await saveCheck(check, begun, context.checkpoints);
+  const notes = [note, restoringNote, savingNote].filter((each) => each !== undefined);
+  const report = reportOf(specification, check, outcome, input, { ...defined({ checkpoint }), notes });
+  const isNothingToDraw = input.include.length > 0 && (outcome.finding?.trace.length ?? 0) === 0;
+  return {
+    ...withNotes(report, isNothingToDraw ? ['There is no counterexample to draw.'] : []),
+    ...drawingsOf(check, report, outcome.finding, input.include, context.showPage),
+  };
+}
+
+/** What cannot be evaluated before any state was explored is wrong with the text. */
+function evaluating<Result extends object>(run: () => Result): Result | LimitError | { readonly problem: Problem } {
+  try {
+    return run();
+  } catch (error) {
+    if (error instanceof LimitError) return error;
+    const { at, message } = evaluationError(error);
+    if (at !== undefined) return { problem: { at, message } };
+    return fail('input/invalid', {
+      message: `the specification cannot be evaluated: ${message}`,
+      path: 'specification',
+      nextStep: 'Check a smaller part of it first.',
+    });
+  }
+}
+
+function progressOf(
+  { search }: SpecificationCheck,
+  { max_states: statesMax }: SpecificationRequest,
+  { progress, elapsedMs }: SpecificationContext,
+): (counts: Counts) => void {
+  const startMs = elapsedMs();
+  const distinctBefore = search.counts.distinct;
+  return ({ distinct, depth, waiting, bytes }) => {
+    const seconds = (elapsedMs() - startMs) / 1000;
+    const rate = seconds > 0 ? `, ${Math.round((distinct - distinctBefore) / seconds)} states/s` : '';
+    const memory = `${Math.round(bytes / BYTES_PER_MB)} MB`;
+    progress(distinct, statesMax, `${distinct} states${rate}, depth ${depth}, ${waiting} to explore, ${memory}`);
+  };
+}
+
+/** The counterexample as a picture: who takes each step, and what it changes. */
+function drawingsOf(
+  { search }: SpecificationCheck,
+  { summary }: Pick<SpecificationReport, 'summary'>,
+  finding: Finding | undefined,
+  include: SpecificationRequest['include'],
+  showPage?: (html: string) => void,
+): Pick<SpecificationReport, 'diagram' | 'timeline_svg'> {
+  if (finding === undefined || finding.trace.length === 0) return {};
+  if (include.length === 0 && showPage === undefined) return {};
+  const { kind, property = kind, trace, backTo } = finding;
+  const { lanes, steps } = lanesOf(search.model.machine, trace);
+  const told = steps.map((step, index) => ({ ...step, text: textOf(trace[index] as TraceStep, index) }));
+  const { name } = search.model.specification;
+  const drawn = { title: name, breach: summary, property, lanes, steps: told, ...defined({ backTo }) };
+  showPage?.(renderStepsPage(drawn));
+  return {
+    ...(include.includes('diagram') && { diagram: sequenceOf({ lanes, steps }, told, summary) }),
+    ...(include.includes('timeline_svg') && { timeline_svg: renderStepLanes(drawn) }),
+  };
+}
+
+function textOf({ action, arguments: bound }: TraceStep, index: number): string {
+  if (action === undefined) return index === 0 ? 'initial state' : 'nothing changes';
+  const values = Object.values(bound);
+  return values.length === 0 ? action : `${action}(${values.join(', ')})`;
+}
+
+function sequenceOf({ lanes, steps }: TraceLanes, told: readonly { readonly text: string }[], breach: string): string {
+  const taking = [...new Set(steps.flatMap(({ by, from }) => [by, from].filter((lane) => lane !== undefined)))];
+  const nameOf = (lane: number): string => lanes[lane]?.name ?? '';
+  const participants = taking.length === 0 ? ['system'] : taking.toSorted((a, b) => a - b).map(nameOf);
+  const all = [...new Set([participants[0], participants.at(-1)])].filter((name) => name !== undefined);
+  const drawn = steps.slice(1).map(({ by, from }, index): SequenceStep => {
+    const text = told[index + 1]?.text ?? '';
+    if (by !== undefined && from !== undefined)
+      return { kind: 'message', from: nameOf(from), to: nameOf(by), label: text };
+    return { kind: 'note', over: by === undefined ? all : [nameOf(by)], text };
+  });
+  return renderSequenceDiagram({ participants, steps: [...drawn, { kind: 'note', over: all, text: breach }] });
+}

@@ -1,0 +1,174 @@
+/**
+ * From the arguments of `check_specification` to a linked specification, or to everything that is wrong with its text.
+ * Modules and configurations are looked for beside the file; texts that were given come first.
+ */
+
+import type { Configuration } from '../../src/engines/tla/configuration/configuration.ts';
+import {
+  configurationFromArguments,
+  isConfigurationKeyword,
+  type ParsedConfiguration,
+  parseConfiguration,
+} from '../../src/engines/tla/configuration/parse-configuration.ts';
+import { isStandard } from '../../src/engines/tla/modules/library.ts';
+import { linkSpecification } from '../../src/engines/tla/names/link-specification.ts';
+import type { Specification } from '../../src/engines/tla/names/specification.ts';
+import type { Problem } from '../../src/engines/tla/syntax/problem.ts';
+import type { Source } from '../../src/engines/tla/syntax/source.ts';
+import { FILE_IS_ABSENT, type TextFiles } from '../../src/kernel/call-services.ts';
+import { fingerprint } from '../../src/kernel/canonical-json.ts';
+import { defined } from '../../src/kernel/defined.ts';
+import { attempt, FailureError, fail } from '../../src/kernel/failure.ts';
+import { SPECIFICATION_STATES_MAX } from '../../src/kernel/limits.ts';
+import { type SpecificationRequest, specificationRequestSchema } from './schema.ts';
+
+export interface ReadSpecification {
+  readonly specification: Specification | undefined;
+  readonly problems: readonly Problem[];
+  /** Everything that was read, by what the caller calls it, as fingerprints: what they are of is the same specification. */
+  readonly read: Readonly<Record<string, string>>;
+}
+
+export function readSpecification(input: SpecificationRequest, files: TextFiles): ReadSpecification {
+  const root = rootOf(input, files);
+  const { constants, invariants, properties, constraints, symmetry, check_deadlock: checkDeadlock } = input;
+  const read: Record<string, string> = {
+    [input.path === undefined ? root.name : baseName(input.path)]: fingerprint(root.text),
+    arguments: fingerprint(defined({ constants, invariants, properties, constraints, symmetry, checkDeadlock })),
+  };
+  const modules = new Map(Object.entries(input.modules ?? {}));
+  const unusedModules = new Map(modules);
+  const textOf = (name: string): string | undefined => {
+    unusedModules.delete(name);
+    const text =
+      modules.get(name) ?? (input.path === undefined ? undefined : textBeside(input.path, `${name}.tla`, files));
+    if (text !== undefined) read[`${name}.tla`] = fingerprint(text);
+    return text;
+  };
+  const written = configurationText(input, files);
+  if (written !== undefined) read[written.name] = fingerprint(written.text);
+  const { configuration, problems } = configurationOf(input, written);
+  if (configuration === undefined) return { specification: undefined, problems, read };
+  const linked = linkSpecification({ root, textOf, configuration, usesDefaultBehavior: written === undefined });
+  if (linked.specification === undefined) return { ...linked, read };
+  const warnings = [...linked.specification.warnings, ...ignoredArguments(input, [...unusedModules.keys()])];
+  return { specification: { ...linked.specification, warnings }, problems: [], read };
+}
+
+function ignoredArguments(input: SpecificationRequest, unusedModules: readonly string[]): Problem[] {
+  const warning = (name: string, message: string): Problem => ({
+    at: { source: { name, text: '' }, start: 0, end: 0 },
+    message,
+  });
+  const warnings = unusedModules.map((name) => {
+    const reason = isStandard(name) ? 'the standard module is built in' : 'no EXTENDS or INSTANCE loads it';
+    return warning('modules', `the text given for the module "${name}" is ignored, because ${reason}`);
+  });
+  if (input.parse_only !== true) return warnings;
+  const forSearch = {
+    full_space: input.full_space === true,
+    check_deadlock: input.check_deadlock !== undefined,
+    max_states: input.max_states !== SPECIFICATION_STATES_MAX,
+    max_memory_mb: input.max_memory_mb !== specificationRequestSchema.shape.max_memory_mb.parse(undefined),
+    include: input.include.length > 0,
+  };
+  const ignored = Object.entries(forSearch).flatMap(([name, isGiven]) => (isGiven ? [name] : []));
+  if (ignored.length === 0) return warnings;
+  return [...warnings, warning('parse_only', `with parse_only, these arguments have no effect: ${ignored.join(', ')}`)];
+}
+
+function rootOf({ specification, path }: SpecificationRequest, files: TextFiles): Source {
+  if (specification !== undefined && path !== undefined)
+    return fail('input/conflict', {
+      message: 'specification and path are both given',
+      path: 'path',
+      expected: 'one of them',
+      nextStep: 'Leave one out.',
+    });
+  if (specification !== undefined) return { name: 'specification', text: withHeader(specification) };
+  if (path !== undefined) return { name: baseName(path).replace(/\.tla$/i, ''), text: textIn(path, files) };
+  return fail('input/missing', {
+    message: 'no specification is given',
+    path: 'specification',
+    expected: 'a TLA+ module as text, or a file name in path',
+    nextStep: 'For example: check_specification {"path": "Raft.tla"}',
+  });
+}
+
+/** Definitions alone are taken for a module; on the first line, so that the lines keep their numbers. */
+function withHeader(text: string): string {
+  return /-{4,}\s*MODULE\b/.test(text) ? text : `---- MODULE Specification ---- ${text}\n====`;
+}
+
+function configurationOf(input: SpecificationRequest, written: Source | undefined): ParsedConfiguration {
+  const { constants, invariants, properties, constraints, symmetry, check_deadlock: checkDeadlock } = input;
+  const given = configurationFromArguments({
+    constants: Object.fromEntries(Object.entries(constants ?? {}).map(([name, value]) => [name, textOfValue(value)])),
+    ...defined({ invariants, properties, constraints, symmetry, checkDeadlock }),
+  });
+  if (given.configuration === undefined || written === undefined) return given;
+  const parsed = parseConfiguration(written);
+  if (parsed.configuration === undefined) return parsed;
+  return { configuration: merged(parsed.configuration, given.configuration, checkDeadlock), problems: [] };
+}
+
+/** What is given as an argument counts besides the file; a constant of the same name, in its place. */
+function merged(file: Configuration, given: Configuration, checkDeadlock: boolean | undefined): Configuration {
+  const names = new Set(given.constants.map(({ name }) => name));
+  return {
+    ...file,
+    constants: [...file.constants.filter(({ name }) => !names.has(name)), ...given.constants],
+    invariants: [...file.invariants, ...given.invariants],
+    properties: [...file.properties, ...given.properties],
+    constraints: [...file.constraints, ...given.constraints],
+    symmetry: given.symmetry ?? file.symmetry,
+    checkDeadlock: checkDeadlock ?? file.checkDeadlock,
+  };
+}
+
+function textOfValue(value: string | number | boolean): string {
+  return typeof value === 'boolean' ? String(value).toUpperCase() : String(value);
+}
+
+function configurationText({ config, path }: SpecificationRequest, files: TextFiles): Source | undefined {
+  if (config !== undefined && isPath(config.trim()))
+    return { name: baseName(config.trim()), text: textIn(config.trim(), files) };
+  if (config !== undefined) return { name: 'config', text: config };
+  if (path === undefined) return undefined;
+  const name = baseName(path).replace(/(?:\.tla)?$/i, '.cfg');
+  const text = textBeside(path, name, files);
+  return text === undefined ? undefined : { name, text };
+}
+
+/** `config` is a file name, unless it has several lines, starts as a configuration does, or is a list of words. */
+function isPath(config: string): boolean {
+  if (config === '' || config.includes('\n') || /^(?:\\\*|\(\*)/.test(config)) return false;
+  const [firstWord = '', ...others] = config.split(/\s+/);
+  if (/\.cfg$/i.test(config)) return true;
+  return !isConfigurationKeyword(firstWord) && (others.length === 0 || /\/|\w\\|:\\|\.\w+$/.test(config));
+}
+
+function baseName(path: string): string {
+  return path.replace(/^.*[\\/]/, '');
+}
+
+function textIn(path: string, files: TextFiles): string {
+  return files.read(path, ({ chunks }) => [...chunks].join(''));
+}
+
+/** Undefined if there is no such file. A file that exists and cannot be read is an error: it would change the verdict. */
+function textBeside(path: string, name: string, files: TextFiles): string | undefined {
+  const read = attempt(() =>
+    textIn(
+      path.replace(/[^\\/]*$/, () => name),
+      files,
+    ),
+  );
+  if (read.ok) return read.value;
+  const { failure } = read;
+  if (failure.message === FILE_IS_ABSENT) return undefined;
+  throw new FailureError({
+    ...failure,
+    message: `${name}, beside ${baseName(path)}, is needed, but ${failure.message}`,
+  });
+}

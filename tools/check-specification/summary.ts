@@ -1,0 +1,165 @@
+/** The verdict of `check_specification` and its summary. */
+
+import type { CheckOutcome, Finding, Stop } from '../../src/engines/tla/check/check-specification.ts';
+import type { Specification } from '../../src/engines/tla/names/specification.ts';
+import type { Problem } from '../../src/engines/tla/syntax/problem.ts';
+import { type Place, positionOf, textAt } from '../../src/engines/tla/syntax/source.ts';
+import { listed } from '../../src/kernel/format.ts';
+import {
+  type Exercised,
+  holdsIfExercised,
+  type Requirement,
+  unknown,
+  type Verdict,
+  violated,
+} from '../../src/kernel/verdict.ts';
+import type { SpecificationRequest } from './schema.ts';
+
+export const QUOTED_MAX = 300;
+const WARNINGS_MAX = 3;
+
+export function verdictOf(specification: Specification, outcome: CheckOutcome, request: SpecificationRequest): Verdict {
+  const { finding, stop, isWhole, isSampled, requirements } = outcome;
+  const evidence = {
+    basis: isSampled ? 'sampled' : 'exhaustive',
+    exercised: exercisedBy(outcome),
+  } as const;
+  const states = statesOf(outcome);
+  if (finding !== undefined) {
+    const extent = isWhole ? ` The model has ${states}.` : ` Until then, ${states} had been reached.`;
+    const summary = `${sentence(findingText(finding))}${specification.checked.behavior === undefined ? '' : extent}`;
+    return (finding.kind === 'error' ? unknown : violated)({ ...evidence, summary });
+  }
+  if (stop !== undefined) {
+    const reached = `${states} ${outcome.counts.distinct === 1 ? 'was' : 'were'} reached`;
+    const summary = `${stopText(stop)} ${reached}, and no violation was found so far${boundOf(specification, outcome)}.`;
+    return unknown({ ...evidence, summary });
+  }
+  const summary = `${holdsText(specification, outcome)}${idleNote(outcome)}`;
+  return holdsIfExercised({ ...evidence, summary, requires: [...requirements, somethingAsked(outcome, request)] });
+}
+
+/**
+ * A TLC configuration with CHECK_DEADLOCK FALSE and no property is an established way to count states and find evaluation
+ * errors (acp/ACP_SB_TLC in tlaplus/Examples), so it keeps the verdict of TLC. As arguments, the same is an oversight.
+ */
+function somethingAsked({ hasSomethingToCheck }: CheckOutcome, request: SpecificationRequest): Requirement {
+  return {
+    isMet: hasSomethingToCheck || request.check_deadlock !== false,
+    missing: 'No invariant or property was given and deadlock checking is off, so no state was checked',
+    remedy: 'name what must hold, e.g. invariants=["TypeOK"], or -i TypeOK on the command line',
+  };
+}
+
+export function stopText({ limit, subject, at, largest }: Stop): string {
+  const during = subject === undefined ? '' : ` while evaluating ${shortened(subject)}`;
+  const place =
+    at === undefined ? '' : ` (${at.source.name}, line ${positionOf(at).line}, column ${positionOf(at).column})`;
+  const growth = largest === undefined ? '' : ` The variable ${largest.name} holds a value of size ${largest.size}.`;
+  return `Undecided: ${limit.reason}${during}${place}.${growth}`;
+}
+
+function exercisedBy({ counts, properties, assumptions }: CheckOutcome): Exercised {
+  return {
+    states: counts.distinct,
+    properties: properties.filter(({ status }) => status !== 'unknown').length,
+    ...(assumptions > 0 && { assumptions }),
+  };
+}
+
+function statesOf({ counts: { distinct } }: CheckOutcome): string {
+  return distinct === 1 ? '1 distinct state' : `${distinct} distinct states`;
+}
+
+function holdsText({ name, checked }: Specification, outcome: CheckOutcome): string {
+  const { properties, isSampled } = outcome;
+  const sampling = isSampled ? ' Random operators chose one value each time; other values were not checked.' : '';
+  if (checked.behavior === undefined)
+    return `The assumptions of ${name} hold; it has no behavior to explore.${sampling}`;
+  const constraints = [...checked.constraints, ...checked.actionConstraints].map((each) => each.name);
+  const within = constraints.length === 0 ? '' : ` within the constraint ${constraints.join(', ')}`;
+  const states = statesOf(outcome);
+  if (!outcome.hasSomethingToCheck)
+    return `Only the absence of evaluation errors was checked in the ${states} of ${name}${within}: the configuration names no property and turns deadlock checking off.${sampling}`;
+  const [only, second] = properties;
+  if (only === undefined) {
+    const absent = checked.checkDeadlock ? 'no deadlock' : 'no failing assertion';
+    const rest =
+      checked.postcondition === undefined
+        ? 'no property was asked for'
+        : `the postcondition ${checked.postcondition.name} holds`;
+    return `${name} has ${states}${within} and ${absent}; ${rest}.${sampling}`;
+  }
+  const subject = second === undefined ? `${shortened(only.name)} holds` : `All ${properties.length} properties hold`;
+  return `${subject} in every ${isSampled ? 'sampled ' : ''}behavior of ${name}${within}: ${states}.${sampling}`;
+}
+
+/** A model that stays in its initial states is a common way to test operators, and a common sign of a wrong guard. */
+function idleNote({ counts, neverFired }: CheckOutcome): string {
+  if (counts.depth > 1 || neverFired.length === 0) return '';
+  return ` Only initial states were checked: ${listed(neverFired.map(({ name }) => name))} never fired.`;
+}
+
+/** An unfinished search is breadth-first, so it has checked every state up to the last complete level. */
+function boundOf({ checked }: Specification, { counts, isWhole }: CheckOutcome): string {
+  const steps = counts.depth - 1;
+  if (checked.invariants.length === 0 || isWhole || steps < 1) return '';
+  return `: no behavior of ${steps === 1 ? 'one step' : `up to ${steps} steps`} violates an invariant`;
+}
+
+function findingText({ kind, property, subject, text, at, trace, backTo, isInStep }: Finding): string {
+  const taken = Math.max(0, trace.length - 1);
+  const steps = taken === 0 ? 'in an initial state' : `after ${taken === 1 ? 'one step' : `${taken} steps`}`;
+  const place = isInStep === true ? `in step ${trace.length}` : steps;
+  switch (kind) {
+    case 'invariant':
+      return `The invariant ${property} is violated ${steps}`;
+    case 'step':
+      return `The last of ${trace.length - 1} steps violates ${property}`;
+    case 'initial':
+      return `An initial state violates ${property}`;
+    case 'deadlock':
+      return `Deadlock: ${steps} no action is possible`;
+    case 'assertion':
+      return `An assertion fails ${place}: ${text}`;
+    case 'temporal':
+      return backTo === trace.length - 1
+        ? `${property} is violated: the behavior can stutter forever ${steps}`
+        : `${property} is violated: from step ${backTo} on, the behavior can repeat forever`;
+    case 'assumption':
+      return `The assumption ${property ?? (at === undefined ? '' : quoted(at))} is false`;
+    case 'postcondition':
+      return `The postcondition ${property} is false`;
+    case 'error':
+      return subject === undefined
+        ? `The specification cannot be evaluated ${place}: ${text}`
+        : `${subject} cannot be evaluated: ${text}`;
+  }
+}
+
+/** The first few warnings, as sentences for the summary. */
+export function warningNotes(warnings: readonly Problem[]): readonly string[] {
+  const more = warnings.length - WARNINGS_MAX;
+  return [
+    ...warnings.slice(0, WARNINGS_MAX).map(warningText),
+    ...(more > 0 ? [`${more} more ${more === 1 ? 'warning is' : 'warnings are'} listed under assumptions.`] : []),
+  ];
+}
+
+export function warningText({ at, message }: Problem): string {
+  return `Warning: ${message} (${at.source.name}, line ${positionOf(at).line}).`;
+}
+
+/** Adds a full stop, unless the text ends in one already, as the message of an assertion may. */
+export function sentence(text: string): string {
+  return /[.!?]$/.test(text) ? text : `${text}.`;
+}
+
+export function quoted(at: Place): string {
+  return shortened(textAt(at));
+}
+
+function shortened(text: string): string {
+  const line = text.replace(/\s+/g, ' ');
+  return line.length <= QUOTED_MAX ? line : `${line.slice(0, QUOTED_MAX)}…`;
+}

@@ -1,0 +1,99 @@
+import { describe, expect, test } from 'vitest';
+import { ByteReader, ByteWriter } from '../../src/engines/model-checker/explore/saved-bytes.ts';
+import { createBudget } from '../../src/kernel/budget.ts';
+import { createMemoryCheckpointStore } from '../../src/runtime/runs/checkpoint-store.ts';
+import { createTextFiles } from '../../src/runtime/runs/text-files.ts';
+import { answerSpecification } from './handler.ts';
+import { type SpecificationReport, specificationRequestSchema } from './schema.ts';
+
+const checkpoints = createMemoryCheckpointStore();
+
+/** The call is interrupted, as by Ctrl-C, when the budget has looked for that `looks` times. */
+function call(request: object, looks = Number.POSITIVE_INFINITY): Promise<SpecificationReport> {
+  let left = looks;
+  const deadline = { nowMs: () => 0, atMs: 1, limitMs: 1 };
+  const budget = createBudget({ steps: 1e9, deadline, isInterrupted: () => --left <= 0 });
+  const context = { budget, progress: () => {}, elapsedMs: () => 0, files: createTextFiles([]), checkpoints };
+  return answerSpecification(specificationRequestSchema.parse(request), context);
+}
+
+const moduleOf = (...lines: string[]): string =>
+  ['EXTENDS Naturals, Sequences, TLC', 'VARIABLE x', ...lines].join('\n');
+const CYCLE = moduleOf('Init == x = 0', "Next == x' = (x + 1) % 5000", 'Spec == Init /\\ [][Next]_x /\\ WF_x(Next)');
+const SLOW = '\\A a, b, c \\in 1..5000 : a + b + c > 0';
+
+describe('an interrupted call', () => {
+  test.each([
+    ['the search', 1, true],
+    ['the liveness check', 5, false],
+  ])('leaves a checkpoint during %s', async (_, looks, isWaiting) => {
+    const part = await call({ specification: CYCLE, properties: ['[]<>(x = 0)'] }, looks);
+    expect(part).toMatchObject({ verdict: 'unknown', stopped_by: 'interrupted' });
+    expect(part.states?.waiting).toBe(isWaiting ? 1 : 0);
+    const whole = await call({ continue: part.checkpoint });
+    expect(whole).toMatchObject({ verdict: 'holds', states: { distinct: 5000, generated: 5001, depth: 5000 } });
+    expect(whole.summary).not.toContain('again');
+  });
+
+  test('names the slow expression', async () => {
+    const specification = moduleOf('Init == x = 0', "Next == x' = 1", `Inv == x = 0 \\/ ${SLOW}`);
+    const { summary, checkpoint } = await call({ specification, invariants: ['Inv'] }, 5);
+    expect(summary).toMatch(
+      /^Undecided: interrupted while evaluating the invariant Inv \(specification, line 5, column 32\)\./,
+    );
+    expect(checkpoint).toBeDefined();
+  });
+
+  test('names the slow constant', async () => {
+    const specification = moduleOf(`Big == ${SLOW}`, 'Init == x = TRUE', "Next == x' = x /\\ x = Big");
+    expect(await call({ specification }, 5)).toMatchObject({
+      verdict: 'unknown',
+      summary: expect.stringMatching(/definitions and constants \(specification, line 3,.* No state was explored\.$/),
+    });
+  });
+});
+
+test('the memory limit names the growing variable', async () => {
+  const specification = moduleOf(
+    'VARIABLE log',
+    'Init == x = 0 /\\ log = <<1>>',
+    "Next == x' = x /\\ log' = log \\o log",
+  );
+  const { summary, next_steps: nextSteps } = await call({ specification, max_memory_mb: 4 });
+  expect(summary).toMatch(/^Undecided: memory limit of 4 MB reached.* The variable log holds a value of size \d+\./);
+  expect(nextSteps).toEqual([expect.stringContaining('size of log'), expect.stringContaining('"max_memory_mb":8')]);
+});
+
+describe('a checkpoint of another version', () => {
+  /** Replaces the version of the semantics in the header; the first releases wrote none. */
+  async function rewritten(request: object, semantics: number | undefined): Promise<string> {
+    const { checkpoint = '' } = await call({ ...request, max_states: 100 });
+    const bytes = (await checkpoints.load(checkpoint)) ?? new Uint8Array();
+    const [title, header] = new ByteReader(bytes).json() as [string, object];
+    const [before, after] = [header, { ...header, semantics }].map((each) => {
+      const into = new ByteWriter(bytes.length);
+      into.json([title, each]);
+      return into.written;
+    }) as [Uint8Array, Uint8Array];
+    return checkpoints.save(Buffer.concat([after, bytes.subarray(before.length)]));
+  }
+
+  const specification = `${CYCLE}\nInv == x >= 0\nOther == x < 9999`;
+
+  test.each([
+    ['continues if no correction affects it', {}, undefined, false],
+    [
+      'restarts after a replacement',
+      { config: 'SPECIFICATION Spec INVARIANT Inv CONSTANT Inv <- Other' },
+      undefined,
+      true,
+    ],
+    ['restarts after an override by a value', { invariants: ['Inv'], constants: { Inv: true } }, undefined, true],
+    ['restarts if it uses ENABLED', { invariants: ['ENABLED Next'] }, undefined, true],
+    ['restarts if it records other semantics', {}, 0, true],
+  ])('%s', async (_, asked, semantics, restarts) => {
+    const answer = await call({ continue: await rewritten({ specification, ...asked }, semantics) });
+    expect(answer).toMatchObject({ verdict: 'holds', states: { distinct: 5000 } });
+    expect(answer.summary.endsWith('the check started again.')).toBe(restarts);
+  });
+});

@@ -1,0 +1,136 @@
+import { describe, expect, test } from 'vitest';
+import { askTool } from '../testdata/ask-tool.ts';
+import type { SpecificationAnswer } from './schema.ts';
+
+const { answerTo } = askTool<SpecificationAnswer>('check_specification');
+
+function check(lines: string, asked: object = {}): Promise<SpecificationAnswer> {
+  return answerTo({ specification: `EXTENDS Naturals, TLC\nVARIABLE x\n${lines}`, ...asked });
+}
+
+const COUNTER = "Init == x = 0\nNext == x' = x + 1\nSpec == Init /\\ [][Next]_x /\\ WF_x(Next)";
+const CYCLE = "Init == x = 0\nNext == x' = (x + 1) % 3";
+
+describe('a vacuous check is unknown', () => {
+  test.each([
+    [
+      'no initial state',
+      "Init == x \\in 3..1\nNext == x' = x",
+      { invariants: ['x < 0'] },
+      /^No state satisfies the initial predicate Init,/,
+    ],
+    [
+      'an inline initial predicate',
+      "Spec == x \\in {} /\\ [][x' = x]_x",
+      {},
+      /^No state satisfies the initial predicate of Spec,/,
+    ],
+    [
+      'a constraint that excludes every initial state',
+      COUNTER,
+      { constraints: ['x > 0'], invariants: ['x < 1'] },
+      /^Every state that satisfies the initial predicate Init is outside the constraint x > 0,/,
+    ],
+    [
+      'a constraint that cuts off every fair behavior',
+      COUNTER,
+      { constraints: ['x < 4'], properties: ['<>(x = 9)'] },
+      /^No fair behavior stays within the constraint x < 4, so <>\(x = 9\) could/,
+    ],
+    [
+      'fairness of an action that Next forbids',
+      `${CYCLE}\nSpec == Init /\\ [][Next]_x /\\ SF_x(x' = 7)`,
+      { properties: ['<>(x = 9)'] },
+      /^No behavior satisfies the fairness conditions/,
+    ],
+    [
+      'an unsatisfiable temporal conjunct',
+      `${CYCLE}\nSpec == Init /\\ [][Next]_x /\\ []<>(x = 7)`,
+      { properties: ['<>(x = 9)'] },
+      /^No behavior satisfies the fairness conditions/,
+    ],
+    ['no property and no deadlock check', CYCLE, { check_deadlock: false }, /^No invariant or property was given/],
+    [
+      'no behavior and no ASSUME',
+      'Small == x < 3',
+      {},
+      /^Nothing was checked, because Specification has no behavior and no ASSUME/,
+    ],
+    [
+      'a property without a behavior',
+      'ASSUME TRUE',
+      { invariants: ['x < 3'] },
+      /^Specification has no behavior to check x < 3 in/,
+    ],
+  ])('%s', async (_, lines, asked, summary) => {
+    const answer = await check(lines, asked);
+    expect(answer).toMatchObject({ verdict: 'unknown', summary: expect.stringMatching(summary) });
+    expect(answer.properties?.filter(({ status }) => status !== 'unknown')).toEqual([]);
+    expect(answer).not.toHaveProperty('checkpoint');
+  });
+});
+
+describe('a check that exercised something holds', () => {
+  test.each([
+    ['deadlock freedom alone', CYCLE, {}],
+    ['an assertion alone', `${CYCLE} /\\ Assert(x < 3, "too large")`, { check_deadlock: false }],
+    ['an ASSUME alone', 'ASSUME 1 < 2', {}],
+    [
+      'an invariant under a constraint that cuts off every fair behavior',
+      COUNTER,
+      { constraints: ['x < 4'], invariants: ['x < 9'] },
+    ],
+    [
+      'liveness where one fair behavior stays within the constraint',
+      COUNTER.replace('x + 1', "x + 1 \\/ (x = 2 /\\ x' = 0)"),
+      { constraints: ['x < 4'], properties: ['[]<>(x = 2)'] },
+    ],
+  ])('%s', async (_, lines, asked) => {
+    expect(await check(lines, asked)).toMatchObject({ verdict: 'holds', basis: 'exhaustive' });
+  });
+
+  test('and says how little, where a configuration asks for nothing', async () => {
+    const answer = await check(CYCLE, { config: 'INIT Init NEXT Next CHECK_DEADLOCK FALSE' });
+    expect(answer).toMatchObject({
+      verdict: 'holds',
+      summary: expect.stringMatching(/^Only the absence of evaluation/),
+    });
+  });
+
+  test('with the basis sampled where a random operator chose the states', async () => {
+    const answer = await check("Init == x = 0\nNext == x' = RandomElement(1..9)", { invariants: ['x < 10'] });
+    expect(answer).toMatchObject({ verdict: 'holds', basis: 'sampled', summary: expect.stringContaining('Random') });
+  });
+});
+
+describe('the status of each property', () => {
+  const statuses = async (lines: string, asked: object) =>
+    (await check(lines, asked)).properties?.map(({ status }) => status);
+
+  test('is holds for an invariant beside a vacuous liveness property', async () => {
+    const asked = { constraints: ['x < 4'], invariants: ['x < 9'], properties: ['<>(x = 9)'] };
+    expect(await statuses(COUNTER, asked)).toEqual(['holds', 'unknown']);
+  });
+
+  test('is violated for every violated liveness property', async () => {
+    const properties = ['<>(x = 1)', '<>(x = 0)', '<>(x = 2)'];
+    expect(await statuses(CYCLE, { properties })).toEqual(['violated', 'holds', 'violated']);
+  });
+
+  test('is unknown if only its safety conjunct was checked', async () => {
+    const asked = { invariants: ['x < 2'], properties: ['[](x < 3) /\\ <>(x = 9)'], full_space: true };
+    expect(await statuses(CYCLE, asked)).toEqual(['violated', 'unknown']);
+  });
+});
+
+test('only the assumptions that were evaluated count as exercised', async () => {
+  expect((await check('ASSUME TRUE\nASSUME FALSE\nASSUME TRUE')).exercised).toMatchObject({ assumptions: 2 });
+});
+
+test('a model that never leaves its initial states holds, and the summary says so', async () => {
+  const asked = { invariants: ['x < 1'], check_deadlock: false };
+  expect(await check("Init == x = 0\nNext == x > 0 /\\ x' = 1", asked)).toMatchObject({
+    verdict: 'holds',
+    summary: expect.stringMatching(/Only initial states were checked: Next never fired\.$/),
+  });
+});

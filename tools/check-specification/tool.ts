@@ -1,0 +1,67 @@
+import { defineTool } from '../../src/runtime/registry/define-tool.ts';
+import { briefCounterexample } from './brief.ts';
+import { answerSpecification } from './handler.ts';
+import { specificationAnswerSchema, specificationRequestSchema } from './schema.ts';
+
+const COUNTER = [
+  '---- MODULE Counter ----',
+  'EXTENDS Naturals',
+  'CONSTANT Max',
+  'VARIABLE x',
+  'Init == x = 0',
+  "Up == x < Max /\\ x' = x + 1",
+  "Reset == x = Max /\\ x' = 0",
+  'Spec == Init /\\ [][Up \\/ Reset]_x /\\ WF_x(Up \\/ Reset)',
+  'Bounded == x <= Max',
+  '====',
+].join('\n');
+
+export const checkSpecification = defineTool({
+  name: 'check_specification',
+  title: 'Check a specification of your own',
+  description: 'Checks a TLA+ or PlusCal specification in every behaviour, counting as TLC does.',
+  useWhen: 'a design of your own must hold',
+  notFor: 'known protocols (check_model)',
+  input: specificationRequestSchema,
+  output: specificationAnswerSchema,
+  showsPage: true,
+  examples: [
+    {
+      title: 'An invariant and a temporal property',
+      input: {
+        specification: COUNTER,
+        constants: { Max: 3 },
+        invariants: ['Bounded'],
+        properties: ['[]<>(x = 0)'],
+      },
+    },
+    {
+      title: 'An invariant that is violated',
+      input: { specification: COUNTER, constants: { Max: 3 }, invariants: ['x < 3'] },
+    },
+    {
+      title: 'A mistake in the text',
+      input: { specification: COUNTER.replace('x < Max /\\', 'x < Max &&'), constants: { Max: 3 } },
+    },
+    { title: 'No specification', input: { invariants: ['TypeOK'] }, fails: 'input/missing' },
+  ],
+  run: (request, context) => answerSpecification(request, context),
+  brief: ({
+    states,
+    properties,
+    never_fired: neverFired,
+    counterexample,
+    errors,
+    stopped_by: stoppedBy,
+    ...answer
+  }) => ({
+    states: states && { distinct: states.distinct, generated: states.generated, depth: states.depth },
+    properties,
+    never_fired: neverFired?.map(({ action, line }) => ({ action, line })),
+    counterexample: counterexample && briefCounterexample(counterexample),
+    errors,
+    stopped_by: stoppedBy,
+    references: [],
+    next_steps: answer.next_steps,
+  }),
+});

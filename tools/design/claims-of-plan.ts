@@ -1,0 +1,43 @@
+/**
+ * What a plan claims, in the form that `review_solution` judges. Quorums and timeouts stand in the settings.
+ */
+import type { Claim } from '../../src/runtime/schemas/claim.ts';
+import type { DistributedProblem } from '../../src/runtime/schemas/problem.ts';
+import { productFact } from './review/products.ts';
+import type { Plan } from './solution/plan.ts';
+import type { Requirements } from './solution/requirements.ts';
+
+export function claimsOfPlan(
+  { group }: Plan,
+  { type, consistency }: Requirements,
+  problem: DistributedProblem,
+): Claim[] {
+  const { nodes, replicas, failures, writeQuorum, sizes, candidate, availability } = group;
+  const isOneGroup = replicas === nodes;
+  const keepsOneOrder =
+    sizes !== undefined &&
+    consistency === 'linearizable' &&
+    type !== 'transaction' &&
+    productFact('linearizable', '', problem, nodes)?.holds !== false;
+  return [
+    { kind: 'survives_failures', failures },
+    ...when(isOneGroup, { kind: 'stops_at_failures', failures: nodes - writeQuorum + 1 }),
+    ...when(keepsOneOrder, { kind: 'linearizable' }),
+    ...when(candidate.servesEverySide, { kind: 'writable_on_every_side' }),
+    ...when(candidate.faultModel === 'byzantine', { kind: 'tolerates_byzantine' }),
+    ...when(problem.network_assumptions?.partition_probability !== undefined, {
+      kind: 'available',
+      share: roundedDown(availability.write),
+    }),
+  ];
+}
+
+function when(condition: boolean, claim: Claim): Claim[] {
+  return condition ? [claim] : [];
+}
+
+const DIGITS = 1e9;
+
+function roundedDown(share: number): number {
+  return Math.floor(share * DIGITS) / DIGITS;
+}

@@ -1,0 +1,75 @@
+/** The arguments that have no effect on a design, on its review, or on a handoff. */
+
+import { settingsOf, systemNamed } from '../../src/catalog/products/catalogue.ts';
+import type { SettingValues } from '../../src/engines/protocols/settings.ts';
+import { describeIgnored, type IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';
+import { ignoredWhen, itemPaths } from '../../src/kernel/ignored-when.ts';
+import type { HandoffRequest } from '../../src/runtime/schemas/handoff.ts';
+import type { DistributedProblem } from '../../src/runtime/schemas/problem.ts';
+import type { ProposedSolution } from '../../src/runtime/schemas/solution.ts';
+import { ignoredSettingNotes } from '../analyze-quorum/ignored-settings.ts';
+import { situationOf } from '../analyze-quorum/situation.ts';
+import { numberFieldOf } from './review/claims.ts';
+import { consistencyOf } from './solution/requirements.ts';
+
+/** These sentences are part of the solution, so that a review of it recomputes them like any other. */
+export function ignoredProblemNotes(problem: DistributedProblem, nodes: number): string[] {
+  const isWeaker = problem.problem_type === 'consensus' && consistencyOf(problem) !== 'linearizable';
+  const outcomeOf = (settings: SettingValues): unknown => {
+    const product = systemNamed(problem.system ?? '', 'replication');
+    const values = settingsOf(product, settings);
+    return [
+      situationOf({ ...problem, nodes, settings }),
+      product.consistency?.(values, nodes),
+      product.simulation?.(values, nodes).protocol,
+    ];
+  };
+  return [
+    ...describeIgnored(problem, () =>
+      ignoredWhen(isWeaker, ['consistency_requirement'], 'consensus is always linearizable'),
+    ),
+    ...ignoredSettingNotes(problem, outcomeOf, 'the design'),
+  ];
+}
+
+const NOT_REVIEWED = ['diagram', 'next_steps', 'reproduce', 'handoff', 'specification'].map(
+  (name) => `solution.${name}`,
+);
+
+export function ignoredInReview(problem: DistributedProblem, solution: ProposedSolution): IgnoredArgument[] {
+  const { claims = [] } = solution;
+  const strayNumbers = (['failures', 'latency_ms', 'share'] as const).flatMap((field) =>
+    itemPaths(
+      'solution.claims',
+      claims,
+      (claim) => claim[field] !== undefined && numberFieldOf(claim.kind) !== field,
+      `.${field}`,
+    ),
+  );
+  const isAboutOutage = solution.summary !== undefined || claims.some(({ kind }) => kind === 'writable_now');
+  return [
+    ...ignoredWhen(true, strayNumbers, 'that kind of claim takes no such number'),
+    ...ignoredWhen(problem.system === undefined, ['problem.settings'], 'no system is given'),
+    ...ignoredWhen(!isAboutOutage, ['problem.down'], 'the solution makes no writable_now claim'),
+    ...ignoredWhen(true, NOT_REVIEWED, 'the review does not read such fields'),
+  ];
+}
+
+const NOT_SPECIFIED = ['system', 'settings', 'down'].map((name) => `problem.${name}`);
+
+export function ignoredInHandoff({ conversation, agents, to }: HandoffRequest): IgnoredArgument[] {
+  const parts = typeof conversation === 'string' ? [] : conversation;
+  const straySources = ['run', 'reproduce'].flatMap((field) =>
+    itemPaths(
+      'conversation',
+      parts,
+      (part) => field in part && 'kind' in part && part.kind !== 'evidence',
+      `.${field}`,
+    ),
+  );
+  return [
+    ...ignoredWhen(true, straySources, 'only a part of kind evidence has a source'),
+    ...ignoredWhen(agents.length > 0 && !agents.includes(to), ['agents'], `${to} is a built-in recipient`),
+    ...ignoredWhen(true, NOT_SPECIFIED, 'the specification models the protocol, not a product or an outage'),
+  ];
+}

@@ -1,0 +1,165 @@
+/**
+ * Transactions across several participants: a way to commit, and a replicated log that preserves the decision.
+ *
+ * The pattern is chosen as in `plan_transaction`, for the isolation that the consistency implies. If nodes may lie,
+ * every replica executes the whole transaction as one command, and no commit protocol is needed.
+ */
+import type { ProtocolId } from '../../../src/catalog/knowledge/knowledge.generated.ts';
+import { protocolCard } from '../../../src/catalog/knowledge/protocol-cards.ts';
+import { choosePattern, type JudgedPattern } from '../../../src/engines/transactions/choice/choose-pattern.ts';
+import { titleOf } from '../../../src/engines/transactions/pattern.ts';
+import { NO_REQUIREMENTS } from '../../../src/engines/transactions/requirements.ts';
+import type { Step } from '../../../src/engines/transactions/step.ts';
+import { alternativesTo } from '../solution/candidates.ts';
+import { exploreInTheSmall } from '../solution/explored.ts';
+import { chooseGroup } from '../solution/group-choice.ts';
+import { observe } from '../solution/observe.ts';
+import { whatRunsShowed } from '../solution/observed-in-words.ts';
+import type { Layer, NamedObservation, Plan, Work } from '../solution/plan.ts';
+import { layerProof } from '../solution/proof.ts';
+import { type ReplicaGroup, replicaGroup } from '../solution/replica-group.ts';
+import type { Requirements } from '../solution/requirements.ts';
+import type { TestBed, Trial } from '../solution/test-bed.ts';
+
+export function planTransactions(requirements: Requirements, work: Work): Plan {
+  const choice = chooseGroup(requirements);
+  const group = replicaGroup(choice.chosen, requirements, work.budget);
+  if (requirements.faultModel === 'byzantine') {
+    return { protocol: group.card.name, group, alternatives: alternativesTo(choice), layer: ONE_COMMAND };
+  }
+  const { chosen, others } = choosePattern({
+    steps: PARTICIPANTS.map(stepAt),
+    participants: PARTICIPANTS.map((name) => ({ name, canPrepare: true, canReserve: true })),
+    requirements: {
+      ...NO_REQUIREMENTS,
+      isolation: requirements.consistency === 'linearizable' ? 'strict' : 'none',
+      isNonBlocking: true,
+    },
+  });
+  const isSaga = chosen.pattern === 'saga';
+  return {
+    protocol: isSaga ? 'Saga with its log on Raft' : 'Two-phase commit over Raft groups',
+    group,
+    alternatives: others.filter(({ pattern }) => COMPARED.has(pattern)).map(whyNot),
+    layer: isSaga ? sagaLayer(group, work) : commitLayer(group, work),
+  };
+}
+
+/** The question does not name them, so assume three services that can undo their work. */
+const PARTICIPANTS = ['first service', 'second service', 'third service'];
+
+function stepAt(participant: string): Step {
+  const action = `work of the ${participant}`;
+  const rest = { kind: 'compensatable', isKindGiven: true, dependsOn: [], isOutside: false } as const;
+  return { name: action, participant, action, compensation: { name: `undo ${action}` }, ...rest };
+}
+
+const COMPARED: ReadonlySet<string> = new Set(['2pc', 'paxos_commit', 'tcc', 'saga', '3pc']);
+
+function whyNot({ pattern, objections, givesUp }: JudgedPattern): Plan['alternatives'][number] {
+  const [objection] = objections;
+  const reason = objection === undefined ? givesUp : `${objection.charAt(0).toUpperCase()}${objection.slice(1)}.`;
+  return { protocol: titleOf(pattern), why_not: reason };
+}
+
+const ONE_COMMAND: Layer = {
+  summary:
+    'Each transaction is one command, and every replica executes all commands in the same order, so no separate commit is needed.',
+  proof: [
+    'Transactions: replicas execute whole transactions one after another in the agreed order, which is a serial order. Execution is deterministic, so all replicas commit or abort alike.',
+  ],
+  assumptions: ['Every replica stores all data that a transaction touches, and executes it deterministically.'],
+  references: ['schneider1990'],
+};
+
+function commitLayer(group: ReplicaGroup, work: Work): Layer {
+  const bed = bedOf('two-phase-commit', group);
+  return {
+    ...layerOf('two-phase-commit', work),
+    summary:
+      'Coordinator and participants are Raft groups (Paxos Commit, Gray and Lamport 2006), so a crash delays the decision by a failover instead of blocking it.',
+    ...tried(bed, work, [
+      {
+        name: 'coordinator down',
+        trial: { kind: 'leader_down' },
+        scenario: 'The coordinator crashes after the votes',
+        behavior:
+          'Participants that voted yes hold their locks until the next leader of the coordinator group reads the decision from the log; no participant decides alone.',
+        recovery: 'The group elects a leader, which completes the transactions in doubt.',
+      },
+      {
+        name: 'participant down',
+        trial: { kind: 'nodes_down', count: 1 },
+        scenario: 'A participant is down before it votes',
+        behavior: 'The transaction aborts after a timeout, and its locks are released.',
+        recovery: 'The client retries with the same id.',
+      },
+    ]),
+    latency: `A transaction takes two such commits in sequence, prepare and decide: about ${8 * group.oneWayMs} ms between nodes.`,
+    throughput: 'Transactions on the same keys wait for each other that long.',
+  };
+}
+
+function sagaLayer(group: ReplicaGroup, work: Work): Layer {
+  const bed = bedOf('saga', group);
+  return {
+    ...layerOf('saga', work),
+    summary:
+      'Each step commits on its own and is compensated if a later one fails; other transactions see the intermediate states.',
+    ...tried(bed, work, [
+      {
+        name: 'orchestrator down',
+        trial: { kind: 'leader_down' },
+        scenario: 'The orchestrator crashes between two steps',
+        behavior: 'The saga pauses until another orchestrator resumes it from the log; no lock is held meanwhile.',
+        recovery: 'The new leader repeats the last step, which is idempotent, and then continues or compensates.',
+      },
+      {
+        name: 'participant down',
+        trial: { kind: 'nodes_down', count: 1 },
+        scenario: 'A participant is down',
+        behavior: 'Its step is retried; after the last attempt the earlier steps are compensated.',
+        recovery: 'Compensations are retried until they succeed.',
+      },
+    ]),
+    latency: 'A saga takes as long as its steps together.',
+    assumptions: ['Every step has a compensation, and steps and compensations are idempotent.'],
+  };
+}
+
+function bedOf(protocol: string, { noticeMs, oneWayMs }: ReplicaGroup): TestBed {
+  return { protocol, nodes: PARTICIPANTS.length, settings: { retry_ms: String(noticeMs) }, noticeMs, oneWayMs };
+}
+
+function layerOf(id: ProtocolId, work: Work): Omit<Layer, 'summary'> {
+  const card = protocolCard(id);
+  const exploration = exploreInTheSmall(id, work);
+  return {
+    proof: layerProof(card),
+    references: id === 'two-phase-commit' ? [...card.references, 'gray2006'] : card.references,
+    implementations: card.implementations,
+    explorations: exploration === undefined ? [] : [exploration],
+  };
+}
+
+interface TriedScenario {
+  readonly name: string;
+  readonly trial: Trial;
+  readonly scenario: string;
+  readonly behavior: string;
+  readonly recovery: string;
+}
+
+function tried(
+  bed: TestBed,
+  { budget, isBrief = false }: Work,
+  all: readonly TriedScenario[],
+): Pick<Layer, 'scenarios' | 'observations'> {
+  const observations: NamedObservation[] = [];
+  const scenarios = all.map(({ name, trial, scenario, behavior, recovery }) => {
+    const observation = isBrief ? undefined : observe(bed, trial, budget);
+    if (observation !== undefined) observations.push({ name, observation });
+    return { scenario, behavior: `${behavior}${whatRunsShowed(observation)}`, recovery };
+  });
+  return { scenarios, observations };
+}

@@ -1,0 +1,73 @@
+/**
+ * An election timeout must exceed the heartbeat interval and the round trip, or healthy leaders are deposed.
+ */
+
+import { systemNamed } from '../../../src/catalog/products/catalogue.ts';
+import type { Sum } from '../../../src/engines/elections/election-system.ts';
+import { fitSettings } from '../../../src/engines/elections/fitted-settings.ts';
+import { attempt } from '../../../src/kernel/failure.ts';
+import { ruleText } from '../../tune-timeouts/warnings.ts';
+import type { Check, ReviewSetting } from './check.ts';
+
+export function checkTimeouts({ settings, problem }: ReviewSetting): Check[] {
+  const { electionMinMs: min, electionMaxMs: max, heartbeatMs: heartbeat } = settings;
+  const oneWayMs = problem.network_assumptions?.latency_ms;
+  if (min === undefined) return [];
+  const checks: Check[] = [];
+  const add = (claim: string, holds: boolean, computed: string, evidence: string): void => {
+    checks.push({ path: min.path, claim, refutation: holds ? undefined : { computed, evidence } });
+  };
+  if (max !== undefined) {
+    add(
+      `election timeout drawn from ${min.value} to ${max.value} ms`,
+      min.value < max.value,
+      'the range is empty, so candidates time out together and split the vote',
+      'randomized election timeouts (Ongaro and Ousterhout 2014, section 5.2)',
+    );
+  }
+  if (heartbeat !== undefined) {
+    add(
+      `heartbeat every ${heartbeat.value} ms under an election timeout of ${min.value} ms`,
+      heartbeat.value < min.value,
+      'followers time out before the next heartbeat arrives',
+      'heartbeat interval must be below the election timeout (Ongaro and Ousterhout 2014, section 5.2)',
+    );
+  }
+  if (oneWayMs !== undefined) {
+    add(
+      `election timeout from ${min.value} ms at ${oneWayMs} ms one-way latency`,
+      min.value > 2 * oneWayMs,
+      `one round trip takes ${2 * oneWayMs} ms, so no election can end before the next one starts`,
+      'broadcastTime << electionTimeout (Ongaro and Ousterhout 2014, section 5.6)',
+    );
+  }
+  return [...checks, ...refusedByProduct({ settings, problem })];
+}
+
+/** What a product demands of these two, e.g. etcd an election timeout of five heartbeats: it does not start otherwise. */
+function refusedByProduct({ settings, problem }: Pick<ReviewSetting, 'settings' | 'problem'>): Check[] {
+  const { electionMinMs: timeout, heartbeatMs: heartbeat } = settings;
+  const { system: name } = problem;
+  const product = name === undefined ? undefined : attempt(() => systemNamed(name, 'elections'));
+  if (timeout === undefined || heartbeat === undefined || product?.ok !== true) return [];
+  const system = product.value;
+  const [timeoutName, heartbeatName] = [soleSetting(system.timeout), soleSetting(system.heartbeat)];
+  if (timeoutName === undefined || heartbeatName === undefined) return [];
+  const unitOf = (setting: string): number => Number(system.settings.find((each) => each.name === setting)?.unit ?? 1);
+  const given = {
+    [timeoutName]: timeout.value / unitOf(timeoutName),
+    [heartbeatName]: heartbeat.value / unitOf(heartbeatName),
+  };
+  const rule = fitSettings(system, 1, given).broken.find(
+    ({ setting, atLeast, isAdvice }) => !isAdvice && [setting, ...Object.keys(atLeast)].every((each) => each in given),
+  );
+  const claim = `${system.title} takes an election timeout of ${timeout.value} ms with a heartbeat every ${heartbeat.value} ms`;
+  const refutation = rule && { computed: ruleText(system, rule), evidence: rule.source };
+  return [{ path: timeout.path, claim, refutation }];
+}
+
+/** The setting that a duration is, where it is one and no sum. */
+function soleSetting(sum: Sum): string | undefined {
+  const [[name, times] = ['ms', 0], ...others] = Object.entries(sum);
+  return others.length === 0 && times === 1 && name !== 'ms' ? name : undefined;
+}

@@ -1,0 +1,112 @@
+/**
+ * Ways to replicate data, and the choice between them. Candidates are compared criterion by criterion, in the order of
+ * `CRITERIA`; the first difference decides, and is the reason given for rejecting the other. An unmet requirement has
+ * infinite cost.
+ */
+
+import type { ProtocolId } from '../../../src/catalog/knowledge/knowledge.generated.ts';
+import { protocolCard } from '../../../src/catalog/knowledge/protocol-cards.ts';
+import { PROTOCOLS } from '../../../src/engines/protocols/catalogue.ts';
+import type { ReplicaDesign } from '../../../src/engines/protocols/kit/replica-design.ts';
+import { plural } from '../../../src/kernel/format.ts';
+import type { DistributedSolution } from '../../../src/runtime/schemas/solution.ts';
+import { CONSISTENCIES, type Requirements } from './requirements.ts';
+
+/** A protocol that keeps copies of data, by its card. */
+export interface Candidate extends ReplicaDesign {
+  readonly id: ProtocolId;
+}
+
+/** Those that serve the purpose: what gives most and trusts most first. */
+export function candidatesFor(purpose: ReplicaDesign['serves'][number]): readonly Candidate[] {
+  const rank = ({ gives, faultModel }: Candidate): number =>
+    2 * -CONSISTENCIES.indexOf(gives) + (faultModel === 'byzantine' ? 1 : 0);
+  return PROTOCOLS.flatMap(({ card, design }): Candidate[] =>
+    // The cards of protocols are checked when the knowledge is generated.
+    design?.serves.includes(purpose) === true ? [{ ...design, id: card as ProtocolId }] : [],
+  ).sort((a, b) => rank(a) - rank(b));
+}
+
+interface Demerit {
+  readonly cost: number;
+  readonly reason: string;
+}
+
+type Criterion = (candidate: Candidate, requirements: Requirements) => Demerit;
+
+const CRITERIA: readonly Criterion[] = [
+  ({ faultModel }, asked) => ({
+    cost: asked.faultModel === 'byzantine' && faultModel === 'crash' ? Infinity : 0,
+    reason: 'Tolerates only crashes; a lying node can break agreement.',
+  }),
+  ({ gives }, { consistency }) => ({
+    cost: CONSISTENCIES.indexOf(gives) < CONSISTENCIES.indexOf(consistency) ? Infinity : 0,
+    reason: `Gives ${gives} consistency, not ${consistency}.`,
+  }),
+  ({ needs }) => ({ cost: needs === undefined ? 0 : Infinity, reason: `Needs ${needs}.` }),
+  ({ servesEverySide }, { consistency }) => ({
+    cost: consistency !== 'linearizable' && !servesEverySide ? 1 : 0,
+    reason: `Stops on the smaller side of a partition, which ${consistency} consistency does not require.`,
+  }),
+  ({ restriction }) => ({ cost: restriction === undefined ? 0 : 1, reason: `${restriction}.` }),
+  ({ copiesPerFailure }, { failures }) => ({
+    cost: copiesPerFailure,
+    reason:
+      failures === 0
+        ? `Needs ${copiesPerFailure} more nodes for each failure to survive.`
+        : `Needs ${plural(copiesPerFailure * failures + 1, 'node')} for ${plural(failures, 'failure')}.`,
+  }),
+  ({ messageDelays }) => ({
+    cost: messageDelays,
+    reason: `Takes ${plural(messageDelays, 'message delay')} per write.`,
+  }),
+];
+
+export interface Choice {
+  readonly chosen: Candidate;
+  readonly others: readonly { readonly candidate: Candidate; readonly whyNot: string }[];
+}
+
+/** For an answer: one candidate per reason. */
+export function alternativesTo({ others }: Choice): DistributedSolution['alternatives'] {
+  const reasons = new Set<string>();
+  return others.flatMap(({ candidate, whyNot }) => {
+    if (reasons.has(whyNot)) return [];
+    reasons.add(whyNot);
+    return [{ protocol: protocolCard(candidate.id).name, why_not: whyNot }];
+  });
+}
+
+/** The best, the first if they are equal. Does not check whether there are enough nodes for it. */
+export function chooseAmong(candidates: readonly Candidate[], requirements: Requirements): Choice {
+  const chosen = candidates.reduce((best, each) => (firstDifference(each, best, requirements) < 0 ? each : best));
+  return {
+    chosen,
+    others: candidates
+      .filter((each) => each !== chosen)
+      .map((candidate) => ({ candidate, whyNot: whyNot(candidate, chosen, requirements) })),
+  };
+}
+
+/** Negative where `a` is better. */
+function firstDifference(a: Candidate, b: Candidate, requirements: Requirements): number {
+  for (const criterion of CRITERIA) {
+    const [costOfA, costOfB] = [criterion(a, requirements).cost, criterion(b, requirements).cost];
+    if (costOfA !== costOfB) return costOfA < costOfB ? -1 : 1;
+  }
+  return 0;
+}
+
+function whyNot(candidate: Candidate, chosen: Candidate, requirements: Requirements): string {
+  const worse = CRITERIA.find(
+    (criterion) => criterion(candidate, requirements).cost > criterion(chosen, requirements).cost,
+  );
+  if (worse !== undefined) return worse(candidate, requirements).reason;
+  const drawbacks = drawbacksOf(candidate).filter((drawback) => !drawbacksOf(chosen).includes(drawback));
+  return ['Same quorums and costs', ...drawbacks.map((drawback) => `not for ${drawback}`)].join('; ').concat('.');
+}
+
+function drawbacksOf({ id }: Candidate): string[] {
+  const { notFor } = protocolCard(id);
+  return `${notFor.charAt(0).toLowerCase()}${notFor.slice(1)}`.replace(/\.$/, '').split('; ');
+}

@@ -1,0 +1,100 @@
+/**
+ * Every schedule of a protocol in a small cluster: two to four nodes, an operation or two, a crash and a few timeouts.
+ * Most mistakes show up in clusters that small; larger ones are not covered, and the answer says so.
+ *
+ * An exploration depends on the protocol alone, not on the question. So each is made once, by `npm run generate`, and
+ * kept beside this file; a test makes them again.
+ */
+
+import type { ProtocolId } from '../../../src/catalog/knowledge/knowledge.generated.ts';
+import { Check } from '../../../src/engines/model-checker/check.ts';
+import { STANDARD_SEARCH } from '../../../src/engines/model-checker/check-request.ts';
+import { NO_FAULTS } from '../../../src/engines/model-checker/cluster/cluster-request.ts';
+import type { AnyDefinition, SmallCluster } from '../../../src/engines/protocols/definition.ts';
+import { standardSettings } from '../../../src/engines/protocols/settings.ts';
+import { stepBudget } from '../../../src/kernel/budget.ts';
+import { plural } from '../../../src/kernel/format.ts';
+import { invariant } from '../../../src/kernel/invariant.ts';
+import { EXPLORATIONS } from './explorations.generated.ts';
+import type { Work } from './plan.ts';
+
+/** Limit on successors; every space above has fewer. */
+const STEPS_MAX = 1_000_000;
+
+export interface Exploration {
+  readonly protocol: string;
+  readonly isExhaustive: boolean;
+  readonly states: number;
+  readonly held: readonly string[];
+  readonly broken: readonly string[];
+  /** The bounds in words. */
+  readonly bounds: string;
+  /** The call that repeats the exploration. */
+  readonly call: string;
+}
+
+/** By its card. Undefined if the protocol lists no such cluster. */
+export function exploreInTheSmall(card: ProtocolId, { isBrief = false }: Work): Exploration | undefined {
+  return isBrief ? undefined : EXPLORATIONS[card];
+}
+
+/** Explores the cluster to the end. */
+export function explore(definition: AnyDefinition, cluster: SmallCluster): Exploration {
+  const protocol = definition.name;
+  const { nodes, bounds, crashes, operations } = cluster;
+  const settings = standardSettings(definition.settings);
+  const check = new Check({
+    subject: {
+      kind: 'protocol',
+      cluster: {
+        protocol,
+        nodes,
+        settings,
+        network: 'unordered_non_duplicating',
+        bounds: { ...bounds, messagesPerLinkMax: 1, attemptsMax: 1 },
+        faults: { ...NO_FAULTS, crashes },
+        operations,
+        judgesHistory: definition.history(definition.configure({ nodes, settings })) === 'linearizable',
+      },
+    },
+    search: STANDARD_SEARCH,
+    properties: [],
+    fairness: 'none',
+  });
+  invariant(check.run(stepBudget(STEPS_MAX)), `the small cluster of ${protocol} is explored to the end`);
+  const named = (status: string): string[] =>
+    check.properties.filter((property) => property.status === status).map(({ name }) => name);
+  return {
+    protocol: definition.title,
+    isExhaustive: check.isExhaustive,
+    states: check.measures.unique,
+    held: named('holds'),
+    broken: named('violated'),
+    bounds: describe(cluster),
+    call: callFor(protocol, cluster),
+  };
+}
+
+function describe({ nodes, bounds, crashes, operations }: SmallCluster): string {
+  const { termMax, timeoutsMax, lateStepsMax } = bounds;
+  return [
+    plural(nodes, 'node'),
+    ...(termMax === undefined ? [] : [`terms up to ${termMax}`]),
+    plural(operations.flat().length, 'operation'),
+    plural(timeoutsMax, 'timeout'),
+    ...(crashes === 0 ? [] : [`${crashes} crash`]),
+    ...(lateStepsMax === undefined ? [] : [`${lateStepsMax} late broadcasts`]),
+  ].join(', ');
+}
+
+function callFor(protocol: string, { nodes, bounds, crashes, operations }: SmallCluster): string {
+  const { termMax, timeoutsMax, lateStepsMax } = bounds;
+  const call = {
+    protocol,
+    nodes,
+    bounds: { max_term: termMax, timeouts: timeoutsMax, late_steps: lateStepsMax },
+    faults: { crashes },
+    operations,
+  };
+  return `check_model ${JSON.stringify(call)}`;
+}

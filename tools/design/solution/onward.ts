@@ -1,0 +1,54 @@
+/**
+ * The follow-up question that a solution leaves to another agent: the settings of the database, or the queues that
+ * carry the steps. It is packed as `prepare_handoff` packs questions, with the design as input and its evidence by run.
+ */
+import type { Handoff } from '../../../src/runtime/schemas/handoff.ts';
+import type { DistributedProblem } from '../../../src/runtime/schemas/problem.ts';
+import type { DistributedSolution } from '../../../src/runtime/schemas/solution.ts';
+import { prepareHandoff } from '../handoff.ts';
+
+interface Question {
+  readonly to: string;
+  readonly reason: string;
+  readonly text: string;
+}
+
+const DATABASE = { to: '03-database-design', reason: 'This is about the schema and settings of one database.' };
+const QUEUES = { to: '06-message-queues', reason: 'This is about brokers and delivery between services.' };
+
+/** Undefined if there is no follow-up question. */
+export function handoffOf(
+  { problem_type: type }: DistributedProblem,
+  { protocol, summary, configuration, evidence, assumptions }: Omit<DistributedSolution, 'reproduce'>,
+  reproduce: string,
+): Handoff | undefined {
+  const question = questionAbout(type, protocol);
+  if (question === undefined) return undefined;
+  return prepareHandoff({
+    to: question.to,
+    reason: question.reason,
+    agents: [],
+    visited: [],
+    conversation: [
+      { kind: 'question', text: question.text },
+      { kind: 'input', text: summary },
+      { kind: 'input', text: `Settings: ${JSON.stringify(configuration)}` },
+      ...evidence.map(({ claim, run }) => ({ kind: 'evidence' as const, text: claim, run, reproduce })),
+      ...assumptions.map((text) => ({ kind: 'assumption' as const, text })),
+    ],
+  });
+}
+
+function questionAbout(type: DistributedProblem['problem_type'], protocol: string): Question | undefined {
+  if (type === 'partitioning') {
+    return { ...DATABASE, text: `Which key partitions the data, and which settings give ${protocol}?` };
+  }
+  if (type === 'replication') return { ...DATABASE, text: `Which database and settings give ${protocol}?` };
+  if (type === 'transaction' && /^saga/i.test(protocol)) {
+    return {
+      ...QUEUES,
+      text: 'Which queues or topics carry the steps and their compensations, and with which delivery guarantee?',
+    };
+  }
+  return undefined;
+}

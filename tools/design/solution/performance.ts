@@ -1,0 +1,84 @@
+/**
+ * Expected performance: closed forms with their units and assumptions, and what the failure-free runs measured. Figures
+ * for real hardware are left to the user.
+ */
+
+import type { ConsensusCard } from '../../../src/catalog/knowledge/entries.ts';
+import { formatPercent, plural } from '../../../src/kernel/format.ts';
+import type { DistributedSolution } from '../../../src/runtime/schemas/solution.ts';
+import { type GroupTrials, nodesDown } from './group-trials.ts';
+import { medianOf, rounded } from './observed-in-words.ts';
+import type { Layer } from './plan.ts';
+import type { ReplicaGroup } from './replica-group.ts';
+import { gossipMsOf } from './timeouts.ts';
+
+type Performance = DistributedSolution['performance_characteristics'];
+
+export function estimatePerformance(
+  group: ReplicaGroup,
+  nodeAvailability: number,
+  trials: GroupTrials,
+  layer: Layer | undefined,
+): Performance {
+  const { write: up, downtimeSecondsPerYear: downtime } = group.availability;
+  return {
+    latency: [latencyOf(group), layer?.latency, simulatedLatency(trials)].filter(Boolean).join(' '),
+    throughput: [messagesOf(group), layer?.throughput, group.card.performance.throughput].filter(Boolean).join(' '),
+    availability:
+      `${share(up)} with each node up ${formatPercent(nodeAvailability)} of the time, independently ` +
+      `(${duration(downtime.write)} a year without a quorum). ${group.card.performance.availability}`,
+  };
+}
+
+/** Nodes fail, so no share of the time is all of it. */
+const SHARE_MAX = 0.9999999999;
+
+function share(up: number): string {
+  return up > SHARE_MAX ? `More than ${formatPercent(SHARE_MAX)}` : formatPercent(up);
+}
+
+function duration(seconds: number): string {
+  if (seconds < 1) return 'less than a second';
+  if (seconds < 120) return `${Math.round(seconds)} s`;
+  return seconds < 7_200 ? `${Math.round(seconds / 60)} min` : `${Math.round(seconds / 3_600)} h`;
+}
+
+function latencyOf({ card, candidate, writeQuorum, replicas, oneWayMs }: ReplicaGroup): string {
+  if (replicas === 1) return '0 ms between nodes: the only node answers after one durable write.';
+  if (isConsensus(card)) {
+    const { roundTripsPerCommit, clientRoundTrips } = card.performance;
+    return (
+      `${2 * roundTripsPerCommit * oneWayMs} ms from leader to commit (${plural(roundTripsPerCommit, 'round trip')} to the fastest quorum), ` +
+      `${2 * clientRoundTrips * oneWayMs} ms for a client equally far away, plus one durable write.`
+    );
+  }
+  if (candidate.messageDelays > 0) {
+    return `${2 * oneWayMs} ms between nodes: a round trip to the ${writeQuorum === 1 ? 'fastest replica' : `${writeQuorum} fastest replicas`}, plus one durable write.`;
+  }
+  const rounds = Math.ceil(Math.log2(Math.max(2, replicas)));
+  return (
+    `0 ms between nodes: one replica answers alone. The others see the write after about ${plural(rounds, 'round')} of gossip, ` +
+    `one every ${gossipMsOf(oneWayMs)} ms.`
+  );
+}
+
+function simulatedLatency(trials: GroupTrials): string | undefined {
+  const writes = trials.get(nodesDown(0))?.runs.flatMap(({ meanwhile }) => meanwhile) ?? [];
+  if (writes.length === 0) return undefined;
+  return `Simulated with clients 1 ms away: median ${rounded(medianOf(writes.map(({ tookMs }) => tookMs)))} ms.`;
+}
+
+function messagesOf({ card, candidate, replicas }: ReplicaGroup): string | undefined {
+  if (isConsensus(card)) {
+    const { quadratic, linear, constant } = card.performance.messageTerms;
+    const messages = quadratic * replicas ** 2 + linear * replicas + constant;
+    return `${messages} messages per committed operation (${card.performance.messageFormula} at n = ${replicas}).`;
+  }
+  return candidate.messageDelays === 0
+    ? undefined
+    : `${2 * replicas} messages per operation (2N with N = ${replicas} replicas).`;
+}
+
+function isConsensus(card: ReplicaGroup['card']): card is ConsensusCard {
+  return card.problem === 'consensus';
+}

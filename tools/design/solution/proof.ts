@@ -1,0 +1,79 @@
+/**
+ * The argument for a design: in a few sentences, with its source and what was checked by machine, and in full, step by
+ * step.
+ */
+import { reference } from '../../../src/catalog/knowledge/bibliography.ts';
+import type { ProofArgument, ProtocolCard } from '../../../src/catalog/knowledge/entries.ts';
+import type { Exploration } from './explored.ts';
+import { exploredInWords } from './observed-in-words.ts';
+import type { Layer } from './plan.ts';
+import type { ReplicaGroup } from './replica-group.ts';
+
+/** The short version; `formalProof` has every step. */
+export function proofText(group: ReplicaGroup, layer: Layer | undefined, explorations: readonly Exploration[]): string {
+  const proof = proofOf(group);
+  const argument = proof === CONVERGENCE ? CONVERGENCE_IN_SHORT : group.candidate.argument;
+  return [
+    `${argument ?? `${proof.theorem} ${proof.lemma}`} ${sourceOf(proof.sources.slice(0, 1))}`,
+    ...(layer?.proof?.slice(0, 1) ?? []),
+    exploredInWords(explorations),
+  ].join('\n');
+}
+
+export function formalProof(group: ReplicaGroup, layer: Layer | undefined): string[] {
+  const proof = proofOf(group);
+  return [
+    `Theorem. ${proof.theorem}`,
+    `Lemma. ${proof.lemma}`,
+    ...proof.argument.map((step, index) => `(${index + 1}) ${step}`),
+    `Provided that: ${proof.restriction}`,
+    sourceOf(proof.sources),
+    ...(layer?.proof ?? []),
+  ];
+}
+
+/** Quorums that need not intersect prove nothing about reads, but the replicas still converge. */
+function proofOf({ card, readQuorum, writeQuorum, replicas }: ReplicaGroup): ProofArgument {
+  return card.id === 'dynamo-quorums' && readQuorum + writeQuorum <= replicas ? CONVERGENCE : card.proof;
+}
+
+const CONVERGENCE_IN_SHORT =
+  'Replicas that received the same versions hold the same data. The merge ⊔ is commutative, associative and idempotent, and ' +
+  'anti-entropy brings every version to every replica. Until then a read may return an old value, because R + W ≤ N.';
+
+const CONVERGENCE: ProofArgument = {
+  theorem:
+    'Replicas that received the same versions of a key hold the same siblings, whatever the order and repetition.',
+  lemma:
+    'Let ⊔ be the union of two sets of versions without those that another version covers (vector clocks). ⊔ is commutative, associative and idempotent.',
+  argument: [
+    'A replica holds the ⊔ of all versions it received; by the lemma order and repetition do not matter.',
+    'Anti-entropy eventually brings every version to every replica that keeps becoming reachable, so all end up with the same set.',
+    'A read that asks R replicas may miss a write that W others hold, because R + W ≤ N: until then clients may see old values.',
+  ],
+  restriction:
+    'Versions carry vector clocks; with last-writer-wins replicas converge too, but concurrent writes are lost.',
+  sources: [
+    { reference: 'decandia2007', section: '§4.4 data versioning, §4.7 anti-entropy' },
+    { reference: 'shapiro2011', section: 'states that merge in a semilattice converge' },
+  ],
+};
+
+/** A protocol on top of another: its guarantee and the reason, then the rest of its proof. */
+export function layerProof({ proof, name }: ProtocolCard): string[] {
+  const [first = '', ...others] = proof.argument;
+  return [
+    `${name}: ${proof.theorem} ${first}`,
+    ...others,
+    `Provided that: ${proof.restriction}`,
+    sourceOf(proof.sources),
+  ];
+}
+
+function sourceOf(sources: ProofArgument['sources']): string {
+  const each = sources.map(({ reference: id, section }) => {
+    const { authors, year } = reference(id);
+    return `${authors} ${year}, ${section}`;
+  });
+  return `Source: ${each.join('; ')}.`;
+}

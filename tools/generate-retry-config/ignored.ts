@@ -1,0 +1,62 @@
+/** The arguments of `generate_retry_config` that the policy, or the configuration of a target, leaves without effect. */
+
+import type { RetryPolicy } from '../../src/engines/retry/policy.ts';
+import type { TargetOperation } from '../../src/engines/retry/targets/target.ts';
+import { listed } from '../../src/kernel/format.ts';
+import type { IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';
+import { ignoredWhen } from '../../src/kernel/ignored-when.ts';
+import type { RetryRequest } from './schema.ts';
+import { type TargetConfig, targetConfigs } from './target-configs.ts';
+
+const RETRY_ARGUMENTS = [
+  'initial_delay_ms',
+  'max_delay_ms',
+  'multiplier',
+  'jitter_mode',
+  'jitter',
+  'retry_budget',
+  'retry_on',
+];
+
+export function ignoredRetryArguments(request: RetryRequest): IgnoredArgument[] {
+  const { max_attempts: attempts, jitter_mode: mode, targets } = request;
+  return [
+    ...ignoredWhen(attempts === 1, RETRY_ARGUMENTS, 'max_attempts 1 allows no retry'),
+    ...ignoredWhen(attempts === 2, ['multiplier'], 'max_attempts 2 has only one wait'),
+    ...ignoredWhen(mode !== 'proportional', ['jitter'], 'it applies only to jitter_mode proportional'),
+    // A target without decorrelated jitter falls back to exponential backoff.
+    ...ignoredWhen(
+      mode === 'decorrelated' && targets.length === 0,
+      ['multiplier'],
+      'decorrelated jitter has its own growth',
+    ),
+    ...ignoredWhen(
+      request.idempotent !== undefined && targets.length === 0,
+      ['operation'],
+      'idempotent is given, and there is no target to name it in',
+    ),
+  ];
+}
+
+const OPTIONAL_SETTINGS = [
+  ['attempt_timeout_ms', 'attemptTimeoutMs'],
+  ['deadline_ms', 'deadlineMs'],
+  ['retry_budget', 'retryBudget'],
+  ['hedge_after_ms', 'hedgeAfterMs'],
+] as const;
+
+/** A sentence for each optional setting whose removal leaves the configuration of some target unchanged. */
+export function unexpressedSettingNotes(
+  configs: readonly TargetConfig[],
+  policy: RetryPolicy,
+  operation: TargetOperation,
+): string[] {
+  const names = configs.map(({ row }) => row.target);
+  return OPTIONAL_SETTINGS.flatMap(([argument, field]) => {
+    const { [field]: value, ...others } = policy;
+    if (value === undefined) return [];
+    const without = targetConfigs(names, others, operation);
+    const unchanged = names.filter((_, index) => without[index]?.row.content === configs[index]?.row.content);
+    return unchanged.length === 0 ? [] : [`${argument} had no effect on the configuration for ${listed(unchanged)}.`];
+  });
+}

@@ -1,0 +1,102 @@
+/** What the engine found, as the answer says it. */
+
+import { hedgedPercentileMs, type Latency, latencyPercentileMs, slowerThan } from '../../src/engines/retry/hedging.ts';
+import { deduplicationWindow, earliestDuplicateMs } from '../../src/engines/retry/idempotency.ts';
+import { mayHaveTakenEffect, type RetryPolicy } from '../../src/engines/retry/policy.ts';
+import type { Schedule, Spread } from '../../src/engines/retry/schedule.ts';
+import { defined } from '../../src/kernel/defined.ts';
+import { CAPACITY_PER_SECOND, type Recovery } from './consequences.ts';
+import type { RetryReport } from './schema.ts';
+
+/** The same for every attempt of a call, and for no other call. */
+const IDEMPOTENCY_KEY = 'request_id + operation_type';
+/** For clocks that are apart, and queues on the way. */
+export const LATE_MS = 1000;
+
+export function policyRow(policy: RetryPolicy): RetryReport['policy'] {
+  return {
+    max_attempts: policy.maxAttempts,
+    initial_delay_ms: policy.initialDelayMs,
+    max_delay_ms: policy.maxDelayMs,
+    multiplier: policy.multiplier,
+    jitter_mode: policy.jitterMode,
+    retry_on: [...policy.retryOn],
+    ...defined({
+      jitter: policy.jitterMode === 'proportional' ? policy.jitter : undefined,
+      attempt_timeout_ms: policy.attemptTimeoutMs,
+      deadline_ms: policy.deadlineMs,
+      retry_budget: policy.retryBudget?.ratio,
+      hedge_after_ms: policy.hedgeAfterMs,
+    }),
+  };
+}
+
+export function scheduleRows({ deadlineMs }: RetryPolicy, { attempts }: Schedule): RetryReport['schedule'] {
+  return attempts.map(({ attempt, waitMs, waitedMs, inTime }) => ({
+    attempt,
+    wait_ms: spreadRow(waitMs),
+    waited_ms: spreadRow(waitedMs),
+    ...defined({ in_time: deadlineMs === undefined ? undefined : rounded(inTime.timeouts) }),
+  }));
+}
+
+export function totalWaitRow({ totalWaitMs }: Schedule): RetryReport['total_wait_ms'] {
+  const { p50, p90, p99 } = totalWaitMs;
+  return { ...spreadRow(totalWaitMs), p50: rounded(p50), p90: rounded(p90), p99: rounded(p99) };
+}
+
+function spreadRow({ min, mean, max }: Spread): { min: number; mean: number; max: number } {
+  return { min: rounded(min), mean: rounded(mean), max: rounded(max) };
+}
+
+export function idempotencyRow(
+  policy: RetryPolicy,
+  isIdempotent: boolean,
+  { longestMs, attempts }: Schedule,
+): RetryReport['idempotency'] {
+  const { neededMs, recommendedMs } = deduplicationWindow(longestMs, LATE_MS);
+  const earliestMs = earliestDuplicateMs(policy, attempts[1]?.waitMs.min ?? 0);
+  const isRepeated = policy.maxAttempts > 1 && policy.retryOn.some(mayHaveTakenEffect);
+  return {
+    required: !isIdempotent && (isRepeated || policy.hedgeAfterMs !== undefined),
+    key: IDEMPOTENCY_KEY,
+    window_s: Math.ceil(recommendedMs / 1000),
+    ...defined({
+      needed_window_s: neededMs === Infinity ? undefined : rounded(neededMs / 1000),
+      earliest_duplicate_ms: earliestMs === undefined ? undefined : rounded(earliestMs),
+    }),
+    in_flight:
+      'Store the key before the work begins, in the same transaction as its effect. Answer a duplicate with 409 while the first is in progress, ' +
+      'with the stored answer afterwards, and with 422 if its payload differs.',
+  };
+}
+
+export function recoveryRow({ retries, recoveredAfterMs, finally: last }: Recovery): RetryReport['overload'][number] {
+  return {
+    retries,
+    recovers: recoveredAfterMs !== undefined,
+    ...defined({ recovery_ms: recoveredAfterMs }),
+    success_after: guessed(last.succeededPart),
+    load_after: guessed(last.attemptsPerSecond / CAPACITY_PER_SECOND),
+  };
+}
+
+export function hedgingRow({ hedgeAfterMs }: RetryPolicy, latency: Latency | undefined): RetryReport['hedging'] {
+  if (hedgeAfterMs === undefined || latency === undefined) return undefined;
+  return {
+    p99_ms: rounded(hedgedPercentileMs(latency, hedgeAfterMs, 0.99)),
+    p999_before_ms: rounded(latencyPercentileMs(latency, 0.999)),
+    p999_ms: rounded(hedgedPercentileMs(latency, hedgeAfterMs, 0.999)),
+    extra_load: rounded(slowerThan(latency, hedgeAfterMs)),
+  };
+}
+
+/** Of simulated outages and herds, whose servers and networks are assumed. */
+export function guessed(value: number): number {
+  return Number(value.toPrecision(2));
+}
+
+/** More digits than anybody can use would only cost the reader. */
+export function rounded(value: number): number {
+  return Number(value.toPrecision(4));
+}

@@ -1,0 +1,43 @@
+/** A policy as the settings of each target that was asked for. */
+
+import type { RetryPolicy } from '../../src/engines/retry/policy.ts';
+import { RETRY_TARGETS } from '../../src/engines/retry/targets/catalogue.ts';
+import type { EmittedConfig, RetryTarget, TargetOperation } from '../../src/engines/retry/targets/target.ts';
+import { closestName } from '../../src/kernel/closest-name.ts';
+import { fail } from '../../src/kernel/failure.ts';
+import type { RetryReport } from './schema.ts';
+
+export interface TargetConfig extends Pick<EmittedConfig, 'attempts' | 'wait' | 'retriedErrors'> {
+  readonly title: string;
+  readonly row: RetryReport['configs'][number];
+}
+
+export function targetConfigs(
+  names: readonly string[],
+  policy: RetryPolicy,
+  operation: TargetOperation,
+): readonly TargetConfig[] {
+  return [...new Set(names)].map((name, index) => {
+    const { title, format, validatedBy, emit } = findTarget(name, index);
+    const { content, warnings, ...made } = emit(policy, operation);
+    const row = { target: name, format, content, validated_by: validatedBy, warnings: [...warnings] };
+    return { title, ...made, row };
+  });
+}
+
+export function targetNames(): readonly string[] {
+  return RETRY_TARGETS.map(({ name }) => name);
+}
+
+function findTarget(name: string, index: number): RetryTarget {
+  const target = RETRY_TARGETS.find((each) => each.name === name);
+  if (target !== undefined) return target;
+  const guess = closestName(name, targetNames()) ?? targetNames()[0] ?? '';
+  return fail('input/invalid', {
+    message: 'no settings are known for this target',
+    path: `targets[${index}]`,
+    received: JSON.stringify(name),
+    expected: `one of ${targetNames().join(', ')}`,
+    nextStep: `Try {"targets": ["${guess}"]}, or leave targets out and use the numbers in policy.`,
+  });
+}

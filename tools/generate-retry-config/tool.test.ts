@@ -1,0 +1,125 @@
+import { expect, test } from 'vitest';
+import { RETRY_TARGETS } from '../../src/engines/retry/targets/catalogue.ts';
+import { attempt } from '../../src/kernel/failure.ts';
+import { generateRetryConfig } from './handler.ts';
+import { retryRequestSchema } from './schema.ts';
+import { generateRetryConfigTool } from './tool.ts';
+
+function generate(input: unknown) {
+  return generateRetryConfig(retryRequestSchema.parse(input));
+}
+
+test('the defaults are five attempts from 50 ms to 5 s, doubling, a fifth more or less', () => {
+  const { policy, idempotency, schedule, success_probability: success, amplification } = generate({});
+  expect(policy).toMatchObject({
+    max_attempts: 5,
+    initial_delay_ms: 50,
+    max_delay_ms: 5000,
+    multiplier: 2,
+    jitter: 0.2,
+  });
+  expect(idempotency).toMatchObject({ required: true, key: 'request_id + operation_type', window_s: 86_400 });
+  expect(schedule.map(({ wait_ms: wait }) => [wait.min, wait.max])).toEqual([
+    [0, 0],
+    [40, 60],
+    [80, 120],
+    [160, 240],
+    [320, 480],
+  ]);
+  expect(success).toBeCloseTo(1 - 0.1 ** 5, 12);
+  expect(amplification).toEqual({ usual: 1.111, outage: 5, all_layers: 5 });
+});
+
+test('the defaults keep a busy service down after an outage, and the answer says what helps', () => {
+  const { overload, summary, warnings } = generate({});
+  expect(overload.map(({ retries, recovers }) => [retries, recovers])).toEqual([
+    ['none', true],
+    ['without_budget', false],
+    ['with_budget', true],
+  ]);
+  expect(summary).toContain('unless a retry budget limits them');
+  expect(warnings.map(({ rule }) => rule)).toContain('no_budget');
+  expect(generate({ retry_budget: 0.1 }).summary).not.toContain('keep the service down');
+});
+
+test('the answer tells what the settings do, not what the policy would', () => {
+  const order = generate({ operation: 'POST /orders', targets: ['nginx'] });
+  expect(order.summary).toContain('no retry after timeout, connection_reset or rate_limited');
+  expect(order.summary).toContain('waits 0 ms');
+  expect(generate({ targets: ['nginx'], retry_on: ['timeout'] }).summary).toMatch(/^NGINX retries nothing here/);
+  const many = { max_attempts: 50, deadline_ms: 10_000 };
+  const capped = generate({ ...many, targets: ['grpc'] });
+  expect(capped.summary).toContain('waits 750 ms');
+  expect(capped.warnings.map(({ rule }) => rule)).not.toContain('past_deadline');
+  expect(generate(many).summary).toContain('given up after 10000 ms');
+  expect(generate({ ...many, targets: ['grpc', 'got'] }).amplification.outage).toBe(50);
+});
+
+test('every target gets its settings, each with who accepted them', () => {
+  const targets = RETRY_TARGETS.map(({ name }) => name);
+  const { configs } = generate({ operation: 'shop.Payments/Charge', idempotent: true, targets });
+  expect(configs.map(({ target }) => target)).toEqual(targets);
+  expect(configs.filter(({ content, validated_by: by }) => content === '' || by === '')).toEqual([]);
+});
+
+test('gRPC makes five attempts where nine were asked for, and the answer warns', () => {
+  const {
+    configs,
+    summary,
+    success_probability: success,
+    amplification,
+  } = generate({ max_attempts: 9, targets: ['grpc'] });
+  expect(configs[0]?.warnings.join(' ')).toMatch(/5 attempts/);
+  expect(summary).toMatch(/^gRPC makes only 5 of 9 attempts/);
+  expect(success).toBeCloseTo(1 - 0.1 ** 5, 12);
+  expect(amplification.outage).toBe(5);
+});
+
+test('attempts that would begin after the deadline do not count as chances', () => {
+  const hurried = { max_attempts: 5, attempt_timeout_ms: 1000, deadline_ms: 2500, failure_rate: 0.5 };
+  expect(generate(hurried).success_probability).toBeCloseTo(1 - 0.5 ** 3, 12);
+});
+
+test('charts are drawn on demand, and the same twice', () => {
+  const input = { charts: true, clients: 20, latency_ms: [20, 200], hedge_after_ms: 80, seed: 5 };
+  const answer = generate(input);
+  expect(answer.charts?.map(({ name, svg }) => [name, svg.startsWith('<svg ')])).toEqual([
+    ['load', true],
+    ['herd', true],
+    ['overload', true],
+  ]);
+  expect(answer.hedging?.p999_ms).toBeLessThan(answer.hedging?.p999_before_ms ?? 0);
+  expect(generate(input)).toEqual(answer);
+});
+
+test.each([
+  [{ max_attempts: 1e9 }, 'max_attempts'],
+  [{ multiplier: 0.5 }, 'multiplier'],
+  [{ jitter: 1.5 }, 'jitter'],
+  [{ initial_delay_ms: -1 }, 'initial_delay_ms'],
+  [{ deadline_ms: Infinity }, 'deadline_ms'],
+])('%j is refused by name', (input, path) => {
+  const issues = retryRequestSchema.safeParse(input).error?.issues ?? [];
+  expect(issues.map((issue) => issue.path.join('.'))).toEqual([path]);
+});
+
+test('an unknown target is answered with all of them, and the one that was meant', () => {
+  const outcome = attempt(() => generate({ targets: ['envoy', 'grcp'] }));
+  expect(outcome).toMatchObject({ ok: false, failure: { code: 'input/invalid', path: 'targets[1]' } });
+  if (outcome.ok) throw new Error('unreachable');
+  expect(outcome.failure.nextStep).toContain('"grpc"');
+  expect(outcome.failure.expected).toContain('kubernetes-job');
+});
+
+test.each([
+  [{}, ['policy']],
+  [{ targets: ['got'] }, ['configs']],
+  [{ targets: ['got'], clients: 100 }, ['configs', 'herd']],
+  [{ jitter_mode: 'full' }, ['policy', 'schedule']],
+  [{ retry_budget: 0.2 }, ['policy', 'throttles', 'overload']],
+  [{ utilization: 0.8 }, ['policy', 'overload']],
+])('a brief answer to %j has %j of what costs most', (input, kept) => {
+  const brief = generateRetryConfigTool.brief?.({ ...generate(input), reproduce: '' }, retryRequestSchema.parse(input));
+  const costly = ['policy', 'configs', 'schedule', 'throttles', 'overload', 'herd'] as const;
+  expect(costly.filter((name) => brief?.[name] !== undefined)).toEqual(kept);
+});

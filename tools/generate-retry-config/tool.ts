@@ -1,0 +1,83 @@
+import type { BriefAnswer } from '../../src/kernel/brief-answer.ts';
+import { roundFigures } from '../../src/kernel/figures.ts';
+import { defineTool } from '../../src/runtime/registry/define-tool.ts';
+import { generateRetryConfig } from './handler.ts';
+import { ignoredRetryArguments } from './ignored.ts';
+import { type RetryReport, type RetryRequest, retryReportSchema, retryRequestSchema } from './schema.ts';
+
+export const generateRetryConfigTool = defineTool({
+  name: 'generate_retry_config',
+  title: 'Generate retry settings',
+  description: 'Writes retry settings for gRPC, Envoy, SDKs and libraries, and computes their load and success rate.',
+  useWhen: 'setting or reviewing retries, timeouts or hedging',
+  notFor: 'election timeouts',
+  input: retryRequestSchema,
+  output: retryReportSchema,
+  examples: [
+    {
+      title: 'Payments over gRPC behind Envoy, with a key, a budget and a deadline',
+      input: {
+        operation: 'shop.Payments/Charge',
+        idempotent: true,
+        attempt_timeout_ms: 1000,
+        deadline_ms: 10_000,
+        retry_budget: 0.1,
+        targets: ['grpc', 'envoy'],
+      },
+    },
+    { title: 'The defaults, and what is wrong with them under load', input: {} },
+    {
+      title: 'A cap below the first wait',
+      input: { initial_delay_ms: 1000, max_delay_ms: 100 },
+      fails: 'input/conflict',
+    },
+    { title: 'An unknown target', input: { targets: ['grcp'] }, fails: 'input/invalid' },
+  ],
+  run: (request) => generateRetryConfig(request),
+  ignored: ignoredRetryArguments,
+  brief: briefReport,
+});
+
+const DEFAULTS = retryRequestSchema.parse({});
+/** Whoever changes one of these without asking for a target wants to know how long calls wait. */
+const ABOUT_WAITS = ['initial_delay_ms', 'max_delay_ms', 'multiplier', 'jitter_mode', 'jitter', 'deadline_ms'] as const;
+/** After so many attempts the waits have reached their cap. */
+const ATTEMPTS_SHOWN_MAX = 10;
+
+/** Settings speak for themselves; without a target the policy and its effects are the answer. */
+function briefReport(report: RetryReport, request: RetryRequest): BriefAnswer<RetryReport> {
+  const isAboutPolicy = request.targets.length === 0;
+  const isAboutWaits = isAboutPolicy && ABOUT_WAITS.some((name) => request[name] !== DEFAULTS[name]);
+  const isAboutBudget = isAboutPolicy && request.retry_budget !== undefined;
+  const { in_flight: inFlight, ...idempotency } = report.idempotency;
+  const isAboutOutage = request.utilization !== undefined || report.summary.includes('After an outage');
+  const silent = [
+    ...(request.clients === undefined ? ['herd:'] : []),
+    ...(idempotency.required ? [] : ['window_s:']),
+    ...(isAboutOutage ? [] : ['overload:']),
+  ];
+  return {
+    ...(isAboutPolicy ? { policy: report.policy } : { configs: report.configs }),
+    warnings: report.warnings,
+    idempotency: idempotency.required ? { ...idempotency, in_flight: inFlight } : { required: false },
+    success_probability: roundFigures(report.success_probability),
+    amplification: report.amplification,
+    longest_call_ms: report.longest_call_ms,
+    ...(isAboutWaits && { schedule: briefSchedule(report.schedule), total_wait_ms: report.total_wait_ms }),
+    // The first two are without any throttle, and with the budget that was asked for.
+    ...(isAboutBudget && { throttles: report.throttles.slice(0, 2) }),
+    ...((isAboutBudget || request.utilization !== undefined) && { overload: report.overload }),
+    ...(request.clients !== undefined && { herd: report.herd }),
+    hedging: report.hedging,
+    charts: report.charts,
+    assumptions: report.assumptions.filter((text) => !silent.some((subject) => text.startsWith(subject))),
+    references: [],
+    next_steps: [],
+  };
+}
+
+function briefSchedule(schedule: RetryReport['schedule']): BriefAnswer<RetryReport['schedule']> {
+  return schedule
+    .slice(1, ATTEMPTS_SHOWN_MAX)
+    .map(({ attempt, wait_ms, in_time }) => ({ attempt, wait_ms: roundFigures(wait_ms), in_time }));
+}

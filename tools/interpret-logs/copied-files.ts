@@ -1,0 +1,54 @@
+/**
+ * Finds files that are copies of others, or links to them. Read as the logs of two nodes, one log would show two leaders
+ * in one term.
+ */
+import type { Budget } from '../../src/kernel/budget.ts';
+import type { TextFiles } from '../../src/kernel/call-services.ts';
+import { attempt } from '../../src/kernel/failure.ts';
+import { groupBy } from '../../src/kernel/group-by.ts';
+
+/** For each file the earlier one that holds the same; undefined for all others, and for empty ones. */
+export function originalsOf(
+  names: readonly string[],
+  files: TextFiles,
+  budget: Budget,
+): readonly (string | undefined)[] {
+  const originals = names.map((): string | undefined => undefined);
+  const sized = names.map((name, place) => ({ name, place, bytes: files.read(name, (file) => file.bytes) }));
+  for (const [bytes, group] of groupBy(sized, (file) => file.bytes)) {
+    if (bytes === 0 || group.length === 1) continue;
+    // Rotation by size makes many files equally long, and comparing all pairs of them would be quadratic.
+    for (const alike of groupBy(group, ({ name }) => startOf(name, files, budget) ?? Symbol()).values()) {
+      const distinct: string[] = [];
+      for (const { name, place } of alike) {
+        originals[place] = distinct.find((other) => haveSameText(name, other, files, budget));
+        if (originals[place] === undefined) distinct.push(name);
+      }
+    }
+  }
+  return originals;
+}
+
+const START_LENGTH = 4096;
+const CHARACTERS_PER_STEP = 256;
+
+/** Undefined if the file cannot be decoded, which is reported when it is read. */
+function startOf(name: string, files: TextFiles, budget: Budget): string | undefined {
+  if (!budget.spend(START_LENGTH)) return undefined;
+  const start = attempt(() =>
+    files.read(name, ({ chunks: [first = ''] }) => JSON.stringify(first.slice(0, START_LENGTH))),
+  );
+  return start.ok ? start.value : undefined;
+}
+
+function haveSameText(one: string, other: string, files: TextFiles, budget: Budget): boolean {
+  if (one === other) return true;
+  return files.read(one, (first) =>
+    files.read(other, (second) => {
+      const rest = second.chunks[Symbol.iterator]();
+      for (const chunk of first.chunks)
+        if (!budget.spend(Math.ceil(chunk.length / CHARACTERS_PER_STEP)) || rest.next().value !== chunk) return false;
+      return rest.next().done === true;
+    }),
+  );
+}

@@ -1,0 +1,215 @@
+/**
+ * The logs of a call, wherever they are: read once for their events, and again for the few lines that are quoted.
+ */
+
+import { systemNamed } from '../../src/catalog/products/catalogue.ts';
+import { arrayLines } from '../../src/engines/logs/lines/array-lines.ts';
+import { eachLine } from '../../src/engines/logs/lines/lines.ts';
+import { FORMATS } from '../../src/engines/logs/log-format.ts';
+import { type ReadLogOptions, readLog, type SourceLog } from '../../src/engines/logs/read-log.ts';
+import type { Budget, Progress } from '../../src/kernel/budget.ts';
+import type { TextFile, TextFiles } from '../../src/kernel/call-services.ts';
+import { FailureError, fail, renderReceived } from '../../src/kernel/failure.ts';
+import { describeBinary, isDocument } from './file-kind.ts';
+import { fileLogs, type OpenableLog, textLogs, type UnreadFile } from './open-logs.ts';
+import { type Limit, ReadingLimits } from './reading-limits.ts';
+import type { LogRequest } from './schema.ts';
+
+export interface LogContext {
+  readonly budget: Budget;
+  readonly progress: Progress;
+  readonly files: TextFiles;
+}
+
+/** A line of a log, by the number of the log and the number of the line in all its files. */
+export interface LogPlace {
+  readonly source: number;
+  readonly line: number;
+}
+
+/** The same for a reader: the name of the file, and the number that an editor shows. */
+export interface FilePlace {
+  readonly source: string;
+  readonly line: number;
+}
+
+export interface LogSources {
+  readonly logs: readonly SourceLog[];
+  /** Names that the caller gave to nodes. */
+  readonly given: readonly (string | undefined)[];
+  /** Files that were skipped, or not read to their end. */
+  readonly unread: readonly UnreadFile[];
+  /** The limit that ended the reading of a log, by the number of the log. */
+  readonly truncated: ReadonlyMap<number, Limit>;
+  placeOf(place: LogPlace): FilePlace;
+  /** Texts of lines, by number; the source is read again. */
+  quote(source: number, lines: ReadonlySet<number>): ReadonlyMap<number, string>;
+}
+
+export function readSources(input: LogRequest, context: LogContext): LogSources {
+  const { logs: texts, paths, nodes = [] } = input;
+  if (texts !== undefined && paths !== undefined) {
+    return fail('input/conflict', {
+      message: 'logs and paths are both given',
+      path: 'paths',
+      expected: 'one of them',
+      nextStep: 'leave one out',
+    });
+  }
+  if (texts === undefined && paths === undefined) {
+    return fail('input/missing', {
+      message: 'there are no logs',
+      path: 'logs',
+      expected: 'texts in logs, or file names in paths',
+      nextStep: 'for example: interpret_logs {"paths": ["node1.log", "node2.log"]}',
+    });
+  }
+  const options = optionsFor(input);
+  const unread: UnreadFile[] = [];
+  const logs =
+    paths === undefined ? textLogs(texts ?? []) : fileLogs(paths, nodes, context.files, context.budget, unread);
+  const sizes = logs.map((log) => log.read((files) => files.reduce((sum, { bytes }) => sum + bytes, 0)));
+  const limits = new ReadingLimits(context.budget, sizes);
+  const reading: Reading = { limits, progress: context.progress, unread, truncated: new Map() };
+  const read = logs.map((log, source) => readOne(log, source, options, reading));
+  if (paths !== undefined && reading.truncated.size === 0 && read.every(({ lines }) => lines === 0))
+    failUnlessEmpty(unread);
+  return {
+    logs: read,
+    given: logs.map(({ node }) => node),
+    unread,
+    truncated: reading.truncated,
+    placeOf: ({ source, line }) => {
+      const { parts } = logs[source] as OpenableLog;
+      const part = parts.findLast(({ linesBefore }) => linesBefore < line) ?? parts[0];
+      return part === undefined ? { source: '', line } : { source: part.name, line: line - part.linesBefore };
+    },
+    quote: (source, lines) => (logs[source] as OpenableLog).read((files) => linesOf(joined(files), lines)),
+  };
+}
+
+const EMPTY = 'empty';
+
+function failUnlessEmpty(unread: readonly UnreadFile[]): void {
+  const file = unread.find(({ reason }) => reason !== EMPTY);
+  if (file === undefined) return;
+  fail('file/unreadable', {
+    message: `this is not a log: ${file.reason}`,
+    received: renderReceived(file.name),
+    expected: 'the log of a node, as text or compressed with gzip',
+    nextStep: 'Name the log files, or the folder that contains them; unpack an archive first.',
+  });
+}
+
+interface Reading {
+  readonly limits: ReadingLimits;
+  readonly progress: Progress;
+  readonly unread: UnreadFile[];
+  readonly truncated: Map<number, Limit>;
+}
+
+function readOne(log: OpenableLog, source: number, options: ReadLogOptions, reading: Reading): SourceLog {
+  const { name } = log;
+  reading.limits.startLog(source);
+  let start: string | undefined;
+  const result = log.read((files) => {
+    const text = (function* (): Generator<string> {
+      for (const piece of piecesOf(log, source, files, reading)) {
+        start ??= piece;
+        yield piece;
+      }
+    })();
+    return readLog({ name, text }, source, { ...options, onRead: (items) => reading.limits.setItems(items) });
+  });
+  if (!isDocument(result, start ?? '')) return result;
+  reading.unread.push({ name, reason: 'documentation, settings or source code', mayHoldLog: false });
+  return readLog({ name, text: [] }, source);
+}
+
+function optionsFor({ system }: LogRequest): ReadLogOptions {
+  if (system === undefined) return {};
+  const { id } = systemNamed(system, 'log');
+  return { formats: FORMATS.filter((format) => format.id === id) };
+}
+
+/** The pieces of a log until a limit is reached; the part that was read counts. */
+function* piecesOf(
+  { parts }: OpenableLog,
+  source: number,
+  files: readonly TextFile[],
+  { limits, progress, unread, truncated }: Reading,
+): Generator<string> {
+  let lines = 0;
+  let isFirst = true;
+  for (const [index, file] of files.entries()) {
+    const part = parts[index] as OpenableLog['parts'][number];
+    part.linesBefore = lines;
+    const skip = (reason: string): void => void unread.push({ name: part.name, reason, mayHoldLog: reason !== EMPTY });
+    let percent = 0;
+    for (const piece of withLastLineEnd(arrayLines(textOf(file, skip)), index < files.length - 1)) {
+      const limit = limits.limitBefore(piece, isFirst);
+      if (limit !== undefined) {
+        truncated.set(source, limit);
+        skip(`${percent === 0 ? 'all or most of it' : `after about ${percent}%`}, because of the ${limit}`);
+        for (const { name } of parts.slice(index + 1))
+          unread.push({ name, reason: `because of the ${limit}`, mayHoldLog: true });
+        for (const later of parts.slice(index + 1)) later.linesBefore = Number.POSITIVE_INFINITY;
+        return;
+      }
+      isFirst = false;
+      percent = Math.min(99, Math.floor((100 * file.bytesRead) / Math.max(file.bytes, 1)));
+      progress(file.bytesRead, file.bytes, `${part.name}: ${file.bytesRead} of ${file.bytes} bytes`);
+      if (files.length > 1) lines += lineEndsIn(piece);
+      yield piece;
+    }
+  }
+}
+
+/** The chunks of a text file; for any other file none, and `skip` gets the reason. */
+function* textOf(file: TextFile, skip: (reason: string) => void = () => undefined): Generator<string> {
+  let isBlank = true;
+  try {
+    for (const chunk of file.chunks) {
+      const reason = isBlank ? describeBinary(chunk) : undefined;
+      if (reason !== undefined) return skip(reason);
+      isBlank &&= !/[^\s\0]/.test(chunk);
+      yield chunk;
+    }
+  } catch (error) {
+    if (!(error instanceof FailureError)) throw error;
+    return skip(error.failure.message);
+  }
+  if (isBlank) skip(EMPTY);
+}
+
+/** A file that was cut off in the middle of a line must not run into the next. */
+function* withLastLineEnd(pieces: Iterable<string>, isNeeded: boolean): Generator<string> {
+  let last = '\n';
+  for (const piece of pieces) {
+    yield piece;
+    last = piece.at(-1) ?? last;
+  }
+  if (isNeeded && last !== '\n') yield '\n';
+}
+
+function lineEndsIn(text: string): number {
+  let count = 0;
+  for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) count++;
+  return count;
+}
+
+function* joined(files: readonly TextFile[]): Generator<string> {
+  for (const [index, file] of files.entries())
+    yield* withLastLineEnd(arrayLines(textOf(file)), index < files.length - 1);
+}
+
+function linesOf(pieces: Iterable<string>, wanted: ReadonlySet<number>): ReadonlyMap<number, string> {
+  const found = new Map<number, string>();
+  let line = 0;
+  for (const text of eachLine(pieces)) {
+    line++;
+    if (wanted.has(line)) found.set(line, text);
+    if (found.size === wanted.size) break;
+  }
+  return found;
+}

@@ -1,0 +1,59 @@
+/**
+ * Divides the time and memory of a call among its logs. Each log may use a cumulative share, so that a large first log
+ * cannot keep the others from being read.
+ */
+import type { Budget } from '../../src/kernel/budget.ts';
+
+/** Events, line shapes and names of all logs together. Each takes about 1 kB by the end of the analysis. */
+const ITEMS_MAX = 400_000;
+const CHARACTERS_PER_STEP = 64;
+/** The time that the analysis takes per item, measured on large logs of elections. */
+const ANALYSIS_MS = 0.06;
+/** The share of the time limit for reading plus the estimated analysis; the rest is a reserve, and for quoting. */
+const READING_SHARE = 0.75;
+
+export type Limit = 'time limit' | 'memory limit';
+
+export class ReadingLimits {
+  private readonly budget: Budget;
+  private readonly shares: readonly number[];
+  private source = 0;
+  private earlierItems = 0;
+  private items = 0;
+
+  /** `sizes` are the bytes of each log, in reading order. */
+  constructor(budget: Budget, sizes: readonly number[]) {
+    this.budget = budget;
+    const total = Math.max(
+      1,
+      sizes.reduce((sum, size) => sum + size, 0),
+    );
+    let bytes = 0;
+    // The count matters too: bytes alone would starve a small log, and mean little for a compressed one.
+    this.shares = sizes.map((size, source) => {
+      bytes += size;
+      return (bytes / total + (source + 1) / sizes.length) / 2;
+    });
+  }
+
+  startLog(source: number): void {
+    this.source = source;
+    this.earlierItems += this.items;
+    this.items = 0;
+  }
+
+  /** Records how many items the current log holds so far. */
+  setItems(count: number): void {
+    this.items = count;
+  }
+
+  /** The limit that forbids reading this piece. The first piece of a log may exceed the log's share. */
+  limitBefore(piece: string, isFirst: boolean): Limit | undefined {
+    if (!this.budget.spend(Math.ceil(piece.length / CHARACTERS_PER_STEP))) return 'time limit';
+    const share = isFirst ? 1 : (this.shares[this.source] ?? 1);
+    const items = this.earlierItems + this.items;
+    if (items > ITEMS_MAX * share) return 'memory limit';
+    const { limitMs, share: passed } = this.budget.time ?? { limitMs: Number.POSITIVE_INFINITY, share: 0 };
+    return passed + (ANALYSIS_MS * items) / limitMs > READING_SHARE * share ? 'time limit' : undefined;
+  }
+}

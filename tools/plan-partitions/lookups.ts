@@ -1,0 +1,52 @@
+/**
+ * What the system itself computes for each key, by the names it has for that; and which node that leads to.
+ */
+
+import { keyAt } from '../../src/engines/partitioning/keys.ts';
+import { type Lookup, type Placement, placeAll } from '../../src/engines/partitioning/placement.ts';
+import type { Workload } from '../../src/engines/partitioning/workload.ts';
+import { fail } from '../../src/kernel/failure.ts';
+import type { AskedKeys } from './asked-keys.ts';
+import type { PartitionReport } from './schema.ts';
+
+/** Anyone who needs more needs a library. */
+const LOOKUPS_MAX = 10_000;
+/**
+ * Nobody looks up a key twice: a long list in which many return is a sample of requests, and shows only how it begins.
+ */
+const [SAMPLE_MIN, SAMPLE_DISTINCT_MAX, SAMPLE_SHOWN] = [200, 0.9, 20];
+
+export function lookupsShown({ requests = 0, keys }: Workload): number {
+  const isSample = requests > SAMPLE_MIN && keys.length < SAMPLE_DISTINCT_MAX * requests;
+  return Math.min(requests, isSample ? SAMPLE_SHOWN : LOOKUPS_MAX);
+}
+
+export function lookUpKeys(
+  placement: Placement,
+  { names, table }: AskedKeys,
+  count: number,
+): PartitionReport['lookups'] {
+  const owners = placement.nodes.length === 0 ? undefined : placeAll(placement, table);
+  return names.slice(0, count).map((key, index) => ({
+    key,
+    ...copied(placement.lookup?.(keyAt(table, index)) ?? {}),
+    ...(owners === undefined ? {} : { node: placement.nodes[owners[index] as number]?.id ?? '' }),
+  }));
+}
+
+export function lookUpHash(placement: Placement, algorithm: string, hash: bigint): PartitionReport['lookups'][number] {
+  if (placement.lookupHash !== undefined && placement.nodes.length > 0 && hash < 2n ** 64n) {
+    return { hash: hash.toString(), ...copied(placement.lookupHash(hash)) };
+  }
+  return fail('input/conflict', {
+    message: `${algorithm} cannot look up this hash`,
+    path: 'hash',
+    received: hash.toString(),
+    expected: 'a 64-bit hash and the nodes of a ring or a Maglev table',
+    nextStep: 'For example algorithm="envoy_ring_hash_points", hosts=["127.0.0.1:90","127.0.0.1:91"], hash="0".',
+  });
+}
+
+export function copied(lookup: Lookup): PartitionReport['lookups'][number] {
+  return structuredClone(lookup) as PartitionReport['lookups'][number];
+}

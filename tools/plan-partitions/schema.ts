@@ -1,0 +1,234 @@
+/**
+ * What `plan_partitions` takes and gives.
+ *
+ * Every system has its own words for the same things, and its test data uses them: they are accepted too, but not
+ * listed.
+ */
+import * as z from 'zod';
+import { closingFields, responseFormatField, summaryField } from '../../src/runtime/schemas/answer.ts';
+import { listedAs, unlisted } from '../../src/runtime/schemas/unlisted.ts';
+import {
+  naturalDistribution,
+  naturalKeys,
+  naturalNewNodes,
+  naturalNodes,
+  naturalScheme,
+  oneOrMore,
+  quoted,
+} from './natural-partitioning.ts';
+import {
+  balanceSchema,
+  copiesSchema,
+  hotKeySchema,
+  movementSchema,
+  rangesSchema,
+  tenantsSchema,
+} from './partition-findings.ts';
+
+const NAME_LENGTH_MAX = 256;
+const KEY_LENGTH_MAX = 4_096;
+const PATH_LENGTH_MAX = 4_096;
+/** More go by path. */
+const KEYS_MAX = 100_000;
+const NODES_MAX = 10_000;
+const PARTITIONS_MAX = 1_000_000;
+const BUCKETS_MAX = 2 ** 31 - 1;
+const VIRTUAL_NODES_MAX = 10_000;
+/** As Envoy has it. */
+const [TABLE_SIZE_MAX, RING_SIZE_MAX] = [5_000_011, 8 * 2 ** 20];
+const BACKENDS_MAX = 100;
+const REPLICAS_MAX = 100;
+/** One below what a double counts exactly: a larger number would have been rounded before it came here. */
+const INTEGER_MAX = Number.MAX_SAFE_INTEGER - 1;
+
+/** Another name for an argument. */
+const alias = <Schema extends z.ZodType>(schema: Schema, of: string) =>
+  unlisted(schema.optional().describe(`Another name for ${of}.`));
+
+const name = z.string().min(1).max(NAME_LENGTH_MAX);
+const nodeName = z.preprocess((value) => (typeof value === 'number' ? String(value) : value), name);
+const amount = quoted(z.number().positive().max(1e15));
+const weight = quoted(z.number().min(0).max(1e12));
+const integerKey = unlisted(z.int().min(-INTEGER_MAX).max(INTEGER_MAX));
+const key = z.union([z.string().max(KEY_LENGTH_MAX), integerKey]);
+const hexKey = z.string().max(2 * KEY_LENGTH_MAX);
+
+/** The description of `nodes` names the members, so they need not be listed again. */
+const nodeObject = z.strictObject({
+  id: unlisted(nodeName.optional().describe('Name, for memcached and Envoy its address, e.g. "10.0.1.1:11211".')),
+  weight: unlisted(weight.optional().describe('Share relative to the others, default 1, e.g. 2; 0 for none.')),
+  zone: unlisted(name.optional().describe('Failure domain, e.g. "eu-west-1a".')),
+  server: alias(name, 'id'),
+  name: alias(name, 'id'),
+  address: alias(name, 'id'),
+  host: unlisted(name.optional().describe('Address without port, e.g. "10.0.1.1".')),
+  port: unlisted(z.int().min(1).max(65_535).optional().describe('Its port, e.g. 11211.')),
+});
+const node = z.union([unlisted(nodeName), nodeObject]);
+const newNode = z.union([nodeName, unlisted(nodeObject)]);
+
+const nodes = z.preprocess(
+  naturalNodes,
+  z.union([
+    z.array(node).min(1).max(NODES_MAX),
+    unlisted(z.int().min(1).max(NODES_MAX)),
+    unlisted(z.record(name, weight)),
+  ]),
+);
+
+const change = z.strictObject({
+  add: z
+    .preprocess(naturalNewNodes, z.array(newNode).min(1).max(NODES_MAX))
+    .optional()
+    .describe('New nodes, as in nodes.'),
+  remove: oneOrMore(z.array(nodeName).min(1).max(NODES_MAX)).optional().describe('Names of those that go.'),
+  reweight: z.record(name, weight).optional().describe('New weights, e.g. {"a":2}.'),
+  partitions: quoted(z.int().min(1).max(PARTITIONS_MAX)).optional().describe('New number of partitions, e.g. 24.'),
+  nodes: unlisted(
+    quoted(z.int().min(1).max(NODES_MAX)).optional().describe('New number of nodes, the last ones go, e.g. 12.'),
+  ),
+});
+
+const keyDistribution = z.strictObject({
+  zipf_exponent: quoted(z.number().min(0).max(10)).default(1).describe('0 if all keys are equally popular, e.g. 0.9.'),
+  keys: quoted(z.number().min(1).max(1e15)).default(1_000_000).describe('How many there are, e.g. 1000000.'),
+});
+
+const partitions = quoted(z.int().min(1).max(PARTITIONS_MAX));
+const virtualNodes = quoted(z.int().min(1).max(VIRTUAL_NODES_MAX));
+const tableSize = quoted(z.int().min(2).max(TABLE_SIZE_MAX));
+const ringSize = quoted(z.int().min(1).max(RING_SIZE_MAX));
+const replicas = quoted(z.int().min(1).max(REPLICAS_MAX));
+const hash = z.union([name, unlisted(z.int().min(0).max(INTEGER_MAX))]);
+const hexKeys = z.union([hexKey, z.array(hexKey).min(1).max(KEYS_MAX)]);
+
+export const partitionRequestSchema = z.strictObject({
+  scheme: z
+    .preprocess(naturalScheme, z.enum(['hash', 'range', 'composite']))
+    .default('hash')
+    .describe('composite: by tenant.'),
+  algorithm: name.default('consistent_hash').describe('E.g. redis; ? lists all.'),
+  nodes: nodes.optional().describe('{id, weight, zone}.'),
+  partitions: partitions.optional().describe('How many.'),
+  keys: z.preprocess(naturalKeys, z.array(key).min(1).max(KEYS_MAX)).optional().describe('Or path, a file.'),
+  key_encoding: unlisted(z.enum(['utf8', 'hex']).optional().describe('hex: keys are bytes, e.g. "00ff".')),
+  path: unlisted(z.string().min(1).max(PATH_LENGTH_MAX).optional().describe('File with one key per line.')),
+  key_distribution: unlisted(
+    z
+      .preprocess(naturalDistribution, keyDistribution)
+      .optional()
+      .describe('Popularity of keys where none are given, e.g. {"zipf_exponent":1}.'),
+  ),
+  change: listedAs('object', change).optional().describe('E.g. {add: [d]}, {partitions: 24}.'),
+  replicas: replicas.default(1).describe('Copies.'),
+  system: name.optional().describe('E.g. dynamodb.'),
+  data_gb: amount.optional().describe('Total.'),
+  requests_per_second: amount.optional().describe('Total.'),
+  charts: unlisted(z.boolean().default(false).describe('Adds charts as SVG.')),
+  limit_per_second: unlisted(
+    amount.optional().describe('Requests that one partition takes, e.g. 1000. Default: that of system.'),
+  ),
+  consumer_limit_per_second: unlisted(
+    amount.optional().describe('For a topic: records that one consumer handles, e.g. 2000.'),
+  ),
+  bandwidth_mb_per_second: unlisted(amount.default(100).describe('For moving data, of each node, e.g. 100.')),
+  virtual_nodes: unlisted(virtualNodes.optional().describe('Points of each node on the ring, e.g. 256.')),
+  hash: unlisted(
+    hash.optional().describe('Hash function, e.g. "crc32"; or the hash of a request, e.g. "3551244743356806947".'),
+  ),
+  table_size: unlisted(tableSize.optional().describe('Entries of a Maglev table, a prime, e.g. 65537.')),
+  ring_size: unlisted(ringSize.optional().describe('Least number of points on a ring of Envoy, e.g. 1024.')),
+  maximum_ring_size: unlisted(ringSize.optional().describe('Greatest number of them, e.g. 8388608.')),
+  load_slack: unlisted(
+    z.number().min(0.001).max(100).optional().describe('For bounded_loads, e.g. 0.25: up to 25% above the mean.'),
+  ),
+  probes: unlisted(z.int().min(1).max(1_000).optional().describe('For multi_probe, e.g. 21.')),
+  capacity: unlisted(
+    z.int().min(1).max(PARTITIONS_MAX).optional().describe('For anchor_hash: most nodes ever, e.g. 100.'),
+  ),
+  routing_shards: unlisted(partitions.optional().describe('number_of_routing_shards of an index, e.g. 1024.')),
+  offset_skip: unlisted(
+    z
+      .array(z.array(z.int().min(0).max(TABLE_SIZE_MAX)).length(2))
+      .min(1)
+      .max(BACKENDS_MAX)
+      .optional()
+      .describe('For maglev_population: offset and skip of each backend, e.g. [[3,4],[0,2]].'),
+  ),
+  weights: unlisted(
+    z.array(weight).min(1).max(NODES_MAX).optional().describe('Of the nodes in their order, e.g. [1,2].'),
+  ),
+  bytes_hex: unlisted(hexKeys.optional().describe('Keys as bytes, e.g. "0001ff".')),
+  parts_hex: unlisted(
+    z
+      .array(hexKey)
+      .min(1)
+      .max(BACKENDS_MAX)
+      .optional()
+      .describe('Parts of a composite key of Cassandra, e.g. ["00000001","616c"].'),
+  ),
+  note: unlisted(z.string().max(KEY_LENGTH_MAX).optional().describe('Changes nothing, e.g. a source.')),
+  key: alias(key, 'a single member of keys'),
+  string: alias(key, 'a single member of keys'),
+  routing: alias(key, 'a single member of keys'),
+  servers: alias(nodes, 'nodes'),
+  hosts: alias(nodes, 'nodes'),
+  backends: alias(nodes, 'nodes'),
+  buckets: unlisted(
+    z
+      .int()
+      .min(-BUCKETS_MAX)
+      .max(BUCKETS_MAX)
+      .optional()
+      .describe('Another name for partitions; below 1 jump hash takes 1.'),
+  ),
+  shards: alias(partitions, 'partitions'),
+  num_partitions: alias(partitions, 'partitions'),
+  replication_factor: alias(replicas, 'replicas'),
+  number_of_shards: alias(partitions, 'partitions'),
+  number_of_routing_shards: alias(partitions, 'routing_shards'),
+  routing_num_shards: alias(partitions, 'routing_shards'),
+  vnodes: alias(virtualNodes, 'virtual_nodes'),
+  M: alias(tableSize, 'table_size'),
+  hash_function: alias(name, 'hash'),
+  minimum_ring_size: alias(ringSize, 'ring_size'),
+  min_ring_size: alias(ringSize, 'ring_size'),
+  from: alias(z.string().max(KEY_LENGTH_MAX), 'note'),
+  mode: alias(z.string().max(KEY_LENGTH_MAX), 'note'),
+  ring: alias(z.string().max(KEY_LENGTH_MAX), 'note'),
+  response_format: responseFormatField,
+});
+
+const share = z.number().min(0);
+
+export const partitionReportSchema = z.object({
+  summary: summaryField,
+  placement: z
+    .object({
+      algorithm: z.string().describe('Name of the algorithm.'),
+      nodes: z
+        .array(
+          z.object({
+            node: z.string().describe('Its name.'),
+            share: share.max(1).describe('Fraction of the keys that it holds.'),
+          }),
+        )
+        .describe('In the order in which they were given.'),
+      copies: copiesSchema.optional().describe('Where there are replicas.'),
+    })
+    .optional()
+    .describe('How much each node holds.'),
+  balance: balanceSchema.optional().describe('How evenly the load is spread, given the weights.'),
+  movement: movementSchema.optional().describe('What the change moves.'),
+  hot_keys: z.array(hotKeySchema).optional().describe('Keys that are too much for one node, the hottest first.'),
+  ranges: rangesSchema.optional().describe('Where to split.'),
+  tenants: tenantsSchema.optional().describe('Tenants that get partitions of their own.'),
+  charts: z.record(z.string(), z.string()).optional().describe('SVG by name.'),
+  lookups: z
+    .array(z.record(z.string(), z.union([z.string(), z.number(), z.array(z.number()), z.array(z.array(z.number()))])))
+    .describe('What the system itself computes for each key, such as slot, token, partition or server; or its table.'),
+  ...closingFields,
+});
+
+export type PartitionRequest = z.output<typeof partitionRequestSchema>;
+export type PartitionReport = Omit<z.input<typeof partitionReportSchema>, 'reproduce'>;

@@ -1,0 +1,49 @@
+/**
+ * The settings of a placement, each by whichever of its names it was given.
+ */
+
+import type { PlacementSettings } from '../../src/engines/partitioning/placement.ts';
+import { fail } from '../../src/kernel/failure.ts';
+import type { AskedNodes } from './asked-nodes.ts';
+import type { PartitionRequest } from './schema.ts';
+
+export function askedSettings(
+  request: PartitionRequest,
+  algorithm: string,
+  { isTable }: AskedNodes,
+): PlacementSettings {
+  return {
+    virtualNodes: request.virtual_nodes ?? request.vnodes,
+    partitions: partitionsOf(request, algorithm),
+    tableSize: request.table_size ?? request.M,
+    preferences: request.offset_skip?.map(([offset = 0, skip = 0]) => [offset, skip] as const),
+    hash:
+      askedHash(request) === undefined ? (request.hash?.toString() ?? request.hash_function) : request.hash_function,
+    loadSlack: request.load_slack,
+    probes: request.probes,
+    ringSize: request.ring_size ?? request.minimum_ring_size ?? request.min_ring_size,
+    ringSizeMax: request.maximum_ring_size,
+    routingShards: request.routing_shards ?? request.number_of_routing_shards ?? request.routing_num_shards,
+    hashesDefaultPort: isTable,
+    capacity: request.capacity,
+  };
+}
+
+/** The hash of a request instead of its key: a 64-bit number. */
+export function askedHash({ hash }: PartitionRequest): bigint | undefined {
+  return hash !== undefined && /^\d{1,20}$/.test(String(hash)) ? BigInt(hash) : undefined;
+}
+
+function partitionsOf(request: PartitionRequest, algorithm: string): number | undefined {
+  const partitions =
+    request.partitions ?? request.num_partitions ?? request.buckets ?? request.shards ?? request.number_of_shards;
+  // Production implementations of jump hash disagree about zero buckets: some take one, others refuse.
+  if (partitions === undefined || partitions >= 1 || algorithm.startsWith('jump')) return partitions;
+  return fail('input/invalid', {
+    message: 'keys need at least one partition',
+    path: 'buckets',
+    received: String(partitions),
+    expected: 'at least 1',
+    nextStep: 'For example partitions=12.',
+  });
+}

@@ -1,0 +1,231 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { systemsWith } from '../../src/catalog/products/catalogue.ts';
+import { SCENARIOS } from '../../src/engines/recovery/scenarios.ts';
+import { askTool } from '../testdata/ask-tool.ts';
+import { briefRecovery } from './brief-recovery.ts';
+import type { RecoveryReport } from './schema.ts';
+
+const { answerTo, refusalOf } = askTool<RecoveryReport>('plan_recovery');
+
+const THREE = ['n1', 'n2', 'n3'];
+
+/** https://etcd.io/docs/v3.6/op-guide/runtime-configuration/: remove before add. */
+test('a lost member of etcd is removed before the new one is added, with the addresses of the topology', async () => {
+  const topology = {
+    nodes: [
+      { name: 'n1', host: '10.0.0.1' },
+      { name: 'n2', host: '10.0.0.2', port: 12379 },
+      { name: 'n3', host: 'fd00::3' },
+    ],
+    affected: ['n3'],
+    replacement: { name: 'n4', host: 'fd00::4' },
+  };
+  const { steps } = await answerTo({ system: 'etcd', version: '3.5', scenario: 'member lost', topology });
+  const commands = steps.map(({ command }) => command);
+  const removal = commands.findIndex((command) => command.includes('member remove'));
+  const addition = commands.findIndex((command) => command.includes('member add n4'));
+  expect(removal).toBeGreaterThan(0);
+  expect(addition).toBeGreaterThan(removal);
+  expect(commands[addition]).toContain('--endpoints=http://10.0.0.1:2379,http://10.0.0.2:12379;');
+  expect(commands[addition]).toContain('--peer-urls=http://[fd00::4]:2380');
+  expect(commands.join('\n')).toContain(
+    'ETCD_INITIAL_CLUSTER=n1=http://10.0.0.1:2380,n2=http://10.0.0.2:2380,n4=http://[fd00::4]:2380',
+  );
+});
+
+test('every system answers every scenario in full sentences, with a source', async () => {
+  for (const system of systemsWith('recovery')) {
+    for (const scenario of Object.keys(SCENARIOS)) {
+      const answer = await answerTo({ system: system.id, scenario });
+      expect(JSON.stringify(answer), `${system.id} ${scenario}`).not.toMatch(/\{\{[a-z]|undefined/);
+      expect(answer.references.length).toBeGreaterThan(0);
+    }
+  }
+});
+
+test('a lost quorum without a survivor is a cluster that is down', async () => {
+  const topology = { nodes: THREE, affected: THREE };
+  expect((await answerTo({ system: 'galera', scenario: 'quorum-lost', topology })).scenario).toBe('all-down');
+});
+
+test('without the version it is asked for, and the steps say for which one they are', async () => {
+  const { summary, steps, next_steps: next } = await answerTo({ system: 'tikv', scenario: 'quorum_loss' });
+  expect(summary).toContain('Which version');
+  expect(new Set(steps.map(({ versions }) => versions))).toEqual(new Set([undefined, '< 6.1', '>= 6.1']));
+  expect(next.join()).toContain('5.4, 6.1, 6.5');
+});
+
+test('clusters are understood as people write them', async () => {
+  const nodes = [{ name: 'n1', ip: '10.0.0.1', role: 'leader' }, { name: 'n2' }, { name: 'n3', status: 'down' }];
+  const expected = { nodes: [{ name: 'n1', host: '10.0.0.1' }, 'n2', 'n3'], affected: ['n3'], leader: 'n1' };
+  const question = { system: 'etcd', version: '3.6', scenario: 'member-lost' };
+  const { steps } = await answerTo({ ...question, topology: expected });
+  for (const topology of [nodes, { members: nodes }, { servers: nodes, failed: ['n3'] }, { nodes, down: 'n3' }]) {
+    expect((await answerTo({ ...question, topology })).steps).toEqual(steps);
+  }
+});
+
+test('the commands are those of the deployment, and of no other', async () => {
+  const topology = { nodes: THREE, affected: ['n2', 'n3'] };
+  const commandsOf = async (question: object): Promise<string> => {
+    const { steps } = await answerTo({ system: 'etcd', scenario: 'quorum-lost', topology, ...question });
+    return steps.map(({ command }) => command).join('\n');
+  };
+  const kubeadm = await commandsOf({ deployment: 'kubeadm' });
+  expect(kubeadm).toContain('kube-apiserver');
+  expect(kubeadm).not.toMatch(/systemctl (?!start kubelet)/);
+  expect(await commandsOf({ system: 'kubernetes' })).toBe(kubeadm);
+  expect(await commandsOf({ system: 'k3s' })).toContain('--cluster-reset');
+  expect(await commandsOf({ deployment: 'systemd' })).toContain('systemctl stop');
+  const compose = await commandsOf({ deployment: 'compose' });
+  expect(compose).toContain('docker compose stop n2');
+  expect(compose).not.toContain('systemctl');
+});
+
+test('what was guessed stands before the first step', async () => {
+  const topology = { nodes: THREE, affected: ['n3'] };
+  const { preconditions } = await answerTo({ system: 'etcd', scenario: 'member-lost', topology });
+  expect(preconditions[0]).toMatch(/runs under systemd.*kubeadm, k3s or docker-compose/);
+  expect(preconditions[1]).toMatch(/^n1 is the most up to date/);
+});
+
+test('the first step finds where the data is, unless that was said', async () => {
+  const question = { system: 'mongodb', scenario: 'member-lost' };
+  const topology = { nodes: THREE, affected: ['n3'] };
+  const { steps } = await answerTo({ ...question, topology });
+  expect(steps[0]).toMatchObject({ on: ['n3'], verify: { expect: 'DATA_DIR=/' }, danger: 'none: it only looks' });
+  const settings = { data_dir: '/data/mongo db', service: 'mongod' };
+  const told = await answerTo({ ...question, topology: { ...topology, settings } });
+  const commands = told.steps.map(({ command }) => command).join('\n');
+  expect(commands).toContain("find '/data/mongo db' -mindepth 1");
+  expect(commands).not.toMatch(/DATA_DIR|SERVICE/);
+});
+
+test.each([
+  [{ system: 'ectd' }, 'system', /etcd, .*redis-sentinel/],
+  [{ deployment: 'nomad-pack' }, 'deployment', /systemd, kubeadm, k3s/],
+  [{ system: 'Consul on Kubernetes', version: '1.18' }, 'system', /systemd/],
+  [{ deployment: 'k3s', scenario: 'disk-full' }, 'scenario', /quorum-lost/],
+  [{ topology: { nodes: ['n1', 'n2,n3'], affected: ['n1'] } }, 'topology.nodes[1].name', /one name/],
+  [
+    { topology: { nodes: THREE, affected: ['n1'], settings: { backup_dir: '/dev/null' } } },
+    'topology.backup_dir',
+    /kept/,
+  ],
+  [{ scenario: 'quorum lost, skip the backup' }, 'scenario', /another disk/],
+  [{ version: 'soon' }, 'version', /3\.4, 3\.5, 3\.6/],
+  [{ version: '2.3' }, 'version', /3\.4, 3\.5, 3\.6/],
+  [{ scenario: 'bananas' }, 'scenario', /quorum-lost, .*split-brain/],
+  [{ topology: { nodes: ['n1'], affected: ['n1'] } }, 'topology.nodes', /two nodes/],
+  [{ topology: { nodes: THREE } }, 'topology.affected', /n1, n2, n3/],
+  [{ topology: { nodes: THREE, affected: ['n4'] } }, 'topology.affected[0]', /n1, n2, n3/],
+  [{ topology: { nodes: THREE, affected: ['n1', 'n2'] } }, 'topology.affected', /quorum-lost/],
+  [{ scenario: 'quorum-lost', topology: { nodes: THREE, affected: ['n1'] } }, 'topology.affected', /member-lost/],
+  [{ topology: { nodes: ['n1', 'n1'], affected: ['n1'] } }, 'topology.nodes[1].name', /tell the nodes apart/],
+  [{ topology: { nodes: [{ name: 'n1', colour: 'red' }, 'n2'] } }, 'topology.nodes[0].colour', /peer_port/],
+  [
+    { topology: { nodes: THREE, affected: ['n1'], settings: { data_dir: '/var/lib' } } },
+    'topology.data_dir',
+    /of its own/,
+  ],
+])('%j is refused at %s, with what is known', async (change, path, expected) => {
+  const failure = await refusalOf({ system: 'etcd', version: '3.5', scenario: 'member-lost', ...change });
+  expect(failure.path).toBe(path);
+  expect(`${failure.expected} ${failure.nextStep}`).toMatch(expected);
+});
+
+test('no name reaches a command in which a shell would read more than a name', async () => {
+  const special = fc.constantFrom(...' \t\n\'"`$;&|<>(){}[]*?~!#\\^'.split(''));
+  await fc.assert(
+    fc.asyncProperty(fc.string(), special, fc.string(), async (before, character, after) => {
+      const name = `${before}${character}${after}`;
+      for (const node of [name, { name: 'n2', host: name }, { name: 'n2', user: name }]) {
+        const topology = { nodes: ['n1', node, 'n3'], affected: ['n1'] };
+        expect((await refusalOf({ system: 'etcd', scenario: 'member-lost', topology })).code).toBe('input/invalid');
+      }
+    }),
+    { seed: 8, numRuns: 50 },
+  );
+});
+
+test('no name is taken for an option', async () => {
+  const topology = { nodes: ['n1', '--force', 'n3'], affected: ['n1'] };
+  expect((await refusalOf({ system: 'etcd', scenario: 'member-lost', topology })).path).toBe('topology.nodes[1].name');
+});
+
+test('a brief answer keeps every instruction, precondition and warning', async () => {
+  for (const system of systemsWith('recovery')) {
+    for (const scenario of ['quorum-lost', 'member-lost', 'shards-unavailable']) {
+      const answer = await answerTo({ system: system.id, scenario });
+      const { preconditions, never, data_loss: loss, steps } = answer;
+      const expected = steps.map(({ danger, ...step }) => (danger.startsWith('none') ? step : { ...step, danger }));
+      expect(briefRecovery(answer)).toMatchObject({ preconditions, never, data_loss: loss, steps: expected });
+    }
+  }
+});
+
+/** `npm run e2e -- recovery` executes these runbooks; this test keeps their order. */
+test.each([
+  ['redis-cluster', 'quorum-lost', /repl-offset/, /CLUSTER FAILOVER TAKEOVER/],
+  ['redis-cluster', 'member-lost', /repl-offset/, /CLUSTER FAILOVER FORCE/],
+  ['redis-cluster', 'shards-unavailable', /repl-offset/, /CLUSTER FAILOVER FORCE/],
+  ['patroni', 'no leader', /pg_waldump/, /failover .*--force/],
+  ['patroni', 'member-lost', /pg_waldump/, /failover .*--force/],
+  ['patroni', 'all-down', /pg_waldump/, /failover .*--force/],
+])(
+  '%s, %s: compare, back up, start, wait, and only then force a failover',
+  async (system, scenario, compare, force) => {
+    const { steps } = await answerTo({ system, scenario, topology: { nodes: THREE, affected: ['n1'] } });
+    const firstWith = (pattern: RegExp): number => steps.findIndex(({ command }) => pattern.test(command));
+    const wait = steps.findIndex(({ verify }) => verify.wait_seconds === 600);
+    const forced = steps.findLastIndex(({ command }) => force.test(command));
+    const order = [firstWith(compare), firstWith(/tar .* -cf /), firstWith(/systemctl start/), wait, forced];
+    expect(order).not.toContain(-1);
+    expect(order).toEqual(order.toSorted((a, b) => a - b));
+    expect(steps[forced]?.danger).toMatch(/is lost/);
+  },
+);
+
+test('a general runbook warns against starting a stale master', async () => {
+  const { never } = await answerTo({ system: 'redis-cluster', scenario: 'disk-full' });
+  expect(never[0]).toMatch(/Do not start a master that is down/);
+});
+
+const FIVE = ['n1', 'n2', 'n3', 'n4', 'n5'];
+
+test.each([
+  [{ topology: { nodes: FIVE, affected: ['n3', 'n5'] } }, /recover only n3; .* again for n5/],
+  [{ topology: { nodes: THREE, affected: ['n3'], leader: 'n3' } }, /topology.leader had no effect: n3 is affected/],
+  [{ system: 'patroni', version: '4.0' }, /do not depend on version/],
+  [
+    { system: 'patroni', topology: { nodes: THREE, affected: ['n3'], replacement: { name: 'n4' } } },
+    /on topology.replacement/,
+  ],
+  [
+    { system: 'patroni', topology: { nodes: THREE, affected: ['n3'], settings: { port: 5433 } } },
+    /on topology.settings.port/,
+  ],
+  [
+    { system: 'patroni', topology: { nodes: [{ name: 'n1', port: 5433 }, 'n2'], affected: ['n2'] } },
+    /on the port of the nodes/,
+  ],
+  [
+    {
+      system: 'redis-cluster',
+      scenario: 'addresses-changed',
+      topology: { nodes: THREE, affected: ['n1'], leader: 'n2' },
+    },
+    /on topology.affected/,
+  ],
+  [{ topology: { nodes: ['n1', { name: 'n2', status: 'syncing' }, 'n3'], affected: ['n3'] } }, /the status of n2/],
+])('the summary names what %j leaves without effect', async (change, note) => {
+  expect((await answerTo({ system: 'etcd', scenario: 'member-lost', ...change })).summary).toMatch(note);
+});
+
+test('arguments that shape the commands get no note, even with their default values', async () => {
+  const nodes = [{ name: 'n1', host: '10.0.0.1', role: 'follower' }, 'n2', 'n3'];
+  const topology = { nodes, affected: ['n3'], leader: 'n2', replacement: { name: 'n4' }, settings: { port: 2379 } };
+  const { summary } = await answerTo({ system: 'etcd', scenario: 'member-lost', topology });
+  expect(summary).not.toMatch(/depend|effect/);
+});

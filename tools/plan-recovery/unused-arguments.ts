@@ -1,0 +1,87 @@
+/**
+ * Finds the arguments of `plan_recovery` that do not affect the runbook, by planning again with another value. That stays
+ * right when a runbook changes, which a table of arguments would not.
+ */
+
+import type { GivenNode, Settings, Topology } from '../../src/engines/recovery/cluster.ts';
+import { fillTemplate } from '../../src/engines/recovery/fill-template.ts';
+import { planRecovery, type RecoveryPlan, type RecoveryQuestion } from '../../src/engines/recovery/plan-recovery.ts';
+import { attempt } from '../../src/kernel/failure.ts';
+import { listed } from '../../src/kernel/format.ts';
+
+/** An argument's name, and the question with another value for it. */
+type Variation = readonly [argument: string, changed: Partial<RecoveryQuestion>];
+
+export function unusedArgumentNotes(question: RecoveryQuestion, plan: RecoveryPlan): readonly string[] {
+  const { version, topology } = question;
+  const { later, groups } = plan.cluster;
+  const variations: readonly Variation[] = [
+    ...(version === undefined ? [] : [['version', { version: undefined }] as const]),
+    ...(topology === undefined ? [] : topologyVariations(topology, plan)),
+  ];
+  const text = textOf(plan);
+  const unused = variations.flatMap(([argument, changed]) => {
+    const other = attempt(() => planRecovery({ ...question, ...changed }));
+    return other.ok && textOf(other.value) === text ? [argument] : [];
+  });
+  const isLeaderLost = topology?.leader !== undefined && topology.leader !== groups.survivor[0]?.name;
+  return [
+    ...(later.length === 0
+      ? []
+      : [
+          `These steps recover only ${groups.affected[0]?.name}; afterwards call plan_recovery again for ${listed(later)}, one at a time.`,
+        ]),
+    ...(isLeaderLost
+      ? [`topology.leader had no effect: ${topology.leader} is affected; name the most up-to-date healthy node.`]
+      : []),
+    ...(unused.length === 0 ? [] : [`These steps do not depend on ${listed(unused)}.`]),
+  ];
+}
+
+function textOf({ steps, runbook, system, cluster }: RecoveryPlan): string {
+  const [survivor] = cluster.groups.survivor;
+  const prose = [...runbook.preconditions, ...runbook.never, runbook.dataLoss].join('\n');
+  return JSON.stringify([steps, survivor === undefined ? prose : fillTemplate(prose, survivor, system, cluster)]);
+}
+
+function topologyVariations(topology: Topology, { cluster: { groups } }: RecoveryPlan): readonly Variation[] {
+  const { nodes, affected, leader, replacement, settings } = topology;
+  const varied = (argument: string, change: Partial<Topology>): Variation => [
+    argument,
+    { topology: { ...topology, ...change } },
+  ];
+  const otherLeader = groups.healthy.find(({ name }) => name !== leader)?.name;
+  const isLeaderUsable = leader === groups.survivor[0]?.name && otherLeader !== undefined;
+  // An empty list may default to the very nodes that were given, so the variation names others.
+  const unaffected = nodes.map(({ name }) => name).filter((name) => !affected.includes(name));
+  const otherAffected = [...affected.slice(1), ...unaffected.slice(-1)];
+  const hasSomeAffected = affected.length > 0 && unaffected.length > 0;
+  const nodeSettings = [...new Set(nodes.flatMap((node) => Object.keys(node.settings)))];
+  const moved = (node: GivenNode): GivenNode => ({ ...node, host: 'other.example' });
+  return [
+    ...(hasSomeAffected ? [varied('topology.affected', { affected: otherAffected })] : []),
+    ...(isLeaderUsable ? [varied('topology.leader', { leader: otherLeader })] : []),
+    ...(replacement === undefined
+      ? []
+      : [varied('topology.replacement', { replacement: { ...moved(replacement), name: 'other' } })]),
+    ...(nodes.some(({ host }) => host !== undefined)
+      ? [varied('the hosts of the nodes', { nodes: nodes.map(moved) })]
+      : []),
+    ...Object.keys(settings).map((name) =>
+      varied(`topology.settings.${name}`, { settings: withOtherValue(settings, name) }),
+    ),
+    ...nodeSettings.map((name) =>
+      varied(`the ${name} of the nodes`, {
+        nodes: nodes.map((node) => ({ ...node, settings: withOtherValue(node.settings, name) })),
+      }),
+    ),
+  ];
+}
+
+/** The new value must be as valid as the old one: a port stays a port, and a path stays a path. */
+function withOtherValue(settings: Settings, name: string): Settings {
+  const value = settings[name];
+  if (value === undefined) return settings;
+  const isNumber = /^\d+$/.test(String(value));
+  return { ...settings, [name]: isNumber ? Number(value) + (Number(value) > 1 ? -1 : 1) : `${value}x` };
+}

@@ -1,0 +1,41 @@
+/**
+ * The brief form of a plan for a transaction: the pattern and why, the mistakes in its steps, and when it blocks.
+ * Definitions are long, so it includes only requested ones.
+ */
+import type { BriefAnswer } from '../../src/kernel/brief-answer.ts';
+import type { TransactionReport, TransactionRequest } from './schema.ts';
+
+/** Limit for each list; the worst or best come first. */
+const ROWS_MAX = 2;
+/** Crashes that block a transaction need much the same repair. */
+const REPAIRS_MAX = 1;
+
+export function briefTransaction(
+  report: TransactionReport,
+  { targets }: Pick<TransactionRequest, 'targets'>,
+): BriefAnswer<TransactionReport> {
+  const { pattern, unmet, gives_up, lint, crash_matrix: matrix, blocking, definitions, alternatives } = report;
+  const rejected = alternatives.filter(({ why_not: reasons }) => reasons.length > 0);
+  const blocked = matrix.filter(({ outcome }) => outcome === 'blocked');
+  return {
+    pattern,
+    unmet,
+    gives_up,
+    lint: lint.filter(({ severity }) => severity !== 'advice'),
+    blocking: { ...blocking, when: blocking.when.slice(0, ROWS_MAX) },
+    ...(blocked.length === 0
+      ? {}
+      : {
+          crash_matrix: blocked
+            .slice(0, REPAIRS_MAX)
+            .map(({ who, outcome, ends, recovery }) => ({ who, outcome, ends, recovery })),
+        }),
+    ...(targets.length === 0 ? {} : { definitions }),
+    alternatives: rejected.slice(0, ROWS_MAX).map(({ pattern: name, why_not: reasons }) => ({
+      pattern: name,
+      why_not: reasons.filter((reason) => !unmet.includes(reason)),
+    })),
+    references: [],
+    next_steps: [],
+  };
+}

@@ -1,0 +1,94 @@
+/** Reads requirements in the forms that callers use: an object, or a list of words. */
+
+import type { Requirements } from '../../../src/engines/transactions/requirements.ts';
+import { wordsOf } from '../../../src/engines/transactions/words.ts';
+import { defined } from '../../../src/kernel/defined.ts';
+import { LooseFields, type LooseValue } from './loose-fields.ts';
+
+export type GivenRequirements = string | readonly string[] | Readonly<Record<string, LooseValue>>;
+
+/** Locks held for longer than this hold up other transactions. */
+const LONG_MS = 10_000;
+
+/** The words for each level; the first match counts. */
+const ISOLATIONS = [
+  ['none', /^no\b(?! dirty)|\b(none|not|false|low|relaxed|weak|eventual(ly)?|uncommitted|base)\b/],
+  ['reservation', /\b(reserv\w*|semantic|partial|medium|tentative)\b/],
+  [
+    'strict',
+    /\b(strict|strong|full|high|yes|true|required|acid|seriali[sz]able|linearizable|snapshot|repeatable|committed|no dirty reads|atomic\w*|all or nothing)\b/,
+  ],
+] as const;
+
+/** Requirements in other words. */
+const WISHES: readonly (readonly [RegExp, string])[] = [
+  [/\b(atomic\w*|all or nothing)\b/, 'atomic'],
+  [/\b(consisten\w*|isolat\w*|acid|seriali[sz]\w*|lineariz\w*)\b/, 'isolation'],
+  [/\b(non ?blocking|availab\w*)\b/, 'non blocking'],
+  [/\bpartition/, 'partitions'],
+  [/\blong\b/, 'long running'],
+  [/\b(exactly once|no duplicates|deduplicat\w*)\b/, 'exactly once'],
+  [/\b(choreograph\w*|event driven|events?)\b/, 'choreography'],
+];
+
+export function readRequirements(given: GivenRequirements): {
+  readonly requirements: Requirements;
+  readonly isIsolationGiven: boolean;
+  readonly unread: readonly string[];
+} {
+  const fields = new LooseFields(asObject(given), 'requirements');
+  const flag = (...names: string[]): boolean => fields.flag(names) === true;
+  const isolation = readIsolation(fields, ['isolation', 'isolation level', 'consistency']);
+  const isAtomic = readIsolation(fields, ['atomic', 'atomicity', 'atomic commit', 'all or nothing']) === 'strict';
+  const isAvailable = flag('available under partitions', 'always available', 'available');
+  const style = fields.text(['style', 'coordination'])?.toLowerCase() ?? '';
+  const durationMs = fields.durationMs(['duration ms', 'duration']) ?? 0;
+  const effects = fields.value(['external effects', 'external effect', 'side effects', 'irreversible effects']);
+  const requirements: Requirements = {
+    isolation: isAtomic ? 'strict' : (isolation ?? 'none'),
+    isNonBlocking:
+      isAvailable ||
+      flag('non blocking', 'nonblocking', 'no blocking', 'high availability', 'highly available') ||
+      fields.value(['availability']) === 'high' ||
+      fields.flag(['blocking']) === false,
+    hasPartitions:
+      isAvailable ||
+      flag('partitions', 'under partitions', 'partition tolerant', 'partition tolerance', 'survives partitions'),
+    isSynchronous: flag('synchronous network', 'synchronous', 'bounded delays'),
+    isLong: flag('long running', 'long lived', 'long') || durationMs > LONG_MS,
+    isChoreographed: flag('choreography', 'choreographed', 'no coordinator') || /choreo|event/.test(style),
+    hasOutsideEffects: effects !== undefined && effects !== false && effects !== 'none',
+    isExactlyOnce: flag('exactly once', 'no duplicates'),
+    ...defined({
+      latencyMs: fields.durationMs(['latency ms', 'max latency ms', 'latency budget ms']),
+      roundTripMs: fields.durationMs(['rtt ms', 'round trip ms', 'network latency ms']),
+    }),
+  };
+  return { requirements, isIsolationGiven: isAtomic || isolation !== undefined, unread: fields.unread() };
+}
+
+/** `strong consistency` asks for isolation, and says how much. */
+function asObject(given: GivenRequirements): Readonly<Record<string, LooseValue>> {
+  const wishes = typeof given === 'string' ? given.split(/[,;]| and /) : given;
+  if (!isList(wishes)) return wishes;
+  return Object.fromEntries(
+    wishes.map((wish) => {
+      const name = WISHES.find(([words]) => words.test(wordsOf(wish)))?.[1];
+      return [name ?? wish, name === 'isolation' && levelOf(wish) !== undefined ? wish : true];
+    }),
+  );
+}
+
+function isList(given: Exclude<GivenRequirements, string>): given is readonly string[] {
+  return Array.isArray(given);
+}
+
+function readIsolation(fields: LooseFields, names: readonly string[]): Requirements['isolation'] | undefined {
+  const value = fields.value(names);
+  if (value === undefined) return undefined;
+  return levelOf(JSON.stringify(value)) ?? fields.fail(names, value, 'none, reservation or strict');
+}
+
+function levelOf(text: string): Requirements['isolation'] | undefined {
+  return ISOLATIONS.find(([, words]) => words.test(wordsOf(text)))?.[0];
+}

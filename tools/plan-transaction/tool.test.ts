@@ -1,0 +1,226 @@
+import { describe, expect, test } from 'vitest';
+import { DEFINITION_TARGETS } from '../../src/engines/transactions/definitions/catalogue.ts';
+import { askTool } from '../testdata/ask-tool.ts';
+import { type TransactionReport, transactionRequestSchema } from './schema.ts';
+
+const { answerTo, refusalOf } = askTool<TransactionReport>('plan_transaction');
+
+const rulesOf = ({ lint }: TransactionReport, severity = 'error'): string[] =>
+  lint.flatMap((each) => (each.severity === severity ? [`${each.rule} ${each.step}`] : []));
+
+const DONE = { idempotent: true, timeout_ms: 1000 };
+const RESERVE = { name: 'reserve', compensation: 'release', type: 'compensatable', ...DONE };
+const CHARGE = { name: 'charge', type: 'pivot', ...DONE };
+const BOOK = { name: 'book', type: 'retriable', ...DONE };
+
+describe('the choice', () => {
+  test.each([
+    ['a saga where nothing has to be isolated', { steps: [RESERVE, CHARGE, BOOK] }, 'saga'],
+    ['one database', { steps: ['debit', 'credit'], participants: ['bank'] }, 'local'],
+    ['an outbox where only the first step can refuse', { steps: [CHARGE, BOOK] }, 'outbox'],
+    ['databases that can prepare', { steps: ['debit', 'credit'], participants: ['postgresql', 'mysql'] }, '2pc'],
+    ['isolation', { steps: ['a', 'b'], requirements: { isolation: 'serializable' } }, '2pc'],
+    ['isolation without blocking', { steps: ['a', 'b'], requirements: ['atomic', 'non-blocking'] }, 'paxos_commit'],
+    ['reservations', { steps: ['a', 'b'], requirements: { isolation: 'reservation' } }, 'tcc'],
+    ['operations of reservations', { steps: [{ name: 'a', try: 't', confirm: 'c', cancel: 'x' }] }, 'tcc'],
+    ['a table and a topic', { steps: ['insert the order into postgres', 'publish OrderCreated to kafka'] }, 'outbox'],
+    ['deletions, which nobody refuses', { steps: ['delete from crm', 'delete from billing', 'notify user'] }, 'outbox'],
+    [
+      'databases that agree, and a mail afterwards',
+      { steps: ['a', 'b', 'send mail'], requirements: 'strong consistency' },
+      '2pc',
+    ],
+    ['a wish for events', { steps: [RESERVE, CHARGE], requirements: { choreography: true } }, 'choreographed_saga'],
+  ])('for %s', async (_, input, pattern) => {
+    expect(await answerTo(input)).toMatchObject({ pattern, unmet: [] });
+  });
+
+  test('says that nothing is atomic, non-blocking and at home in partitions', async () => {
+    const requirements = { atomic: true, non_blocking: true, partitions: true };
+    const { summary, unmet, references } = await answerTo({ steps: ['debit', 'credit'], requirements });
+    expect(summary).toMatch(/^No pattern meets all requirements/);
+    expect(unmet.join()).toMatch(/no atomic commit .* on every side/);
+    expect(references.map(({ id }) => id)).toContain('skeen1983');
+  });
+
+  test('never proposes what is impossible', async () => {
+    const participants = ['REST API of bank A', 'REST API of bank B'];
+    const { pattern, unmet } = await answerTo({ participants, requirements: ['atomic'] });
+    expect([pattern, unmet]).toEqual(['tcc', ['others see reservations']]);
+  });
+
+  test.each([
+    ['Two-Phase Commit (2PC)', '2pc'],
+    ['2PC over Paxos', 'paxos_commit'],
+    ['the saga pattern', 'saga'],
+    ['choreography-based saga', 'choreographed_saga'],
+    ['try_confirm_cancel', 'tcc'],
+  ])('understands %s', async (asked, pattern) => {
+    expect((await answerTo({ steps: ['a', 'b'], pattern: asked })).pattern).toBe(pattern);
+  });
+
+  test('says who cannot prepare', async () => {
+    const participants = [
+      { name: 'orders', system: 'PostgreSQL' },
+      { name: 'cards', system: 'Stripe' },
+    ];
+    const { unmet } = await answerTo({ participants, pattern: 'XA' });
+    expect(unmet).toEqual(['cards cannot prepare a transaction and commit it later']);
+  });
+
+  test('counts round trips against the latency', async () => {
+    const requirements = { latency_ms: 100, rtt_ms: 60 };
+    const { alternatives } = await answerTo({ steps: [RESERVE, CHARGE, BOOK], requirements, pattern: 'saga' });
+    expect(alternatives.find(({ pattern }) => pattern === 'tcc')?.why_not).toEqual([
+      '2 round trips take 120 ms, more than 100 ms',
+    ]);
+  });
+});
+
+test('a latency without a round trip is judged as far as it can be', async () => {
+  const { assumptions } = await answerTo({ steps: ['a', 'b'], pattern: '2pc', requirements: { latency_ms: 50 } });
+  expect(assumptions.join()).toMatch(/at most 25 ms.*50 ms.*rtt_ms/);
+});
+
+describe('the lint', () => {
+  test('has nothing against a sound saga', async () => {
+    const answer = await answerTo({ steps: [RESERVE, CHARGE, BOOK] });
+    expect([rulesOf(answer), rulesOf(answer, 'warning')]).toEqual([[], []]);
+  });
+
+  test.each([
+    ['compensatable-after-pivot late', [RESERVE, CHARGE, { ...RESERVE, name: 'late' }]],
+    ['several-pivots again', [RESERVE, CHARGE, { ...CHARGE, name: 'again' }]],
+    ['missing-compensation open', [{ name: 'open', type: 'compensatable', ...DONE }, CHARGE]],
+    ['compensation-not-idempotent reserve', [{ ...RESERVE, compensation: { name: 'u', idempotent: false } }, CHARGE]],
+    ['retriable-not-idempotent book', [RESERVE, CHARGE, { ...BOOK, idempotent: false }]],
+    ['step-not-idempotent charge', [RESERVE, { ...CHARGE, idempotent: false }]],
+    ['effect-before-pivot sendEmail', [{ ...RESERVE, name: 'sendEmail' }, CHARGE]],
+    ['retriable-before-pivot book', [BOOK, CHARGE]],
+    [
+      'compensation-order b',
+      [
+        { name: 'a', type: 'compensatable', ...DONE },
+        { name: 'b', type: 'compensatable', ...DONE },
+        { name: 'undo a', compensates: 'a' },
+        { name: 'undo b', compensates: 'b' },
+      ],
+    ],
+  ])('finds %s', async (finding, steps) => {
+    expect(rulesOf(await answerTo({ steps, pattern: 'saga' }))).toEqual([finding]);
+  });
+
+  test('shows an order that is sound, unless dependencies forbid it', async () => {
+    const late = { ...RESERVE, name: 'late' };
+    const { next_steps: next } = await answerTo({ steps: [BOOK, RESERVE, CHARGE, late], pattern: 'saga' });
+    expect(next.join()).toContain('always continue or compensate: reserve, late, charge, book.');
+    const bound = await answerTo({ steps: [RESERVE, CHARGE, { ...late, depends_on: ['charge'] }], pattern: 'saga' });
+    expect(bound.next_steps.join()).not.toContain('always');
+  });
+
+  test('puts a mail behind the pivot, whoever forgot to', async () => {
+    const answer = await answerTo({ steps: [RESERVE, { name: 'send mail', ...DONE }, CHARGE], pattern: 'saga' });
+    expect(rulesOf(answer)).toEqual(['effect-before-pivot send mail']);
+    expect(answer.next_steps.join()).toContain('always continue or compensate: reserve, charge, send mail.');
+  });
+
+  test('misses what was not said, once where it is missing everywhere', async () => {
+    const answer = await answerTo({ steps: [{ ...RESERVE, timeout_ms: null }, CHARGE, BOOK] });
+    expect(rulesOf(answer, 'warning')).toEqual(['missing-timeout reserve']);
+    const nothing = await answerTo({ steps: ['a', 'b'], pattern: 'saga' });
+    expect(rulesOf(nothing, 'warning')).toEqual(['missing-timeout all steps']);
+    expect(rulesOf(nothing)).toEqual(['missing-compensation a']);
+  });
+
+  test('wants a fence, a confirm and a cancel of each participant of try-confirm-cancel', async () => {
+    const seat = { name: 'seat', confirm: 'book', cancel: 'free', fence: true, ...DONE };
+    const answer = await answerTo({
+      steps: [seat, { name: 'card', confirm: 'take', fence: false, ...DONE }],
+      pattern: 'tcc',
+    });
+    expect(rulesOf(answer)).toEqual([
+      'missing-cancel card',
+      'hanging card',
+      'empty-rollback card',
+      'repeated-orders card',
+    ]);
+  });
+});
+
+test('the blocking case of two-phase commit is in the answer, with who waits and what to do', async () => {
+  const { blocking, crash_matrix: rows } = await answerTo({ participants: ['orders', 'payments'], pattern: '2pc' });
+  expect(blocking).toMatchObject({ possible: true, in_doubt: ['orders', 'payments'] });
+  expect(blocking.when).toEqual([
+    ...['after prepare → orders', 'after prepare → payments', 'after vote yes ← orders', 'after vote no ← payments'],
+    ...['after vote yes ← payments', 'after commit → orders'],
+  ]);
+  const blocked = rows.filter(({ outcome }) => outcome === 'blocked');
+  expect(blocked.map(({ who, ends }) => `${who} ${ends}`)).toEqual(['coordinator aborted', 'coordinator committed']);
+});
+
+describe('definitions', () => {
+  test.each([
+    ['saga', 'step-functions'],
+    ['tcc', 'step-functions'],
+    ['outbox', 'postgresql'],
+    ['2pc', 'postgresql'],
+  ])('%s is written for %s, unless something else is asked for', async (pattern, target) => {
+    const { definitions } = await answerTo({ steps: [RESERVE, CHARGE], pattern });
+    expect(definitions.map((each) => each.target)).toEqual([target]);
+  });
+
+  test.each(['paxos_commit', 'choreographed_saga'])('%s has none, and the answer says why', async (pattern) => {
+    const { definitions, next_steps: next } = await answerTo({ steps: [RESERVE, CHARGE], pattern });
+    expect([definitions, next.at(-1)]).toEqual([[], expect.stringMatching(/^There (is|are) no definition/)]);
+  });
+
+  test('the input names all targets, and so does the refusal of an unknown one', async () => {
+    const names = [...new Set(DEFINITION_TARGETS.map(({ name }) => name))];
+    const { expected } = await refusalOf({ steps: [CHARGE, BOOK], pattern: 'outbox', targets: ['bpml'] });
+    expect(expected).toBe(`one of ${names.join(', ')}`);
+    const described = transactionRequestSchema.shape.targets.description ?? '';
+    expect(names.filter((name) => !described.includes(name))).toEqual([]);
+  });
+
+  test('a step that stays done for want of a compensation is told with each definition', async () => {
+    const steps = [{ ...RESERVE, compensation: null }, CHARGE];
+    const { definitions } = await answerTo({ steps, pattern: 'saga', targets: ['temporal', 'BPMN'] });
+    for (const { warnings } of definitions) expect(warnings[0]).toMatch(/^Nothing undoes "reserve"/);
+  });
+});
+
+describe('bad input', () => {
+  test.each([
+    ['no steps', { steps: [] }, 'input/missing', 'steps'],
+    ['two steps of one name', { steps: ['a', 'a'] }, 'input/conflict', 'steps[1].name'],
+    ['an unknown pattern', { steps: ['a'], pattern: 'sage' }, 'input/invalid', 'pattern'],
+    ['an unknown kind', { steps: [{ name: 'a', type: 'pivotal' }] }, 'input/invalid', 'steps[0].type'],
+    ['an unknown target', { steps: ['a', 'b'], pattern: 'saga', targets: ['bpml'] }, 'input/invalid', 'targets[0]'],
+    [
+      'a compensation of nothing',
+      { steps: ['a', { name: 'u', compensates: 'b' }] },
+      'input/invalid',
+      'steps[1].compensates',
+    ],
+    ['an unknown dependency', { steps: [{ name: 'a', depends_on: ['b'] }] }, 'input/invalid', 'steps[0].depends_on'],
+    [
+      'a cycle',
+      {
+        steps: [
+          { name: 'a', after: 'b' },
+          { name: 'b', after: 'a' },
+        ],
+      },
+      'input/conflict',
+      'steps',
+    ],
+    ['a negative timeout', { steps: [{ name: 'a', timeout_ms: -1 }] }, 'input/invalid', 'steps[0].timeout_ms'],
+  ])('%s', async (_, input, code, path) => {
+    expect(await refusalOf(input)).toMatchObject({ code, path });
+  });
+
+  test('a typo in the name of a member is reported', async () => {
+    const { assumptions } = await answerTo({ steps: [{ ...RESERVE, tiemout: 5 }, CHARGE] });
+    expect(assumptions.join()).toContain('ignored: steps[0].tiemout');
+  });
+});

@@ -1,0 +1,51 @@
+import { defineTool } from '../../src/runtime/registry/define-tool.ts';
+import { briefTransaction } from './brief-transaction.ts';
+import { answerTransaction } from './handler.ts';
+import { transactionReportSchema, transactionRequestSchema } from './schema.ts';
+
+export const planTransaction = defineTool({
+  name: 'plan_transaction',
+  title: 'Plan a transaction',
+  description:
+    'Chooses 2PC, Paxos Commit, saga, TCC or outbox, finds mistakes in the steps, simulates crashes, writes the workflow.',
+  useWhen: 'work spans services or databases',
+  notFor: 'one database',
+  input: transactionRequestSchema,
+  output: transactionReportSchema,
+  examples: [
+    {
+      title: 'A saga with a step that can fail after the point of no return',
+      input: {
+        steps: [
+          { name: 'reserve', compensation: 'release', type: 'compensatable', idempotent: true, timeout_ms: 2000 },
+          { name: 'charge', type: 'pivot', idempotent: true, timeout_ms: 5000 },
+          { name: 'ship', compensation: 'recall', type: 'compensatable', idempotent: true, timeout_ms: 2000 },
+        ],
+      },
+    },
+    {
+      title: 'When two-phase commit blocks',
+      input: { participants: ['orders', 'payments'], pattern: '2pc' },
+    },
+    {
+      title: 'Reservations that are later confirmed or cancelled',
+      input: { steps: [{ name: 'seat', try: 'hold', confirm: 'book', cancel: 'free' }, 'payment'], pattern: 'tcc' },
+    },
+    {
+      title: 'Requirements that no protocol can meet',
+      input: { steps: ['debit', 'credit'], requirements: { atomic: true, non_blocking: true, partitions: true } },
+    },
+    {
+      title: 'Steps that depend on each other in a cycle',
+      input: {
+        steps: [
+          { name: 'a', after: 'b' },
+          { name: 'b', after: 'a' },
+        ],
+      },
+      fails: 'input/conflict',
+    },
+  ],
+  run: (request) => answerTransaction(request),
+  brief: briefTransaction,
+});

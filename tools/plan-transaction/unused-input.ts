@@ -1,0 +1,48 @@
+/** Sentences for the summary about parts of the description that the plan does not use, or has to assume. */
+
+import { decidedSituation, type Situation } from '../../src/engines/transactions/choice/situation.ts';
+import { isAtomicCommit, titleOf } from '../../src/engines/transactions/pattern.ts';
+import type { TransactionPlan } from '../../src/engines/transactions/plan.ts';
+import type { Step } from '../../src/engines/transactions/step.ts';
+import { listed } from '../../src/kernel/format.ts';
+import type { Asked } from './reading/read-asked.ts';
+
+export function unusedInputNotes({ situation, idleParticipants }: Asked, plan: TransactionPlan): string[] {
+  const { latencyMs, roundTripMs } = situation.requirements;
+  return [
+    ...assumedToPrepare(situation, plan),
+    idleParticipants.length > 0 &&
+      `The participant list had no effect for ${listed(idleParticipants)}: no step names that participant.`,
+    ...unusedStepFields(situation.steps, plan),
+    latencyMs !== undefined && roundTripMs === undefined && 'latency_ms was not checked: give rtt_ms too.',
+    latencyMs === undefined && roundTripMs !== undefined && 'rtt_ms had no effect: give latency_ms too.',
+  ].filter((sentence) => sentence !== false);
+}
+
+function assumedToPrepare(situation: Situation, { pattern }: TransactionPlan): string[] {
+  if (!isAtomicCommit(pattern)) return [];
+  const { participants } = decidedSituation(pattern, situation);
+  const names = participants.filter(({ canPrepare }) => canPrepare === undefined).map(({ name }) => name);
+  if (names.length === 0) return [];
+  return [
+    `It is assumed, not known, that ${listed(names)} can prepare transactions: check that, and set xa to true or false.`,
+  ];
+}
+
+function unusedStepFields(steps: readonly Step[], { pattern, activities }: TransactionPlan): string[] {
+  const partsOf = ({ name }: Step) => activities.filter(({ step }) => step === name);
+  const fields: Readonly<Record<string, (step: Step) => boolean>> = {
+    compensation: (step) =>
+      step.compensation !== undefined &&
+      partsOf(step).every(({ compensation }) => compensation !== step.compensation?.name),
+    max_attempts: (step) =>
+      step.maxAttempts !== undefined && partsOf(step).every(({ retry }) => retry.maxAttempts === undefined),
+    confirm: ({ confirmation }) => confirmation !== undefined && pattern !== 'tcc',
+    fence: ({ hasFence }) => hasFence === true && pattern !== 'tcc',
+  };
+  const unused = Object.entries(fields).flatMap(([field, isUnused]) => {
+    const names = steps.filter(isUnused).map(({ name }) => name);
+    return names.length === 0 ? [] : [`${field} of ${listed(names)}`];
+  });
+  return unused.length === 0 ? [] : [`No effect on the plan (${titleOf(pattern)}): ${unused.join('; ')}.`];
+}

@@ -1,0 +1,113 @@
+import { Ajv2020 } from 'ajv/dist/2020.js';
+import { expect, test } from 'vitest';
+import type { Handoff } from '../../src/runtime/schemas/handoff.ts';
+import { askTool } from '../testdata/ask-tool.ts';
+
+const { answerTo } = askTool('prepare_handoff');
+
+const handoffOf = async (args: object): Promise<Handoff> => (await answerTo(args)).handoff as Handoff;
+
+const QUESTION = { kind: 'question', text: 'Which key partitions the orders?' };
+
+test('the package carries the question, what is given, what was established and what was assumed', async () => {
+  const handoff = await handoffOf({
+    to: '03-database-design',
+    reason: 'It is about a schema.',
+    conversation: [
+      QUESTION,
+      { kind: 'input', text: '40 tenants, one of them with half of all orders' },
+      { kind: 'evidence', text: 'The hottest partition carries 2.3 times the mean', reproduce: 'quorate call …' },
+      { kind: 'assumption', text: 'Orders are read by tenant' },
+    ],
+  });
+  expect(handoff).toMatchObject({
+    question: QUESTION.text,
+    inputs: ['40 tenants, one of them with half of all orders'],
+    evidence: [{ claim: 'The hottest partition carries 2.3 times the mean', reproduce: 'quorate call …' }],
+    assumptions: ['Orders are read by tenant'],
+    depth: 1,
+    visited: ['02-distributed-systems'],
+  });
+});
+
+test('what is expected back is a JSON Schema that judges answers', async () => {
+  const { expected_output_schema } = await handoffOf({
+    to: '06-message-queues',
+    reason: 'Brokers are theirs.',
+    conversation: [QUESTION],
+  });
+  const validate = new Ajv2020().compile(expected_output_schema);
+  expect(validate({ design: 'One topic a tenant.', delivery: 'At least once.', risks: [] })).toBe(true);
+  expect(validate({ design: 'One topic a tenant.' })).toBe(false);
+});
+
+test('messages of a chat are taken: the last of the user is the question', async () => {
+  const conversation = [
+    { role: 'user', content: 'We have five regions.' },
+    { role: 'assistant', content: 'Then three replicas are enough.' },
+    { role: 'user', content: 'And which schema?' },
+  ];
+  const handoff = await handoffOf({ to: '03-database-design', reason: 'Schema.', conversation });
+  expect(handoff.question).toBe('And which schema?');
+  expect(handoff.inputs).toEqual(['We have five regions.', 'Then three replicas are enough.']);
+});
+
+test('one question keeps its trace over two hand-offs, and there is no third', async () => {
+  const first = await handoffOf({ to: '03-database-design', reason: 'Schema.', conversation: [QUESTION] });
+  const next = { to: '06-message-queues', reason: 'Events.', conversation: [QUESTION], trace_id: first.trace_id };
+  const second = await handoffOf({ ...next, visited: ['03-database-design'] });
+  expect(second).toMatchObject({ depth: 2, trace_id: first.trace_id });
+  await expect(handoffOf({ ...next, visited: ['03-database-design', '04-api-design'] })).rejects.toThrow(
+    'handoff/too_deep',
+  );
+});
+
+test.each([
+  ['an unknown agent', { to: '03-databse-design' }, /handoff\/unknown_agent/],
+  ['an agent that had the question', { visited: ['03-database-design'] }, /handoff\/loop/],
+  ['this agent itself', { to: '02-distributed-systems' }, /handoff\/loop/],
+  ['no question', { conversation: [{ kind: 'input', text: 'Five nodes' }] }, /input\/missing/],
+])('%s is a failure', async (_, changed, expected) => {
+  const call = { to: '03-database-design', reason: 'Schema.', conversation: [QUESTION], ...changed };
+  await expect(handoffOf(call)).rejects.toThrow(expected);
+});
+
+test('without a list of agents anybody can be asked, and with one only those in it', async () => {
+  const request = { to: 'database-team', reason: 'Its settings.', conversation: [QUESTION] };
+  expect(await handoffOf(request)).toMatchObject({ to: 'database-team', depth: 1 });
+  await expect(handoffOf({ ...request, agents: ['api-team'] })).rejects.toThrow('handoff/unknown_agent');
+});
+
+test('a further agent that the caller can reach is taken, and asked for an answer in general', async () => {
+  const handoff = await handoffOf({
+    to: '04-api-design',
+    reason: 'Its interface.',
+    conversation: [QUESTION],
+    agents: ['04-api-design'],
+  });
+  expect(handoff.expected_output_schema.required).toEqual(['answer', 'assumptions']);
+});
+
+test('a solution brings the question that it leaves to others', async () => {
+  const { answerTo: solved } = askTool('solve_problem');
+  const { handoff, evidence } = await solved({
+    problem_type: 'replication',
+    nodes: 2,
+    consistency_requirement: 'eventual',
+  });
+  expect(handoff).toMatchObject({ to: '03-database-design', depth: 1, visited: ['02-distributed-systems'] });
+  const runs = (all: unknown) => (all as { run?: string }[]).map(({ run }) => run);
+  expect(runs((handoff as Handoff).evidence)).toEqual(runs(evidence));
+  expect(await solved({ problem_type: 'conflict', nodes: 1 })).not.toHaveProperty('handoff');
+});
+
+test('the design for a problem goes along as a specification, the same that solve_problem gives', async () => {
+  const problem = { problem_type: 'consensus', nodes: 5, failure_tolerance: 2 };
+  const request = { to: 'verification-team', reason: 'They check designs.', conversation: [QUESTION], problem };
+  const { specification } = await handoffOf(request);
+  expect(specification?.specification).toMatch(/^Nodes == 1 \.\. 5\nQuorum == 3$/m);
+  const include = ['specification'];
+  const solution = await askTool('solve_problem').answerTo({ ...problem, include, response_format: 'brief' });
+  expect(solution.specification).toEqual(specification);
+  expect(await askTool('review_solution').answerTo({ problem, solution })).toMatchObject({ valid: true });
+});

@@ -1,0 +1,57 @@
+import * as z from 'zod';
+import { defined } from '../../src/kernel/defined.ts';
+import { defineTool } from '../../src/runtime/registry/define-tool.ts';
+import { reproduceField, responseFormatField, summaryField } from '../../src/runtime/schemas/answer.ts';
+import { handoffRequestSchema, handoffSchema } from '../../src/runtime/schemas/handoff.ts';
+import { prepareHandoff as prepare } from '../design/handoff.ts';
+import { ignoredInHandoff } from '../design/ignored.ts';
+import { solve } from '../design/solve.ts';
+import { startingSpecification } from '../design/starting-specification/starting-design.ts';
+
+export const prepareHandoff = defineTool({
+  name: 'prepare_handoff',
+  title: 'Pack a question for another agent',
+  description: 'Packs a question with what is known, to pass on.',
+  useWhen: 'another agent or colleague should answer',
+  notFor: 'questions that these tools answer',
+  input: handoffRequestSchema.extend({ response_format: responseFormatField }),
+  output: z.object({
+    summary: summaryField,
+    handoff: handoffSchema.describe('The package. Give it to the agent, or to the user to pass on.'),
+    reproduce: reproduceField,
+  }),
+  examples: [
+    {
+      title: 'Replication settings of one database',
+      input: {
+        to: '03-database-design',
+        reason: 'This is about the settings of PostgreSQL.',
+        conversation: [
+          { kind: 'question', text: 'Which synchronous_standby_names fits two of four standbys?' },
+          {
+            kind: 'evidence',
+            text: 'Majority quorums of 5 nodes survive 2 failures',
+            reproduce: 'quorate call analyze_quorum node_count=5',
+          },
+        ],
+      },
+    },
+    {
+      title: 'Back to an agent that has had the question',
+      input: {
+        to: '03-database-design',
+        reason: 'It is about a schema.',
+        conversation: [{ kind: 'question', text: 'Which key?' }],
+        visited: ['03-database-design'],
+      },
+      fails: 'handoff/loop',
+    },
+  ],
+  run: ({ problem, ...request }, { budget, progress }) => {
+    const specification =
+      problem && startingSpecification(problem, solve(problem, { budget, progress, isBrief: true }).solution);
+    const handoff = { ...prepare(request), ...defined({ specification }) };
+    return { summary: `For ${handoff.to}: ${handoff.question}`.slice(0, 300), handoff };
+  },
+  ignored: ignoredInHandoff,
+});

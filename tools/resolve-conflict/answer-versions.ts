@@ -1,0 +1,166 @@
+/**
+ * Versions of one thing: their causal order, the siblings, and what stays and goes under each strategy.
+ */
+
+import { isRecord, type Relation, type Version } from '../../src/engines/conflicts/clocks/clock-kind.ts';
+import { DATA_TYPES } from '../../src/engines/conflicts/data-types/catalogue.ts';
+import { namedChoice, synonymsOf } from '../../src/engines/conflicts/named-choice.ts';
+import { lastWrite } from '../../src/engines/conflicts/versions/last-write.ts';
+import { MERGED_VERSIONS_MAX, type MergeableFamily } from '../../src/engines/conflicts/versions/merge-by-type.ts';
+import { orderVersions, type VersionOrder } from '../../src/engines/conflicts/versions/order-versions.ts';
+import {
+  type OrderedVersions,
+  type Resolution,
+  STRATEGIES,
+  type Strategy,
+} from '../../src/engines/conflicts/versions/resolutions.ts';
+import { readTimestamps } from '../../src/engines/conflicts/versions/timestamps.ts';
+import type { Json } from '../../src/kernel/canonical-json.ts';
+import { defined } from '../../src/kernel/defined.ts';
+import type { EpochUnit } from '../../src/kernel/epoch-unit.ts';
+import { fail, renderReceived } from '../../src/kernel/failure.ts';
+import type { IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';
+import { ignoredWhen, itemPaths, withIgnored } from '../../src/kernel/ignored-when.ts';
+import type { ConflictReport, ConflictRequest } from './schema.ts';
+import { dataTypeNamed } from './script-choices.ts';
+import {
+  versionAssumptions,
+  versionEvidence,
+  versionReferences,
+  versionSteps,
+  versionSummary,
+} from './version-wording.ts';
+
+export interface ResolvedVersions extends OrderedVersions {
+  readonly resolutions: readonly Resolution[];
+  readonly chosen: Resolution;
+  readonly timestampUnit: EpochUnit;
+}
+
+export function answerVersions(
+  given: NonNullable<ConflictRequest['versions']>,
+  request: ConflictRequest,
+): ConflictReport {
+  const asked =
+    request.strategy === undefined ? undefined : namedChoice(request.strategy, STRATEGY_NAMES, SYNONYMS, 'strategy');
+  const { unit: timestampUnit, inMs } = readTimestamps(given.map(({ timestamp }) => timestamp));
+  const versions = given.map(({ id, value, clock, node }, index) => ({
+    id: id ?? `v${index + 1}`,
+    value,
+    ...defined({ clock, timestampMs: inMs[index], node }),
+  }));
+  const order = orderVersions(versions);
+  const kind = kindOfValues(versions, request.data_type);
+  const ordered = { versions, order, last: lastWrite(versions, order, request.clock_skew_ms), ...kind };
+  const resolutions = Object.values(STRATEGIES).flatMap((resolve) => resolve(ordered) ?? []);
+  const strategy = asked ?? (kind.type === undefined ? 'siblings' : 'crdt');
+  const chosen = resolutions.find((each) => each.strategy === strategy) ?? failOnStrategy(strategy, versions);
+  const resolved: ResolvedVersions = { ...ordered, resolutions, chosen, timestampUnit };
+  const idOf = (index: number): string => versions[index]?.id ?? '';
+  const report: ConflictReport = {
+    summary: versionSummary(resolved),
+    merged: chosen.merged,
+    converges: true,
+    siblings: order.siblings.map((index) => ({ id: idOf(index), value: versions[index]?.value ?? null })),
+    lost_updates: chosen.lost.map(({ index, because }) => ({
+      id: idOf(index),
+      value: versions[index]?.value ?? null,
+      because,
+    })),
+    causality: causalityOf(order),
+    relations: order.listed.map(({ one, other, relation }) => ({ a: idOf(one), relation, b: idOf(other) })),
+    comparison: resolutions.map(({ lost, ...rest }) => ({ ...rest, loses: lost.map(({ index }) => idOf(index)) })),
+    evidence: versionEvidence(resolved),
+    assumptions: versionAssumptions(resolved),
+    references: versionReferences(resolved),
+    next_steps: versionSteps(resolved),
+  };
+  return withIgnored(report, request, ignoredArguments(resolved, request));
+}
+
+function ignoredArguments({ versions, last, family }: ResolvedVersions, request: ConflictRequest): IgnoredArgument[] {
+  const timestamps = itemPaths('versions', versions, ({ timestampMs }) => timestampMs !== undefined, '.timestamp');
+  const skew = request.clock_skew_ms > 0 ? ['clock_skew_ms'] : [];
+  return [
+    ...ignoredWhen(
+      last?.candidates === undefined,
+      [...(last === undefined ? timestamps : []), ...skew],
+      'not every version has a timestamp',
+    ),
+    ...ignoredWhen(
+      family === undefined,
+      ['data_type'],
+      'versions are merged only as a set, a counter or a map; send operations for other types',
+    ),
+  ];
+}
+
+function causalityOf({ kind, counts }: VersionOrder): NonNullable<ConflictReport['causality']> {
+  const sum = (...relations: readonly Relation[]): number =>
+    relations.reduce((all, each) => all + (counts[each] ?? 0), 0);
+  return {
+    by: kind?.title ?? 'nothing: the versions have no clocks',
+    ordered_pairs: sum('before', 'after'),
+    concurrent_pairs: sum('concurrent'),
+    undecided_pairs: sum('before_or_concurrent', 'after_or_concurrent', 'unknown'),
+  };
+}
+
+const STRATEGY_NAMES = Object.keys(STRATEGIES) as Strategy[];
+
+/** What else people call them. */
+const SYNONYMS = synonymsOf<Strategy>({
+  lww: 'last_write_wins last_writer_wins',
+  siblings: 'vector_clock vector_clocks multi_value mv_register',
+  application: 'application_merge merge union max',
+});
+
+/** Lists are sets and objects are maps, unless the data type says otherwise; a number is a counter only if it does. */
+function kindOfValues(
+  versions: readonly Version[],
+  name: string | undefined,
+): Pick<OrderedVersions, 'family' | 'type'> {
+  const dataType = name === undefined ? undefined : dataTypeNamed(name);
+  const type = DATA_TYPES[dataType ?? ''];
+  const family = type?.family ?? dataType;
+  const fitting = MERGEABLE.filter((each) => versions.every(({ value }) => SHAPES[each](value)));
+  const implied = fitting.find((each) => each === family || (family === undefined && each !== 'counter'));
+  const isMergeable = MERGEABLE.some((each) => each === family);
+  if (implied === undefined && isMergeable) {
+    return fail('input/conflict', {
+      message: 'the values do not fit this data type',
+      path: 'data_type',
+      received: renderReceived(name),
+      expected: 'lists for a set, numbers for a counter, objects for a map',
+      nextStep: 'Leave data_type out, or send the values in that form.',
+    });
+  }
+  return { family: implied, type: implied === undefined || type === undefined ? undefined : dataType };
+}
+
+const MERGEABLE = ['set', 'counter', 'map'] as const;
+
+const SHAPES: Readonly<Record<MergeableFamily, (value: Json) => boolean>> = {
+  set: Array.isArray,
+  counter: (value) => typeof value === 'number',
+  map: isRecord,
+};
+
+function failOnStrategy(strategy: Strategy, versions: readonly Version[]): never {
+  if (strategy === 'lww') {
+    const missing = versions.findIndex(({ timestampMs }) => timestampMs === undefined);
+    return fail('input/missing', {
+      message: 'the last write is found by timestamps, and this version has none',
+      path: `versions[${missing}].timestamp`,
+      expected: 'a timestamp in ms for every version',
+      nextStep: 'Add the timestamps that the store compares, or leave strategy out.',
+    });
+  }
+  return fail('input/conflict', {
+    message: 'these versions cannot be merged this way',
+    path: 'strategy',
+    received: strategy,
+    expected: `vector clocks, and lists, objects, or numbers with data_type=counter; at most ${MERGED_VERSIONS_MAX} versions`,
+    nextStep: 'Leave strategy out to see what can be done, or send the updates as operations.',
+  });
+}

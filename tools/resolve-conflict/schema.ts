@@ -1,0 +1,177 @@
+/**
+ * What `resolve_conflict` takes and gives.
+ */
+import * as z from 'zod';
+import { momentOf } from '../../src/kernel/calendar.ts';
+import type { Json } from '../../src/kernel/canonical-json.ts';
+import { closingFields, responseFormatField, summaryField } from '../../src/runtime/schemas/answer.ts';
+import { unlisted } from '../../src/runtime/schemas/unlisted.ts';
+import { naturalSteps, naturalVersions } from './natural-versions.ts';
+
+const NAME_LENGTH_MAX = 64;
+const LINE_LENGTH_MAX = 10_000;
+/** More than is computed with, so that the limit is named by the engine, which knows why. */
+const ROWS_MAX = 20_000;
+/** In nanoseconds, of the year 2286. */
+const TIMESTAMP_MAX = 1e19;
+const SKEW_MS_MAX = 1e9;
+
+const count = z
+  .int()
+  .min(0)
+  .max(Number.MAX_SAFE_INTEGER - 1);
+const name = z.string().min(1).max(NAME_LENGTH_MAX);
+
+/**
+ * Any JSON value, taken as it is. It is published as a text, since a type for all of JSON is neither short nor
+ * portable; so a text that holds a list or an object counts as what it holds.
+ */
+const anyValue = z
+  .preprocess((value) => (value === undefined ? undefined : JSON.stringify(value)), z.string())
+  .transform((text) => unpacked(JSON.parse(text) as Json));
+
+function unpacked(value: Json): Json {
+  if (typeof value !== 'string' || !/^\s*[[{]/.test(value)) return value;
+  try {
+    return JSON.parse(value) as Json;
+  } catch {
+    return value;
+  }
+}
+
+/** Also as ISO 8601, in UTC where no zone is written. */
+const timestamp = z.preprocess((value) => {
+  if (typeof value !== 'string') return value;
+  if (/^\d+(?:\.\d+)?$/.test(value)) return Number(value);
+  return momentOf(value) ?? value;
+}, z.number().min(0).max(TIMESTAMP_MAX));
+
+const versionSchema = z.strictObject({
+  id: name.optional().describe('Default v1, v2 and so on, e.g. "v1".'),
+  value: z
+    .union([z.array(anyValue), z.record(z.string(), anyValue), anyValue])
+    .describe('Any JSON, e.g. ["milk"]; null for a deletion.'),
+  clock: z
+    .union([z.record(z.string(), count), anyValue])
+    .optional()
+    .describe(
+      'Vector clock {"A": 2, "B": 1}; dotted {"dot": ["A", 3], "context": {"A": 1}}; Lamport 7; hybrid {"physical": 1700000000000, "logical": 2}; ' +
+        'interval tree "((1, 0), (1, 2, 0))"; or the ids of versions seen, ["v1"].',
+    ),
+  timestamp: timestamp.optional().describe('Of the wall clock, ms, e.g. 1700000000000.'),
+  node: unlisted(name.optional().describe('Where it was written, e.g. "A".')),
+});
+
+export const conflictRequestSchema = z.strictObject({
+  versions: z
+    .preprocess(naturalVersions, z.array(versionSchema).min(1).max(ROWS_MAX))
+    .optional()
+    .describe('Clock {A: 2, B: 1}.'),
+  operations: z
+    .preprocess(
+      naturalSteps,
+      z
+        .array(z.preprocess(lineOf, z.string().min(1).max(LINE_LENGTH_MAX)))
+        .min(1)
+        .max(ROWS_MAX),
+    )
+    .optional()
+    .describe('Or steps: "A: add(x)", "B merges A"; "P1 sends m1", "P2 receives m1".'),
+  data_type: name.optional().describe('E.g. or_set; ? lists all.'),
+  strategy: name.optional().describe('E.g. lww.'),
+  clock_skew_ms: z.number().min(0).max(SKEW_MS_MAX).default(0).describe('At most.'),
+  response_format: responseFormatField,
+});
+
+/** Programs send steps as objects; a script reads them as JSON. */
+function lineOf(step: unknown): unknown {
+  return typeof step === 'object' && step !== null && !Array.isArray(step) ? JSON.stringify(step) : step;
+}
+
+const ids = z.array(z.string());
+/** As a value of ours, which nobody changes. */
+const json = z.json() as unknown as z.ZodType<Json, Json>;
+
+const relationSchema = z.enum([
+  'before',
+  'after',
+  'concurrent',
+  'equal',
+  'before_or_concurrent',
+  'after_or_concurrent',
+  'unknown',
+]);
+
+export const conflictReportSchema = z.object({
+  summary: summaryField,
+  merged: json.optional().describe('The result of merging everything with the requested strategy.'),
+  converges: z
+    .boolean()
+    .optional()
+    .describe('Whether all replicas end with the same value in whatever order they merge.'),
+  siblings: z
+    .array(z.object({ id: z.string().describe('Version.'), value: json.describe('Its value.') }))
+    .optional()
+    .describe('Versions that no writer of another one had seen.'),
+  lost_updates: z
+    .array(
+      z.object({
+        id: z.string().describe('Version or step.'),
+        value: json.describe('What it wrote.'),
+        because: z.string().describe('Why it is lost.'),
+      }),
+    )
+    .optional()
+    .describe('Updates that are discarded although nobody had seen them.'),
+  causality: z
+    .object({
+      by: z.string().describe('What determines the order.'),
+      ordered_pairs: count.describe('Pairs in which one precedes the other.'),
+      concurrent_pairs: count.describe('Pairs in which neither does.'),
+      undecided_pairs: count.describe('Pairs whose order the clocks cannot tell.'),
+      longest_chain: ids.optional().describe('A longest chain of events, each before the next.'),
+    })
+    .optional()
+    .describe('Causal order in numbers.'),
+  relations: z
+    .array(
+      z.object({
+        a: z.string().describe('One version or event.'),
+        relation: relationSchema.describe('Its relation to the other.'),
+        b: z.string().describe('The other.'),
+      }),
+    )
+    .optional()
+    .describe('Pairs, those without an order first; at most 100.'),
+  events: z
+    .array(
+      z.object({
+        id: z.string().describe('Event.'),
+        clock: z.record(z.string(), count).describe('Vector clock.'),
+        lamport: count.describe('Lamport clock.'),
+      }),
+    )
+    .optional()
+    .describe('Events with their clocks.'),
+  comparison: z
+    .array(
+      z.object({
+        strategy: z.string().describe('Strategy or data type.'),
+        merged: json.describe('The result.'),
+        replicas: z.record(z.string(), json).optional().describe('What each replica shows before the last merge.'),
+        converges: z.boolean().optional().describe('Whether all show the same after it.'),
+        loses: ids.describe('Versions or steps whose update is lost.'),
+        note: z.string().describe('What it does here.'),
+        certain: z
+          .boolean()
+          .optional()
+          .describe('For lww: whether the winner was the last write, whatever the clocks did within clock_skew_ms.'),
+      }),
+    )
+    .optional()
+    .describe('The same conflict under each strategy.'),
+  ...closingFields,
+});
+
+export type ConflictRequest = z.output<typeof conflictRequestSchema>;
+export type ConflictReport = Omit<z.input<typeof conflictReportSchema>, 'reproduce'>;

@@ -1,0 +1,206 @@
+import { expect, test } from 'vitest';
+import { askTool } from '../testdata/ask-tool.ts';
+import type { ConflictReport } from './schema.ts';
+
+const { answerTo, refusalOf } = askTool<ConflictReport>('resolve_conflict');
+
+test('last write wins loses the write after it if a clock is behind, and the answer says by how much', async () => {
+  const versions = [
+    { id: 'old', value: 'x', clock: { A: 1 }, timestamp: '2026-01-01T00:00:00.200Z' },
+    { id: 'new', value: 'y', clock: { A: 1, B: 1 }, timestamp: '2026-01-01T00:00:00.080Z' },
+  ];
+  const { merged, lost_updates: lost, comparison, evidence } = await answerTo({ versions, strategy: 'LWW' });
+  expect(merged).toBe('x');
+  expect(lost).toMatchObject([{ id: 'new', value: 'y' }]);
+  expect(comparison).toMatchObject([
+    { strategy: 'siblings', merged: 'y', loses: [] },
+    { strategy: 'lww', certain: false },
+  ]);
+  expect(JSON.stringify(evidence)).toContain('at least 120 ms');
+});
+
+test('a node that clocks count and that wrote nothing here is named', async () => {
+  const versions = [
+    { value: 'x', node: 'A', clock: { A: 2, Z: 1 } },
+    { value: 'y', node: 'B', clock: { A: 1, B: 1 } },
+  ];
+  expect((await answerTo({ versions })).assumptions.join()).toContain('also count Z');
+});
+
+test('any JSON is a value, and comes back as it was', async () => {
+  const values = [null, false, 3, 'text', [1, ['a']], { deep: { er: [null] } }];
+  const versions = values.map((value, index) => ({ value, clock: { [`n${index}`]: 1 } }));
+  expect((await answerTo({ versions })).merged).toEqual(values);
+});
+
+test('events get their clocks by process name', async () => {
+  const { events, causality } = await answerTo({ operations: ['P1 sends m', 'P2 local', 'P2 receives m'] });
+  expect(events?.at(-1)).toEqual({ id: 'e3', clock: { P1: 1, P2: 2 }, lamport: 2 });
+  expect(causality).toMatchObject({ concurrent_pairs: 1, ordered_pairs: 2 });
+});
+
+test('a script shows what every replica has under every type, and after all have merged', async () => {
+  const operations = ['A: add(x)', 'B merges in the state of A', 'A: remove(x)', 'B: add(x)', 'C: add({"y": 1})'];
+  const { merged, comparison } = await answerTo({ operations, data_type: '2P-Set' });
+  expect(merged).toEqual([{ y: 1 }]);
+  expect(comparison?.find(({ strategy }) => strategy === 'or_set')).toMatchObject({
+    replicas: { A: [], B: ['x'], C: [{ y: 1 }] },
+    merged: ['x', { y: 1 }],
+    converges: true,
+  });
+});
+
+test('operational transform leaves three replicas different, and both ends are shown', async () => {
+  const edits = ['A: insert(2, "x")', 'B: delete(1)', 'C: insert(1, "y")'];
+  const operations = ['A: insert(0, "abc")', 'B merges A', 'C merges A', ...edits];
+  const { converges, comparison } = await answerTo({ operations, strategy: 'operational transform' });
+  expect(converges).toBe(false);
+  expect(comparison?.find(({ strategy }) => strategy === 'ot')?.note).toMatch(/end with "ayxc" and "axyc"/);
+});
+
+test('a merge of the caller is refuted with two orders that end differently', async () => {
+  const { converges, summary } = await answerTo({ operations: ['a + a = a', 'a + b = b', 'b + a = a', 'b + b = b'] });
+  expect(converges).toBe(false);
+  expect(summary).toContain('a + b = b, but b + a = a');
+});
+
+test('steps may be objects', async () => {
+  const operations = [
+    { replica: 'A', op: 'increment', amount: 2 },
+    { replica: 'B', op: 'decrement' },
+  ];
+  expect((await answerTo({ operations })).merged).toBe(1);
+});
+
+test.each<[string, object, object]>([
+  ['clocks alone', [{ A: 1 }, { A: 2 }], { v1: { A: '1' }, v2: { A: '2' } }],
+  ['other names', [{ vector_clock: [1, 0], data: 'x' }], [{ clock: [1, 0], value: 'x' }]],
+  ['numbers as names', [{ id: 7, value: 'x' }], [{ id: '7', value: 'x' }]],
+  ['times in quotes', [{ value: 'x', timestamp: '1767261600000' }], [{ value: 'x', timestamp: '2026-01-01 10:00:00' }]],
+])('%s mean the same', async (_, natural, strict) => {
+  const [first, second] = await Promise.all([answerTo({ versions: natural }), answerTo({ versions: strict })]);
+  expect({ ...first, reproduce: '' }).toEqual({ ...second, reproduce: '' });
+});
+
+test('a script may be one text, and assign', async () => {
+  const { merged } = await answerTo({ operations: 'A: title = one\nB: color = "red"\n' });
+  expect(merged).toEqual({ title: 'one', color: 'red' });
+});
+
+test('within a millisecond the rest of a hybrid clock finds the last write', async () => {
+  const nanoseconds = ['1700000000000000100.0000000000', '1700000000000000000.0000000009'];
+  for (const [later, earlier] of [nanoseconds, ['1700000000000.3', '1700000000000.1']]) {
+    const versions = [
+      { value: 'later', clock: later },
+      { value: 'earlier', clock: earlier },
+    ];
+    expect((await answerTo({ versions, strategy: 'lww' })).merged).toBe('later');
+  }
+});
+
+test.each([
+  ['seconds', 1],
+  ['milliseconds', 1e3],
+  ['microseconds', 1e6],
+  ['nanoseconds', 1e9],
+])('timestamps in %s are told by their size', async (unit, perSecond) => {
+  const versions = [1_700_000_000, 1_700_000_000.04].map((seconds, index) => ({
+    value: index,
+    timestamp: seconds * perSecond,
+  }));
+  const certain = async (skewMs: number) => {
+    const { comparison, assumptions } = await answerTo({ versions, strategy: 'lww', clock_skew_ms: skewMs });
+    expect(assumptions?.some((text) => text.startsWith(`The timestamps are ${unit}`))).toBe(unit !== 'milliseconds');
+    return comparison?.find(({ strategy }) => strategy === 'lww')?.certain;
+  };
+  expect([await certain(39), await certain(41)]).toEqual([true, false]);
+});
+
+test('timestamps in two units are refused, with both', async () => {
+  const versions = [
+    { value: 1, timestamp: 1_700_000_000_000 },
+    { value: 2, timestamp: 1_700_000_000_040_000 },
+  ];
+  const { message, path } = await refusalOf({ versions });
+  expect([message, path]).toEqual([
+    expect.stringMatching(/versions\[0\].*milliseconds.*microseconds/),
+    'versions[1].timestamp',
+  ]);
+});
+
+test('a hybrid clock counts in any unit, and a number that lost digits is refused', async () => {
+  const inUnit = (physical: (ms: number) => unknown) =>
+    [1_700_000_000_000, 1_700_000_000_040].map((ms) => ({ value: ms, clock: { physical: physical(ms), logical: 0 } }));
+  for (const physical of [(ms: number) => ms, (ms: number) => ms * 1000, (ms: number) => `${ms}000000`]) {
+    const { comparison } = await answerTo({ versions: inUnit(physical), strategy: 'lww', clock_skew_ms: 50 });
+    expect(comparison).toContainEqual(expect.objectContaining({ strategy: 'lww', certain: false }));
+  }
+  expect((await refusalOf({ versions: inUnit((ms) => ms * 1e6) })).nextStep).toContain('in quotes');
+});
+
+test('a counter without the version that its siblings grew from says where it begins', async () => {
+  const siblings = [
+    { value: 3, clock: { A: 2 } },
+    { value: 5, clock: { A: 1, B: 1 } },
+  ];
+  const alone = await answerTo({ versions: siblings, data_type: 'counter', strategy: 'crdt' });
+  expect(alone).toMatchObject({
+    merged: 8,
+    assumptions: expect.arrayContaining([expect.stringContaining('a counter at 0')]),
+  });
+  const versions = [{ value: 2, clock: { A: 1 } }, ...siblings];
+  const { merged, assumptions } = await answerTo({ versions, data_type: 'counter', strategy: 'crdt' });
+  expect(merged).toBe(6);
+  expect(JSON.stringify(assumptions)).not.toContain('a counter at 0');
+});
+
+test('a brief answer takes every name of a strategy that a whole one takes', async () => {
+  const versions = [
+    { value: ['x'], clock: { A: 1 } },
+    { value: ['y'], clock: { B: 1 } },
+  ];
+  for (const strategy of ['merge', 'union', 'vector_clock']) {
+    const { merged } = await answerTo({ versions, strategy });
+    expect((await answerTo({ versions, strategy, response_format: 'brief' })).merged).toEqual(merged);
+  }
+  const operations = ['A: add(x)', 'B: add(y)'];
+  const { comparison } = await answerTo({ operations, strategy: 'OR-Set', response_format: 'brief' });
+  expect(comparison).toMatchObject([{ strategy: 'or_set', replicas: { A: ['x'], B: ['y'] } }]);
+});
+
+test('a brief answer to a long script of events has the last clock of each process', async () => {
+  const operations = ['P1 sends m', ...new Array<string>(40).fill('P2 local'), 'P2 receives m', 'P1 local'];
+  const { events } = await answerTo({ operations, response_format: 'brief' });
+  expect(events?.map(({ id, clock }) => [id, clock])).toEqual([
+    ['e42', { P1: 1, P2: 41 }],
+    ['e43', { P1: 2, P2: 0 }],
+  ]);
+});
+
+test.each<[string, object, string]>([
+  ['nothing', {}, 'versions'],
+  ['no versions', { versions: [] }, 'versions'],
+  ['two questions', { versions: [{ value: 1 }], operations: ['A local'] }, 'operations'],
+  ['an unknown strategy', { versions: [{ value: 1 }], strategy: 'coin' }, 'strategy'],
+  [
+    'one id twice',
+    {
+      versions: [
+        { id: 'a', value: 1 },
+        { id: 'a', value: 2 },
+      ],
+    },
+    'versions[1].id',
+  ],
+  [
+    'last write wins without times',
+    { versions: [{ value: 1, clock: { A: 1 } }], strategy: 'lww' },
+    'versions[0].timestamp',
+  ],
+  ['ten thousand versions', { versions: Array.from({ length: 10_000 }, (_, value) => ({ value })) }, 'versions'],
+])('%s is refused with the argument and a way on', async (_, input, path) => {
+  const failure = await refusalOf(input);
+  expect(failure.code).toMatch(/^input\//);
+  expect(failure.path).toBe(path);
+  expect(failure.nextStep).toBeTruthy();
+});

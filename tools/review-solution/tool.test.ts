@@ -1,0 +1,118 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { stepBudget } from '../../src/kernel/budget.ts';
+import { createInProcessExecutor } from '../../src/runtime/runs/in-process-executor.ts';
+import { createMemoryRunStore } from '../../src/runtime/runs/memory-run-store.ts';
+import type { DistributedProblem } from '../../src/runtime/schemas/problem.ts';
+import { proposedSolutionSchema } from '../../src/runtime/schemas/solution.ts';
+import { reviewSolution } from '../design/review.ts';
+import { registry } from '../index.ts';
+
+interface ClaimedSolution {
+  readonly wrong?: string;
+  readonly says?: string;
+  readonly problem: DistributedProblem;
+  readonly solution: Readonly<Record<string, unknown>>;
+}
+
+const all: ClaimedSolution[] = parse(readFileSync(new URL('testdata/claimed-solutions.yaml', import.meta.url), 'utf8'));
+const wrong = all.flatMap((each) => (each.wrong === undefined ? [] : [[each.wrong, each] as const]));
+const right = all.flatMap((each) =>
+  each.wrong === undefined ? [[String(each.solution.protocol), each] as const] : [],
+);
+
+const review = (problem: DistributedProblem, solution: unknown) =>
+  reviewSolution(problem, proposedSolutionSchema.parse(solution), {
+    budget: stepBudget(1_000_000_000),
+    progress: () => {},
+  });
+
+test.each(wrong)('finds one mistake in fields: %s', (_, { problem, solution }) => {
+  expect(review(problem, solution).violations).toHaveLength(1);
+});
+
+test.each(wrong)('does not call valid what it did not read: %s', (_, { problem, solution, says }) => {
+  const { protocol } = solution;
+  const { verdict, unread } = review(problem, { protocol, correctness_proof: says });
+  expect(verdict).not.toBe('holds');
+  expect(unread.map(({ text }) => text).join(' ')).toContain(says);
+});
+
+test.each(right)('all that %s claims was checked and is true', (_, { problem, solution }) => {
+  expect(review(problem, solution)).toMatchObject({ verdict: 'holds', violations: [], unread: [] });
+});
+
+const FIVE: DistributedProblem = { problem_type: 'consensus', nodes: 5, failure_tolerance: 2 };
+
+test('a sentence counts as checked when a claim quotes it', () => {
+  const text = 'Two nodes may crash.';
+  const claims = [{ kind: 'survives_failures', failures: 2, text }];
+  const solution = { protocol: 'Raft', correctness_proof: `${text} The rest is history.`, claims };
+  expect(review(FIVE, solution).unread).toEqual([{ path: 'correctness_proof', text: 'The rest is history.' }]);
+});
+
+test('two scenarios of one name are both read', () => {
+  const failure_scenarios = ['Fine.', 'Well.'].map((behavior) => ({ scenario: 'One node is down', behavior }));
+  expect(review(FIVE, { protocol: 'Raft', failure_scenarios }).unread).toHaveLength(2);
+});
+
+test('an unknown protocol or setting is not called right', () => {
+  const solution = { protocol: 'Chatter', configuration: { nodes: 5, chattiness: 3 } };
+  expect(review(FIVE, solution)).toMatchObject({
+    verdict: 'unknown',
+    unread: [{ path: 'protocol' }, { path: 'configuration.chattiness', text: '3' }],
+  });
+});
+
+test('a crash-tolerant protocol does not answer a Byzantine problem', () => {
+  const byzantine: DistributedProblem = { ...FIVE, nodes: 7, network_assumptions: { byzantine_tolerance: true } };
+  expect(review(byzantine, { protocol: 'Raft' }).violations).toMatchObject([{ path: 'protocol' }]);
+  expect(review(byzantine, { protocol: 'PBFT' }).violations).toEqual([]);
+});
+
+test('no solution is right for a problem that has none', () => {
+  expect(review({ ...FIVE, nodes: 4 }, { protocol: 'Raft' }).violations).toMatchObject([
+    { path: 'protocol', computed: 'at least 5 nodes for 2 failures' },
+  ]);
+});
+
+test('consistency levels are numbers of replicas', () => {
+  const pathsOf = (consistency_requirement: 'strong' | 'eventual', read_consistency: string) =>
+    review(
+      { problem_type: 'replication', nodes: 3, failure_tolerance: 1, consistency_requirement },
+      {
+        protocol: 'Cassandra',
+        configuration: { replication_factor: 3, write_consistency: 'QUORUM', read_consistency },
+        claims: [{ kind: 'survives_failures', failures: 2 }],
+      },
+    ).violations.map(({ path }) => path);
+  expect(pathsOf('eventual', 'ONE')).toEqual(['claims[0]']);
+  expect(pathsOf('strong', 'ONE')).toContain('configuration.read_consistency');
+  expect(pathsOf('strong', 'LOCAL_QUORUM')).not.toContain('configuration.read_consistency');
+});
+
+const runs = createMemoryRunStore();
+const executor = createInProcessExecutor({ registry, runs, nowMs: () => 0 });
+
+test('a claim without its number is refused with one that has it', async () => {
+  const solution = { protocol: 'Raft', claims: [{ kind: 'survives_failures' }] };
+  expect(await executor.call('review_solution', { problem: FIVE, solution })).toMatchObject({
+    ok: false,
+    failure: { code: 'input/missing', path: 'solution.claims[0].failures', nextStep: expect.stringContaining('2}') },
+  });
+});
+
+test('evidence from a run that nobody can read is no evidence', async () => {
+  const { id } = await runs.save({ tool: 'run_simulation', reproduce: '', parts: { runs: [] } });
+  const citing = (run: string) =>
+    executor.call('review_solution', {
+      problem: FIVE,
+      solution: { protocol: 'Raft', evidence: [{ kind: 'simulation', claim: '', method: '', result: '', run }] },
+    });
+  expect(await citing(id)).toMatchObject({ ok: true, value: { verdict: 'holds', violations: [] } });
+  expect(await citing('run-42')).toMatchObject({
+    ok: true,
+    value: { verdict: 'violated', violations: [{ path: 'evidence[0].run' }] },
+  });
+});

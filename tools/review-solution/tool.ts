@@ -1,0 +1,167 @@
+import * as z from 'zod';
+import { plural } from '../../src/kernel/format.ts';
+import { type AnswerBody, defineTool, type RunReader } from '../../src/runtime/registry/define-tool.ts';
+import {
+  basisFields,
+  closingFields,
+  responseFormatField,
+  summaryField,
+  verdictSchema,
+} from '../../src/runtime/schemas/answer.ts';
+import { CLAIM_KINDS } from '../../src/runtime/schemas/claim.ts';
+import { problemFields } from '../../src/runtime/schemas/problem.ts';
+import { type ProposedSolution, proposedSolutionSchema } from '../../src/runtime/schemas/solution.ts';
+import { unlisted } from '../../src/runtime/schemas/unlisted.ts';
+import { ignoredInReview } from '../design/ignored.ts';
+import type { Check } from '../design/review/check.ts';
+import { type Review, reviewSolution } from '../design/review.ts';
+
+/** Listed in full for `solve_problem`. */
+const reviewedProblem = z.strictObject({
+  ...problemFields,
+  nodes: unlisted(problemFields.nodes),
+  failure_tolerance: unlisted(problemFields.failure_tolerance),
+  consistency_requirement: unlisted(problemFields.consistency_requirement),
+  network_assumptions: unlisted(problemFields.network_assumptions),
+  system: unlisted(problemFields.system),
+  settings: unlisted(problemFields.settings),
+  sites: unlisted(problemFields.sites),
+  down: unlisted(problemFields.down),
+});
+
+const input = z.strictObject({
+  problem: reviewedProblem.describe('As for solve_problem.'),
+  solution: proposedSolutionSchema.describe(
+    'E.g. {"protocol":"Raft","claims":[{"kind":"survives_failures","failures":2},{"kind":"linearizable"}],"configuration":{"quorum_size":3}}; an unknown kind lists all.',
+  ),
+  response_format: responseFormatField,
+});
+
+const output = z.object({
+  summary: summaryField,
+  verdict: verdictSchema.describe(
+    'holds: all that it says was checked and is true; violated: something is false; unknown: something was not checked.',
+  ),
+  ...basisFields,
+  valid: z.boolean().describe('Whether the verdict is holds.'),
+  violations: z
+    .array(
+      z.object({
+        path: z.string().describe('Path of the claim in the solution.'),
+        claim: z.string().describe('The claim.'),
+        computed: z.string().describe('What is true instead.'),
+        evidence: z.string().describe('Why it is false.'),
+      }),
+    )
+    .describe('Claims that are false.'),
+  claims_checked: z.int().min(0).max(1_000_000).describe('Claims, settings and sentences that were recomputed.'),
+  claims: z
+    .array(
+      z.object({
+        claim: z.string().describe('The claim.'),
+        verdict: verdictSchema.describe('unknown: it was not checked.'),
+        computed: z.string().describe('What was computed, or why it was not checked.'),
+      }),
+    )
+    .describe('The claims of the solution, judged.'),
+  not_checked: z
+    .array(
+      z.object({
+        path: z.string().describe('Path in the solution.'),
+        text: z.string().describe('The sentence, name or value.'),
+      }),
+    )
+    .describe('What else the solution says. Put it into claims to have it checked.'),
+  ...closingFields,
+});
+
+export const reviewSolutionTool = defineTool({
+  name: 'review_solution',
+  title: 'Review a proposed solution',
+  description: 'Recomputes the claims and settings of a design and reports what is false.',
+  useWhen: 'you are about to give or accept a design',
+  notFor: 'designing one (solve_problem)',
+  input,
+  output,
+  examples: [
+    {
+      title: 'Four nodes survive one failure, not two',
+      input: {
+        problem: { problem_type: 'consensus', nodes: 4, failure_tolerance: 1 },
+        solution: {
+          protocol: 'Raft',
+          claims: [{ kind: 'survives_failures', failures: 2 }, { kind: 'loses_nothing' }],
+          configuration: { nodes: 4, quorum_size: 3 },
+        },
+      },
+    },
+    {
+      title: 'Sentences are not read',
+      input: {
+        problem: { problem_type: 'consensus', nodes: 4, failure_tolerance: 1 },
+        solution: { protocol: 'Raft', correctness_proof: 'Any two majorities of the 4 nodes intersect.' },
+      },
+    },
+  ],
+  run: async ({ problem, solution }, { budget, progress, runs }) =>
+    describeReview(reviewSolution(problem, solution, { budget, progress }, await checkRuns(solution, runs))),
+  ignored: ({ problem, solution }) => ignoredInReview(problem, solution),
+  brief: ({ valid, violations, claims_checked, claims, not_checked }) => ({
+    valid,
+    violations: violations.slice(0, BRIEF_LIST_MAX),
+    claims_checked,
+    claims: claims.filter(({ verdict }) => verdict === 'unknown').slice(0, BRIEF_LIST_MAX),
+    not_checked: not_checked.slice(0, BRIEF_LIST_MAX),
+    assumptions: [],
+    references: [],
+  }),
+});
+
+/** The summary has the number of all. */
+const BRIEF_LIST_MAX = 5;
+
+/** Whether the runs cited as evidence can be read. */
+function checkRuns({ evidence = [] }: ProposedSolution, runs: RunReader): Promise<Check[]> {
+  const cited = evidence.flatMap(({ run }, index) => (run === undefined ? [] : [{ run, index }]));
+  return Promise.all(
+    cited.map(async ({ run, index }) => {
+      const isStored = await runs.describe(run).then(
+        () => true,
+        () => false,
+      );
+      const refutation = {
+        computed: 'no such run is stored here, so its results cannot be checked',
+        evidence: 'read_run; runs are kept for 7 days',
+      };
+      return { path: `evidence[${index}].run`, claim: `run ${run}`, refutation: isStored ? undefined : refutation };
+    }),
+  );
+}
+
+const ASK_AGAIN = `Put what was not checked into solution.claims, with text for the sentence, or into solution.configuration. Kinds: ${CLAIM_KINDS.join(', ')}.`;
+
+function describeReview(review: Review): AnswerBody<typeof output> {
+  const { violations, claims, unread, claimsChecked, designClaimsChecked: _, references, ...verdict } = review;
+  return {
+    ...verdict,
+    valid: verdict.verdict === 'holds',
+    violations: [...violations],
+    claims_checked: claimsChecked,
+    claims: claims.map(({ claim, verdict: judged, computed }) => ({ claim, verdict: judged, computed })),
+    not_checked: [...unread],
+    evidence: [
+      {
+        kind: 'computation',
+        claim: `${violations.length} of ${plural(claimsChecked, 'claim')} are false`,
+        method: 'each claim recomputed; violations gives the reason for each false one',
+        result: violations.length === 0 ? 'no violation' : plural(violations.length, 'violation'),
+      },
+    ],
+    assumptions: ['Claims refer to the nodes of the configuration, or else of the problem.'],
+    references: [...references],
+    next_steps: [
+      ...(violations.length === 0 ? [] : ['Correct the false claims, or ask solve_problem for a design.']),
+      ...(unread.length === 0 ? [] : [ASK_AGAIN]),
+    ],
+  };
+}

@@ -1,0 +1,33 @@
+/**
+ * The reduced breach as the answer gives it.
+ */
+
+import type { Counterexample } from '../../src/engines/simulator/counterexample.ts';
+import { explainViolation } from '../../src/engines/simulator/explanation.ts';
+import { describeFault } from '../../src/engines/simulator/faults/describe-fault.ts';
+import type { Prepared } from '../../src/engines/simulator/prepare.ts';
+import { replayToken } from '../../src/engines/simulator/replay-token.ts';
+import { plural } from '../../src/kernel/format.ts';
+import type { SimulationReport } from './schema.ts';
+
+export function counterexampleFields(
+  { request, broken, trace, before, after, isMinimal }: Counterexample,
+  { names }: Prepared,
+): NonNullable<SimulationReport['counterexample']> {
+  const sizes = ({ faults, operations }: Counterexample['before']): string =>
+    `${plural(faults, 'fault')} and ${plural(operations, 'operation')}`;
+  const violation = { property: broken.property, text: broken.text, atUs: (broken.atMs ?? trace.endUs / 1000) * 1000 };
+  return {
+    property: broken.property,
+    seed: request.seed,
+    values: broken.text,
+    explanation: explainViolation(trace, violation)?.steps.map(({ text }) => text) ?? [],
+    faults: request.faults.map((fault) => describeFault(fault, names)),
+    reduced:
+      request.schedule === undefined
+        ? `from ${sizes(before)} to ${sizes(after)}`
+        : `not at all: a schedule of ${plural(request.schedule.length, 'step')}`,
+    minimal: isMinimal,
+    replay: replayToken(request),
+  };
+}

@@ -1,0 +1,110 @@
+/**
+ * What follows from the state of a real cluster: the states as the simulator has them, and what can be said of them.
+ */
+
+import { readBallot } from '../../src/engines/protocols/paxos/ballot.ts';
+import type { GivenAcceptor } from '../../src/engines/protocols/paxos/given-state.ts';
+import { describeGivenAcceptors } from '../../src/engines/protocols/paxos/given-words.ts';
+import { analyseGivenStates, electableNodes } from '../../src/engines/protocols/raft/given-analysis.ts';
+import type { GivenNode } from '../../src/engines/protocols/raft/given-state.ts';
+import { givenCluster } from '../../src/engines/simulator/given-steps.ts';
+import type { Prepared } from '../../src/engines/simulator/prepare.ts';
+import type { GivenNodeState } from '../../src/engines/simulator/request.ts';
+import { fail, renderReceived } from '../../src/kernel/failure.ts';
+import type { SimulationReport, SimulationToolRequest } from './schema.ts';
+
+type Findings = NonNullable<SimulationReport['given']>;
+type ToolState = NonNullable<SimulationToolRequest['given_states']>[number];
+type ToolNode = Extract<ToolState, { readonly term: number }>;
+type ToolAcceptor = Extract<ToolState, { readonly promised: string }>;
+
+/** `names` are those of all nodes. */
+export function givenStatesFrom(states: readonly ToolState[], names: readonly string[]): readonly GivenNodeState[] {
+  const given = states.map((each, at) =>
+    'term' in each ? givenNode(each, at, names) : givenAcceptor(each, at, names),
+  );
+  const logs = given.flatMap((each) => ('log' in each ? [each.log] : []));
+  return given.map((each) =>
+    'log' in each && each.votedFor === null ? { ...each, votedFor: leaderOf(each.term, logs) } : each,
+  );
+}
+
+/**
+ * Whoever has entries of a term was led in it, and has no vote left there. The longest log with such an entry stands for
+ * the leader; null where the term has no entry.
+ */
+function leaderOf(term: number, logs: readonly (readonly number[])[]): number | null {
+  const lengths = logs.map((log) => log.lastIndexOf(term));
+  const longest = Math.max(...lengths);
+  return longest === -1 ? null : lengths.indexOf(longest);
+}
+
+/** Of a request that could be prepared: its states are in order. */
+export function describeGivenStates({ request, config }: Prepared): Findings | undefined {
+  if (request.given === undefined) return undefined;
+  const cluster = givenCluster(request.protocol, config, request.given);
+  if (cluster.protocol === 'paxos') {
+    const { chosen, proposals } = describeGivenAcceptors(cluster.config, cluster.given);
+    return { chosen: [...chosen], proposals: [...proposals] };
+  }
+  const { electable, entries, repair } = analyseGivenStates(cluster.config, cluster.given);
+  return { electable: [...electable], entries: [...entries], repair: [...repair] };
+}
+
+/** More of them are in the list. */
+const ENTRIES_SHOWN_MAX = 3;
+
+/** The conclusion in a sentence: what is chosen, or who can be elected. */
+export function summariseGivenStates({ request, config }: Prepared): string | undefined {
+  if (request.given === undefined) return undefined;
+  const cluster = givenCluster(request.protocol, config, request.given);
+  if (cluster.protocol === 'paxos') return describeGivenAcceptors(cluster.config, cluster.given).chosen.join(' ');
+  const nodes = electableNodes(cluster.config, cluster.given);
+  const { entries } = analyseGivenStates(cluster.config, cluster.given);
+  const shown = entries.length <= ENTRIES_SHOWN_MAX ? ` ${entries.join(' ')}` : '';
+  return `${nodes.length === 0 ? 'No node' : nodes.join(', ')} can be elected.${shown}`;
+}
+
+function givenNode(each: ToolNode, at: number, names: readonly string[]): GivenNode {
+  return {
+    term: each.term,
+    votedFor: each.voted_for === undefined ? null : nodeNamed(each.voted_for, names, at),
+    log: each.log,
+    commitIndex: each.commit_index,
+    role: each.role,
+    reachable: each.reachable,
+  };
+}
+
+function givenAcceptor(each: ToolAcceptor, at: number, names: readonly string[]): GivenAcceptor {
+  return {
+    promised: ballotNamed(each.promised, names, `given_states[${at}].promised`),
+    acceptedBallot: ballotNamed(each.accepted_in, names, `given_states[${at}].accepted_in`),
+    accepted: each.accepted ?? null,
+  };
+}
+
+function nodeNamed(given: string, names: readonly string[], at: number): number {
+  const node = names.indexOf(given);
+  if (node !== -1) return node;
+  return fail('input/invalid', {
+    message: 'the vote is for a node that does not exist',
+    path: `given_states[${at}].voted_for`,
+    received: renderReceived(given),
+    expected: `one of ${names.join(', ')}`,
+    nextStep: 'Write e.g. "voted_for":"n1".',
+  });
+}
+
+function ballotNamed(given: string, names: readonly string[], path: string): number {
+  return (
+    readBallot(given, names.length) ??
+    fail('input/invalid', {
+      message: 'not a ballot',
+      path,
+      received: renderReceived(given),
+      expected: `none, or a round from 1 and its proposer, one of ${names.join(', ')}`,
+      nextStep: `Write e.g. "${path.split('.').at(-1)}":"2.n1" for round 2 of n1.`,
+    })
+  );
+}

@@ -1,0 +1,90 @@
+/**
+ * The arguments of `run_simulation` that other arguments, or the protocol, leave without effect.
+ */
+
+import { LIST } from '../../src/engines/protocols/names.ts';
+import { type Prepared, prepare } from '../../src/engines/simulator/prepare.ts';
+import { type IgnoredArgument, ignoredIf } from '../../src/kernel/ignored-arguments.ts';
+import { knownSearch, simulationRequestFrom } from './request.ts';
+import type { SimulationToolRequest } from './schema.ts';
+
+type GivenFault = NonNullable<SimulationToolRequest['faults']>[number];
+
+const USED_WITH_REPLAY = ['replay', 'include', 'time_limit_ms', 'response_format'];
+
+const FAULT_FIELDS: Readonly<Record<GivenFault['kind'], readonly (keyof GivenFault)[]>> = {
+  partition: ['until_ms', 'nodes', 'from', 'direction', 'flap_period_ms'],
+  crash: ['until_ms', 'nodes', 'loses_disk', 'torn_write'],
+  pause: ['until_ms', 'nodes'],
+  slow: ['until_ms', 'nodes', 'delay_ms'],
+  'slow-disk': ['until_ms', 'nodes', 'delay_ms'],
+  clock: ['until_ms', 'nodes', 'clock_rate', 'jump_ms'],
+  link: ['until_ms', 'delay_ms', 'loss_probability', 'duplication_probability', 'reordering_probability'],
+  command: ['nodes', 'command', 'command_nodes'],
+};
+
+export function ignoredBySimulation(input: SimulationToolRequest): IgnoredArgument[] {
+  if ([input.protocol, input.variant, input.scenario].includes(LIST)) return [];
+  if (input.replay !== undefined) {
+    const others = Object.keys(input).filter((name) => !USED_WITH_REPLAY.includes(name));
+    return ignoredIf(true, others, 'a replay token fixes the whole run');
+  }
+  const request = simulationRequestFrom(input);
+  const timing = ['duration_ms', 'settle_ms', 'disk_write_min_ms', 'disk_write_max_ms'];
+  const isKnownSearch = knownSearch(input) !== undefined;
+  return [
+    ...ignoredIf(isKnownSearch, timing, 'a variant given alone runs under the conditions that are known to trigger it'),
+    ...ignoredIf(request.runs > input.runs, ['runs'], `this variant needs up to ${request.runs} runs to manifest`),
+    ...ignoredIf(
+      request.scenario !== input.scenario && !isKnownSearch,
+      ['scenario'],
+      'faults or down replace random faults',
+    ),
+    ...(input.faults ?? []).flatMap(ignoredOfFault),
+    ...ignoredOfNetwork(input.network),
+    ...(input.workload === undefined ? [] : ignoredOfWorkload(prepare(request))),
+  ];
+}
+
+function ignoredOfFault(fault: GivenFault, index: number): IgnoredArgument[] {
+  const used: readonly string[] = ['kind', 'at_ms', ...FAULT_FIELDS[fault.kind]];
+  const pathOf = (name: string): string => `faults[${index}].${name}`;
+  const unused = Object.keys(fault).filter((name) => !used.includes(name));
+  const delaysNothing = fault.kind === 'link' && fault.reordering_probability + fault.duplication_probability === 0;
+  return [
+    ...ignoredIf(true, unused.map(pathOf), `a ${fault.kind} fault has no such setting`),
+    ...ignoredIf(delaysNothing, [pathOf('delay_ms')], 'a link fault delays only reordered and duplicated messages'),
+  ];
+}
+
+function ignoredOfNetwork(network: SimulationToolRequest['network']): IgnoredArgument[] {
+  if (network === undefined) return [];
+  const hasRegions = network.regions.length > 0;
+  const delaysNothing = network.reordering_probability + network.duplication_probability === 0;
+  return [
+    ...ignoredIf(hasRegions, ['distribution', 'one_way_ms', 'spread_ms'], 'network.regions sets the delays'),
+    ...ignoredIf(!hasRegions, ['client_regions', 'dataset'], 'network.regions is not set'),
+    ...ignoredIf(network.distribution === 'constant', ['spread_ms'], 'the distribution is constant'),
+    ...ignoredIf(delaysNothing, ['reordering_ms'], 'network.reordering_probability is 0'),
+    ...ignoredIf(network.reordering_ms === 0, ['reordering_probability'], 'network.reordering_ms is 0'),
+  ].map(({ path, reason }) => ({ path: `network.${path}`, reason }));
+}
+
+/** Asks the protocol's workload for commands, to see which options it reads. */
+function ignoredOfWorkload({ definition, config, request }: Prepared): IgnoredArgument[] {
+  let usesKeys = false;
+  const key = (): number => {
+    usesKeys = true;
+    return 0;
+  };
+  const commandAt = (readFraction: number): string => {
+    const draw = { nextInt: (bound: number) => bound - 1, nextFloat: () => 0.5, key };
+    return JSON.stringify(definition.workload.command(draw, 1, { keys: 1, readFraction, zipf: 0 }, config));
+  };
+  const hasReads = commandAt(0) !== commandAt(1);
+  return [
+    ...ignoredIf(!hasReads, ['read_fraction'], `the clients of ${definition.title} do not read`),
+    ...ignoredIf(!usesKeys, ['keys', 'zipf'], `the clients of ${definition.title} do not choose keys`),
+    ...ignoredIf(request.workload.ratePerSecond !== undefined, ['think_ms'], 'workload.rate_per_second sets the pace'),
+  ].map(({ path, reason }) => ({ path: `workload.${path}`, reason }));
+}

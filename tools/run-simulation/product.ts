@@ -1,0 +1,116 @@
+/**
+ * A request about a product, its sites and what is down, as one about a protocol, its nodes and their faults.
+ */
+
+import { settingsOf, systemNamed, systemsWith } from '../../src/catalog/products/catalogue.ts';
+import { nodesAtSites } from '../../src/catalog/products/nodes-at-sites.ts';
+import type { Known } from '../../src/catalog/products/system.ts';
+import { protocolNamed } from '../../src/engines/protocols/catalogue.ts';
+import type { Setting, SettingValue, SettingValues } from '../../src/engines/protocols/settings.ts';
+import type { SimulationRequest } from '../../src/engines/simulator/request.ts';
+import { fail, renderReceived } from '../../src/kernel/failure.ts';
+import type { SimulationToolRequest } from './schema.ts';
+
+export function asProtocol(given: SimulationToolRequest): SimulationToolRequest {
+  const input = { ...given, nodes: nodesAtSites(given.sites, given.nodes, 'nodes') };
+  return atSites(input.system === undefined ? input : runAs(systemNamed(input.system, 'replication'), input));
+}
+
+/** Settings may be given by the product's names or by those of the protocol. */
+function runAs(system: Known<'replication'>, input: SimulationToolRequest): SimulationToolRequest {
+  const nodes = input.nodes ?? input.given_states?.length;
+  const own = system.settings.map(({ name }) => name);
+  const isOwn = ([name]: readonly [string, SettingValue]): boolean => own.includes(name);
+  const given = Object.entries(input.settings);
+  const settings = settingsOf(system, Object.fromEntries(given.filter(isOwn)));
+  const definition = system.simulation?.(settings, nodes ?? NODES_ASSUMED);
+  if (definition === undefined) return failNotSimulated(system);
+  const { protocol } = definition;
+  if (input.protocol !== undefined && protocolNamed(input.protocol).name !== protocol) {
+    fail('input/conflict', {
+      message: `${system.title} runs another protocol`,
+      path: 'protocol',
+      received: renderReceived(input.protocol),
+      expected: protocol,
+      nextStep: 'Leave protocol out.',
+    });
+  }
+  return {
+    ...input,
+    protocol,
+    nodes,
+    settings: { ...definition.settings, ...Object.fromEntries(given.filter((each) => !isOwn(each))) },
+  };
+}
+
+const NODES_ASSUMED = 3;
+
+function failNotSimulated({ title }: Known<'replication'>): never {
+  return fail('input/invalid', {
+    message: `no simulated protocol behaves as ${title} does`,
+    path: 'system',
+    expected: 'another system, or protocol',
+    nextStep: 'Call run_simulation {"protocol":"list"} for all protocols.',
+  });
+}
+
+/** Sites become the names of their nodes, in order: `{paris: 2, rome: 1}` is n1 and n2, then n3. */
+function atSites(input: SimulationToolRequest): SimulationToolRequest {
+  const { sites = {}, down = [] } = input;
+  let next = 1;
+  const members = Object.entries(sites).map(([site, count]) => {
+    const names = Array.from({ length: count }, (_, index) => `n${next + index}`);
+    next += count;
+    return [site, names] as const;
+  });
+  const nodesOf = (names: readonly string[]): string[] =>
+    names.flatMap((name) => members.find(([site]) => site === name)?.[1] ?? [name]);
+  const faults = input.faults?.map((fault) => ({
+    ...fault,
+    nodes: fault.nodes === undefined ? undefined : nodesOf(fault.nodes),
+    from: fault.from === undefined ? undefined : nodesOf(fault.from),
+  }));
+  const crashed = down.length === 0 ? [] : [{ ...DOWN, nodes: nodesOf(down) }];
+  return {
+    ...input,
+    faults: faults === undefined && crashed.length === 0 ? undefined : [...crashed, ...(faults ?? [])],
+  };
+}
+
+/** Down from the start, and for good. */
+const DOWN = {
+  kind: 'crash',
+  at_ms: 0,
+  direction: 'both',
+  loses_disk: false,
+  torn_write: false,
+  delay_ms: 0,
+  clock_rate: 1,
+  jump_ms: 0,
+  loss_probability: 0,
+  duplication_probability: 0,
+  reordering_probability: 0,
+} as const satisfies NonNullable<SimulationToolRequest['faults']>[number];
+
+/** A protocol that products run with other settings than these, e.g. Raft without pre-vote. */
+export function settingsOfProducts({ protocol, nodes, settings, variant, given }: SimulationRequest): string {
+  if (variant !== undefined || given !== undefined) return '';
+  const standard = protocolNamed(protocol).settings;
+  const chosen = Object.keys(settings);
+  for (const system of systemsWith('replication')) {
+    const simulated = system.simulation?.(settingsOf(system), nodes);
+    if (simulated?.protocol !== protocol) continue;
+    const differing = differences(simulated.settings, standard, chosen);
+    if (differing !== '') return `${system.title} runs it with ${differing}: give system=${system.id} for that.`;
+  }
+  return '';
+}
+
+/** What the caller chose is meant. */
+function differences(settings: SettingValues, standard: readonly Setting[], chosen: readonly string[]): string {
+  return Object.entries(settings)
+    .filter(([name]) => !chosen.includes(name))
+    .filter(([name, value]) => standard.find((setting) => setting.name === name)?.standard !== value)
+    .map(([name, value]) => `${name}=${String(value)}`)
+    .join(', ');
+}

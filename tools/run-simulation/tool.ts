@@ -1,0 +1,77 @@
+import { defineTool } from '../../src/runtime/registry/define-tool.ts';
+import { DRAWN_PAGE } from '../../src/runtime/registry/person-page.ts';
+import { briefSimulation } from './brief-simulation.ts';
+import { ignoredBySimulation } from './ignored.ts';
+import { simulationNames } from './names.ts';
+import { reportOnSimulation, simulatePart } from './report.ts';
+import { simulationAnswerSchema, simulationRequestSchema } from './schema.ts';
+
+export const runSimulation = defineTool({
+  name: 'run_simulation',
+  title: 'Simulate a protocol under faults',
+  description:
+    'Runs a protocol in virtual time under faults: broken properties with the smallest run that shows them, latency, ' +
+    'availability, failover.',
+  useWhen: 'asking how a protocol behaves under partitions, crashes or clock skew',
+  notFor: 'proof over all schedules (check_model)',
+  input: simulationRequestSchema,
+  output: simulationAnswerSchema,
+  takesLong: true,
+  showsPage: true,
+  drawn: DRAWN_PAGE,
+  examples: [
+    {
+      title: 'Raft with five nodes under drawn faults',
+      input: { protocol: 'raft', nodes: 5, runs: 3, duration_ms: 3000 },
+    },
+    {
+      title: 'The leader of three is cut off for a second',
+      input: {
+        protocol: 'raft',
+        nodes: 3,
+        runs: 2,
+        duration_ms: 3000,
+        faults: [{ kind: 'partition', at_ms: 1000, until_ms: 2000, nodes: ['leader'] }],
+      },
+    },
+    {
+      title: 'Asynchronous replication loses writes at failover',
+      input: { protocol: 'primary-backup', settings: { mode: 'asynchronous' }, runs: 3, duration_ms: 2000 },
+    },
+    {
+      title: 'What follows from the state of a real Raft cluster',
+      input: {
+        protocol: 'raft',
+        nodes: 3,
+        runs: 1,
+        duration_ms: 1000,
+        scenario: 'none',
+        given_states: [
+          { term: 2, log: [1, 1, 2], commit_index: 2, role: 'leader' },
+          { term: 2, log: [1, 1] },
+          { term: 2, log: [1, 1] },
+        ],
+      },
+    },
+    {
+      title: 'What a new proposer of Paxos must propose, from what the acceptors hold',
+      input: {
+        protocol: 'paxos',
+        runs: 1,
+        duration_ms: 1000,
+        scenario: 'none',
+        given_states: [
+          { promised: '1.n1', accepted_in: '1.n1', accepted: 7 },
+          { promised: '2.n2' },
+          { promised: '2.n2' },
+        ],
+      },
+    },
+    { title: 'PBFT needs four nodes to survive a liar', input: { protocol: 'pbft', nodes: 3 }, fails: 'input/invalid' },
+    { title: 'A token of somebody else', input: { replay: 'q1.00000000.e30' }, fails: 'simulation/foreign_token' },
+  ],
+  part: (part, { budget }) => simulatePart(part, budget),
+  run: (request, context) => simulationNames(request) ?? reportOnSimulation(request, context),
+  ignored: ignoredBySimulation,
+  brief: briefSimulation,
+});

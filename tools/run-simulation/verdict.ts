@@ -1,0 +1,93 @@
+/**
+ * The verdict of a simulation. Runs without a violation hold only if they wrote something and their faults took effect.
+ */
+
+import type { Fault } from '../../src/engines/protocols/kit/fault.ts';
+import { faultsOfRun } from '../../src/engines/simulator/prepare.ts';
+import type { RunSummary } from '../../src/engines/simulator/summary.ts';
+import {
+  holdsIfExercised,
+  type Requirement,
+  unknown,
+  type Verdict,
+  violated,
+  withNotes,
+} from '../../src/kernel/verdict.ts';
+import { countFinished, isCutShort } from './invariants.ts';
+import type { Findings } from './report.ts';
+
+export function simulationVerdict(findings: Findings, summary: string): Verdict {
+  const { prepared, runs, invariants } = findings;
+  const { request } = prepared;
+  const exercised = {
+    runs: countFinished(runs),
+    acknowledged_writes: sumOf(runs, ({ acknowledgedWrites }) => acknowledgedWrites),
+    fault_kinds: new Set(runs.flatMap(({ effectiveFaults }) => effectiveFaults)).size,
+  };
+  const evidence = { summary, basis: 'sampled', exercised } as const;
+  if (runs.some(({ broken }) => broken.length > 0)) return violated(evidence);
+  if (isCutShort(request, runs)) return unknown(evidence);
+  const undecided = invariants.find(({ verdict, kind }) => verdict === 'unknown' && kind !== 'sometimes');
+  if (undecided !== undefined)
+    return unknown({ ...evidence, summary: `${undecided.name} is ${undecided.first}. ${summary}` });
+  const verdict = holdsIfExercised({
+    ...evidence,
+    requires: [
+      bugManifested(findings),
+      writeAcknowledged(findings, exercised.acknowledged_writes),
+      ...faultsTookEffect(findings),
+    ],
+  });
+  // The measurements answer questions of their own, such as how the cluster fares without a quorum.
+  if (verdict.verdict === 'unknown') return withNotes(verdict, [summary]);
+  const drewNoFault = request.scenario === 'swarm' && exercised.fault_kinds === 0;
+  return withNotes(verdict, drewNoFault ? ['No random fault took effect: raise runs or duration_ms.'] : []);
+}
+
+/** Only asked when no property was violated, so a seeded bug has not manifested. */
+function bugManifested({ prepared }: Findings): Requirement {
+  const { protocol, variant } = prepared.request;
+  return {
+    isMet: variant === undefined,
+    missing: `The bug ${variant} did not manifest`,
+    remedy: `use conditions that trigger it, with run_simulation ${JSON.stringify({ protocol, variant })}`,
+  };
+}
+
+function writeAcknowledged({ prepared }: Findings, writes: number): Requirement {
+  const { clients, readFraction, operationsMax } = prepared.request.workload;
+  const hasWriters = clients > 0 && readFraction < 1 && operationsMax !== 0;
+  return {
+    isMet: writes > 0,
+    missing: 'No write was acknowledged, so safety was not tested',
+    remedy: hasWriters
+      ? 'leave a quorum reachable for part of the run, or raise duration_ms'
+      : 'give the workload clients that write',
+  };
+}
+
+const FAULT_REMEDIES: Readonly<Record<Fault['kind'], string>> = {
+  partition: 'separate nodes that exchange messages, or make it last longer',
+  crash: 'name a node that is up at that time',
+  pause: 'name a node of the cluster',
+  slow: 'set delay_ms above 0, for a node that sends messages at that time',
+  'slow-disk': 'set delay_ms above 0, for a node that writes to its disk at that time',
+  clock: 'set clock_rate or jump_ms',
+  link: 'set loss_probability, duplication_probability or reordering_probability, or make it last longer',
+  command: 'send a command that the protocol has to a node that accepts it, such as the leader',
+};
+
+/** Faults that are drawn at random were not requested by kind. */
+function faultsTookEffect({ prepared, runs }: Findings): Requirement[] {
+  const { scenario, faults, seed } = prepared.request;
+  const requested = scenario === 'swarm' ? faults : faultsOfRun(prepared, seed);
+  return [...new Set(requested.map(({ kind }) => kind))].map((kind) => ({
+    isMet: runs.some(({ effectiveFaults }) => effectiveFaults.includes(kind)),
+    missing: `No ${kind} fault took effect`,
+    remedy: FAULT_REMEDIES[kind],
+  }));
+}
+
+function sumOf(runs: readonly RunSummary[], count: (run: RunSummary) => number): number {
+  return runs.reduce((sum, run) => sum + count(run), 0);
+}

@@ -1,0 +1,104 @@
+/**
+ * Every type of problem, with every consistency, with nodes that crash and nodes that lie, with enough nodes and with
+ * too few.
+ */
+import { expect, test, vi } from 'vitest';
+import { renderOutcome } from '../../src/runtime/registry/call-tool.ts';
+import { createInProcessExecutor } from '../../src/runtime/runs/in-process-executor.ts';
+import { createMemoryRunStore } from '../../src/runtime/runs/memory-run-store.ts';
+import type { DistributedProblem } from '../../src/runtime/schemas/problem.ts';
+import { proposedSolutionSchema } from '../../src/runtime/schemas/solution.ts';
+import { registry } from '../index.ts';
+
+/** The first answer explores every schedule of its protocol. */
+vi.setConfig({ testTimeout: 120_000 });
+
+const executor = createInProcessExecutor({ registry, runs: createMemoryRunStore(), nowMs: () => 0 });
+
+const TYPES = ['consensus', 'replication', 'partitioning', 'transaction', 'conflict'] as const;
+const CONSISTENCIES = ['strong', 'linearizable', 'causal', 'eventual'] as const;
+
+function problems(isFeasible: boolean): DistributedProblem[] {
+  return TYPES.flatMap((problem_type) =>
+    CONSISTENCIES.flatMap((consistency_requirement) =>
+      [false, true].map((byzantine_tolerance) => ({
+        problem_type,
+        consistency_requirement,
+        network_assumptions: { byzantine_tolerance, latency_ms: 5 },
+        failure_tolerance: isFeasible || byzantine_tolerance ? 1 : 2,
+        nodes: isFeasible ? (byzantine_tolerance ? 4 : 5) : byzantine_tolerance ? 3 : 2,
+      })),
+    ),
+  );
+}
+
+const titled = (all: DistributedProblem[]) =>
+  all.map((problem) => {
+    const { problem_type, consistency_requirement, network_assumptions } = problem;
+    const nodes = network_assumptions?.byzantine_tolerance === true ? 'nodes that lie' : 'nodes that crash';
+    return [`${problem_type}, ${consistency_requirement}, ${nodes}`, problem] as const;
+  });
+
+async function answer(tool: string, args: unknown): Promise<Record<string, unknown>> {
+  const outcome = await executor.call(tool, args);
+  if (!outcome.ok) throw new Error(renderOutcome(outcome));
+  return { ...outcome.value };
+}
+
+test.each(titled(problems(true)))('%s: an answer that stands its review', async (_, problem) => {
+  const given = await answer('solve_problem', problem);
+  // The registry has held the answer against its schema.
+  const solution = proposedSolutionSchema.parse(given);
+  expect(given.failure_scenarios).not.toHaveLength(0);
+  for (const { scenario, behavior } of solution.failure_scenarios) expectAsSimulated(scenario, behavior);
+  const review = await answer('review_solution', { problem, solution });
+  expect(review).toMatchObject({ verdict: 'holds', valid: true, violations: [] });
+  if (problem.consistency_requirement === 'strong') {
+    const brief = await answer('solve_problem', { ...problem, response_format: 'brief' });
+    expect(await answer('review_solution', { problem, solution: brief })).toMatchObject({ verdict: 'holds' });
+  }
+  const links = new Set((solution.evidence ?? []).flatMap(({ run }) => run ?? []));
+  expect(links.size).toBeGreaterThan(0);
+  for (const run_id of links) {
+    for (const part of ['runs', 'replays', 'explorations']) {
+      const { items } = await answer('read_run', { run_id, part, limit: 5 });
+      expect(items, `${part} of ${run_id}`).not.toHaveLength(0);
+    }
+  }
+});
+
+/** What follows from the quorums is what the runs have shown. */
+function expectAsSimulated(scenario: string, behavior: string): void {
+  if (/^Continues/.test(behavior)) expect(behavior, scenario).toMatch(/\d+ writes? succeeded: median/);
+  if (/^Stops/.test(behavior)) expect(behavior, scenario).toMatch(/no write succeeded during the fault\./);
+}
+
+test.each(titled(problems(false)))('%s, too few: refused with what would do', async (_, problem) => {
+  const outcome = await executor.call('solve_problem', problem);
+  expect(outcome).toMatchObject({ ok: false, failure: { code: 'solution/infeasible', path: 'nodes' } });
+  const expected = outcome.ok ? '' : (outcome.failure.expected ?? '');
+  const nodes = Number(/at least (\d+) node/.exec(expected)?.[1]);
+  expect(nodes).toBeGreaterThan(problem.nodes ?? 0);
+  if (problem.consistency_requirement !== 'strong') return;
+  const enough = { ...problem, nodes };
+  expect((await executor.call('solve_problem', enough)).ok).toBe(true);
+});
+
+test('nodes that are always cut off are refused with the theorem', async () => {
+  const network_assumptions = { partition_probability: 1 };
+  const problem = { problem_type: 'replication', nodes: 3, consistency_requirement: 'strong', network_assumptions };
+  expect(await executor.call('solve_problem', problem)).toMatchObject({
+    ok: false,
+    failure: { code: 'solution/infeasible', message: expect.stringMatching(/CAP/) },
+  });
+});
+
+/** Those of Raft stand in `testdata`. */
+test.each(['conflict'])('%s: the same bytes from a fresh start', async (problem_type) => {
+  const problem = { problem_type, nodes: 3, failure_tolerance: 1, consistency_requirement: 'eventual' };
+  const first = renderOutcome(await executor.call('solve_problem', problem));
+  vi.resetModules();
+  const fresh = await import('../index.ts');
+  const again = createInProcessExecutor({ registry: fresh.registry, runs: createMemoryRunStore(), nowMs: () => 0 });
+  expect(renderOutcome(await again.call('solve_problem', problem))).toBe(first);
+});

@@ -1,0 +1,145 @@
+import { expect, test } from 'vitest';
+import { stepBudget } from '../../src/kernel/budget.ts';
+import { attempt } from '../../src/kernel/failure.ts';
+import type { DistributedProblem } from '../../src/runtime/schemas/problem.ts';
+import { problemSchema } from '../../src/runtime/schemas/problem.ts';
+import { proposedSolutionSchema, solutionSchema } from '../../src/runtime/schemas/solution.ts';
+import { reviewSolution } from '../design/review.ts';
+import { solve as solveWith } from '../design/solve.ts';
+
+const solve = (problem: DistributedProblem, steps = 1_000_000_000) => solveWith(problem, workOf(steps)).solution;
+
+const workOf = (steps: number) => ({ budget: stepBudget(steps), progress: () => {} });
+
+/** Sizes, settings and arguments, without runs. */
+const outline = (problem: DistributedProblem) => solveWith(problem, { ...workOf(1_000_000), isBrief: true }).solution;
+
+/** Enough for the sizes, and too few for runs: the answer then says that nothing was simulated. */
+const STEPS_WITHOUT_RUNS = 2_000;
+
+const golden: DistributedProblem = { problem_type: 'consensus', nodes: 5, failure_tolerance: 2 };
+
+test('five nodes and two failures give Raft with quorums of three', async () => {
+  const solution = { ...solve(golden), reproduce: '' };
+  expect(solutionSchema.safeParse(solution).success).toBe(true);
+  expect(solution.protocol).toBe('Raft');
+  expect(solution.configuration).toMatchObject({
+    quorum_size: 3,
+    election_timeout_min_ms: 150,
+    election_timeout_max_ms: 300,
+    heartbeat_interval_ms: 50,
+  });
+  const behaviorOf = (scenario: string): string =>
+    solution.failure_scenarios.find((entry) => entry.scenario === scenario)?.behavior ?? '';
+  expect(behaviorOf('1 of 5 nodes down')).toMatch(/^Continues: 4 up/);
+  expect(behaviorOf('2 of 5 nodes down')).toMatch(/^Continues with quorum: 3 up/);
+  expect(behaviorOf('3 of 5 nodes down')).toMatch(/^Stops accepting writes: 2 up/);
+  expect(solution.implementations).toEqual(expect.arrayContaining(['etcd', 'Consul']));
+  await expect(`${JSON.stringify(solution, null, 2)}\n`).toMatchFileSnapshot('./testdata/solve-consensus-5-nodes.json');
+});
+
+test('lying nodes need PBFT and 3f + 1 nodes', () => {
+  const network_assumptions = { byzantine_tolerance: true };
+  expect(outline({ ...golden, nodes: 7, network_assumptions })).toMatchObject({
+    protocol: 'PBFT',
+    configuration: { quorum_size: 5, failure_tolerance: 2 },
+  });
+  const refused = attempt(() => solve({ ...golden, network_assumptions }));
+  expect(refused).toMatchObject({
+    ok: false,
+    failure: { code: 'solution/infeasible', expected: expect.stringMatching(/7/) },
+  });
+});
+
+test('every size and tolerance that is answered passes its own review; every other is refused', () => {
+  for (let nodes = 1; nodes <= 8; nodes++) {
+    for (let failures = 0; failures <= 4; failures++) {
+      for (const byzantine_tolerance of [false, true]) {
+        const problem = problemSchema.parse({
+          problem_type: 'consensus',
+          nodes,
+          failure_tolerance: failures,
+          network_assumptions: { byzantine_tolerance, latency_ms: 5 },
+        });
+        const solved = attempt(() => solve(problem, STEPS_WITHOUT_RUNS));
+        const enough = nodes >= (byzantine_tolerance ? 3 : 2) * failures + 1;
+        expect(solved.ok, JSON.stringify(problem)).toBe(enough);
+        if (!solved.ok) continue;
+        checkNodeLosses(solved.value);
+        const review = reviewSolution(
+          problem,
+          proposedSolutionSchema.parse({ ...solved.value, reproduce: '' }),
+          workOf(1_000_000),
+        );
+        expect(review.violations).toEqual([]);
+        expect(review.claimsChecked).toBeGreaterThan(3);
+      }
+    }
+  }
+});
+
+/** "k of n nodes down": the system goes on exactly while a quorum is up. Counted here from the settings alone. */
+function checkNodeLosses({ failure_scenarios: scenarios, configuration }: ReturnType<typeof solve>): void {
+  const losses = scenarios.flatMap(({ scenario, behavior }) => {
+    const match = /^(\d+) of (\d+) nodes? down$/.exec(scenario);
+    return match === null ? [] : [{ up: Number(match[2]) - Number(match[1]), behavior }];
+  });
+  for (const { up, behavior } of losses) {
+    expect(behavior).toMatch(up >= configuration.quorum_size ? /^Continues/ : /^Stops accepting writes/);
+  }
+  expect(losses.some(({ behavior }) => behavior.startsWith('Stops'))).toBe(true);
+}
+
+test('a diagram of many nodes draws the whole quorum', () => {
+  const { diagram } = outline({ problem_type: 'consensus', nodes: 11 });
+  expect(diagram).toMatch(/n5 to n11/);
+  expect(diagram).toMatch(/7 × AppendEntries/);
+  expect(diagram).toMatch(/2 × success/);
+  expect(diagram).toMatch(/committed: 6 nodes store it/);
+});
+
+test('without a size one failure is to be survived, and the answer says so', () => {
+  const { configuration, assumptions } = solve({ problem_type: 'consensus' });
+  expect(configuration).toMatchObject({ nodes: 3, failure_tolerance: 1 });
+  expect(assumptions[0]).toMatch(/nodes 3, failure_tolerance 1/);
+});
+
+test('thousands of nodes do not all keep everything, and one node has nobody to agree with', () => {
+  expect(outline({ problem_type: 'partitioning', nodes: 1_000 }).configuration).toMatchObject({
+    failure_tolerance: 1,
+    replicas: 3,
+  });
+  expect(outline({ problem_type: 'consensus', nodes: 1_000 }).summary).toMatch(/Let 7 nodes vote/);
+  expect(outline({ problem_type: 'consensus', nodes: 1 }).performance_characteristics.latency).toMatch(/^0 ms/);
+});
+
+test('two nodes that need not agree both keep the data', () => {
+  const { configuration } = outline({ problem_type: 'replication', nodes: 2, consistency_requirement: 'eventual' });
+  expect(configuration).toMatchObject({ nodes: 2, failure_tolerance: 1, quorum_size: 1 });
+  expect(configuration).not.toHaveProperty('replicas');
+});
+
+test('a log can be shipped in three ways; runs show what a failover costs in each', () => {
+  const { alternatives } = solve({ problem_type: 'replication', nodes: 3, failure_tolerance: 1 });
+  const whyNot = (protocol: string) => alternatives.find((each) => each.protocol === protocol)?.why_not;
+  expect(whyNot('Asynchronous primary-backup')).toMatch(/^Lost \d+ acknowledged write/);
+  expect(whyNot('Semi-synchronous primary-backup')).toMatch(/^Lost nothing .* appoints the primary/);
+  expect(whyNot('Synchronous primary-backup')).toMatch(/no write succeeded/);
+});
+
+test('a design is not passed off as what a product does', () => {
+  const about = (system: string) => {
+    const { summary, claims } = outline({ problem_type: 'replication', nodes: 3, system });
+    return { summary, claims: claims.map(({ kind }) => kind) };
+  };
+  expect(about('kafka').summary).toContain('not how Kafka works');
+  expect(about('patroni')).toMatchObject({
+    summary: expect.stringContaining('may lose the last commits'),
+    claims: expect.not.arrayContaining(['linearizable']),
+  });
+  expect(about('etcd')).toMatchObject({
+    summary: expect.stringMatching(/^etcd works like this; tune_timeouts gives its timeouts/),
+    claims: expect.arrayContaining(['linearizable']),
+  });
+  expect(outline({ ...golden, system: 'etcd' }).configuration).not.toHaveProperty('heartbeat_interval_ms');
+});

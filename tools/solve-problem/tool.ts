@@ -1,0 +1,95 @@
+import * as z from 'zod';
+import { defined } from '../../src/kernel/defined.ts';
+import { reproduceCommand } from '../../src/runtime/registry/call-command.ts';
+import { defineTool } from '../../src/runtime/registry/define-tool.ts';
+import { keepRun } from '../../src/runtime/registry/keep-run.ts';
+import { responseFormatField } from '../../src/runtime/schemas/answer.ts';
+import { problemFields } from '../../src/runtime/schemas/problem.ts';
+import { solutionSchema } from '../../src/runtime/schemas/solution.ts';
+import { unlisted } from '../../src/runtime/schemas/unlisted.ts';
+import { briefSolution } from '../design/solution/brief-solution.ts';
+import { handoffOf } from '../design/solution/onward.ts';
+import { solve } from '../design/solve.ts';
+import { startingSpecification } from '../design/starting-specification/starting-design.ts';
+
+const input = z.strictObject({
+  ...problemFields,
+  include: unlisted(
+    z
+      .array(z.enum(['specification']))
+      .max(1)
+      .optional()
+      .describe('Adds the heart of the design in TLA+.'),
+  ),
+  response_format: responseFormatField,
+});
+
+export const solveProblem = defineTool({
+  name: 'solve_problem',
+  title: 'Solve a distributed problem',
+  description:
+    'Designs a replicated system: protocol, settings, proof, simulated failures, performance; or shows that no protocol fits.',
+  useWhen: 'you need a protocol',
+  notFor: 'quorum sizes (analyze_quorum) or checking a design (review_solution)',
+  input,
+  output: solutionSchema,
+  examples: [
+    {
+      title: 'Consensus among 5 nodes that survives 2 failures',
+      input: { problem_type: 'consensus', nodes: 5, failure_tolerance: 2 },
+    },
+    {
+      title: 'Seven nodes, two of which may lie, 20 ms apart',
+      input: {
+        problem_type: 'consensus',
+        nodes: 7,
+        failure_tolerance: 2,
+        network_assumptions: { latency_ms: 20, byzantine_tolerance: true },
+      },
+    },
+    {
+      title: 'Concurrent writes to three replicas, each of which accepts writes',
+      input: { problem_type: 'conflict', nodes: 3, failure_tolerance: 1, consistency_requirement: 'eventual' },
+    },
+    {
+      title: 'Five nodes cannot survive two Byzantine failures',
+      input: {
+        problem_type: 'consensus',
+        nodes: 5,
+        failure_tolerance: 2,
+        network_assumptions: { byzantine_tolerance: true },
+      },
+      fails: 'solution/infeasible',
+    },
+  ],
+  run: async (request, { budget, progress, runs }) => {
+    const { response_format: _, include, ...problem } = request;
+    const { solution, findings } = solve(problem, { budget, progress });
+    const reproduce = reproduceCommand('solve_problem', { ...problem, ...defined({ include }) });
+    const content = { tool: 'solve_problem', reproduce, parts: { ...findings } };
+    const kept = await keepRun(runs, content, 'the explorations and simulations behind the evidence');
+    const answer = kept.run === undefined ? withNotice(solution, kept.notice) : withRun(solution, kept.run.id);
+    const handoff = handoffOf(problem, answer, reproduce);
+    const specification =
+      include?.includes('specification') === true ? startingSpecification(problem, answer) : undefined;
+    return { ...answer, ...defined({ handoff, specification }) };
+  },
+  brief: (solution) => ({
+    ...briefSolution(solution),
+    claims: solution.claims,
+    ...defined({ specification: solution.specification }),
+  }),
+});
+
+type Solution = ReturnType<typeof solve>['solution'];
+
+function withRun(solution: Solution, run: string): Solution {
+  return { ...solution, evidence: solution.evidence.map((each) => (IN_RUN.has(each.kind) ? { ...each, run } : each)) };
+}
+
+function withNotice(solution: Solution, notice: string): Solution {
+  return { ...solution, next_steps: [notice, ...solution.next_steps] };
+}
+
+/** The answer sums up what was explored and simulated; the stored run has the details. */
+const IN_RUN: ReadonlySet<string> = new Set(['exploration', 'simulation']);

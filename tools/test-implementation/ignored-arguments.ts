@@ -1,0 +1,48 @@
+/**
+ * Arguments of `test_implementation` that have no effect, for the summary to name.
+ */
+
+import { NODES_TRACKED_MAX } from '../../src/engines/harness/knowledge.ts';
+import { unknownPlaceholders } from '../../src/engines/harness/server-group.ts';
+import { WORKLOADS } from '../../src/engines/harness/workloads/catalogue.ts';
+import { listed } from '../../src/kernel/format.ts';
+import type { IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';
+import { PROMISES } from './judge-recorded.ts';
+import type { JudgedTrial } from './judge-trial.ts';
+import { meanLatencyMs } from './plan-trial.ts';
+import type { TrialRequest } from './schema.ts';
+
+/** The arguments that the request itself leaves without effect. */
+export function ignoredArguments(request: TrialRequest): IgnoredArgument[] {
+  const { workload, program, replay, nodes } = request;
+  const { hasTopology, needsMajority } = WORKLOADS[workload];
+  const unused = `the workload ${workload} has no such setting`;
+  const hasNoFaults = (replay?.faults ?? request.faults)?.length === 0;
+  return [
+    ...when(replay !== undefined, ['faults', 'seed'], 'replay supplies the faults and the seed'),
+    ...when(!hasTopology, ['topology'], unused),
+    ...when(PROMISES[workload] === undefined, ['keys'], unused),
+    ...when(!workload.startsWith('txn-'), ['transaction_length_max', 'writes_per_key_max'], unused),
+    ...when(!needsMajority, ['majority_for'], unused),
+    ...when(program === undefined, ['majority_for'], 'the messages between servers are not traced'),
+    ...when(nodes > NODES_TRACKED_MAX, ['majority_for'], `messages are traced for at most ${NODES_TRACKED_MAX} nodes`),
+    ...when(meanLatencyMs(request) === 0, ['latency_distribution'], 'the latency is 0'),
+    ...when(hasNoFaults, ['expect_failover', 'expect_traffic'], 'there are no faults'),
+  ];
+}
+
+function when(isIgnored: boolean, paths: readonly string[], reason: string): IgnoredArgument[] {
+  return isIgnored ? paths.map((path) => ({ path, reason })) : [];
+}
+
+/** Sentences on arguments that turned out to have no effect in the reported run. */
+export function argumentNotes(request: TrialRequest, { verdict, record }: JudgedTrial): string[] {
+  const { latency_ms: latencyMs = 0, shrink, server = [], client = [] } = request;
+  const hasTraffic = (record.messages ?? record.peerTraffic) > 0;
+  const placeholders = unknownPlaceholders([...server, ...client]);
+  return [
+    ...(shrink && verdict !== 'violated' ? ['shrink had no effect: no run failed.'] : []),
+    ...(latencyMs > 0 && !hasTraffic ? ['latency_ms had no effect: no traffic passed between the nodes.'] : []),
+    ...(placeholders.length > 0 ? [`Not a placeholder, and passed on unchanged: ${listed(placeholders)}.`] : []),
+  ];
+}

@@ -1,0 +1,28 @@
+/**
+ * How often each planted mistake is caught, in simulated time: a run of ten seconds takes half of one. With real
+ * processes, `scripts/judge-trials.ts` prints the same table.
+ */
+import { describe, expect, test } from 'vitest';
+import { PLANTED_MISTAKES } from '../../src/engines/harness/testdata/planted-mistakes.ts';
+import { trySimulated } from './testdata/try-simulated.ts';
+
+async function failedSeeds(program: readonly string[], input: object, runs: number): Promise<readonly number[]> {
+  const failed: number[] = [];
+  for (let seed = 1; seed <= runs; seed++) {
+    const { verdict } = await trySimulated({ program, ...input, seed });
+    if (verdict === 'violated') failed.push(seed);
+  }
+  return failed;
+}
+
+describe.each(PLANTED_MISTAKES)('$program $input', ({ program, mistake, input }) => {
+  if (mistake === undefined) {
+    test('the right one holds in 20 of 20 runs', async () => {
+      expect(await failedSeeds([program], input, 20)).toEqual([]);
+    });
+  } else {
+    test(`${mistake} is caught in at least 9 of 10 runs`, async () => {
+      expect((await failedSeeds([program, mistake], input, 10)).length).toBeGreaterThanOrEqual(9);
+    });
+  }
+});

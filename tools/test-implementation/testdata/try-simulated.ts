@@ -1,0 +1,25 @@
+/** Tries programs of our own in simulated time. */
+import { stepBudget } from '../../../src/kernel/budget.ts';
+import { type TrialReport, trialRequestSchema } from '../schema.ts';
+import { createGossip } from '../../../src/engines/harness/testdata/gossip.mjs';
+import { createRaft } from '../../../src/engines/harness/testdata/raft.mjs';
+import { type NodeProgram, SimulatedPrograms } from '../../../src/engines/harness/testdata/simulated-programs.ts';
+import { answerTrials } from '../handler.ts';
+
+const PROGRAMS = { raft: createRaft, gossip: createGossip };
+
+export function trySimulated(
+  input: object,
+  programs: Readonly<Record<string, NodeProgram>> = PROGRAMS,
+): Promise<TrialReport> {
+  const request = trialRequestSchema.parse({ seed: 1, program: Object.keys(programs), ...input });
+  const surroundings = new SimulatedPrograms(request.seed, programs);
+  const files = {
+    list: () => [],
+    read: () => {
+      throw new Error('no file is read');
+    },
+  };
+  const context = { programs: surroundings, signal: new AbortController().signal, progress: () => {}, files };
+  return surroundings.run(answerTrials(request, { ...context, budget: stepBudget(1_000_000_000) }));
+}

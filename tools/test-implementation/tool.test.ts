@@ -1,0 +1,145 @@
+/**
+ * Real processes: started, stopped, paused and judged. What a trial finds is tested in simulated time, see
+ * `tools/design/trials/answer-trials.test.ts`.
+ */
+import { execFileSync, spawn } from 'node:child_process';
+import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterAll, describe, expect, test } from 'vitest';
+import { createInProcessExecutor } from '../../src/runtime/runs/in-process-executor.ts';
+import { createMemoryRunStore } from '../../src/runtime/runs/memory-run-store.ts';
+import { createPrograms } from '../../src/runtime/runs/programs.ts';
+import { registry } from '../index.ts';
+
+const NODES = fileURLToPath(new URL('../../src/engines/harness/testdata', import.meta.url));
+const directory = mkdtempSync(join(tmpdir(), 'quorate-programs-'));
+afterAll(() => rmSync(directory, { recursive: true }));
+
+async function tryProgram(
+  program: readonly string[] | undefined,
+  input: object = {},
+  place = { directory: NODES, isConfined: false },
+) {
+  const programs = createPrograms({ ...place, path: process.env.PATH ?? '' });
+  const executor = createInProcessExecutor({
+    ...{ registry, programs, runs: createMemoryRunStore() },
+    nowMs: () => performance.now(),
+  });
+  const outcome = await executor.call('test_implementation', {
+    program,
+    seconds: 1,
+    nodes: 3,
+    faults: [],
+    majority_for: 'none',
+    ...input,
+  });
+  await executor.close();
+  return outcome;
+}
+
+/** An executable file with this text. */
+function script(name: string, text: string): string {
+  const path = join(directory, name);
+  writeFileSync(path, text);
+  chmodSync(path, 0o755);
+  return path;
+}
+
+describe('programs', () => {
+  test('a right node in Python holds, also while its leader is paused', async () => {
+    const outcome = await tryProgram(['./single_leader.py'], { faults: ['pause'], seconds: 3 });
+    expect(outcome).toMatchObject({ ok: true, value: { verdict: 'holds', findings: [] } });
+  });
+
+  test('one that answers reads from its own copy is caught', async () => {
+    const outcome = await tryProgram(['./single_leader.py', 'local-reads'], { faults: ['cut'], seconds: 3 });
+    expect(outcome).toMatchObject({ ok: true, value: { verdict: 'violated' } });
+  });
+
+  test('one that ends at once is a finding, with its last words', async () => {
+    const program = script('ends', '#!/bin/sh\necho "no configuration found" >&2\nexit 3\n');
+    expect(await tryProgram([program])).toMatchObject({
+      ok: true,
+      value: {
+        verdict: 'violated',
+        findings: [{ kind: 'node-ended', text: expect.stringContaining('exit code 3') }],
+      },
+    });
+    expect(JSON.stringify(await tryProgram([program]))).toContain('no configuration found');
+  });
+
+  test('one that prints text is told so', async () => {
+    const program = script('talks', '#!/bin/sh\necho "listening on 8080"\nsleep 30\n');
+    const outcome = tryProgram([program]);
+    expect(await outcome).toMatchObject({ ok: true, value: { verdict: 'violated' } });
+    expect(JSON.stringify(await outcome)).toContain('it printed a line that is not JSON: listening on 8080');
+  }, 30_000);
+
+  test.each([
+    ['there is none', ['./no-such-node'], 'program/not_started', /there is no such program/],
+    ['it is not executable', ['gossip.mjs'], 'program/not_started', /not executable/],
+    ['its options are in the same word', ['gossip.mjs --fast'], 'program/not_started', /no such program/],
+  ])('refused: %s', async (_, program, code, message) => {
+    const outcome = await tryProgram(program);
+    if (program[0]?.includes(' ')) expect(JSON.stringify(outcome)).toContain('quorate test -- gossip.mjs --fast');
+    expect(outcome).toMatchObject({ ok: false, failure: { code, message: expect.stringMatching(message) } });
+  });
+
+  test('in a folder that an operator named, nothing else can be started', async () => {
+    const place = { directory: NODES, isConfined: true };
+    for (const program of ['python3', '/bin/sh', '../../../package.json']) {
+      expect(await tryProgram([program], {}, place)).toMatchObject({
+        ok: false,
+        failure: { code: 'program/not_allowed' },
+      });
+    }
+    expect(await tryProgram(['./single_leader.py'], {}, place)).toMatchObject({
+      ok: true,
+      value: { verdict: 'holds' },
+    });
+  });
+});
+
+describe('servers with a client program', () => {
+  const commands = {
+    server: ['./store-server.mjs', '{port}', '{folder}'],
+    client: ['./store-client.mjs', '{address}'],
+  };
+
+  test('one server holds', async () => {
+    const outcome = await tryProgram(undefined, { ...commands, nodes: 1, clients: 3, seconds: 2 });
+    expect(outcome).toMatchObject({ ok: true, value: { verdict: 'holds', findings: [] } });
+  });
+
+  test('two that never talk to each other do not', async () => {
+    const outcome = await tryProgram(undefined, { ...commands, nodes: 2, clients: 4, seconds: 3 });
+    expect(outcome).toMatchObject({ ok: true, value: { verdict: 'violated', history: 'violated' } });
+  });
+
+  test('a server needs its client', async () => {
+    const outcome = await tryProgram(undefined, { server: commands.server });
+    expect(outcome).toMatchObject({ ok: false, failure: { code: 'input/conflict' } });
+  });
+});
+
+test('no process outlives the one that started it, even after SIGKILL', async () => {
+  const mark = `mark-${process.pid}`;
+  const program = script('sleeps', `#!/bin/sh\nsh -c 'sleep 61 # ${mark}' &\nsleep 62 # ${mark}\n`);
+  const parent = spawn(process.execPath, [
+    ...['--import', 'tsx', '--input-type=module', '--eval'],
+    `const { createPrograms } = await import(${JSON.stringify(new URL('../../src/runtime/runs/programs.ts', import.meta.url).href)});
+     const programs = createPrograms({ directory: '.', isConfined: false, path: '' });
+     programs.start([${JSON.stringify(program)}], { line() {}, log() {}, ended() {} });
+     setTimeout(() => console.log('started'), 500);`,
+  ]);
+  await new Promise((resolve) => parent.stdout.once('data', resolve));
+  const left = () =>
+    execFileSync('sh', ['-c', `ps -eo args | grep -c '[m]ark-${process.pid}' || true`])
+      .toString()
+      .trim();
+  expect(Number(left())).toBeGreaterThan(0);
+  parent.kill('SIGKILL');
+  await expect.poll(left, { timeout: 5_000 }).toBe('0');
+}, 30_000);

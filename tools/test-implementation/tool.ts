@@ -1,0 +1,51 @@
+import { defineTool } from '../../src/runtime/registry/define-tool.ts';
+import { DRAWN_PAGE } from '../../src/runtime/registry/person-page.ts';
+import { answerTrials } from './handler.ts';
+import { ignoredArguments } from './ignored-arguments.ts';
+import { trialReportSchema, trialRequestSchema } from './schema.ts';
+
+export const testImplementation = defineTool({
+  name: 'test_implementation',
+  title: 'Test an implementation under faults',
+  description:
+    "Starts the user's own program as a cluster, cuts, delays and pauses its nodes while clients work, and says which promise " +
+    'broke, by which fault. Takes about 10 s a run, more if the faults need it.',
+  useWhen: 'distributed code was written or changed, before saying that it works',
+  notFor: 'recorded histories (check_history) or designs (check_model)',
+  input: trialRequestSchema,
+  output: trialReportSchema,
+  // It starts the user's program, which may do anything.
+  annotations: { readOnlyHint: false, destructiveHint: false, idempotentHint: false, openWorldHint: true },
+  takesLong: true,
+  startsPrograms: true,
+  showsPage: true,
+  drawn: DRAWN_PAGE,
+  examples: [
+    {
+      title: 'A Raft node, where the operator allowed no programs',
+      input: { program: ['./raft.py'], nodes: 5, faults: ['cut', 'pause'] },
+      fails: 'program/not_allowed',
+    },
+  ],
+  run: (request, context) => answerTrials(request, context),
+  ignored: ignoredArguments,
+  brief: ({ history, findings, faults, statistics, repeats, recorded, log, timeline_svg, page_html }) => ({
+    history,
+    findings: findings.slice(0, 3).map(({ kind, blame, text, operation, nodes, log_lines: lines }) => ({
+      kind,
+      blame,
+      text,
+      operation,
+      nodes,
+      log_lines: lines.slice(-2),
+    })),
+    faults: faults.map(({ what, messages_struck: struck }) => ({ what, messages_struck: struck })),
+    statistics: { ok: statistics.ok, failed: statistics.failed, unknown: statistics.unknown },
+    repeats,
+    // Present only if `include` names them.
+    recorded,
+    log,
+    timeline_svg,
+    page_html,
+  }),
+});

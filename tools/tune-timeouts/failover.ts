@@ -1,0 +1,115 @@
+/**
+ * How long a failover takes: elections by random timers are simulated, everything else is sampled from the parts of its
+ * window.
+ */
+
+import type { ElectionSystem } from '../../src/engines/elections/election-system.ts';
+import { sampleWindow, type TimedWindow } from '../../src/engines/elections/failover-window.ts';
+import { timeWindow } from '../../src/engines/elections/fitted-settings.ts';
+import type { RoundTrips } from '../../src/engines/elections/round-trips.ts';
+import { type ElectionSetup, simulateElections } from '../../src/engines/elections/simulate-elections.ts';
+import { meanLeaderlessMs } from '../../src/engines/elections/split-votes.ts';
+import type { TunedTimeouts } from '../../src/engines/elections/tune.ts';
+import { type Budget, shareOf } from '../../src/kernel/budget.ts';
+import { formatNumber } from '../../src/kernel/format.ts';
+import type { TimeoutReport, TimeoutRequest } from './schema.ts';
+
+export interface Failover {
+  readonly percentiles: TimeoutReport['failover_ms'];
+  readonly windows: readonly TimedWindow[];
+  /** Ascending. */
+  readonly timesMs: Float64Array;
+  readonly evidence: TimeoutReport['evidence'];
+}
+
+const TRIALS = 10_000;
+/** Messages and timers of all trials together; half a second at the most. */
+const EVENTS_MAX = 1_000_000;
+/** A trial that has no leader after so many timeouts ends there. */
+const TIMEOUTS_PER_TRIAL_MAX = 100;
+/** 99th percentile of writes to disk: what etcd's hardware guide allows. */
+export const WRITE_P99_MS_ASSUMED = 10;
+/** A vote reaches the disk within a fifth of that at the least. */
+const FASTEST_WRITE = 0.2;
+
+export function timeFailover(
+  system: ElectionSystem,
+  tuned: TunedTimeouts,
+  trips: RoundTrips,
+  { nodes, seed, fsync_p99_ms: writeMs }: Pick<TimeoutRequest, 'nodes' | 'seed' | 'fsync_p99_ms'>,
+  budget: Budget,
+): Failover {
+  const windows = system.windows.map((window) =>
+    timeWindow(window, tuned.settings, [trips.medianMs, trips.p99Ms], tuned.heartbeatMs),
+  );
+  const [first] = windows as [TimedWindow, ...TimedWindow[]];
+  if (system.election === undefined) {
+    const timesMs = sampleWindow(first, TRIALS, seed);
+    const evidence = {
+      kind: 'computation' as const,
+      claim: `It takes ${formatNumber(first.minMs)} to ${formatNumber(first.maxMs)} ms until ${first.until}.`,
+      method: 'sum of the parts of the window; percentiles by sampling each part uniformly',
+      result: `${first.parts.length} parts`,
+    };
+    return { percentiles: percentilesOf(timesMs, first.maxMs), windows, timesMs, evidence: [evidence] };
+  }
+  const setup = setupOf(system, tuned, trips, nodes, writeMs);
+  const timesMs = simulateElections(setup, TRIALS, seed, shareOf(budget, EVENTS_MAX));
+  const percentiles = percentilesOf(timesMs);
+  return {
+    percentiles,
+    windows,
+    timesMs,
+    evidence: [electionEvidence(setup, percentiles.mean, timesMs.length, trips, writeMs)],
+  };
+}
+
+function setupOf(
+  system: ElectionSystem,
+  tuned: TunedTimeouts,
+  trips: RoundTrips,
+  nodes: number,
+  writeMs = WRITE_P99_MS_ASSUMED,
+): ElectionSetup {
+  const { timeoutMinMs, timeoutMaxMs, heartbeatMs } = tuned;
+  return {
+    nodes,
+    eligible: nodes - 1,
+    timeoutMinMs,
+    timeoutMaxMs,
+    heartbeatMs,
+    preVote: system.election === 'raft-with-pre-vote',
+    oneWayMs: (draw) => trips.sample(draw) / 2,
+    voteWriteMs: (draw) => writeMs * (FASTEST_WRITE + draw.nextFloat() * (1 - FASTEST_WRITE)),
+    limitMs: TIMEOUTS_PER_TRIAL_MAX * timeoutMaxMs,
+  };
+}
+
+function electionEvidence(
+  setup: ElectionSetup,
+  meanMs: number,
+  trials: number,
+  { medianMs }: RoundTrips,
+  writeMs = WRITE_P99_MS_ASSUMED,
+): TimeoutReport['evidence'][number] {
+  const voteWriteMs = (writeMs * (FASTEST_WRITE + 1)) / 2;
+  const closedFormMs = meanLeaderlessMs({ ...setup, live: setup.nodes - 1, oneWayMs: medianMs / 2, voteWriteMs });
+  const expected = Number.isFinite(closedFormMs) ? `${formatNumber(Math.round(closedFormMs))} ms` : 'no end';
+  return {
+    kind: 'simulation',
+    claim: `The cluster is without a leader for ${formatNumber(Math.round(meanMs))} ms on average.`,
+    method: `${trials} elections simulated, votes written to disk in ${FASTEST_WRITE * writeMs} to ${writeMs} ms; closed form of Ongaro’s dissertation`,
+    result: `simulated ${formatNumber(Math.round(meanMs))} ms, closed form ${expected}`,
+  };
+}
+
+function percentilesOf(sortedMs: Float64Array, longestMs = sortedMs.at(-1) ?? 0): TimeoutReport['failover_ms'] {
+  const at = (share: number): number => guessed(sortedMs[Math.ceil(share * sortedMs.length) - 1] ?? 0);
+  const sumMs = sortedMs.reduce((sum, ms) => sum + ms, 0);
+  return { p50: at(0.5), p99: at(0.99), max: guessed(longestMs), mean: guessed(sumMs / sortedMs.length) };
+}
+
+/** Disks, and what round trips do beyond their 99th percentile, are assumed. */
+function guessed(ms: number): number {
+  return Number(ms.toPrecision(2));
+}

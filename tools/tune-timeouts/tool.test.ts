@@ -1,0 +1,145 @@
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { askTool } from '../testdata/ask-tool.ts';
+import type { TimeoutReport } from './schema.ts';
+
+const { answerTo, refusalOf } = askTool<TimeoutReport>('tune_timeouts');
+
+/** https://etcd.io/docs/v3.6/tuning/: 130 ms within the United States, and a timeout of at least ten round trips. */
+test('etcd across a continent gets a timeout of ten round trips, in its own file', async () => {
+  const { config, recommended, warnings } = await answerTo({ system: 'etcd', nodes: 5, rtt_ms: 130, rtt_p99_ms: 180 });
+  expect(parse(config.content)).toEqual({ 'heartbeat-interval': 130, 'election-timeout': 1300 });
+  expect(recommended).toMatchObject({
+    heartbeat_ms: 130,
+    election_timeout_min_ms: 1300,
+    election_timeout_max_ms: 2600,
+  });
+  expect(warnings.join()).not.toContain('limit');
+});
+
+test('etcd takes no more than 50 s, and the answer says so with the source', async () => {
+  const { recommended, warnings } = await answerTo({ system: 'etcd', rtt_ms: 8000 });
+  expect(recommended.election_timeout_min_ms).toBe(50_000);
+  expect(warnings.join()).toMatch(/election-timeout is at a limit of etcd.*https:/);
+});
+
+/** MongoDB's manual: the median until a new primary should not exceed 12 s with the defaults. */
+test('MongoDB has a new primary within the 12 s that its manual states', async () => {
+  const { failover_ms: failover } = await answerTo({ system: 'mongodb', rtt_ms: 1 });
+  expect(failover.p50).toBeGreaterThan(8000);
+  expect(failover.p50).toBeLessThan(12_000);
+});
+
+/** Ongaro and Ousterhout 2014, section 9.3: five milliseconds of randomness leave a median of 287 ms. */
+test('timeouts that lie close together split votes, and the answer says what would do', async () => {
+  const close = { nodes: 5, rtt_ms: 4, election_timeout_min_ms: 150, election_timeout_max_ms: 155 };
+  const narrow = await answerTo(close);
+  const wide = await answerTo({ ...close, election_timeout_max_ms: 300 });
+  expect(narrow.split_vote_rate).toBeGreaterThan(0.4);
+  expect(wide.split_vote_rate).toBeLessThan(0.01);
+  expect(narrow.failover_ms.p50).toBeGreaterThan(wide.failover_ms.p50);
+  expect(narrow.warnings.join()).toContain('without a winner');
+});
+
+test('a stalling network shows in false elections, and a longer timeout has fewer', async () => {
+  const stalling = { rtt_ms: 2, rtt_p99_ms: 60 };
+  const short = await answerTo({ ...stalling, election_timeout_min_ms: 150 });
+  const long = await answerTo({ ...stalling, election_timeout_min_ms: 1500 });
+  expect(short.false_election_rate).toBeGreaterThan(10 * long.false_election_rate);
+  expect(short.warnings.join()).toContain('times a day');
+});
+
+test('a healthy network is not blamed, and disks and pauses are asked for', async () => {
+  const quiet = await answerTo({ system: 'etcd', rtt_ms: 1 });
+  expect(quiet.false_election_rate).toBe(0);
+  expect(quiet.summary).toMatch(
+    /not by these round trips: look at lost packets, slow disks \(fsync_p99_ms\) and pauses/,
+  );
+  const slow = await answerTo({ system: 'etcd', rtt_ms: 1, fsync_p99_ms: 500, election_timeout_min_ms: 1000 });
+  expect(slow.false_election_rate).toBeGreaterThan(1);
+  expect(slow.warnings.join()).toContain('times a day');
+  const paused = await answerTo({ system: 'etcd', rtt_ms: 1, pause_ms: 2000, election_timeout_min_ms: 1000 });
+  expect(paused.warnings.join()).toContain('A pause of 2000 ms costs a leader its term');
+});
+
+test('two members are enough where others decide', async () => {
+  expect((await answerTo({ system: 'patroni', nodes: 2, rtt_ms: 1 })).failover_ms.p50).toBeGreaterThan(0);
+  expect(await refusalOf({ system: 'etcd', nodes: 2, rtt_ms: 1 })).toMatchObject({
+    path: 'nodes',
+    message: expect.stringContaining('no majority'),
+  });
+});
+
+test('consumers of Kafka have a session, and no election', async () => {
+  const { recommended, summary, warnings } = await answerTo({ system: 'kafka consumer group', rtt_ms: 20 });
+  expect(recommended.settings.map(({ name, value }) => [name, value])).toEqual([
+    ['session.timeout.ms', 45_000],
+    ['heartbeat.interval.ms', 3000],
+  ]);
+  expect(summary).toContain('partitions have another consumer');
+  expect(warnings.join()).toContain('max.poll.interval.ms');
+});
+
+test('of members with different settings the slowest counts', async () => {
+  const { recommended, warnings } = await answerTo({
+    system: 'consul',
+    rtt_ms: 1,
+    node_timeouts_ms: [1000, 5000, 5000],
+  });
+  expect(recommended.settings).toMatchObject([{ name: 'raft_multiplier', value: 5 }]);
+  expect(warnings[0]).toMatch(/1000 to 5000 ms. The slowest counts.*suspects it again and again/);
+});
+
+test('a lease as long as the timeout is not safe on clocks that drift', async () => {
+  const hour = { system: 'tikv', rtt_ms: 1 };
+  expect((await answerTo(hour)).lease).toMatchObject({ safe: true, tolerated_drift_ppm: 52_631 });
+  expect((await answerTo({ ...hour, clock_drift_ppm: 60_000 })).lease).toMatchObject({ safe: false });
+});
+
+test('the curves are drawn where asked for, and agree with the figures', async () => {
+  const plain = await answerTo({ system: 'etcd', rtt_ms: 1, rtt_p99_ms: 30 });
+  const drawn = await answerTo({ system: 'etcd', rtt_ms: 1, rtt_p99_ms: 30, charts: true });
+  expect(plain.charts).toBeUndefined();
+  expect(drawn.failover_ms).toEqual(plain.failover_ms);
+  expect(drawn.charts?.failover_svg).toMatch(/^<svg.*median.*<\/svg>\s*$/s);
+  expect(drawn.charts?.false_elections_svg).toMatch(/^<svg.*this timeout.*<\/svg>\s*$/s);
+});
+
+test.each([
+  ['no round trip', { system: 'etcd' }, 'input/missing', 'rtt_ms'],
+  ['round trips given twice', { rtt_ms: 1, rtt_samples_ms: [1, 2] }, 'input/conflict', 'rtt_samples_ms'],
+  ['a round trip of nothing', { rtt_ms: 0 }, 'input/invalid', 'rtt_ms'],
+  [
+    'a timeout below a round trip',
+    { rtt_ms: 200, election_timeout_min_ms: 150 },
+    'input/conflict',
+    'election_timeout_min_ms',
+  ],
+  [
+    'a longest timeout below the shortest',
+    { rtt_ms: 1, election_timeout_max_ms: 100 },
+    'input/conflict',
+    'election_timeout_max_ms',
+  ],
+  [
+    'a longest timeout for etcd',
+    { system: 'etcd', rtt_ms: 1, election_timeout_max_ms: 100 },
+    'input/conflict',
+    'election_timeout_max_ms',
+  ],
+  [
+    'timeouts given twice',
+    { rtt_ms: 1, election_timeout_min_ms: 150, node_timeouts_ms: [150, 300] },
+    'input/conflict',
+    'node_timeouts_ms',
+  ],
+  ['the 99th percentile of an outage', { rtt_ms: 1, rtt_p99_ms: 500 }, 'input/invalid', 'rtt_p99_ms'],
+])('%s is refused', async (_, input, code, path) => {
+  expect(await refusalOf(input)).toMatchObject({ code, path });
+});
+
+test('an unknown system is answered with those that are known, and the one that was meant', async () => {
+  const { expected, nextStep } = await refusalOf({ system: 'mongdb', rtt_ms: 1 });
+  expect(expected).toMatch(/etcd.*mongodb.*patroni/);
+  expect(nextStep).toContain('"mongodb"');
+});

@@ -1,0 +1,43 @@
+import { renderChartsPage } from '../../src/render/diagrams/charts-page.ts';
+import { defineTool } from '../../src/runtime/registry/define-tool.ts';
+import { answerTimeouts } from './handler.ts';
+import { ignoredTimeoutArguments } from './ignored.ts';
+import { timeoutReportSchema, timeoutRequestSchema } from './schema.ts';
+
+export const tuneTimeouts = defineTool({
+  name: 'tune_timeouts',
+  title: 'Tune election timeouts',
+  description:
+    'Finds heartbeat, election timeout and lease for etcd, Consul, Kafka, MongoDB, Patroni and others from round trips.',
+  useWhen: 'leaders flap or failover is slow',
+  notFor: 'client timeouts (generate_retry_config)',
+  input: timeoutRequestSchema,
+  output: timeoutReportSchema,
+  showsPage: true,
+  drawn: {
+    field: 'charts',
+    asked: (input) => ({ ...input, charts: true }),
+    pageOf: (charts) =>
+      renderChartsPage('Failovers and false elections', Object.values(charts as Record<string, string>)),
+  },
+  examples: [
+    { title: 'etcd across regions', input: { system: 'etcd', nodes: 5, rtt_ms: 130, rtt_p99_ms: 180 } },
+    { title: 'Consul within a zone', input: { system: 'consul', rtt_ms: 0.5 } },
+    {
+      title: 'Too little randomness for Raft',
+      input: { nodes: 5, rtt_ms: 4, election_timeout_min_ms: 150, election_timeout_max_ms: 155 },
+    },
+    {
+      title: 'A timeout shorter than a round trip',
+      input: { system: 'etcd', rtt_ms: 200, election_timeout_min_ms: 100 },
+      fails: 'input/conflict',
+    },
+    { title: 'A system nobody knows', input: { system: 'ectd', rtt_ms: 1 }, fails: 'input/invalid' },
+  ],
+  brief: ({ recommended, config, failover_ms, split_vote_rate, lease, warnings, next_steps }) => ({
+    ...{ recommended, config, failover_ms, split_vote_rate, lease, warnings },
+    next_steps: next_steps.slice(0, 1),
+  }),
+  run: (request, { budget }) => answerTimeouts(request, budget),
+  ignored: ignoredTimeoutArguments,
+});
