@@ -54,7 +54,7 @@ export default defineConfig({
       {
         extends: true,
         test: {
-          name: 'usual',
+          name: 'fast',
           include: ['src/**/*.test.ts', 'tools/**/*.test.ts', 'e2e/**/*.test.ts', 'scripts/**/*.test.ts'],
           exclude: [...LONG, '**/node_modules/**'],
         },

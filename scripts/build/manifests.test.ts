@@ -5,7 +5,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { registry } from '../../tools/index.ts';
-import { parseFrontMatter } from '../generate/front-matter.ts';
+import { parseFrontMatter } from '../codegen/front-matter.ts';
 import { mcpbManifest } from './mcpb-manifest.ts';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));

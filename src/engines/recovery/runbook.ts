@@ -1,6 +1,6 @@
 /**
  * What a runbook is. Those of a product are written as YAML in its folder, `src/catalog/products/etcd/recovery.yaml`; checked
- * and turned into `src/catalog/products/runbooks.generated.ts` by `npm run generate`. What all of them need, such as stopping a
+ * and turned into `src/catalog/products/runbooks.generated.ts` by `npm run codegen`. What all of them need, such as stopping a
  * service or copying its data, stands once in `steps-and-deployments.yaml`.
  *
  * Commands are templates: `{{port}}` is a setting of the node for which the step is, `{{survivor.host}}` one of another

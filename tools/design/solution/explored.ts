@@ -2,7 +2,7 @@
  * Every schedule of a protocol in a small cluster: two to four nodes, an operation or two, a crash and a few timeouts.
  * Most mistakes show up in clusters that small; larger ones are not covered, and the answer says so.
  *
- * An exploration depends on the protocol alone, not on the question. So each is made once, by `npm run generate`, and
+ * An exploration depends on the protocol alone, not on the question. So each is made once, by `npm run codegen`, and
  * kept beside this file; a test makes them again.
  */
 

@@ -1,6 +1,6 @@
 /**
  * The script of every page with lanes: makes the picture of the facts on the page, and moves it by wheel, pointer, keys
- * and buttons. `npm run generate` makes one text of it and what it imports.
+ * and buttons. `npm run codegen` makes one text of it and what it imports.
  */
 import { besideTexts, pictureOf, unpackScene } from '../page/scene.ts';
 import { byId, PictureView } from './picture-view.ts';

@@ -1,28 +1,12 @@
-/**
- * Tables in pages of `docs`, printed from what they tell about: who may import whom, the limits of the server,
- * products.
- */
+/** Generates the tables of server limits and of products in `docs`. */
+
 import { SERVER_LIMITS } from '../../src/app/bin/server-limits.ts';
 import { releaseOf, settingsOf, systemsWith } from '../../src/catalog/products/catalogue.ts';
 import type { Known } from '../../src/catalog/products/system.ts';
 import { expectedOf } from '../../src/engines/protocols/settings.ts';
-import { LAYERS } from '../tidy/layers.ts';
 import type { GeneratedFile, ReadSource } from './generated-file.ts';
 import { table } from './markdown.ts';
 import { replaceBetweenMarkers } from './markers.ts';
-
-export function generateLayerTable(read: ReadSource): GeneratedFile {
-  const rows = Object.entries(LAYERS).map(([folder, { values, types = [], packages }]) => [
-    `\`${folder}\``,
-    [...values.map((each) => `\`${each}\``), ...types.map((each) => `types of \`${each}\``)].join(', '),
-    packages === undefined ? 'any' : packages.map((name) => `\`${name === 'node:' ? 'node:*' : name}\``).join(', '),
-  ]);
-  const path = 'docs/architecture.md';
-  return {
-    path,
-    content: replaceBetweenMarkers(read(path), 'layers', table(['folder', 'may import', 'packages'], rows)),
-  };
-}
 
 export function generateLimitsTable(read: ReadSource): GeneratedFile {
   const rows = Object.entries(SERVER_LIMITS).map(([name, { means, usual }]) => [

@@ -9,19 +9,19 @@ import { schemaRows } from '../src/runtime/registry/schema-rows.ts';
 import { createRegistry } from '../src/runtime/registry/tool-registry.ts';
 import { createInProcessExecutor } from '../src/runtime/runs/in-process-executor.ts';
 import { createMemoryRunStore } from '../src/runtime/runs/memory-run-store.ts';
-import { generateAgent } from './generate/agent.ts';
-import { failureCodesIn } from './generate/failure-codes.ts';
-import { commonFields, fieldTable, withoutCommon } from './generate/field-tables.ts';
-import { parseFrontMatter } from './generate/front-matter.ts';
-import type { ReadSource } from './generate/generated-file.ts';
-import { generateKnowledge } from './generate/knowledge.ts';
-import { layoutJson } from './generate/layout-json.ts';
-import { makeIfChanged } from './generate/made-modules.ts';
-import { code, table } from './generate/markdown.ts';
-import { replaceBetweenMarkers } from './generate/markers.ts';
-import { generatePrompts } from './generate/prompts.ts';
-import { generateAgentTools } from './generate/tool-mentions.ts';
-import { generateToolReference } from './generate/tool-reference.ts';
+import { generateAgent } from './codegen/agent.ts';
+import { failureCodesIn } from './codegen/failure-codes.ts';
+import { commonFields, fieldTable, withoutCommon } from './codegen/field-tables.ts';
+import { parseFrontMatter } from './codegen/front-matter.ts';
+import type { ReadSource } from './codegen/generated-file.ts';
+import { makeIfChanged } from './codegen/generated-modules.ts';
+import { generateKnowledge } from './codegen/knowledge.ts';
+import { layoutJson } from './codegen/layout-json.ts';
+import { code, table } from './codegen/markdown.ts';
+import { replaceBetweenMarkers } from './codegen/markers.ts';
+import { generatePrompts } from './codegen/prompts.ts';
+import { generateAgentTools } from './codegen/tool-mentions.ts';
+import { generateToolReference } from './codegen/tool-reference.ts';
 
 const filesOf =
   (files: Readonly<Record<string, string>>): ReadSource =>

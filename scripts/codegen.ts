@@ -1,5 +1,5 @@
 /**
- * `npm run generate`: writes every committed file, or part of one, that is made from another. `-- --check` writes
+ * `npm run codegen`: writes every committed file, or part of one, that is made from another. `-- --check` writes
  * nothing, names the files that are stale, and exits with 1.
  */
 import { writeFileSync } from 'node:fs';
@@ -10,14 +10,14 @@ import { withoutPrograms } from '../src/runtime/registry/tool-groups.ts';
 import { createInProcessExecutor } from '../src/runtime/runs/in-process-executor.ts';
 import { createMemoryRunStore } from '../src/runtime/runs/memory-run-store.ts';
 import { registry } from '../tools/index.ts';
-import { generateLayerTable, generateLimitsTable, generateSystemsTable } from './generate/doc-tables.ts';
-import { generateExplorations } from './generate/explorations.ts';
-import { generateFirstAnswers } from './generate/first-answers.ts';
-import type { GeneratedFile } from './generate/generated-file.ts';
-import { generateModelReference } from './generate/model-reference.ts';
-import { sourceReader } from './generate/read-source.ts';
-import { generateAgentTools } from './generate/tool-mentions.ts';
-import { generateToolReference } from './generate/tool-reference.ts';
+import { generateLimitsTable, generateSystemsTable } from './codegen/doc-tables.ts';
+import { generateExplorations } from './codegen/explorations.ts';
+import { generateFirstAnswers } from './codegen/first-answers.ts';
+import type { GeneratedFile } from './codegen/generated-file.ts';
+import { generateModelReference } from './codegen/model-reference.ts';
+import { sourceReader } from './codegen/read-source.ts';
+import { generateAgentTools } from './codegen/tool-mentions.ts';
+import { generateToolReference } from './codegen/tool-reference.ts';
 
 const ROOT = fileURLToPath(new URL('../', import.meta.url));
 
@@ -35,7 +35,6 @@ function emit({ path, content }: GeneratedFile): void {
 
 // The clock stands still, so that no text depends on the speed of the machine.
 const executor = createInProcessExecutor({ registry, runs: createMemoryRunStore(), nowMs: () => 0 });
-emit(generateLayerTable(read));
 emit(generateLimitsTable(read));
 emit(generateSystemsTable(read));
 emit(generateExplorations());

@@ -3,7 +3,7 @@
  * directly or not. Found by reading the source, so it errs on the side of one code too many.
  */
 import { FAILURE_CODES, type FailureCode } from '../../src/kernel/failure.ts';
-import { importsOf, resolveImport } from '../tidy/imports.ts';
+import { importsOf, resolveImport } from '../imports.ts';
 import type { ReadSource } from './generated-file.ts';
 
 /** Where the codes are declared, which names them all. */

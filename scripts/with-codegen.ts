@@ -1,10 +1,10 @@
 /**
- * tsx scripts/with-made-modules.ts [SCRIPT [ARGUMENT…]]: makes the modules whose sources have changed, then runs
+ * tsx scripts/with-codegen.ts [SCRIPT [ARGUMENT…]]: makes the modules whose sources have changed, then runs
  * the script, if one is named.
  */
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { makeModules } from './generate/made-modules.ts';
+import { makeModules } from './codegen/generated-modules.ts';
 
 await makeModules();
 const [script] = process.argv.splice(2, 1);

@@ -1,6 +1,6 @@
 /**
  * Modules that are made from text for people, and the script of pages: `*.generated.ts`, which git ignores. Whoever
- * needs them makes them first: `scripts/with-made-modules.ts` before a program, `run-folder.ts` before the tests.
+ * needs them makes them first: `scripts/with-codegen.ts` before a program, `run-folder.ts` before the tests.
  *
  * The first line of each holds a digest of what it was made from, so that only a change makes it again.
  */
@@ -24,7 +24,7 @@ const STEPS = 'src/engines/recovery/steps-and-deployments.yaml';
 const read = sourceReader(ROOT);
 
 export async function makeModules(): Promise<void> {
-  const generators = filesIn('scripts/generate', '.ts');
+  const generators = filesIn('scripts/codegen', '.ts');
   for (const each of modules()) await makeIfChanged(ROOT, each, generators);
 }
 

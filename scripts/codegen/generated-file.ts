@@ -1,4 +1,4 @@
-/** A file that `npm run generate` writes, and how generators read their sources. */
+/** A file that `npm run codegen` writes, and how generators read their sources. */
 export interface GeneratedFile {
   /** Path from the root of the repository. */
   readonly path: string;

@@ -16,7 +16,7 @@ const FIGURE_8 = `quorate check-model raft --variant commits-earlier-terms --max
 export function generateModelReference(): GeneratedFile {
   const sections = [
     '# Model checking',
-    'Generated from the source by `npm run generate`.',
+    'Generated from the source by `npm run codegen`.',
     'The tool [`check_model`](../tools/README.md#check_model) and the command `quorate check-model` explore every schedule of a protocol or of a reference model within bounds.',
     '## Protocols',
     'Run by the same code as in simulations. `variant` builds in one of the known mistakes.',
