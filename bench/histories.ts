@@ -211,7 +211,8 @@ async function compare(
     (_, index) => SAME_VERDICT[theirs.verdicts[index] ?? 'Unknown'] === ours.verdicts[index],
   );
   const measure = (of: (taken: RoundsTaken) => readonly number[]) => {
-    const [oursMs, peerMs] = [median(of(ours)), median(of(theirs))];
+    const oursMs = median(of(ours));
+    const peerMs = median(of(theirs));
     return { oursMs, peerMs, ratio: peerMs / oursMs };
   };
   return {

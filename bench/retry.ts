@@ -40,7 +40,8 @@ export const retry: Topic = {
       });
     }
     const measured = HERDS.map(({ clients, jitterMode }, index) => {
-      const [ours, peer] = [rounds[0]?.timed[index] as TimedHerd, rounds[0]?.peers[index] as PeerHerd];
+      const ours = rounds[0]?.timed[index] as TimedHerd;
+      const peer = rounds[0]?.peers[index] as PeerHerd;
       const oursMs = median(rounds.map(({ timed }) => timed[index]?.cpuMs ?? Number.NaN));
       const peerMs = 1000 * median(rounds.flatMap(({ peers }) => peers[index]?.cpu_s ?? []));
       const apart = Math.max(

@@ -140,7 +140,8 @@ function sameCounts(taken: readonly Taken[]): Check {
 
 function fasterThanTlc(rows: readonly Row[]): Check {
   const ratios = rows.map(({ ratio }) => ratio);
-  const [middle, smallest] = [median(ratios), Math.min(...ratios)];
+  const middle = median(ratios);
+  const smallest = Math.min(...ratios);
   return {
     claim: `at least ${TIMES_FASTER_MIN} times as many distinct states per CPU-second as TLC, median, and never fewer`,
     measured: `median ${middle.toFixed(1)}, smallest ${smallest.toFixed(1)}`,

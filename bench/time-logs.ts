@@ -29,7 +29,8 @@ interface Source {
 }
 
 function readAll(sources: readonly Source[]): LogTimes {
-  const [startMs, before] = [performance.now(), process.cpuUsage()];
+  const startMs = performance.now();
+  const before = process.cpuUsage();
   const logs = sources.map(({ name, text }, source) => readLog({ name, text: [text] }, source));
   const { user, system } = process.cpuUsage(before);
   return {
@@ -44,12 +45,14 @@ function readWarm(sources: readonly Source[]): LogTimes {
   for (let round = 0; round < WARM_UP_ROUNDS; round++) readAll(sources);
   const rounds = Array.from({ length: ROUNDS }, () => readAll(sources));
   const { lines, recognised } = rounds[0] as LogTimes;
-  const [wallMs, cpuMs] = [median(rounds.map((round) => round.wallMs)), median(rounds.map((round) => round.cpuMs))];
+  const wallMs = median(rounds.map((round) => round.wallMs));
+  const cpuMs = median(rounds.map((round) => round.cpuMs));
   return { lines, recognised, wallMs, cpuMs };
 }
 
 function readLarge(sources: readonly Source[], lines: number): LargeLogTimes {
-  const [startMs, before] = [performance.now(), process.cpuUsage()];
+  const startMs = performance.now();
+  const before = process.cpuUsage();
   const log = readLog({ name: 'large.log', text: repeated(sources, lines) }, 0);
   const { user, system } = process.cpuUsage(before);
   return {

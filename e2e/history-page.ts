@@ -65,7 +65,8 @@ async function opensOnCulprit(page: BrowserPage): Promise<void> {
 async function zooms(page: BrowserPage): Promise<void> {
   const barWidth = async () =>
     Number(await page.read(`document.querySelector('.ln-alarm[id] rect').getBoundingClientRect().width`));
-  const [before, seen] = [await barWidth(), await page.screenshot()];
+  const before = await barWidth();
+  const seen = await page.screenshot();
   await page.click('#zoom-in');
   const after = await barWidth();
   expectThat(Math.abs(after / before - 2) < 0.01, `zooming in made a bar of ${before} px ${after} px wide`);

@@ -19,7 +19,8 @@ import { largePageChecks } from './pictures/large-pages.ts';
 
 const TOKENS_MAX = 600;
 const PICTURES = 'docs/pictures';
-const [WIDTH_PX, HEIGHT_PX] = [720, 560];
+const WIDTH_PX = 720;
+const HEIGHT_PX = 560;
 const DRAWING_MS = 1000;
 
 export function pictureChecks(surroundings: Surroundings): readonly Check[] {

@@ -89,7 +89,8 @@ export function recorderChecks(scratch: string, env: Readonly<Record<string, str
 
 /** A primary, and a replica that hears of everything a little later. */
 async function startRedis(folder: string) {
-  const [primary, replica] = [await freePort(), await freePort()];
+  const primary = await freePort();
+  const replica = await freePort();
   const servers: ChildProcess[] = [];
   const start = async (port: number, ...args: string[]): Promise<void> => {
     servers.push(await startRedisServer(folder, port, ['--repl-diskless-sync-delay', '0', ...args]));

@@ -139,7 +139,8 @@ function expectBehaviour(target: string, { attempts, wait }: EmittedConfig, seen
   for (let retry = 1; retry < attempts; retry++) {
     const { minMs, maxMs } = wait(retry);
     const waits = seen.map((each) => each[retry - 1] as number).sort((a, b) => a - b);
-    const [shortest, usual] = [waits[0] as number, waits[waits.length >> 2] as number];
+    const shortest = waits[0] as number;
+    const usual = waits[waits.length >> 2] as number;
     const range = `${minMs.toFixed(1)} to ${maxMs.toFixed(1)} ms`;
     expectThat(shortest >= minMs - CLOCK_MS, `${target}: retry ${retry} after ${shortest} ms, not ${range}`);
     expectThat(usual <= maxMs + OVERHEAD_MS, `${target}: retry ${retry} usually after ${usual} ms, not ${range}`);

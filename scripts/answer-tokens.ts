@@ -22,7 +22,10 @@ const chosen = process.argv.slice(2);
 
 const directory = mkdtempSync(join(tmpdir(), 'quorate-tokens-'));
 const executor = createInProcessExecutor({
-  ...{ registry, runs: createMemoryRunStore(), files: createTextFiles([directory]), nowMs: () => performance.now() },
+  registry,
+  runs: createMemoryRunStore(),
+  files: createTextFiles([directory]),
+  nowMs: () => performance.now(),
 });
 const arm = createOfflineArm(executor, 'tokens');
 const lengths = new Map<string, number[]>();

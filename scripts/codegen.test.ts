@@ -115,10 +115,8 @@ describe('the reference', () => {
   });
 
   test('is the same every time', async () => {
-    const [first, second] = [
-      await generateToolReference(executor, registry, sources),
-      await generateToolReference(executor, registry, sources),
-    ];
+    const first = await generateToolReference(executor, registry, sources);
+    const second = await generateToolReference(executor, registry, sources);
     expect(first).toEqual(second);
   });
 
@@ -132,7 +130,8 @@ test('tables of fields say nothing twice', () => {
     (path) => ({ path, type: 'string', required: true, description: 'It.' }),
   );
   expect(fieldTable('field', rows, 'always')).toContain('| yes | It. Members as in `nodes`. |\n| `run` |');
-  const [other, run] = [rows.slice(0, 1), rows.slice(-2)];
+  const other = rows.slice(0, 1);
+  const run = rows.slice(-2);
   expect(commonFields([rows, run, other])).toEqual(run);
   expect(withoutCommon(rows, run)).toEqual([rows.slice(0, -2), ['run']]);
 });

@@ -122,7 +122,8 @@ function expectedIn(path: string, files: readonly string[], events: readonly Rec
 function excerptIn(path: string): Labelled {
   const { id, diagnosis, raw, files } = JSON.parse(readFileSync(path, 'utf8'));
   const logs = (files ?? [{ name: 'log', raw }]).map((file: { readonly name: string; readonly raw: string }) => ({
-    ...{ name: file.name, text: file.raw.trimEnd() },
+    name: file.name,
+    text: file.raw.trimEnd(),
   }));
   return { name: id, accept: diagnosis.accept, logs, expected: [] };
 }

@@ -3,7 +3,11 @@
  */
 export const DRAWN_CALLS: Readonly<Record<string, object>> = {
   check_model: {
-    ...{ protocol: 'raft', nodes: 3, variant: 'forgets-vote', bounds: { max_term: 1 }, faults: { crashes: 1 } },
+    protocol: 'raft',
+    nodes: 3,
+    variant: 'forgets-vote',
+    bounds: { max_term: 1 },
+    faults: { crashes: 1 },
   },
   run_simulation: { protocol: 'primary-backup', settings: { mode: 'asynchronous' }, runs: 3, duration_ms: 2000 },
   check_history: {

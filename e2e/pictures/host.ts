@@ -46,7 +46,10 @@ export async function writeHostPage(root: string, folder: string, answer: ShownA
   const bundle = join(folder, 'host.js');
   await build({
     stdin: { contents: SCRIPT, resolveDir: root },
-    ...{ bundle: true, format: 'esm', outfile: bundle, logLevel: 'warning' },
+    bundle: true,
+    format: 'esm',
+    outfile: bundle,
+    logLevel: 'warning',
   });
   const inline = (text: string): string => text.replaceAll('</', '<\\/');
   const path = join(folder, `host-${answer.theme}.html`);

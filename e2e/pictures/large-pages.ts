@@ -105,7 +105,8 @@ function written(folder: string, name: string, line: (index: number) => string):
 
 /** Ten clients, each with a key of its own, which it writes and reads in turn. */
 function operationLine(index: number): string {
-  const [process, startNs] = [index % 10, index * 100_000];
+  const process = index % 10;
+  const startNs = index * 100_000;
   const isWrite = Math.floor(index / 10) % 2 === 0;
   const action = isWrite ? { f: 'write', input: index } : { f: 'read', output: index - 10 };
   return JSON.stringify({ process, key: `k${process}`, ...action, start_ns: startNs, end_ns: startNs + 700_000 });

@@ -41,11 +41,18 @@ const STORIES: readonly Story[] = [
     size: 5,
     lost: [4, 5],
     steps: [
-      ...['1: etcdctl member remove 4', '1: etcdctl member remove 5', '1: etcdctl member add 4 --peer-urls=URL4'],
-      ...['4: ETCD_INITIAL_CLUSTER_STATE=existing', '4: systemctl start etcd'],
-      ...['4: ETCD_INITIAL_CLUSTER=1=URL1,2=URL2,3=URL3,4=URL4', '4: systemctl start etcd'],
-      ...['1: etcdctl member add 5 --learner --peer-urls=URL5', '1: etcdctl member add 6 --learner --peer-urls=URL6'],
-      ...['1: etcdctl member promote 5', '5: ETCD_INITIAL_CLUSTER_STATE=existing', '5: systemctl start etcd'],
+      '1: etcdctl member remove 4',
+      '1: etcdctl member remove 5',
+      '1: etcdctl member add 4 --peer-urls=URL4',
+      '4: ETCD_INITIAL_CLUSTER_STATE=existing',
+      '4: systemctl start etcd',
+      '4: ETCD_INITIAL_CLUSTER=1=URL1,2=URL2,3=URL3,4=URL4',
+      '4: systemctl start etcd',
+      '1: etcdctl member add 5 --learner --peer-urls=URL5',
+      '1: etcdctl member add 6 --learner --peer-urls=URL6',
+      '1: etcdctl member promote 5',
+      '5: ETCD_INITIAL_CLUSTER_STATE=existing',
+      '5: systemctl start etcd',
       '1: etcdctl member promote 5',
     ],
   },
@@ -60,8 +67,11 @@ const STORIES: readonly Story[] = [
     size: 3,
     lost: [],
     steps: [
-      ...['1: etcdctl member remove 3', '3: systemctl start etcd', '2: systemctl stop etcd'],
-      ...['1: etcdctl member remove 2', '1: etcdctl member add 3 --peer-urls=URL3'],
+      '1: etcdctl member remove 3',
+      '3: systemctl start etcd',
+      '2: systemctl stop etcd',
+      '1: etcdctl member remove 2',
+      '1: etcdctl member add 3 --peer-urls=URL3',
     ],
   },
   {
@@ -69,14 +79,18 @@ const STORIES: readonly Story[] = [
     size: 3,
     lost: [2, 3],
     steps: [
-      ...['1: etcdctl member remove 2', '1: etcdctl snapshot save /var/tmp/new.db', '1: systemctl stop etcd'],
+      '1: etcdctl member remove 2',
+      '1: etcdctl snapshot save /var/tmp/new.db',
+      '1: systemctl stop etcd',
       ...[1, 2, 3].flatMap((each) => [
         ...(each === 1 ? [] : [`1: scp /var/tmp/new.db ${each}:/var/tmp/new.db`]),
         `${each}: etcdctl snapshot restore /var/tmp/new.db --data-dir ${DATA_DIR} --name ${each} --initial-advertise-peer-urls URL${each} --initial-cluster 1=URL1,2=URL2,3=URL3`,
       ]),
       `1: rm -rf ${DATA_DIR}`,
       `1: etcdctl snapshot restore /var/tmp/new.db --data-dir ${DATA_DIR} --name 1 --initial-advertise-peer-urls URL1 --initial-cluster 1=URL1,2=URL2,3=URL3`,
-      ...['1: systemctl start etcd', '2: systemctl start etcd', '3: systemctl start etcd'],
+      '1: systemctl start etcd',
+      '2: systemctl start etcd',
+      '3: systemctl start etcd',
     ],
   },
   {
@@ -84,15 +98,18 @@ const STORIES: readonly Story[] = [
     size: 3,
     lost: [2, 3],
     steps: [
-      ...['1: systemctl stop etcd', '1: ETCD_FORCE_NEW_CLUSTER=true', '1: systemctl start etcd'],
-      ...['1: ETCD_FORCE_NEW_CLUSTER=false', '1: etcdctl member add 2 --peer-urls=URL2'],
-      ...['1: etcdctl member add 3 --peer-urls=URL3', '2: ETCD_INITIAL_CLUSTER=1=URL1,2=URL2'],
-      ...['2: ETCD_INITIAL_CLUSTER_STATE=existing', '2: systemctl start etcd'],
-      ...[
-        '1: etcdctl member add 3 --peer-urls=URL3',
-        '3: ETCD_INITIAL_CLUSTER_STATE=existing',
-        '3: systemctl start etcd',
-      ],
+      '1: systemctl stop etcd',
+      '1: ETCD_FORCE_NEW_CLUSTER=true',
+      '1: systemctl start etcd',
+      '1: ETCD_FORCE_NEW_CLUSTER=false',
+      '1: etcdctl member add 2 --peer-urls=URL2',
+      '1: etcdctl member add 3 --peer-urls=URL3',
+      '2: ETCD_INITIAL_CLUSTER=1=URL1,2=URL2',
+      '2: ETCD_INITIAL_CLUSTER_STATE=existing',
+      '2: systemctl start etcd',
+      '1: etcdctl member add 3 --peer-urls=URL3',
+      '3: ETCD_INITIAL_CLUSTER_STATE=existing',
+      '3: systemctl start etcd',
     ],
   },
 ];
@@ -122,7 +139,8 @@ async function compare(scratch: string, { size, lost, steps }: Story): Promise<s
       expectThat((real === undefined) === (emulated === undefined), `“${step}”: emulated ${emulated}, really ${real}`);
       for (const machine of machines) {
         const own = shell.machines.get(machine.name) as Emulated;
-        const [expected, seen] = [emulatedState(shell.machines, own), await stateOf(machine)];
+        const expected = emulatedState(shell.machines, own);
+        const seen = await stateOf(machine);
         expectThat(seen === expected, `after “${step}”, ${machine.name} is ${seen}, emulated ${expected}`);
       }
     }

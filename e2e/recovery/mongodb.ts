@@ -20,7 +20,8 @@ export const mongodbOutages: Outages = {
 
 async function loseMembers(scratch: string, scenario: string, count: number): Promise<string> {
   const machines = createMachines(scratch, 'mongo', 4);
-  const [members, spare] = [machines.slice(0, 3), machines[3] as Machine];
+  const members = machines.slice(0, 3);
+  const spare = machines[3] as Machine;
   const [first] = members as [Machine];
   const lost = members.slice(-count);
   try {

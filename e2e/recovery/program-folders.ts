@@ -9,7 +9,11 @@ import { programIn } from '../../src/runtime/runs/find-program.ts';
 const ENVIRONMENTS = '/opt';
 
 export const PROGRAM_FOLDERS: readonly string[] = [
-  ...['/usr/local/bin', '/usr/sbin', '/usr/bin', '/sbin', '/bin'],
+  '/usr/local/bin',
+  '/usr/sbin',
+  '/usr/bin',
+  '/sbin',
+  '/bin',
   ...(existsSync(ENVIRONMENTS) ? readdirSync(ENVIRONMENTS).map((name) => join(ENVIRONMENTS, name, 'bin')) : []),
 ];
 

@@ -7,7 +7,14 @@ export type Fact = string | number | boolean | null | readonly Fact[] | { readon
 
 /** Written for readers, or about the computation and not its subject. */
 const TOLD: ReadonlySet<string> = new Set([
-  ...['evidence', 'assumptions', 'references', 'next_steps', 'reproduce', 'run', 'certificate', 'bytes'],
+  'evidence',
+  'assumptions',
+  'references',
+  'next_steps',
+  'reproduce',
+  'run',
+  'certificate',
+  'bytes',
 ]);
 
 const ITEMS_MAX = 1;

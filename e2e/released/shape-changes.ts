@@ -9,7 +9,8 @@ type Fields = { readonly [member: string]: Shape };
 
 /** One line for each change, beginning with the place where it is. */
 export function shapeChanges(recorded: Shape, today: Shape, side: Side, path: string): string[] {
-  const [before, now] = [formsOf(recorded), formsOf(today)];
+  const before = formsOf(recorded);
+  const now = formsOf(today);
   // Every form that was sent must be taken; every form that comes must be one that was known.
   return side === 'input'
     ? before.flatMap((form) => fewest(now.map((each) => formChanges(form, each, side, path))))
@@ -27,7 +28,8 @@ function fewest(changes: readonly string[][]): string[] {
 function formChanges(recorded: Shape, today: Shape, side: Side, path: string): string[] {
   if ((side === 'input' ? today : recorded) === 'any') return [];
   if (typeof recorded === 'string' && typeof today === 'string') return lineChanges(recorded, today, side, path);
-  const [before, now] = [layerOf(recorded), layerOf(today)];
+  const before = layerOf(recorded);
+  const now = layerOf(today);
   if (before.word !== now.word) return [`${path}: was ${before.word}, is ${now.word}`];
   if (before.inner === undefined || now.inner === undefined) {
     return memberChanges(recorded as Fields, today as Fields, side, path);
@@ -54,7 +56,8 @@ function layerOf(shape: Shape): Layer {
 }
 
 function memberChanges(recorded: Fields, today: Fields, side: Side, path: string): string[] {
-  const [before, now] = [membersOf(recorded), membersOf(today)];
+  const before = membersOf(recorded);
+  const now = membersOf(today);
   const changes = [...before].flatMap(([name, { optional, shape }]) => {
     const at = join(path, name);
     const member = now.get(name);
@@ -90,7 +93,8 @@ function membersOf(fields: Fields): ReadonlyMap<string, Member> {
 }
 
 function lineChanges(recorded: string, today: string, side: Side, path: string): string[] {
-  const [before, now] = [lineOf(recorded), lineOf(today)];
+  const before = lineOf(recorded);
+  const now = lineOf(today);
   const [wide, narrow] = side === 'input' ? [now, before] : [before, now];
   if (!(wide.type === narrow.type || WIDER[narrow.type] === wide.type))
     return [`${path}: was ${recorded}, is ${today}`];

@@ -82,6 +82,7 @@ function limitsOf(schema: JsonSchema): string {
 
 /** `1e9` rather than `1000000000`. */
 function shortest(value: number): string {
-  const [plain, exponential] = [String(value), value.toExponential().replace('+', '')];
+  const plain = String(value);
+  const exponential = value.toExponential().replace('+', '');
   return Math.abs(value) >= 1e6 && exponential.length < plain.length ? exponential : plain;
 }

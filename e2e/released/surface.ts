@@ -93,7 +93,8 @@ const SILENT = {
 /** By path, such as `eval run`; the program itself is `quorate`. */
 function commandShapes(command: Command, parent = ''): Record<string, Shape> {
   const path = `${parent}${command.name()}`;
-  const [taken, options] = [command.registeredArguments, command.options];
+  const taken = command.registeredArguments;
+  const options = command.options;
   const own: Record<string, Shape> = Object.fromEntries([
     ...taken.map(argumentShape),
     ...options.flatMap(optionShapes),

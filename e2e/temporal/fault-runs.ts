@@ -103,6 +103,7 @@ export function complaintsOf(run: FaultRun, status: string | undefined, entries:
     undone: isCommitted ? [] : undoable.slice(0, undone.length).reverse(),
     left: isCommitted ? steps : done.filter((name) => !undoable.includes(name)),
   };
-  const [wanted, got] = [JSON.stringify(expected), JSON.stringify(seen)];
+  const wanted = JSON.stringify(expected);
+  const got = JSON.stringify(seen);
   return wanted === got ? [] : [`${id}, ${title}: expected ${wanted}, but it is ${status} with ${got}`];
 }

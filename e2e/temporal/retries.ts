@@ -47,10 +47,8 @@ export const ${name} = (call: object) => proxyActivities(${name}Options).fail(ca
 async function judge(server: TemporalServer, name: string, { attempts, wait }: EmittedConfig): Promise<string> {
   const seen = await server.lastAttempt(name);
   const waits = Array.from({ length: attempts - 1 }, (_, index) => wait(index + 1));
-  const [minMs, maxMs] = [
-    waits.reduce((sum, each) => sum + each.minMs, 0),
-    waits.reduce((sum, each) => sum + each.maxMs, 0),
-  ];
+  const minMs = waits.reduce((sum, each) => sum + each.minMs, 0);
+  const maxMs = waits.reduce((sum, each) => sum + each.maxMs, 0);
   const text = `${seen.attempt} attempts in ${seen.afterMs} ms (${minMs} to ${maxMs})`;
   expectThat(seen.attempt === attempts && seen.afterMs >= minMs, `${name}: ${text}, not ${attempts} attempts`);
   return text;

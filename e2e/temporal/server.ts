@@ -44,7 +44,8 @@ interface Recorded {
 }
 
 export async function startTemporal(): Promise<TemporalServer> {
-  const [port, httpPort] = [await freePort(), await freePort()];
+  const port = await freePort();
+  const httpPort = await freePort();
   const options = ['--headless', '--log-level', 'never', '--port', `${port}`, '--http-port', `${httpPort}`];
   const child = spawn('temporal', ['server', 'start-dev', ...options], { stdio: 'ignore' });
   await once(child, 'spawn').catch(() => Promise.reject(new Error(ADVICE)));

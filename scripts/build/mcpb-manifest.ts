@@ -14,11 +14,7 @@ interface PackageFacts {
 
 /** The host fills these in; the list of folders becomes one argument for each. */
 // biome-ignore-start lint/suspicious/noTemplateCurlyInString: placeholders of the format
-const SERVER = [
-  '${__dirname}/server/quorate.mjs',
-  ...['serve', '--answers', 'brief'],
-  ...['--files', '${user_config.folders}'],
-];
+const SERVER = ['${__dirname}/server/quorate.mjs', 'serve', '--answers', 'brief', '--files', '${user_config.folders}'];
 // biome-ignore-end lint/suspicious/noTemplateCurlyInString: placeholders of the format
 
 export function mcpbManifest(facts: PackageFacts, registry: ToolRegistry): object {

@@ -9,8 +9,14 @@ import { build } from 'esbuild';
 export async function generatePageScript(root: string): Promise<string> {
   const { outputFiles } = await build({
     entryPoints: [join(root, 'src/render/diagrams/browser/main.ts')],
-    ...{ bundle: true, minify: true, format: 'iife', target: 'es2022', charset: 'utf8', write: false },
-    ...{ legalComments: 'none', logLevel: 'warning' },
+    bundle: true,
+    minify: true,
+    format: 'iife',
+    target: 'es2022',
+    charset: 'utf8',
+    write: false,
+    legalComments: 'none',
+    logLevel: 'warning',
   });
   const text = outputFiles[0]?.text.trimEnd() ?? '';
   const digest = createHash('sha256').update(text).digest('base64');

@@ -56,7 +56,8 @@ test('agrees with a big-integer implementation from any state', () => {
 });
 
 test('filling a list gives the same draws as single ones, and continues from there', () => {
-  const [filling, single] = [createPrng(5), createPrng(5)];
+  const filling = createPrng(5);
+  const single = createPrng(5);
   const words = new Uint32Array(100);
   filling.fillUint32(words);
   expect([...words]).toEqual(draws(single, 100));

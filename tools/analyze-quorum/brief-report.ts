@@ -68,7 +68,8 @@ function briefSide({ expression, count, smallest, minimal }: Quorums, request: Q
   const isDerived = (request.reads === undefined) !== (request.writes === undefined);
   return defined({
     expression: isShort && (request.search || isDerived || !isListed) ? expression : undefined,
-    ...{ count, smallest },
+    count,
+    smallest,
     minimal: isListed || (!isShort && listed.length > 0) ? listed : undefined,
   });
 }
@@ -94,7 +95,10 @@ function briefStrategy(strategy: Strategy, request: QuorumRequest): Brief<Strate
   const most = Math.max(...loads.map((node) => node.load));
   const busiest = loads.filter((node) => node.load === most);
   return defined({
-    ...{ objective: strategy.objective, value, exact, load },
+    objective: strategy.objective,
+    value,
+    exact,
+    load,
     ...roundFigures({ network_load: strategy.network_load, latency_ms: strategy.latency_ms }),
     capacity: statesCapacities(request) ? roundFigures(capacity) : undefined,
     reads: JSON.stringify(reads) === JSON.stringify(writes) ? undefined : mostUsed(reads),

@@ -44,7 +44,11 @@ export function situationOf(
   const request: QuorumRequest = {
     ...PLAIN_REQUEST,
     ...(system === undefined && network?.byzantine_tolerance === true ? { fault_model: 'byzantine' } : {}),
-    ...{ node_count: nodes, sites, down, system, settings },
+    node_count: nodes,
+    sites,
+    down,
+    system,
+    settings,
   };
   const model = modelOf(request);
   const structure = describeStructure(model, QUORUMS_LISTED, budget);

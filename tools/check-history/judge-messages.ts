@@ -85,7 +85,9 @@ function othersIn(certain: readonly Fault[]): string {
 
 function anomaliesIn(certain: readonly Fault[]): HistoryReport['anomalies'] {
   return [...groupBy(certain, ({ kind }) => kind)].map(([type, all]) => ({
-    ...{ type, count: all.length, forbidden: true },
+    type,
+    count: all.length,
+    forbidden: true,
     text: all[0]?.text ?? '',
   }));
 }

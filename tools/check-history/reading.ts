@@ -14,7 +14,8 @@ export function operationCounts(history: History): HistoryReport['operations'] {
   const { operations, processes } = history;
   const counts = { ok: 0, failed: 0, open: 0 };
   for (const { outcome } of operations) counts[outcome] += 1;
-  const [keys, spanMs] = [keysIn(operations), spanOf(operations)];
+  const keys = keysIn(operations);
+  const spanMs = spanOf(operations);
   return {
     total: operations.length,
     ...counts,
@@ -63,7 +64,8 @@ function keysIn(operations: readonly Operation[]): number {
 }
 
 function spanOf(operations: readonly Operation[]): number | undefined {
-  let [from, until] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
+  let from = Number.POSITIVE_INFINITY;
+  let until = Number.NEGATIVE_INFINITY;
   for (const { invokedNs, completedNs = invokedNs } of operations) {
     if (invokedNs === undefined || completedNs === undefined) continue;
     from = Math.min(from, invokedNs);

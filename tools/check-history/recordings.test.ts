@@ -376,7 +376,10 @@ describe('nothing that was checked is never called good', () => {
 
 describe('messages of a log', () => {
   const send = (value: unknown, offset?: number) => ({
-    ...{ process: 0, f: 'send', key: 'orders', input: value },
+    process: 0,
+    f: 'send',
+    key: 'orders',
+    input: value,
     output: offset === undefined ? null : { offset },
   });
   const poll = (...output: unknown[]) => ({ process: 1, f: 'poll', key: 'orders', output });
@@ -456,12 +459,12 @@ describe('messages of a log', () => {
     const event = (type: string, f: string, value: string, process = 0) =>
       `{:type :${type}, :f :${f}, :value ${value}, :process ${process}}`;
     const sends = [
-      ...[
-        event('invoke', 'send', '[[:send 7 1] [:send 7 2]]'),
-        event('ok', 'send', '[[:send 7 [0 1]] [:send 7 [1 2]]]'),
-      ],
-      ...[event('invoke', 'txn', '[[:poll] [:send 7 3]]'), event('ok', 'txn', '[[:poll {}] [:send 7 [3 3]]]')],
-      ...[event('invoke', 'assign', '[7]', 1), event('ok', 'assign', '[7]', 1)],
+      event('invoke', 'send', '[[:send 7 1] [:send 7 2]]'),
+      event('ok', 'send', '[[:send 7 [0 1]] [:send 7 [1 2]]]'),
+      event('invoke', 'txn', '[[:poll] [:send 7 3]]'),
+      event('ok', 'txn', '[[:poll {}] [:send 7 [3 3]]]'),
+      event('invoke', 'assign', '[7]', 1),
+      event('ok', 'assign', '[7]', 1),
       event('invoke', 'poll', '[[:poll]]', 1),
     ];
     const polled = (messages: string) => check([...sends, event('ok', 'poll', messages, 1)].join('\n'));

@@ -38,7 +38,8 @@ describe('histories of real stores, read by path, the model guessed', () => {
 
   test('what is inline is judged as what is in a file', async () => {
     const history = readFileSync(`${RECORDED}c10-bad.txt`, 'utf8');
-    const [inline, byPath] = [await check({ history }), await check({ path: 'c10-bad.txt' })];
+    const inline = await check({ history });
+    const byPath = await check({ path: 'c10-bad.txt' });
     expect({ ...inline, reproduce: '' }).toEqual({ ...byPath, reproduce: '' });
   });
 });

@@ -51,7 +51,8 @@ describe('a check that runs out of time', () => {
   test('gives the same again when it is asked again', async () => {
     const { answerTo: check } = caller();
     const { checkpoint } = await check({ ...TWO_PHASE, ...SHORT });
-    const [first, second] = [await check({ continue: checkpoint }), await check({ continue: checkpoint })];
+    const first = await check({ continue: checkpoint });
+    const second = await check({ continue: checkpoint });
     expect(second).toEqual(first);
   });
 

@@ -117,7 +117,8 @@ it.each([
   ['EXTENDS A', '', 'A -> A'],
   ['I == INSTANCE B', 'EXTENDS B', 'B -> B'],
 ])('names a cycle of modules: %s, %s', async (a, b, cycle) => {
-  const [A, B] = [`---- MODULE A ----\n${a}\n====`, `---- MODULE B ----\n${b}\n====`];
+  const A = `---- MODULE A ----\n${a}\n====`;
+  const B = `---- MODULE B ----\n${b}\n====`;
   const { errors } = await check({ specification: A, modules: { A, B }, invariants: ['TRUE'] });
   expect(errors?.map(({ message }) => message)).toEqual([`the modules import each other in a cycle: ${cycle}`]);
 });

@@ -101,7 +101,9 @@ function drawnEvents(
   const others = incident.events.filter((event) => !told.has(event));
   const shown = others.slice(0, Math.max(0, PAGE_EVENTS_MAX - decisive.length));
   const events = [...decisive, ...shown].map((event, place) => ({
-    ...{ node: event.node, atMs: Math.round(event.timeMs), text: eventText(event, names) },
+    node: event.node,
+    atMs: Math.round(event.timeMs),
+    text: eventText(event, names),
     isDecisive: place < decisive.length,
   }));
   events.sort((a, b) => a.atMs - b.atMs);
@@ -128,7 +130,8 @@ function periodDrawn(
 ): Pick<DrawnIncident, 'fromMs' | 'untilMs' | 'wholeFromMs' | 'wholeUntilMs'> {
   const whole = { wholeFromMs, wholeUntilMs };
   const times = [fromMs, untilMs, ...evidence.map(({ timeMs }) => timeMs)].filter(Number.isFinite);
-  const [from, until] = [Math.min(...times), Math.max(...times)];
+  const from = Math.min(...times);
+  const until = Math.max(...times);
   const around = Math.max(DRAWN_AROUND_MS, (until - from) / 2);
   const isLarge = mode === 'healthy' || until - from + 2 * around >= DRAWN_SHARE_MIN * (wholeUntilMs - wholeFromMs);
   if (isLarge) return { fromMs: wholeFromMs, untilMs: wholeUntilMs, ...whole };

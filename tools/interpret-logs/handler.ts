@@ -133,7 +133,8 @@ function isFailure({ mode }: Diagnosis): boolean {
 function periodOf(incident: Incident): string {
   const { fromMs, untilMs } = incident;
   if (fromMs === undefined || untilMs === undefined) return '';
-  const [from, until] = [shortTimeText(fromMs, incident), shortTimeText(untilMs, incident)];
+  const from = shortTimeText(fromMs, incident);
+  const until = shortTimeText(untilMs, incident);
   const day = from.slice(0, from.indexOf(' ') + 1);
   return `, ${from} to ${until.startsWith(day) ? until.slice(day.length) : until} UTC`;
 }

@@ -83,7 +83,8 @@ function timesIn(text: string, incident: Incident): { readonly window: Window; r
   if (first === undefined) return undefined;
   const { atMs, time, side } = first;
   if (second !== undefined) {
-    const [fromMs, untilMs] = [Math.min(atMs, second.atMs), Math.max(atMs, second.atMs)];
+    const fromMs = Math.min(atMs, second.atMs);
+    const untilMs = Math.max(atMs, second.atMs);
     return { window: { fromMs, untilMs }, words: `${time} to ${second.time}` };
   }
   if (['after', 'since', 'from'].includes(side))

@@ -113,7 +113,8 @@ const etcdLines = (node: string, lines: readonly string[]) => ({
 });
 
 test('a leader that hands over on purpose has not been lost', () => {
-  const [a, b] = ['cf7b18143e974fc5', 'd51bf2a2bd9659eb'];
+  const a = 'cf7b18143e974fc5';
+  const b = 'd51bf2a2bd9659eb';
   const { leaders } = interpret({
     logs: [
       etcdLines('a', [

@@ -20,7 +20,8 @@ export interface AskedLoad {
   readonly loadMax: number;
 }
 
-const [GB, MB] = [1e9, 1e6];
+const GB = 1e9;
+const MB = 1e6;
 
 export function askedLoad(request: PartitionRequest, { names }: AskedKeys): AskedLoad {
   const { key_distribution: distribution, system: name, data_gb: dataGb, requests_per_second: requests } = request;
@@ -46,7 +47,8 @@ export function askedLoad(request: PartitionRequest, { names }: AskedKeys): Aske
 /** The fewest partitions within the limits of the system, and why; undefined if nothing limits them. */
 export function partitionsNeeded(load: AskedLoad): { readonly count: number; readonly text: string } | undefined {
   const { system, sizeMax, loadMax } = load;
-  const [forData, forLoad] = [Math.ceil(1 / sizeMax), Math.ceil(1 / loadMax)];
+  const forData = Math.ceil(1 / sizeMax);
+  const forLoad = Math.ceil(1 / loadMax);
   const count = Math.max(forData, forLoad);
   if (system === undefined || count <= 1) return undefined;
   const reasons = [

@@ -14,7 +14,9 @@ const LOOKUPS_MAX = 10_000;
 /**
  * Nobody looks up a key twice: a long list in which many return is a sample of requests, and shows only how it begins.
  */
-const [SAMPLE_MIN, SAMPLE_DISTINCT_MAX, SAMPLE_SHOWN] = [200, 0.9, 20];
+const SAMPLE_MIN = 200;
+const SAMPLE_DISTINCT_MAX = 0.9;
+const SAMPLE_SHOWN = 20;
 
 export function lookupsShown({ requests = 0, keys }: Workload): number {
   const isSample = requests > SAMPLE_MIN && keys.length < SAMPLE_DISTINCT_MAX * requests;

@@ -28,7 +28,8 @@ type Change = NonNullable<PartitionRequest['change']>;
 
 /** With fewer keys chance would decide what moves. */
 const KEYS_MIN = 1_000;
-const [GB, MB] = [1e9, 1e6];
+const GB = 1e9;
+const MB = 1e6;
 const NEEDLESS_MAX = 0.01;
 
 export function findMovement(

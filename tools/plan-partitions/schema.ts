@@ -35,7 +35,8 @@ const PARTITIONS_MAX = 1_000_000;
 const BUCKETS_MAX = 2 ** 31 - 1;
 const VIRTUAL_NODES_MAX = 10_000;
 /** As Envoy has it. */
-const [TABLE_SIZE_MAX, RING_SIZE_MAX] = [5_000_011, 8 * 2 ** 20];
+const TABLE_SIZE_MAX = 5_000_011;
+const RING_SIZE_MAX = 8 * 2 ** 20;
 const BACKENDS_MAX = 100;
 const REPLICAS_MAX = 100;
 /** One below what a double counts exactly: a larger number would have been rounded before it came here. */

@@ -11,7 +11,9 @@ const MEMBERS_MAX = 25;
 const TARGETS_MAX = 20;
 
 const text = z.string().max(TEXT_LENGTH_MAX);
-const [flag, number, texts] = [z.boolean(), z.number(), z.array(text).max(MEMBERS_MAX)];
+const flag = z.boolean();
+const number = z.number();
+const texts = z.array(text).max(MEMBERS_MAX);
 const action = z.record(text, z.union([text, flag]));
 /** Alternative forms of a member, which the list of tools leaves open. */
 const unlisted = { $comment: UNLISTED };

@@ -151,8 +151,12 @@ test('the blocking case of two-phase commit is in the answer, with who waits and
   const { blocking, crash_matrix: rows } = await answerTo({ participants: ['orders', 'payments'], pattern: '2pc' });
   expect(blocking).toMatchObject({ possible: true, in_doubt: ['orders', 'payments'] });
   expect(blocking.when).toEqual([
-    ...['after prepare → orders', 'after prepare → payments', 'after vote yes ← orders', 'after vote no ← payments'],
-    ...['after vote yes ← payments', 'after commit → orders'],
+    'after prepare → orders',
+    'after prepare → payments',
+    'after vote yes ← orders',
+    'after vote no ← payments',
+    'after vote yes ← payments',
+    'after commit → orders',
   ]);
   const blocked = rows.filter(({ outcome }) => outcome === 'blocked');
   expect(blocked.map(({ who, ends }) => `${who} ${ends}`)).toEqual(['coordinator aborted', 'coordinator committed']);

@@ -72,7 +72,8 @@ function runsOf(matrix: Answer['matrix']): string {
   const transactions = matrix.filter(({ fault }) => fault !== 'reordering');
   const count = (outcome?: string): number =>
     transactions.reduce((sum, row) => sum + (outcome === undefined || row.outcome === outcome ? row.at.length : 0), 0);
-  const [blocked, inconsistent] = [count('blocked'), count('inconsistent')];
+  const blocked = count('blocked');
+  const inconsistent = count('inconsistent');
   return `of ${count()} runs with a fault, ${blocked || 'none'} blocked and ${inconsistent || 'none'} ended inconsistent`;
 }
 

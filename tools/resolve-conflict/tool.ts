@@ -84,7 +84,10 @@ function briefPlays(comparison: Compared, request: ConflictRequest): BriefAnswer
   const named = comparison.filter(({ strategy }) => strategy === specificChoice(request));
   if (named.length > 0) return named.map(({ strategy, replicas, note }) => ({ strategy, replicas, note }));
   return comparison.map(({ strategy, merged, replicas, converges, loses }) => ({
-    ...{ strategy, merged, replicas, loses: loses.slice(0, ROWS_SHOWN_MAX) },
+    strategy,
+    merged,
+    replicas,
+    loses: loses.slice(0, ROWS_SHOWN_MAX),
     ...(converges === false && { converges }),
   }));
 }

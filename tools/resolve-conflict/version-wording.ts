@@ -70,7 +70,8 @@ export function versionEvidence(resolved: ResolvedVersions): Evidence[] {
 function skewEvidence(resolved: ResolvedVersions): Evidence[] {
   const proven = resolved.last?.provenSkew;
   if (proven === undefined) return [];
-  const [earlier, later] = [namesOf(resolved, [proven.earlier]), namesOf(resolved, [proven.later])];
+  const earlier = namesOf(resolved, [proven.earlier]);
+  const later = namesOf(resolved, [proven.later]);
   return [
     {
       kind: 'computation',

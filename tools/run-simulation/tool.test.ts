@@ -17,7 +17,8 @@ test('a run without faults costs the messages of the closed form, and nothing is
 });
 
 test('the same call gives the same answer, another seed another', async () => {
-  const [first, second] = [await answerTo({ ...ABD, seed: 5 }), await answerTo({ ...ABD, seed: 5 })];
+  const first = await answerTo({ ...ABD, seed: 5 });
+  const second = await answerTo({ ...ABD, seed: 5 });
   expect(first).toEqual(second);
   expect((await answerTo({ ...ABD, seed: 50 })).hash).not.toBe(first.hash);
 });

@@ -25,7 +25,10 @@ export function explainByClient({ record }: Trial, habit: ClientHabit, judge: Ju
   const what = habit === 'repeats-writes' ? 'the client sends a write again' : 'the client says that a write failed';
   const effect = first.outcome === 'failed' ? 'took effect, although it says "failed"' : 'took effect twice';
   return {
-    ...{ kind: `client-${habit}`, atMs: first.endMs ?? first.startMs, operation: first, nodes: [first.node] },
+    kind: `client-${habit}`,
+    atMs: first.endMs ?? first.startMs,
+    operation: first,
+    nodes: [first.node],
     text: `${what} when its connection ends. The answers hold if ${describeOperation(first)} ${effect}`,
     others: needed.length - 1,
   };

@@ -54,7 +54,8 @@ describe('Raft', () => {
 
   test('a broken history ends a run, unless somebody asked for its duration', async () => {
     const input = { program: ['raft', 'local-reads'], seed: 1 };
-    const [short, whole] = [await trySimulated(input), await trySimulated({ ...input, seconds: 7 })];
+    const short = await trySimulated(input);
+    const whole = await trySimulated({ ...input, seconds: 7 });
     for (const answer of [short, whole]) {
       expect(kindsOf(answer)).toContain('history-violated');
       expect(answer.summary).toMatch(/^Not linearizable: .* Also: a read can be stale: n\d answered it when /);

@@ -47,7 +47,12 @@ function historyLine(
 ): object {
   const inNs = (ms: number): number => Math.round((ms - zeroMs) * NS_PER_MS);
   return {
-    ...{ process, f, key, input, outcome, start_ns: inNs(startMs) },
+    process,
+    f,
+    key,
+    input,
+    outcome,
+    start_ns: inNs(startMs),
     ...(outcome === 'ok' && { output }),
     ...(endMs !== undefined && { end_ns: inNs(endMs) }),
   };
@@ -62,8 +67,14 @@ export function judgeRecorded(
   const promised = PROMISES[trial.plan.workload];
   if (promised === undefined || !trial.record.operations.some(({ outcome }) => outcome === 'ok')) return undefined;
   const request: HistoryRequest = {
-    ...{ ...promised, include: [], observe_failed_cas: false, skip_broken: false },
-    ...{ assume: ['empty_store'], map: [], response_format: 'concise', time_limit_ms: 0 },
+    ...promised,
+    include: [],
+    observe_failed_cas: false,
+    skip_broken: false,
+    assume: ['empty_store'],
+    map: [],
+    response_format: 'concise',
+    time_limit_ms: 0,
     ...(consistency !== undefined && { consistency }),
   };
   return assessHistory(request, [recordedHistory(trial)], { ...context, isOwnRecording: true });

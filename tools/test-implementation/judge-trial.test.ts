@@ -7,22 +7,28 @@ import { stepBudget } from '../../src/kernel/budget.ts';
 import { type JudgedTrial, judgeTrial } from './judge-trial.ts';
 
 const plan: TrialPlan = {
-  ...{
-    command: ['store'],
-    workload: 'lin-kv',
-    nodes: ['n1'],
-    clients: 3,
-    ratePerSecond: 1,
-    durationMs: 100,
-    faults: [],
-    expects: { everyFault: false, traffic: true, failover: true },
-  },
-  ...{ latency: { meanMs: 0, distribution: 'constant' }, majorityFor: 'none', seed: 1 },
+  command: ['store'],
+  workload: 'lin-kv',
+  nodes: ['n1'],
+  clients: 3,
+  ratePerSecond: 1,
+  durationMs: 100,
+  faults: [],
+  expects: { everyFault: false, traffic: true, failover: true },
+  latency: { meanMs: 0, distribution: 'constant' },
+  majorityFor: 'none',
+  seed: 1,
 };
 const fault: StruckFault = {
-  ...{ kind: 'kill', afterMs: 0, forMs: 10, fromMs: 0, toMs: 10, messagesStruck: 0 },
+  kind: 'kill',
+  afterMs: 0,
+  forMs: 10,
+  fromMs: 0,
+  toMs: 10,
+  messagesStruck: 0,
   target: { aimedAt: 0, links: [], processes: [0] },
-  ...{ acknowledgedBefore: 0, acknowledgedAfter: 0 },
+  acknowledgedBefore: 0,
+  acknowledgedAfter: 0,
 };
 
 /** `write 1 0 50` by a client of its own: from 0 to 50 ms. */
@@ -30,15 +36,29 @@ function operation(text: string, index: number): TrialOperation {
   const [f = '', value, startMs, endMs, outcome = 'ok'] = text.split(' ');
   const shown = f === 'read' ? { input: null, output: Number(value) } : { input: Number(value), output: null };
   return {
-    ...{ process: `c${index}`, node: 0, f, key: 1, startMs: Number(startMs), endMs: Number(endMs) },
-    ...{ ...shown, outcome: outcome === 'ok' ? 'ok' : 'failed' },
+    process: `c${index}`,
+    node: 0,
+    f,
+    key: 1,
+    startMs: Number(startMs),
+    endMs: Number(endMs),
+    ...shown,
+    outcome: outcome === 'ok' ? 'ok' : 'failed',
   };
 }
 
 function judge(clientHabit: ClientHabit | undefined, ...operations: string[]): JudgedTrial {
   const record: TrialRecord = {
-    ...{ operations: operations.map(operation), faults: [fault], clientHabit, messages: undefined, startMs: 0 },
-    ...{ missteps: [], oddAnswers: [], log: [], lastAnswers: [], peerTraffic: 0 },
+    operations: operations.map(operation),
+    faults: [fault],
+    clientHabit,
+    messages: undefined,
+    startMs: 0,
+    missteps: [],
+    oddAnswers: [],
+    log: [],
+    lastAnswers: [],
+    peerTraffic: 0,
   };
   return judgeAgain(record);
 }

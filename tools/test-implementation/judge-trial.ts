@@ -83,7 +83,9 @@ function violation(trial: Trial, report: HistoryReport | undefined): Finding[] {
   const operation = line === undefined ? undefined : recordedOperations(trial)[line - 1];
   return [
     {
-      ...{ kind: 'history-violated', text: summary.replace(/\.$/, ''), operation },
+      kind: 'history-violated',
+      text: summary.replace(/\.$/, ''),
+      operation,
       atMs: operation?.endMs ?? operation?.startMs ?? trial.record.startMs,
       nodes: operation === undefined ? [] : [operation.node],
       others: Math.max(0, anomalies.reduce((sum, { count, forbidden }) => sum + (forbidden ? count : 0), 0) - 1),

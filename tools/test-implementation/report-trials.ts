@@ -29,7 +29,10 @@ export function reportTrials(
     history,
     repeats,
     findings: findings.map((finding) => ({
-      ...{ kind: finding.kind, blame: blamedFor(finding, record), text: finding.text, others: finding.others },
+      kind: finding.kind,
+      blame: blamedFor(finding, record),
+      text: finding.text,
+      others: finding.others,
       at_ms: inMs(finding.atMs),
       nodes: finding.nodes.map((node) => nodes[node] ?? ''),
       ...(finding.operation !== undefined && { operation: describeOperation(finding.operation) }),
@@ -37,12 +40,17 @@ export function reportTrials(
       log_lines: logLines(judged, finding),
     })),
     faults: record.faults.map((fault) => ({
-      ...{ what: describeFault(fault.kind, fault.target, nodes), from_ms: inMs(fault.fromMs), to_ms: inMs(fault.toMs) },
-      ...{ messages_struck: fault.messagesStruck, answers: answeredDuring(fault, record.operations).length },
+      what: describeFault(fault.kind, fault.target, nodes),
+      from_ms: inMs(fault.fromMs),
+      to_ms: inMs(fault.toMs),
+      messages_struck: fault.messagesStruck,
+      answers: answeredDuring(fault, record.operations).length,
       acknowledged_by: [fault.acknowledgedBefore, fault.acknowledgedAfter].flatMap((node) => nodes[node ?? -1] ?? []),
     })),
     statistics: {
-      ...{ ok: figures.ok, failed: figures.failed, unknown: figures.unknown },
+      ok: figures.ok,
+      failed: figures.failed,
+      unknown: figures.unknown,
       ...(figures.messagesPerOperation !== undefined && {
         messages_per_operation: rounded(figures.messagesPerOperation),
       }),

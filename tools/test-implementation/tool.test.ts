@@ -24,7 +24,9 @@ async function tryProgram(
 ) {
   const programs = createPrograms({ ...place, path: process.env.PATH ?? '' });
   const executor = createInProcessExecutor({
-    ...{ registry, programs, runs: createMemoryRunStore() },
+    registry,
+    programs,
+    runs: createMemoryRunStore(),
     nowMs: () => performance.now(),
   });
   const outcome = await executor.call('test_implementation', {
@@ -128,7 +130,10 @@ test('no process outlives the one that started it, even after SIGKILL', async ()
   const mark = `mark-${process.pid}`;
   const program = script('sleeps', `#!/bin/sh\nsh -c 'sleep 61 # ${mark}' &\nsleep 62 # ${mark}\n`);
   const parent = spawn(process.execPath, [
-    ...['--import', 'tsx', '--input-type=module', '--eval'],
+    '--import',
+    'tsx',
+    '--input-type=module',
+    '--eval',
     `const { createPrograms } = await import(${JSON.stringify(new URL('../../src/runtime/runs/programs.ts', import.meta.url).href)});
      const programs = createPrograms({ directory: '.', isConfined: false, path: '' });
      programs.start([${JSON.stringify(program)}], { line() {}, log() {}, ended() {} });

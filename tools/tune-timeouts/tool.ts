@@ -35,7 +35,12 @@ export const tuneTimeouts = defineTool({
     { title: 'A system nobody knows', input: { system: 'ectd', rtt_ms: 1 }, fails: 'input/invalid' },
   ],
   brief: ({ recommended, config, failover_ms, split_vote_rate, lease, warnings, next_steps }) => ({
-    ...{ recommended, config, failover_ms, split_vote_rate, lease, warnings },
+    recommended,
+    config,
+    failover_ms,
+    split_vote_rate,
+    lease,
+    warnings,
     next_steps: next_steps.slice(0, 1),
   }),
   run: (request, { budget }) => answerTimeouts(request, budget),

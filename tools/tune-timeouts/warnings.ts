@@ -58,7 +58,8 @@ export function timeoutWarnings({ system, tuned, trips, splitRate = 0, isLeaseSa
 
 /** What follows where members have different settings. */
 export function differenceWarnings({ node_timeouts_ms: each = [] }: TimeoutRequest, tuned: TunedTimeouts): string[] {
-  const [shortestMs, longestMs] = [Math.min(...each), Math.max(...each)];
+  const shortestMs = Math.min(...each);
+  const longestMs = Math.max(...each);
   if (each.length === 0 || shortestMs === longestMs) return [];
   const apart = `Members wait for ${formatNumber(shortestMs)} to ${formatNumber(longestMs)} ms. The slowest counts: it votes for nobody until it gives up the old leader itself.`;
   const flapping =

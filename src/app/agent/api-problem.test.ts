@@ -22,7 +22,12 @@ async function askOnce(replies: readonly Reply[], model = 'claude-opus-5-6'): Pr
   const remarks: string[] = [];
   const waitsMs: number[] = [];
   const backend = await createAnthropicBackend({
-    ...{ model, apiKey: 'dummy', baseUrl: api.url, log: () => {}, random: () => 1, nowMs: () => NOW_MS },
+    model,
+    apiKey: 'dummy',
+    baseUrl: api.url,
+    log: () => {},
+    random: () => 1,
+    nowMs: () => NOW_MS,
     sleep: async (ms) => void waitsMs.push(ms),
   });
   const request = { system: 'Be right.', tools: [], messages: [], turnsTaken: 0 };

@@ -18,8 +18,11 @@ type Result = (text: string) => object;
 const succeeded: Result = (text) => ({
   type: 'succeeded',
   message: {
-    ...{ model: 'claude-opus-5-5', role: 'assistant', content: [{ type: 'text', text, citations: null }] },
-    ...{ stop_reason: 'end_turn', usage: { input_tokens: 1000, output_tokens: 100 } },
+    model: 'claude-opus-5-5',
+    role: 'assistant',
+    content: [{ type: 'text', text, citations: null }],
+    stop_reason: 'end_turn',
+    usage: { input_tokens: 1000, output_tokens: 100 },
   },
 });
 const refused =
@@ -64,8 +67,13 @@ async function ask(
   signal = new AbortController().signal,
 ): Promise<(ModelTurn | string)[]> {
   const backend = await createAnthropicBackend({
-    ...{ model: 'claude-opus-5-5', apiKey: 'dummy', baseUrl: 'http://api.test', batchLedger: join(folder, ledger) },
-    ...{ log: () => {}, fetch: answer, random: () => 0 },
+    model: 'claude-opus-5-5',
+    apiKey: 'dummy',
+    baseUrl: 'http://api.test',
+    batchLedger: join(folder, ledger),
+    log: () => {},
+    fetch: answer,
+    random: () => 0,
     sleep: async () => signal.throwIfAborted(),
   });
   const listener = { signal, onText: () => {}, onRemark: () => {} };

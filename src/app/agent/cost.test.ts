@@ -4,7 +4,9 @@ import { costUsd } from './cost.ts';
 import { MODEL_ALIASES, MODEL_DEFAULT, modelId, priceOf } from './models.ts';
 
 const turn = (model: string, input: number, isBatched?: true): ModelTurn => ({
-  ...{ blocks: [], stopReason: 'end_turn', model },
+  blocks: [],
+  stopReason: 'end_turn',
+  model,
   usage: { input, output: 1_000, cacheRead: 10_000, cacheWrite: 2_000 },
   ...(isBatched && { isBatched }),
 });

@@ -47,8 +47,10 @@ export async function streamedTurn(
 export function wholeTurn({ content, model, usage, stop_reason, stop_details }: Message): ModelTurn {
   return {
     blocks: content.map((block) => finished({ block: block as ModelBlock, json: '' })),
-    ...{ model, usage: counted({ input: 0, output: 0, cacheRead: 0, cacheWrite: 0 }, usage) },
-    ...{ stopReason: stop_reason ?? 'end_turn', ...refusalOf(stop_details) },
+    model,
+    usage: counted({ input: 0, output: 0, cacheRead: 0, cacheWrite: 0 }, usage),
+    stopReason: stop_reason ?? 'end_turn',
+    ...refusalOf(stop_details),
   };
 }
 

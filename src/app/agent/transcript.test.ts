@@ -34,7 +34,9 @@ test('a conversation stored by 0.1.0 continues with another question, and can be
   expect(asked.calls.map(({ name }) => name)).toEqual(['analyze_quorum', 'analyze_quorum']);
   expect(reopenTranscript(path).map(({ kind }) => kind)).toEqual([
     ...history.map(({ kind }) => kind),
-    ...['question', 'turn', 'results'],
+    'question',
+    'turn',
+    'results',
   ]);
 });
 

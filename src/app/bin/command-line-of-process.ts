@@ -63,7 +63,9 @@ export function commandLineOfProcess(program: string): CommandLine {
     },
     createPooledExecutor: (fileRoots = [], programsFolder) =>
       createPooledExecutor({
-        ...{ workerScript: program, stateDirectory: state, programsFolder },
+        workerScript: program,
+        stateDirectory: state,
+        programsFolder,
         fileRoots: [...workingRoots, ...fileRoots],
       }),
     createJobRunner: async (threads, access) => {

@@ -100,7 +100,8 @@ export interface GivenLimits {
 
 /** From texts such as `threads=4`. */
 export function serverLimits(given: readonly string[], isHttp: boolean): GivenLimits {
-  const [pool, http]: [Record<string, number>, Record<string, number>] = [{}, {}];
+  const pool: Record<string, number> = {};
+  const http: Record<string, number> = {};
   for (const text of given) {
     const [, name = '', digits = ''] = /^(\w+)=(\d{1,9})$/.exec(text) ?? [];
     const limit = Object.hasOwn(SERVER_LIMITS, name) ? SERVER_LIMITS[name] : undefined;

@@ -34,7 +34,12 @@ test('the tools answer every case that they cover with its calls, even in brief 
   const runs = createMemoryRunStore();
   const executor = simulatingTrials((programs) => createInProcessExecutor({ registry, runs, files, nowMs, programs }));
   const { results, leftOut } = await runEvals({
-    ...{ cases, directory, nowMs, repeats: 1, concurrency: 1, spendUsdMax: 0 },
+    cases,
+    directory,
+    nowMs,
+    repeats: 1,
+    concurrency: 1,
+    spendUsdMax: 0,
     arms: [createOfflineArm(answeringIn('brief', executor), 'test')],
     store: openResultStore(),
     signal: new AbortController().signal,

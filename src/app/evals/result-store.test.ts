@@ -22,15 +22,23 @@ test('an evaluation started by 0.1.0 resumes without asking again', async () => 
   const { results, leftOut } = await runEvals({
     arms: [
       {
-        ...{ name: 'offline', identity: { offline: '0.1.0' }, isPaid: false },
+        name: 'offline',
+        identity: { offline: '0.1.0' },
+        isPaid: false,
         answer: async ({ id }) => {
           asked.push(id);
           return { steps: [] };
         },
       },
     ],
-    ...{ cases: readCases(STORED), store: openResultStore(path), directory, repeats: 1, concurrency: 1 },
-    ...{ spendUsdMax: 0, signal: new AbortController().signal, nowMs: () => 0 },
+    cases: readCases(STORED),
+    store: openResultStore(path),
+    directory,
+    repeats: 1,
+    concurrency: 1,
+    spendUsdMax: 0,
+    signal: new AbortController().signal,
+    nowMs: () => 0,
   });
   expect({ asked, leftOut }).toEqual({ asked: [], leftOut: [] });
   expect(results).toMatchObject([{ case: 'quorum-two-nodes', outcome: 'passed', answer: { quorum: 2, tolerated: 0 } }]);

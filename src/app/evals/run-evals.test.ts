@@ -15,8 +15,14 @@ afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 const CASES = ['one', 'two', 'three'].map(
   (id, index): EvalCase => ({
-    ...{ id, topic: 'numbers', source: 'counted', question: `<${id}>?`, answer: { n: index + 1 } },
-    ...{ grading: {}, calls: [], files: { 'a.txt': id } },
+    id,
+    topic: 'numbers',
+    source: 'counted',
+    question: `<${id}>?`,
+    answer: { n: index + 1 },
+    grading: {},
+    calls: [],
+    files: { 'a.txt': id },
   }),
 );
 
@@ -24,7 +30,10 @@ const CASES = ['one', 'two', 'three'].map(
 function armOf(name: string, answers: Record<string, Partial<ArmAnswer>>, isPaid = true): Arm & { asked: string[] } {
   const asked: string[] = [];
   return {
-    ...{ name, identity: name, isPaid, asked },
+    name,
+    identity: name,
+    isPaid,
+    asked,
     answer: async (_, circumstances) => {
       const id = readFileSync(join(circumstances.directory, 'a.txt'), 'utf8');
       asked.push(id);
@@ -35,8 +44,15 @@ function armOf(name: string, answers: Record<string, Partial<ArmAnswer>>, isPaid
 
 function run(options: Partial<EvalRun> & Pick<EvalRun, 'arms'>) {
   return runEvals({
-    ...{ cases: CASES, store: openResultStore(), directory, repeats: 1, concurrency: 1, spendUsdMax: 100 },
-    ...{ signal: new AbortController().signal, nowMs: () => 0, ...options },
+    cases: CASES,
+    store: openResultStore(),
+    directory,
+    repeats: 1,
+    concurrency: 1,
+    spendUsdMax: 100,
+    signal: new AbortController().signal,
+    nowMs: () => 0,
+    ...options,
   });
 }
 
@@ -45,7 +61,9 @@ const RIGHT = { one: { answer: { n: 1 } }, two: { answer: { n: 2 } }, three: { a
 test('with a limit of zero nothing is sent, and the skipped questions are reported', async () => {
   const arm = armOf('model', RIGHT);
   expect(await run({ arms: [arm], spendUsdMax: 0 })).toEqual({
-    ...{ results: [], leftOut: ['spent', 'spent', 'spent'], spentUsd: 0 },
+    results: [],
+    leftOut: ['spent', 'spent', 'spent'],
+    spentUsd: 0,
   });
   expect(arm.asked).toEqual([]);
 });
@@ -116,7 +134,9 @@ test('an arm with too many failed requests is given up, and its answers are kept
 test('an interruption keeps every answer, and does not count the open question', async () => {
   const controller = new AbortController();
   const arm: Arm = {
-    ...{ name: 'model', identity: 1, isPaid: true },
+    name: 'model',
+    identity: 1,
+    isPaid: true,
     answer: async ({ id }) => {
       if (id === 'two') controller.abort();
       return id === 'two' ? { steps: [], costUsd: 1, failure: 'stopped' } : { steps: [], costUsd: 1, answer: { n: 1 } };
@@ -134,7 +154,12 @@ test('two arms are compared by the questions that both answered', async () => {
   expect(of('a')).toHaveLength(6);
   expect(of('b')).toHaveLength(3);
   expect(compareResults(of('a'), of('b'))).toEqual({
-    ...{ common: 2, rightA: 2, rightB: 1, onlyA: ['one'], onlyB: [], pValue: 1 },
+    common: 2,
+    rightA: 2,
+    rightB: 1,
+    onlyA: ['one'],
+    onlyB: [],
+    pValue: 1,
   });
 });
 
@@ -153,14 +178,21 @@ test('an answer that nothing here can check is neither right nor wrong, and is n
   const wish = { wish: 'It answers.', when: { call: 'GET', calls: 1, answer_ms: 0 }, sees: { succeeds: true } };
   const cases = ['one', 'two', 'three', 'four', 'five'].map(
     (id): EvalCase => ({
-      ...{ id, topic: 'settings', source: 'written', question: '?', answer: { config: 'timeout: 1s' }, calls: [] },
-      ...{ grading: { config: { behaves_in: 'envoy', wishes: [wish] } }, files: { 'a.txt': id } },
+      id,
+      topic: 'settings',
+      source: 'written',
+      question: '?',
+      answer: { config: 'timeout: 1s' },
+      calls: [],
+      grading: { config: { behaves_in: 'envoy', wishes: [wish] } },
+      files: { 'a.txt': id },
     }),
   );
   const answers = Object.fromEntries(cases.map(({ id, answer }) => [id, { answer }]));
   const { PATH } = process.env;
   process.env.PATH = '/nowhere';
-  const [store, arm] = [openResultStore(), armOf('model', answers)];
+  const store = openResultStore();
+  const arm = armOf('model', answers);
   try {
     for (const _ of ['first', 'again']) {
       const { results } = await run({ cases, arms: [arm], store });

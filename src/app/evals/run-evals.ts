@@ -110,9 +110,14 @@ function questionsOf({ arms, cases, repeats, judge }: EvalRun): Question[] {
     return arms.flatMap((arm) =>
       // Without a model the same question has the same answer.
       Array.from({ length: arm.isPaid ? repeats : 1 }, (_, index) => ({
-        ...{ arm, each, repeat: index + 1 },
+        arm,
+        each,
+        repeat: index + 1,
         key: fingerprint({
-          ...{ arm: arm.name, identity: arm.identity, case: digest, repeat: index + 1 },
+          arm: arm.name,
+          identity: arm.identity,
+          case: digest,
+          repeat: index + 1,
           judgedBy: arm.isPaid ? judgedBy : undefined,
         }),
       })),

@@ -126,7 +126,8 @@ export interface Comparison {
 }
 
 export function compareResults(a: readonly EvalResult[], b: readonly EvalResult[]): Comparison {
-  const [ofA, ofB] = [tallies(a), tallies(b)];
+  const ofA = tallies(a);
+  const ofB = tallies(b);
   const common = [...ofA].flatMap(([id, inA]) => {
     const inB = ofB.get(id);
     return inB === undefined ? [] : [{ id, inA, inB, lead: inA.passed / inA.total - inB.passed / inB.total }];

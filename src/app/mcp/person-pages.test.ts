@@ -19,7 +19,12 @@ async function connect(extensions: Record<string, Record<string, unknown>>): Pro
   const [here, there] = InMemoryTransport.createLinkedPair();
   const runs = createMemoryRunStore();
   const server = await createServerFactory({
-    ...{ registry, runs, prompts: [], agentCard: '', instructions: '', version: '1.2.3' },
+    registry,
+    runs,
+    prompts: [],
+    agentCard: '',
+    instructions: '',
+    version: '1.2.3',
     executor: createInProcessExecutor({ registry, runs, nowMs: () => 0 }),
     knowledge: { bibliography: [], glossary: [] },
     logger: pino({ level: 'silent' }),
@@ -66,7 +71,8 @@ test('what is drawn for the person stands in the answer only if the call asks fo
   expect(await call([])).not.toHaveProperty('page_html');
   expect(await call(['page_html'])).toHaveProperty('page_html');
   const { _meta: meta, structuredContent } = await client.callTool({
-    ...{ name: 'analyze_consistency', arguments: { replicas: 3, read_quorum: 1, write_quorum: 1 } },
+    name: 'analyze_consistency',
+    arguments: { replicas: 3, read_quorum: 1, write_quorum: 1 },
   });
   expect(meta?.[PAGE]).toContain('Operations answered, by latency');
   expect(structuredContent).not.toHaveProperty('charts');

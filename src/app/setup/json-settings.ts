@@ -65,7 +65,8 @@ function memberOf({ children = [] }: Node, name: string): Node | undefined {
 /** Puts the member after the last one and the comments that follow it. */
 function withMember(text: string, object: Node, key: string, value: object): string {
   const members = object.children ?? [];
-  const [first, last] = [members[0], members.at(-1)];
+  const first = members[0];
+  const last = members.at(-1);
   const close = endOf(object) - 1;
   const lastEnd = last === undefined ? object.offset + 1 : endOf(last);
   const place = text.slice(0, close).trimEnd().length;

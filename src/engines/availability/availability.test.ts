@@ -423,7 +423,9 @@ describe('digits', () => {
 describe('sizes', () => {
   test('a sum of 12,000 products: three racks of 40 nodes, one of each', () => {
     const products = range(12_000).map((index) => {
-      const [a, b, c] = [index % 40, 40 + (Math.floor(index / 40) % 40), 80 + Math.floor(index / 1600)];
+      const a = index % 40;
+      const b = 40 + (Math.floor(index / 40) % 40);
+      const c = 80 + Math.floor(index / 1600);
       return allOf([node(a ?? 0), node(b ?? 0), node(c ?? 0)]);
     });
     const report = expressionAvailability(anyOf(products), {

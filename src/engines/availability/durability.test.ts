@@ -89,7 +89,8 @@ describe('closed forms', () => {
     );
     const trace = 3 + 2;
     const root = Math.sqrt(trace ** 2 - 4 * 2);
-    const [slow, fast] = [(-trace + root) / 2, (-trace - root) / 2];
+    const slow = (-trace + root) / 2;
+    const fast = (-trace - root) / 2;
     const survival = (fast * Math.exp(slow) - slow * Math.exp(fast)) / (fast - slow);
     expect(annualLossProbability).toBeCloseTo(1 - survival, 14);
   });

@@ -123,7 +123,8 @@ interface Ballotable {
 function electorate(leaves: readonly Ballotable[], depth: number): Electorate {
   const isVoter = ({ chain }: Ballotable): boolean => chain.length === depth;
   const componentOf = ({ chain }: Ballotable): number => chain.at(-depth) ?? NOWHERE;
-  const [voters, others] = [leaves.filter(isVoter), leaves.filter((leaf) => !isVoter(leaf))];
+  const voters = leaves.filter(isVoter);
+  const others = leaves.filter((leaf) => !isVoter(leaf));
   return {
     voters: voters.map((leaf) => ({ component: componentOf(leaf), votes: leaf.votes })),
     zones: [...groupBy(others, componentOf)].map(([component, within]) => ({

@@ -93,7 +93,8 @@ function refute(states: readonly string[], merge: Merge): TableVerdict['countere
   for (const a of states) {
     for (const b of states) {
       for (const c of states) {
-        const [left, right] = [merge(merge(a, b), c), merge(a, merge(b, c))];
+        const left = merge(merge(a, b), c);
+        const right = merge(a, merge(b, c));
         if (differ(left, right))
           return {
             law: 'associative',

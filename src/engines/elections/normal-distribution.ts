@@ -24,7 +24,8 @@ export function normalTail(deviations: number): Probability {
 /** The value that a share `below` of all stays under. */
 export function normalQuantile(below: Probability): number {
   if (below < 0.5) return -normalQuantile(1 - below);
-  let [low, high] = [0, DEVIATIONS_MAX];
+  let low = 0;
+  let high = DEVIATIONS_MAX;
   for (let halving = 0; halving < HALVINGS; halving++) {
     const middle = (low + high) / 2;
     if (normalTail(middle) > 1 - below) low = middle;

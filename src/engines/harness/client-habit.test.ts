@@ -15,7 +15,10 @@ afterEach(() => {
 function groupWith(client: readonly string[]): ServerGroup {
   programs = createPrograms({ directory, isConfined: false, path: process.env.PATH ?? '' });
   return new ServerGroup({
-    ...{ programs, names: ['n1'], latency: { meanMs: 0, distribution: 'constant' }, random: createPrng(1) },
+    programs,
+    names: ['n1'],
+    latency: { meanMs: 0, distribution: 'constant' },
+    random: createPrng(1),
     command: commandsOf(['./store-server.mjs', '{port}', '{folder}'], client),
   });
 }

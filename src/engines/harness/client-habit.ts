@@ -43,7 +43,8 @@ export async function findClientHabit({ relay, ask, sleep }: HabitSurroundings):
   // Connects, if the client keeps its connection.
   if ((await write('watched', 0, STARTING_MS_MAX)) === undefined) return undefined;
   for (let greetings = 0; greetings <= GREETINGS_MAX; greetings++) {
-    const [kept, later] = [2 * greetings + 1, 2 * greetings + 2];
+    const kept = 2 * greetings + 1;
+    const later = 2 * greetings + 2;
     relay.keepAnswersAfter(greetings);
     let isAnswered = false;
     const answer = write('watched', kept).finally(() => {

@@ -63,8 +63,15 @@ const QUIET_AFTER_MS = 800;
 const SUCCESSION_MIN_MS = HOLDS_MS.succession / 2;
 
 export const NODES_MIN: Readonly<Record<FaultKind, number>> = {
-  ...{ cut: 2, 'one-way': 2, bridge: 3, succession: 2, loss: 2, delay: 2, duplicate: 2 },
-  ...{ pause: 1, kill: 1 },
+  cut: 2,
+  'one-way': 2,
+  bridge: 3,
+  succession: 2,
+  loss: 2,
+  delay: 2,
+  duplicate: 2,
+  pause: 1,
+  kill: 1,
 };
 
 /** With fewer nodes, the fault would do nothing. */

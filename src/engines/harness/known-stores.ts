@@ -10,7 +10,9 @@ export type StoreName = (typeof STORE_NAMES)[number];
 export const KNOWN_STORES: Readonly<Record<StoreName, ServerCommands>> = {
   etcd: { server: etcd, client: ({ port }) => ['@etcd', `127.0.0.1:${port}`], hasPeerPort: true },
   'etcd-serializable-reads': {
-    ...{ server: etcd, client: ({ port }) => ['@etcd-serializable-reads', `127.0.0.1:${port}`], hasPeerPort: true },
+    server: etcd,
+    client: ({ port }) => ['@etcd-serializable-reads', `127.0.0.1:${port}`],
+    hasPeerPort: true,
   },
   redis: { server: redis, client: ({ port }) => ['@redis', `127.0.0.1:${port}`], hasPeerPort: false },
 };

@@ -49,7 +49,11 @@ export class NodeGroup implements Cluster {
     this.disk = programs.folder('nodes');
     this.running = names.map(() => undefined);
     this.network = new Network({
-      ...{ nodes: names, latency, random, programs, isFollowed },
+      nodes: names,
+      latency,
+      random,
+      programs,
+      isFollowed,
       toNode: (node, text) => this.write(node, text),
       toClient: (message, node) => this.settle(message, node),
     });
@@ -125,7 +129,9 @@ export class NodeGroup implements Cluster {
     this.pending.set(number, { answered, askedMs: this.options.programs.nowMs() });
     this.network.knowledge?.requested(number, node);
     const { text } = envelope({
-      ...{ src: client, dest: this.options.names[node] ?? '', body: { ...body, msg_id: number } },
+      src: client,
+      dest: this.options.names[node] ?? '',
+      body: { ...body, msg_id: number },
     });
     this.write(node, text);
   }

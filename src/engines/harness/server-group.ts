@@ -82,7 +82,11 @@ export class ServerGroup implements Cluster {
     );
     const relays = new Map(names.map((name, node) => [name, this.relays[node]?.port ?? 0]));
     this.places = names.map((name, node) => ({
-      ...{ name, relays, folder: programs.folder(name), port: ports[node] ?? 0, peerPort: peerPorts[node] ?? 0 },
+      name,
+      relays,
+      folder: programs.folder(name),
+      port: ports[node] ?? 0,
+      peerPort: peerPorts[node] ?? 0,
     }));
     await Promise.all(names.map((_, node) => this.startNode(node)));
     // Says at once if there is no such program.

@@ -23,7 +23,9 @@ export function statisticsOf({ operations, messages }: TrialRecord): TrialStatis
   );
   const stable = stableLatencies(operations);
   return {
-    ...{ ok: count('ok'), failed: count('failed'), unknown: count('open') },
+    ok: count('ok'),
+    failed: count('failed'),
+    unknown: count('open'),
     ...(messages !== undefined && operations.length > 0 && { messagesPerOperation: messages / operations.length }),
     latencyMs: { p50: quantile(latencies, 0.5), p99: quantile(latencies, 0.99) },
     ...(stable.length > 0 && { stableLatencyMs: { p50: quantile(stable, 0.5), max: quantile(stable, 1) } }),

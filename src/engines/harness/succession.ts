@@ -65,7 +65,10 @@ export class Succession {
     this.stage = stage;
     this.sinceMs = stage.nowMs();
     this.disturbance = {
-      ...{ lossProbability: 1, duplicateProbability: 0, delayMs: 0, struck: 0 },
+      lossProbability: 1,
+      duplicateProbability: 0,
+      delayMs: 0,
+      struck: 0,
       concerns: (from, to, isOfLeader) => {
         if (isOfLeader) this.noteLeader(from);
         return this.groups.some((group) => group.includes(from) !== group.includes(to));

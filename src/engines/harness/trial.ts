@@ -149,7 +149,12 @@ export async function runTrial(plan: TrialPlan, services: TrialServices): Promis
     if (!(error instanceof NodeNotReady)) throw error;
     const { missteps, log } = cluster.journal;
     return {
-      ...{ operations: [], faults: [], oddAnswers: [], lastAnswers: [], messages: 0, startMs: programs.nowMs() },
+      operations: [],
+      faults: [],
+      oddAnswers: [],
+      lastAnswers: [],
+      messages: 0,
+      startMs: programs.nowMs(),
       missteps,
       log,
       peerTraffic: 0,
@@ -190,7 +195,12 @@ class Trial {
     const { clients, ratePerSecond, nodes, latency } = plan;
     this.source = WORKLOADS[plan.workload].create({ ...plan, random: random.fork('requests') });
     this.clients = new Clients({
-      ...{ cluster, clients, ratePerSecond, source: this.source, programs: services.programs, nodes: nodes.length },
+      cluster,
+      clients,
+      ratePerSecond,
+      source: this.source,
+      programs: services.programs,
+      nodes: nodes.length,
       random: random.fork('clients'),
       timeoutMs: Math.max(TIMEOUT_MIN_MS, TIMEOUT_LATENCIES * latency.meanMs),
       onSuccess: ({ f, answeredBy }) => {
@@ -227,7 +237,16 @@ class Trial {
     const { operations, oddAnswers } = clients;
     const { faults, latenessMs } = this;
     return {
-      ...{ operations, oddAnswers, missteps, log, messages, startMs, lastAnswers, clientHabit, faults, latenessMs },
+      operations,
+      oddAnswers,
+      missteps,
+      log,
+      messages,
+      startMs,
+      lastAnswers,
+      clientHabit,
+      faults,
+      latenessMs,
       peerTraffic: cluster.peerTraffic,
       isStalled: this.isStalled,
       clockSpeed: services.programs.clockSpeed,
@@ -354,7 +373,8 @@ class Trial {
       fromMs,
       toMs: fromMs,
       messagesStruck: 0,
-      ...{ acknowledgedBefore: cluster.lastAcknowledged, acknowledgedAfter: undefined },
+      acknowledgedBefore: cluster.lastAcknowledged,
+      acknowledgedAfter: undefined,
     };
     this.faults.push(struck);
     this.faultsUnderWay += 1;

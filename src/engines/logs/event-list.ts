@@ -59,8 +59,14 @@ export class EventList {
     if (this.withKnownStart.has(writer)) return;
     const place = this.events.findLastIndex((event) => event.line < line) + 1;
     this.events.splice(place, 0, {
-      ...{ type: 'process_started', system: '', source, writer, line, atMs },
-      ...{ details: { ...NO_DETAILS }, statement: STARTED_AGAIN },
+      type: 'process_started',
+      system: '',
+      source,
+      writer,
+      line,
+      atMs,
+      details: { ...NO_DETAILS },
+      statement: STARTED_AGAIN,
     });
   }
 

@@ -19,13 +19,19 @@ export interface Balance {
 export type Interval = readonly [low: number, high: number];
 
 export function balanceOf(loads: ArrayLike<number>, weights: readonly number[]): Balance {
-  const [total, weightSum] = [sumOf(loads), sumOf(weights)];
-  let [fullest, peakToMean, variance] = [0, 0, 0];
+  const total = sumOf(loads);
+  const weightSum = sumOf(weights);
+  let fullest = 0;
+  let peakToMean = 0;
+  let variance = 0;
   for (const [node, weight] of weights.entries()) {
     const fair = weight / weightSum;
     const relative = total === 0 ? 1 : (loads[node] ?? 0) / total / fair;
     variance += fair * (relative - 1) ** 2;
-    if (relative > peakToMean) [fullest, peakToMean] = [node, relative];
+    if (relative > peakToMean) {
+      fullest = node;
+      peakToMean = relative;
+    }
   }
   return { peakToMean, cv: Math.sqrt(variance), fullest };
 }

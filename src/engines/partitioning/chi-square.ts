@@ -27,7 +27,8 @@ export function chiSquareValue(deviations: number, degrees: number): number {
 
 /** The noncentrality under which `value` lies so many deviations out; 0 if even without any it is lower. */
 export function noncentralityOf(value: number, degrees: number, deviations: number): number {
-  let [low, high] = [0, 4 * (value + degrees + 10 * deviations ** 2)];
+  let low = 0;
+  let high = 4 * (value + degrees + 10 * deviations ** 2);
   for (let halving = 0; halving < HALVINGS; halving++) {
     const middle = (low + high) / 2;
     if (chiSquareDeviations(value, degrees, middle) > deviations) low = middle;

@@ -18,7 +18,8 @@ export interface KeySpace extends Balance {
 
 /** Some algorithms look at every node for every key: the product stays below this. */
 const LOOKS_MAX = 20_000_000;
-const [KEYS_MIN, KEYS_MAX] = [2_000, 100_000];
+const KEYS_MIN = 2_000;
+const KEYS_MAX = 100_000;
 
 export function keySpaceOf(placement: Placement): KeySpace {
   const { nodes } = placement;

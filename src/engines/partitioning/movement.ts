@@ -25,19 +25,20 @@ export interface Movement {
 const SAME = 1e-12;
 
 export function movementBetween(before: PlacedKeys, after: PlacedKeys): Movement {
-  const [oldShares, newShares] = [fairShares(before.nodes), fairShares(after.nodes)];
+  const oldShares = fairShares(before.nodes);
+  const newShares = fairShares(after.nodes);
   const growth = (id: string): number => (newShares.get(id) ?? 0) - (oldShares.get(id) ?? 0);
-  const [shrinks, grows] = [
-    before.nodes.map(({ id }) => growth(id) < -SAME),
-    after.nodes.map(({ id }) => growth(id) > SAME),
-  ];
+  const shrinks = before.nodes.map(({ id }) => growth(id) < -SAME);
+  const grows = after.nodes.map(({ id }) => growth(id) > SAME);
   const newIndex = new Map(after.nodes.map(({ id }, index) => [id, index]));
   const stays = before.nodes.map(({ id }) => newIndex.get(id) ?? -1);
   const sent = new Float64Array(before.nodes.length);
   const received = new Float64Array(after.nodes.length);
-  let [moved, needless] = [0, 0];
+  let moved = 0;
+  let needless = 0;
   for (let key = 0; key < before.owners.length; key++) {
-    const [from, to] = [before.owners[key] as number, after.owners[key] as number];
+    const from = before.owners[key] as number;
+    const to = after.owners[key] as number;
     if (stays[from] === to) continue;
     moved += 1;
     if (shrinks[from] !== true || grows[to] !== true) needless += 1;

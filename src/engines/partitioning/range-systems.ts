@@ -15,7 +15,8 @@ export interface RangeSystem {
   readonly source: string;
 }
 
-const [MIB, GIB] = [2 ** 20, 2 ** 30];
+const MIB = 2 ** 20;
+const GIB = 2 ** 30;
 
 const RANGE_SYSTEMS: Readonly<Record<string, RangeSystem>> = {
   cockroachdb: {

@@ -9,7 +9,8 @@ test('every node has its fair number within one, and nothing moves without need'
   const weights = fc.array(fc.integer({ min: 1, max: 4 }), { minLength: 1, maxLength: 6 });
   fc.assert(
     fc.property(weights, weights, fc.nat(3), fc.integer({ min: 1, max: 60 }), (old, all, first, count) => {
-      const [before, after] = [nodesOf(old, 0), nodesOf(all, first)];
+      const before = nodesOf(old, 0);
+      const after = nodesOf(all, first);
       const owners = Uint32Array.from({ length: count }, (_, partition) => partition % before.length);
       const assigned = reassignPartitions(owners, before, after);
       const total = all.reduce((sum, weight) => sum + weight, 0);

@@ -34,10 +34,12 @@ export function splitRanges({ keys, shares }: Workload, limits: RangeLimits): Ke
   const order = keys.map((_, index) => index).sort((a, b) => compareKeys(keys[a] as string, keys[b] as string));
   const loads = Float64Array.from(order, (index) => shares[index] as number);
   // Without a limit a range may have everything, and half of that is a limit again.
-  const [sizeMax, loadMax] = [Math.min(1, limits.size), Math.min(1, limits.load)];
+  const sizeMax = Math.min(1, limits.size);
+  const loadMax = Math.min(1, limits.load);
   const startsAt = (factor: number): number[] => fill(loads, factor * sizeMax, factor * loadMax);
   const count = Math.max(needed, startsAt(1).length);
-  let [low, high] = [0, 1];
+  let low = 0;
+  let high = 1;
   for (let halving = 0; halving < HALVINGS; halving++) {
     const middle = (low + high) / 2;
     if (startsAt(middle).length > count) low = middle;
@@ -59,12 +61,14 @@ export function splitRanges({ keys, shares }: Workload, limits: RangeLimits): Ke
 function fill(loads: Float64Array, sizeMax: number, loadMax: number): number[] {
   const keysMax = sizeMax * loads.length * (1 + ROUNDING);
   const starts = [0];
-  let [start, load] = [0, 0];
+  let start = 0;
+  let load = 0;
   for (let place = 0; place < loads.length; place++) {
     const more = loads[place] as number;
     if (place > start && (place + 1 - start > keysMax || load + more > loadMax * (1 + ROUNDING))) {
       starts.push(place);
-      [start, load] = [place, 0];
+      start = place;
+      load = 0;
     }
     load += more;
   }

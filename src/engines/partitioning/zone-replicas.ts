@@ -27,8 +27,11 @@ export function spreadCopies(
   const zoneCount = new Set(zones).size;
   let inOneZone = 0;
   for (let key = 0; key < count; key++) {
-    const [start, end] = [offsets[key] as number, offsets[key + 1] as number];
-    let [asked, chosen, fullest] = [FIRST_ASKED * copies, [] as number[], Infinity];
+    const start = offsets[key] as number;
+    const end = offsets[key + 1] as number;
+    let asked = FIRST_ASKED * copies;
+    let chosen = [] as number[];
+    let fullest = Infinity;
     do {
       chosen = spreadOverZones(preferred(placement, bytes.subarray(start, end), asked), zones, copies);
       fullest = inFullestZone(chosen, zones);

@@ -41,7 +41,8 @@ test('a placement survives the loss of any site, and adds as few members as it c
       const quorum = majority(Array.from({ length: count }, (_, at) => node(at)));
       let first = 0;
       for (const here of spread) {
-        const [from, to] = [first, first + here];
+        const from = first;
+        const to = first + here;
         expect(isSatisfied(quorum, (at) => at < from || at >= to)).toBe(true);
         first = to;
       }

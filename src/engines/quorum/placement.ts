@@ -15,6 +15,7 @@ export function placementThatSurvivesASite(members: number, sites: number): read
 }
 
 function spread(members: number, sites: number): number[] {
-  const [least, more] = [Math.floor(members / sites), members % sites];
+  const least = Math.floor(members / sites);
+  const more = members % sites;
   return Array.from({ length: sites }, (_, site) => least + (site < more ? 1 : 0));
 }

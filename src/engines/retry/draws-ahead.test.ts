@@ -31,6 +31,7 @@ test('as many values lie beyond each place, on both sides, as the normal distrib
 });
 
 test('uniform values are the words of the generator, as parts of one', () => {
-  const [draws, prng] = [new DrawsAhead(createPrng(3)), createPrng(3)];
+  const draws = new DrawsAhead(createPrng(3));
+  const prng = createPrng(3);
   for (let draw = 0; draw < 1000; draw++) expect(draws.nextFloat()).toBe(prng.nextUint32() / 2 ** 32);
 });

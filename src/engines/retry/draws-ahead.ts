@@ -78,7 +78,8 @@ function drawAtEdge(firstLayer: number, firstValue: number, prng: Prng): number 
   let value = firstValue;
   while (Math.abs(value) >= (WIDTHS[layer + 1] as number)) {
     if (layer === 0) return Math.sign(value) * drawTail(prng);
-    const [low, high] = [HEIGHTS[layer] as number, HEIGHTS[layer + 1] as number];
+    const low = HEIGHTS[layer] as number;
+    const high = HEIGHTS[layer + 1] as number;
     if (low + (high - low) * prng.nextFloat() < bell(value)) return value;
     const bits = prng.nextUint32();
     layer = bits & (LAYERS - 1);

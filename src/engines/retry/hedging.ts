@@ -24,7 +24,8 @@ export function latencyPercentileMs({ p50Ms, p99Ms }: Latency, part: number): nu
 
 /** The same where a second attempt is sent after `hedgeAfterMs`, by bisection. */
 export function hedgedPercentileMs(latency: Latency, hedgeAfterMs: number, part: number): number {
-  let [lowMs, highMs] = [0, latencyPercentileMs(latency, part)];
+  let lowMs = 0;
+  let highMs = latencyPercentileMs(latency, part);
   for (let step = 0; step < BISECTIONS; step++) {
     const middleMs = (lowMs + highMs) / 2;
     const slower = slowerThan(latency, middleMs) * slowerThan(latency, middleMs - hedgeAfterMs);

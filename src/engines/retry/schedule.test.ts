@@ -49,7 +49,8 @@ test.each(Object.keys(JITTER_MODES) as JitterMode[])(
     const prng = createPrng(99);
     const wait = new WaitDraw(policy);
     const totals = Array.from({ length: 20_000 }, () => {
-      let [waitMs, sumMs] = [0, 0];
+      let waitMs = 0;
+      let sumMs = 0;
       for (const [index, { waitMs: range }] of attempts.entries()) {
         if (index === 0) continue;
         waitMs = wait.nextMs(index, waitMs, prng);

@@ -18,7 +18,8 @@ export function throttledLoad(
   prng: Prng,
 ): ThrottledLoad {
   const bucket = createTokenBucket(rule);
-  let [attempts, successes] = [0, 0];
+  let attempts = 0;
+  let successes = 0;
   for (let call = 0; call < calls; call++) {
     for (let attempt = 1; attempt <= maxAttempts; attempt++) {
       attempts += 1;

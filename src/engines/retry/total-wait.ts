@@ -31,7 +31,8 @@ function convolvedWaits(policy: RetryPolicy): readonly WaitDistribution[] {
   const ranges = Array.from({ length: policy.maxAttempts - 1 }, (_, index) => policyWait(policy, index + 1));
   const spreadMs = ranges.reduce((sum, { minMs, maxMs }) => sum + maxMs - minMs, 0);
   const cellMs = spreadMs / CELLS;
-  let [leastMs, meanMs] = [0, 0];
+  let leastMs = 0;
+  let meanMs = 0;
   let parts: Float64Array | undefined;
   return ranges.map(({ minMs, maxMs }) => {
     leastMs += minMs;
@@ -53,7 +54,9 @@ function averaged(parts: Float64Array | undefined, width: number): Float64Array 
   const areaUntil = (place: number): number => {
     if (place <= 0) return 0;
     const cell = Math.min(CELLS - 1, Math.floor(place));
-    const [rest, from, to] = [place - cell, parts[cell] ?? 0, parts[cell + 1] ?? 0];
+    const rest = place - cell;
+    const from = parts[cell] ?? 0;
+    const to = parts[cell + 1] ?? 0;
     return (areas[cell] ?? 0) + rest * (from + ((to - from) * rest) / 2);
   };
   return Float64Array.from({ length: CELLS + 1 }, (_, cell) => (areaUntil(cell) - areaUntil(cell - width)) / width);
@@ -64,7 +67,9 @@ function tabulated(parts: Float64Array, leastMs: number, cellMs: number, meanMs:
     meanMs,
     percentileMs: (part) => {
       const above = parts.findIndex((each) => each >= part - 1e-12);
-      const [cell, from, to] = [Math.max(1, above), parts[Math.max(1, above) - 1] ?? 0, parts[Math.max(1, above)] ?? 1];
+      const cell = Math.max(1, above);
+      const from = parts[Math.max(1, above) - 1] ?? 0;
+      const to = parts[Math.max(1, above)] ?? 1;
       const rest = to > from ? Math.max(0, (part - from) / (to - from)) : 0;
       return leastMs + (cell - 1 + rest) * cellMs;
     },
@@ -72,7 +77,8 @@ function tabulated(parts: Float64Array, leastMs: number, cellMs: number, meanMs:
       const place = (ms - leastMs) / cellMs;
       if (place < 0) return 0;
       const cell = Math.min(CELLS - 1, Math.floor(place));
-      const [from, to] = [parts[cell] ?? 0, parts[cell + 1] ?? 1];
+      const from = parts[cell] ?? 0;
+      const to = parts[cell + 1] ?? 1;
       return Math.min(1, from + (to - from) * Math.min(1, place - cell));
     },
   };

@@ -44,7 +44,8 @@ export class Causes {
   /** The last state change of a node before a place in the trace. */
   stateBefore(node: NodeIndex, index: number): PlacedState | undefined {
     const states = this.states[node] ?? [];
-    let [low, high] = [0, states.length];
+    let low = 0;
+    let high = states.length;
     while (low < high) {
       const middle = (low + high) >> 1;
       if ((states[middle]?.index ?? 0) < index) low = middle + 1;

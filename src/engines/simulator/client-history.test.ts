@@ -117,7 +117,8 @@ describe('against trying all orders', () => {
   );
 
   it('verdicts and stale reads are the same', () => {
-    let [violated, stale] = [0, 0];
+    let violated = 0;
+    let stale = 0;
     fc.assert(
       fc.property(fc.array(any, { maxLength: 7 }), (history) => {
         const { broken, staleReads } = check(history);

@@ -119,11 +119,13 @@ class Reducer {
 
   /** What one kind of reduction leaves may be too much after another; at the end no single fault or operation is. */
   private leaveOutTheRest(): void {
-    let [before, after] = [Number.POSITIVE_INFINITY, this.weight()];
+    let before = Number.POSITIVE_INFINITY;
+    let after = this.weight();
     while (after < before && this.budget.exhausted === undefined) {
       this.leaveOutFaults();
       this.leaveOutOperations();
-      [before, after] = [after, this.weight()];
+      before = after;
+      after = this.weight();
     }
   }
 

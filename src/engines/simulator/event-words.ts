@@ -33,8 +33,10 @@ export function roleWords({ role, term }: StateEvent): string {
  */
 export function differenceWords({ before, state }: StateEvent): string | undefined {
   if (before === undefined) return shortened(state);
-  const [olds, news] = [before.split(', '), state.split(', ')];
-  const [gone, come] = [olds.filter((part) => !news.includes(part)), news.filter((part) => !olds.includes(part))];
+  const olds = before.split(', ');
+  const news = state.split(', ');
+  const gone = olds.filter((part) => !news.includes(part));
+  const come = news.filter((part) => !olds.includes(part));
   if (gone.length === 0 && come.length === 0) return undefined;
   const was = gone.length === 0 ? '' : ` (was ${shortened(gone.join(', '), 80)})`;
   return `${shortened(come.length === 0 ? state : come.join(', '), 100)}${was}`;

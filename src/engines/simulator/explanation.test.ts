@@ -57,18 +57,28 @@ describe('in a long run of heartbeats', () => {
     return [
       { kind: 'message', atUs, id: index, from: 0, to: 1, text, deliveredUs: atUs + 400 },
       {
-        ...{ kind: 'state', atUs: atUs + 400, node: 1, role: 'follower', leads: false, term: 1 },
-        ...{
-          state: `term 1, heard ${index}`,
-          before: `term 1, heard ${index - 1}`,
-          cause: 'receives Heartbeat from n1',
-        },
+        kind: 'state',
+        atUs: atUs + 400,
+        node: 1,
+        role: 'follower',
+        leads: false,
+        term: 1,
+        state: `term 1, heard ${index}`,
+        before: `term 1, heard ${index - 1}`,
+        cause: 'receives Heartbeat from n1',
       },
     ];
   };
   const leads: TraceEvent = {
-    ...{ kind: 'state', atUs: 100, node: 0, role: 'leader', leads: true, term: 1, state: 'term 1, leads' },
-    ...{ before: 'term 0', cause: 'election timer' },
+    kind: 'state',
+    atUs: 100,
+    node: 0,
+    role: 'leader',
+    leads: true,
+    term: 1,
+    state: 'term 1, leads',
+    before: 'term 0',
+    cause: 'election timer',
   };
   const starts = [0, 1].map(
     (node): TraceEvent => ({

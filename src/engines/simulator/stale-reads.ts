@@ -65,7 +65,8 @@ function inOrderOfEffect(writes: readonly Operation[], reads: readonly Operation
 }
 
 function newestBefore(overs: readonly Over[], timeUs: number): number {
-  let [low, high] = [0, overs.length];
+  let low = 0;
+  let high = overs.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
     if ((overs[middle]?.atUs ?? Infinity) < timeUs) low = middle + 1;

@@ -24,7 +24,8 @@ const LOSSES = {
 export function progressEntries(trace: Trace): TimelineEntry[] {
   const completions = trace.events.filter((event) => event.kind === 'complete');
   const answers = completions.filter(({ response }) => response.status === 'ok');
-  const [first, last] = [answers[0], answers.at(-1)];
+  const first = answers[0];
+  const last = answers.at(-1);
   if (first === undefined || last === undefined) return failures(completions);
   const ends =
     first === last
@@ -44,7 +45,8 @@ export function progressEntries(trace: Trace): TimelineEntry[] {
 export function lossEntries({ events }: Trace): TimelineEntry[] {
   return (Object.keys(LOSSES) as (keyof typeof LOSSES)[]).flatMap((cause) => {
     const lost = events.filter((event) => event.kind === 'message' && event.lostBecause === cause);
-    const [first, last] = [lost[0], lost.at(-1)];
+    const first = lost[0];
+    const last = lost.at(-1);
     if (first === undefined || last === undefined) return [];
     const until = first === last ? '' : `, until ${timeText(last.atUs)}`;
     const are = lost.length === 1 ? 'is' : 'are';
@@ -78,7 +80,8 @@ function failures(completions: readonly Completion[]): TimelineEntry[] {
   }
   const most = [...byReason].sort(([, some], [, more]) => more.length - some.length).slice(0, REASONS_MAX);
   return most.map(([reason, failed]) => {
-    const [atUs, untilUs] = [failed[0]?.atUs ?? 0, failed.at(-1)?.atUs ?? 0];
+    const atUs = failed[0]?.atUs ?? 0;
+    const untilUs = failed.at(-1)?.atUs ?? 0;
     const text = `${counted(failed.length, 'request')} fail: ${shortened(reason, 80)}`;
     return {
       atUs,

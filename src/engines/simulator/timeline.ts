@@ -194,7 +194,8 @@ function groupedBy(changes: readonly StateEvent[], keyOf: (change: StateEvent) =
 }
 
 function roleEntry(changes: readonly StateEvent[], names: readonly string[]): TimelineEntry {
-  const [first, last] = [changes[0], changes.at(-1)];
+  const first = changes[0];
+  const last = changes.at(-1);
   invariant(first !== undefined && last !== undefined, 'a group holds a change');
   const nodes = [...new Set(changes.map(({ node }) => node))].sort((a, b) => a - b);
   const become = nodes.length === 1 ? 'becomes' : 'become';

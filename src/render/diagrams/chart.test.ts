@@ -35,7 +35,8 @@ test('points stand where their values are, and the pointer tells them', () => {
   const svg = renderChart(CHART);
   const dots = [...svg.matchAll(/<circle cx="([\d.]+)" cy="([\d.]+)"[^>]*><title>no budget: ([\d.]+) at (\d+)%/g)];
   const read = dots.map(([, cx, cy, y, x]) => [Number(cx), Number(cy), Number(y), Number(x)] as const);
-  const [first, last] = [read[0], read[4]] as const;
+  const first = read[0];
+  const last = read[4];
   if (first === undefined || last === undefined) throw new Error('there are five dots');
   expect([first[2], last[2]]).toEqual([1, 4]);
   for (const [cx, cy, y, x] of read) {

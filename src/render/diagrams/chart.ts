@@ -139,21 +139,24 @@ function drawPlot({ series, x: xAxis, y: yAxis }: Chart, x: AxisScale, y: AxisSc
     });
     return line + dots.join('');
   });
-  const [width, height] = [widthPx + 2 * BLEED_PX, PLOT_HEIGHT_PX + 2 * BLEED_PX];
+  const width = widthPx + 2 * BLEED_PX;
+  const height = PLOT_HEIGHT_PX + 2 * BLEED_PX;
   const viewBox = [-BLEED_PX, -BLEED_PX, width, height].map(px).join(' ');
   return element('svg', { x: leftPx - BLEED_PX, y: topPx - BLEED_PX, width, height, viewBox }, drawn.join(''));
 }
 
 /** Points that fall on the one before are left out: thousands of them would make a large file that looks the same. */
 function pathOf(places: readonly Point[], isStep: boolean): string {
-  let [lastX, lastY] = [NaN, NaN];
+  let lastX = NaN;
+  let lastY = NaN;
   const parts: string[] = [];
   for (const [index, [x, y]] of places.entries()) {
     const isSame = Math.abs(x - lastX) < 0.5 && Math.abs(y - lastY) < 0.5;
     if (isSame && index < places.length - 1) continue;
     if (index === 0) parts.push(`M${px(x)} ${px(y)}`);
     else parts.push(isStep ? `H${px(x)}V${px(y)}` : `L${px(x)} ${px(y)}`);
-    [lastX, lastY] = [x, y];
+    lastX = x;
+    lastY = y;
   }
   return parts.join('');
 }

@@ -252,7 +252,11 @@ function changesOf({ orders, hasStates }: Drawing): Effect[] {
 function stateSpans(drawing: Drawing): Span[] {
   const endPx = drawing.culprit?.rightPx ?? drawing.rightPx;
   return changesOf(drawing).map(({ state = '', xPx }, index, changes) => ({
-    ...{ lane: 0, fromPx: xPx, toPx: changes[index + 1]?.xPx ?? endPx, topPx: 3, heightPx: 18 },
+    lane: 0,
+    fromPx: xPx,
+    toPx: changes[index + 1]?.xPx ?? endPx,
+    topPx: 3,
+    heightPx: 18,
     look: { tone: 'state' },
     labels: [oneLine(state)],
     hover: () => oneLine(state),
@@ -276,7 +280,8 @@ function dropsOf(drawing: Drawing): Arrow[] {
 function reasonArrows(drawing: Drawing): Arrow[] {
   const bars = new Map(drawing.bars.map((bar) => [bar.operation.id, bar]));
   return drawing.finding.edges.flatMap((edge): Arrow[] => {
-    const [from, to] = [bars.get(edge.from), bars.get(edge.to)];
+    const from = bars.get(edge.from);
+    const to = bars.get(edge.to);
     if (from === undefined || to === undefined) return [];
     const part = from.row < to.row ? 0.3 : 0.7;
     const place = (bar: Bar, isBelow: boolean): Place => ({

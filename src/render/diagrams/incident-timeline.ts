@@ -191,7 +191,9 @@ function eventMarks({ events, fromMs, untilMs }: DrawnIncident, lanes: readonly 
   return events
     .filter(({ node, atMs }) => node < lanes.length && atMs >= fromMs && atMs <= untilMs)
     .map(({ node, atMs, text, isDecisive }) => ({
-      ...{ lane: node, xPx: xOf(atMs), yPx: lifeOf(lanes, node) + (isDecisive ? 0 : 8) },
+      lane: node,
+      xPx: xOf(atMs),
+      yPx: lifeOf(lanes, node) + (isDecisive ? 0 : 8),
       look: isDecisive ? dot : small,
       hover: () => `${timeOf(atMs)}: ${oneLine(text)}`,
     }));
@@ -199,7 +201,10 @@ function eventMarks({ events, fromMs, untilMs }: DrawnIncident, lanes: readonly 
 
 function evidenceMarks({ evidence }: DrawnIncident, lanes: readonly IncidentLane[], xOf: XOf): Mark[] {
   return evidence.map(({ node, atMs, place, text }, index) => ({
-    ...{ lane: node, xPx: xOf(atMs), yPx: lifeOf(lanes, node) + 20, label: `${index + 1}` },
+    lane: node,
+    xPx: xOf(atMs),
+    yPx: lifeOf(lanes, node) + 20,
+    label: `${index + 1}`,
     look: { tone: 'number', means: 'line that shows the cause' },
     hover: () => `${place}\n${oneLine(text, 400)}`,
   }));
@@ -215,7 +220,15 @@ const MINUTE_MS = 60 * SECOND_MS;
 const HOUR_MS = 60 * MINUTE_MS;
 const DAY_MS = 24 * HOUR_MS;
 const STEPS_MS = [
-  ...[1, 2, 5, 10, 20, 50, 100, 200, 500],
+  1,
+  2,
+  5,
+  10,
+  20,
+  50,
+  100,
+  200,
+  500,
   ...[1, 2, 5, 10, 15, 30].map((seconds) => seconds * SECOND_MS),
   ...[1, 2, 5, 10, 15, 30].map((minutes) => minutes * MINUTE_MS),
   ...[1, 2, 3, 6, 12].map((hours) => hours * HOUR_MS),

@@ -24,11 +24,15 @@ export interface LegendPlace {
 /** The legend, and where it ends. */
 export function renderLegend(items: readonly LegendItem[], place: LegendPlace): { svg: string; bottomPx: number } {
   const { leftPx, rightPx, topPx, textClass } = place;
-  let [x, y] = [leftPx, topPx + ROW_PX / 2];
+  let x = leftPx;
+  let y = topPx + ROW_PX / 2;
   const parts: string[] = [];
   for (const { label, sign } of items) {
     const width = SIGN_PX + 6 + textWidthPx(label, 11);
-    if (x > leftPx && x + width > rightPx) [x, y] = [leftPx, y + ROW_PX];
+    if (x > leftPx && x + width > rightPx) {
+      x = leftPx;
+      y = y + ROW_PX;
+    }
     parts.push(sign(x, y), textElement(label, { x: x + SIGN_PX + 6, y: y + 4, class: textClass }));
     x += width + GAP_PX;
   }

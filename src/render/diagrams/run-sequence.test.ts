@@ -48,7 +48,13 @@ describe('in a long run', () => {
     deliveredUs: 2_000_200,
   };
   const leads: DrawnEvent = {
-    ...{ kind: 'state', atUs: 2_000_200, node: 2, role: 'leader', leads: true, state: 'b', before: 'a' },
+    kind: 'state',
+    atUs: 2_000_200,
+    node: 2,
+    role: 'leader',
+    leads: true,
+    state: 'b',
+    before: 'a',
     cause: 'receives Vote from n2',
   };
   const beats = Array.from({ length: 4000 }, (_, index) => heartbeat(index));

@@ -75,7 +75,8 @@ function draw(trace: DrawnTrace, limit: number): string {
 
 /** From the first message that is shown to the last, and beyond them where no message is left out. */
 function spanOf(shown: readonly Placed[], messages: readonly Placed[], { endUs }: DrawnTrace): Span {
-  const [first, last] = [shown[0], shown.at(-1)];
+  const first = shown[0];
+  const last = shown.at(-1);
   return {
     fromUs: first === messages[0] ? 0 : (first?.atUs ?? 0),
     toUs: last === messages.at(-1) ? endUs : (last?.atUs ?? endUs),

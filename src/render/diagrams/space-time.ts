@@ -195,7 +195,8 @@ const ANSWERS = {
 /** State changes and timers under the bands, requests and answers above them, a ring where a property broke. */
 function markOf(event: DrawnEvent, scale: Scale): Mark | undefined {
   const { laneHeightPx, bandHeightPx } = scale;
-  const [topPx, bottomPx] = [(laneHeightPx - bandHeightPx) / 2, (laneHeightPx + bandHeightPx) / 2];
+  const topPx = (laneHeightPx - bandHeightPx) / 2;
+  const bottomPx = (laneHeightPx + bandHeightPx) / 2;
   switch (event.kind) {
     case 'state':
       return event.before === undefined && event.atUs === 0

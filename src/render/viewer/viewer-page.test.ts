@@ -11,7 +11,9 @@ const digestsOf = (html: string): string[] =>
   );
 
 const STEPS = renderStepsPage({
-  ...{ title: 'A <b>', breach: 'x is 2', property: 'p' },
+  title: 'A <b>',
+  breach: 'x is 2',
+  property: 'p',
   lanes: [{ name: 'x', states: [['1'], ['2']] }],
   steps: [{ text: 'initial state' }, { text: 'add' }],
 });

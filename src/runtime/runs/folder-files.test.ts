@@ -8,7 +8,8 @@ const root = mkdtempSync(join(tmpdir(), 'quorate-folder-'));
 afterAll(() => rmSync(root, { recursive: true }));
 
 test('links add no file twice, lead nowhere else, and make no folder unreadable', () => {
-  const [inside, outside] = [join(root, 'logs'), join(root, 'private')];
+  const inside = join(root, 'logs');
+  const outside = join(root, 'private');
   for (const folder of [inside, join(inside, 'old'), outside]) mkdirSync(folder);
   for (const file of [join(inside, 'n1.log'), join(inside, 'old/n2.log'), join(outside, 'secret.log')]) {
     writeFileSync(file, file);

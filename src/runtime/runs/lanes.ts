@@ -183,7 +183,8 @@ function createTurns(): Turns {
       const rank = ({ client }: Call): readonly [number, number] => [busyFor(client), lastTurns.get(client) ?? 0];
       return waiting.reduce<Call | undefined>((best, call) => {
         if (best === undefined) return call;
-        const [[fewer, earlier], [few, early]] = [rank(call), rank(best)];
+        const [fewer, earlier] = rank(call);
+        const [few, early] = rank(best);
         return fewer < few || (fewer === few && earlier < early) ? call : best;
       }, undefined);
     },

@@ -44,7 +44,8 @@ export function encodingOf(piece: Uint8Array): Encoding {
   if (piece[0] === 0xfe && piece[1] === 0xff) return 'utf-16be';
   const start = piece.subarray(0, LOOKED_AT_BYTES);
   const zerosAt = (parity: number): number => start.filter((byte, index) => byte === 0 && index % 2 === parity).length;
-  const [even, odd] = [zerosAt(0), zerosAt(1)];
+  const even = zerosAt(0);
+  const odd = zerosAt(1);
   if (odd > start.length / 4 && even === 0) return 'utf-16le';
   return even > start.length / 4 && odd === 0 ? 'utf-16be' : 'utf-8';
 }

@@ -126,7 +126,8 @@ describe('a cancelled call fails at once', () => {
 
   test('before it starts, when it is still waiting, and when it was never sent', async () => {
     const pool = startPool();
-    const [running, waiting] = [new AbortController(), new AbortController()];
+    const running = new AbortController();
+    const waiting = new AbortController();
     const first = pool.call('wait_for_abort', {}, { signal: running.signal });
     const second = pool.call('wait_for_abort', {}, { signal: waiting.signal });
     const third = pool.call('misbehave', { how: 'print' });

@@ -42,7 +42,9 @@ const SCRIPTS = {
 } as const;
 
 function compareStrategies(): Losses {
-  let [updates, lastWriteWins, dataTypes] = [0, 0, 0];
+  let updates = 0;
+  let lastWriteWins = 0;
+  let dataTypes = 0;
   for (const family of ['set', 'counter', 'register', 'map'] as const) {
     const { type, steps } = SCRIPTS[family];
     const script = knownUpdates(readScript(steps));

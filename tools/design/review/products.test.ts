@@ -58,7 +58,9 @@ test.each(['Gossip with last write wins', 'asynchronous primary-backup'])(
   'a product lends nothing to a solution by %s',
   (protocol) => {
     expect(verdicts(protocol, { system: 'etcd' }, 'linearizable', 'loses_nothing')).toEqual([
-      ...['violated', 'violated', 'violated'],
+      'violated',
+      'violated',
+      'violated',
     ]);
   },
 );

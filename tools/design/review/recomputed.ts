@@ -144,7 +144,8 @@ const TURNS = new Set(
 );
 
 function contradicts(claimed: string, recomputed: string, chosen: ReadonlySet<number>): boolean {
-  const [ours, theirs] = [wordsOf(recomputed), wordsOf(claimed)];
+  const ours = wordsOf(recomputed);
+  const theirs = wordsOf(claimed);
   if (likeness(ours.words, theirs.words) < LIKENESS_MIN) return false;
   const isAboutTime = theirs.words.includes('ms');
   const isOtherNumber =

@@ -51,7 +51,8 @@ function refusedByProduct({ settings, problem }: Pick<ReviewSetting, 'settings' 
   const product = name === undefined ? undefined : attempt(() => systemNamed(name, 'elections'));
   if (timeout === undefined || heartbeat === undefined || product?.ok !== true) return [];
   const system = product.value;
-  const [timeoutName, heartbeatName] = [soleSetting(system.timeout), soleSetting(system.heartbeat)];
+  const timeoutName = soleSetting(system.timeout);
+  const heartbeatName = soleSetting(system.heartbeat);
   if (timeoutName === undefined || heartbeatName === undefined) return [];
   const unitOf = (setting: string): number => Number(system.settings.find((each) => each.name === setting)?.unit ?? 1);
   const given = {

@@ -91,7 +91,8 @@ export function chooseAmong(candidates: readonly Candidate[], requirements: Requ
 /** Negative where `a` is better. */
 function firstDifference(a: Candidate, b: Candidate, requirements: Requirements): number {
   for (const criterion of CRITERIA) {
-    const [costOfA, costOfB] = [criterion(a, requirements).cost, criterion(b, requirements).cost];
+    const costOfA = criterion(a, requirements).cost;
+    const costOfB = criterion(b, requirements).cost;
     if (costOfA !== costOfB) return costOfA < costOfB ? -1 : 1;
   }
   return 0;

@@ -51,7 +51,8 @@ const PARTITION: Outline = {
 };
 /** They only count nodes. */
 const countingNodes = (design: Outline['design']): Outline => ({
-  ...{ design, nodesMax: Number.POSITIVE_INFINITY },
+  design,
+  nodesMax: Number.POSITIVE_INFINITY,
   fewer: CONSENSUS.fewer,
 });
 

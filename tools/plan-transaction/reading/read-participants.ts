@@ -42,8 +42,16 @@ function readParticipant(fields: LooseFields, index: number): Participant {
     defined({
       system,
       canPrepare: fields.flag([
-        ...['can prepare', 'prepare', 'supports prepare', 'xa', 'supports xa', 'xa support'],
-        ...['two phase commit', 'supports 2pc', '2pc', 'supports two phase commit'],
+        'can prepare',
+        'prepare',
+        'supports prepare',
+        'xa',
+        'supports xa',
+        'xa support',
+        'two phase commit',
+        'supports 2pc',
+        '2pc',
+        'supports two phase commit',
       ]),
       canReserve: fields.flag(['can reserve', 'reserve', 'supports reservation', 'tcc', 'supports tcc']),
     }),

@@ -15,16 +15,35 @@ const CHARGE = {
 
 const written: readonly GivenStep[] = [
   {
-    ...{ name: 'charge', participant: 'bank', action: 'take', type: 'compensatable', idempotent: true },
-    ...{ compensation: { name: 'refund', idempotent: true }, timeout_ms: 2000, max_attempts: 4 },
+    name: 'charge',
+    participant: 'bank',
+    action: 'take',
+    type: 'compensatable',
+    idempotent: true,
+    compensation: { name: 'refund', idempotent: true },
+    timeout_ms: 2000,
+    max_attempts: 4,
   },
   {
-    ...{ id: 'charge', service: 'bank', operation: 'take', kind: 'Compensable', isIdempotent: 'yes' },
-    ...{ compensatingAction: 'refund', compensation_idempotent: true, timeout: '2s', retries: 3 },
+    id: 'charge',
+    service: 'bank',
+    operation: 'take',
+    kind: 'Compensable',
+    isIdempotent: 'yes',
+    compensatingAction: 'refund',
+    compensation_idempotent: true,
+    timeout: '2s',
+    retries: 3,
   },
   {
-    ...{ step: 'charge', system: 'bank', do: 'take', reversible: true, idempotency_key: 'order id' },
-    ...{ undo: { action: 'refund', idempotent: 'true' }, timeoutSeconds: 2, retry: { max_attempts: 4 } },
+    step: 'charge',
+    system: 'bank',
+    do: 'take',
+    reversible: true,
+    idempotency_key: 'order id',
+    undo: { action: 'refund', idempotent: 'true' },
+    timeoutSeconds: 2,
+    retry: { max_attempts: 4 },
   },
 ];
 

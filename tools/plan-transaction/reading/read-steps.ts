@@ -90,7 +90,8 @@ function readPlace(fields: LooseFields): string | undefined {
   const value = fields.value(PARTICIPANT);
   if (typeof value !== 'object' || Array.isArray(value)) return fields.text(PARTICIPANT);
   const own = fields.nested(PARTICIPANT, value as LooseRecord);
-  const [name, system] = [own.text(NAMES), own.text(TECHNOLOGY)];
+  const name = own.text(NAMES);
+  const system = own.text(TECHNOLOGY);
   return name !== undefined && system !== undefined ? `${name} (${system})` : (name ?? system);
 }
 

@@ -14,8 +14,15 @@ export type KindlessStep = Omit<Step, 'kind' | 'isKindGiven'> & { readonly kind?
 
 const KINDS: Readonly<Record<StepKind, readonly string[]>> = {
   compensatable: [
-    ...['compensatable', 'compensable', 'compensateable', 'compensated', 'compensating'],
-    ...['reversible', 'undoable', 'cancellable', 'cancelable'],
+    'compensatable',
+    'compensable',
+    'compensateable',
+    'compensated',
+    'compensating',
+    'reversible',
+    'undoable',
+    'cancellable',
+    'cancelable',
   ],
   pivot: ['pivot', 'pivot transaction', 'go no go', 'point of no return', 'commit point', 'decision'],
   retriable: ['retriable', 'retryable', 'retriable transaction', 'repeatable', 'retry', 'must succeed', 'forward only'],

@@ -9,7 +9,8 @@ const RECORDED = fileURLToPath(new URL('../../../engines/histories/linearizabili
 const folder = mkdtempSync(join(tmpdir(), 'quorate-check-'));
 
 test('a single file gets the full answer, and complete drawings', async () => {
-  const [svg, html] = [join(folder, 'history.svg'), join(folder, 'history.html')];
+  const svg = join(folder, 'history.svg');
+  const html = join(folder, 'history.html');
   const { exitCode, out, err } = await runQuorate(['check', `${RECORDED}etcd_000.log`, '--svg', svg, '--html', html]);
   expect(exitCode).toBe(1);
   expect(out).toMatch(/^Not linearizable: process 11 read 2 \(line 86\)/);

@@ -106,7 +106,9 @@ async function check(commandLine: CommandLine, sources: readonly string[], flags
   const [only] = files;
   if (only !== undefined && files.length === 1) {
     return answerCall(commandLine, tool, await withHistory(input, only.path, terminal), {
-      ...{ json: flags.json === true, folders, timeLimitMs: limitMs },
+      json: flags.json === true,
+      folders,
+      timeLimitMs: limitMs,
       shown: (answer, executor) => writeAnswerFiles(answer, drawings, executor, terminal),
     });
   }

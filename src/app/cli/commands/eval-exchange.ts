@@ -69,15 +69,15 @@ export function addGradeCommand(command: Command, { terminal, setExitCode }: Ses
         terminal.err.write(`Ignored, because it was not asked: ${withoutControls(ignored.join(', '))}.\n`);
       const directory = writing(tmpdir(), () => mkdtempSync(join(tmpdir(), 'quorate-eval-')));
       const outcome = await runEvals({
-        ...{
-          cases: casesOf(files, all),
-          arms: armsOfFiles(files),
-          directory,
-          repeats: 1,
-          concurrency: 1,
-          spendUsdMax: 0,
-        },
-        ...{ store: openResultStore(results), signal: new AbortController().signal, nowMs: terminal.nowMs },
+        cases: casesOf(files, all),
+        arms: armsOfFiles(files),
+        directory,
+        repeats: 1,
+        concurrency: 1,
+        spendUsdMax: 0,
+        store: openResultStore(results),
+        signal: new AbortController().signal,
+        nowMs: terminal.nowMs,
       }).finally(() => rmSync(directory, { recursive: true, force: true }));
       const lines = outcome.results.map((result) => `${JSON.stringify(result)}\n`).join('');
       terminal.out.write(

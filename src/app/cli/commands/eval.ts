@@ -127,7 +127,11 @@ async function run(commandLine: CommandLine, names: readonly string[], flags: Ev
   try {
     const arms = await createArms(services, flags);
     outcome = await runEvals({
-      ...{ cases, arms, directory, ...limits, nowMs: terminal.nowMs },
+      cases,
+      arms,
+      directory,
+      ...limits,
+      nowMs: terminal.nowMs,
       // A batch has room for all questions; the spending limit still applies.
       concurrency: flags.batch === true ? cases.length * limits.repeats : limits.concurrency,
       // Large calls keep this thread busy, so it could not react to an interrupt, which therefore ends the process as
@@ -186,7 +190,12 @@ function createServices(
     return backend;
   };
   return {
-    ...{ registry, runs, version, onRemark, executor, persona: AGENT_TEXT },
+    registry,
+    runs,
+    version,
+    onRemark,
+    executor,
+    persona: AGENT_TEXT,
     offlineExecutor: {
       call: (tool, ...rest) => (isLarge || startsPrograms(tool) ? patient : executor).call(tool, ...rest),
       close: () => patient.close(),

@@ -11,7 +11,8 @@ const folder = mkdtempSync(join(tmpdir(), 'quorate-logs-test-'));
 const quorate = (args: readonly string[], input = '') => runQuorate(['logs', ...args], input, 100);
 
 test('a folder of logs: the cause, what to do, the lines; and the incident drawn', async () => {
-  const [svg, html] = [join(folder, 'incident.svg'), join(folder, 'incident.html')];
+  const svg = join(folder, 'incident.svg');
+  const html = join(folder, 'incident.html');
   const { exitCode, out, err } = await quorate([EXAMPLE, '--svg', svg, '--html', html]);
   expect(exitCode).toBe(1);
   expect(out).toMatch(/^n2, the leader, died; n3 took over/);

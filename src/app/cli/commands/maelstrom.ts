@@ -120,8 +120,13 @@ function inputOf(words: readonly string[], flags: MaelstromFlags): object {
     writes_per_key_max: flags.maxWritesPerKey === undefined ? undefined : Number(flags.maxWritesPerKey),
   };
   return {
-    ...{ program: [flags.bin, ...words], workload: flags.workload, nodes, faults },
-    ...{ seconds, rate: Number(flags.rate), clients: clientsOf(flags.concurrency, nodes) },
+    program: [flags.bin, ...words],
+    workload: flags.workload,
+    nodes,
+    faults,
+    seconds,
+    rate: Number(flags.rate),
+    clients: clientsOf(flags.concurrency, nodes),
     latency_ms: Number(flags.latency),
     first_node: first,
     ...Object.fromEntries(Object.entries(optional).filter(([, value]) => value !== undefined)),

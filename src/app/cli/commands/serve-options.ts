@@ -70,7 +70,9 @@ export function quickServeOptions(args: readonly string[], registry: ToolRegistr
     } else if (current === undefined || word.startsWith('-')) return undefined;
     else current.push(word);
   }
-  const [answers, tools, run] = [values.get('answers'), values.get('tools'), values.get('run')];
+  const answers = values.get('answers');
+  const tools = values.get('tools');
+  const run = values.get('run');
   if ([answers, tools, run].some((given) => given !== undefined && given.length !== 1)) return undefined;
   const flags = defined({ files: values.get('files'), answers: answers?.[0], tools: tools?.[0], run: run?.[0] });
   const options = attempt(() => commonOptions(flags, registry));

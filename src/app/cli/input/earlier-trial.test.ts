@@ -35,7 +35,10 @@ test('a repeated test is the earlier one, but for its own seed and number of run
 test('what is asked for anew wins, and another program takes the place of a store', async () => {
   const earlier = answered({ store: 'etcd', nodes: 3, seconds: 5 });
   expect(await repeat(earlier, { program: ['./node'], seconds: 9 })).toEqual({
-    ...{ program: ['./node'], nodes: 3, seconds: 9, replay: REPLAY },
+    program: ['./node'],
+    nodes: 3,
+    seconds: 9,
+    replay: REPLAY,
   });
 });
 

@@ -36,9 +36,14 @@ function familyLines(results: readonly EvalResult[], page: Page): readonly strin
     const pair = (of: (effort: Effort) => number, digits = 0): string =>
       [ofRight, ofWrong].map((each) => (each === undefined ? '–' : of(each).toFixed(digits))).join(' / ');
     return [
-      ...[family, arm, `${right} of ${asked}`, `${percent(interval.low)} to ${percent(interval.high)}`],
-      ...[pair(({ written }) => written), pair(({ read }) => read)],
-      ...[pair(({ calls }) => calls, 1), pair(({ seconds }) => seconds, 1)],
+      family,
+      arm,
+      `${right} of ${asked}`,
+      `${percent(interval.low)} to ${percent(interval.high)}`,
+      pair(({ written }) => written),
+      pair(({ read }) => read),
+      pair(({ calls }) => calls, 1),
+      pair(({ seconds }) => seconds, 1),
     ];
   });
   const head = ['family', 'arm', 'right', '95% interval', 'written', 'read', 'calls', 'seconds'];
@@ -64,11 +69,13 @@ function faultsOf(results: readonly EvalResult[]): string[] {
 
 /** Questions that do not count, by reason. */
 function troublesOf(results: readonly EvalResult[]): string[] {
-  const [unanswered, unchecked] = [new Map<string, number>(), new Map<string, number>()];
+  const unanswered = new Map<string, number>();
+  const unchecked = new Map<string, number>();
   for (const { arm, outcome, because, fields } of results) {
     if (outcome !== 'error') continue;
     const missing = fields.find((each) => each.unchecked)?.why;
-    const [counts, reason] = [missing === undefined ? unanswered : unchecked, `${arm}: ${missing ?? because}`];
+    const counts = missing === undefined ? unanswered : unchecked;
+    const reason = `${arm}: ${missing ?? because}`;
     counts.set(reason, (counts.get(reason) ?? 0) + 1);
   }
   return [

@@ -15,14 +15,14 @@ afterAll(() => rmSync(directory, { recursive: true, force: true }));
 writeFileSync(join(directory, 'numbers.txt'), '1\n2\n39\n');
 
 const CASE: EvalCase = {
-  ...{
-    id: 'sum',
-    topic: 'numbers',
-    source: 'counted',
-    question: 'Give sum, of the file numbers.txt.',
-    answer: { sum: 42 },
-  },
-  ...{ grading: {}, calls: [], files: { 'numbers.txt': '1\n2\n39\n' } },
+  id: 'sum',
+  topic: 'numbers',
+  source: 'counted',
+  question: 'Give sum, of the file numbers.txt.',
+  answer: { sum: 42 },
+  grading: {},
+  calls: [],
+  files: { 'numbers.txt': '1\n2\n39\n' },
 };
 
 /** A model that makes one of these calls per turn, and records its requests. */
@@ -35,7 +35,9 @@ function modelThatCalls(...calls: readonly (readonly [name: string, input: unkno
       requests.push(request);
       return {
         blocks: [{ type: 'tool_use', id: `call_${requests.length}`, name, input }],
-        ...{ stopReason: 'tool_use', model: 'test', usage: { input: 10, output: 5, cacheRead: 0, cacheWrite: 0 } },
+        stopReason: 'tool_use',
+        model: 'test',
+        usage: { input: 10, output: 5, cacheRead: 0, cacheWrite: 0 },
       };
     },
   };
@@ -46,8 +48,14 @@ function services(backend: ModelBackend) {
   const runs = createMemoryRunStore();
   const executor = createInProcessExecutor({ registry, runs, nowMs: () => 0 });
   return {
-    ...{ registry, runs, executor, offlineExecutor: executor, version: '1', persona: 'You are quorate.' },
-    ...{ timeLimitMs: 60_000, onRemark: () => {} },
+    registry,
+    runs,
+    executor,
+    offlineExecutor: executor,
+    version: '1',
+    persona: 'You are quorate.',
+    timeLimitMs: 60_000,
+    onRemark: () => {},
     createBackend: async () => backend,
   };
 }
@@ -130,7 +138,9 @@ test('if the files exceed the prompt, a model without tools fails, and nothing i
   const arm = await createArm('model', services(backend));
   const long = { ...CASE, files: { 'numbers.txt': '1\n'.repeat(300_000) } };
   expect(await arm.answer(long, circumstances)).toMatchObject({
-    ...{ isInfrastructure: false, failure: expect.stringContaining('input/too_large'), costUsd: 0 },
+    isInfrastructure: false,
+    failure: expect.stringContaining('input/too_large'),
+    costUsd: 0,
   });
   expect(requests).toEqual([]);
 });

@@ -43,7 +43,12 @@ export function createAgentArm(options: AgentArmOptions): Arm {
       const own = toolsIn(directory);
       const entries: Entry[] = [];
       const asked = await ask(questionFor(each, own.length > 0, directory), {
-        ...{ backend, system, tools: own, runs, limits: LIMITS, form: formOf(each.answer) },
+        backend,
+        system,
+        tools: own,
+        runs,
+        limits: LIMITS,
+        form: formOf(each.answer),
         signal: AbortSignal.any([signal, AbortSignal.timeout(timeLimitMs)]),
         record: (entry) => void entries.push(entry),
         watch: (event) => event.kind === 'remark' && onRemark(event.text),
@@ -95,7 +100,8 @@ function stepsOf(entry: Entry): Step[] {
   return entry.calls
     .filter(({ name, outcome }) => name !== FINAL_ANSWER || !outcome.ok)
     .map(({ name, input, outcome }) => ({
-      ...{ tool: name, input },
+      tool: name,
+      input,
       output: outcome.ok ? outcome.value : { failure: outcome.failure },
     }));
 }

@@ -11,9 +11,11 @@ const STEPS = 60;
 export const fencingSpecificationBaseline: Baseline = ({ question }) => {
   const numberIn = (pattern: RegExp): number => Number(pattern.exec(question)?.[1]);
   const clients = numberIn(/set of (\d+) model values/);
-  const [maxToken, maxWrites] = [numberIn(/token < (\d+)/), numberIn(/writes < (\d+)/)];
+  const maxToken = numberIn(/token < (\d+)/);
+  const maxWrites = numberIn(/writes < (\d+)/);
   const tolerated = numberIn(/stale <= (\d+)/);
-  const [storeCompares, clientCompares] = [question.includes('t >= highest'), question.includes('held[c] >= highest')];
+  const storeCompares = question.includes('t >= highest');
+  const clientCompares = question.includes('held[c] >= highest');
   const forgets = question.includes("highest' = 0\n");
   const random = createPrng(1);
   const seen = new Set<string>();
@@ -21,7 +23,12 @@ export const fencingSpecificationBaseline: Baseline = ({ question }) => {
   for (let walk = 0; walk < WALKS; walk += 1) {
     const held = Array.from({ length: clients }, () => 0);
     const sent = new Set<number>();
-    let [holder, token, highest, newest, writes, stale] = [-1, 0, 0, 0, 0, 0];
+    let holder = -1;
+    let token = 0;
+    let highest = 0;
+    let newest = 0;
+    let writes = 0;
+    let stale = 0;
     for (let length = 1; length <= STEPS; length += 1) {
       seen.add(JSON.stringify([holder, token, held, [...sent].sort((a, b) => a - b), highest, newest, writes, stale]));
       if (stale > tolerated && (path === 0 || length < path)) path = length;
@@ -31,14 +38,16 @@ export const fencingSpecificationBaseline: Baseline = ({ question }) => {
       const action = random.nextInt(5);
       if (action === 0 && holder === -1 && token < maxToken) {
         token += 1;
-        [holder, held[client]] = [client, token];
+        holder = client;
+        held[client] = token;
       } else if (action === 1) holder = -1;
       else if (action === 2 && own > 0 && (!clientCompares || own >= highest)) sent.add(own);
       else if (action === 3 && stored !== undefined && writes < maxWrites && (!storeCompares || stored >= highest)) {
         sent.delete(stored);
         writes += 1;
         stale += stored < newest ? 1 : 0;
-        [highest, newest] = [stored, Math.max(stored, newest)];
+        highest = stored;
+        newest = Math.max(stored, newest);
       } else if (action === 4) {
         sent.clear();
         if (forgets) highest = 0;

@@ -14,7 +14,8 @@ export const gridRacksBaseline: Baseline = ({ question }) => {
   }));
   const random = createPrng(1);
   const isUp = (probability: number): boolean => random.nextFloat() < probability;
-  let [withoutRead, withoutWrite] = [0, 0];
+  let withoutRead = 0;
+  let withoutWrite = 0;
   for (let draw = 0; draw < DRAWS; draw += 1) {
     const up = racks.map((rack) => (isUp(rack.up) ? rack.servers.map(isUp) : rack.servers.map(() => false)));
     const columns = (up[0] ?? []).map((_, column) => up.map((row) => row[column]));

@@ -62,7 +62,8 @@ function brokenPromise(createNode: (surroundings: object) => Receive, loss: numb
     return answer;
   };
   pass(1);
-  let [sum, last] = [0, 0];
+  let sum = 0;
+  let last = 0;
   const ids = new Set<unknown>();
   const messages: number[] = [];
   for (let request = 1; request <= REQUESTS; request += 1) {

@@ -143,7 +143,14 @@ function failOnName(name: string, files: readonly { readonly topic: string }[]):
 function writtenCase(topic: string, each: WrittenCase): EvalCase {
   const { id, source, question, answer, grading, wrong, calls = [], not_covered: notCovered, trajectory } = each;
   return {
-    ...{ id, topic, source, question: question.trim(), answer, grading, calls, files: {} },
+    id,
+    topic,
+    source,
+    question: question.trim(),
+    answer,
+    grading,
+    calls,
+    files: {},
     ...defined({ wrong, notCovered, trajectory }),
   };
 }

@@ -96,7 +96,8 @@ function run(count: number, random: Prng): Operation[] {
     .sort((a, b) => a.effect - b.effect)
     .map(({ process, f, start, end, isOpen }): Operation => {
       const each = { process, f, start, end };
-      const [before, drawn] = [current, random.nextInt(VALUES)];
+      const before = current;
+      const drawn = random.nextInt(VALUES);
       if (each.f === 'read') return { ...each, outcome: 'ok', values: [before] };
       const expected = random.nextInt(4) === 0 ? random.nextInt(VALUES) : before;
       const isDone = (each.f === 'write' || expected === before) && !(isOpen && random.nextInt(2) === 0);

@@ -58,7 +58,8 @@ function write(size: number, random: Prng): Instance {
 }
 
 function unavailability(racks: readonly number[], columns: readonly (readonly number[])[]) {
-  let [read, whole] = [0, 0];
+  let read = 0;
+  let whole = 0;
   for (const up of upTo(2 ** racks.length)) {
     const isUp = (rack: number): boolean => ((up >> rack) & 1) === 1;
     const likelihood = product(racks.map((each, rack) => (isUp(rack) ? each : 1 - each)));

@@ -105,7 +105,9 @@ FewResults == \A j \in Jobs : results[j] <= ${tolerated}
 ====`;
 }
 
-const [WAITING, LEASED, DONE] = [0, 1, 2];
+const WAITING = 0;
+const LEASED = 1;
+const DONE = 2;
 
 /** By job, from 0: phase, lease and results; then by worker: its job, from 1, and the lease that it holds. */
 interface Fields {

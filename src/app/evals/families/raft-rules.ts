@@ -227,7 +227,8 @@ function copies(state: State, i: number, { missing }: RaftSetup): State[] {
 }
 
 function commits(state: State, { term, log }: Server, { missing }: RaftSetup): State[] {
-  const [index, entry] = [log.length - 1, log.at(-1)];
+  const index = log.length - 1;
+  const entry = log.at(-1);
   if (entry === undefined || (entry !== term && missing !== 'commit_earlier_terms')) return [];
   if (state.committed.some(([at, of]) => at === index && of === entry)) return [];
   const members = state.servers.filter(({ isMember }) => isMember);

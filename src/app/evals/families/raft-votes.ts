@@ -25,15 +25,13 @@ function write(size: number, random: Prng): Instance {
       {
         tool: 'run_simulation',
         input: {
-          ...{
-            protocol: 'raft',
-            nodes: size,
-            runs: 1,
-            duration_ms: 1,
-            settle_ms: 0,
-            scenario: 'none',
-            workload: { clients: 0 },
-          },
+          protocol: 'raft',
+          nodes: size,
+          runs: 1,
+          duration_ms: 1,
+          settle_ms: 0,
+          scenario: 'none',
+          workload: { clients: 0 },
           given_states: logs.map((log) => ({ term, log })),
         },
         finds: { electable: 'given.electable | all /"(n\\d+)[^"]* can be elected/' },

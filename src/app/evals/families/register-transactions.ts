@@ -65,7 +65,8 @@ function draw(kept: number, random: Prng): readonly Transaction[] {
     const group = drawGroup(kept < LEVELS.length, random);
     const holds = (level: Level): boolean =>
       POSITIONS.some((at) => agreesWithReads(group, at) && fits(group, at, level));
-    const [weakest, next] = [LEVELS[kept - 1], LEVELS[kept]];
+    const weakest = LEVELS[kept - 1];
+    const next = LEVELS[kept];
     if ((next === undefined || !holds(next)) && (weakest === undefined || holds(weakest))) return group;
   }
 }

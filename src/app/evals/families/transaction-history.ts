@@ -71,7 +71,8 @@ interface Transaction {
 
 /** On keys that no other transaction uses. */
 function breachSteps(name: (typeof BREACHES)[number]['name']): { overlapping: boolean; steps: Step[] }[] {
-  const [a, b] = [1_000_001, 1_000_002];
+  const a = 1_000_001;
+  const b = 1_000_002;
   if (name === 'none') return [];
   const [first, second] = name === 'write skew' ? [b, a] : [a, a];
   return [

@@ -41,7 +41,8 @@ function write(size: number, random: Prng): Instance {
 
 function fewestNodes(nodes: readonly Node[], majority: number): number {
   const heaviestFirst = nodes.map((node) => node.votes).sort((a, b) => b - a);
-  let [count, votes] = [0, 0];
+  let count = 0;
+  let votes = 0;
   while (votes < majority) {
     votes += heaviestFirst[count] as number;
     count += 1;

@@ -5,7 +5,12 @@ import type { EvalCase } from '../cases/eval-case.ts';
 import { createJudge } from './judge.ts';
 
 const CASE: EvalCase = {
-  ...{ id: 'order', topic: 'recovery', source: 'the manual', question: 'What comes first?', calls: [], files: {} },
+  id: 'order',
+  topic: 'recovery',
+  source: 'the manual',
+  question: 'What comes first?',
+  calls: [],
+  files: {},
   answer: { text: 'Remove the dead member first.', members: 3 },
   wrong: { text: 'Add the new member first.', members: 4 },
   grading: { text: { mentions: ['remove'], never: ['tolerates two failures'] } },
@@ -22,11 +27,9 @@ function judgeWho(finds: RegExp) {
       const right = finds.test(question.match(/\\"answer\\": (.*)/)?.[1] ?? '');
       return {
         blocks: [{ type: 'tool_use', id: 'call', name: 'final_answer', input: { why: 'Because.', right } }],
-        ...{
-          stopReason: 'tool_use',
-          model: 'claude-opus-5-5',
-          usage: { input: 1e6, output: 0, cacheRead: 0, cacheWrite: 0 },
-        },
+        stopReason: 'tool_use',
+        model: 'claude-opus-5-5',
+        usage: { input: 1e6, output: 0, cacheRead: 0, cacheWrite: 0 },
       };
     },
   };

@@ -100,7 +100,13 @@ async function compare(
   const blinded = toolNames.reduce((rest, name) => rest.replaceAll(name, 'a tool'), text);
   const parts = { question, right_answer: answer[field], answer: blinded };
   const asked = await ask(JSON.stringify(parts, null, 1), {
-    ...{ backend, runs, signal, form, system: SYSTEM, tools: [], limits: { turns: 3, contextTokens: 50_000 } },
+    backend,
+    runs,
+    signal,
+    form,
+    system: SYSTEM,
+    tools: [],
+    limits: { turns: 3, contextTokens: 50_000 },
   });
   return { verdict: asked.answer as Verdict | undefined, costUsd: asked.costUsd };
 }

@@ -94,7 +94,10 @@ const ALL_DATA: readonly string[] = ['', '/', '/*', '/member', '/member/'].map((
 /** Whoever loses its data while it runs is lost as well. */
 function takeAway(machine: Machine, path: string): Done {
   if (path.startsWith(`${DATA_DIR}/`) && !ALL_DATA.includes(path)) return UNKNOWN;
-  if (ALL_DATA.includes(path)) [machine.data, machine.isRunning] = [undefined, false];
+  if (ALL_DATA.includes(path)) {
+    machine.data = undefined;
+    machine.isRunning = false;
+  }
   for (const file of machine.files.keys()) if (file.startsWith(path)) machine.files.delete(file);
   return DONE;
 }
@@ -129,7 +132,8 @@ function runEtcdctl(shell: Shell, machine: Machine, words: readonly string[]): D
 function restore({ restored }: Shell, machine: Machine, path: string, flags: ReadonlyMap<string, string>): Refusal {
   const revision = machine.files.get(path);
   if (revision === undefined) return `open ${path}: no such file or directory`;
-  const [name, text] = [flags.get('name') ?? 'default', flags.get('initial-cluster') ?? ''];
+  const name = flags.get('name') ?? 'default';
+  const text = flags.get('initial-cluster') ?? '';
   const url = readInitialCluster(text).get(name);
   if (url === undefined) return `couldn't find local name "${name}" in the initial cluster configuration`;
   if (url !== flags.get('initial-advertise-peer-urls'))

@@ -100,8 +100,11 @@ test('a new cluster can be forced on the newest copy, and on no other', () => {
   const members = [{ name: 'a', revision: 7 }, { name: 'b', revision: 9 }, { name: 'c' }, { name: 'd' }];
   const urls = (names: readonly string[]) => names.map((name) => `${name}=http://${name}:2380`).join(',');
   const recover = (first: string, ...others: string[]) => [
-    ...['a: systemctl stop etcd', 'b: systemctl stop etcd', `${first}: ETCD_FORCE_NEW_CLUSTER=true`],
-    ...[`${first}: systemctl start etcd`, `${first}: ETCD_FORCE_NEW_CLUSTER=false`],
+    'a: systemctl stop etcd',
+    'b: systemctl stop etcd',
+    `${first}: ETCD_FORCE_NEW_CLUSTER=true`,
+    `${first}: systemctl start etcd`,
+    `${first}: ETCD_FORCE_NEW_CLUSTER=false`,
     ...others.flatMap((name, index) => [
       `${name}: rm -rf /var/lib/etcd`,
       `${first}: etcdctl member add ${name} --peer-urls http://${name}:2380`,

@@ -69,7 +69,10 @@ export function clusterAfter({ members, files }: Outage): Shell {
     const member = cluster.members[index];
     const own = files.filter(({ on }) => on === name).map((file) => [file.path, file.revision] as const);
     return {
-      ...{ name, peerUrl: peerUrlOf(name), isRunning: last !== undefined, files: new Map(own) },
+      name,
+      peerUrl: peerUrlOf(name),
+      isRunning: last !== undefined,
+      files: new Map(own),
       settings: { ETCD_INITIAL_CLUSTER: initial, ETCD_INITIAL_CLUSTER_STATE: 'new' },
       data: last === undefined || member === undefined ? undefined : { cluster, member, revision: last },
     };

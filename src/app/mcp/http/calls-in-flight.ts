@@ -21,7 +21,8 @@ export function callsInFlight({ callsMax, callsPerClientMax, streamsMax }: HttpL
     if (calls.count() >= callsMax) refuseBusy(`${callsMax} calls`, '1');
     if (own.count() >= callsPerClientMax) refuseBusy(`${callsPerClientMax} calls of one client`, '1');
     byClient.set(client, own);
-    const [leaveAll, leaveOwn] = [calls.enter(), own.enter()];
+    const leaveAll = calls.enter();
+    const leaveOwn = own.enter();
     return () => {
       leaveAll();
       leaveOwn();

@@ -30,7 +30,8 @@ export const replication: Replication = {
   ],
   quorums: (members, { write, read }) => {
     refuseAnyForReads(read);
-    const [reads, writes] = [quorumOf(read, members), quorumOf(write, members)];
+    const reads = quorumOf(read, members);
+    const writes = quorumOf(write, members);
     const local = members[0]?.site;
     const isLocal = [read, write].some((level) => String(level).startsWith('LOCAL_')) && countSites(members) > 1;
     return {

@@ -77,7 +77,8 @@ function exchangeReplica(shard: Member[], shards: readonly Member[][]): void {
       ({ site }, place) => place > 0 && site !== own?.site && !isAtOneSite(other.with(place, own as Member)),
     );
     if (found === -1) continue;
-    [shard[1], other[found]] = [other[found] as Member, own as Member];
+    shard[1] = other[found] as Member;
+    other[found] = own as Member;
     return;
   }
 }

@@ -23,7 +23,8 @@ function play(moves: readonly (readonly [number, number])[]): Write[] {
     hybrid: [0, 0],
   }));
   for (const [time, [at, from]] of moves.entries()) {
-    const [node, other] = [nodes[at], nodes[from]];
+    const node = nodes[at];
+    const other = nodes[from];
     if (node === undefined || other === undefined) continue;
     if (at !== from) {
       for (const write of other.seen) node.seen.add(write);
@@ -123,10 +124,8 @@ describe('interval tree clocks', () => {
           value: 0,
           clock: [[1, 0], treeOf(each)],
         }));
-        const [isBelow, isAbove] = [
-          one.every((count, at) => count <= (other[at] ?? 0)),
-          one.every((count, at) => count >= (other[at] ?? 0)),
-        ];
+        const isBelow = one.every((count, at) => count <= (other[at] ?? 0));
+        const isAbove = one.every((count, at) => count >= (other[at] ?? 0));
         const expected = isBelow && isAbove ? 'equal' : isBelow ? 'before' : isAbove ? 'after' : 'concurrent';
         expect(orderVersions(versions).relate(0, 1)).toBe(expected);
       }),

@@ -20,7 +20,8 @@ export const dottedVersionVectors: ClockKind = {
       return { node: nodes(node), count, context: clockOf(context, nodes) };
     });
     const isKnown = (one: number, other: number): boolean => {
-      const [known, knower] = [dotted[one], dotted[other]];
+      const known = dotted[one];
+      const knower = dotted[other];
       if (known === undefined || knower === undefined) return false;
       const isSame = known.node === knower.node && known.count === knower.count;
       return isSame || (knower.context[known.node] ?? 0) >= known.count;

@@ -28,7 +28,8 @@ function isNowhereAbove(one: EventTree, other: EventTree, below: number, above: 
   if (typeof one === 'number' && typeof other === 'number') return below + one <= above + other;
   const [base, left, right] = typeof one === 'number' ? [one, 0, 0] : one;
   const [otherBase, otherLeft, otherRight] = typeof other === 'number' ? [other, 0, 0] : other;
-  const [low, high] = [below + base, above + otherBase];
+  const low = below + base;
+  const high = above + otherBase;
   return isNowhereAbove(left, otherLeft, low, high) && isNowhereAbove(right, otherRight, low, high);
 }
 

@@ -17,7 +17,8 @@ const scriptOf = (family: FamilyName): fc.Arbitrary<Script> =>
   fc.array(fc.tuple(fc.nat(2), fc.nat(4), fc.nat(2), fc.nat(6)), { minLength: 6, maxLength: 24 }).map((moves) =>
     knownUpdates(
       moves.map(([node, kind, choice, place], index): Step => {
-        const [id, at] = [`e${index + 1}`, NODES[index < 3 ? index : node] ?? ''];
+        const id = `e${index + 1}`;
+        const at = NODES[index < 3 ? index : node] ?? '';
         if (index >= 3 && kind <= 1) return { id, node: at, action: 'merge', peer: NODES[choice] ?? '' };
         const { actions } = FAMILIES[family];
         const action = actions[kind === 4 ? actions.length - 1 : 0] ?? 'write';

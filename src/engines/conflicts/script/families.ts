@@ -63,7 +63,8 @@ export const FAMILIES: Readonly<Record<FamilyName, Family>> = {
       name: 'union',
       decides: 'the fields of both sides, and the larger text where values differ; removed fields come back',
       merged: (one, other) => {
-        const [mine, theirs] = [one as Fields, other as Fields];
+        const mine = one as Fields;
+        const theirs = other as Fields;
         const isLarger = ([key, field]: [string, Json]): boolean =>
           canonicalJson(mine[key] ?? '') < canonicalJson(field);
         return { ...theirs, ...mine, ...Object.fromEntries(Object.entries(theirs).filter(isLarger)) };

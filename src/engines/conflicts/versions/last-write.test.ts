@@ -38,10 +38,8 @@ test('a clock that runs ahead throws away what was written after it, and the ver
 });
 
 test('versions without timestamps have no last write, unless their clocks are points on a line', () => {
-  const [first, second] = [
-    { id: 'a', value: 0, clock: 3 },
-    { id: 'b', value: 1, clock: 4 },
-  ];
+  const first = { id: 'a', value: 0, clock: 3 };
+  const second = { id: 'b', value: 1, clock: 4 };
   expect(lastWrite([first, second], orderVersions([first, second]), 0)).toMatchObject({
     winner: 1,
     candidates: undefined,

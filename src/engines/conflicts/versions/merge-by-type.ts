@@ -78,14 +78,16 @@ function changesBetween(before: Json, after: Json, family: MergeableFamily): Cha
     return [{ action: difference > 0 ? 'increment' : 'decrement', value: Math.abs(difference) }];
   }
   if (family === 'set') {
-    const [old, now] = [before as readonly Json[], after as readonly Json[]];
+    const old = before as readonly Json[];
+    const now = after as readonly Json[];
     const missingIn = (list: readonly Json[]) => (element: Json) => !list.some((each) => areEqual(each, element));
     return [
       ...old.filter(missingIn(now)).map((value): Change => ({ action: 'remove', value })),
       ...now.filter(missingIn(old)).map((value): Change => ({ action: 'add', value })),
     ];
   }
-  const [old, now] = [before as Readonly<Record<string, Json>>, after as Readonly<Record<string, Json>>];
+  const old = before as Readonly<Record<string, Json>>;
+  const now = after as Readonly<Record<string, Json>>;
   return [
     ...Object.keys(old)
       .filter((key) => !Object.hasOwn(now, key))

@@ -109,7 +109,8 @@ function refuseMissingClock(versions: readonly Version[]): void {
  * for one.
  */
 function refuseTwoValues(versions: readonly Version[], one: number, other: number): void {
-  const [first, second] = [versions[one], versions[other]];
+  const first = versions[one];
+  const second = versions[other];
   if (canonicalJson(first?.value) === canonicalJson(second?.value)) return;
   fail('input/conflict', {
     message: 'two different values have the same clock',

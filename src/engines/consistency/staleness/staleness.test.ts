@@ -79,7 +79,8 @@ describe('other figures of the paper', () => {
 /** The model once more, by the inverse of the distribution function, sorting whole lists. */
 function plainTrial(prng: Prng, { replicas, readQuorum, writeQuorum }: QuorumSizes, remoteMs: number): number {
   const draw = (): number => -Math.log(1 - prng.nextFloat());
-  const [writer, reader] = [prng.nextInt(replicas), prng.nextInt(replicas)];
+  const writer = prng.nextInt(replicas);
+  const reader = prng.nextInt(replicas);
   const all = Array.from({ length: replicas }, (_, replica) => {
     const write = 3 * draw() + (replica === writer ? 0 : remoteMs);
     const request = draw() + (replica === reader ? 0 : remoteMs);

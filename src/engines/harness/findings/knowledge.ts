@@ -38,7 +38,11 @@ function unsafeAnswer(
     knownBy.length === 1 ? 'no other node could know' : `only ${knownBy.length} of ${total} nodes could know`;
   return [
     {
-      ...{ kind, atMs: first.endMs ?? first.startMs, operation: first, nodes: knownBy, others: others.length },
+      kind,
+      atMs: first.endMs ?? first.startMs,
+      operation: first,
+      nodes: knownBy,
+      others: others.length,
       text: text.replace('NODE', namesOf({ plan }, [first.answeredBy ?? first.node])).replace('KNOWN', known),
     },
   ];

@@ -71,7 +71,8 @@ function findLost(trial: Trial, answers: readonly TrialOperation[]): Finding[] {
 
 function findWrongSums(trial: Trial, answers: readonly TrialOperation[]): Finding[] {
   const sums = possibleSums(trial.record.operations);
-  const [least, most] = [Math.min(...sums), Math.max(...sums)];
+  const least = Math.min(...sums);
+  const most = Math.max(...sums);
   const expected = least === most ? `${least}` : `from ${least} to ${most}`;
   const wrong = answers.filter(({ output }) => typeof output !== 'number' || !sums.has(output));
   return [...groupBy(wrong, ({ output = null }) => canonicalJson(output))].flatMap(([shown, alike]): Finding[] => {

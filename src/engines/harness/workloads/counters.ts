@@ -11,7 +11,9 @@ const DELTA_MAX = 5;
 
 function counter(asks: string, deltaMin: number): Workload {
   const read: Request = {
-    ...{ f: 'read', input: null, body: { type: 'read' } },
+    f: 'read',
+    input: null,
+    body: { type: 'read' },
     outputOf: ({ value }) => (typeof value === 'number' ? value : undefined),
   };
   return {

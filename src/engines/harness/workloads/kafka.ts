@@ -21,11 +21,16 @@ export const kafka: Workload = {
     const next = Array.from({ length: clients }, () => new Map(logs.map((log) => [log, 0])));
     let sent = 0;
     const poll = (positions: Map<string, number>): Request => ({
-      ...{ f: 'poll', input: null, body: { type: 'poll', offsets: Object.fromEntries(positions) } },
+      f: 'poll',
+      input: null,
+      body: { type: 'poll', offsets: Object.fromEntries(positions) },
       outputOf: ({ msgs }) => polled(msgs, positions),
     });
     const send = (log: string): Request => ({
-      ...{ f: 'send', key: log, input: sent, body: { type: 'send', key: log, msg: sent++ } },
+      f: 'send',
+      key: log,
+      input: sent,
+      body: { type: 'send', key: log, msg: sent++ },
       outputOf: ({ offset }) => (typeof offset === 'number' ? { partition: log, offset } : undefined),
     });
     const last = new Map<number, Map<string, number>>();
@@ -86,7 +91,9 @@ function commit(offsets: { readonly [log: string]: number }): Request {
 
 function listCommitted(logs: readonly string[]): Request {
   return {
-    ...{ f: 'list_committed', input: null, body: { type: 'list_committed_offsets', keys: logs } },
+    f: 'list_committed',
+    input: null,
+    body: { type: 'list_committed_offsets', keys: logs },
     outputOf: ({ offsets }) => (isRecord(offsets) ? offsets : undefined),
   };
 }

@@ -16,7 +16,11 @@ export const linKv: Workload = {
     let written = 0;
     const lastSeen = new Map<number, Value>();
     const read = (key: number): Request => ({
-      ...{ f: 'read', key, input: null, outputWithoutKey: null, body: { type: 'read', key } },
+      f: 'read',
+      key,
+      input: null,
+      outputWithoutKey: null,
+      body: { type: 'read', key },
       outputOf: ({ value }) => {
         if (value !== undefined) lastSeen.set(key, value);
         return value;

@@ -31,7 +31,9 @@ interface GrowingSet {
 
 function growingSet({ asks, add, elements, hasTopology }: GrowingSet): Workload {
   const read: Request = {
-    ...{ f: 'read', input: null, body: { type: 'read' } },
+    f: 'read',
+    input: null,
+    body: { type: 'read' },
     outputOf: (answer) => {
       const shown = elements(answer);
       return Array.isArray(shown) ? shown : shown === null ? EMPTY : undefined;

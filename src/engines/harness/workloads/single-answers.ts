@@ -12,7 +12,9 @@ export const echo: Workload = {
     next: () => {
       const text = `Please echo ${random.nextInt(1000)}`;
       return {
-        ...{ f: 'echo', input: text, body: { type: 'echo', echo: text } },
+        f: 'echo',
+        input: text,
+        body: { type: 'echo', echo: text },
         outputOf: ({ echo: said }) => said,
       };
     },

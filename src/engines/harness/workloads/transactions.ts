@@ -29,7 +29,9 @@ function transactions(write: 'append' | 'w'): Workload {
 
 function transaction(operations: readonly Value[]): Request {
   return {
-    ...{ f: 'txn', input: operations, body: { type: 'txn', txn: operations } },
+    f: 'txn',
+    input: operations,
+    body: { type: 'txn', txn: operations },
     outputOf: ({ txn }) => (Array.isArray(txn) && txn.length === operations.length ? txn : undefined),
   };
 }

@@ -56,7 +56,8 @@ function slackFrom(history: History, spec: ModelSpec, budget: Budget, leastNs: n
 
 /** From the first time to the last, in whole ns; undefined where an operation has none. */
 function spanOf(operations: readonly Operation[]): number | undefined {
-  let [first, last] = [Infinity, -Infinity];
+  let first = Infinity;
+  let last = -Infinity;
   for (const { invokedNs, completedNs, completed } of operations) {
     if (invokedNs === undefined || (completed !== Infinity && completedNs === undefined)) return undefined;
     first = Math.min(first, invokedNs);

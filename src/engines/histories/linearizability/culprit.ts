@@ -26,8 +26,12 @@ export function findCulprit(
     return index >= completions.length - 1 || judge(prefixOf(actions, model, completed)) === 'violated';
   };
   // It is nearly always among the first: steps double from there.
-  let [low, high] = [-1, 0];
-  while (!isViolatedBy(high)) [low, high] = [high, 2 * high + 1];
+  let low = -1;
+  let high = 0;
+  while (!isViolatedBy(high)) {
+    low = high;
+    high = 2 * high + 1;
+  }
   high = Math.min(high, completions.length - 1);
   while (high - low > 1) {
     const middle = (low + high) >>> 1;

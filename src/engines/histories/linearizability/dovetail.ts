@@ -63,7 +63,8 @@ export function dovetail(
   const decided: Decided[] = [];
   const undecided: Undecided[] = [];
   let inHand: Work[] = [];
-  let [admitted, peakConfigurations] = [0, 0];
+  let admitted = 0;
+  let peakConfigurations = 0;
   const giveUp = (works: readonly Work[], cause: Undecided['cause']): void => {
     undecided.push(...works.map(({ problem, peaks }) => ({ problem, cause, peaks })));
   };

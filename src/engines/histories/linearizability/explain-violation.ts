@@ -59,7 +59,11 @@ export function explainViolation(part: ViolatedPart, naming: Naming, model: Mode
       ? statesInWords(states, key, naming)
       : conflictInWords(conflict.filter(({ operation }) => operation.id !== culprit.operation.id).map(deed)));
   return {
-    ...{ key, culprit: culprit.operation, sentence: `${deed(culprit)}, ${why}`, states, longestPrefix },
+    key,
+    culprit: culprit.operation,
+    sentence: `${deed(culprit)}, ${why}`,
+    states,
+    longestPrefix,
     isUnwritten: unwritten !== undefined,
     previousOk: lastCompleted(before)?.operation,
     operations: actions.map(({ operation }) => operation),

@@ -55,7 +55,8 @@ export function checkLinearizability(
   const parts = partitionHistory(history, model);
   const operations = parts.reduce((sum, { actions }) => sum + actions.length, 0);
   const decidedBy = new Map<LinearizabilityResult['decidedBy'][number]['algorithm'], number>();
-  let [done, peakConfigurations] = [0, 0];
+  let done = 0;
+  let peakConfigurations = 0;
   const count = (algorithm: Decided['by'] | ShortcutVerdict['algorithm'], { length }: readonly PlacedAction[]) => {
     decidedBy.set(algorithm, (decidedBy.get(algorithm) ?? 0) + 1);
     done += length;
@@ -65,7 +66,11 @@ export function checkLinearizability(
     verdict: LinearizabilityResult['verdict'],
     found: Pick<LinearizabilityResult, 'violation' | 'unknown' | 'linearizations'> = {},
   ): LinearizabilityResult => ({
-    ...{ verdict, model: model.name, operations, parts: parts.length, peakConfigurations },
+    verdict,
+    model: model.name,
+    operations,
+    parts: parts.length,
+    peakConfigurations,
     decidedBy: [...decidedBy].map(([algorithm, decided]) => ({ algorithm, parts: decided })),
     ...found,
   });

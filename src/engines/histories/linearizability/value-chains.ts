@@ -84,8 +84,14 @@ function familyOf(zone: ValueZone, happened: readonly Replacement[]): readonly V
 export function zoneOfChain([start, ...rest]: Chain): ValueZone {
   const whole = { ...start };
   for (const { first, firstBy, last, lastBy } of rest) {
-    if (first < whole.first) [whole.first, whole.firstBy] = [first, firstBy];
-    if (last > whole.last) [whole.last, whole.lastBy] = [last, lastBy];
+    if (first < whole.first) {
+      whole.first = first;
+      whole.firstBy = firstBy;
+    }
+    if (last > whole.last) {
+      whole.last = last;
+      whole.lastBy = lastBy;
+    }
   }
   return whole;
 }

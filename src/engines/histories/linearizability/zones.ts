@@ -51,7 +51,8 @@ export function findConflict<T>(zones: readonly Zone<T>[]): readonly [Zone<T>, Z
   const seen = zones.filter(({ first }) => first !== Infinity);
   const forward = seen.filter(({ first, last }) => first < last).sort((a, b) => a.first - b.first);
   for (let index = 1; index < forward.length; index++) {
-    const [before, after] = [forward[index - 1], forward[index]];
+    const before = forward[index - 1];
+    const after = forward[index];
     if (before !== undefined && after !== undefined && after.first < before.last) return [before, after];
   }
   for (const zone of seen) {

@@ -155,7 +155,8 @@ function timesOf({ sends }: Stored): { readonly from: number; readonly to: numbe
 }
 
 function comesBefore(a: Stored, b: Stored, hasRealTime: boolean): boolean {
-  const [[first], [second]] = [[...a.offsets], [...b.offsets]];
+  const [first] = [...a.offsets];
+  const [second] = [...b.offsets];
   if (first !== undefined && second !== undefined) return Math.max(...a.offsets) < Math.min(...b.offsets);
   return hasRealTime && timesOf(a).to < timesOf(b).from;
 }
@@ -276,7 +277,8 @@ function disorderIn({ read }: Stretch, isBefore: (a: Stored, b: Stored) => boole
 }
 
 function disorder(later: Stretch['read'][number], earlier: Stretch['read'][number]): Fault {
-  const [a, b] = [earlier.message, later.message];
+  const a = earlier.message;
+  const b = later.message;
   return {
     kind: 'reordered',
     text: `message ${show(b.value)} was polled in line ${lineOf(later.operation)} before ${show(a.value)}, which is the earlier one`,

@@ -54,7 +54,8 @@ export function balancesIn(output: Value): Members | undefined {
 
 function transferred(balances: Members, { argument }: Action): Value | undefined {
   const { from, to, amount } = membersOf(argument);
-  const [payer, payee] = [nameOf(from), nameOf(to)];
+  const payer = nameOf(from);
+  const payee = nameOf(to);
   const sum = numberOf(amount);
   const rest = numberOf(balances[payer]) - sum;
   if (rest < 0) return undefined;

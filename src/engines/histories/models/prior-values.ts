@@ -69,9 +69,14 @@ export function withPriorValues(history: ReadHistory, prior: readonly PriorValue
     const micros = [['w', key, value]];
     const done = first?.f === 'txn' ? { f: 'txn', key: undefined, input: micros, output: micros } : undefined;
     return {
-      ...{ id, process: processes.length, outcome: 'ok', invoked: 2 * id, completed: 2 * id + 1 },
+      id,
+      process: processes.length,
+      outcome: 'ok',
+      invoked: 2 * id,
+      completed: 2 * id + 1,
       ...(done ?? { f: word, key: first?.key === undefined ? undefined : key, input: value, output: null }),
-      ...{ invokedLine: line, completedLine: line },
+      invokedLine: line,
+      completedLine: line,
       ...times,
     };
   });

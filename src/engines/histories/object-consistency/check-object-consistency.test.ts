@@ -53,8 +53,12 @@ function randomAccesses(prng: Prng): readonly Access[] {
 
 const w = (process: number, key: number, left: Value): Access => ({ process, key, left, isOpen: false });
 const r = (process: number, key: number, found: Value): Access => ({ process, key, found, isOpen: false });
-const [a, b, c] = [0, 1, 2];
-const [x, y, z] = [0, 1, 2];
+const a = 0;
+const b = 1;
+const c = 2;
+const x = 0;
+const y = 1;
+const z = 2;
 const ask = (accesses: readonly Access[], consistency: ObjectModel, spec = REGISTERS) =>
   checkObjectConsistency(historyOf(accesses), { model: spec, consistency }, stepBudget(1e7));
 

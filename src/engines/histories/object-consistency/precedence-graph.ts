@@ -59,7 +59,8 @@ export class PrecedenceGraph<Reason> {
     const waiting = [to];
     for (let node = waiting.pop(); node !== undefined; node = waiting.pop()) {
       if (this.precedes(from, node)) continue;
-      const [source, target] = [from * this.words, node * this.words];
+      const source = from * this.words;
+      const target = node * this.words;
       for (let word = 0; word < this.words; word++) {
         this.before[target + word] = (this.before[target + word] as number) | (this.before[source + word] as number);
       }

@@ -48,7 +48,8 @@ function inOurNames(value: Members, names: Names): Members {
     const column = columns[member];
     return column === undefined ? undefined : value[column.name];
   };
-  const [type, f] = [of('type'), of('f')];
+  const type = of('type');
+  const f = of('f');
   const renamed = {
     process: of('process'),
     type: type === undefined ? undefined : (names.types.get(shownWord(type)) ?? type),

@@ -33,8 +33,20 @@ export type Member = keyof typeof MEMBERS;
 export const MEMBER_NAMES = Object.keys(MEMBERS) as readonly Member[];
 
 export const NS_BY_UNIT: Readonly<Record<string, number>> = {
-  ...{ ns: 1, nanos: 1, nanoseconds: 1, us: 1e3, µs: 1e3, micros: 1e3, microseconds: 1e3 },
-  ...{ ms: 1e6, millis: 1e6, milliseconds: 1e6, s: 1e9, sec: 1e9, secs: 1e9, seconds: 1e9 },
+  ns: 1,
+  nanos: 1,
+  nanoseconds: 1,
+  us: 1e3,
+  µs: 1e3,
+  micros: 1e3,
+  microseconds: 1e3,
+  ms: 1e6,
+  millis: 1e6,
+  milliseconds: 1e6,
+  s: 1e9,
+  sec: 1e9,
+  secs: 1e9,
+  seconds: 1e9,
 };
 
 export interface Column {
@@ -67,7 +79,8 @@ export function namesOf(entries: readonly string[]): Names {
   const types = new Map<string, EventType>();
   for (const entry of entries) {
     const at = entry.indexOf('=');
-    const [ours, theirs] = [entry.slice(0, at).trim(), entry.slice(at + 1).trim()];
+    const ours = entry.slice(0, at).trim();
+    const theirs = entry.slice(at + 1).trim();
     if (at < 1 || theirs === '') failOnEntry(entry);
     const { word, nsPerUnit } = withoutUnit(ours);
     const outcome = Object.hasOwn(OUTCOMES, ours) ? OUTCOMES[ours] : undefined;

@@ -24,15 +24,29 @@ const TYPE_OF: Readonly<Record<Outcome, EventType>> = { ok: 'ok', failed: 'fail'
 /** As they stand in our own form; `map` knows the others. */
 const OUR_MEMBERS = ['process', 'f', 'key', 'input', 'output', 'start_ns', 'end_ns', 'outcome'];
 const OUTCOMES: Readonly<Record<string, Outcome>> = {
-  ...{ ok: 'ok', success: 'ok', failed: 'failed', fail: 'failed', refused: 'failed' },
-  ...{ open: 'open', info: 'open', unknown: 'open', timeout: 'open' },
+  ok: 'ok',
+  success: 'ok',
+  failed: 'failed',
+  fail: 'failed',
+  refused: 'failed',
+  open: 'open',
+  info: 'open',
+  unknown: 'open',
+  timeout: 'open',
   // A call that did not succeed may have taken effect all the same.
-  ...{ true: 'ok', false: 'open' },
+  true: 'ok',
+  false: 'open',
 };
 /** What they are recorded with is what came back. */
 export const RETURNING_WORDS: ReadonlySet<string> = new Set([
   ...READING_WORDS,
-  ...['elements', 'dequeue', 'deq', 'poll', 'drain', 'pop', 'consume'],
+  'elements',
+  'dequeue',
+  'deq',
+  'poll',
+  'drain',
+  'pop',
+  'consume',
 ]);
 /** These take no argument, so that what they returned is none. */
 const WITHOUT_ARGUMENT = /^(?:inc|dec)|^(?:try-?)?(?:acquire|lock)$|^(?:release|unlock|get-and|fetch)/;

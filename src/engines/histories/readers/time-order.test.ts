@@ -48,7 +48,8 @@ describe('operations with start and end', () => {
         const moved = remarks.some(({ kind }) => kind === 'touching_times');
         for (const a of operations) {
           for (const b of operations) {
-            const [first, second] = [timed[a.input as number]!, timed[b.input as number]!];
+            const first = timed[a.input as number]!;
+            const second = timed[b.input as number]!;
             const precedes = a.completed < b.invoked;
             if (first.endNs !== undefined && first.endNs < second.startNs) expect(precedes).toBe(true);
             else if (precedes) expect(first.process).toBe(second.process);

@@ -69,7 +69,8 @@ function inferenceWords(problem: CommitProblem, step: Step, pair: WritePair, a: 
   const { table } = problem.observations;
   const earlier = versionInstalled(problem, pair.before, pair.key);
   const later = versionInstalled(problem, pair.after, pair.key);
-  const [first, second] = [writeWords(table, earlier), writeWords(table, later)];
+  const first = writeWords(table, earlier);
+  const second = writeWords(table, later);
   const why = 'the other order would contradict what was read';
   if (step.kind & RW) return `${a} saw the ${first}, and ${b}'s ${second} must come after that one: ${why}`;
   return `the ${first} must come before the ${second}: ${why}`;

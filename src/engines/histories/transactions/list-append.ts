@@ -382,7 +382,8 @@ function logDirtyUpdate(work: Work, key: number, { versions, firstFailed }: Chai
   const { table } = work;
   let place = firstFailed + 1;
   while (writerAt(work, versions, place) < 0) place++;
-  const [failed, later] = [versions[firstFailed] as number, versions[place] as number];
+  const failed = versions[firstFailed] as number;
+  const later = versions[place] as number;
   const writers = [failed, later].map((version) => table.versionWriter[version] as number);
   logOfKey(work, 'dirty-update', writers, key, (name) => {
     const [first, second] = [failed, later].map((version) => show(writtenValue(table, version)));

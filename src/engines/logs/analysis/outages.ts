@@ -122,7 +122,8 @@ function joinComplaints(complaints: readonly IncidentEvent[]): readonly Outage[]
     all.push(next);
   }
   return all.map((group) => {
-    const [first, last] = [group[0] as IncidentEvent, group.at(-1) as IncidentEvent];
+    const first = group[0] as IncidentEvent;
+    const last = group.at(-1) as IncidentEvent;
     const observers = [...new Set(group.map(({ node }) => node))];
     return { node: first.about, complaints: group, observers, fromMs: first.timeMs, untilMs: last.timeMs };
   });

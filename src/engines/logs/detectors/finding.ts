@@ -88,8 +88,12 @@ export interface Situation extends Incident {
 
 /** From the first of these to the last. */
 export function spanOf(lines: readonly Pick<CitedLine, 'timeMs'>[]): Pick<Finding, 'fromMs' | 'untilMs'> {
-  let [fromMs, untilMs] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
-  for (const { timeMs } of lines) [fromMs, untilMs] = [Math.min(fromMs, timeMs), Math.max(untilMs, timeMs)];
+  let fromMs = Number.POSITIVE_INFINITY;
+  let untilMs = Number.NEGATIVE_INFINITY;
+  for (const { timeMs } of lines) {
+    fromMs = Math.min(fromMs, timeMs);
+    untilMs = Math.max(untilMs, timeMs);
+  }
   return { fromMs, untilMs };
 }
 

@@ -40,7 +40,9 @@ function sharedBy(name: string, nodes: readonly number[], { events, writers }: S
 
 /** Whether the logs are of two processes that ran at one time. */
 function isApart(start: IncidentEvent, other: IncidentEvent, writers: readonly NodeLog[]): boolean {
-  const [a, b] = [writers[start.node], writers[other.node]];
-  const [fromMs, untilMs] = [Math.max(a?.firstMs ?? 0, b?.firstMs ?? 0), Math.min(a?.lastMs ?? 0, b?.lastMs ?? 0)];
+  const a = writers[start.node];
+  const b = writers[other.node];
+  const fromMs = Math.max(a?.firstMs ?? 0, b?.firstMs ?? 0);
+  const untilMs = Math.min(a?.lastMs ?? 0, b?.lastMs ?? 0);
   return start.atMs !== other.atMs && fromMs < untilMs;
 }

@@ -7,7 +7,8 @@ import { nameList } from './wording.ts';
 
 export function detectLostStore({ events, writers, names }: Situation): readonly Finding[] {
   const lost = events.filter(({ type, details }) => type === 'dcs_unreachable' && details.kind !== 'refused');
-  const [first, last] = [lost[0], lost.at(-1)];
+  const first = lost[0];
+  const last = lost.at(-1);
   if (first === undefined || last === undefined) return [];
   const nodes = [...new Set(lost.map(({ node }) => node))];
   const reached = events.filter(

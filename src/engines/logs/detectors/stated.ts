@@ -335,7 +335,8 @@ const STATEMENTS: readonly Statement[] = [
 function figuresOf(evidence: readonly IncidentEvent[]): string {
   const most = (figure: (details: EventDetails) => number | undefined): number =>
     largest(evidence, ({ details }) => Math.abs(figure(details) ?? 0));
-  const [durationMs, offsetMs] = [most(({ durationMs: each }) => each), most(({ offsetMs: each }) => each)];
+  const durationMs = most(({ durationMs: each }) => each);
+  const offsetMs = most(({ offsetMs: each }) => each);
   const votes = evidence.find(({ details: { have, need } }) => have !== undefined && need !== undefined)?.details;
   const told = [
     ...(durationMs >= TOLD_MIN_MS ? [lengthOf(durationMs)] : []),

@@ -140,7 +140,8 @@ function layoutOfText(lines: readonly string[]): LineLayout | undefined {
 
 /** Looks at no more lines than it must. */
 function holdsForMore(lines: readonly string[], count: number, test: (line: string) => boolean): boolean {
-  let [held, left] = [0, lines.length];
+  let held = 0;
+  let left = lines.length;
   for (const line of lines) {
     if (held > count || held + left <= count) break;
     if (test(line)) held++;

@@ -216,7 +216,8 @@ export function readLine(text: string): Reading | undefined {
   const spaced = text.replaceAll(/([a-z])(?=[A-Z])/g, '$1 ').toLowerCase();
   let best: Reading | undefined;
   for (const { mode, says, thing, fate } of FRAMES) {
-    const [things, fates] = [distinctIn(spaced, thing), distinctIn(spaced, fate)];
+    const things = distinctIn(spaced, thing);
+    const fates = distinctIn(spaced, fate);
     const strength = things === 0 || fates === 0 ? 0 : things + fates;
     if (strength > (best?.strength ?? 0)) best = { mode, says, strength };
   }

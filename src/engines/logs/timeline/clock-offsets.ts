@@ -115,7 +115,9 @@ function edgeBetween(
   // Clocks in step and a node that learned late are likelier than clocks that are apart.
   const isInStep = momentsOf(inStep) * 2 >= support;
   const chosen = isInStep ? inStep : agreeing;
-  const [first, middle, last] = [chosen[0], chosen[Math.floor(chosen.length / 2)], chosen.at(-1)];
+  const first = chosen[0];
+  const middle = chosen[Math.floor(chosen.length / 2)];
+  const last = chosen.at(-1);
   if (first === undefined || middle === undefined || last === undefined) return undefined;
   const isLittle = Math.abs(middle.differenceMs) < 2 * STARTED_TOGETHER_MS;
   if (!isInStep && support < (isLittle ? SUPPORT_OF_LITTLE_MIN : SUPPORT_MIN)) return undefined;
@@ -142,7 +144,10 @@ function mostAgreeing(sorted: readonly Vote[], startedApartMs: number, meter: Me
     const votes = sorted.slice(from, to);
     // Among as many moments, the one at which more was said alike.
     const support = supportOf(votes, startedApartMs) + new Set(votes.map(({ aMs }) => aMs)).size / VOTES_MAX;
-    if (support > most) [best, most] = [votes, support];
+    if (support > most) {
+      best = votes;
+      most = support;
+    }
   }
   return best;
 }
@@ -198,7 +203,8 @@ function joinNodes(edges: readonly Edge[], nodes: number): Network {
   const clock = new Float64Array(nodes);
   const joining = ({ a, b, differenceMs }: Edge): boolean => {
     const surplus = (clock[a] as number) + differenceMs - (clock[b] as number);
-    const [group, joined] = [groups[a] as number, groups[b]];
+    const group = groups[a] as number;
+    const joined = groups[b];
     if (group === joined) return Math.abs(surplus) <= AGREEMENT_MS;
     for (let node = 0; node < nodes; node++) {
       if (groups[node] !== joined) continue;

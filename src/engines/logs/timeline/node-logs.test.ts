@@ -41,9 +41,11 @@ test.each(RUNS.flatMap((run) => LAYOUTS.map(([layout, pathOf]) => [run, layout, 
           ]
         : [{ name: `logs/${name}.log`, lines }],
     );
-    const [whole, parts] = [read(logs), read(divided)];
+    const whole = read(logs);
+    const parts = read(divided);
     expect(parts.names.names).toEqual(whole.names.names);
-    const [expected, found] = [diagnose(whole).findings[0], diagnose(parts).findings[0]];
+    const expected = diagnose(whole).findings[0];
+    const found = diagnose(parts).findings[0];
     expect([found?.mode, found?.nodes, found?.cause]).toEqual([expected?.mode, expected?.nodes, expected?.cause]);
   },
 );

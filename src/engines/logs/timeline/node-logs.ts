@@ -81,7 +81,15 @@ function placesOf(paths: readonly string[]): readonly Place[] {
 
 const WORDS_OF_SYSTEMS: ReadonlySet<string> = new Set([
   ...FORMATS.flatMap(({ id }) => id.split('-')),
-  ...['postgres', 'mysqld', 'mariadb', 'mariadbd', 'mongod', 'server', 'error', 'stderr', 'log'],
+  'postgres',
+  'mysqld',
+  'mariadb',
+  'mariadbd',
+  'mongod',
+  'server',
+  'error',
+  'stderr',
+  'log',
 ]);
 
 /** `db1` of `db1-postgresql`; the whole where nothing would be left. */
@@ -116,7 +124,8 @@ const SUPERVISED: Readonly<Record<string, string>> = {
  * start.
  */
 function isSameServer(one: SourceLog, other: SourceLog): boolean {
-  const [a, b] = [mainSystemOf(one), mainSystemOf(other)];
+  const a = mainSystemOf(one);
+  const b = mainSystemOf(other);
   if (a === undefined || b === undefined || one.writers.length > 1 || other.writers.length > 1) return false;
   if ((SUPERVISED[a] ?? a) !== (SUPERVISED[b] ?? b) || !areOfOneTime(one, other)) return false;
   if (a !== b) return true;

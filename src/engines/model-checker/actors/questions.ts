@@ -54,7 +54,8 @@ export class Questions {
     const count = from.number();
     for (let left = count; left > 0; left--) {
       const topic = TOPICS[from.number()] ?? failForeign();
-      const [first, second] = [from.number(), from.number()];
+      const first = from.number();
+      const second = from.number();
       // Where the answers before were others, a question may be about what is not there.
       try {
         this.byTopic.get(topic)?.ask(first, second);

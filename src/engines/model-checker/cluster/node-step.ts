@@ -80,7 +80,9 @@ function carriedOut(
 ): readonly NodeStep[] {
   const { self } = state;
   let { timers, disk } = before.cell;
-  const [own, sends, answers] = [[...waiting], [...before.sends], [...before.answers]];
+  const own = [...waiting];
+  const sends = [...before.sends];
+  const answers = [...before.answers];
   for (const output of outputs)
     switch (output.kind) {
       case 'send':

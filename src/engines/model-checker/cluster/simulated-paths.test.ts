@@ -180,7 +180,8 @@ class Walk {
   }
 
   private compare(node: number, expected: State): string | undefined {
-    const [found, wanted] = [stateText(this.cell(node).state), stateText(expected)];
+    const found = stateText(this.cell(node).state);
+    const wanted = stateText(expected);
     return found === wanted ? undefined : `node ${node}: the model has ${found}, the simulator ${wanted}`;
   }
 }

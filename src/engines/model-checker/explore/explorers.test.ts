@@ -262,7 +262,8 @@ describe('bounds', () => {
       () => new Exploration(build(), { ...STANDARD_EXPLORATION, order: 'depth_first' }),
       () => new IterativeDeepening(build(), { ...STANDARD_EXPLORATION, depthMax: 8 }),
     ]) {
-      const [paused, straight] = [make(), make()];
+      const paused = make();
+      const straight = make();
       let runs = 1;
       while (!paused.run(stepBudget(5000))) runs += 1;
       straight.run(stepBudget(GENERATED_MAX));

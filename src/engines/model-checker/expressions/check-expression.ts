@@ -66,7 +66,8 @@ export function demandKind(context: Context, expression: Expression, kinds: read
 /** A number never equals a string; anything may be null. */
 export function refuseForeign(context: Context, { left, right, at }: Binary): void {
   if (context.known === undefined) return;
-  const [a, b] = [staticKindOf(context, left), staticKindOf(context, right)];
+  const a = staticKindOf(context, left);
+  const b = staticKindOf(context, right);
   if (a === b || [a, b].some((kind) => kind === 'any' || kind === 'null')) return;
   failAt(context.source, at, {
     problem: `a ${a} never equals a ${b}`,

@@ -52,7 +52,8 @@ export function compileExpression(context: Context, expression: Expression): Eva
     case 'quantified':
       return compileQuantified(context, expression);
     case 'if': {
-      const [rule, why] = ['a condition is true or false', '"if" takes a condition'];
+      const rule = 'a condition is true or false';
+      const why = '"if" takes a condition';
       const condition = compileAs(context, expression.condition, ['boolean'], why, rule);
       const then = compileExpression(context, expression.then);
       const otherwise = compileExpression(context, expression.else);

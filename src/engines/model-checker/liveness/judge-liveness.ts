@@ -206,7 +206,8 @@ function classesOf(
 ): ReadonlyMap<number, ActionClass> {
   const classes = new Map<number, ActionClass>();
   for (const state of component) {
-    const [words, at] = [graph.states.chunkOf(state), graph.states.offsetOf(state)];
+    const words = graph.states.chunkOf(state);
+    const at = graph.states.offsetOf(state);
     for (let edge = graph.firstEdge(state); edge < graph.firstEdge(state + 1); edge++) {
       const number = system.fairnessClass?.(words, at, graph.action(edge)) ?? -1;
       if (number < 0) continue;

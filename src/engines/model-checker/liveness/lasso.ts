@@ -38,7 +38,8 @@ export function shortestStem(
   for (let state = 0; state < graph.initialStates; state++) visit(state, false, -1, state);
   for (let head = 0; head < queue.length; head++) {
     const place = queue[head] as number;
-    const [state, isStarted] = [place % count, place >= count];
+    const state = place % count;
+    const isStarted = place >= count;
     if (isStarted && isGoal(state)) return { state, actions: actionsTo(place, parents, actions) };
     for (let edge = graph.firstEdge(state); edge < graph.firstEdge(state + 1); edge++)
       if (graph.target(edge) !== OUTSIDE) visit(graph.target(edge), isStarted, place, graph.action(edge));

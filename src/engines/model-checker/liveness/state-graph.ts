@@ -33,7 +33,9 @@ export interface GraphLimits {
 /** undefined where a limit or the budget ended it. */
 export function buildStateGraph(system: TransitionSystem, limits: GraphLimits, budget: Budget): StateGraph | undefined {
   const states = new ExactSet(system.width);
-  const [firstEdges, targets, actions] = [new GrowingWords(), new GrowingWords(), new GrowingWords()];
+  const firstEdges = new GrowingWords();
+  const targets = new GrowingWords();
+  const actions = new GrowingWords();
   const successors = new Successors(system.width);
   system.initial(successors);
   for (let index = 0; index < successors.count; index++) states.insert(successors.words, index * system.width);

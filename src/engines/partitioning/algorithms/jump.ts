@@ -39,7 +39,8 @@ const ONE = new Word64(0, 1);
 
 /** The bucket of a 64-bit key, which is used up; 0 unless there are at least two. */
 export function jumpBucket(key: Word64, buckets: number): number {
-  let [bucket, next] = [0, 0];
+  let bucket = 0;
+  let next = 0;
   while (next < buckets) {
     bucket = next;
     key.multiply(MULTIPLIER);
@@ -49,9 +50,12 @@ export function jumpBucket(key: Word64, buckets: number): number {
   return bucket;
 }
 
-const [ZERO, MINUS] = [0x30, 0x2d];
+const ZERO = 0x30;
+const MINUS = 0x2d;
 /** So many digits fit into a double, so many always into 64 bits, and so many at the most. */
-const [DOUBLE_DIGITS, SURE_DIGITS, WORD_DIGITS] = [15, 19, 20];
+const DOUBLE_DIGITS = 15;
+const SURE_DIGITS = 19;
+const WORD_DIGITS = 20;
 const UPPER_UNIT = new Word64(0, 10 ** 9);
 const lower = new Word64();
 

@@ -24,13 +24,17 @@ export function multiProbe(nodes: readonly PlacementNode[], { probes = PROBES_DE
     nodes,
     place: (bytes, start, end) => {
       const key = murmur3(bytes, start, end, 0);
-      let [owner, nearest] = [0, 2 ** 32];
+      let owner = 0;
+      let nearest = 2 ** 32;
       for (let probe = 0; probe < probes; probe++) {
         // Evenly spaced probes, which the paper allows, would spread the loads twice as far with ten nodes.
         const position = mixed(key + Math.imul(probe, GOLDEN_RATIO));
         const point = firstAt(ring, position);
         const gap = ((ring.positions[point] as number) - position) >>> 0;
-        if (gap < nearest) [owner, nearest] = [ring.owners[point] as number, gap];
+        if (gap < nearest) {
+          owner = ring.owners[point] as number;
+          nearest = gap;
+        }
       }
       return owner;
     },

@@ -6,7 +6,8 @@ import { crc16 } from '../hashes/crc.ts';
 import type { PlacementAlgorithm } from '../placement.ts';
 
 const SLOTS = 16384;
-const [OPENING, CLOSING] = [0x7b, 0x7d];
+const OPENING = 0x7b;
+const CLOSING = 0x7d;
 
 export const redisCluster: PlacementAlgorithm = (nodes) => {
   const owners = Uint16Array.from({ length: SLOTS }, (_, slot) => ownerOf(slot, nodes.length));
@@ -29,12 +30,16 @@ export function keySlot(bytes: Uint8Array, start: number, end: number): number {
 
 /** Of the hash tag, or of all of the key. */
 function keyCrc(bytes: Uint8Array, start: number, end: number): number {
-  let [from, to] = [start, end];
+  let from = start;
+  let to = end;
   let opening = start;
   while (opening < end && bytes[opening] !== OPENING) opening += 1;
   if (opening < end) {
     const closing = bytes.subarray(opening + 1, end).indexOf(CLOSING);
-    if (closing > 0) [from, to] = [opening + 1, opening + 1 + closing];
+    if (closing > 0) {
+      from = opening + 1;
+      to = opening + 1 + closing;
+    }
   }
   return crc16(bytes, from, to);
 }

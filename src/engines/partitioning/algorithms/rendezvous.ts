@@ -34,10 +34,14 @@ export function rendezvous(nodes: readonly PlacementNode[]): Placement {
     ...(isWeighted ? {} : { table: nodes.map((_, node) => node) }),
     place: (bytes, start, end) => {
       const key = murmur3(bytes, start, end, 0);
-      let [winner, highest] = [0, -1];
+      let winner = 0;
+      let highest = -1;
       for (let node = 0; node < seeds.length; node++) {
         const score = scoreOf(key, node);
-        if (score > highest) [winner, highest] = [node, score];
+        if (score > highest) {
+          winner = node;
+          highest = score;
+        }
       }
       return winner;
     },

@@ -16,7 +16,8 @@ for (let byte = 0; byte < 256; byte++) {
   CRC32[byte] = bitByBit(byte, (crc) => (crc >>> 1) ^ (crc & 1 ? CRC32_POLYNOMIAL : 0));
 }
 for (let at = 256; at < 4 * 256; at++) {
-  const [crc16Before, crc32Before] = [XMODEM[at - 256] as number, CRC32[at - 256] as number];
+  const crc16Before = XMODEM[at - 256] as number;
+  const crc32Before = CRC32[at - 256] as number;
   XMODEM[at] = (XMODEM[crc16Before >>> 8] as number) ^ (crc16Before << 8);
   CRC32[at] = (CRC32[crc32Before & 0xff] as number) ^ (crc32Before >>> 8);
 }

@@ -6,7 +6,8 @@ import { littleEndian } from './word64.ts';
 
 const BLOCK = 64;
 /** Words of a block; the last two of the last block hold the number of bits. */
-const [WORDS, LENGTH_AT] = [16, 14];
+const WORDS = 16;
+const LENGTH_AT = 14;
 
 const SINES = Int32Array.from({ length: 64 }, (_, step) => Math.floor(2 ** 32 * Math.abs(Math.sin(step + 1))));
 

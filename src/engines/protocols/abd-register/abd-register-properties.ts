@@ -84,7 +84,8 @@ function tagShared(
 
 function tagShrunk(node: NodeIndex, before: Registers, after: Registers): Complaint {
   for (let key = 0; key < before.length; key++) {
-    const [was, is] = [before[key] ?? null, after[key] ?? null];
+    const was = before[key] ?? null;
+    const is = after[key] ?? null;
     if (is !== was && compareTags(is, was) < 0)
       return `n${node + 1} held key ${key} as ${describeCell(was)} and now as ${describeCell(is)}`;
   }

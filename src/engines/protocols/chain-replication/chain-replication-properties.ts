@@ -57,7 +57,8 @@ function againstPredecessor(state: Server, states: readonly State[], known: numb
   const predecessor = place === null ? undefined : states[place];
   if (predecessor?.role !== 'server' || predecessor.view.view !== state.view.view) return undefined;
   for (let index = known; index < state.hist.length; index++) {
-    const [own, theirs] = [state.hist[index], predecessor.hist[index]];
+    const own = state.hist[index];
+    const theirs = predecessor.hist[index];
     if (isSame(own, theirs)) continue;
     const there = theirs === undefined ? 'nothing' : String(theirs.value);
     return `${nameOf(state)} has ${own?.value} as update ${index + 1}, where its predecessor ${nameOf(predecessor)} has ${there}`;

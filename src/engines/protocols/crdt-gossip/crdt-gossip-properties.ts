@@ -63,7 +63,8 @@ function differs(one: CrdtState, other: CrdtState): Complaint {
   const keys = Math.max(one.payloads.length, other.payloads.length);
   for (let key = 0; key < keys; key++) {
     if (one.payloads[key] === other.payloads[key]) continue;
-    const [mine, theirs] = [valueAt(one, key), valueAt(other, key)];
+    const mine = valueAt(one, key);
+    const theirs = valueAt(other, key);
     if (!areSameValues(mine, theirs))
       return `n${one.self + 1} has key ${key} as ${describeValue(mine)}, n${other.self + 1} as ${describeValue(theirs)}`;
   }
@@ -86,7 +87,8 @@ const countedOnce: Property<CrdtState> = {
 function countsTooMuch(state: CrdtState, states: readonly CrdtState[]): Complaint {
   for (let key = 0; key < state.payloads.length; key++)
     for (const origin of states) {
-      const [counted, made] = [countsOf(state.payloads[key]), countsOf(origin.payloads[key])];
+      const counted = countsOf(state.payloads[key]);
+      const made = countsOf(origin.payloads[key]);
       for (const side of ['up', 'down'] as const)
         if ((counted[side][origin.self] ?? 0) > (made[side][origin.self] ?? 0))
           return `n${state.self + 1} counts ${counted[side][origin.self]} ${side} by n${origin.self + 1} at key ${key}, which made ${made[side][origin.self] ?? 0}`;
@@ -121,7 +123,8 @@ function acknowledged(answered: ClusterView<CrdtState>['answered']): Acknowledge
     const isUpdate = command.kind === 'increment' || command.kind === 'decrement';
     if (!isUpdate || response.status !== 'ok' || seen.has(`${client}/${number}`)) continue;
     seen.add(`${client}/${number}`);
-    const [key, side] = [command.key ?? 0, command.kind === 'increment' ? 'up' : 'down'] as const;
+    const key = command.key ?? 0;
+    const side = command.kind === 'increment' ? 'up' : 'down';
     const sum = sums.find((each) => each.key === key && each.node === node && each.side === side);
     if (sum === undefined) sums.push({ key, node, side, sum: command.value ?? 1 });
     else sum.sum += command.value ?? 1;
@@ -149,7 +152,8 @@ function hasNotConverged({ states, up }: ClusterView<CrdtState>): Complaint {
   const first = running[0];
   for (const state of running) {
     for (const { self, clock } of states) {
-      const [has, made] = [state.clock[self] ?? 0, clock[self] ?? 0];
+      const has = state.clock[self] ?? 0;
+      const made = clock[self] ?? 0;
       if (has < made) return `n${state.self + 1} has ${has} of the ${made} updates of n${self + 1}`;
     }
     const complaint = first === undefined ? undefined : differs(first, state);

@@ -187,7 +187,8 @@ function onState(state: CrdtState, theirClock: Clock, theirs: readonly Payload[]
   const clock = joinClocks(state.clock, theirClock);
   const length = Math.max(state.payloads.length, theirs.length);
   const payloads = Array.from({ length }, (_, key) => {
-    const [mine, other] = [payloadAt(state, key), theirs[key] ?? emptyPayload(config.dataType)];
+    const mine = payloadAt(state, key);
+    const other = theirs[key] ?? emptyPayload(config.dataType);
     return config.mergesByAdding ? addPayloads(mine, other) : mergePayloads(mine, other, state.clock, theirClock);
   });
   const isNews = payloads.some((payload, key) => payload !== state.payloads[key]);

@@ -136,7 +136,8 @@ export function applyOperation(payload: Payload, { node, count, effect }: Operat
 export function mergePayloads(mine: Payload, theirs: Payload, myClock: Clock, theirClock: Clock): Payload {
   if (mine === theirs) return mine;
   if (mine.kind === 'counter' && theirs.kind === 'counter') {
-    const [up, down] = [joinClocks(mine.up, theirs.up), joinClocks(mine.down, theirs.down)];
+    const up = joinClocks(mine.up, theirs.up);
+    const down = joinClocks(mine.down, theirs.down);
     return up === mine.up && down === mine.down ? mine : { kind: 'counter', up, down };
   }
   if (mine.kind === 'or_set' && theirs.kind === 'or_set') {
@@ -146,7 +147,8 @@ export function mergePayloads(mine: Payload, theirs: Payload, myClock: Clock, th
     return { kind: 'or_set', additions: sorted([...kept, ...news]) };
   }
   if (mine.kind === 'two_phase_set' && theirs.kind === 'two_phase_set') {
-    const [added, removed] = [union(mine.added, theirs.added), union(mine.removed, theirs.removed)];
+    const added = union(mine.added, theirs.added);
+    const removed = union(mine.removed, theirs.removed);
     return added === mine.added && removed === mine.removed ? mine : { kind: 'two_phase_set', added, removed };
   }
   return mine.kind === 'register' && theirs.kind === 'register' ? later(mine, theirs) : mine;

@@ -51,7 +51,9 @@ describe('under vector clocks', () => {
   });
 
   test('two writers who did not know of each other leave siblings, which one who knew both replaces (Figure 3)', () => {
-    const [d2, d3, d4] = [version(0, 2), version(1, 3, clockOf(0, 2)), version(2, 4, clockOf(0, 2))];
+    const d2 = version(0, 2);
+    const d3 = version(1, 3, clockOf(0, 2));
+    const d4 = version(2, 4, clockOf(0, 2));
     const siblings = merge(d2, d3, d4);
     expect(values(siblings)).toEqual([3, 4]);
     expect(values(merge(...siblings, version(0, 5, knowledgeOf(siblings))))).toEqual([5]);
@@ -97,17 +99,16 @@ describe('under vector clocks', () => {
 
 describe('under last-writer-wins', () => {
   test('the largest stamp stays, in any order', () => {
-    const [early, late] = [version(0, 1), version(1, 2)];
+    const early = version(0, 1);
+    const late = version(1, 2);
     expect(mergeSiblings('last_writer_wins', [early], [late])).toEqual([late]);
     const held: Siblings = [late];
     expect(mergeSiblings('last_writer_wins', held, [early])).toBe(held);
   });
 
   test('equal stamps are decided by the coordinator', () => {
-    const [one, other] = [
-      { ...version(0, 1), stampMs: 7 },
-      { ...version(1, 1), stampMs: 7 },
-    ];
+    const one = { ...version(0, 1), stampMs: 7 };
+    const other = { ...version(1, 1), stampMs: 7 };
     expect(mergeSiblings('last_writer_wins', [one], [other])).toEqual([other]);
     expect(mergeSiblings('last_writer_wins', [other], [one])).toEqual([other]);
   });

@@ -306,7 +306,8 @@ describe('under random schedules', () => {
   ] as const) {
     test(`all properties hold ${name}`, () => {
       const config = configOf(options);
-      let [decided, bound] = [0, 0];
+      let decided = 0;
+      let bound = 0;
       fc.assert(
         fc.property(fc.nat(), (seed) => {
           const outcome = runRandomSchedule({ definition, config, seed, steps: 200 });

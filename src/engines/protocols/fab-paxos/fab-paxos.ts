@@ -277,7 +277,8 @@ function awaited({ config, view, learned, wanted, accepted, acceptedView, report
 
 function armTimers(before: FabState, after: FabState, out: FabOutput[]): void {
   if (before === after) return;
-  const [was, is] = [awaited(before), awaited(after)];
+  const was = awaited(before);
+  const is = awaited(after);
   if (is === was) return;
   out.push(is === NOTHING ? cancelTimer(VIEW) : armView(after));
 }

@@ -64,7 +64,8 @@ function missingFrom(leader: Replica, from: number, states: readonly State[], re
     const state = states[member];
     if (state?.role !== 'replica') continue;
     for (let offset = from; offset < leader.hw; offset++) {
-      const [committed, own] = [leader.log[offset], state.log[offset]];
+      const committed = leader.log[offset];
+      const own = state.log[offset];
       if (isSame(committed, own)) continue;
       const there = own === undefined ? 'nothing' : `${own.value} of epoch ${own.epoch}`;
       return `n${member + 1} is in the ISR and has ${there} at offset ${offset}, where n${leader.self + 1} has committed ${committed?.value} of epoch ${committed?.epoch}`;
@@ -138,7 +139,8 @@ function disagreement(one: Replica, from: number, states: readonly State[]): Com
     if (other.role !== 'replica' || other.self === one.self) continue;
     const both = Math.min(one.hw, other.hw);
     for (let offset = from; offset < both; offset++) {
-      const [own, theirs] = [one.log[offset], other.log[offset]];
+      const own = one.log[offset];
+      const theirs = other.log[offset];
       if (!isSame(own, theirs))
         return `n${one.self + 1} has ${own?.value} of epoch ${own?.epoch} at offset ${offset}, n${other.self + 1} has ${theirs?.value} of epoch ${theirs?.epoch}, and both call it committed`;
     }

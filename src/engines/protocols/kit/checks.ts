@@ -18,7 +18,8 @@ export function checkTimeouts(name: string, heartbeatMs: number, minMs: number, 
 /** What heartbeats renew outlives one that is lost. */
 export function checkRenewal(name: 'lease' | 'session', lastsMs: number, heartbeatMs: number): void {
   if (heartbeatMs * 2 <= lastsMs) return;
-  const [longEnoughMs, oftenEnoughMs] = [Math.max(2, lastsMs), Math.max(1, Math.floor(lastsMs / 10))];
+  const longEnoughMs = Math.max(2, lastsMs);
+  const oftenEnoughMs = Math.max(1, Math.floor(lastsMs / 10));
   fail('input/conflict', {
     message: `a ${name} shorter than two heartbeats expires between renewals`,
     path: 'settings.heartbeat_ms',

@@ -69,7 +69,8 @@ function mutualExclusion(config: LeaseLockConfig): AlwaysProperty<LeaseLockState
  */
 function acceptedOlder(config: LeaseLockConfig, before: LeaseLockState, after: LeaseLockState): Complaint {
   if (before.role !== 'resource' || after.role !== 'resource') return undefined;
-  const [was, is] = [before.last, after.last];
+  const was = before.last;
+  const is = after.last;
   if (was === null || is === null || was === is) return undefined;
   const isOlder = config.isFenced ? is.token < was.token : isOlderAttempt(is.lease, was.lease);
   return isOlder

@@ -152,7 +152,8 @@ function oneAnswer({ byzantine }: PbftConfig): (answer: Answered) => Complaint {
     const known = latest[client];
     if (known === undefined || known.request.number < number) latest[client] = answer;
     if (known?.request.number !== number) return undefined;
-    const [one, other] = [responseText(known), responseText(answer)];
+    const one = responseText(known);
+    const other = responseText(answer);
     if (one === other) return undefined;
     return `n${known.node + 1} answered request ${number} of client ${client} with ${one}, n${answer.node + 1} with ${other}`;
   };

@@ -152,7 +152,8 @@ const onMessage = byKind<PbftMessage, PbftState, [state: PbftState, from: NodeIn
 
 /** Sets the timers that what happened calls for. */
 function armTimers(before: PbftState, after: PbftState, out: PbftOutput[]): PbftState {
-  const [was, is] = [awaited(before), awaited(after)];
+  const was = awaited(before);
+  const is = awaited(after);
   if (is === NOTHING && was !== NOTHING) out.push(cancelTimer(REQUEST));
   if (is !== NOTHING && (is !== was || before.view !== after.view)) {
     const minMs = after.config.requestTimeoutMs * 2 ** Math.min(after.failedViews, DOUBLINGS_MAX);

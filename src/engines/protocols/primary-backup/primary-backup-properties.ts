@@ -135,7 +135,8 @@ function isSameEntry(one: Entry | undefined, other: Entry | undefined): boolean 
 }
 
 function errantAt(backup: Replica, primary: Replica, index: number): Complaint {
-  const [own, theirs] = [backup.log[index], primary.log[index]];
+  const own = backup.log[index];
+  const theirs = primary.log[index];
   const there = theirs === undefined ? 'nothing' : `${theirs.value} of epoch ${theirs.epoch}`;
   return `${nameOf(backup)} has ${own?.value} of epoch ${own?.epoch} at index ${index + 1}, where its primary ${nameOf(primary)} has ${there}`;
 }

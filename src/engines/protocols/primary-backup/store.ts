@@ -169,7 +169,8 @@ function choose(state: Store): PrimaryBackupStep {
   const { config, reports, only } = state;
   let primary = only ?? -1;
   for (let node = 0; node < reports.length && only === null; node++) {
-    const [report, best] = [reports[node] ?? null, reports[primary] ?? null];
+    const report = reports[node] ?? null;
+    const best = reports[primary] ?? null;
     if (report === null || (config.promotion === 'first' && primary !== -1)) continue;
     if (best === null || isAhead(report, best)) primary = node;
   }

@@ -70,7 +70,9 @@ export class FirstCommitted {
   }
 
   at(index: number): Committed | undefined {
-    const [entry, inTerm, by] = [this.entries[index], this.inTerms[index], this.by[index]];
+    const entry = this.entries[index];
+    const inTerm = this.inTerms[index];
+    const by = this.by[index];
     return entry === undefined || inTerm === undefined || by === undefined ? undefined : { entry, inTerm, by };
   }
 

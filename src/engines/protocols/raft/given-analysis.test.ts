@@ -204,7 +204,8 @@ function movesFrom({ logs, terms, leads }: Simple): Simple[] {
   const next: Simple[] = [];
   for (const node of nodes) {
     const term = Math.max(...terms) + 1;
-    const [last, length] = [logs[node]!.at(-1) ?? 0, logs[node]!.length];
+    const last = logs[node]!.at(-1) ?? 0;
+    const length = logs[node]!.length;
     const voters = nodes.filter((each) => {
       const other = logs[each]!.at(-1) ?? 0;
       return last > other || (last === other && length >= logs[each]!.length);

@@ -96,7 +96,8 @@ function isFreeIn({ term: own, votedFor, role }: GivenNode, term: number, candid
 
 /** Section 5.4.1. */
 function isUpToDate(log: readonly number[], voters: readonly number[]): boolean {
-  const [last, other] = [log.at(-1) ?? 0, voters.at(-1) ?? 0];
+  const last = log.at(-1) ?? 0;
+  const other = voters.at(-1) ?? 0;
   return last > other || (last === other && log.length >= voters.length);
 }
 

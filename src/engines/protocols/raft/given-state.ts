@@ -84,7 +84,8 @@ function outputsOf(state: RaftState): readonly RaftOutput[] {
     return [timer('heartbeat', config.heartbeatMs), ...watching];
   }
   if (role === 'follower') return [electionTimer(state)];
-  const [lastLogIndex, lastLogTerm] = [lastIndexOf(log), lastTermOf(log)];
+  const lastLogIndex = lastIndexOf(log);
+  const lastLogTerm = lastTermOf(log);
   const message = {
     kind: 'RequestVote',
     term,

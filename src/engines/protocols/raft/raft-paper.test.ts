@@ -317,7 +317,8 @@ describe('a torn write', () => {
   };
 
   test('leaves the first of the entries that were being added', () => {
-    const [before, after] = [durable([1], 1), durable([1, 2, 2, 2], 2)];
+    const before = durable([1], 1);
+    const after = durable([1, 2, 2, 2], 2);
     const lengths = [0, 0.3, 0.6, 0.99].map((kept) => raft.tear!(before, after, kept)?.log.entries.length);
     expect(lengths).toEqual([1, 2, 3, 4]);
   });

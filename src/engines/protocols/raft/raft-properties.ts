@@ -84,7 +84,8 @@ const LEADER_APPEND_ONLY: Property<RaftState> = {
 
 /** Whether what stood at `index` still stands there. */
 function isKept(before: RaftState, after: RaftState, index: number): boolean {
-  const [was, is] = [entryAt(before.log, index), entryAt(after.log, index)];
+  const was = entryAt(before.log, index);
+  const is = entryAt(after.log, index);
   return was === undefined || (is !== undefined && sameEntry(was, is));
 }
 
@@ -110,7 +111,8 @@ function mismatch(a: NodeIndex, left: RaftState, b: NodeIndex, right: RaftState)
   const first = Math.max(left.log.snapshotIndex, right.log.snapshotIndex) + 1;
   let agrees = false;
   for (let index = Math.min(lastIndexOf(left.log), lastIndexOf(right.log)); index >= first; index--) {
-    const [one, other] = [entryAt(left.log, index), entryAt(right.log, index)];
+    const one = entryAt(left.log, index);
+    const other = entryAt(right.log, index);
     if (one === undefined || other === undefined) continue;
     if (!agrees && one.term === other.term) agrees = true;
     if (agrees && !sameEntry(one, other))
@@ -211,7 +213,8 @@ const STATE_MACHINE_SAFETY: Property<RaftState> = {
       for (const [b, right] of states.entries()) {
         const last = a < b ? Math.min(left.commitIndex, right.commitIndex) : 0;
         for (let index = last; index > Math.max(left.log.snapshotIndex, right.log.snapshotIndex); index--) {
-          const [one, other] = [entryAt(left.log, index), entryAt(right.log, index)];
+          const one = entryAt(left.log, index);
+          const other = entryAt(right.log, index);
           if (one !== undefined && other !== undefined && !sameEntry(one, other))
             return conflict(a, b, index, one, other);
         }
@@ -225,7 +228,8 @@ const STATE_MACHINE_SAFETY: Property<RaftState> = {
       concerns: concernsCommits,
       changed: (node, before, after) => {
         const index = committed.record(node, before, after);
-        const [first, own] = [committed.at(index), entryAt(after.log, index)];
+        const first = committed.at(index);
+        const own = entryAt(after.log, index);
         return first === undefined || own === undefined ? undefined : conflict(first.by, node, index, first.entry, own);
       },
     };

@@ -89,7 +89,8 @@ const balancesSum: AlwaysProperty<SagaState> = {
 function hasLost(key: number, view: ClusterView<SagaState>): Complaint {
   const sagas = orchestratorIn(view)?.sagas ?? [];
   if (sagas.some((each) => each.key === key && !isOver(each))) return undefined;
-  let [sum, expected] = [0, 0];
+  let sum = 0;
+  let expected = 0;
   for (const state of view.states) {
     if (state.role !== 'service') continue;
     sum += balanceOf(state, key);

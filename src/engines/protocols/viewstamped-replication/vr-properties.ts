@@ -163,7 +163,8 @@ function twoOrders(state: VrState, states: readonly VrState[], from: number): Co
   for (const other of states) {
     if (other.self === state.self || other.status !== 'normal' || other.view !== state.view) continue;
     for (let index = from; index < Math.min(other.log.length, state.log.length); index++) {
-      const [theirs, own] = [other.log[index], state.log[index]];
+      const theirs = other.log[index];
+      const own = state.log[index];
       if (theirs !== undefined && own !== undefined && !isSame(theirs, own))
         return `${differ(index, other.self, theirs, state.self, own)} in view ${state.view}`;
     }

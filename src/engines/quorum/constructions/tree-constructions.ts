@@ -21,7 +21,8 @@ export function treeQuorums(request: ConstructionRequest): BuiltConstruction {
   const nodeCount = requiredNodeCount(request.nodeCount, 'tree', '{"construction":"tree","node_count":7}');
   const levels = Math.log2(nodeCount + 1);
   if (!Number.isInteger(levels)) {
-    const [below, above] = [2 ** Math.floor(levels) - 1, 2 ** Math.ceil(levels) - 1];
+    const below = 2 ** Math.floor(levels) - 1;
+    const above = 2 ** Math.ceil(levels) - 1;
     infeasible('a complete binary tree has 2^h - 1 nodes', 'node_count', nodeCount, `${below} or ${above} nodes`);
   }
   const quorums = subtree(0, nodeCount);

@@ -12,7 +12,10 @@ import {
 } from './parse-expression.ts';
 import { renderExpression } from './render-expression.ts';
 
-const [a, b, c, d] = [node(0), node(1), node(2), node(3)];
+const a = node(0);
+const b = node(1);
+const c = node(2);
+const d = node(3);
 
 describe('the language', () => {
   it.each<[string, Expression]>([

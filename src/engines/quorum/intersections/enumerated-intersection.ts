@@ -74,7 +74,10 @@ function compareAll(
     const mask = maskOf(left, words);
     for (let index = first; index < masks.length; index++) {
       const shared = sharedNodes(mask, masks[index] ?? []);
-      if (shared < least) [fewest, least] = [{ left, right: rights[index] ?? [], isFewest: true }, shared];
+      if (shared < least) {
+        fewest = { left, right: rights[index] ?? [], isFewest: true };
+        least = shared;
+      }
       if (least <= atLeast) return fewest;
     }
   }
@@ -93,7 +96,10 @@ function compareWithTree(
     const inLeft = new Set(left);
     const met = smallestQuorum(tree, (node) => (inLeft.has(node) ? 1 : 0), budget);
     if (met === undefined) return unfinished(fewest);
-    if (met.weight < least) [fewest, least] = [{ left, right: met.nodes, isFewest: complete }, met.weight];
+    if (met.weight < least) {
+      fewest = { left, right: met.nodes, isFewest: complete };
+      least = met.weight;
+    }
     if (least <= atLeast && fewest !== undefined) return { ...fewest, isFewest: true };
   }
   return fewest;

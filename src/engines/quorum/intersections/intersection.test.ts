@@ -53,7 +53,8 @@ describe('random systems', () => {
   it('share as few nodes as all pairs of their minimal quorums do', () => {
     fc.assert(
       fc.property(pairs, fc.integer({ min: 0, max: 2 }), ([reads, writes], byzantineFaults) => {
-        const [readQuorums, writeQuorums] = [allMinimalQuorums(reads, NODES), allMinimalQuorums(writes, NODES)];
+        const readQuorums = allMinimalQuorums(reads, NODES);
+        const writeQuorums = allMinimalQuorums(writes, NODES);
         const found = intersect(reads, writes, { byzantineFaults });
         const shared = fewestShared(readQuorums, writeQuorums);
         check(found.readWrite, 1, shared, [reads, writes]);

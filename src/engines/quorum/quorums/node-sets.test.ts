@@ -24,7 +24,8 @@ describe('masks', () => {
   it('answer like sets, over several words', () => {
     fc.assert(
       fc.property(sets, sets, (left, right) => {
-        const [a, b] = [maskOf(left, WORDS), maskOf(right, WORDS)];
+        const a = maskOf(left, WORDS);
+        const b = maskOf(right, WORDS);
         const union = sortedNodes(new Set([...left, ...right]));
         expect(maskNodes(a)).toEqual(left);
         expect(maskSize(a)).toBe(left.length);

@@ -215,7 +215,10 @@ function mostUnderpaid(
   let mostOwed = 0;
   for (const [node, count] of used) {
     const owed = weightOf(node) * (1 - count / (occurrences.get(node) ?? 1));
-    if (owed > mostOwed) [most, mostOwed] = [node, owed];
+    if (owed > mostOwed) {
+      most = node;
+      mostOwed = owed;
+    }
   }
   return most;
 }

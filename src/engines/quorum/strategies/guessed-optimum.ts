@@ -45,7 +45,8 @@ function overCommonDenominator(values: readonly number[]): CommonFraction | unde
 
 /** Of the first convergent of the continued fraction that is near. */
 function denominatorOf(value: number): number {
-  let [previous, denominator] = [0, 1];
+  let previous = 0;
+  let denominator = 1;
   let rest = value - Math.floor(value);
   while (denominator <= DENOMINATOR_MAX) {
     const multiple = value * denominator;

@@ -56,7 +56,8 @@ export function toNumber({ numerator, denominator }: Rational): number {
 }
 
 export function greatestCommonDivisor(a: bigint, b: bigint): bigint {
-  let [larger, smaller] = [a < 0n ? -a : a, b < 0n ? -b : b];
+  let larger = a < 0n ? -a : a;
+  let smaller = b < 0n ? -b : b;
   while (smaller !== 0n) [larger, smaller] = [smaller, larger % smaller];
   return larger;
 }
@@ -77,7 +78,10 @@ function digitsOf(value: number): number {
 /** The first convergent of the continued fraction that rounds to `value`. */
 function simplestLike(value: number, decimal: Rational): Rational | undefined {
   let rest = decimal;
-  let [previousNumerator, previousDenominator, numerator, denominator] = [0n, 1n, 1n, 0n];
+  let previousNumerator = 0n;
+  let previousDenominator = 1n;
+  let numerator = 1n;
+  let denominator = 0n;
   for (;;) {
     const whole = floorOf(rest);
     [previousNumerator, numerator] = [numerator, whole * numerator + previousNumerator];

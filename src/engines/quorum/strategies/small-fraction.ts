@@ -59,7 +59,8 @@ export function leastCommonMultiple(a: number, b: number): number {
 
 /** Positive, unless both are zero. Ends for numbers that are none, too. */
 function greatestCommonDivisor(a: number, b: number): number {
-  let [larger, smaller] = [Math.abs(a), Math.abs(b)];
+  let larger = Math.abs(a);
+  let smaller = Math.abs(b);
   while (smaller > 0) [larger, smaller] = [smaller, larger % smaller];
   return larger;
 }

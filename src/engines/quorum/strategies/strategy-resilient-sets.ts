@@ -134,7 +134,10 @@ function tightest(missing: readonly number[], open: readonly number[]): number {
   let least = Number.POSITIVE_INFINITY;
   missing.forEach((count, index) => {
     const choice = (open[index] ?? 0) - count;
-    if (count > 0 && choice < least) [best, least] = [index, choice];
+    if (count > 0 && choice < least) {
+      best = index;
+      least = choice;
+    }
   });
   return best;
 }

@@ -94,7 +94,8 @@ function distinct(ends: readonly number[], mass: number): readonly number[] {
 
 /** Index of the end next to `value`, by binary search. */
 function nearest(ends: readonly number[], value: number): number {
-  let [low, high] = [0, ends.length - 1];
+  let low = 0;
+  let high = ends.length - 1;
   while (low < high) {
     const middle = (low + high + 1) >> 1;
     if ((ends[middle] ?? 0) <= value + SAME_END) low = middle;

@@ -237,7 +237,8 @@ describe('large systems', () => {
     // With reads only, load l needs sum_x min(1, c_x l) = 60: find l by bisection.
     const capacities = Array.from({ length: 100 }, (_, i) => 100 + ((i * 7919) % 97));
     const contacted = (load: number) => capacities.reduce((sum, capacity) => sum + Math.min(1, capacity * load), 0);
-    let [low, high] = [0, 1];
+    let low = 0;
+    let high = 1;
     for (let step = 0; step < 60; step++) {
       const middle = (low + high) / 2;
       if (contacted(middle) < 60) low = middle;

@@ -50,7 +50,8 @@ test.each(RETRY_TARGETS.map((target) => [target.name, target] as const))(
         const retries = Array.from({ length: attempts - 1 }, (_, index) => index + 1);
         for (const retry of retries) expect(wait(retry).minMs).toBeLessThanOrEqual(wait(retry).maxMs);
         const differs = retries.some((retry) => {
-          const [real, wanted] = [wait(retry), policyWait(policy, retry)];
+          const real = wait(retry);
+          const wanted = policyWait(policy, retry);
           return Math.abs(real.minMs - wanted.minMs) + Math.abs(real.maxMs - wanted.maxMs) > 3 + wanted.maxMs * 0.03;
         });
         if (differs) expect(warnings.join()).toMatch(/ before attempt \d+, where the policy says /);

@@ -10,7 +10,8 @@ export const CELERY = defineTarget(
   { name: 'celery', title: 'Celery', format: 'python', validatedBy: 'Celery 5.7, run against failures' },
   (policy, { isIdempotent }) => {
     const { maxAttempts, initialDelayMs, maxDelayMs, jitterMode, attemptTimeoutMs, retryOn } = policy;
-    const [firstS, capS] = [Math.max(1, Math.round(initialDelayMs / 1000)), Math.max(1, Math.round(maxDelayMs / 1000))];
+    const firstS = Math.max(1, Math.round(initialDelayMs / 1000));
+    const capS = Math.max(1, Math.round(maxDelayMs / 1000));
     const jitter = jitterMode !== 'none';
     return {
       content: `import requests

@@ -18,7 +18,8 @@ export const CENKALTI_BACKOFF = defineTarget(
     const { maxAttempts, initialDelayMs, maxDelayMs, multiplier, attemptTimeoutMs, deadlineMs, retryOn } = policy;
     const { low, high, mean } = jitterShape(policy);
     const factor = Number(((high - low) / (high + low)).toFixed(6));
-    const [firstMs, capMs] = [initialDelayMs * mean, maxDelayMs * mean];
+    const firstMs = initialDelayMs * mean;
+    const capMs = maxDelayMs * mean;
     const errors = goErrorFunction(retryOn);
     return {
       content: `package resilience

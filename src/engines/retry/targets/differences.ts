@@ -30,7 +30,8 @@ function attemptDifference(title: string, { maxAttempts }: RetryPolicy, { attemp
 function waitDifference(title: string, policy: RetryPolicy, { attempts, wait, waitRule }: TargetBehaviour): string[] {
   const retries = Math.min(attempts, policy.maxAttempts) - 1;
   for (let retry = 1; retry <= Math.min(retries, COMPARED_RETRIES); retry++) {
-    const [wanted, real] = [policyWait(policy, retry), wait(retry)];
+    const wanted = policyWait(policy, retry);
+    const real = wait(retry);
     if (isClose(wanted.minMs, real.minMs) && isClose(wanted.maxMs, real.maxMs)) continue;
     return [
       `${title} ${waitRule}: ${printWait(real)} before attempt ${retry + 1}, where the policy says ${printWait(wanted)}.`,
@@ -45,7 +46,8 @@ function isClose(wantedMs: number, realMs: number): boolean {
 }
 
 function printWait({ minMs, maxMs }: WaitRange): string {
-  const [from, to] = [Math.round(minMs), Math.round(maxMs)];
+  const from = Math.round(minMs);
+  const to = Math.round(maxMs);
   return from === to ? `${from} ms` : `${from} to ${to} ms`;
 }
 

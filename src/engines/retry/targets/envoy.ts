@@ -28,7 +28,8 @@ export const ENVOY = defineTarget(
       ...namesOf(PROXY_CONDITIONS, retryOn),
       ...(statuses.length > 0 ? ['retriable-status-codes'] : []),
     ];
-    const [baseMs, capMs] = [Math.max(1, initialDelayMs), Math.max(1, initialDelayMs, maxDelayMs)];
+    const baseMs = Math.max(1, initialDelayMs);
+    const capMs = Math.max(1, initialDelayMs, maxDelayMs);
     return {
       content: `# The route
 timeout: ${seconds(routeTimeoutMs(policy))}

@@ -40,6 +40,7 @@ ${maxAttempts === 1 ? '' : details}`,
 
 /** `1s500ms`: whole numbers of at most five digits with their units. */
 function duration(ms: number): string {
-  const [wholeSeconds, rest] = [Math.floor(ms / 1000), ms % 1000];
+  const wholeSeconds = Math.floor(ms / 1000);
+  const rest = ms % 1000;
   return `${wholeSeconds > 0 ? `${wholeSeconds}s` : ''}${rest > 0 || wholeSeconds === 0 ? `${rest}ms` : ''}`;
 }

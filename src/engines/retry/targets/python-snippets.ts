@@ -31,7 +31,8 @@ export function pythonPredicate(errors: readonly RetryableError[]): string {
 /** The body of a function; `retry` is an expression for the number of the retry, from 1. */
 export function pythonWait(policy: RetryPolicy, retry: string): string {
   const { low, high } = jitterShape(policy);
-  const [first, cap] = [policy.initialDelayMs / 1000, policy.maxDelayMs / 1000];
+  const first = policy.initialDelayMs / 1000;
+  const cap = policy.maxDelayMs / 1000;
   return `backoff = min(${cap}, ${first} * ${policy.multiplier} ** (${retry} - 1))
     return min(${cap}, backoff * random.uniform(${low}, ${high}))`;
 }

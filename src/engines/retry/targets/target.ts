@@ -87,7 +87,10 @@ export function defineTarget(
       const exact = operation.isIdempotent ? policy : withoutDoubt(policy);
       const safe = description.takesWholeMs ? inWholeMs(exact) : exact;
       const behaviour = behaviourOf(safe, (each) => ({
-        ...{ attempts: each.maxAttempts, limits: [], retriedErrors: httpErrors(each.retryOn), notes: [] },
+        attempts: each.maxAttempts,
+        limits: [],
+        retriedErrors: httpErrors(each.retryOn),
+        notes: [],
         ...configure(each, operation),
       }));
       const { content, attempts, wait, retriedErrors } = behaviour;

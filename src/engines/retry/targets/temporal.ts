@@ -27,7 +27,8 @@ function temporalTarget(
 ): RetryTarget {
   return defineTarget(description, (policy) => {
     const { maxAttempts, initialDelayMs, maxDelayMs, multiplier, attemptTimeoutMs, deadlineMs: totalMs } = policy;
-    const [firstMs, capMs] = [Math.max(1, initialDelayMs), Math.max(1, initialDelayMs, maxDelayMs)];
+    const firstMs = Math.max(1, initialDelayMs);
+    const capMs = Math.max(1, initialDelayMs, maxDelayMs);
     const attemptMs = attemptTimeoutMs ?? ATTEMPT_TIMEOUT_MS;
     return {
       content: write({ maxAttempts, multiplier, attemptMs, totalMs, firstMs, capMs }),

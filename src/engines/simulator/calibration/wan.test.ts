@@ -176,7 +176,8 @@ describe('PBFT against BFT-SMaRt as measured on AWS', () => {
   test('in Oregon, consensus takes the leader 245.6 ms: measured 237.1, simulated by Delphi-BFT 249.0', () => {
     let proposedUs = 0;
     const tookMs: number[] = [];
-    let [proposed, executed] = [1, 0];
+    let proposed = 1;
+    let executed = 0;
     run({
       ...pbftOptions(OREGON, 'us-west-2'),
       watch: (timeUs, node, state) => {
@@ -184,7 +185,8 @@ describe('PBFT against BFT-SMaRt as measured on AWS', () => {
         if (node !== 0) return;
         if (nextSeq > proposed) proposedUs = timeUs;
         if (service.seq > executed) tookMs.push((timeUs - proposedUs) / 1000);
-        [proposed, executed] = [nextSeq, service.seq];
+        proposed = nextSeq;
+        executed = service.seq;
       },
     });
     expect(tookMs).toEqual([tookMs[0], tookMs[0], tookMs[0]]);

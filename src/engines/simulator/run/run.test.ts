@@ -320,7 +320,8 @@ describe('one seed decides everything', () => {
       const events = watch({ network, traceEventsMax: 10_000, durationMs: 5000 }).result.trace?.events ?? [];
       return events.flatMap((event) => (event.kind === 'message' && event.from === 0 && event.to === 1 ? [event] : []));
     };
-    const [without, withLoss] = [sent(0), sent(0.3)];
+    const without = sent(0);
+    const withLoss = sent(0.3);
     const lost = withLoss.filter(({ deliveredUs }) => deliveredUs === undefined);
     expect([without.length, withLoss.length, lost.length > 5]).toEqual([50, 50, true]);
     const expected = without.map(({ deliveredUs }, index) =>

@@ -131,7 +131,7 @@ describe('a breach', () => {
   it('names the conjunct that is false', () => {
     const text = moduleOf('Init == x = 0', "Next == x' = x + 1", 'Inv == /\\ x >= 0', '       /\\ x < 2');
     const specification = specificationOf(text);
-    const [inv] = [specification.definitions.get('Inv')];
+    const inv = specification.definitions.get('Inv');
     if (inv === undefined) throw new Error('Inv is defined');
     const { finding } = check({ ...specification, checked: { ...specification.checked, invariants: [inv] } });
     expect(finding?.at && textAt(finding.at)).toBe('x < 2');

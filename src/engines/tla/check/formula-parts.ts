@@ -153,7 +153,8 @@ export function behaviorOf(
   scope: Scope,
 ): Behavior {
   if (behavior.kind === 'init-next') {
-    const [init, next] = [partOf(behavior.init), partOf(behavior.next)];
+    const init = partOf(behavior.init);
+    const next = partOf(behavior.next);
     return { init: [init], next, assumed: [] };
   }
   const { formula } = behavior;

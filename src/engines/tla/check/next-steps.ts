@@ -73,7 +73,9 @@ export class NextSteps {
     if (called === undefined || another !== undefined) return action;
     const { arguments: values, to } = called;
     return {
-      ...{ name: to.name, at: to.at, depth: action.depth + 1 },
+      name: to.name,
+      at: to.at,
+      depth: action.depth + 1,
       arguments: to.parameters.flatMap(({ name, arity }, index) => {
         const value = values[index];
         if (value === undefined || arity > 0) return [];

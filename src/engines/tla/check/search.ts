@@ -129,7 +129,8 @@ export class Search {
     into.json(this.settledRegisters);
     into.json({ distinct: settled.distinct, generated: settled.generated, explored, depth, levelEnds, taken });
     // Neighbours are alike: most words are those of the state before.
-    const [before, state] = [new Int32Array(this.width), new Int32Array(this.width)];
+    const before = new Int32Array(this.width);
+    const state = new Int32Array(this.width);
     for (let number = 0; number < settled.distinct && !into.isFull; number++) {
       this.load(number, state, 0);
       for (let word = 0; word < state.length; word++)
@@ -278,7 +279,8 @@ export class Search {
       for (let word = 0; word < width; word++) into[at + word] = originals.at(state * width + word);
       return;
     }
-    const [chunk, from] = [keys.chunkOf(state), keys.offsetOf(state)];
+    const chunk = keys.chunkOf(state);
+    const from = keys.offsetOf(state);
     for (let word = 0; word < width; word++) into[at + word] = chunk[from + word] as number;
   }
 

@@ -155,7 +155,8 @@ function forEveryElement(machine: Machine, expression: Quantified, scope: Scope,
     const assigned = open?.assigned;
     const compiled = known.get(assigned);
     if (compiled !== undefined) return compiled;
-    let [act, end]: [Act, Act] = [() => false, () => false];
+    let act: Act = () => false;
+    let end: Act = () => false;
     const turn: Act = () => {
       if (index === store.sizeOf(set)) return end();
       // The element before goes on to its other ways afterwards, with what it had bound.
@@ -216,7 +217,8 @@ function binary(machine: Machine, expression: Binary, scope: Scope, then: Contin
   if (operator === '=>') {
     const condition = expressionTest(machine, left, scope);
     const next = sharing(then);
-    const [yes, no] = [compileAction(machine, right, scope, next), next(scope)];
+    const yes = compileAction(machine, right, scope, next);
+    const no = next(scope);
     return () => (condition() ? yes() : no());
   }
   const { open } = scope;

@@ -17,7 +17,8 @@ export function branching<Result>(
   switch (expression.kind) {
     case 'if': {
       const condition = expressionTest(machine, expression.condition, scope);
-      const [yes, no] = [compile(expression.whenTrue, scope), compile(expression.whenFalse, scope)];
+      const yes = compile(expression.whenTrue, scope);
+      const no = compile(expression.whenFalse, scope);
       return () => (condition() ? yes() : no());
     }
     case 'case': {

@@ -174,7 +174,8 @@ function operationValue(machine: Machine, call: BuiltInCall, operation: Operatio
 function sum({ store }: Machine, a: Evaluate, b: Evaluate, operator: '+' | '-', operation: Operation): Evaluate {
   const sign = operator === '+' ? 1 : -1;
   return () => {
-    const [left, right] = [a(), b()];
+    const left = a();
+    const right = b();
     const result = left + sign * right;
     const isSmall = left < FIRST_REFERENCE && right < FIRST_REFERENCE && result < FIRST_REFERENCE;
     return isSmall && result >= -FIRST_REFERENCE ? result : operation(store, left, right, 0);
@@ -186,7 +187,8 @@ export function testBuiltIn(machine: Machine, call: BuiltInCall): Test | undefin
   const { name } = call.operator;
   const compare = COMPARISONS[name];
   if (compare !== undefined) {
-    const [a, b] = [argumentOf(machine, call, 0), argumentOf(machine, call, 1)];
+    const a = argumentOf(machine, call, 0);
+    const b = argumentOf(machine, call, 1);
     return comparison(store, name, a, b, compare);
   }
   switch (name) {
@@ -213,11 +215,13 @@ function comparison(
   const general = (left: number, right: number): boolean => compare(integer(store, left), integer(store, right));
   if (name === '<')
     return () => {
-      const [left, right] = [a(), b()];
+      const left = a();
+      const right = b();
       return left < FIRST_REFERENCE && right < FIRST_REFERENCE ? left < right : general(left, right);
     };
   return () => {
-    const [left, right] = [a(), b()];
+    const left = a();
+    const right = b();
     return left < FIRST_REFERENCE && right < FIRST_REFERENCE ? compare(left, right) : general(left, right);
   };
 }

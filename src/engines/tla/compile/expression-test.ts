@@ -151,7 +151,8 @@ function binaryTest(machine: Machine, expression: Binary, scope: Scope): Test {
   switch (operator) {
     case '=>':
     case '<=>': {
-      const [a, b] = [expressionTest(machine, left, scope), expressionTest(machine, right, scope)];
+      const a = expressionTest(machine, left, scope);
+      const b = expressionTest(machine, right, scope);
       return operator === '=>' ? () => !a() || b() : () => a() === b();
     }
     case '=':
@@ -182,7 +183,8 @@ function binaryTest(machine: Machine, expression: Binary, scope: Scope): Test {
 
 function equalityTest(machine: Machine, left: Expression, right: Expression, scope: Scope): Test {
   const { store } = machine;
-  const [a, b] = [expressionValue(machine, left, scope), expressionValue(machine, right, scope)];
+  const a = expressionValue(machine, left, scope);
+  const b = expressionValue(machine, right, scope);
   const known = knownValue(machine, b);
   if (known === undefined || !store.isKind(known, KIND.string)) return () => areEqual(store, a(), b());
   // Mostly states are compared with their names, as in pc[self] = "ready".

@@ -44,7 +44,8 @@ export function functionSetValue(
   scope: Scope,
 ): Evaluate {
   const { store } = machine;
-  const [inputs, results] = [expressionValue(machine, domain, scope), expressionValue(machine, range, scope)];
+  const inputs = expressionValue(machine, domain, scope);
+  const results = expressionValue(machine, range, scope);
   return () => {
     const set = requireFinite(store, inputs());
     const each = results();
@@ -111,7 +112,8 @@ export interface DefinedFunction {
 
 /** The definition f[x \in S] == e that a name leads to. */
 export function definedFunction(expression: Expression, scope: Scope): DefinedFunction | undefined {
-  let [each, names] = [expression, scope.names];
+  let each = expression;
+  let names = scope.names;
   while (each.kind === 'name') {
     const { to }: Name = each;
     const [argument]: Name['arguments'] = each.arguments;
@@ -124,7 +126,8 @@ export function definedFunction(expression: Expression, scope: Scope): DefinedFu
     if (to?.kind === 'definition' && to.body.kind === 'function')
       return { definition: to, names: binding === undefined || binding.kind === 'slot' ? undefined : binding.names };
     if (binding?.kind !== 'expression') return undefined;
-    [each, names] = [binding.expression, binding.names];
+    each = binding.expression;
+    names = binding.names;
   }
   return undefined;
 }
@@ -137,7 +140,8 @@ function isEndless(set: Expression): boolean {
 
 function applying(machine: Machine, evaluate: Evaluate, argument: Evaluate): Evaluate {
   const { store, slots, slotReaders, appliedSlots } = machine;
-  const [from, by] = [slotReaders.get(evaluate), slotReaders.get(argument)];
+  const from = slotReaders.get(evaluate);
+  const by = slotReaders.get(argument);
   if (by === undefined)
     return from === undefined
       ? () => valueFor(store, evaluate(), argument())
@@ -176,7 +180,8 @@ export function fieldValue(machine: Machine, { record, name }: ExpressionOf<'fie
   const { store } = machine;
   const evaluate = expressionValue(machine, record, scope);
   const key = store.string(name);
-  let [knownDomain, position] = [0, 0];
+  let knownDomain = 0;
+  let position = 0;
   return () => {
     const value = evaluate();
     if (!store.isKind(value, KIND.function)) throw new ValueError(`expected a record, found ${told(store, value)}`);
@@ -185,7 +190,8 @@ export function fieldValue(machine: Machine, { record, name }: ExpressionOf<'fie
     if (domain !== knownDomain) {
       const found = indexIn(store, domain, key);
       if (found < 0) failOutside(store, value, key);
-      [knownDomain, position] = [domain, found];
+      knownDomain = domain;
+      position = found;
     }
     return store.words[entry + position + 2] as number;
   };

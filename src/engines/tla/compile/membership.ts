@@ -94,7 +94,8 @@ function compileMember(machine: Machine, set: Expression, scope: Scope): IsMembe
       );
     case 'binary': {
       if (!['\\cup', '\\cap', '\\'].includes(set.operator)) return listedMember(machine, set, scope);
-      const [left, right] = [member(set.left), member(set.right)];
+      const left = member(set.left);
+      const right = member(set.right);
       if (set.operator === '\\cup') return (value) => left(value) || right(value);
       return set.operator === '\\cap'
         ? (value) => left(value) && right(value)

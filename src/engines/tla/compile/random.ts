@@ -108,7 +108,9 @@ export function randomSetOfSubsets(machine: Machine, call: BuiltInCall): Evaluat
   ];
   const draw = drawing(machine, call);
   return () => {
-    const [subsets, size, elements] = [store.integerOf(count()), store.integerOf(average()), elementsOf(store, set())];
+    const subsets = store.integerOf(count());
+    const size = store.integerOf(average());
+    const elements = elementsOf(store, set());
     if (subsets < 0 || size < 0 || size > elements.length)
       throw new ValueError(`RandomSetOfSubsets with ${size} elements on average: the set has ${elements.length}`);
     const random = draw();

@@ -46,7 +46,8 @@ export function callRecursive(
   const known = listFor(machine.instances, definition);
   const instance = instanceOf(machine, known, there, operators, values.length, (parameters) => {
     let inner = names;
-    let [value, passed] = [0, 0];
+    let value = 0;
+    let passed = 0;
     for (const declaration of definition.parameters) {
       const binding: Binding =
         declaration.arity === 0

@@ -83,7 +83,8 @@ function statistic(machine: Machine, name: string, { scope, at }: BuiltInCall, i
 
 export function writeRegister(machine: Machine, call: BuiltInCall): Evaluate {
   const { store } = machine;
-  const [key, value] = [argumentOf(machine, call, 0), argumentOf(machine, call, 1)];
+  const key = argumentOf(machine, call, 0);
+  const value = argumentOf(machine, call, 1);
   const use = useOf(machine);
   const isInSearch = call.scope.current >= 0 && call.scope.open?.isInitial !== true;
   machine.reads.add(CHANGES);

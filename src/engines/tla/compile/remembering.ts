@@ -29,10 +29,14 @@ export function remembering<Answer extends number | boolean>(
   const keys = new Int32Array(3 * size);
   const answers: Answer[] = [];
   const isKnown = new Uint8Array(size);
-  let [asked, known, isGivenUp] = [0, 0, false];
+  let asked = 0;
+  let known = 0;
+  let isGivenUp = false;
   return () => {
     if (isGivenUp) return evaluate();
-    const [a, b, c] = [slots[first] as number, slots[second] as number, slots[third] as number];
+    const a = slots[first] as number;
+    const b = slots[second] as number;
+    const c = slots[third] as number;
     const hash = Math.imul(a, 0x9e3779b1) ^ Math.imul(b, 0x85ebca6b) ^ Math.imul(c, 0xc2b2ae35);
     const place = (hash ^ (hash >>> 15)) >>> (32 - PLACES_BITS);
     const at = 3 * place;

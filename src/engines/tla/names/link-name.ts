@@ -187,7 +187,8 @@ function followInstance(
   steps: readonly PathStep[],
   index: number,
 ): Found | undefined {
-  const [step, next] = [steps[index] as PathStep, steps[index + 1]];
+  const step = steps[index] as PathStep;
+  const next = steps[index + 1];
   if (next === undefined) {
     linking.problems.push({
       at: step.at,

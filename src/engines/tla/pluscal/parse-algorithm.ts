@@ -81,7 +81,14 @@ function parseWhole(reader: PlusCalReader): Algorithm {
   }
   return {
     at: reader.placeFrom(start),
-    ...{ name, isFair, variables, definitions, macros, procedures, processes, body },
+    name,
+    isFair,
+    variables,
+    definitions,
+    macros,
+    procedures,
+    processes,
+    body,
   };
 }
 

@@ -88,7 +88,11 @@ function definition(
 ): Definition {
   const labels = new Map([...reader.labels].filter(([, { at }]) => at.start > start));
   return {
-    ...{ kind: 'definition', at: reader.placeFrom(start), ...parts, isRecursive: false, level: 'constant' },
+    kind: 'definition',
+    at: reader.placeFrom(start),
+    ...parts,
+    isRecursive: false,
+    level: 'constant',
     ...(labels.size === 0 ? {} : { labels }),
   };
 }

@@ -90,7 +90,8 @@ function namesBeforeMeaning(tokens: readonly Token[]): string[] {
 
 /** An expression without an end goes on into the next unit, and only stumbles there. */
 function endsTooEarly(reader: TokenReader, next: number, problem: Problem): Problem {
-  const [last, following] = [reader.tokens[next - 1], reader.tokens[next]];
+  const last = reader.tokens[next - 1];
+  const following = reader.tokens[next];
   if (last === undefined || following === undefined || following.type === 'end') return problem;
   return {
     at: reader.placeOf(last),
@@ -193,7 +194,12 @@ const DECLARATIONS = ['CONSTANT', 'CONSTANTS', 'VARIABLE', 'VARIABLES', 'ASSUMPT
 const BEHIND_PROOFS: ReadonlySet<string> = new Set([...THEOREMS, ...DECLARATIONS]);
 const ANYWHERE: ReadonlySet<string> = new Set([
   ...BEHIND_PROOFS,
-  ...['ASSUME', 'RECURSIVE', 'LOCAL', 'INSTANCE', 'USE', 'HIDE'],
+  'ASSUME',
+  'RECURSIVE',
+  'LOCAL',
+  'INSTANCE',
+  'USE',
+  'HIDE',
 ]);
 
 /** Behind these, <1>2 names a step that was proved instead of beginning it. */

@@ -18,7 +18,8 @@ export function areEqual(store: ValueStore, a: number, b: number): boolean {
     if (b < FIRST_REFERENCE) return false;
   } else if (b >= FIRST_REFERENCE) {
     const { words } = store;
-    const [headA, headB] = [words[a - FIRST_REFERENCE] as number, words[b - FIRST_REFERENCE] as number];
+    const headA = words[a - FIRST_REFERENCE] as number;
+    const headB = words[b - FIRST_REFERENCE] as number;
     // Of one kind, strings can be compared, and so can what differs in size.
     const kind = headA & 7;
     if (kind === (headB & 7) && kind !== KIND.model && (kind <= KIND.string || headA !== headB)) return false;
@@ -29,7 +30,8 @@ export function areEqual(store: ValueStore, a: number, b: number): boolean {
 
 /** Of two different values: throws where they cannot be compared. */
 export function requireComparable(store: ValueStore, a: number, b: number): void {
-  const [kindA, kindB] = [typeOf(store, a), typeOf(store, b)];
+  const kindA = typeOf(store, a);
+  const kindB = typeOf(store, b);
   if (kindA === KIND.model || kindB === KIND.model) {
     requireSameModelType(store, a, b);
     return;
@@ -44,13 +46,15 @@ export function requireComparable(store: ValueStore, a: number, b: number): void
   if (size !== store.sizeOf(b)) return;
   for (let index = 0; index < size; index++) {
     if (kindA === KIND.tuple) {
-      const [left, right] = [argumentAt(store, a, index), argumentAt(store, b, index)];
+      const left = argumentAt(store, a, index);
+      const right = argumentAt(store, b, index);
       if (left !== right) {
         if (left >= FIRST_REFERENCE || right >= FIRST_REFERENCE) requireComparable(store, left, right);
         return;
       }
     }
-    const [left, right] = [partAt(store, a, index), partAt(store, b, index)];
+    const left = partAt(store, a, index);
+    const right = partAt(store, b, index);
     if (left === right) continue;
     if (left >= FIRST_REFERENCE || right >= FIRST_REFERENCE) requireComparable(store, left, right);
     return;
@@ -61,7 +65,8 @@ export function requireComparable(store: ValueStore, a: number, b: number): void
 export function compareValues(store: ValueStore, a: number, b: number): number {
   if (a === b) return 0;
   if (a < FIRST_REFERENCE && b < FIRST_REFERENCE) return a - b;
-  const [kindA, kindB] = [typeOf(store, a), typeOf(store, b)];
+  const kindA = typeOf(store, a);
+  const kindB = typeOf(store, b);
   if (kindA === KIND.model || kindB === KIND.model) return compareModelValues(store, a, b);
   if (kindA !== kindB) failIncomparable(store, a, b);
   switch (kindA) {
@@ -128,13 +133,15 @@ export function partAt(store: ValueStore, value: number, index: number): number 
 /** Model values come before all others. */
 function compareModelValues(store: ValueStore, a: number, b: number): number {
   requireSameModelType(store, a, b);
-  const [isModelA, isModelB] = [store.isKind(a, KIND.model), store.isKind(b, KIND.model)];
+  const isModelA = store.isKind(a, KIND.model);
+  const isModelB = store.isKind(b, KIND.model);
   if (isModelA && isModelB) return store.item(a, 0) - store.item(b, 0);
   return isModelA ? -1 : 1;
 }
 
 function requireSameModelType(store: ValueStore, a: number, b: number): void {
-  const [typeA, typeB] = [modelTypeOf(store, a), modelTypeOf(store, b)];
+  const typeA = modelTypeOf(store, a);
+  const typeB = modelTypeOf(store, b);
   const isFree = (typeA === -1 && store.isKind(a, KIND.model)) || (typeB === -1 && store.isKind(b, KIND.model));
   if (typeA !== typeB && !isFree) failIncomparable(store, a, b);
 }

@@ -20,7 +20,8 @@ export function indexIn(store: ValueStore, set: number, value: number): number {
   }
   const guess = value - (words[first] as number);
   if (guess >= 0 && guess < size && words[first + guess] === value) return guess;
-  let [low, high] = [0, size - 1];
+  let low = 0;
+  let high = size - 1;
   while (low <= high) {
     const middle = (low + high) >>> 1;
     const order = compareValues(store, words[first + middle] as number, value);
@@ -117,9 +118,11 @@ function filtered(store: ValueStore, a: number, b: number, isKept: boolean): num
 }
 
 function merge(store: ValueStore, a: number, b: number, keeps: number): number {
-  const [sizeA, sizeB] = [store.sizeOf(requireFinite(store, a)), store.sizeOf(requireFinite(store, b))];
+  const sizeA = store.sizeOf(requireFinite(store, a));
+  const sizeB = store.sizeOf(requireFinite(store, b));
   const from = store.depth;
-  let [atA, atB] = [0, 0];
+  let atA = 0;
+  let atB = 0;
   while (atA < sizeA && atB < sizeB) {
     const left = store.item(a, atA);
     const right = store.item(b, atB);

@@ -60,7 +60,8 @@ describe('values', () => {
 
   it('merges sorted sets', () => {
     const store = newStore();
-    const [low, high] = [store.interval(1, 5), store.interval(4, 90)];
+    const low = store.interval(1, 5);
+    const high = store.interval(4, 90);
     expect(union(store, low, high)).toBe(store.interval(1, 90));
     expect(difference(store, low, high)).toBe(store.interval(1, 3));
     expect(isMember(store, 77, high)).toBe(true);

@@ -26,7 +26,8 @@ export interface BranchRun {
   readonly isRight: boolean;
 }
 
-const [BRANCH, COORDINATOR] = [0, 1];
+const BRANCH = 0;
+const COORDINATOR = 1;
 
 export function runOrders(orders: readonly Order[], hasFence: boolean): BranchRun {
   const protocol = partlyFenced([hasFence]);

@@ -67,11 +67,9 @@ test('three-phase commit never blocks, but a partition makes it commit on one si
 });
 
 describe('a saga', () => {
-  const [reserve, charge, ship] = [
-    step('reserve', 'compensatable'),
-    step('charge', 'pivot'),
-    step('ship', 'retriable'),
-  ];
+  const reserve = step('reserve', 'compensatable');
+  const charge = step('charge', 'pivot');
+  const ship = step('ship', 'retriable');
 
   test('ends in every run, completed or compensated', () => {
     const rows = matrixOf(sagaSubject([reserve, charge, ship]));
@@ -98,7 +96,8 @@ describe('a saga', () => {
 });
 
 describe('try-confirm-cancel', () => {
-  const [seat, payment] = [step('seat', 'compensatable'), step('payment', 'compensatable')];
+  const seat = step('seat', 'compensatable');
+  const payment = step('payment', 'compensatable');
 
   test('keeps its promises in every run, and reservations while the coordinator is away', () => {
     const rows = matrixOf(tccSubject([seat, payment]));

@@ -120,8 +120,10 @@ function edge({ id, source, target }: Flow, boxes: ReadonlyMap<string, Box>): st
 
 /** Up or down first, then to the side. */
 function route(from: Box, to: Box): [number, number][] {
-  const [fromX, fromY] = [from.x + from.width / 2, from.y + from.height / 2];
-  const [toX, toY] = [to.x + to.width / 2, to.y + to.height / 2];
+  const fromX = from.x + from.width / 2;
+  const fromY = from.y + from.height / 2;
+  const toX = to.x + to.width / 2;
+  const toY = to.y + to.height / 2;
   const start: [number, number] =
     fromY === toY
       ? [toX > fromX ? from.x + from.width : from.x, fromY]

@@ -57,7 +57,8 @@ function nodesOf(activity: Activity, index: number, jobs: OperationNames): Node[
     nodes.push({ id: `decision_${column}`, tag: 'exclusiveGateway', attributes, column, row: 'steps', isBeside: true });
   }
   if (compensation === undefined) return nodes;
-  const [undo, definition] = [`undo ${name}`, `compensate_${column}`];
+  const undo = `undo ${name}`;
+  const definition = `compensate_${column}`;
   const undone = { ...activity, idempotencyKey: undoKey(activity) };
   const place = { column, row: 'compensations' } as const;
   const handler = job(`undo_${column}`, undo, jobs.of(activity, compensation), undefined, undone, place);
@@ -128,7 +129,8 @@ function flowsBack(activities: readonly Activity[]): Flow[] {
   return activities.flatMap((activity, index): Flow[] => {
     const column = index + 1;
     const refusal = { id: `refused_${column}`, source: `decision_${column}`, target: wayBack(column), name: 'no' };
-    const [caught, handler] = [`undoable_${column}`, `undo_${column}`];
+    const caught = `undoable_${column}`;
+    const handler = `undo_${column}`;
     return [
       ...(mayRefuse(activity) ? [{ ...refusal, condition: '=done = false' }] : []),
       ...(activity.compensation === undefined

@@ -28,7 +28,8 @@ export const TEMPORAL: DefinitionTarget = {
     const proxies = proxiesOf(activities);
     const calls = activities.map((activity) => forward(activity, functions, proxies));
     const refusable = activities.findLastIndex(({ kind }) => kind !== 'retriable') + 1;
-    const [before, after] = [calls.slice(0, refusable).flat(), calls.slice(refusable).flat()];
+    const before = calls.slice(0, refusable).flat();
+    const after = calls.slice(refusable).flat();
     const isUndone = activities.some(({ compensation }) => compensation !== undefined);
     const isScoped = isUndone || activities.some(({ kind }) => kind !== 'compensatable');
     return `import { ${isScoped ? 'CancellationScope, ' : ''}proxyActivities, workflowInfo } from '@temporalio/workflow';

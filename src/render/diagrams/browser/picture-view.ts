@@ -103,7 +103,12 @@ export class PictureView {
     const { figure, stretch, scrollPx, found, chosen, cursor, unit } = this;
     const heightMaxPx = Number.parseFloat(getComputedStyle(figure).maxHeight) / unit;
     const frame = this.render({
-      ...{ stretch, scrollPx, found, chosen: chosen?.told, widthPx: figure.clientWidth / unit, heightMaxPx },
+      stretch,
+      scrollPx,
+      found,
+      chosen: chosen?.told,
+      widthPx: figure.clientWidth / unit,
+      heightMaxPx,
       ...(cursor === undefined ? {} : { cursor }),
     });
     figure.innerHTML = frame.svg;

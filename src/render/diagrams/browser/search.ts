@@ -9,11 +9,9 @@ import { byId, type Item, type PictureView } from './picture-view.ts';
 export function startSearch(view: PictureView): void {
   const items = itemsOf(view);
   const texts = new Texts(items);
-  const [field, found, detail] = [
-    byId<HTMLInputElement>('find'),
-    byId<HTMLOutputElement>('found'),
-    byId<HTMLOutputElement>('detail'),
-  ];
+  const field = byId<HTMLInputElement>('find');
+  const found = byId<HTMLOutputElement>('found');
+  const detail = byId<HTMLOutputElement>('detail');
   let matches = items;
   const choose = (item: Item): void => {
     view.chosen = item;

@@ -7,11 +7,9 @@ import { byId, type PictureView } from './picture-view.ts';
 
 export function startSteps(view: PictureView): void {
   const steps = [...document.querySelectorAll<HTMLElement>('.step')];
-  const [back, forward, place] = [
-    byId<HTMLButtonElement>('back'),
-    byId<HTMLButtonElement>('forward'),
-    byId<HTMLOutputElement>('place'),
-  ];
+  const back = byId<HTMLButtonElement>('back');
+  const forward = byId<HTMLButtonElement>('forward');
+  const place = byId<HTMLOutputElement>('place');
   let current = 0;
   const goTo = (step: number): void => {
     current = Math.min(steps.length - 1, Math.max(0, step));

@@ -75,7 +75,8 @@ function linearTicks(least: number, greatest: number): number[] {
 
 /** Powers of ten; on a short axis also their doubles and fivefolds, on a long one only some. */
 function logTicks(least: number, greatest: number): number[] {
-  const [from, until] = [Math.floor(Math.log10(least)), Math.ceil(Math.log10(greatest))];
+  const from = Math.floor(Math.log10(least));
+  const until = Math.ceil(Math.log10(greatest));
   const decades = Math.log10(greatest / least);
   const factors = decades <= 3 ? [1, 2, 5] : [1];
   const every = Math.ceil(decades / TICKS_MAX);

@@ -56,7 +56,8 @@ export function keyOf(key: unknown): unknown {
 
 /** From the nearest of the sorted moments; from the beginning when there are none. */
 function distanceTo(moments: readonly number[], event: number): number {
-  let [low, high] = [0, moments.length];
+  let low = 0;
+  let high = moments.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
     if ((moments[middle] ?? 0) < event) low = middle + 1;

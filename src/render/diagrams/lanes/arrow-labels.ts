@@ -30,7 +30,8 @@ export function drawLabels(
     if (write === undefined) return [];
     const label = write();
     if (label === '') return [];
-    const [[x1, y1], [x2, y2]] = [pointOf(from, frame), pointOf(to, frame)];
+    const [x1, y1] = pointOf(from, frame);
+    const [x2, y2] = pointOf(to, frame);
     const isReason = look.tone === 'reason';
     const key = isReason ? `${x1} ${x2} ${label}` : `${from.lane} ${from.xPx} ${label}`;
     const bend = from.lane === to.lane ? bendPx(x1, x2) : 0;
@@ -78,8 +79,10 @@ function placeLabels(
 function boxesBeside({ label, x1, y1, x2, y2 }: LabelledLine): Box[] {
   const width = textWidthPx(label, 11) + 8;
   return [0.5, 0.3, 0.7].flatMap((part) => {
-    const [x, y] = [x1 + (x2 - x1) * part, y1 + (y2 - y1) * part];
-    const [top, bottom] = [y - HEIGHT_PX / 2, y + HEIGHT_PX / 2];
+    const x = x1 + (x2 - x1) * part;
+    const y = y1 + (y2 - y1) * part;
+    const top = y - HEIGHT_PX / 2;
+    const bottom = y + HEIGHT_PX / 2;
     return [x + 5, x - width - 5].map((left) => ({ left, right: left + width, top, bottom }));
   });
 }

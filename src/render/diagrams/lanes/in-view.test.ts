@@ -9,7 +9,11 @@ const numbers = Array.from({ length: COUNT }, (_, index) => index);
 /** Each thing is 10 px long, and 10 px after the one before. */
 const bars = numbers.map(
   (index): Span => ({
-    ...{ lane: index % 4, fromPx: index * 10, toPx: index * 10 + 10, topPx: 5, heightPx: 22 },
+    lane: index % 4,
+    fromPx: index * 10,
+    toPx: index * 10 + 10,
+    topPx: 5,
+    heightPx: 22,
     look: { tone: index === 70_000 ? 'alarm' : 'plain' },
   }),
 );
@@ -17,14 +21,23 @@ const messages = numbers.map(
   (index): Arrow => ({
     from: { lane: index % 4, xPx: index * 10, yPx: 0 },
     to: { lane: (index + 1) % 4, xPx: index * 10 + 10, yPx: 0 },
-    ...{ look: { tone: 'message' }, end: 'arrived' },
+    look: { tone: 'message' },
+    end: 'arrived',
   }),
 );
 const marks = numbers.map((index): Mark => ({ lane: 0, xPx: index * 10, yPx: 0, look: { tone: 'small' } }));
 
 const picture: LanePicture = {
-  ...{ title: '', head: [], foot: [], moments: [], spans: [], arrows: [], marks: [], ticksOf: () => [] },
-  ...{ lanes: [0, 1, 2, 3].map((lane) => ({ name: `${lane}`, heightPx: 40 })), lengthPx: COUNT * 10 },
+  title: '',
+  head: [],
+  foot: [],
+  moments: [],
+  spans: [],
+  arrows: [],
+  marks: [],
+  ticksOf: () => [],
+  lanes: [0, 1, 2, 3].map((lane) => ({ name: `${lane}`, heightPx: 40 })),
+  lengthPx: COUNT * 10,
 };
 
 function look(things: Partial<LanePicture>, fromPx: number, toPx: number, view: Partial<LaneView> = {}): InView {

@@ -52,8 +52,10 @@ class Places<Thing> {
   constructor(things: readonly Thing[], placeOf: (thing: Thing) => PlaceOfThing) {
     const { length } = things;
     this.things = things;
-    [this.fromPx, this.toPx] = [new Float64Array(length), new Float64Array(length)];
-    [this.lanes, this.otherLanes] = [new Int32Array(length), new Int32Array(length)];
+    this.fromPx = new Float64Array(length);
+    this.toPx = new Float64Array(length);
+    this.lanes = new Int32Array(length);
+    this.otherLanes = new Int32Array(length);
     for (const [index, thing] of things.entries()) {
       const { fromPx, toPx, lane, otherLane = lane } = placeOf(thing);
       this.fromPx[index] = fromPx;
@@ -96,8 +98,10 @@ export function viewsOf({ lanes, spans, arrows, marks }: LanePicture): ViewOf {
       toPx: isOpen === true ? Infinity : toPx,
     })),
     arrows: new Places(arrows, ({ from, to }) => ({
-      ...{ lane: from.lane, otherLane: to.lane },
-      ...{ fromPx: Math.min(from.xPx, to.xPx), toPx: Math.max(from.xPx, to.xPx) },
+      lane: from.lane,
+      otherLane: to.lane,
+      fromPx: Math.min(from.xPx, to.xPx),
+      toPx: Math.max(from.xPx, to.xPx),
     })),
     marks: new Places(marks, placeOfMark),
     ownMarks: new Places(
@@ -141,7 +145,8 @@ function spansInView(seen: readonly Span[], scene: Scene): { spans: (Span & Sing
   const spans: (Span & Singled)[] = [];
   for (const span of seen) {
     // With its edges near the view, so that its label is in it.
-    const [fromPx, toPx] = [Math.max(-EDGE_PX, xOf(span.fromPx)), Math.min(lengthPx + EDGE_PX, xOf(span.toPx))];
+    const fromPx = Math.max(-EDGE_PX, xOf(span.fromPx));
+    const toPx = Math.min(lengthPx + EDGE_PX, xOf(span.toPx));
     const isNarrow = toPx - fromPx < COLUMN_PX && seen.length > EACH_MAX && view.isStill === undefined;
     const isTelling = span.look.tone === 'alarm' || span.look.tone === 'strong' || span === view.chosen;
     if (isNarrow && !isTelling) columns.add(span, fromPx, span);
@@ -222,8 +227,13 @@ class Columns {
     return Array.from(this.columns.values(), ({ lane, topPx, heightPx, column, first, singled, count }) => {
       const highPx = Math.max(2, heightPx * Math.sqrt(count / this.most));
       return {
-        ...{ lane, fromPx: column * COLUMN_PX, toPx: (column + 1) * COLUMN_PX - 1, singled },
-        ...{ topPx: topPx + heightPx - highPx, heightPx: highPx, look: { tone: 'crowd' } },
+        lane,
+        fromPx: column * COLUMN_PX,
+        toPx: (column + 1) * COLUMN_PX - 1,
+        singled,
+        topPx: topPx + heightPx - highPx,
+        heightPx: highPx,
+        look: { tone: 'crowd' },
         hover: () => (count === 1 ? (first.hover?.() ?? '') : `${grouped(count)} of them: zoom in to see each`),
       };
     });

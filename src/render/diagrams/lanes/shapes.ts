@@ -25,7 +25,8 @@ const SPAN_MIN_PX = 3;
 
 export function drawSpan(span: Span & Singled, frame: Frame, lengthPx: number): string {
   const { lane, fromPx, toPx, topPx, heightPx, look, labels = [], stripe, isOpen = false, id, singled } = span;
-  const [x, y] = [frame.leftPx + fromPx, (frame.tops[lane] ?? 0) + topPx];
+  const x = frame.leftPx + fromPx;
+  const y = (frame.tops[lane] ?? 0) + topPx;
   const width = Math.max(SPAN_MIN_PX, toPx - fromPx);
   const label = fitting(labels, width - 9);
   const labelY = heightPx > 30 ? y + 13 : y + heightPx / 2 + 4;
@@ -77,7 +78,8 @@ export function pointOf({ lane, xPx, yPx }: Place, { leftPx, tops }: Frame): rea
 /** Within a lane an arrow bends over what lies between. */
 export function drawArrow(arrow: Arrow & Singled, frame: Frame): string {
   const { from, to, look, end, singled } = arrow;
-  const [[x1, y1], [x2, y2]] = [pointOf(from, frame), pointOf(to, frame)];
+  const [x1, y1] = pointOf(from, frame);
+  const [x2, y2] = pointOf(to, frame);
   const bend = from.lane === to.lane ? `Q${px((x1 + x2) / 2)} ${px(y1 - 2 * bendPx(x1, x2))} ` : 'L';
   const line = {
     d: `M${px(x1)} ${px(y1)}${bend}${px(x2)} ${px(y2)}`,

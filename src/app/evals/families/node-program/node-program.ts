@@ -80,8 +80,12 @@ export function trialOf(service: Service, fault: Fault): DirectCall {
   return {
     tool: 'test_implementation',
     input: {
-      ...{ program: ['run.mjs'], workload: WORKLOADS[service], faults: [fault === 'restart' ? 'kill' : fault] },
-      ...{ ...(isSeldom ? SELDOM : OFTEN), latency_ms: 2, latency_distribution: 'exponential' },
+      program: ['run.mjs'],
+      workload: WORKLOADS[service],
+      faults: [fault === 'restart' ? 'kill' : fault],
+      ...(isSeldom ? SELDOM : OFTEN),
+      latency_ms: 2,
+      latency_distribution: 'exponential',
       // Ids are generated without any message between the nodes.
       ...(service === 'ids' && { expect_traffic: false }),
     },

@@ -131,7 +131,8 @@ function createRegister({ id, ids, send, after, kept, ${has('register-saved-late
 }
 
 function broadcastText(has: Has): string {
-  const [isSure, byNumber] = [has('no-second-try'), has('acknowledged-by-number')];
+  const isSure = has('no-second-try');
+  const byNumber = has('acknowledged-by-number');
   return `
 /** Messages that spread along a line of nodes. Each node keeps them in the order in which it learned them. */
 function createBroadcast({ id, ids, send, kept, save, ${has('broadcast-saved-later') ? 'saveSoon, ' : ''}repeat }) {

@@ -15,7 +15,8 @@ export function askForEnvoy(random: Prng): AskedSettings {
   const calls = draw(6, 10, 1, random);
   const attemptMs = slowMs + 150;
   const waitsMs = (attempts - 1) * LONGEST_WAIT_MS + 60;
-  const [someMs, allMs] = [(attempts - 1) * attemptMs + waitsMs, attempts * attemptMs + waitsMs];
+  const someMs = (attempts - 1) * attemptMs + waitsMs;
+  const allMs = attempts * attemptMs + waitsMs;
   return {
     program: 'envoy',
     introduction:
@@ -51,9 +52,15 @@ export function askForEnvoy(random: Prng): AskedSettings {
     config: configOf(attempts, attemptMs, allMs, calls),
     target: 'envoy',
     input: {
-      ...{ operation: 'GET /orders', idempotent: true, retry_on: ['unavailable', 'timeout'] },
-      ...{ max_attempts: attempts, initial_delay_ms: LONGEST_WAIT_MS / 2, max_delay_ms: LONGEST_WAIT_MS },
-      ...{ attempt_timeout_ms: attemptMs, deadline_ms: allMs, retry_budget: 0.2 },
+      operation: 'GET /orders',
+      idempotent: true,
+      retry_on: ['unavailable', 'timeout'],
+      max_attempts: attempts,
+      initial_delay_ms: LONGEST_WAIT_MS / 2,
+      max_delay_ms: LONGEST_WAIT_MS,
+      attempt_timeout_ms: attemptMs,
+      deadline_ms: allMs,
+      retry_budget: 0.2,
     },
     files: { [ENVOY_FILE]: envoyQuestionFile() },
   };

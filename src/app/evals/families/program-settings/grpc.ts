@@ -67,9 +67,15 @@ export function askForRetries(random: Prng): AskedSettings {
     config: configOf(METHOD, slowMs + 150, { retryPolicy: policyOf(attempts, firstMs, longestMs) }),
     target: 'grpc',
     input: {
-      ...{ operation: METHOD, idempotent: true, retry_on: ['unavailable'] },
-      ...{ max_attempts: attempts, initial_delay_ms: firstMs, max_delay_ms: longestMs },
-      ...{ multiplier: Math.ceil(longestMs / firstMs), deadline_ms: slowMs + 150, retry_budget: 0.1 },
+      operation: METHOD,
+      idempotent: true,
+      retry_on: ['unavailable'],
+      max_attempts: attempts,
+      initial_delay_ms: firstMs,
+      max_delay_ms: longestMs,
+      multiplier: Math.ceil(longestMs / firstMs),
+      deadline_ms: slowMs + 150,
+      retry_budget: 0.1,
     },
   };
 }
@@ -126,8 +132,11 @@ export function askForHedging(random: Prng): AskedSettings {
     }),
     target: 'grpc',
     input: {
-      ...{ operation: method, idempotent: true, retry_on: ['unavailable'] },
-      ...{ hedge_after_ms: hedgeAfterMs, deadline_ms: deadlineMs },
+      operation: method,
+      idempotent: true,
+      retry_on: ['unavailable'],
+      hedge_after_ms: hedgeAfterMs,
+      deadline_ms: deadlineMs,
     },
   };
 }
@@ -140,7 +149,8 @@ function introductionFor(method: string): string {
 }
 
 function policyOf(maxAttempts: number, firstMs: number, longestMs: number): object {
-  const [initialBackoff, maxBackoff] = [`${firstMs / 1000}s`, `${longestMs / 1000}s`];
+  const initialBackoff = `${firstMs / 1000}s`;
+  const maxBackoff = `${longestMs / 1000}s`;
   return { maxAttempts, initialBackoff, maxBackoff, backoffMultiplier: 20, retryableStatusCodes: ['UNAVAILABLE'] };
 }
 

@@ -12,7 +12,8 @@ export function askForNginx(random: Prng): AskedSettings {
   const attempts = draw(3, 4, 1, random);
   const slowMs = draw(250, 400, 50, random);
   const attemptMs = slowMs + 150;
-  const [someMs, allMs] = [(attempts - 1) * attemptMs + 100, attempts * attemptMs + 100];
+  const someMs = (attempts - 1) * attemptMs + 100;
+  const allMs = attempts * attemptMs + 100;
   return {
     program: 'nginx',
     introduction:
@@ -53,8 +54,11 @@ export function askForNginx(random: Prng): AskedSettings {
     config: `proxy_next_upstream error timeout http_503 non_idempotent;\nproxy_next_upstream_tries ${attempts};\nproxy_read_timeout ${attemptMs}ms;\n`,
     target: 'nginx',
     input: {
-      ...{ operation: 'POST /search', idempotent: true, retry_on: ['unavailable', 'timeout'] },
-      ...{ max_attempts: attempts, attempt_timeout_ms: attemptMs },
+      operation: 'POST /search',
+      idempotent: true,
+      retry_on: ['unavailable', 'timeout'],
+      max_attempts: attempts,
+      attempt_timeout_ms: attemptMs,
     },
     files: { [NGINX_FILE]: nginxQuestionFile() },
   };
