@@ -15,23 +15,12 @@ import { standardSettings } from '../../../src/engines/protocols/settings.ts';
 import { stepBudget } from '../../../src/kernel/budget.ts';
 import { plural } from '../../../src/kernel/format.ts';
 import { invariant } from '../../../src/kernel/invariant.ts';
+import type { Exploration } from './exploration.ts';
 import { EXPLORATIONS } from './explorations.generated.ts';
 import type { Work } from './plan.ts';
 
 /** Limit on successors; every space above has fewer. */
 const STEPS_MAX = 1_000_000;
-
-export interface Exploration {
-  readonly protocol: string;
-  readonly isExhaustive: boolean;
-  readonly states: number;
-  readonly held: readonly string[];
-  readonly broken: readonly string[];
-  /** The bounds in words. */
-  readonly bounds: string;
-  /** The call that repeats the exploration. */
-  readonly call: string;
-}
 
 /** By its card. Undefined if the protocol lists no such cluster. */
 export function exploreInTheSmall(card: ProtocolId, { isBrief = false }: Work): Exploration | undefined {

@@ -3,7 +3,7 @@
  * sentence.
  */
 import { replayToken } from '../../../src/engines/simulator/replay-token.ts';
-import type { Exploration } from './explored.ts';
+import type { Exploration } from './exploration.ts';
 import type { Observation } from './observe.ts';
 import { medianOf, rounded } from './observed-in-words.ts';
 import type { NamedObservation } from './plan.ts';

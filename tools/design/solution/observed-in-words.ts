@@ -4,7 +4,7 @@
 
 import { plural } from '../../../src/kernel/format.ts';
 import type { Evidence } from '../../../src/runtime/schemas/answer.ts';
-import type { Exploration } from './explored.ts';
+import type { Exploration } from './exploration.ts';
 import type { Observation, ObservedRun } from './observe.ts';
 
 /** The nodes whose writes count; in a partition, those on one side. */

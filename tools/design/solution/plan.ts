@@ -6,7 +6,7 @@ import type { ReferenceId } from '../../../src/catalog/knowledge/knowledge.gener
 import type { Budget, Progress } from '../../../src/kernel/budget.ts';
 import type { Evidence } from '../../../src/runtime/schemas/answer.ts';
 import type { DistributedSolution } from '../../../src/runtime/schemas/solution.ts';
-import type { Exploration } from './explored.ts';
+import type { Exploration } from './exploration.ts';
 import type { Observation } from './observe.ts';
 import type { ReplicaGroup } from './replica-group.ts';
 

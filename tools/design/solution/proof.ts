@@ -4,7 +4,7 @@
  */
 import { reference } from '../../../src/catalog/knowledge/bibliography.ts';
 import type { ProofArgument, ProtocolCard } from '../../../src/catalog/knowledge/entries.ts';
-import type { Exploration } from './explored.ts';
+import type { Exploration } from './exploration.ts';
 import { exploredInWords } from './observed-in-words.ts';
 import type { Layer } from './plan.ts';
 import type { ReplicaGroup } from './replica-group.ts';

@@ -2,7 +2,7 @@
  * Specifications of designs that keep copies of data: one entry of a replicated log, the same among nodes that may lie,
  * copies that merge, and partitions that move.
  */
-import type { Sizes, StartingDesign } from './starting-design.ts';
+import type { Sizes, StartingDesign } from './template.ts';
 
 /** What a later leader may propose decides everything: the latest entry that a quorum stored. */
 export const consensus = ({ nodes, quorum }: Sizes): StartingDesign => ({

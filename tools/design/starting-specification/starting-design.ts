@@ -6,21 +6,8 @@ import type { DistributedProblem } from '../../../src/runtime/schemas/problem.ts
 import type { DistributedSolution } from '../../../src/runtime/schemas/solution.ts';
 import type { StartingSpecification } from '../../../src/runtime/schemas/starting-specification.ts';
 import { byzantineConsensus, consensus, convergence, partitionMove } from './replicated-data.ts';
+import type { Sizes, StartingDesign } from './template.ts';
 import { atomicCommit, saga, versionedWrites } from './transactions.ts';
-
-export interface Sizes {
-  readonly nodes: number;
-  /** Copies of each piece of data. */
-  readonly replicas: number;
-  readonly quorum: number;
-  readonly failures: number;
-}
-
-export interface StartingDesign {
-  readonly text: string;
-  readonly invariants: readonly string[];
-  readonly properties: readonly string[];
-}
 
 interface Outline {
   readonly design: (sizes: Sizes) => StartingDesign;

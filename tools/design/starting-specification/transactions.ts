@@ -2,7 +2,7 @@
  * Specifications of designs that change several things together: atomic commit, a saga, and writes that name the
  * version which they read. The log behind them is a group of nodes that crash one by one.
  */
-import type { Sizes, StartingDesign } from './starting-design.ts';
+import type { Sizes, StartingDesign } from './template.ts';
 
 export const atomicCommit = ({ nodes, quorum }: Sizes): StartingDesign => ({
   text: String.raw`---- MODULE AtomicCommit ----

@@ -1,0 +1,13 @@
+export interface Sizes {
+  readonly nodes: number;
+  /** Copies of each piece of data. */
+  readonly replicas: number;
+  readonly quorum: number;
+  readonly failures: number;
+}
+
+export interface StartingDesign {
+  readonly text: string;
+  readonly invariants: readonly string[];
+  readonly properties: readonly string[];
+}
