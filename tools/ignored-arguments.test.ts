@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { runQuorate } from '../src/app/cli/commands/testdata/run-quorate.ts';
-import type { ToolAnswer } from '../src/runtime/registry/call-tool.ts';
+import type { ToolAnswer } from '../src/runtime/registry/define-tool.ts';
 import { createMemoryRunStore } from '../src/runtime/runs/memory-run-store.ts';
 import { askTool } from './testdata/ask-tool.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { defined } from '../../src/kernel/defined.ts';
 import type { Result } from '../../src/kernel/failure.ts';
-import type { ToolAnswer } from '../../src/runtime/registry/call-tool.ts';
+import type { ToolAnswer } from '../../src/runtime/registry/define-tool.ts';
 import { createRegistry } from '../../src/runtime/registry/tool-registry.ts';
 import { createInProcessExecutor } from '../../src/runtime/runs/in-process-executor.ts';
 import { createMemoryRunStore } from '../../src/runtime/runs/memory-run-store.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { ToolAnswer } from '../../src/runtime/registry/call-tool.ts';
+import type { ToolAnswer } from '../../src/runtime/registry/define-tool.ts';
 import { askTool } from '../testdata/ask-tool.ts';
 import { type SimulationReport, simulationReportSchema } from './schema.ts';
 

@@ -3,7 +3,8 @@
  * still, since what an answer says must not depend on how fast it was computed.
  */
 import type { Failure, Result } from '../../src/kernel/failure.ts';
-import { renderOutcome, type ToolAnswer } from '../../src/runtime/registry/call-tool.ts';
+import { renderOutcome } from '../../src/runtime/registry/call-tool.ts';
+import type { ToolAnswer } from '../../src/runtime/registry/define-tool.ts';
 import { createInProcessExecutor, type InProcessExecutorOptions } from '../../src/runtime/runs/in-process-executor.ts';
 import { createMemoryRunStore } from '../../src/runtime/runs/memory-run-store.ts';
 import type { CallOptions } from '../../src/runtime/runs/tool-executor.ts';

@@ -3,7 +3,7 @@
  * others that an evaluation compares them with.
  */
 import { fail, type Result } from '../../kernel/failure.ts';
-import type { ToolAnswer } from '../../runtime/registry/call-tool.ts';
+import type { ToolAnswer } from '../../runtime/registry/define-tool.ts';
 import { describeTool } from '../../runtime/registry/define-tool.ts';
 import { inputOutlineOf } from '../../runtime/registry/json-schema.ts';
 import type { ToolRegistry } from '../../runtime/registry/tool-registry.ts';

@@ -10,7 +10,7 @@
  * room to be rare.
  */
 import { renderFailure } from '../../kernel/failure.ts';
-import type { ToolAnswer } from '../../runtime/registry/call-tool.ts';
+import type { ToolAnswer } from '../../runtime/registry/define-tool.ts';
 import {
   type Entry,
   type Message,

@@ -2,7 +2,7 @@
  * A conversation as an append-only list: enough to resume it from any point, and to see afterwards what was done.
  */
 import type { Result } from '../../kernel/failure.ts';
-import type { ToolAnswer } from '../../runtime/registry/call-tool.ts';
+import type { ToolAnswer } from '../../runtime/registry/define-tool.ts';
 
 export type ModelBlock =
   | { readonly type: 'text'; readonly text: string }

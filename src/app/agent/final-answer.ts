@@ -5,8 +5,7 @@
  */
 import * as z from 'zod';
 import { type Failure, FailureError, fail, type Result } from '../../kernel/failure.ts';
-import type { ToolAnswer } from '../../runtime/registry/call-tool.ts';
-import type { RunReader } from '../../runtime/registry/define-tool.ts';
+import type { RunReader, ToolAnswer } from '../../runtime/registry/define-tool.ts';
 import type { ObjectSchema } from '../../runtime/registry/json-schema.ts';
 import { problemSchema } from '../../runtime/schemas/problem.ts';
 import { proposedSolutionSchema } from '../../runtime/schemas/solution.ts';

@@ -17,7 +17,7 @@ import { createFileRunStore } from '../../runtime/runs/run-store.ts';
 import { runDirectory, stateDirectory } from '../../runtime/runs/state-directory.ts';
 import { createTextFiles, rootsOfDirectory } from '../../runtime/runs/text-files.ts';
 import { createPooledExecutor } from '../../runtime/runs/worker-pool.ts';
-import type { CommandLine } from '../cli/command-line.ts';
+import type { CommandLine } from '../cli/context.ts';
 import type { Output, Terminal } from '../cli/terminal.ts';
 
 /**

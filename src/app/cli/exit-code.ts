@@ -2,7 +2,7 @@
  * The exit codes of the process.
  */
 import type { Failure, Result } from '../../kernel/failure.ts';
-import type { ToolAnswer } from '../../runtime/registry/call-tool.ts';
+import type { ToolAnswer } from '../../runtime/registry/define-tool.ts';
 
 export const EXIT = {
   /** Done; the verdict, if there is one, is `holds`. */

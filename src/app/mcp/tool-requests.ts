@@ -14,7 +14,8 @@ import {
   type Tool,
 } from '@modelcontextprotocol/server';
 import { attempt, renderFailure } from '../../kernel/failure.ts';
-import { renderOutcome, type ToolAnswer } from '../../runtime/registry/call-tool.ts';
+import { renderOutcome } from '../../runtime/registry/call-tool.ts';
+import type { ToolAnswer } from '../../runtime/registry/define-tool.ts';
 import { describeTool } from '../../runtime/registry/define-tool.ts';
 import { inputOutlineOf, outputOutlineOf } from '../../runtime/registry/json-schema.ts';
 import { NOT_KEPT } from '../../runtime/registry/keep-run.ts';

@@ -7,8 +7,7 @@
  * cut here.
  */
 import { fail } from '../../kernel/failure.ts';
-import type { ToolAnswer } from './call-tool.ts';
-import type { RunWriter } from './define-tool.ts';
+import type { RunWriter, ToolAnswer } from './define-tool.ts';
 import { type KeptRun, keepRun } from './keep-run.ts';
 import type { AnyTool } from './tool-registry.ts';
 

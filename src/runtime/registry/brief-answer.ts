@@ -6,7 +6,7 @@
  * what all answers have in common is shortened here. Working, the literature and the command that repeats the call are
  * left out: the caller has just made that call, and `"response_format":"concise"` gives the rest.
  */
-import type { ToolAnswer } from './call-tool.ts';
+import type { ToolAnswer } from './define-tool.ts';
 import type { AnyTool } from './tool-registry.ts';
 
 type Fields = Readonly<Record<string, unknown>>;

@@ -12,12 +12,9 @@ import { boundAnswer } from './bound-answer.ts';
 import { briefAnswer, isBrief } from './brief-answer.ts';
 import { reproduceCommand } from './call-command.ts';
 import { checkInput } from './check-input.ts';
-import type { ToolContext } from './define-tool.ts';
+import type { ToolAnswer, ToolContext } from './define-tool.ts';
 import { runWithPage } from './person-page.ts';
 import type { AnyTool } from './tool-registry.ts';
-
-/** The structured answer of a tool: a JSON object that satisfies its output schema. */
-export type ToolAnswer = Readonly<Record<string, unknown>>;
 
 /** Calls `tool` with unchecked `args`. `makeContext` gets the checked input, for its `seed` and `time_limit_ms`. */
 export async function callTool(

@@ -13,7 +13,6 @@ import type { IgnoredArgument, IsGiven } from '../../kernel/ignored-arguments.ts
 import type { Programs } from '../../kernel/programs.ts';
 import type { Seed } from '../../kernel/units.ts';
 import type { WithOptionalVerdict } from '../../kernel/verdict.ts';
-import type { DrawnField } from './person-page.ts';
 
 /** Stores results that are too large for an answer. */
 export interface RunWriter {
@@ -103,6 +102,18 @@ export interface ToolExample<Input> {
   readonly input: Input;
   /** The failure that this example shows, if any. */
   readonly fails?: FailureCode;
+}
+
+/** The structured answer of a tool: a JSON object that satisfies its output schema. */
+export type ToolAnswer = Readonly<Record<string, unknown>>;
+
+export interface DrawnField {
+  /** The field of the answer that holds the drawing. */
+  readonly field: string;
+  /** The arguments with which the tool fills it. */
+  readonly asked: (input: Readonly<Record<string, unknown>>) => Readonly<Record<string, unknown>>;
+  /** The drawing as a page: HTML of `src/render/diagrams`. */
+  readonly pageOf: (drawing: unknown) => string;
 }
 
 /** A tool as it is written down. */

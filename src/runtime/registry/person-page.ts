@@ -2,20 +2,10 @@
  * A page for the person beside an answer. Many tools draw when their caller asks for it; where somebody looks on, such a
  * tool is asked for the drawing as well, and what the caller did not ask for is taken out of the answer again.
  */
-import type { ToolAnswer } from './call-tool.ts';
-import type { ToolContext } from './define-tool.ts';
+import type { DrawnField, ToolAnswer, ToolContext } from './define-tool.ts';
 import type { AnyTool } from './tool-registry.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
-
-export interface DrawnField {
-  /** The field of the answer that holds the drawing. */
-  readonly field: string;
-  /** The arguments with which the tool fills it. */
-  readonly asked: (input: Fields) => Fields;
-  /** The drawing as a page: HTML of `src/render/diagrams`. */
-  readonly pageOf: (drawing: unknown) => string;
-}
 
 /** Of tools that draw a page with `"include":["page_html"]`. */
 export const DRAWN_PAGE: DrawnField = {

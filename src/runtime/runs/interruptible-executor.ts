@@ -9,7 +9,7 @@ import { cancelledCall, crashedCall } from './call-failures.ts';
 import { runOnThread } from './thread-call.ts';
 import { startThreads } from './threads.ts';
 import type { ToolExecutor } from './tool-executor.ts';
-import type { WorkerStart } from './tool-worker.ts';
+import type { WorkerStart } from './worker-data.ts';
 
 /** Calls without an `interruption` go to `inProcess`, which spares them the start of a thread. */
 export function createInterruptibleExecutor(start: WorkerStart, inProcess: ToolExecutor): ToolExecutor {

@@ -8,7 +8,7 @@ import type { TimeSharing } from '../../kernel/call-services.ts';
 import { invariant } from '../../kernel/invariant.ts';
 import type { AnyTool } from '../registry/tool-registry.ts';
 import { startThreads } from './threads.ts';
-import type { WorkerPart, WorkerStart } from './tool-worker.ts';
+import type { WorkerPart, WorkerStart } from './worker-data.ts';
 
 export interface PartsRequest {
   readonly tool: AnyTool;

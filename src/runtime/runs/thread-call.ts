@@ -3,7 +3,7 @@
  */
 import { type Pool, TerminateError } from 'workerpool';
 import type { Result } from '../../kernel/failure.ts';
-import type { ToolAnswer } from '../registry/call-tool.ts';
+import type { ToolAnswer } from '../registry/define-tool.ts';
 import type { InputFile } from './input-files.ts';
 import type { CallOptions } from './tool-executor.ts';
 import type { WorkerCall, WorkerEvent } from './tool-worker.ts';

@@ -3,7 +3,7 @@
  */
 import { fileURLToPath } from 'node:url';
 import { pool as createPool, type Pool } from 'workerpool';
-import type { WorkerStart } from './tool-worker.ts';
+import type { WorkerStart } from './worker-data.ts';
 
 /** How long a cancelled call may take to notice; its thread is terminated after at most twice this. */
 const STOPPING_TIME_MS = 250;

@@ -2,7 +2,7 @@
  * Calls tools, whether they run in this thread or in a pool of workers.
  */
 import type { Result } from '../../kernel/failure.ts';
-import type { ToolAnswer } from '../registry/call-tool.ts';
+import type { ToolAnswer } from '../registry/define-tool.ts';
 
 export interface CallOptions {
   /** Who asks. Clients get fair shares of the threads; calls without a name are one client's. */

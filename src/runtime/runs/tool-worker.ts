@@ -11,10 +11,11 @@ import { worker, workerEmit } from 'workerpool';
 import { createBudget } from '../../kernel/budget.ts';
 import { FailureError, type Result } from '../../kernel/failure.ts';
 import { invariant } from '../../kernel/invariant.ts';
-import { callTool, type ToolAnswer } from '../registry/call-tool.ts';
+import { callTool } from '../registry/call-tool.ts';
+import type { ToolAnswer } from '../registry/define-tool.ts';
 import type { AnyTool } from '../registry/tool-registry.ts';
 import { createFileCheckpointStore } from './checkpoint-store.ts';
-import { confinedTo, type ProgramPlace } from './find-program.ts';
+import { confinedTo } from './find-program.ts';
 import { createInputRecorder, type InputFile } from './input-files.ts';
 import { createThreadedParts } from './parts.ts';
 import { createPrograms } from './programs.ts';
@@ -22,25 +23,7 @@ import { createFileRunStore } from './run-store.ts';
 import { createTextFiles } from './text-files.ts';
 import { ownThread } from './thread-time.ts';
 import { createToolContext } from './tool-context.ts';
-
-/** Data for a new thread. */
-export interface WorkerStart {
-  /** URL of the module that the thread runs. */
-  readonly script: string;
-  readonly runDirectory: string;
-  /** Folders in which calls may read files. */
-  readonly fileRoots: readonly string[];
-  /** Base of relative paths; by default the first of `fileRoots`. */
-  readonly workingDirectory?: string | undefined;
-  /** Folder whose programs calls may start. */
-  readonly programsFolder?: string | undefined;
-  /** Replaces `programsFolder` for a local sweep, whose programs are not confined to a folder. */
-  readonly programPlace?: ProgramPlace | undefined;
-  /** Further threads that a call may start for its parts; by default one a core. */
-  readonly threadsPerCall?: number | undefined;
-  /** For calls that state no time limit of their own, in place of the usual one. */
-  readonly timeLimitMs?: number | undefined;
-}
+import type { WorkerPart, WorkerStart } from './worker-data.ts';
 
 /** Data for a call. */
 export interface WorkerCall {
@@ -57,14 +40,6 @@ export interface WorkerCall {
   /** Whether to report the files that the call read, in an `InputsEvent` before the result. */
   readonly wantsInputs: boolean;
   /** One shared 32-bit integer; nonzero once the call is cancelled or interrupted. */
-  readonly cancelled: Int32Array;
-}
-
-/** One part of a call, see `ToolDefinition.part`. */
-export interface WorkerPart {
-  readonly toolName: string;
-  readonly partText: string;
-  readonly limitMs: number;
   readonly cancelled: Int32Array;
 }
 

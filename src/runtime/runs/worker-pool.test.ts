@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import type { Result } from '../../kernel/failure.ts';
-import type { ToolAnswer } from '../registry/call-tool.ts';
+import type { ToolAnswer } from '../registry/define-tool.ts';
 import { createInProcessExecutor } from './in-process-executor.ts';
 import { createFileRunStore } from './run-store.ts';
 import { bundle } from './testdata/bundle.ts';

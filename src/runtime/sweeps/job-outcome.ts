@@ -5,7 +5,7 @@ import * as z from 'zod';
 import { defined } from '../../kernel/defined.ts';
 import { type Failure, FailureError, type Result } from '../../kernel/failure.ts';
 import { BASES, VERDICT_STATUSES } from '../../kernel/verdict.ts';
-import type { ToolAnswer } from '../registry/call-tool.ts';
+import type { ToolAnswer } from '../registry/define-tool.ts';
 import { INPUT_KINDS, type InputFile } from '../runs/input-files.ts';
 
 const countsSchema = z.record(z.string(), z.number());

@@ -4,7 +4,7 @@
 import type { InputFile } from '../runs/input-files.ts';
 import { runOnThread } from '../runs/thread-call.ts';
 import { startThreads } from '../runs/threads.ts';
-import type { WorkerStart } from '../runs/tool-worker.ts';
+import type { WorkerStart } from '../runs/worker-data.ts';
 import { type JobOutcome, outcomeOf } from './job-outcome.ts';
 import type { Arguments } from './plan-sweep.ts';
 

@@ -4,10 +4,11 @@
  */
 import { defined } from '../../../kernel/defined.ts';
 import { FailureError } from '../../../kernel/failure.ts';
-import { renderOutcome, type ToolAnswer } from '../../../runtime/registry/call-tool.ts';
+import { renderOutcome } from '../../../runtime/registry/call-tool.ts';
+import type { ToolAnswer } from '../../../runtime/registry/define-tool.ts';
 import type { AnyTool } from '../../../runtime/registry/tool-registry.ts';
 import type { ToolExecutor } from '../../../runtime/runs/tool-executor.ts';
-import type { CommandLine } from '../command-line.ts';
+import type { CommandLine } from '../context.ts';
 import { type ExitCode, exitCodeOf } from '../exit-code.ts';
 import { createProgressBar } from '../progress-bar.ts';
 import { renderAnswer } from '../render/answer.ts';

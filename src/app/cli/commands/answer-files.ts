@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { fail } from '../../../kernel/failure.ts';
 import { withNotes } from '../../../kernel/verdict.ts';
-import type { ToolAnswer } from '../../../runtime/registry/call-tool.ts';
+import type { ToolAnswer } from '../../../runtime/registry/define-tool.ts';
 import type { ToolExecutor } from '../../../runtime/runs/tool-executor.ts';
 import type { Terminal } from '../terminal.ts';
 import { wholeAnswer } from './whole-answer.ts';

@@ -14,7 +14,7 @@ import type { ModelBackend } from '../../agent/backend.ts';
 import type { Entry } from '../../agent/conversation.ts';
 import { AGENT_TEXT } from '../../agent/persona.generated.ts';
 import { reopenTranscript, writeEntry } from '../../agent/transcript.ts';
-import type { CommandLine, Session } from '../command-line.ts';
+import type { CommandLine, Session } from '../context.ts';
 import { EXIT, type ExitCode, exitCodeOfFailure } from '../exit-code.ts';
 import { addCommand } from '../help.ts';
 import { readText, STANDARD_INPUT } from '../input/read-input.ts';

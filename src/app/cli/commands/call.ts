@@ -6,7 +6,7 @@ import { attempt, type Failure, fail, type Result } from '../../../kernel/failur
 import { renderOutcome } from '../../../runtime/registry/call-tool.ts';
 import { inputSchemaOf, type ObjectSchema } from '../../../runtime/registry/json-schema.ts';
 import type { AnyTool } from '../../../runtime/registry/tool-registry.ts';
-import type { CommandLine, Session } from '../command-line.ts';
+import type { CommandLine, Session } from '../context.ts';
 import { EXIT, type ExitCode, exitCodeOf, worstOf } from '../exit-code.ts';
 import { addCommand, type Examples, examples } from '../help.ts';
 import { applyAssignments } from '../input/assignments.ts';

@@ -4,10 +4,10 @@
  */
 
 import type { Command } from 'commander';
-import type { ToolAnswer } from '../../../runtime/registry/call-tool.ts';
+import type { ToolAnswer } from '../../../runtime/registry/define-tool.ts';
 import { inputSchemaOf } from '../../../runtime/registry/json-schema.ts';
 import { TIME_LIMIT_MS_MAX } from '../../../runtime/schemas/answer.ts';
-import type { Session } from '../command-line.ts';
+import type { Session } from '../context.ts';
 import { addCommand } from '../help.ts';
 import { applyAssignments } from '../input/assignments.ts';
 import { type FieldFlags, fieldAssignments } from '../input/field-flags.ts';

@@ -3,7 +3,7 @@
  * signs.
  */
 import type { Command } from 'commander';
-import type { CommandLine, Session } from '../command-line.ts';
+import type { CommandLine, Session } from '../context.ts';
 import {
   type CheckResult,
   checkNode,

@@ -5,7 +5,7 @@ import type { Command } from 'commander';
 import { fail } from '../../../kernel/failure.ts';
 import { type EvalResult, readResults } from '../../evals/result-store.ts';
 import { armsOf, compareResults } from '../../evals/summary.ts';
-import type { CommandLine } from '../command-line.ts';
+import type { CommandLine } from '../context.ts';
 import { addCommand } from '../help.ts';
 import { renderComparison } from '../render/eval-outcome.ts';
 import { pageFor } from '../render/page.ts';

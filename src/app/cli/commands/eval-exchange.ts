@@ -14,7 +14,7 @@ import { casesOf, type HandedIn, handedInArm, handOut, readHandedIn, strangersIn
 import { readNotedEffort } from '../../evals/noted-effort.ts';
 import { openResultStore } from '../../evals/result-store.ts';
 import { runEvals } from '../../evals/run-evals.ts';
-import type { CommandLine, Session } from '../command-line.ts';
+import type { CommandLine, Session } from '../context.ts';
 import { addCommand } from '../help.ts';
 import { shippedPath } from '../input/shipped-path.ts';
 import { renderEvalOutcome } from '../render/eval-outcome.ts';

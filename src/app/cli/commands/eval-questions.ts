@@ -8,7 +8,7 @@ import { failOnWrite } from '../../../runtime/runs/write-failure.ts';
 import { readCases } from '../../evals/cases/read-cases.ts';
 import { writeCaseFile } from '../../evals/cases/write-case-file.ts';
 import { FAMILIES, generateCase } from '../../evals/families/catalogue.ts';
-import type { CommandLine } from '../command-line.ts';
+import type { CommandLine } from '../context.ts';
 import { addCommand } from '../help.ts';
 import { shippedPath } from '../input/shipped-path.ts';
 import { wholeNumber } from './whole-number.ts';

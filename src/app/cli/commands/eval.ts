@@ -21,7 +21,7 @@ import { renderHtmlReport } from '../../evals/reports/html-report.ts';
 import { renderJunitReport } from '../../evals/reports/junit-report.ts';
 import { openResultStore } from '../../evals/result-store.ts';
 import { type EvalOutcome, runEvals } from '../../evals/run-evals.ts';
-import type { CommandLine, Session } from '../command-line.ts';
+import type { CommandLine, Session } from '../context.ts';
 import type { ExitCode } from '../exit-code.ts';
 import { addCommand } from '../help.ts';
 import { repeatable } from '../input/repeatable.ts';

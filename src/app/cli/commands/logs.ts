@@ -12,7 +12,7 @@ import { defined } from '../../../kernel/defined.ts';
 import { FailureError, fail } from '../../../kernel/failure.ts';
 import { renderOutcome } from '../../../runtime/registry/call-tool.ts';
 import { TIME_LIMIT_MS_MAX } from '../../../runtime/schemas/answer.ts';
-import type { CommandLine, Session } from '../command-line.ts';
+import type { CommandLine, Session } from '../context.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { addCommand } from '../help.ts';
 import { expandFiles, globMatcher } from '../input/expand-files.ts';

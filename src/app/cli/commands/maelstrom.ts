@@ -6,7 +6,7 @@ import type { Command } from 'commander';
 import { fail } from '../../../kernel/failure.ts';
 import { listed } from '../../../kernel/format.ts';
 import { withNotes } from '../../../kernel/verdict.ts';
-import type { Session } from '../command-line.ts';
+import type { Session } from '../context.ts';
 import { addCommand } from '../help.ts';
 import { trialForReaders } from '../render/trial.ts';
 import { answerCall } from './answer-call.ts';

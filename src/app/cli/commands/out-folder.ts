@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { fail } from '../../../kernel/failure.ts';
 import { withNotes } from '../../../kernel/verdict.ts';
 import { ANSWER_BYTES_MAX } from '../../../runtime/registry/bound-answer.ts';
-import type { ToolAnswer } from '../../../runtime/registry/call-tool.ts';
+import type { ToolAnswer } from '../../../runtime/registry/define-tool.ts';
 import type { JsonSchema, ObjectSchema } from '../../../runtime/registry/json-schema.ts';
 import { createDirectory } from '../../../runtime/runs/create-directory.ts';
 import type { ToolExecutor } from '../../../runtime/runs/tool-executor.ts';

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { Command } from 'commander';
 import { expect, test } from 'vitest';
 import { registry } from '../../../../tools/index.ts';
-import type { CommandLine } from '../command-line.ts';
+import type { CommandLine } from '../context.ts';
 import { addServeCommand } from './serve.ts';
 import { quickServeOptions, type ServeOptions } from './serve-options.ts';
 

@@ -7,7 +7,7 @@ import { defined } from '../../../kernel/defined.ts';
 import { fail } from '../../../kernel/failure.ts';
 import { TOOL_GROUPS } from '../../../runtime/registry/tool-groups.ts';
 import { ANSWER_FORMATS } from '../../../runtime/runs/answer-format.ts';
-import type { CommandLine } from '../command-line.ts';
+import type { CommandLine } from '../context.ts';
 import { addCommand } from '../help.ts';
 import { type CommonFlags, commonOptions, type ServeOptions } from './serve-options.ts';
 

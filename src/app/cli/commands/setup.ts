@@ -10,7 +10,7 @@ import { HOSTS } from '../../setup/host-table.ts';
 import { instructions, report } from '../../setup/instructions.ts';
 import { writeSettings } from '../../setup/set-up.ts';
 import { startCommand } from '../../setup/start-command.ts';
-import type { CommandLine } from '../command-line.ts';
+import type { CommandLine } from '../context.ts';
 import { checkNode } from '../doctor/checks.ts';
 import { addCommand } from '../help.ts';
 

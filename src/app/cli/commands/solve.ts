@@ -3,7 +3,7 @@
  */
 import type { Command } from 'commander';
 import { inputSchemaOf } from '../../../runtime/registry/json-schema.ts';
-import type { Session } from '../command-line.ts';
+import type { Session } from '../context.ts';
 import { addCommand } from '../help.ts';
 import { applyAssignments } from '../input/assignments.ts';
 import { type FieldFlags, fieldAssignments } from '../input/field-flags.ts';

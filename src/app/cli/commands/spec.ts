@@ -7,7 +7,7 @@ import type { Command } from 'commander';
 import { defined } from '../../../kernel/defined.ts';
 import { withNotes } from '../../../kernel/verdict.ts';
 import { inputSchemaOf } from '../../../runtime/registry/json-schema.ts';
-import type { CommandLine, Session } from '../command-line.ts';
+import type { CommandLine, Session } from '../context.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { addCommand } from '../help.ts';
 import { applyAssignments } from '../input/assignments.ts';

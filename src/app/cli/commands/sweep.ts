@@ -7,7 +7,7 @@ import type { Command } from 'commander';
 import { withNotes } from '../../../kernel/verdict.ts';
 import { createTextFiles, rootsOfDirectory } from '../../../runtime/runs/text-files.ts';
 import { existingFolder } from '../../setup/existing-folder.ts';
-import type { CommandLine, Session } from '../command-line.ts';
+import type { CommandLine, Session } from '../context.ts';
 import { type ExitCode, exitCodeOf } from '../exit-code.ts';
 import { addCommand } from '../help.ts';
 import { repeatable } from '../input/repeatable.ts';

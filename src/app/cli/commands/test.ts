@@ -5,7 +5,7 @@
 import type { Command } from 'commander';
 import { withNotes } from '../../../kernel/verdict.ts';
 import { inputSchemaOf, type JsonSchema } from '../../../runtime/registry/json-schema.ts';
-import type { Session } from '../command-line.ts';
+import type { Session } from '../context.ts';
 import { addCommand, type Examples } from '../help.ts';
 import { applyAssignments } from '../input/assignments.ts';
 import { repeatTrial } from '../input/earlier-trial.ts';

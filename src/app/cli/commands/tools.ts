@@ -7,7 +7,7 @@ import { describeTool, type ToolExample } from '../../../runtime/registry/define
 import { inputSchemaOf, outputSchemaOf } from '../../../runtime/registry/json-schema.ts';
 import { type SchemaRow, schemaRows } from '../../../runtime/registry/schema-rows.ts';
 import type { AnyTool } from '../../../runtime/registry/tool-registry.ts';
-import type { CommandLine } from '../command-line.ts';
+import type { CommandLine } from '../context.ts';
 import { addCommand } from '../help.ts';
 import { indented, narrower } from '../render/layout.ts';
 import { type Page, pageFor } from '../render/page.ts';

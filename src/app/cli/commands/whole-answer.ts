@@ -4,7 +4,7 @@
 import { defined } from '../../../kernel/defined.ts';
 import { FailureError } from '../../../kernel/failure.ts';
 import { withoutNotice } from '../../../runtime/registry/bound-answer.ts';
-import type { ToolAnswer } from '../../../runtime/registry/call-tool.ts';
+import type { ToolAnswer } from '../../../runtime/registry/define-tool.ts';
 import type { ToolExecutor } from '../../../runtime/runs/tool-executor.ts';
 
 type Parts = ReadonlyMap<string, readonly unknown[]>;

@@ -3,7 +3,7 @@
  * closing fields of every answer: evidence, assumptions, literature, next steps, and the command that repeats it.
  */
 import * as z from 'zod';
-import type { ToolAnswer } from '../../../runtime/registry/call-tool.ts';
+import type { ToolAnswer } from '../../../runtime/registry/define-tool.ts';
 import {
   closingFields,
   type Evidence,

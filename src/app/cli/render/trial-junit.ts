@@ -1,6 +1,6 @@
 /** The answer of `quorate test` for CI servers: `violated` is a failure for each finding, and `unknown` is an error. */
 import { type JunitTest, renderJunit } from '../../../kernel/junit.ts';
-import type { ToolAnswer } from '../../../runtime/registry/call-tool.ts';
+import type { ToolAnswer } from '../../../runtime/registry/define-tool.ts';
 
 export function renderTrialJunit(answer: ToolAnswer, name: string, seconds: number): string {
   const findings = (answer.findings ?? []) as readonly { readonly kind: string; readonly text: string }[];

@@ -9,7 +9,7 @@
 import { spawn } from 'node:child_process';
 import { allowedNodeEnvironmentFlags, execPath } from 'node:process';
 import { attempt, fail, type Result } from '../../../kernel/failure.ts';
-import type { ToolAnswer } from '../../../runtime/registry/call-tool.ts';
+import type { ToolAnswer } from '../../../runtime/registry/define-tool.ts';
 import type { AgentTool } from '../../agent/agent-tools.ts';
 
 const TIME_LIMIT_MS = 60_000;
