@@ -2,8 +2,10 @@
  * The process that times placements of ours and of npm packages in turns, and prints JSON. Its parameter is the
  * manifest of the folder that has the packages.
  */
+
+import { createPlacement } from '../src/engines/partitioning/create-placement.ts';
 import { keyTable } from '../src/engines/partitioning/keys.ts';
-import { createPlacement, type PlacementSettings, placeAll } from '../src/engines/partitioning/placement.ts';
+import { type PlacementSettings, placeAll } from '../src/engines/partitioning/placement.ts';
 import { loadPeers, type PlacementPeer } from './peers/placement.ts';
 import { median } from './topic.ts';
 

@@ -7,8 +7,9 @@ import { attempt } from '../../src/kernel/failure.ts';
 import type { IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';
 import { ignoredWhen, itemPaths, withIgnored } from '../../src/kernel/ignored-when.ts';
 import { withNotes } from '../../src/kernel/verdict.ts';
+import { modelOf } from './build-model.ts';
 import { ignoredSettingNotes } from './ignored-settings.ts';
-import { modelOf, type QuorumModel } from './quorum-model.ts';
+import type { QuorumModel } from './quorum-model.ts';
 import type { QuorumRequest } from './schema.ts';
 
 const WITHOUT_SHAPE: ReadonlySet<ConstructionName | undefined> = new Set<ConstructionName>([

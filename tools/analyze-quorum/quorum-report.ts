@@ -8,6 +8,7 @@ import { type Budget, type Progress, shareOf, stepBudget } from '../../src/kerne
 import { defined } from '../../src/kernel/defined.ts';
 import { plural } from '../../src/kernel/format.ts';
 import type { WithVerdict } from '../../src/kernel/verdict.ts';
+import { modelOf } from './build-model.ts';
 import { availabilityOf, describeAvailability, describeDurability } from './describe-availability.ts';
 import { describeStrategy, goalAssumptions, strategyOf } from './describe-strategy.ts';
 import { describeStructure } from './describe-structure.ts';
@@ -16,7 +17,6 @@ import { withIgnoredArguments } from './ignored.ts';
 import { nextSteps } from './next-steps.ts';
 import { presentState } from './present-state.ts';
 import { gatherQuorumEvidence } from './quorum-evidence.ts';
-import { modelOf } from './quorum-model.ts';
 import type { QuorumReport, QuorumRequest } from './schema.ts';
 import { modelOfSearch } from './searched-model.ts';
 import { verdictOf } from './verdict.ts';

@@ -4,10 +4,10 @@
  */
 import { type Budget, stepBudget } from '../../src/kernel/budget.ts';
 import type { DistributedProblem } from '../../src/runtime/schemas/problem.ts';
+import { modelOf } from './build-model.ts';
 import { describeStructure } from './describe-structure.ts';
 import { presentSentence, siteSentence } from './outlook.ts';
 import { presentState } from './present-state.ts';
-import { modelOf } from './quorum-model.ts';
 import type { QuorumRequest } from './schema.ts';
 
 export interface Situation {

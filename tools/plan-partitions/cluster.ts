@@ -1,7 +1,8 @@
 /**
  * What keys are spread over: the nodes of the question, or its partitions where it names no nodes.
  */
-import { createPlacement, type Placement, type PlacementSettings } from '../../src/engines/partitioning/placement.ts';
+import { createPlacement } from '../../src/engines/partitioning/create-placement.ts';
+import type { Placement, PlacementSettings } from '../../src/engines/partitioning/placement.ts';
 import { numberedNodes } from './asked-nodes.ts';
 import type { PartitionRequest } from './schema.ts';
 import { REQUESTS_PER_NODE_MIN } from './spread.ts';

@@ -5,13 +5,8 @@
 
 import { CAPABILITIES } from '../../src/engines/partitioning/algorithms/capabilities.ts';
 import { ALIASES } from '../../src/engines/partitioning/algorithms/catalogue.ts';
-import {
-  algorithmName,
-  createPlacement,
-  type Placement,
-  type PlacementNode,
-  type PlacementSettings,
-} from '../../src/engines/partitioning/placement.ts';
+import { algorithmName, createPlacement } from '../../src/engines/partitioning/create-placement.ts';
+import type { Placement, PlacementNode, PlacementSettings } from '../../src/engines/partitioning/placement.ts';
 import type { TextFiles } from '../../src/kernel/call-services.ts';
 import { fail } from '../../src/kernel/failure.ts';
 import { plural } from '../../src/kernel/format.ts';

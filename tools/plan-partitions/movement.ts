@@ -2,15 +2,11 @@
  * What moves when nodes come, go or change their weight, or when the number of partitions changes.
  */
 import { changedNodes } from '../../src/engines/partitioning/changed-nodes.ts';
+import { createPlacement } from '../../src/engines/partitioning/create-placement.ts';
 import { madeUpKeys } from '../../src/engines/partitioning/key-space.ts';
 import type { KeyTable } from '../../src/engines/partitioning/keys.ts';
 import { type Movement, movementBetween, rebalancingSeconds } from '../../src/engines/partitioning/movement.ts';
-import {
-  createPlacement,
-  type Placement,
-  type PlacementNode,
-  placeAll,
-} from '../../src/engines/partitioning/placement.ts';
+import { type Placement, type PlacementNode, placeAll } from '../../src/engines/partitioning/placement.ts';
 import { reassignPartitions } from '../../src/engines/partitioning/reassign-partitions.ts';
 import { nodesIn, numberedNodes, withKeys } from './asked-nodes.ts';
 import { type Cluster, PARTITIONS_SHOWN_MAX } from './cluster.ts';

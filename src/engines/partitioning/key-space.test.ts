@@ -1,9 +1,10 @@
 /** Exact shares against those that a million placed keys show. */
 import { expect, test } from 'vitest';
 import { loadsOfNodes } from './balance.ts';
+import { createPlacement } from './create-placement.ts';
 import { keySpaceOf } from './key-space.ts';
 import { keyTable } from './keys.ts';
-import { createPlacement, placeAll } from './placement.ts';
+import { placeAll } from './placement.ts';
 
 const KEYS = keyTable(Array.from({ length: 200_000 }, (_, index) => `item/${index}`));
 const NODES = [1, 1, 2, 1, 3].map((weight, index) => ({ id: `10.0.0.${index}:80`, weight }));

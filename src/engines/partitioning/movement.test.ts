@@ -1,9 +1,10 @@
 /** What changes of nodes move, counted here key by key and compared with the published and the necessary amounts. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { createPlacement } from './create-placement.ts';
 import { keyTable } from './keys.ts';
 import { type Movement, movementBetween, type PlacedKeys, rebalancingSeconds } from './movement.ts';
-import { createPlacement, type PlacementNode, placeAll } from './placement.ts';
+import { type PlacementNode, placeAll } from './placement.ts';
 
 const KEYS = keyTable(Array.from({ length: 100_000 }, (_, index) => `k${index}`));
 

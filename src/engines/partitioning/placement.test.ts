@@ -1,7 +1,8 @@
 /** What every placement keeps, and how many keys each moves when a node is added: figures of the papers. */
 import { expect, test } from 'vitest';
+import { createPlacement } from './create-placement.ts';
 import { keyTable } from './keys.ts';
-import { createPlacement, type PlacementNode, placeAll } from './placement.ts';
+import { type PlacementNode, placeAll } from './placement.ts';
 
 const KEYS = keyTable(Array.from({ length: 20_000 }, (_, index) => `user:${index}`));
 

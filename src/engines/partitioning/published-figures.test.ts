@@ -4,10 +4,11 @@
  */
 import { expect, test } from 'vitest';
 import { sumOf } from './balance.ts';
+import { createPlacement } from './create-placement.ts';
 import { keySpaceOf } from './key-space.ts';
 import { keyTable } from './keys.ts';
 import { type Movement, movementBetween } from './movement.ts';
-import { createPlacement, type PlacementNode, type PlacementSettings, placeAll } from './placement.ts';
+import { type PlacementNode, type PlacementSettings, placeAll } from './placement.ts';
 
 const nodesOf = (count: number, prefix = 'node'): PlacementNode[] =>
   Array.from({ length: count }, (_, index) => ({ id: `${prefix}-${index}`, weight: 1 }));

@@ -6,8 +6,9 @@
  * its ranges can be read and split. O(tenants · partitions), of at most 200 tries.
  */
 import { loadsOfNodes } from './balance.ts';
+import { createPlacement } from './create-placement.ts';
 import { type KeyTable, keyTable } from './keys.ts';
-import { createPlacement, placeAll } from './placement.ts';
+import { placeAll } from './placement.ts';
 import type { Popularity } from './workload.ts';
 
 export interface IsolatedTenant {

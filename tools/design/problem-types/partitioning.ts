@@ -6,9 +6,10 @@
 
 import type { ReferenceId } from '../../../src/catalog/knowledge/knowledge.generated.ts';
 import { balanceOf, loadsOfNodes } from '../../../src/engines/partitioning/balance.ts';
+import { createPlacement } from '../../../src/engines/partitioning/create-placement.ts';
 import { type KeyTable, keyTable } from '../../../src/engines/partitioning/keys.ts';
 import { type Movement, movementBetween } from '../../../src/engines/partitioning/movement.ts';
-import { createPlacement, type PlacementNode, placeAll } from '../../../src/engines/partitioning/placement.ts';
+import { type PlacementNode, placeAll } from '../../../src/engines/partitioning/placement.ts';
 import { virtualNodesFor } from '../../../src/engines/partitioning/virtual-nodes.ts';
 import { formatNumber, formatPercent, plural } from '../../../src/kernel/format.ts';
 import { alternativesTo } from '../solution/candidates.ts';

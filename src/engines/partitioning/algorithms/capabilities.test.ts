@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { createPlacement, type PlacementSettings } from '../placement.ts';
+import { createPlacement } from '../create-placement.ts';
+import type { PlacementSettings } from '../placement.ts';
 import { CAPABILITIES } from './capabilities.ts';
 import { ALGORITHMS } from './catalogue.ts';
 

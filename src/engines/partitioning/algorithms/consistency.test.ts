@@ -4,8 +4,9 @@
  */
 import { expect, test } from 'vitest';
 import { balanceOf, loadsOfNodes } from '../balance.ts';
+import { createPlacement } from '../create-placement.ts';
 import { keyTable } from '../keys.ts';
-import { createPlacement, type PlacementNode, type PlacementSettings, placeAll } from '../placement.ts';
+import { type PlacementNode, type PlacementSettings, placeAll } from '../placement.ts';
 
 const KEYS = keyTable(Array.from({ length: 50_000 }, (_, index) => `order:${index}`));
 const NODES = Array.from({ length: 10 }, (_, index): PlacementNode => ({ id: `10.0.0.${index}:90`, weight: 1 }));

@@ -6,7 +6,8 @@
  * own: 500 tokens, 14 for a retry, 5 when throttled.
  */
 import type { RetryableError } from '../policy.ts';
-import { defineTarget, type TargetBehaviour } from './target.ts';
+import { defineTarget } from './target.ts';
+import type { TargetBehaviour } from './target-behavior.ts';
 import { waitFunction } from './wait-function.ts';
 
 const BASE_MS = 50;

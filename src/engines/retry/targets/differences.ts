@@ -5,7 +5,7 @@
  */
 import { mayHaveTakenEffect, type RetryPolicy } from '../policy.ts';
 import { policyWait, type WaitRange } from '../wait-range.ts';
-import type { PolicyLimit, TargetBehaviour } from './target.ts';
+import type { PolicyLimit, TargetBehaviour } from './target-behavior.ts';
 
 /** Later waits are at the cap in any policy that ends within a day. */
 const COMPARED_RETRIES = 40;

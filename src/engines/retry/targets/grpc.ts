@@ -8,7 +8,8 @@
 import type { RetryPolicy } from '../policy.ts';
 import { seconds } from './durations.ts';
 import { type ErrorNames, errorsNamed, namesOf } from './error-names.ts';
-import { defineTarget, type TargetBehaviour, type TargetOperation } from './target.ts';
+import { defineTarget, type TargetOperation } from './target.ts';
+import type { TargetBehaviour } from './target-behavior.ts';
 
 const ATTEMPTS_MAX = 5;
 /** The policy hedges once; gRPC would send another copy each `hedgingDelay`, up to `maxAttempts`. */

@@ -8,6 +8,7 @@ import { mayHaveTakenEffect, type RetryableError, type RetryPolicy } from '../po
 import type { WaitRange } from '../wait-range.ts';
 import { differences } from './differences.ts';
 import { httpErrors } from './http-errors.ts';
+import type { TargetBehaviour } from './target-behavior.ts';
 
 export interface RetryTarget extends TargetDescription {
   readonly emit: (policy: RetryPolicy, operation: TargetOperation) => EmittedConfig;
@@ -53,29 +54,11 @@ export interface EmittedConfig {
   readonly warnings: readonly string[];
 }
 
-/** What a target does with `content`. */
-export interface TargetBehaviour {
-  readonly content: string;
-  readonly attempts: number;
-  readonly wait: (retry: number) => WaitRange;
-  /** How the target waits, as a sentence that follows its name; said where the waits are not those of the policy. */
-  readonly waitRule: string;
-  /** The limits of the policy that `content` sets or that the target has by itself. */
-  readonly limits: readonly PolicyLimit[];
-  /** Looks at the deadline between attempts only. */
-  readonly deadlineLetsAttemptsHang?: true;
-  readonly retriedErrors: readonly RetryableError[];
-  /** What else bites in production, as whole sentences. */
-  readonly notes: readonly string[];
-}
-
 /**
  * What most targets have in common may be left out: they make the attempts of the policy, after all errors that HTTP
  * can tell, and set no limits.
  */
 export type Configured = Pick<TargetBehaviour, 'content' | 'wait' | 'waitRule'> & Partial<TargetBehaviour>;
-
-export type PolicyLimit = 'attemptTimeoutMs' | 'deadlineMs' | 'retryBudget' | 'hedgeAfterMs';
 
 export function defineTarget(
   description: TargetDescription,

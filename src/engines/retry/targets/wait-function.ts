@@ -6,7 +6,7 @@
  */
 import type { RetryPolicy } from '../policy.ts';
 import { policyWait } from '../wait-range.ts';
-import type { TargetBehaviour } from './target.ts';
+import type { TargetBehaviour } from './target-behavior.ts';
 
 type Waits = Pick<TargetBehaviour, 'wait' | 'waitRule'>;
 
