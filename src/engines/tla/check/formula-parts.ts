@@ -3,11 +3,10 @@
  * constant sets written out, e.g. \A p \in Proc : WF_vars(Step(p)) as one formula for each p.
  */
 import { bindElement } from '../compile/binders.ts';
-import { expressionValue } from '../compile/expression-value.ts';
 import { lookUp, type Machine, type Names, type Scope } from '../compile/machine.ts';
 import { meaningOf, withDefinitions } from '../compile/references.ts';
 import type { Specification } from '../names/specification.ts';
-import { nameOf } from '../syntax/parse-expression.ts';
+import { nameOf } from '../syntax/nodes.ts';
 import type { Definition, Expression, Quantified } from '../syntax/syntax-tree.ts';
 import { requireFinite } from '../values/sets.ts';
 import { ValueError } from '../values/value-error.ts';
@@ -74,7 +73,7 @@ export function instancesOf(
 ): readonly Part[] {
   let instances: readonly Part[] = [{ ...part, expression: body }];
   for (const binder of binders) {
-    const set = requireFinite(machine.store, expressionValue(machine, binder.set, { ...scope, names: part.names })());
+    const set = requireFinite(machine.store, machine.compileValue(binder.set, { ...scope, names: part.names })());
     const size = machine.store.sizeOf(set);
     instances = instances.flatMap((instance) =>
       Array.from({ length: size }, (_, index): Part => {

@@ -3,9 +3,8 @@
  * their own; invariants and constraints are judged on the latter, in place, before it is stored.
  */
 import { type Act, compileAction, isComplete } from '../compile/actions.ts';
-import { expressionTest } from '../compile/expression-test.ts';
-import { expressionValue } from '../compile/expression-value.ts';
-import { type Evaluate, Machine, type Scope, type Test } from '../compile/machine.ts';
+import { createMachine } from '../compile/compiler.ts';
+import type { Evaluate, Machine, Scope, Test } from '../compile/machine.ts';
 import { entering } from '../compile/references.ts';
 import type { Specification } from '../names/specification.ts';
 import type { Definition } from '../syntax/syntax-tree.ts';
@@ -46,7 +45,7 @@ export const NO_STATE_SCOPE: Scope = { names: undefined, current: -1, next: -1, 
 export function compileModel(
   specification: Specification,
   onStep: OnStep,
-  machine: Machine = new Machine(specification.variables, specification.appearance),
+  machine: Machine = createMachine(specification.variables, specification.appearance),
 ): Model {
   const { variables } = specification;
   const current = machine.allocate(variables.length);
@@ -79,7 +78,7 @@ function compileOn(
   const step: Scope = { names: undefined, current, next, open: undefined };
   const behavior = checked.behavior === undefined ? undefined : behaviorOf(machine, checked.behavior, made);
   const steps = new NextSteps(machine, onStep);
-  const value = (definition: Definition): Evaluate => expressionValue(machine, partOf(definition).expression, made);
+  const value = (definition: Definition): Evaluate => machine.compileValue(partOf(definition).expression, made);
   return {
     specification,
     machine,
@@ -97,7 +96,7 @@ function compileOn(
     stepConstraints: checked.actionConstraints.map((each) => testOf(machine, partOf(each), step)),
     representative: checked.symmetry === undefined ? undefined : symmetryOf(machine, value(checked.symmetry)()),
     view: checked.view === undefined ? undefined : value(checked.view),
-    alias: checked.alias === undefined ? undefined : expressionValue(machine, partOf(checked.alias).expression, step),
+    alias: checked.alias === undefined ? undefined : machine.compileValue(partOf(checked.alias).expression, step),
   };
 }
 
@@ -128,5 +127,5 @@ function nextStates(steps: NextSteps, { next }: Behavior, step: Scope, checked: 
 
 /** ASSUME: what the constants must fulfil. */
 export function compileAssumptions({ machine, specification }: Model): readonly Test[] {
-  return specification.assumptions.map(({ body }) => expressionTest(machine, body, NO_STATE_SCOPE));
+  return specification.assumptions.map(({ body }) => machine.compileTest(body, NO_STATE_SCOPE));
 }

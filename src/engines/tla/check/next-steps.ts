@@ -7,7 +7,7 @@ import { someChoice } from '../compile/binders.ts';
 import { expressionValue } from '../compile/expression-value.ts';
 import type { Evaluate, Machine, Scope } from '../compile/machine.ts';
 import { entering, meaningOf, withDefinitions } from '../compile/references.ts';
-import { nameOf } from '../syntax/parse-expression.ts';
+import { nameOf } from '../syntax/nodes.ts';
 import type { Place } from '../syntax/source.ts';
 import type { BoundVariable, Definition, Expression, Name, Parameter } from '../syntax/syntax-tree.ts';
 import { ValueError } from '../values/value-error.ts';

@@ -4,12 +4,10 @@
  */
 
 import { someChoice } from '../compile/binders.ts';
-import { expressionTest } from '../compile/expression-test.ts';
-import { expressionValue } from '../compile/expression-value.ts';
 import type { Machine, Scope, Test } from '../compile/machine.ts';
 import { entering } from '../compile/references.ts';
 import type { Specification } from '../names/specification.ts';
-import { nameOf } from '../syntax/parse-expression.ts';
+import { nameOf } from '../syntax/nodes.ts';
 import type { Place } from '../syntax/source.ts';
 import type { Definition } from '../syntax/syntax-tree.ts';
 import { renderValue } from '../values/render-value.ts';
@@ -69,7 +67,7 @@ export function propertiesOf(
 }
 
 export function testOf(machine: Machine, { expression, names, lazySlots }: Part, scope: Scope): Test {
-  return entering(machine, lazySlots, expressionTest(machine, expression, { ...scope, names }));
+  return entering(machine, lazySlots, machine.compileTest(expression, { ...scope, names }));
 }
 
 export interface BrokenPart {
@@ -94,8 +92,8 @@ function valuesThatBreak(machine: Machine, { expression, names, lazySlots }: Par
   const variables = binders.flatMap((binder) => binder.variables);
   let values: BrokenPart['values'] = {};
   const find = someChoice(machine, binders, { ...scope, names }, (inner) => {
-    const holds = expressionTest(machine, body, inner);
-    const evaluated = variables.map((to) => [to.name, expressionValue(machine, nameOf(to), inner)] as const);
+    const holds = machine.compileTest(body, inner);
+    const evaluated = variables.map((to) => [to.name, machine.compileValue(nameOf(to), inner)] as const);
     return () => {
       if (holds() !== isDenied) return false;
       values = Object.fromEntries(

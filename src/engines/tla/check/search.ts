@@ -10,7 +10,8 @@ import { GrowingWords } from '../../model-checker/explore/growing-words.ts';
 import { type ByteReader, type ByteWriter, failForeign } from '../../model-checker/explore/saved-bytes.ts';
 import { ExactSet } from '../../model-checker/explore/state-set.ts';
 import { AssertionError } from '../compile/built-in.ts';
-import { Machine, type Test } from '../compile/machine.ts';
+import { createMachine } from '../compile/compiler.ts';
+import type { Test } from '../compile/machine.ts';
 import type { Specification } from '../names/specification.ts';
 import { LimitError, located, WORK_PER_STEP } from '../values/meter.ts';
 import { evaluationError, type ValueError } from '../values/value-error.ts';
@@ -93,7 +94,7 @@ export class Search {
    */
   constructor(specification: Specification, limits: SearchLimits, saved?: ByteReader, budget?: Budget) {
     this.limits = limits;
-    const machine = new Machine(specification.variables, specification.appearance);
+    const machine = createMachine(specification.variables, specification.appearance);
     const { meter } = machine.store;
     this.model = meter.limited(budget, limits.bytesMax, () =>
       compileModel(specification, (action) => this.onStep(action), machine),

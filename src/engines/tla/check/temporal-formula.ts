@@ -2,7 +2,6 @@
  * Temporal formulas of TLA+ over atoms, in negation normal form: literals, /\, \/, [] and <>. An atom is a predicate of a
  * state or of a step; P ~> Q, fairness and quantifiers over constant sets are written out.
  */
-import { expressionTest } from '../compile/expression-test.ts';
 import type { Machine, Scope, Test } from '../compile/machine.ts';
 import { entering } from '../compile/references.ts';
 import type { Expression, ExpressionOf } from '../syntax/syntax-tree.ts';
@@ -97,7 +96,7 @@ export class FormulaReader {
 
   private atom({ expression, names, lazySlots }: Part): number {
     const { machine, step } = this;
-    const { code, reads } = machine.noting(() => expressionTest(machine, expression, { ...step, names }));
+    const { code, reads } = machine.noting(() => machine.compileTest(expression, { ...step, names }));
     const isOfStep = [...reads].some((slot) => slot >= step.next && slot < step.next + machine.variables.length);
     this.atoms.push({ holds: entering(machine, lazySlots, code), isOfStep });
     return this.atoms.length - 1;

@@ -13,8 +13,7 @@ import { ValueError } from '../values/value-error.ts';
 import { componentsOf, isAssigned, positionIn, unaliased, variableOf, withAssigned } from './aliases.ts';
 import { bindElement, someChoice } from './binders.ts';
 import { branching } from './branching.ts';
-import { allOf, expressionTest } from './expression-test.ts';
-import { expressionValue } from './expression-value.ts';
+import { allOf } from './connectives.ts';
 import { type Evaluate, lookUp, type Machine, type Names, type Scope, type Test, UNASSIGNED } from './machine.ts';
 import { entering, meaningOf } from './references.ts';
 import { isPlainTest, waysToBeTrue } from './witnesses.ts';
@@ -31,7 +30,7 @@ export function compileAction(machine: Machine, expression: Expression, scope: S
 
 function compile(machine: Machine, expression: Expression, scope: Scope, then: Continue): Act {
   noteSecondValue(machine, expression, scope);
-  if (isComplete(machine, scope)) return guard(expressionTest(machine, expression, scope), then(scope));
+  if (isComplete(machine, scope)) return guard(machine.compileTest(expression, scope), then(scope));
   if (!looksAtOpenState(expression, scope)) return guarded(machine, expression, scope, then);
   switch (expression.kind) {
     case 'and':
@@ -50,7 +49,7 @@ function compile(machine: Machine, expression: Expression, scope: Scope, then: C
       const { quantifier, binders, body } = expression;
       if (binders.length === 0) break;
       if (quantifier === '\\A') {
-        const { reads } = machine.noting(() => expressionTest(machine, expression, scope));
+        const { reads } = machine.noting(() => machine.compileTest(expression, scope));
         if (reads.has(UNASSIGNED)) return forEveryElement(machine, expression, scope, then);
         break;
       }
@@ -144,7 +143,7 @@ function forEveryElement(machine: Machine, expression: Quantified, scope: Scope,
   const [binder, ...others] = expression.binders;
   if (binder === undefined) return guarded(machine, expression, scope, then);
   const { slots, store } = machine;
-  const domain = expressionValue(machine, binder.set, scope);
+  const domain = machine.compileValue(binder.set, scope);
   const body = others.length === 0 ? expression.body : { ...expression, binders: others };
   const first = machine.nextSlot;
   const { scope: inner, bind } = bindElement(machine, [binder], scope);
@@ -191,7 +190,7 @@ function guard(test: Test, next: Act): Act {
 
 /** A condition: each way to make it true counts as long as a variable has no value. */
 function guarded(machine: Machine, expression: Expression, scope: Scope, then: Continue): Act {
-  if (isPlainTest(machine, expression, scope)) return guard(expressionTest(machine, expression, scope), then(scope));
+  if (isPlainTest(machine, expression, scope)) return guard(machine.compileTest(expression, scope), then(scope));
   const ways = waysToBeTrue(machine, expression, scope);
   const next = then(scope);
   return () => {
@@ -207,7 +206,7 @@ function guarded(machine: Machine, expression: Expression, scope: Scope, then: C
 
 function named(machine: Machine, name: Name, scope: Scope, then: Continue): Act {
   const meaning = meaningOf(machine, name, scope, true);
-  if (meaning.kind !== 'body') return guard(expressionTest(machine, name, scope), then(scope));
+  if (meaning.kind !== 'body') return guard(machine.compileTest(name, scope), then(scope));
   const { expression, scope: inner, lazySlots } = meaning;
   return entering(machine, lazySlots, compileAction(machine, expression, inner, returning(scope, then)));
 }
@@ -215,7 +214,7 @@ function named(machine: Machine, name: Name, scope: Scope, then: Continue): Act 
 function binary(machine: Machine, expression: Binary, scope: Scope, then: Continue): Act {
   const { operator, left, right } = expression;
   if (operator === '=>') {
-    const condition = expressionTest(machine, left, scope);
+    const condition = machine.compileTest(left, scope);
     const next = sharing(then);
     const yes = compileAction(machine, right, scope, next);
     const no = next(scope);
@@ -231,7 +230,7 @@ function binary(machine: Machine, expression: Binary, scope: Scope, then: Contin
 }
 
 function assignment(machine: Machine, expression: Binary, slot: number, scope: Scope, then: () => Act): Act {
-  const value = expressionValue(machine, expression.right, scope);
+  const value = machine.compileValue(expression.right, scope);
   switch (expression.operator) {
     case '=':
       return assigning(machine, slot, value, then());
@@ -281,13 +280,13 @@ function unchanged(machine: Machine, operand: Expression, scope: Scope, then: Co
     const there = { ...scope, names, open };
     if (open === undefined || position < 0 || isAssigned(open, position)) {
       const same: Expression = { kind: 'unary', operator: 'UNCHANGED', operand: expression, at: expression.at };
-      tests.push(expressionTest(machine, same, there));
+      tests.push(machine.compileTest(same, there));
       continue;
     }
     if (variable?.kind === 'variable') {
       copied.push(position);
       machine.reads.add(scope.current + position);
-    } else kept.push({ slot: open.first + position, before: expressionValue(machine, expression, there) });
+    } else kept.push({ slot: open.first + position, before: machine.compileValue(expression, there) });
     open = withAssigned(open, position);
   }
   let next = then({ ...scope, open });

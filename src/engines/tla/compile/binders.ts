@@ -5,7 +5,6 @@ import { located } from '../values/meter.ts';
 import { requireFinite } from '../values/sets.ts';
 import { ValueError } from '../values/value-error.ts';
 import { FIRST_REFERENCE } from '../values/value-store.ts';
-import { expressionValue } from './expression-value.ts';
 import { type Evaluate, type Machine, type Scope, type Test, withSlot } from './machine.ts';
 
 /** Whether `body` is true for some choice of the bound variables: it is asked no further then. */
@@ -18,7 +17,7 @@ export function someChoice(
   const [first, ...others] = binders;
   if (first === undefined) return compileBody(scope);
   // The sets of all binders stand outside: none may name the variables of another.
-  const domains = binders.map(({ set }) => expressionValue(machine, set, scope));
+  const domains = binders.map(({ set }) => machine.compileValue(set, scope));
   return someOf(machine, [first, ...others], domains, scope, compileBody);
 }
 

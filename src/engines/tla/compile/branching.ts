@@ -4,7 +4,6 @@
  */
 import type { Expression, ExpressionOf } from '../syntax/syntax-tree.ts';
 import { ValueError } from '../values/value-error.ts';
-import { expressionTest } from './expression-test.ts';
 import type { Machine, Scope } from './machine.ts';
 import { entering, withDefinitions } from './references.ts';
 
@@ -16,14 +15,14 @@ export function branching<Result>(
 ): () => Result {
   switch (expression.kind) {
     case 'if': {
-      const condition = expressionTest(machine, expression.condition, scope);
+      const condition = machine.compileTest(expression.condition, scope);
       const yes = compile(expression.whenTrue, scope);
       const no = compile(expression.whenFalse, scope);
       return () => (condition() ? yes() : no());
     }
     case 'case': {
       const { arms, other, at } = expression;
-      const tests = arms.map(({ condition }) => expressionTest(machine, condition, scope));
+      const tests = arms.map(({ condition }) => machine.compileTest(condition, scope));
       const results = arms.map(({ value }) => compile(value, scope));
       const otherwise = other && compile(other, scope);
       return () => {

@@ -1,40 +1,21 @@
 /** Operators of the standard modules, by name. What is missing here is defined in TLA+ by the modules themselves. */
-import { nameOf } from '../syntax/parse-expression.ts';
-import type { Place } from '../syntax/source.ts';
-import type { BoundVariable, BuiltIn, Expression, Parameter } from '../syntax/syntax-tree.ts';
 import { permutationsOf, sizeOfCollection } from '../values/collections.ts';
 import { appended, concatenated, head, merged, subsequence, tail } from '../values/functions.ts';
 import { renderJson } from '../values/render-json.ts';
 import { renderValue } from '../values/render-value.ts';
-import { told } from '../values/sets.ts';
 import { ValueError } from '../values/value-error.ts';
 import { FIRST_REFERENCE, INFINITE, KIND, type ValueStore } from '../values/value-store.ts';
-import { expressionTest } from './expression-test.ts';
-import { expressionValue, literal } from './expression-value.ts';
+import type { BuiltInCall } from './built-in-call.ts';
+import { argumentOf, integer } from './built-in-call.ts';
+import { literal } from './constants.ts';
 import { isInfinite } from './infinite-sets.ts';
-import type { ClosedExpression, Evaluate, Machine, Names, Scope, Test } from './machine.ts';
+import type { Evaluate, Machine, Test } from './machine.ts';
 import { randomElement, randomSetOfSubsets, randomSubset } from './random.ts';
 import { readRegister, writeRegister } from './registers.ts';
 import { fold, selectSequence, sortSequence } from './sequence-operators.ts';
 import { UnsupportedError } from './unsupported.ts';
 
-export interface BuiltInCall {
-  readonly operator: BuiltIn;
-  readonly arguments: readonly ClosedExpression[];
-  readonly scope: Scope;
-  readonly at: Place;
-}
-
 type Operation = (store: ValueStore, a: number, b: number, c: number) => number;
-
-export function integer(store: ValueStore, value: number): number {
-  if (value < FIRST_REFERENCE) return value;
-  if (!store.isInteger(value)) {
-    const advice = store.isKind(value, KIND.tuple) ? 'Sequences are joined with "\\o".' : undefined;
-    throw new ValueError(`expected an integer, found ${told(store, value)}`, undefined, advice);
-  }
-  return store.integerOf(value);
-}
 
 /** On two integers; most are small, and so is the result. */
 function arithmetic(compute: (a: number, b: number) => number): Operation {
@@ -129,16 +110,6 @@ const SPECIAL: Readonly<Record<string, (machine: Machine, call: BuiltInCall) => 
 
 /** Modules whose operators look outside of the specification. */
 const OUTSIDE: ReadonlySet<string> = new Set(['IOUtils', 'Json', 'CSV']);
-
-export function argumentOf(
-  machine: Machine,
-  { arguments: args, scope, operator, at }: BuiltInCall,
-  index: number,
-): Evaluate {
-  const argument = args[index];
-  if (argument === undefined) throw new ValueError(`${operator.name} needs ${operator.arity} arguments`, at);
-  return expressionValue(machine, argument.expression, { ...scope, names: argument.names });
-}
 
 export function callBuiltIn(machine: Machine, call: BuiltInCall): Evaluate {
   const { store } = machine;
@@ -249,8 +220,8 @@ function printing(machine: Machine, call: BuiltInCall): Test {
 function assertion(machine: Machine, call: BuiltInCall): Test {
   const [condition, text] = call.arguments;
   if (condition === undefined || text === undefined) throw new ValueError('Assert needs two arguments', call.at);
-  const holds = expressionTest(machine, condition.expression, { ...call.scope, names: condition.names });
-  const told = expressionValue(machine, text.expression, { ...call.scope, names: text.names });
+  const holds = machine.compileTest(condition.expression, { ...call.scope, names: condition.names });
+  const told = machine.compileValue(text.expression, { ...call.scope, names: text.names });
   const { store } = machine;
   return () => {
     if (holds()) return true;
@@ -261,25 +232,3 @@ function assertion(machine: Machine, call: BuiltInCall): Test {
 
 /** An Assert that fails is a breach that the specification itself reports. */
 export class AssertionError extends ValueError {}
-
-/** An operator that was passed as an argument, applied to values that stand in slots. */
-export function applied(
-  machine: Machine,
-  call: BuiltInCall,
-  index: number,
-  arity: number,
-): { readonly first: number; readonly expression: Expression; readonly scope: Scope } {
-  const operator = call.arguments[index];
-  if (operator === undefined) throw new ValueError(`${call.operator.name} needs an operator`, call.at);
-  const { at } = call;
-  const first = machine.allocate(arity);
-  const to: Parameter = { kind: 'parameter', name: call.operator.name, arity, at };
-  let names: Names = { declaration: to, binding: operator, outer: operator.names };
-  const args: Expression[] = [];
-  for (let place = 0; place < arity; place++) {
-    const argument: BoundVariable = { kind: 'bound', name: `${place + 1}`, at };
-    names = { declaration: argument, binding: { kind: 'slot', slot: first + place }, outer: names };
-    args.push(nameOf(argument));
-  }
-  return { first, expression: { ...nameOf(to), arguments: args }, scope: { ...call.scope, names } };
-}

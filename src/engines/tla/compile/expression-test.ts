@@ -7,9 +7,11 @@ import { FIRST_REFERENCE, KIND } from '../values/value-store.ts';
 import { someChoice } from './binders.ts';
 import { branching } from './branching.ts';
 import { callBuiltIn, testBuiltIn } from './built-in.ts';
+import { allOf, anyOf } from './connectives.ts';
+import { knownValue } from './constants.ts';
 import { enabledTest } from './enabled.ts';
-import { expressionValue, knownValue, primed } from './expression-value.ts';
 import type { Evaluate, Machine, Scope, Test } from './machine.ts';
+import { primed } from './machine.ts';
 import { memberTest, subsetTest } from './membership.ts';
 import { bodyCode, meaningOf } from './references.ts';
 import { isWorthRemembering, remembering } from './remembering.ts';
@@ -52,7 +54,7 @@ function compileTest(machine: Machine, expression: Expression, scope: Scope): Te
     case 'step':
       return stepTest(machine, expression, scope);
     default:
-      return isTrue(machine, expressionValue(machine, expression, scope));
+      return isTrue(machine, machine.compileValue(expression, scope));
   }
 }
 
@@ -64,26 +66,6 @@ function isTrue({ store }: Machine, evaluate: Evaluate): Test {
     if (value === FALSE) return false;
     throw new ValueError(`expected TRUE or FALSE, found ${told(store, value)}`);
   };
-}
-
-export function allOf(tests: readonly Test[]): Test {
-  const [first, second, third, ...others] = tests;
-  if (first === undefined) return () => true;
-  if (second === undefined) return first;
-  if (third === undefined) return () => first() && second();
-  if (others.length === 0) return () => first() && second() && third();
-  const rest = allOf(others);
-  return () => first() && second() && third() && rest();
-}
-
-function anyOf(tests: readonly Test[]): Test {
-  const [first, second, third, ...others] = tests;
-  if (first === undefined) return () => false;
-  if (second === undefined) return first;
-  if (third === undefined) return () => first() || second();
-  if (others.length === 0) return () => first() || second() || third();
-  const rest = anyOf(others);
-  return () => first() || second() || third() || rest();
 }
 
 function quantifiedTest(machine: Machine, expression: Quantified, scope: Scope): Test {
@@ -125,17 +107,13 @@ function unaryTest(machine: Machine, expression: Unary, scope: Scope): Test {
     case '<>':
       throw new ValueError(`a formula with ${operator} speaks of a whole behaviour, not of a state`, at);
     default:
-      return isTrue(machine, expressionValue(machine, expression, scope));
+      return isTrue(machine, machine.compileValue(expression, scope));
   }
 }
 
 function unchangedTest(machine: Machine, operand: Expression, scope: Scope): Test {
-  const before = expressionValue(machine, operand, scope);
-  const after = expressionValue(
-    machine,
-    operand,
-    primed({ operand, operator: "'", kind: 'unary', at: operand.at }, scope),
-  );
+  const before = machine.compileValue(operand, scope);
+  const after = machine.compileValue(operand, primed({ operand, operator: "'", kind: 'unary', at: operand.at }, scope));
   return () => before() === after();
 }
 
@@ -163,12 +141,12 @@ function binaryTest(machine: Machine, expression: Binary, scope: Scope): Test {
     }
     case '\\in':
     case '\\notin': {
-      const value = expressionValue(machine, left, scope);
+      const value = machine.compileValue(left, scope);
       const isMember = memberTest(machine, right, scope);
       return operator === '\\in' ? () => isMember(value()) : () => !isMember(value());
     }
     case '\\subseteq': {
-      const value = expressionValue(machine, left, scope);
+      const value = machine.compileValue(left, scope);
       const isSubset = subsetTest(machine, right, scope);
       return () => isSubset(value());
     }
@@ -177,14 +155,14 @@ function binaryTest(machine: Machine, expression: Binary, scope: Scope): Test {
     case '\\cdot':
       throw new ValueError(`a formula with ${operator} cannot be evaluated in a state`, at);
     default:
-      return isTrue(machine, expressionValue(machine, expression, scope));
+      return isTrue(machine, machine.compileValue(expression, scope));
   }
 }
 
 function equalityTest(machine: Machine, left: Expression, right: Expression, scope: Scope): Test {
   const { store } = machine;
-  const a = expressionValue(machine, left, scope);
-  const b = expressionValue(machine, right, scope);
+  const a = machine.compileValue(left, scope);
+  const b = machine.compileValue(right, scope);
   const known = knownValue(machine, b);
   if (known === undefined || !store.isKind(known, KIND.string)) return () => areEqual(store, a(), b());
   // Mostly states are compared with their names, as in pc[self] = "ready".

@@ -6,11 +6,11 @@ import type { Binary, Expression, ExpressionOf, Name, Unary } from '../syntax/sy
 import { domainOf } from '../values/functions.ts';
 import { choicesFrom, difference, intersection, requireFinite, subsetsOf, union, unionOfAll } from '../values/sets.ts';
 import { ValueError } from '../values/value-error.ts';
-import { INFINITE, NO_VALUE, type ValueStore } from '../values/value-store.ts';
+import { INFINITE, type ValueStore } from '../values/value-store.ts';
 import { bindElement, bindVariables, someChoice, spread } from './binders.ts';
 import { branching } from './branching.ts';
 import { callBuiltIn } from './built-in.ts';
-import { expressionTest } from './expression-test.ts';
+import { collected, constant, literal } from './constants.ts';
 import {
   applicationValue,
   exceptValue,
@@ -21,7 +21,7 @@ import {
   recordValue,
 } from './function-value.ts';
 import { filteredByInfiniteSet } from './infinite-sets.ts';
-import { type Evaluate, locating, lookUp, type Machine, OLD_VALUE, type Scope, type Test } from './machine.ts';
+import { type Evaluate, locating, lookUp, type Machine, OLD_VALUE, primed, type Scope, type Test } from './machine.ts';
 import { bodyCode, meaningOf } from './references.ts';
 import { isWorthRemembering, remembering } from './remembering.ts';
 
@@ -33,36 +33,6 @@ export function expressionValue(machine: Machine, expression: Expression, scope:
   }
   if (machine.constants.has(code)) return code;
   return constant(machine, locating(machine.traced(code, expression.at), expression.at));
-}
-
-/** Evaluated when first needed, then known. */
-function constant(machine: Machine, evaluate: Evaluate): Evaluate {
-  let value = NO_VALUE;
-  const known = (): number => {
-    if (value === NO_VALUE) value = evaluate();
-    return value;
-  };
-  machine.constants.add(known);
-  return known;
-}
-
-export function literal(machine: Machine, value: number): Evaluate {
-  const evaluate = (): number => value;
-  machine.constants.add(evaluate);
-  return evaluate;
-}
-
-/** The value of constant code, where it has one: so that what works with it can be made for it. */
-export function knownValue(machine: Machine, evaluate: Evaluate): number | undefined {
-  if (!machine.constants.has(evaluate)) return undefined;
-  const { depth } = machine.store;
-  try {
-    return evaluate();
-  } catch (error) {
-    if (!(error instanceof ValueError) && !(error instanceof RangeError)) throw error;
-    machine.store.depth = depth;
-    return undefined;
-  }
 }
 
 function compileValue(machine: Machine, expression: Expression, scope: Scope): Evaluate {
@@ -119,7 +89,7 @@ function compileValue(machine: Machine, expression: Expression, scope: Scope): E
     case 'or':
     case 'quantified':
     case 'step':
-      return truthValue(machine, expressionTest(machine, expression, scope));
+      return truthValue(machine, machine.compileTest(expression, scope));
     case 'lambda':
     case 'fairness':
       throw new ValueError('this has no value here', expression.at);
@@ -139,16 +109,6 @@ function truthValue({ store }: Machine, test: Test): Evaluate {
   return () => (test() ? TRUE : FALSE);
 }
 
-/** Evaluates the operands, then builds from them. */
-export function collected(machine: Machine, items: readonly Evaluate[], build: (count: number) => number): Evaluate {
-  const { store } = machine;
-  const evaluate = (): number => {
-    for (const item of items) store.push(item());
-    return build(items.length);
-  };
-  return items.length === 0 ? literal(machine, build(0)) : evaluate;
-}
-
 function choices({ store }: Machine, sets: readonly Evaluate[], build: (count: number) => number): Evaluate {
   return () => {
     const from = sets.map((set) => set());
@@ -159,7 +119,7 @@ function choices({ store }: Machine, sets: readonly Evaluate[], build: (count: n
 function filterValue(machine: Machine, { binder, condition }: ExpressionOf<'filter'>, scope: Scope): Evaluate {
   const domain = expressionValue(machine, binder.set, scope);
   const { scope: inner, bind } = bindElement(machine, [binder], scope);
-  const test = expressionTest(machine, condition, inner);
+  const test = machine.compileTest(condition, inner);
   const { store } = machine;
   return () => {
     const set = requireFinite(store, domain());
@@ -209,7 +169,7 @@ function chooseValue(machine: Machine, choose: ExpressionOf<'choose'>, scope: Sc
   const { store, slots } = machine;
   const domain = expressionValue(machine, set, scope);
   const { scope: inner, first } = bindVariables(machine, variables, scope);
-  const test = expressionTest(machine, body, inner);
+  const test = machine.compileTest(body, inner);
   return () => {
     const elements = requireFinite(store, domain());
     for (let index = 0, size = store.sizeOf(elements); index < size; index++) {
@@ -249,15 +209,9 @@ function operatorValue(machine: Machine, expression: Unary | Binary, scope: Scop
   if (expression.kind === 'unary' && expression.operator === "'")
     return expressionValue(machine, expression.operand, primed(expression, scope));
   const build = SET_OPERATIONS[expression.operator];
-  if (build === undefined) return truthValue(machine, expressionTest(machine, expression, scope));
+  if (build === undefined) return truthValue(machine, machine.compileTest(expression, scope));
   const filtered = expression.kind === 'binary' ? filteredByInfiniteSet(machine, expression, scope) : undefined;
   if (filtered !== undefined) return filtered;
   const [a, b] = partsOf(expression).map((part) => expressionValue(machine, part, scope)) as [Evaluate, Evaluate?];
   return b === undefined ? () => build(store, a(), 0) : () => build(store, a(), b());
-}
-
-/** Under a prime, variables mean the next state. */
-export function primed({ at }: Unary, scope: Scope): Scope {
-  if (scope.next < 0) throw new ValueError('a primed expression may not stand here: there is no next state', at);
-  return { ...scope, current: scope.next, next: -1 };
 }

@@ -5,7 +5,7 @@ import { choicesFrom, indexIn, requireFinite, told } from '../values/sets.ts';
 import { ValueError } from '../values/value-error.ts';
 import { FIRST_REFERENCE, KIND, type ValueStore } from '../values/value-store.ts';
 import { bindElement, domainOfBinders } from './binders.ts';
-import { collected, expressionValue } from './expression-value.ts';
+import { collected } from './constants.ts';
 import {
   type Evaluate,
   locating,
@@ -24,9 +24,9 @@ export function functionValue(
   scope: Scope,
 ): Evaluate {
   const { store } = machine;
-  const domain = expressionValue(machine, domainOfBinders(binders), scope);
+  const domain = machine.compileValue(domainOfBinders(binders), scope);
   const { scope: inner, bind } = bindElement(machine, binders, scope);
-  const evaluate = expressionValue(machine, value, inner);
+  const evaluate = machine.compileValue(value, inner);
   return locating(() => {
     const set = requireFinite(store, domain());
     const size = store.sizeOf(set);
@@ -44,8 +44,8 @@ export function functionSetValue(
   scope: Scope,
 ): Evaluate {
   const { store } = machine;
-  const inputs = expressionValue(machine, domain, scope);
-  const results = expressionValue(machine, range, scope);
+  const inputs = machine.compileValue(domain, scope);
+  const results = machine.compileValue(range, scope);
   return () => {
     const set = requireFinite(store, inputs());
     const each = results();
@@ -69,13 +69,13 @@ export function sortedFields<Code>(
 }
 
 export function recordValue(machine: Machine, { fields }: ExpressionOf<'record'>, scope: Scope): Evaluate {
-  const { domain, values } = sortedFields(machine, fields, (value) => expressionValue(machine, value, scope));
+  const { domain, values } = sortedFields(machine, fields, (value) => machine.compileValue(value, scope));
   return collected(machine, values, (count) => machine.store.functionOn(domain, count));
 }
 
 export function recordSetValue(machine: Machine, { fields }: ExpressionOf<'record-set'>, scope: Scope): Evaluate {
   const { store } = machine;
-  const { domain, values } = sortedFields(machine, fields, (value) => expressionValue(machine, value, scope));
+  const { domain, values } = sortedFields(machine, fields, (value) => machine.compileValue(value, scope));
   return () => {
     const sets = values.map((value) => value());
     return choicesFrom(store, sets, (count) => store.functionOn(domain, count));
@@ -86,12 +86,12 @@ export function applicationValue(machine: Machine, application: ExpressionOf<'ap
   const argument = argumentValue(machine, application.arguments, scope);
   const defined = functionDefinition(application.function, scope);
   if (defined !== undefined) return callFunction(machine, defined.definition, defined.names, argument, scope);
-  return applying(machine, expressionValue(machine, application.function, scope), argument);
+  return applying(machine, machine.compileValue(application.function, scope), argument);
 }
 
 /** f[a, b] is f[<<a, b>>]. */
 export function argumentValue(machine: Machine, parts: readonly Expression[], scope: Scope): Evaluate {
-  const [first, ...others] = parts.map((part) => expressionValue(machine, part, scope));
+  const [first, ...others] = parts.map((part) => machine.compileValue(part, scope));
   if (first === undefined) throw new ValueError('a function is applied to nothing');
   if (others.length === 0) return first;
   return collected(machine, [first, ...others], (count) => machine.store.tuple(count));
@@ -178,7 +178,7 @@ function valueFor(store: ValueStore, value: number, argument: number): number {
 /** Records of one kind have the same domain: where the field stands in it is remembered. */
 export function fieldValue(machine: Machine, { record, name }: ExpressionOf<'field'>, scope: Scope): Evaluate {
   const { store } = machine;
-  const evaluate = expressionValue(machine, record, scope);
+  const evaluate = machine.compileValue(record, scope);
   const key = store.string(name);
   let knownDomain = 0;
   let position = 0;
@@ -198,7 +198,7 @@ export function fieldValue(machine: Machine, { record, name }: ExpressionOf<'fie
 }
 
 export function exceptValue(machine: Machine, except: ExpressionOf<'except'>, scope: Scope): Evaluate {
-  const start = expressionValue(machine, except.function, scope);
+  const start = machine.compileValue(except.function, scope);
   const updates = except.updates.map((update) => updateFunction(machine, update, scope));
   const [first, second] = updates;
   if (first !== undefined && second === undefined) return () => first(start());
@@ -210,7 +210,7 @@ type Change = (value: number) => number;
 function updateFunction(machine: Machine, { path, value }: Update, scope: Scope): Change {
   const old = machine.allocate(1);
   const steps = path.map((parts) => argumentValue(machine, parts, scope));
-  const evaluate = expressionValue(machine, value, withSlot(scope, OLD_VALUE, old));
+  const evaluate = machine.compileValue(value, withSlot(scope, OLD_VALUE, old));
   let change: Change = (before) => {
     machine.slots[old] = before;
     return evaluate();

@@ -3,7 +3,6 @@ import { partsOf } from '../syntax/parts.ts';
 import type { Binary, Expression } from '../syntax/syntax-tree.ts';
 import { requireFinite } from '../values/sets.ts';
 import { type Closed, unaliased } from './aliases.ts';
-import { expressionValue } from './expression-value.ts';
 import type { Evaluate, Machine, Scope } from './machine.ts';
 import { memberTest } from './membership.ts';
 
@@ -16,7 +15,7 @@ export function filteredByInfiniteSet(machine: Machine, binary: Binary, scope: S
   const isLeftInfinite = isInfinite({ expression: left, names: scope.names });
   const isRightInfinite = isInfinite({ expression: right, names: scope.names });
   if (isLeftInfinite === isRightInfinite || (isLeftInfinite && operator === '\\')) return undefined;
-  const elements = expressionValue(machine, isLeftInfinite ? right : left, scope);
+  const elements = machine.compileValue(isLeftInfinite ? right : left, scope);
   const isMember = memberTest(machine, isLeftInfinite ? left : right, scope);
   const isKept = operator === '\\cap';
   const { store } = machine;

@@ -7,7 +7,7 @@
  */
 import { invariant } from '../../../kernel/invariant.ts';
 import type { Place } from '../syntax/source.ts';
-import type { BoundVariable, Declaration, Definition, Expression, Variable } from '../syntax/syntax-tree.ts';
+import type { BoundVariable, Declaration, Definition, Expression, Unary, Variable } from '../syntax/syntax-tree.ts';
 import { located, WORK_PER_STEP } from '../values/meter.ts';
 import { sortOperands } from '../values/order.ts';
 import { ValueError } from '../values/value-error.ts';
@@ -16,6 +16,16 @@ import type { CallMemory } from './call-memory.ts';
 
 export type Evaluate = () => number;
 export type Test = () => boolean;
+export type IsMember = (value: number) => boolean;
+
+type Compile<Code> = (machine: Machine, expression: Expression, scope: Scope) => Code;
+
+/** The compiler's mutually recursive entry points. Only compilation calls them; the compiled closures do not. */
+export interface Compiler {
+  readonly value: Compile<Evaluate>;
+  readonly test: Compile<Test>;
+  readonly membership: Compile<IsMember>;
+}
 
 /** What a name means where it stands; the innermost comes first. */
 export interface Names {
@@ -128,6 +138,9 @@ export class Machine {
   readonly store: ValueStore = new ValueStore(sortOperands);
   readonly slots: Int32Array = new Int32Array(SLOTS);
   readonly variables: readonly Variable[];
+  readonly compileValue: (expression: Expression, scope: Scope) => Evaluate;
+  readonly compileTest: (expression: Expression, scope: Scope) => Test;
+  readonly compileMembership: (set: Expression, scope: Scope) => IsMember;
   /** Slots that the code being compiled reads. */
   reads = new Set<number>();
   /** How many equal successors the step being made stands for. */
@@ -167,7 +180,10 @@ export class Machine {
   private readonly code = { bytes: 0 };
   private used = 0;
 
-  constructor(variables: readonly Variable[], appearance: readonly string[]) {
+  constructor(variables: readonly Variable[], appearance: readonly string[], compiler: Compiler) {
+    this.compileValue = compiler.value.bind(undefined, this);
+    this.compileTest = compiler.test.bind(undefined, this);
+    this.compileMembership = compiler.membership.bind(undefined, this);
     this.variables = variables;
     this.store.meter.track(this.code);
     for (const name of appearance) this.store.nameNumber(name);
@@ -310,4 +326,10 @@ export function positionOf(machine: Machine, variable: Variable): number {
   const position = machine.variables.indexOf(variable);
   invariant(position >= 0, `the variable ${variable.name} is declared`);
   return position;
+}
+
+/** Under a prime, variables mean the next state. */
+export function primed({ at }: Unary, scope: Scope): Scope {
+  if (scope.next < 0) throw new ValueError('a primed expression may not stand here: there is no next state', at);
+  return { ...scope, current: scope.next, next: -1 };
 }

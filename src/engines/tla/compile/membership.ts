@@ -9,13 +9,9 @@ import { isMember, requireFinite, told } from '../values/sets.ts';
 import { ValueError } from '../values/value-error.ts';
 import { KIND } from '../values/value-store.ts';
 import { bindElement, someChoice } from './binders.ts';
-import { expressionTest } from './expression-test.ts';
-import { expressionValue } from './expression-value.ts';
 import { sortedFields } from './function-value.ts';
-import type { Machine, Scope } from './machine.ts';
+import type { IsMember, Machine, Scope } from './machine.ts';
 import { entering, meaningOf, withDefinitions } from './references.ts';
-
-export type IsMember = (value: number) => boolean;
 
 export function memberTest(machine: Machine, set: Expression, scope: Scope): IsMember {
   const { code, reads } = machine.noting(() => compileMember(machine, set, scope));
@@ -59,7 +55,7 @@ function compileMember(machine: Machine, set: Expression, scope: Scope): IsMembe
   const member = (each: Expression): IsMember => memberTest(machine, each, scope);
   switch (set.kind) {
     case 'function-set': {
-      const domain = expressionValue(machine, set.domain, scope);
+      const domain = machine.compileValue(set.domain, scope);
       const isResult = member(set.range);
       return (value) => {
         if (!requireKind(machine, value, isFunction(store, value), 'a function')) return false;
@@ -80,7 +76,7 @@ function compileMember(machine: Machine, set: Expression, scope: Scope): IsMembe
     case 'filter': {
       const isInside = member(set.binder.set);
       const { scope: inner, bind } = bindElement(machine, [set.binder], scope);
-      const fits = expressionTest(machine, set.condition, inner);
+      const fits = machine.compileTest(set.condition, inner);
       return (value) => {
         if (!isInside(value)) return false;
         bind(value);
@@ -113,7 +109,7 @@ function compileMember(machine: Machine, set: Expression, scope: Scope): IsMembe
 }
 
 function listedMember(machine: Machine, set: Expression, scope: Scope): IsMember {
-  const elements = expressionValue(machine, set, scope);
+  const elements = machine.compileValue(set, scope);
   return (value) => isMember(machine.store, value, elements());
 }
 

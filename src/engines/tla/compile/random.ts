@@ -10,8 +10,7 @@ import { requireFinite } from '../values/sets.ts';
 import { ValueError } from '../values/value-error.ts';
 import type { ValueStore } from '../values/value-store.ts';
 import { unaliased } from './aliases.ts';
-import { argumentOf, type BuiltInCall, integer } from './built-in.ts';
-import { expressionValue } from './expression-value.ts';
+import { argumentOf, type BuiltInCall, integer } from './built-in-call.ts';
 import { CHANGES, type ClosedExpression, type Evaluate, type Machine } from './machine.ts';
 
 /** TLC's sets have at most this many elements too. */
@@ -83,7 +82,7 @@ function populationOf(machine: Machine, call: BuiltInCall, index: number): () =>
   const { store } = machine;
   const { expression, names } = unaliased(call.arguments[index] as ClosedExpression, call.scope.open);
   if (expression.kind === 'name' && expression.to?.kind === 'built-in' && expression.to.name === '..') {
-    const bounds = expression.arguments.map((each) => expressionValue(machine, each, { ...call.scope, names }));
+    const bounds = expression.arguments.map((each) => machine.compileValue(each, { ...call.scope, names }));
     return () => {
       const [first = 0, last = 0] = bounds.map((bound) => integer(store, bound()));
       const size = Math.max(0, last - first + 1);

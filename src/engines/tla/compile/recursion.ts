@@ -11,7 +11,7 @@ import { ValueError } from '../values/value-error.ts';
 import { NO_VALUE } from '../values/value-store.ts';
 import { bindElement, domainOfBinders } from './binders.ts';
 import { CallMemory } from './call-memory.ts';
-import { expressionValue } from './expression-value.ts';
+import type { Compiler } from './machine.ts';
 import {
   type Binding,
   type ClosedExpression,
@@ -24,7 +24,6 @@ import {
   type RecursiveInstance,
   type Scope,
 } from './machine.ts';
-import { memberTest } from './membership.ts';
 
 /** Op(a, b), where the body of Op leads to Op again. */
 export function callRecursive(
@@ -40,7 +39,7 @@ export function callRecursive(
     const argument = args[index];
     if (argument === undefined) throw new ValueError(`an argument for ${parameter.name} is missing`, definition.at);
     if (parameter.arity > 0) operators.push(resolved(argument));
-    else values.push(expressionValue(machine, argument.expression, { ...scope, names: argument.names }));
+    else values.push(machine.compileValue(argument.expression, { ...scope, names: argument.names }));
   }
   const there = scopeOfBody(definition, names, scope);
   const known = listFor(machine.instances, definition);
@@ -55,7 +54,7 @@ export function callRecursive(
           : (operators[passed++] as Binding);
       inner = { declaration, binding, outer: inner };
     }
-    return expressionValue(machine, definition.body, { ...there, names: inner });
+    return machine.compileValue(definition.body, { ...there, names: inner });
   });
   return calling(machine, instance, values, definition.at);
 }
@@ -185,16 +184,17 @@ export function callFunction(
   names: Names | undefined,
   argument: Evaluate,
   scope: Scope,
-  compileValue: typeof expressionValue = expressionValue,
+  compileCount?: Compiler['value'],
 ): Evaluate {
-  const instances = compileValue === expressionValue ? machine.instances : machine.countingInstances;
+  const instances = compileCount === undefined ? machine.instances : machine.countingInstances;
   const there = scopeOfBody(definition, names, scope);
   const instance = instanceOf(machine, listFor(instances, definition), there, [], 1, ([parameter]) => {
     const slot = parameter as number;
     const { binders, value } = functionOf(definition);
-    const isInside = memberTest(machine, domainOfBinders(binders), there);
+    const isInside = machine.compileMembership(domainOfBinders(binders), there);
     const { bind, scope: inner } = bindElement(machine, binders, there);
-    const evaluate = compileValue(machine, value, inner);
+    const evaluate =
+      compileCount === undefined ? machine.compileValue(value, inner) : compileCount(machine, value, inner);
     return () => {
       const element = machine.slots[slot] as number;
       if (!isInside(element))
@@ -214,7 +214,7 @@ function functionOf({ body, name, at }: Definition): ExpressionOf<'function'> {
 /** The function as a value: with what it gives for every element of its domain. */
 export function tabulated(machine: Machine, definition: Definition, names: Names | undefined, scope: Scope): Evaluate {
   const { slots, store } = machine;
-  const domain = expressionValue(machine, domainOfBinders(functionOf(definition).binders), { ...scope, names });
+  const domain = machine.compileValue(domainOfBinders(functionOf(definition).binders), { ...scope, names });
   const slot = machine.allocate(1);
   const call = callFunction(machine, definition, names, () => slots[slot] as number, scope);
   return () => {

@@ -8,8 +8,8 @@ import type { Definition, Expression, Let, Name, Parameter } from '../syntax/syn
 import { ValueError } from '../values/value-error.ts';
 import { NO_VALUE } from '../values/value-store.ts';
 import { type Closed, isAssigned, positionIn } from './aliases.ts';
-import type { BuiltInCall } from './built-in.ts';
-import { expressionValue, literal } from './expression-value.ts';
+import type { BuiltInCall } from './built-in-call.ts';
+import { literal } from './constants.ts';
 import {
   type Binding,
   type ClosedExpression,
@@ -255,7 +255,7 @@ function lazyValue(
   // One slot serves one pair of states: under a prime, the expression is another.
   if (kept.some((each) => each.current !== current || each.next !== next)) return undefined;
   return reusable(machine, kept, scope, () => {
-    const evaluate = expressionValue(machine, expression, { ...scope, names });
+    const evaluate = machine.compileValue(expression, { ...scope, names });
     return machine.constants.has(evaluate) ? evaluate : keeping(machine, slot, evaluate);
   });
 }

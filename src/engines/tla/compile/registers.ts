@@ -6,7 +6,7 @@
 import { renderValue } from '../values/render-value.ts';
 import { ValueError } from '../values/value-error.ts';
 import { KIND, type ValueStore } from '../values/value-store.ts';
-import { argumentOf, type BuiltInCall } from './built-in.ts';
+import { argumentOf, type BuiltInCall } from './built-in-call.ts';
 import { CHANGES, type Evaluate, type Machine } from './machine.ts';
 import { UnsupportedError } from './unsupported.ts';
 

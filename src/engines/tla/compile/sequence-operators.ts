@@ -1,16 +1,14 @@
 /** Operators on sequences that are given an operator: SelectSeq, SortSeq, and the loop behind the folds. */
 import { requireSequence } from '../values/functions.ts';
 import { requireFinite } from '../values/sets.ts';
-import { applied, argumentOf, type BuiltInCall } from './built-in.ts';
-import { expressionTest } from './expression-test.ts';
-import { expressionValue } from './expression-value.ts';
+import { applied, argumentOf, type BuiltInCall } from './built-in-call.ts';
 import type { Evaluate, Machine } from './machine.ts';
 
 export function selectSequence(machine: Machine, call: BuiltInCall): Evaluate {
   const { store, slots } = machine;
   const sequence = argumentOf(machine, call, 0);
   const { first, expression, scope } = applied(machine, call, 1, 1);
-  const isWanted = expressionTest(machine, expression, scope);
+  const isWanted = machine.compileTest(expression, scope);
   return () => {
     const from = sequence();
     requireSequence(store, from);
@@ -28,7 +26,7 @@ export function sortSequence(machine: Machine, call: BuiltInCall): Evaluate {
   const { store, slots } = machine;
   const sequence = argumentOf(machine, call, 0);
   const { first, expression, scope } = applied(machine, call, 1, 2);
-  const comesBefore = expressionTest(machine, expression, scope);
+  const comesBefore = machine.compileTest(expression, scope);
   const isBefore = (a: number, b: number): boolean => {
     slots[first] = a;
     slots[first + 1] = b;
@@ -50,7 +48,7 @@ export function fold(machine: Machine, call: BuiltInCall): Evaluate {
   const base = argumentOf(machine, call, 1);
   const collection = argumentOf(machine, call, 2);
   const { first, expression, scope } = applied(machine, call, 0, 2);
-  const combine = expressionValue(machine, expression, scope);
+  const combine = machine.compileValue(expression, scope);
   const requireKind = call.operator.name === 'FoldSequence' ? requireSequence : requireFinite;
   return () => {
     const from = collection();

@@ -6,7 +6,6 @@
 import type { Expression, ExpressionOf, Name } from '../syntax/syntax-tree.ts';
 import { someChoice } from './binders.ts';
 import { branching } from './branching.ts';
-import { expressionTest } from './expression-test.ts';
 import { argumentValue, type DefinedFunction, definedFunction } from './function-value.ts';
 import type { Machine, Scope, Test } from './machine.ts';
 import { callFunction } from './recursion.ts';
@@ -63,13 +62,13 @@ export function waysToBeTrue(machine: Machine, expression: Expression, scope: Sc
     }
     case 'binary': {
       if (expression.operator !== '=>') break;
-      const condition = expressionTest(machine, expression.left, scope);
+      const condition = machine.compileTest(expression.left, scope);
       const right = ways(expression.right);
       return () => (condition() ? right() : 1);
     }
     default:
   }
-  return oneWay(expressionTest(machine, expression, scope));
+  return oneWay(machine.compileTest(expression, scope));
 }
 
 /** TLC goes into the body of a function, too, unless it is a constant: those are listed from the start. */
@@ -100,7 +99,7 @@ function sum(counts: readonly Count[]): Count {
 
 function quantified(machine: Machine, expression: Extract<Expression, { kind: 'quantified' }>, scope: Scope): Count {
   const { quantifier, binders, body } = expression;
-  if (binders.length === 0) return oneWay(expressionTest(machine, expression, scope));
+  if (binders.length === 0) return oneWay(machine.compileTest(expression, scope));
   let all = 0;
   const isSum = quantifier === '\\E';
   const go = someChoice(machine, binders, scope, (inner) => {
@@ -122,6 +121,6 @@ function quantified(machine: Machine, expression: Extract<Expression, { kind: 'q
 
 function named(machine: Machine, name: Name, scope: Scope): Count {
   const meaning = meaningOf(machine, name, scope, true);
-  if (meaning.kind !== 'body') return oneWay(expressionTest(machine, name, scope));
+  if (meaning.kind !== 'body') return oneWay(machine.compileTest(name, scope));
   return entering(machine, meaning.lazySlots, waysToBeTrue(machine, meaning.expression, meaning.scope));
 }

@@ -1,9 +1,10 @@
 /** .cfg files, as TLC reads them: keywords, each followed by names or settings until the next keyword. */
-import { nameNode, parseExpression } from '../syntax/parse-expression.ts';
+import { nameNode } from '../syntax/nodes.ts';
+import { Parser } from '../syntax/parse-expression.ts';
 import { type Problem, ProblemError } from '../syntax/problem.ts';
 import { type Source, textAt } from '../syntax/source.ts';
 import type { Expression } from '../syntax/syntax-tree.ts';
-import { TokenReader } from '../syntax/token-reader.ts';
+import type { ExpressionReader } from '../syntax/token-reader.ts';
 import { readTokens } from '../syntax/tokens.ts';
 import type { Configuration, ListSection, Setting, SingleSection } from './configuration.ts';
 
@@ -45,7 +46,7 @@ export interface ParsedConfiguration {
 
 export function parseConfiguration(source: Source): ParsedConfiguration {
   try {
-    const reader = new TokenReader(source, readTokens(source, 0));
+    const reader = new Parser(source, readTokens(source, 0));
     const found = emptyConfiguration(source);
     while (reader.type !== 'end') readSection(reader, found);
     return { configuration: found, problems: [] };
@@ -74,7 +75,7 @@ export function emptyConfiguration(source: Source): Writable<Configuration> {
   };
 }
 
-function readSection(reader: TokenReader, found: Writable<Configuration>): void {
+function readSection(reader: ExpressionReader, found: Writable<Configuration>): void {
   const keyword = reader.text;
   const section = SECTIONS.get(keyword);
   if (UNSUPPORTED.has(keyword))
@@ -113,7 +114,7 @@ function readSection(reader: TokenReader, found: Writable<Configuration>): void 
   }
 }
 
-function readNames(reader: TokenReader): Expression[] {
+function readNames(reader: ExpressionReader): Expression[] {
   const names: Expression[] = [];
   while (reader.type === 'identifier' && !isConfigurationKeyword(reader.text)) {
     names.push(readName(reader));
@@ -123,7 +124,7 @@ function readNames(reader: TokenReader): Expression[] {
 }
 
 /** Inv, or I!Inv. */
-function readName(reader: TokenReader): Expression {
+function readName(reader: ExpressionReader): Expression {
   const { start } = reader.token;
   const path = [];
   let token = reader.identifier('the name of a definition');
@@ -135,7 +136,7 @@ function readName(reader: TokenReader): Expression {
 }
 
 /** N = 3, S = {a, b}, Nat <- Small, Nat <- [M] Small, x = [M] v, Full <- TRUE. */
-function readSettings(reader: TokenReader): Setting[] {
+function readSettings(reader: ExpressionReader): Setting[] {
   const settings: Setting[] = [];
   while (reader.type !== 'end' && !isConfigurationKeyword(reader.text)) {
     const { start, text: name } =
@@ -149,7 +150,7 @@ function readSettings(reader: TokenReader): Setting[] {
       reader.take();
     }
     const isDefinition = isReplacement && reader.text !== 'TRUE' && reader.text !== 'FALSE';
-    const value = isDefinition ? readName(reader) : parseExpression(reader);
+    const value = isDefinition ? readName(reader) : reader.expression();
     const kind = isDefinition ? 'definition' : 'value';
     settings.push({ at: reader.placeFrom(start), name, module, kind, value });
     reader.takeIf(',');
@@ -188,8 +189,8 @@ export function configurationFromArguments(given: ConfigurationArguments): Parse
 function parseText(text: string, name: string, problems: Problem[]): Expression | undefined {
   const source = { name, text };
   try {
-    const reader = new TokenReader(source, readTokens(source, 0));
-    const expression = parseExpression(reader);
+    const reader = new Parser(source, readTokens(source, 0));
+    const expression = reader.expression();
     if (reader.type !== 'end') reader.fail('the end of the expression');
     return expression;
   } catch (error) {

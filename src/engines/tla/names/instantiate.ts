@@ -6,7 +6,7 @@
  * values of M's own variables (Specifying Systems, section 17.8). So each e is marked with the variable that it replaces,
  * and each ENABLED lists the variables of the instances that it came through.
  */
-import { nameOf } from '../syntax/parse-expression.ts';
+import { nameOf } from '../syntax/nodes.ts';
 import { withParts } from '../syntax/parts.ts';
 import { ProblemError } from '../syntax/problem.ts';
 import type {

@@ -1,6 +1,6 @@
 /** Links the formulas that a configuration names, at the end of the root module. */
 import type { Configuration } from '../configuration/configuration.ts';
-import { nameOf } from '../syntax/parse-expression.ts';
+import { nameOf } from '../syntax/nodes.ts';
 import type { Problem } from '../syntax/problem.ts';
 import { textAt } from '../syntax/source.ts';
 import type { Definition, Expression } from '../syntax/syntax-tree.ts';

@@ -12,7 +12,6 @@ import type {
 } from '../syntax/syntax-tree.ts';
 import { Instantiation } from './instantiate.ts';
 import { levelNamed, STATE, TEMPORAL } from './levels.ts';
-import { linkExpression } from './link-expression.ts';
 import { aritiesOf, linkArgument } from './link-name.ts';
 import { isFree, type Linking, withDefinition, withNames } from './linking.ts';
 import type { Entry, InstanceEntry, LinkedModule } from './scope.ts';
@@ -66,7 +65,7 @@ export function linkDefinition(linking: Linking, definition: Definition): void {
   const isNew = linking.scope.find(name) !== definition && isFree(linking, definition);
   if (isNew && isFunction) linking.scope.set(name, definition);
   withDefinition(linking, definition, () => {
-    definition.level = levelNamed(withNames(linking, parameters, () => linkExpression(linking, body, TEMPORAL)));
+    definition.level = levelNamed(withNames(linking, parameters, () => linking.resolveExpression(body, TEMPORAL)));
   });
   if (isNew) linking.scope.set(name, definition);
 }

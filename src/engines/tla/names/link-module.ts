@@ -2,7 +2,7 @@
 import { builtInOperators } from '../modules/built-in.ts';
 import { isStandard } from '../modules/library.ts';
 import type { ModuleSource } from '../modules/module-source.ts';
-import { nameNode } from '../syntax/parse-expression.ts';
+import { nameNode } from '../syntax/nodes.ts';
 import type { Problem } from '../syntax/problem.ts';
 import type { Place } from '../syntax/source.ts';
 import type { Assumption, Constant, Module, Theorem, Unit, Variable } from '../syntax/syntax-tree.ts';
@@ -53,6 +53,7 @@ export class ModuleLinker {
       instances: this.instances,
       parameters: outer?.linking.parameters ?? new Map(),
       moduleNamed: (name, at) => nested.get(name) ?? this.#moduleNamed(name, at),
+      resolveExpression: (expression, limit) => linkExpression(linking, expression, limit),
       isOpen: false,
       isInUpdate: false,
       isUnderEnabled: false,

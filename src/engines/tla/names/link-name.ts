@@ -10,7 +10,6 @@ import { PROBLEMS_MAX, type Problem } from '../syntax/problem.ts';
 import { positionOf } from '../syntax/source.ts';
 import type { Declaration, Definition, Expression, Name, PathStep } from '../syntax/syntax-tree.ts';
 import { ACTION, CONSTANT, levelOf, levelOfDeclaration, TEMPORAL } from './levels.ts';
-import { linkExpression } from './link-expression.ts';
 import { describeLevel, type Linking, useOf, withNames } from './linking.ts';
 import { definitionOfPart } from './part-of-definition.ts';
 import { reachableExpressions, reachableFrom } from './reachable.ts';
@@ -26,7 +25,7 @@ export function linkName(linking: Linking, name: Name, limit: number): number {
   if (name.to?.kind === 'model-value') return CONSTANT;
   const found = find(linking, name);
   if (found === undefined) {
-    for (const each of name.arguments) linkExpression(linking, each, TEMPORAL);
+    for (const each of name.arguments) linking.resolveExpression(each, TEMPORAL);
     return CONSTANT;
   }
   const { to, given } = found;
@@ -39,7 +38,7 @@ export function linkName(linking: Linking, name: Name, limit: number): number {
       message: `"${name.name}" is used with ${countArguments(given.length)}`,
       expected: countArguments(arities.length),
     });
-    for (const each of given) linkExpression(linking, each, TEMPORAL);
+    for (const each of given) linking.resolveExpression(each, TEMPORAL);
     return CONSTANT;
   }
   const own = noteUse(linking, name, to, limit);
@@ -110,9 +109,9 @@ function linkGiven(linking: Linking, to: Declaration, given: Expression, index: 
 
 /** An argument for a parameter that takes a value (`arity` 0) or an operator. */
 export function linkArgument(linking: Linking, given: Expression, arity: number, limit: number): number {
-  if (arity === 0) return linkExpression(linking, given, limit);
+  if (arity === 0) return linking.resolveExpression(given, limit);
   if (given.kind === 'lambda' && given.parameters.length === arity) {
-    return withNames(linking, given.parameters, () => linkExpression(linking, given.body, limit));
+    return withNames(linking, given.parameters, () => linking.resolveExpression(given.body, limit));
   }
   if (given.kind === 'name' && given.arguments.length === 0) {
     const found = find(linking, given);

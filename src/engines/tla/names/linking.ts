@@ -1,7 +1,7 @@
 /** What linking keeps while it walks through one module. */
 import type { Problem } from '../syntax/problem.ts';
 import { type Place, positionOf } from '../syntax/source.ts';
-import type { Definition, Module, Parameter } from '../syntax/syntax-tree.ts';
+import type { Definition, Expression, Module, Parameter } from '../syntax/syntax-tree.ts';
 import type { Instances } from './instantiate.ts';
 import { CONSTANT, TEMPORAL } from './levels.ts';
 import { type Entry, type LinkedModule, placeOfEntry, type Scope } from './scope.ts';
@@ -16,6 +16,8 @@ export interface Linking {
   readonly parameters: Map<Parameter, ParameterUse>;
   /** Another module, linked; undefined if there is none, which is then reported. */
   readonly moduleNamed: (name: string, at: Place) => LinkedModule | undefined;
+  /** The resolver's recursive entry point. Returns the level of the expression, which must not exceed `limit`. */
+  readonly resolveExpression: (expression: Expression, limit: number) => number;
   /** Whether what is being linked depends on a constant or a variable; ENABLED depends on all variables. */
   isOpen: boolean;
   /** Inside the new value of an EXCEPT, where @ has a meaning. */

@@ -1,6 +1,5 @@
 /** Finds an algorithm in the comments of a module and reads it. */
 import { parseDefinition, parseRecursive } from '../syntax/parse-definitions.ts';
-import { parseExpression } from '../syntax/parse-expression.ts';
 import type { Source } from '../syntax/source.ts';
 import { commentEnd, readTokens } from '../syntax/tokens.ts';
 import type { Algorithm, Macro, Procedure, Process, ProcessFairness, VariableDeclaration } from './algorithm.ts';
@@ -157,7 +156,7 @@ function parseProcess(reader: PlusCalReader): Process {
   const { text: name } = reader.identifier('the name of the process');
   const isSet = reader.takeIf('\\in');
   if (!isSet) reader.expect('=', '"\\in" and a set of processes, or "=" and the identity of the only one');
-  const identity = parseExpression(reader);
+  const identity = reader.expression();
   if (open !== undefined) reader.close(')', open);
   const variables = parseVariables(reader);
   const body = parseMainBody(reader, 'process');

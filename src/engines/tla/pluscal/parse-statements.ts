@@ -2,10 +2,9 @@
 
 import { INFIX } from '../syntax/operators.ts';
 import { parsePath } from '../syntax/parse-brackets.ts';
-import { DEPTH_MAX, parseExpression } from '../syntax/parse-expression.ts';
+import { DEPTH_MAX, Parser } from '../syntax/parse-expression.ts';
 import { ProblemError } from '../syntax/problem.ts';
 import type { Expression } from '../syntax/syntax-tree.ts';
-import { TokenReader } from '../syntax/token-reader.ts';
 import type { Label, Statement, Target, VariableDeclaration } from './algorithm.ts';
 
 /** What ends a list of statements in the syntax with `end`. */
@@ -91,13 +90,13 @@ function parseSimpleStatement(reader: PlusCalReader, label: Label | undefined): 
     case 'await':
     case 'when':
       reader.take();
-      return { kind: 'await', condition: parseExpression(reader), ...base() };
+      return { kind: 'await', condition: reader.expression(), ...base() };
     case 'assert':
       reader.take();
-      return { kind: 'assert', condition: parseExpression(reader), ...base() };
+      return { kind: 'assert', condition: reader.expression(), ...base() };
     case 'print':
       reader.take();
-      return { kind: 'print', value: parseExpression(reader), ...base() };
+      return { kind: 'print', value: reader.expression(), ...base() };
     case 'skip':
     case 'return':
       return { kind: reader.take().text as 'skip' | 'return', ...base() };
@@ -136,12 +135,12 @@ function parseTarget(reader: PlusCalReader): Target {
     });
   }
   reader.expect(':=', '":=" and the new value');
-  const value = parseExpression(reader);
+  const value = reader.expression();
   return { at: reader.placeFrom(start), name, path, value };
 }
 
 function parseCallArguments(reader: PlusCalReader): Expression[] {
-  return parseInParentheses(reader, '"(" and the arguments', () => parseExpression(reader));
+  return parseInParentheses(reader, '"(" and the arguments', () => reader.expression());
 }
 
 /** None or more, with commas between them and perhaps one at the end. */
@@ -158,9 +157,9 @@ export function parseInParentheses<T>(reader: PlusCalReader, what: string, read:
 
 /** With braces, a condition stands in parentheses. */
 function parseCondition(reader: PlusCalReader): Expression {
-  if (!reader.hasBraces) return parseExpression(reader);
+  if (!reader.hasBraces) return reader.expression();
   const open = reader.expect('(', '"(" before the condition');
-  const condition = parseExpression(reader);
+  const condition = reader.expression();
   reader.close(')', open);
   return condition;
 }
@@ -238,14 +237,14 @@ function parseWithVariables(reader: PlusCalReader): VariableDeclaration[] {
 export function parseVariable(reader: PlusCalReader): VariableDeclaration {
   const { start, text: name } = reader.identifier('the name of a variable');
   const isElement = reader.takeIf('\\in');
-  const value = isElement || reader.takeIf('=') ? parseExpression(reader) : undefined;
+  const value = isElement || reader.takeIf('=') ? reader.expression() : undefined;
   return { at: reader.placeFrom(start), name, value, isElement };
 }
 
 /** Here ":=" assigns and "||" joins assignments, so expressions end before them. */
 const OPERATORS = new Map([...INFIX].filter(([name]) => name !== ':=' && name !== '||'));
 
-export class PlusCalReader extends TokenReader {
+export class PlusCalReader extends Parser {
   /** Whether blocks stand in braces instead of ending with `end if` and the like. */
   hasBraces = false;
   override readonly infix = OPERATORS;

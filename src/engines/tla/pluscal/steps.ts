@@ -3,7 +3,7 @@
  * stack and the variables of procedures, and a `while` has become an `if`.
  */
 
-import { nameNode } from '../syntax/parse-expression.ts';
+import { nameNode } from '../syntax/nodes.ts';
 import { ProblemError } from '../syntax/problem.ts';
 import type { Place } from '../syntax/source.ts';
 import type { Expression, FieldValue } from '../syntax/syntax-tree.ts';

@@ -2,7 +2,7 @@
  * The translation of an algorithm, unit by unit as TLC's translator writes it: variables, Init, an action for each
  * label, Next, Spec and Termination.
  */
-import { nameNode } from '../syntax/parse-expression.ts';
+import { nameNode } from '../syntax/nodes.ts';
 import type { Place } from '../syntax/source.ts';
 import type { Definition, Expression, Parameter, Unit } from '../syntax/syntax-tree.ts';
 import {

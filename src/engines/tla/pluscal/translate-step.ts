@@ -1,6 +1,6 @@
 /** A step as an action: what it waits for, what it assigns, and what stays unchanged on each way through it. */
 import { groupBy } from '../../../kernel/group-by.ts';
-import { nameNode } from '../syntax/parse-expression.ts';
+import { nameNode } from '../syntax/nodes.ts';
 import { type Place, positionOf } from '../syntax/source.ts';
 import type { Definition, Expression, Parameter, Update } from '../syntax/syntax-tree.ts';
 import type { Statement, StatementOf, Target } from './algorithm.ts';

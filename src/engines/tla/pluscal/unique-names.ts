@@ -4,7 +4,7 @@
  * process that it belongs to.
  */
 
-import { nameNode } from '../syntax/parse-expression.ts';
+import { nameNode } from '../syntax/nodes.ts';
 import type { Expression } from '../syntax/syntax-tree.ts';
 import {
   type Algorithm,

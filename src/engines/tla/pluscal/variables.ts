@@ -1,5 +1,5 @@
 /** How the variables of an algorithm appear in its translation. */
-import { nameNode } from '../syntax/parse-expression.ts';
+import { nameNode } from '../syntax/nodes.ts';
 import type { Place } from '../syntax/source.ts';
 import type { Expression } from '../syntax/syntax-tree.ts';
 import { renamed } from './map-expressions.ts';

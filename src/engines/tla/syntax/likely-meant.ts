@@ -1,5 +1,15 @@
 /** Guesses from an unexpected token which habit of another language, or which slip, led to it. */
-import type { TokenReader } from './token-reader.ts';
+import type { Source } from './source.ts';
+import type { Token } from './tokens.ts';
+
+/** The parser's position at a syntax error. */
+interface Cursor {
+  readonly source: Source;
+  readonly tokens: readonly Token[];
+  readonly index: number;
+  readonly token: Token;
+  readonly previous: Token;
+}
 
 /** Operators of the library that bind tighter than "=", unlike the words for which they are taken. */
 const LOGIC_ELSEWHERE: ReadonlyMap<string, string> = new Map([
@@ -34,7 +44,7 @@ const MEANT: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** A sentence for the token that comes next, if there is something better to say than what was expected. */
-export function likelyMeant(reader: TokenReader, expected: string): string | undefined {
+export function likelyMeant(reader: Cursor, expected: string): string | undefined {
   const { token, previous } = reader;
   if (expected.startsWith('"=="') && token.text === '=')
     return 'A definition is written with "==": Name == expression.';
@@ -56,17 +66,17 @@ export function wordMeant(word: string): string | undefined {
 const BEFORE_VALUES: ReadonlySet<string> = new Set(['=', '#', '/=', '|->']);
 
 /** []P says that P always holds: no value of a variable is compared with that. */
-export function isEmptyList({ token, previous }: Pick<TokenReader, 'token' | 'previous'>): boolean {
+export function isEmptyList({ token, previous }: Pick<Cursor, 'token' | 'previous'>): boolean {
   return token.text === '[]' && BEFORE_VALUES.has(previous.text);
 }
 
-function isTupleOpen({ source, previous }: TokenReader): boolean {
+function isTupleOpen({ source, previous }: Cursor): boolean {
   const line = source.text.slice(source.text.lastIndexOf('\n', previous.start) + 1, previous.end);
   return line.split('<<').length > line.split('>>').length;
 }
 
 function earlierOnLine(
-  { source, tokens, index, token }: TokenReader,
+  { source, tokens, index, token }: Cursor,
   meant: ReadonlyMap<string, string>,
 ): string | undefined {
   const lineStart = source.text.lastIndexOf('\n', token.start);
@@ -77,7 +87,7 @@ function earlierOnLine(
   return undefined;
 }
 
-function isCommentOfAnotherLanguage({ source, token }: TokenReader): boolean {
+function isCommentOfAnotherLanguage({ source, token }: Cursor): boolean {
   const lineStart = source.text.lastIndexOf('\n', token.start) + 1;
   return /\/\/|\/\*|^\s*#/.test(source.text.slice(lineStart, token.end));
 }

@@ -1,7 +1,6 @@
 /** What quantifiers, sets and functions bind: x, y \in S, <<a, b>> \in T. */
-import { parseExpression } from './parse-expression.ts';
 import type { Binder, BoundVariable, Expression } from './syntax-tree.ts';
-import type { TokenReader } from './token-reader.ts';
+import type { ExpressionReader } from './token-reader.ts';
 
 interface Variables {
   readonly variables: readonly BoundVariable[];
@@ -15,13 +14,13 @@ interface Binders {
 }
 
 /** Reads up to the ":" or "|->" behind the last set. */
-export function parseBinders(reader: TokenReader): Binders {
+export function parseBinders(reader: ExpressionReader): Binders {
   const binders: Binder[] = [];
   let waiting: Variables[] = [];
   do {
     waiting.push(parseVariables(reader));
     if (reader.takeIf('\\in')) {
-      const set = parseExpression(reader);
+      const set = reader.expression();
       binders.push(...waiting.map((each) => ({ ...each, set })));
       waiting = [];
     }
@@ -30,19 +29,19 @@ export function parseBinders(reader: TokenReader): Binders {
   return { binders, unbounded: waiting.flatMap(({ variables }) => variables) };
 }
 
-export function parseBoundedBinders(reader: TokenReader): readonly Binder[] {
+export function parseBoundedBinders(reader: ExpressionReader): readonly Binder[] {
   const { binders, unbounded } = parseBinders(reader);
   if (unbounded.length > 0) reader.fail('"\\in" and a set after the name');
   return binders;
 }
 
 /** x, or <<x, y>>. */
-export function parseVariables(reader: TokenReader): Variables {
+export function parseVariables(reader: ExpressionReader): Variables {
   if (reader.text !== '<<') return { variables: [parseVariable(reader)], isTuple: false };
   return { variables: reader.enclosed('>>', () => reader.list(() => parseVariable(reader))), isTuple: true };
 }
 
-function parseVariable(reader: TokenReader): BoundVariable {
+function parseVariable(reader: ExpressionReader): BoundVariable {
   const token = reader.identifier();
   return { kind: 'bound', at: reader.placeOf(token), name: token.text };
 }

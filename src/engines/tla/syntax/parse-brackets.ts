@@ -1,13 +1,13 @@
 /** What stands in << >>, { } and [ ]. */
+
+import { nameNode } from './nodes.ts';
 import { binderOf, parseBoundedBinders } from './parse-binders.ts';
-import { parseExpression } from './parse-expression.ts';
-import { parseSubscript } from './parse-operand.ts';
-import type { Binder, Expression, FieldValue, Update } from './syntax-tree.ts';
-import type { TokenReader } from './token-reader.ts';
+import type { Binder, Expression, FieldValue, PathStep, Update } from './syntax-tree.ts';
+import type { ExpressionReader } from './token-reader.ts';
 import type { Token } from './tokens.ts';
 
 /** <<a, b>> or <<A>>_v. */
-export function parseTuple(reader: TokenReader): Expression {
+export function parseTuple(reader: ExpressionReader): Expression {
   const open = reader.take();
   const { start } = open;
   if (reader.takeIf('>>')) return { kind: 'tuple', at: reader.placeFrom(start), items: [] };
@@ -22,12 +22,12 @@ export function parseTuple(reader: TokenReader): Expression {
   return { kind: 'tuple', at: reader.placeFrom(start), items };
 }
 
-function parseList(reader: TokenReader): Expression[] {
-  return reader.list(() => parseExpression(reader));
+function parseList(reader: ExpressionReader): Expression[] {
+  return reader.list(() => reader.expression());
 }
 
 /** {}, {a, b}, {x \in S : P} or {e : x \in S}. */
-export function parseSet(reader: TokenReader): Expression {
+export function parseSet(reader: ExpressionReader): Expression {
   const open = reader.take();
   const { start } = open;
   if (reader.takeIf('}')) return { kind: 'set', at: reader.placeFrom(start), items: [] };
@@ -39,7 +39,7 @@ export function parseSet(reader: TokenReader): Expression {
   }
   const binder = binderOf(first);
   if (binder !== undefined) {
-    const condition = parseExpression(reader);
+    const condition = reader.expression();
     reader.close('}', open);
     return { kind: 'filter', at: reader.placeFrom(start), binder, condition };
   }
@@ -49,7 +49,7 @@ export function parseSet(reader: TokenReader): Expression {
 }
 
 /** A function, a record, a set of either, an EXCEPT, or [A]_v: told apart by what follows the first expression. */
-export function parseSquare(reader: TokenReader): Expression {
+export function parseSquare(reader: ExpressionReader): Expression {
   const open = reader.take();
   const { start } = open;
   if (reader.type === 'identifier' || reader.type === 'keyword') {
@@ -61,7 +61,7 @@ export function parseSquare(reader: TokenReader): Expression {
     }
     if (next === ',' && reader.type === 'identifier') return parseFunction(reader, parseBoundedBinders(reader), open);
   }
-  const first = parseExpression(reader);
+  const first = reader.expression();
   const binder = binderOf(first);
   if (binder !== undefined && (reader.text === ',' || reader.text === '|->')) {
     return parseFunction(reader, reader.takeIf(',') ? [binder, ...parseBoundedBinders(reader)] : [binder], open);
@@ -70,7 +70,7 @@ export function parseSquare(reader: TokenReader): Expression {
     case '->': {
       if (binder !== undefined) reader.fail('"|->" between the argument of a function and its value');
       reader.take();
-      const range = parseExpression(reader);
+      const range = reader.expression();
       // A text or a number is no set, but a likely value of a field.
       if (range.kind === 'string' || range.kind === 'number' || range.kind === 'boolean') {
         reader.failAt(first.at, '"|->" between the name of a field and its value', '[S -> T] is a set of functions.');
@@ -90,34 +90,34 @@ export function parseSquare(reader: TokenReader): Expression {
   }
 }
 
-function parseFunction(reader: TokenReader, binders: readonly Binder[], open: Token): Expression {
+function parseFunction(reader: ExpressionReader, binders: readonly Binder[], open: Token): Expression {
   reader.expect('|->', '"|->" before the value of the function');
-  const value = parseExpression(reader);
+  const value = reader.expression();
   reader.close(']', open);
   return { kind: 'function', at: reader.placeFrom(open.start), binders, value };
 }
 
 /** a |-> 1, b |-> 2, or with ":" for a set of records. */
-function parseFields(reader: TokenReader, separator: '|->' | ':'): FieldValue[] {
+function parseFields(reader: ExpressionReader, separator: '|->' | ':'): FieldValue[] {
   const fields: FieldValue[] = [];
   do {
     if (fields.some((field) => field.name === reader.text)) reader.fail('another name: each field stands once');
     const { text: name } = reader.fieldName();
     reader.expect(separator, `"${separator}" after the name of a field`);
-    fields.push({ name, value: parseExpression(reader) });
+    fields.push({ name, value: reader.expression() });
   } while (reader.takeIf(','));
   return fields;
 }
 
 /** [f EXCEPT ![a].b = e, ![c] = d]; the reader stands at EXCEPT. */
-function parseExcept(reader: TokenReader, changed: Expression, open: Token): Expression {
+function parseExcept(reader: ExpressionReader, changed: Expression, open: Token): Expression {
   reader.take();
   const updates = reader.list((): Update => {
     const { start } = reader.expect('!', '"!" and the place to change, as in ![key] = value');
     const path = parsePath(reader);
     if (path.length === 0) reader.fail('"[" or "." after "!"');
     reader.expect('=', '"=" before the new value');
-    const value = parseExpression(reader);
+    const value = reader.expression();
     return { at: reader.placeFrom(start), path, value };
   });
   reader.close(']', open);
@@ -125,7 +125,7 @@ function parseExcept(reader: TokenReader, changed: Expression, open: Token): Exp
 }
 
 /** [a, b].c: the place to change in a function or a record. */
-export function parsePath(reader: TokenReader): Expression[][] {
+export function parsePath(reader: ExpressionReader): Expression[][] {
   const path: Expression[][] = [];
   while (reader.text === '[' || reader.text === '.') {
     if (reader.takeIf('.')) {
@@ -134,4 +134,17 @@ export function parsePath(reader: TokenReader): Expression[][] {
     } else path.push(reader.enclosed(']', () => parseList(reader)));
   }
   return path;
+}
+
+/** What stands below: a name, or an expression in brackets. */
+export function parseSubscript(reader: ExpressionReader): Expression {
+  if (reader.type !== 'identifier') return reader.operand();
+  const { start } = reader.token;
+  const path: PathStep[] = [];
+  let token = reader.take();
+  while (reader.takeIf('!')) {
+    path.push({ name: token.text, arguments: [], at: reader.placeOf(token) });
+    token = reader.identifier();
+  }
+  return { ...nameNode(reader.placeFrom(start), token.text), path };
 }

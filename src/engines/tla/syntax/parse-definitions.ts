@@ -1,11 +1,10 @@
 /** Definitions of operators, functions and instances, at the top of a module or in a LET. */
 import { INFIX, POSTFIX } from './operators.ts';
+import { parseArgument } from './parse-arguments.ts';
 import { parseBoundedBinders } from './parse-binders.ts';
-import { parseExpression } from './parse-expression.ts';
-import { parseArgument } from './parse-operand.ts';
 
 import type { Definition, Expression, Instance, Parameter, RecursiveDeclaration, Substitution } from './syntax-tree.ts';
-import type { TokenReader } from './token-reader.ts';
+import type { ExpressionReader } from './token-reader.ts';
 import type { Token } from './tokens.ts';
 
 interface LocalUnits {
@@ -15,7 +14,7 @@ interface LocalUnits {
 }
 
 /** What stands between LET and IN. */
-export function parseLocalUnits(reader: TokenReader): LocalUnits {
+export function parseLocalUnits(reader: ExpressionReader): LocalUnits {
   const units: LocalUnits = { definitions: [], instances: [], recursive: [] };
   do {
     if (reader.text === 'RECURSIVE') {
@@ -30,13 +29,13 @@ export function parseLocalUnits(reader: TokenReader): LocalUnits {
 }
 
 /** RECURSIVE F(_, _), G. */
-export function parseRecursive(reader: TokenReader): RecursiveDeclaration[] {
+export function parseRecursive(reader: ExpressionReader): RecursiveDeclaration[] {
   reader.take();
   return reader.list(() => ({ ...parseParameter(reader), kind: 'recursive' }));
 }
 
 /** Op(a, b) == e, f[x \in S] == e, a \prec b == e, -. a == e, a ^+ == e, I(x) == INSTANCE M. */
-export function parseDefinition(reader: TokenReader, local: boolean): Definition | Instance {
+export function parseDefinition(reader: ExpressionReader, local: boolean): Definition | Instance {
   const first = reader.token;
   const { start } = first;
   if (reader.text === '-.') {
@@ -60,7 +59,7 @@ export function parseDefinition(reader: TokenReader, local: boolean): Definition
 }
 
 function finishDefinition(
-  reader: TokenReader,
+  reader: ExpressionReader,
   start: number,
   name: string,
   parameters: readonly Parameter[],
@@ -68,21 +67,21 @@ function finishDefinition(
 ): Definition | Instance {
   reader.expect('==', '"==" between a name and what it means');
   if (reader.text === 'INSTANCE') return parseInstance(reader, start, { name, parameters, local });
-  const body = parseExpression(reader);
+  const body = reader.expression();
   return definition(reader, start, { name, parameters, local, body, isFunction: false });
 }
 
-function parseFunctionDefinition(reader: TokenReader, local: boolean): Definition {
+function parseFunctionDefinition(reader: ExpressionReader, local: boolean): Definition {
   const { start, text: name } = reader.take();
   const binders = reader.enclosed(']', () => parseBoundedBinders(reader));
   reader.expect('==', '"==" between the function and its value');
-  const value = parseExpression(reader);
+  const value = reader.expression();
   const body: Expression = { kind: 'function', at: reader.placeFrom(start), binders, value };
   return definition(reader, start, { name, parameters: [], local, body, isFunction: true });
 }
 
 function definition(
-  reader: TokenReader,
+  reader: ExpressionReader,
   start: number,
   parts: Pick<Definition, 'name' | 'parameters' | 'local' | 'body' | 'isFunction'>,
 ): Definition {
@@ -97,12 +96,12 @@ function definition(
   };
 }
 
-function parseParameters(reader: TokenReader): readonly Parameter[] {
+function parseParameters(reader: ExpressionReader): readonly Parameter[] {
   return reader.text === '(' ? reader.enclosed(')', () => reader.list(() => parseParameter(reader))) : [];
 }
 
 /** x, or an operator: F(_, _), _ \prec _. */
-export function parseParameter(reader: TokenReader): Parameter {
+export function parseParameter(reader: ExpressionReader): Parameter {
   const { start } = reader.token;
   if (reader.text === '_' || reader.text === '-.') {
     const isInfix = reader.takeIf('_');
@@ -117,14 +116,14 @@ export function parseParameter(reader: TokenReader): Parameter {
   return { kind: 'parameter', at: reader.placeFrom(start), name, arity: blanks.length };
 }
 
-export function parseNameParameter(reader: TokenReader): Parameter {
+export function parseNameParameter(reader: ExpressionReader): Parameter {
   const token = reader.identifier('the name of a parameter');
   return { kind: 'parameter', at: reader.placeOf(token), name: token.text, arity: 0 };
 }
 
 /** INSTANCE M WITH a <- e, \prec <- Less; the reader stands at INSTANCE. */
 export function parseInstance(
-  reader: TokenReader,
+  reader: ExpressionReader,
   start: number,
   about: Pick<Instance, 'name' | 'parameters' | 'local'>,
 ): Instance {
@@ -135,7 +134,7 @@ export function parseInstance(
   return { kind: 'instance', at: reader.placeFrom(start), ...about, module, substitutions };
 }
 
-function parseSubstitution(reader: TokenReader): Substitution {
+function parseSubstitution(reader: ExpressionReader): Substitution {
   const replaced: Token = reader.type === 'symbol' ? reader.take() : reader.identifier('a constant or variable');
   reader.expect('<-', '"<-" between the name in the module and what replaces it');
   const value = parseArgument(reader);

@@ -1,29 +1,32 @@
 /** Expressions: operators by their precedences, junction lists by their columns. Brackets and words: `parse-operand.ts`. */
 import { isEmptyList, likelyMeant } from './likely-meant.ts';
+import { infixNode, nameNode } from './nodes.ts';
 import { bindsTighter, INFIX, type Operator, POSTFIX, PREFIX } from './operators.ts';
-import { parseArguments, parseOperand } from './parse-operand.ts';
+import { parseArguments } from './parse-arguments.ts';
+import { parseOperand } from './parse-operand.ts';
 import { ProblemError } from './problem.ts';
-import type { Place } from './source.ts';
-import type { BinaryOperator, Declaration, Expression, Name, UnaryOperator } from './syntax-tree.ts';
-import type { TokenReader } from './token-reader.ts';
+import type { Expression, UnaryOperator } from './syntax-tree.ts';
+import type { ExpressionReader } from './token-reader.ts';
+import { TokenReader } from './token-reader.ts';
 
 /** Most expressions inside each other: as deep as every walk over the tree can go. */
 export const DEPTH_MAX = 400;
 
-/** Operators of the language itself, which no module defines. */
-const BINARY: ReadonlySet<string> = new Set(
-  '=> <=> = # \\in \\notin \\subseteq \\cup \\cap \\ ~> -+-> \\cdot'.split(' '),
-);
+export class Parser extends TokenReader implements ExpressionReader {
+  expression(): Expression {
+    this.enter(DEPTH_MAX);
+    const expression = parseOperation(this, undefined);
+    this.leave();
+    return expression;
+  }
 
-export function parseExpression(reader: TokenReader): Expression {
-  reader.enter(DEPTH_MAX);
-  const expression = parseOperation(reader, undefined);
-  reader.leave();
-  return expression;
+  operand(): Expression {
+    return parseOperand(this);
+  }
 }
 
 /** Reads what the operator `earlier`, which stands before it, takes: in `a + b * c = d`, `+` takes `b * c`. */
-function parseOperation(reader: TokenReader, earlier: Operator | undefined): Expression {
+function parseOperation(reader: ExpressionReader, earlier: Operator | undefined): Expression {
   const { start } = reader.token;
   let left = parsePrefixed(reader, start);
   for (let length = 0; ; length += 1) {
@@ -39,7 +42,7 @@ function parseOperation(reader: TokenReader, earlier: Operator | undefined): Exp
   }
 }
 
-function parseInfix(reader: TokenReader, left: Expression, operator: Operator, start: number): Expression {
+function parseInfix(reader: ExpressionReader, left: Expression, operator: Operator, start: number): Expression {
   const { name } = operator;
   const operands = [left];
   const isList = name === '/\\' || name === '\\/' || name === '\\X';
@@ -50,26 +53,7 @@ function parseInfix(reader: TokenReader, left: Expression, operator: Operator, s
   return infixNode(reader.placeFrom(start), name, operands);
 }
 
-/** What an infix operator makes of its operands: more than two only in a list of equal ones. */
-export function infixNode(at: Place, name: string, operands: readonly Expression[]): Expression {
-  if (name === '\\X') return { kind: 'product', at, sets: operands };
-  if (name === '/\\' || name === '\\/') return { kind: name === '/\\' ? 'and' : 'or', at, items: operands };
-  const [left, right] = operands as [Expression, Expression];
-  return BINARY.has(name)
-    ? { kind: 'binary', at, operator: name as BinaryOperator, left, right }
-    : nameNode(at, name, operands);
-}
-
-export function nameNode(at: Place, name: string, given: readonly Expression[] = []): Name {
-  return { kind: 'name', at, name, arguments: given, path: [], to: undefined };
-}
-
-/** A use of what is declared. */
-export function nameOf(to: Extract<Declaration, { readonly at: Place }>): Name {
-  return { ...nameNode(to.at, to.name), to };
-}
-
-function parsePrefixed(reader: TokenReader, start: number): Expression {
+function parsePrefixed(reader: ExpressionReader, start: number): Expression {
   const { text } = reader;
   if (reader.type !== 'symbol' && reader.type !== 'keyword') return parsePostfixed(reader, start);
   if (text === '/\\' || text === '\\/') return parseJunctionList(reader, text);
@@ -90,7 +74,7 @@ function parsePrefixed(reader: TokenReader, start: number): Expression {
 }
 
 /** <(a, b) is a < b. */
-function parseCalledInfix(reader: TokenReader, start: number): Expression {
+function parseCalledInfix(reader: ExpressionReader, start: number): Expression {
   const { text } = reader.take();
   const operands = parseArguments(reader);
   if (operands.length !== 2) reader.fail(`two operands before this, for "${text}"`);
@@ -98,23 +82,23 @@ function parseCalledInfix(reader: TokenReader, start: number): Expression {
 }
 
 /** Bullets of one list stand in one column; whatever stands further left, or is a bullet there, ends an item. */
-function parseJunctionList(reader: TokenReader, bullet: string): Expression {
+function parseJunctionList(reader: ExpressionReader, bullet: string): Expression {
   const { start, column } = reader.token;
   const items: Expression[] = [];
   while (reader.text === bullet && reader.token.column === column) {
     reader.take();
-    items.push(reader.inItem(column, () => parseExpression(reader)));
+    items.push(reader.inItem(column, () => reader.expression()));
   }
   return { kind: bullet === '/\\' ? 'and' : 'or', at: reader.placeFrom(start), items };
 }
 
 /** f[a].b' and the like, from left to right. */
-function parsePostfixed(reader: TokenReader, start: number): Expression {
+function parsePostfixed(reader: ExpressionReader, start: number): Expression {
   let expression = parseOperand(reader);
   for (let length = 0; reader.type === 'symbol'; length += 1) {
     const { text } = reader;
     if (text === '[') {
-      const items = reader.enclosed(']', () => reader.list(() => parseExpression(reader)));
+      const items = reader.enclosed(']', () => reader.list(() => reader.expression()));
       expression = { kind: 'apply', at: reader.placeFrom(start), function: expression, arguments: items };
     } else if (text === '.') {
       reader.take();
@@ -134,7 +118,7 @@ function parsePostfixed(reader: TokenReader, start: number): Expression {
   return expression;
 }
 
-function failOnConflict(reader: TokenReader, earlier: Operator, later: Operator): never {
+function failOnConflict(reader: ExpressionReader, earlier: Operator, later: Operator): never {
   const nextStep = likelyMeant(reader, '');
   const [first, second] = [earlier, later].map(({ name }) => (name === '-.' ? '-' : name));
   throw new ProblemError({

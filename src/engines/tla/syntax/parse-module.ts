@@ -1,11 +1,11 @@
 /** Modules, unit by unit. A problem ends its unit only, so one reading finds the problems of all units. */
 import { INFIX, POSTFIX } from './operators.ts';
 import { parseDefinition, parseInstance, parseParameter, parseRecursive } from './parse-definitions.ts';
-import { parseExpression } from './parse-expression.ts';
+import { Parser } from './parse-expression.ts';
 import { PROBLEMS_MAX, type Problem, ProblemError } from './problem.ts';
 import type { Source } from './source.ts';
 import type { Constant, Module, ModuleName, Unit, Variable } from './syntax-tree.ts';
-import { TokenReader } from './token-reader.ts';
+import type { ExpressionReader } from './token-reader.ts';
 import { readTokens, type Token } from './tokens.ts';
 
 export interface ParsedModule {
@@ -25,7 +25,7 @@ export function parseModule(source: Source): ParsedModule {
   let tokens: readonly Token[] = [];
   try {
     tokens = readTokens(source, header.index);
-    return { module: parseModuleAt(new TokenReader(source, tokens), problems), problems, tokens };
+    return { module: parseModuleAt(new Parser(source, tokens), problems), problems, tokens };
   } catch (error) {
     if (error instanceof ProblemError) return { module: undefined, problems: [...problems, error.problem], tokens };
     throw error;
@@ -42,7 +42,7 @@ function missingHeader(source: Source): Problem {
 }
 
 /** The reader stands at the rule before MODULE. */
-function parseModuleAt(reader: TokenReader, problems: Problem[]): Module {
+function parseModuleAt(reader: ExpressionReader, problems: Problem[]): Module {
   const { start } = reader.take();
   reader.take();
   const { text: name } = reader.identifier('the name of the module');
@@ -59,13 +59,13 @@ function parseModuleAt(reader: TokenReader, problems: Problem[]): Module {
   return { name, at: reader.placeFrom(start), extends: extended, units, unread };
 }
 
-function named(reader: TokenReader, what: string): ModuleName {
+function named(reader: ExpressionReader, what: string): ModuleName {
   const token = reader.identifier(what);
   return { name: token.text, at: reader.placeOf(token) };
 }
 
 /** Returns the names that the unit would have defined, if it cannot be read. */
-function parseUnitOrSkip(reader: TokenReader, units: Unit[], problems: Problem[]): string[] {
+function parseUnitOrSkip(reader: ExpressionReader, units: Unit[], problems: Problem[]): string[] {
   const { index, token } = reader;
   try {
     parseUnit(reader, units, problems);
@@ -89,7 +89,7 @@ function namesBeforeMeaning(tokens: readonly Token[]): string[] {
 }
 
 /** An expression without an end goes on into the next unit, and only stumbles there. */
-function endsTooEarly(reader: TokenReader, next: number, problem: Problem): Problem {
+function endsTooEarly(reader: ExpressionReader, next: number, problem: Problem): Problem {
   const last = reader.tokens[next - 1];
   const following = reader.tokens[next];
   if (last === undefined || following === undefined || following.type === 'end') return problem;
@@ -101,7 +101,7 @@ function endsTooEarly(reader: TokenReader, next: number, problem: Problem): Prob
   };
 }
 
-function parseUnit(reader: TokenReader, units: Unit[], problems: Problem[]): void {
+function parseUnit(reader: ExpressionReader, units: Unit[], problems: Problem[]): void {
   const { token } = reader;
   const { start } = token;
   switch (reader.text) {
@@ -166,14 +166,14 @@ function parseUnit(reader: TokenReader, units: Unit[], problems: Problem[]): voi
 const PROOF_STARTS: ReadonlySet<string> = new Set(['PROOF', 'BY', 'OBVIOUS', 'OMITTED']);
 
 /** ASSUME P, THEOREM Name == P, THEOREM ASSUME P PROVE Q, and the proof behind it. */
-function parseStatement(reader: TokenReader): Unit {
+function parseStatement(reader: ExpressionReader): Unit {
   const keyword = reader.take();
   let name: Token | undefined;
   if (reader.type === 'identifier' && reader.peek(1) === '==') {
     name = reader.take();
     reader.take();
   }
-  const body = reader.text === 'ASSUME' ? undefined : parseExpression(reader);
+  const body = reader.text === 'ASSUME' ? undefined : reader.expression();
   const isAssumption = keyword.text.startsWith('A');
   if (body === undefined || reader.type === 'step' || PROOF_STARTS.has(reader.text)) {
     reader.restartAt(unitBehindProof(reader.tokens, body === undefined ? reader.index + 1 : reader.index));

@@ -1,13 +1,15 @@
 /** What operators stand between: names, literals, brackets of all kinds, and IF, CASE, LET, CHOOSE, quantifiers. */
-import { INFIX } from './operators.ts';
-import { parseBinders, parseVariables } from './parse-binders.ts';
-import { parseSet, parseSquare, parseTuple } from './parse-brackets.ts';
-import { parseLocalUnits, parseNameParameter } from './parse-definitions.ts';
-import { infixNode, nameNode, parseExpression } from './parse-expression.ts';
-import type { Expression, ExpressionOf, Parameter, PathStep } from './syntax-tree.ts';
-import type { TokenReader } from './token-reader.ts';
 
-export function parseOperand(reader: TokenReader): Expression {
+import { nameNode } from './nodes.ts';
+import { INFIX } from './operators.ts';
+import { parseArguments } from './parse-arguments.ts';
+import { parseBinders, parseVariables } from './parse-binders.ts';
+import { parseSet, parseSquare, parseSubscript, parseTuple } from './parse-brackets.ts';
+import { parseLocalUnits, parseNameParameter } from './parse-definitions.ts';
+import type { Expression, ExpressionOf, PathStep } from './syntax-tree.ts';
+import type { ExpressionReader } from './token-reader.ts';
+
+export function parseOperand(reader: ExpressionReader): Expression {
   switch (reader.type) {
     case 'identifier':
       return parseName(reader);
@@ -25,12 +27,12 @@ export function parseOperand(reader: TokenReader): Expression {
   }
 }
 
-function parseByFirstToken(reader: TokenReader): Expression {
+function parseByFirstToken(reader: ExpressionReader): Expression {
   const { text } = reader;
   const { start } = reader.token;
   switch (text) {
     case '(':
-      return reader.enclosed(')', () => parseExpression(reader));
+      return reader.enclosed(')', () => reader.expression());
     case '<<':
       return parseTuple(reader);
     case '{':
@@ -54,7 +56,7 @@ function parseByFirstToken(reader: TokenReader): Expression {
       reader.take();
       const parameters = reader.list(() => parseNameParameter(reader));
       reader.expect(':', '":" before the body of the LAMBDA');
-      const body = parseExpression(reader);
+      const body = reader.expression();
       return { kind: 'lambda', at: reader.placeFrom(start), parameters, body };
     }
     case 'WF_':
@@ -74,12 +76,12 @@ function parseByFirstToken(reader: TokenReader): Expression {
 }
 
 /** x, Op(a, b), I(x)!Op(a), Op!1, and the label of an expression, as in `here:: x = 1`. */
-function parseName(reader: TokenReader): Expression {
+function parseName(reader: ExpressionReader): Expression {
   const { start } = reader.token;
   const path: PathStep[] = [];
   let step = parseStep(reader);
   if (reader.takeIf('::')) {
-    const labelled = parseExpression(reader);
+    const labelled = reader.expression();
     const names = step.arguments.flatMap((each) => (each.kind === 'name' ? [each.name] : []));
     reader.labels.set(step.name, { at: labelled.at, names });
     return labelled;
@@ -92,7 +94,7 @@ function parseName(reader: TokenReader): Expression {
   return { ...nameNode(reader.placeFrom(start), step.name, step.arguments), path };
 }
 
-function parseStep(reader: TokenReader): PathStep {
+function parseStep(reader: ExpressionReader): PathStep {
   const { start } = reader.token;
   const isName = reader.type === 'identifier' || reader.type === 'number';
   const isPart = ['<<', '>>', '@', ':'].includes(reader.text) || INFIX.has(reader.text);
@@ -102,32 +104,9 @@ function parseStep(reader: TokenReader): PathStep {
   return { name, arguments: items, at: reader.placeFrom(start) };
 }
 
-export function parseArguments(reader: TokenReader): Expression[] {
-  return reader.enclosed(')', () => reader.list(() => parseArgument(reader)));
-}
-
-/** An expression, or an operator alone: Fold(+, 0, S). */
-export function parseArgument(reader: TokenReader): Expression {
-  const isOperator = reader.type === 'symbol' && INFIX.has(reader.text) && reader.peek(1) !== '(';
-  // These also begin an expression.
-  const isOpen = ['-', '/\\', '\\/'].includes(reader.text) && ![',', ')'].includes(reader.peek(1));
-  if (!isOperator || isOpen) return parseExpression(reader);
-  return operatorAlone(reader);
-}
-
-/** An operator of the language has no declaration to lead to: \cup becomes LAMBDA a, b : a \cup b. */
-function operatorAlone(reader: TokenReader): Expression {
-  const token = reader.take();
-  const at = reader.placeOf(token);
-  const parameters = ['a', 'b'].map((name): Parameter => ({ kind: 'parameter', at, name, arity: 0 }));
-  const [left, right] = parameters.map((to) => nameNode(at, to.name)) as [Expression, Expression];
-  const body = infixNode(at, token.text, [left, right]);
-  return body.kind === 'name' ? nameNode(at, token.text) : { kind: 'lambda', at, parameters, body };
-}
-
 const RADIX: Readonly<Record<string, number>> = { b: 2, o: 8, h: 16 };
 
-function parseNumber(reader: TokenReader): Expression {
+function parseNumber(reader: ExpressionReader): Expression {
   const token = reader.take();
   const radix = token.text.startsWith('\\') ? RADIX[token.text.charAt(1).toLowerCase()] : undefined;
   const value = radix === undefined ? Number(token.text) : Number.parseInt(token.text.slice(2), radix);
@@ -141,75 +120,62 @@ export function stringValue(quoted: string): string {
   return inner.includes('\\') ? inner.replace(/\\(.)/g, (_, letter: string) => ESCAPES[letter] ?? letter) : inner;
 }
 
-/** What stands below: a name, or an expression in brackets. */
-export function parseSubscript(reader: TokenReader): Expression {
-  if (reader.type !== 'identifier') return parseOperand(reader);
-  const { start } = reader.token;
-  const path: PathStep[] = [];
-  let token = reader.take();
-  while (reader.takeIf('!')) {
-    path.push({ name: token.text, arguments: [], at: reader.placeOf(token) });
-    token = reader.identifier();
-  }
-  return { ...nameNode(reader.placeFrom(start), token.text), path };
-}
-
-function parseFairness(reader: TokenReader): Expression {
+function parseFairness(reader: ExpressionReader): Expression {
   const token = reader.take();
   const subscript = parseSubscript(reader);
   const open = reader.expect('(', `"(" before the action of ${token.text}`);
-  const action = parseExpression(reader);
+  const action = reader.expression();
   reader.close(')', open);
   return { kind: 'fairness', at: reader.placeFrom(token.start), strong: token.text === 'SF_', subscript, action };
 }
 
-function parseIf(reader: TokenReader): Expression {
+function parseIf(reader: ExpressionReader): Expression {
   const { start } = reader.take();
-  const condition = parseExpression(reader);
+  const condition = reader.expression();
   reader.expect('THEN', '"THEN" after the condition of IF');
-  const whenTrue = parseExpression(reader);
+  const whenTrue = reader.expression();
   reader.expect('ELSE', '"ELSE", which every IF needs');
-  const whenFalse = parseExpression(reader);
+  const whenFalse = reader.expression();
   // Not a literal with the key `then`: an object that has one looks like a promise to `await`.
   return { kind: 'if', at: reader.placeFrom(start), condition, whenTrue, whenFalse };
 }
 
 /** CASE a -> b [] c -> d [] OTHER -> e. */
-function parseCase(reader: TokenReader): Expression {
+function parseCase(reader: ExpressionReader): Expression {
   const { start } = reader.take();
   const arms: { condition: Expression; value: Expression }[] = [];
   let other: Expression | undefined;
   do {
     const isOther = reader.takeIf('OTHER');
-    const condition = isOther ? undefined : parseExpression(reader);
+    const condition = isOther ? undefined : reader.expression();
     reader.expect('->', '"->" before the value of a CASE');
-    const value = parseExpression(reader);
+    const value = reader.expression();
     if (condition === undefined) other = value;
     else arms.push({ condition, value });
   } while (other === undefined && reader.takeIf('[]'));
   return { kind: 'case', at: reader.placeFrom(start), arms, other } satisfies ExpressionOf<'case'>;
 }
 
-function parseLet(reader: TokenReader): Expression {
+function parseLet(reader: ExpressionReader): Expression {
   const { start } = reader.take();
   const { definitions, instances, recursive } = parseLocalUnits(reader);
   reader.expect('IN', '"IN" after the definitions of LET');
-  const body = parseExpression(reader);
+  const body = reader.expression();
   return { kind: 'let', at: reader.placeFrom(start), definitions, instances, recursive, body };
 }
 
 /** CHOOSE x \in S : P, CHOOSE <<x, y>> \in S : P, CHOOSE x : P. */
-function parseChoose(reader: TokenReader): Expression {
+function parseChoose(reader: ExpressionReader): Expression {
   const { start } = reader.take();
   const { variables, isTuple } = parseVariables(reader);
-  const set = reader.takeIf('\\in') ? parseExpression(reader) : undefined;
+  const set = reader.takeIf('\\in') ? reader.expression() : undefined;
   reader.expect(':', '":" before the condition of CHOOSE');
-  const body = parseExpression(reader);
+  const body = reader.expression();
   return { kind: 'choose', at: reader.placeFrom(start), variables, isTuple, set, body };
 }
 
 /** \E x, y \in S, z \in T : P, or without sets: \E x, y : P. */
-function parseQuantified(reader: TokenReader, quantifier: '\\A' | '\\E' | '\\AA' | '\\EE'): Expression {
+function parseQuantified(reader: ExpressionReader, quantifier: '\\A' | '\\E' | '\\AA' | '\\EE'): Expression {
   const { start } = reader.take();
   const { binders, unbounded } = parseBinders(reader);
   const set = binders.at(-1)?.set;
@@ -218,6 +184,6 @@ function parseQuantified(reader: TokenReader, quantifier: '\\A' | '\\E' | '\\AA'
     reader.failAt((set.items[0] as Expression).at, `":" behind this, before the body of ${quantifier}`);
   }
   reader.expect(':', `":" before the body of ${quantifier}`);
-  const body = parseExpression(reader);
+  const body = reader.expression();
   return { kind: 'quantified', at: reader.placeFrom(start), quantifier, binders, unbounded, body };
 }

@@ -11,7 +11,7 @@ import { likelyMeant } from './likely-meant.ts';
 import { INFIX, type Operator } from './operators.ts';
 import { ProblemError } from './problem.ts';
 import { type Place, positionAt, type Source } from './source.ts';
-import type { Label } from './syntax-tree.ts';
+import type { Expression, Label } from './syntax-tree.ts';
 import type { Token, TokenType } from './tokens.ts';
 
 export class TokenReader {
@@ -177,6 +177,12 @@ export class TokenReader {
     this.type = outside ? 'outside' : token.type;
     this.text = outside ? '' : token.text;
   }
+}
+
+/** The recursive entry points of the grammar, for the rules that contain subexpressions. `Parser` implements them. */
+export interface ExpressionReader extends TokenReader {
+  expression(): Expression;
+  operand(): Expression;
 }
 
 function describeToken({ type, text }: Token): string {
