@@ -4,7 +4,8 @@
  */
 
 import { withFasterClock } from '../../src/engines/harness/faster-clock.ts';
-import { runTrial, type TrialPlan } from '../../src/engines/harness/trial.ts';
+import type { TrialPlan } from '../../src/engines/harness/test-plan.ts';
+import { runTrial } from '../../src/engines/harness/trial.ts';
 import { type Budget, createBudget } from '../../src/kernel/budget.ts';
 import { plural } from '../../src/kernel/format.ts';
 import type { Programs } from '../../src/kernel/programs.ts';

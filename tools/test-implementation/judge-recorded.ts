@@ -4,7 +4,8 @@
 
 import type { TrialOperation } from '../../src/engines/harness/clients.ts';
 import { findUnsafeAnswers } from '../../src/engines/harness/findings/knowledge.ts';
-import type { TrialPlan, TrialRecord } from '../../src/engines/harness/trial.ts';
+import type { TrialPlan } from '../../src/engines/harness/test-plan.ts';
+import type { TrialRecord } from '../../src/engines/harness/test-record.ts';
 import type { WorkloadName } from '../../src/engines/harness/workloads/catalogue.ts';
 import { stepBudget } from '../../src/kernel/budget.ts';
 import { type Assessment, assessHistory, type HistoryContext } from '../check-history/handler.ts';

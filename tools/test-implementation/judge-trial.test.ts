@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import type { ClientHabit } from '../../src/engines/harness/client-habit.ts';
 import type { TrialOperation } from '../../src/engines/harness/clients.ts';
 import { blamedFor } from '../../src/engines/harness/findings/finding.ts';
-import type { StruckFault, TrialPlan, TrialRecord } from '../../src/engines/harness/trial.ts';
+import type { TrialPlan } from '../../src/engines/harness/test-plan.ts';
+import type { StruckFault, TrialRecord } from '../../src/engines/harness/test-record.ts';
 import { stepBudget } from '../../src/kernel/budget.ts';
 import { type JudgedTrial, judgeTrial } from './judge-trial.ts';
 

@@ -11,7 +11,7 @@ import {
 } from '../../src/engines/harness/faults.ts';
 import { KNOWN_STORES } from '../../src/engines/harness/known-stores.ts';
 import { commandsOf } from '../../src/engines/harness/server-group.ts';
-import type { Expectations, TrialPlan } from '../../src/engines/harness/trial.ts';
+import type { Expectations, TrialPlan } from '../../src/engines/harness/test-plan.ts';
 import { WORKLOADS } from '../../src/engines/harness/workloads/catalogue.ts';
 import { fail } from '../../src/kernel/failure.ts';
 import { PROMISES } from './judge-recorded.ts';

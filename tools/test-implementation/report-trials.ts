@@ -6,7 +6,7 @@ import { answeredDuring, tookEffect } from '../../src/engines/harness/coverage.t
 import { describeFault } from '../../src/engines/harness/describe-fault.ts';
 import { blamedFor, describeOperation, type Finding } from '../../src/engines/harness/findings/finding.ts';
 import { statisticsOf } from '../../src/engines/harness/statistics.ts';
-import type { StruckFault } from '../../src/engines/harness/trial.ts';
+import type { StruckFault } from '../../src/engines/harness/test-record.ts';
 import { WORKLOADS } from '../../src/engines/harness/workloads/catalogue.ts';
 import { plural } from '../../src/kernel/format.ts';
 import type { Verdict } from '../../src/kernel/verdict.ts';

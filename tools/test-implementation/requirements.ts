@@ -28,7 +28,7 @@ import {
   NODES_MIN,
 } from '../../src/engines/harness/faults.ts';
 import { namesOf, type Trial } from '../../src/engines/harness/findings/finding.ts';
-import type { StruckFault } from '../../src/engines/harness/trial.ts';
+import type { StruckFault } from '../../src/engines/harness/test-record.ts';
 import { listed, plural } from '../../src/kernel/format.ts';
 import { groupBy } from '../../src/kernel/group-by.ts';
 import type { Requirement } from '../../src/kernel/verdict.ts';

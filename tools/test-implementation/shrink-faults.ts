@@ -6,7 +6,7 @@
  * tries; one that has failed each time it could is believed at once.
  */
 import type { Link, PlannedFault } from '../../src/engines/harness/faults.ts';
-import type { TrialPlan } from '../../src/engines/harness/trial.ts';
+import type { TrialPlan } from '../../src/engines/harness/test-plan.ts';
 import type { JudgedTrial } from './judge-trial.ts';
 
 const TRIALS_MAX = 40;

@@ -4,7 +4,8 @@
  */
 import type { TrialOperation } from './clients.ts';
 import { isNetworkFault } from './faults.ts';
-import type { StruckFault, TrialPlan, TrialRecord } from './trial.ts';
+import type { TrialPlan } from './test-plan.ts';
+import type { StruckFault, TrialRecord } from './test-record.ts';
 import { WORKLOADS } from './workloads/catalogue.ts';
 
 /** A finished or running trial. */

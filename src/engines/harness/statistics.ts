@@ -2,7 +2,7 @@
  * Figures of a trial: what was answered, how fast, and how many messages it took.
  */
 import type { TrialOperation } from './clients.ts';
-import type { TrialRecord } from './trial.ts';
+import type { TrialRecord } from './test-record.ts';
 
 export interface TrialStatistics {
   readonly ok: number;

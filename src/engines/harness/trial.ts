@@ -7,8 +7,8 @@ import { createPrng, type Prng } from '../../kernel/prng.ts';
 import type { Programs } from '../../kernel/programs.ts';
 import type { Value } from '../histories/history.ts';
 import type { ClientHabit } from './client-habit.ts';
-import { Clients, type OddAnswer, type TrialOperation } from './clients.ts';
-import { type Cluster, type LogLine, type Misstep, NodeNotReady } from './cluster.ts';
+import { Clients, type TrialOperation } from './clients.ts';
+import { type Cluster, NodeNotReady } from './cluster.ts';
 import { hasEnoughOperations, hasServers, needsMoreTime, type Observed, tookEffect } from './coverage.ts';
 import {
   aimAgain,
@@ -21,87 +21,16 @@ import {
   planFaults,
   type Strike,
   strikeLinks,
-  type Target,
 } from './faults.ts';
-import { findUnsafeAnswers, type MajorityFor } from './findings/knowledge.ts';
-import type { Latency } from './network.ts';
+import { findUnsafeAnswers } from './findings/knowledge.ts';
 import { NodeGroup } from './node-group.ts';
-import { type ServerCommands, ServerGroup } from './server-group.ts';
+import { ServerGroup } from './server-group.ts';
 import type { Stage } from './succession.ts';
-import { neighboursIn, type Topology } from './topology.ts';
-import { WORKLOADS, type WorkloadName } from './workloads/catalogue.ts';
-import type { RequestSource, WorkloadOptions } from './workloads/workload.ts';
-
-export interface TrialPlan extends Pick<WorkloadOptions, 'keys' | 'operationsPerTransactionMax' | 'writesPerKeyMax'> {
-  /** Of a node that speaks our protocol; or else the commands of a store's servers and clients. */
-  readonly command: readonly string[] | ServerCommands;
-  readonly workload: WorkloadName;
-  readonly nodes: readonly string[];
-  readonly clients: number;
-  readonly ratePerSecond: number;
-  /** How long clients work after the first success. */
-  readonly durationMs: number;
-  /** Less, if their work would otherwise end later than this after the start of the programs. */
-  readonly endsWithinMs?: number | undefined;
-  /** `endsWithinMs` does not shorten the run below this. */
-  readonly durationMinMs?: number;
-  /** The run is not extended beyond this time. */
-  readonly deadlineMs?: number | undefined;
-  readonly expects: Expectations;
-  /** Kinds to draw faults of, or the faults of an earlier trial. */
-  readonly faults: readonly FaultKind[] | readonly PlannedFault[];
-  readonly latency: Latency;
-  readonly majorityFor: MajorityFor;
-  /** Told to the nodes where the workload has one; default a grid. */
-  readonly topology?: Topology;
-  readonly seed: number;
-}
-
-export interface Expectations {
-  /** The caller chose the faults, so each kind must run and take effect. */
-  readonly everyFault: boolean;
-  /** The nodes communicate with each other. */
-  readonly traffic: boolean;
-  /** The other nodes continue to serve when the leader fails. */
-  readonly failover: boolean;
-}
-
-export interface StruckFault extends PlannedFault {
-  /** Includes any extension, so that a replay lasts as long. */
-  forMs: number;
-  readonly target: Target;
-  readonly fromMs: number;
-  toMs: number;
-  /** Lost, repeated or delayed by it. */
-  messagesStruck: number;
-  /** Who last acknowledged a change, before and at the end. */
-  readonly acknowledgedBefore: number | undefined;
-  acknowledgedAfter: number | undefined;
-}
-
-export interface TrialRecord {
-  readonly operations: readonly TrialOperation[];
-  readonly faults: readonly StruckFault[];
-  readonly missteps: readonly Misstep[];
-  readonly oddAnswers: readonly OddAnswer[];
-  readonly log: readonly LogLine[];
-  /** Between nodes, and between nodes and services, while the clients worked; undefined where nobody counts them. */
-  readonly messages: number | undefined;
-  /** Messages between nodes, or connections to the relays between servers. */
-  readonly peerTraffic: number;
-  /** No request succeeded after the faults and the load had ended, although the run waited for one. */
-  readonly isStalled?: boolean;
-  /** When the clients began. All times are of this clock. */
-  readonly startMs: number;
-  /** By which our own timers were late at most: so long, nobody can tell a slow program from a busy machine. */
-  readonly latenessMs?: number;
-  /** Other than 1, nobody knows whether the program's clock kept up. */
-  readonly clockSpeed?: number;
-  /** A mistake of the user's client programs. */
-  readonly clientHabit?: ClientHabit | undefined;
-  /** The last answers of the nodes, where the workload asks for them. */
-  readonly lastAnswers: readonly TrialOperation[];
-}
+import type { TrialPlan } from './test-plan.ts';
+import type { StruckFault, TrialRecord } from './test-record.ts';
+import { neighboursIn } from './topology.ts';
+import { WORKLOADS } from './workloads/catalogue.ts';
+import type { RequestSource } from './workloads/workload.ts';
 
 export interface TrialServices {
   readonly programs: Programs;

@@ -5,7 +5,8 @@
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import { listed } from '../../../kernel/format.ts';
 import type { TrialOperation } from '../clients.ts';
-import type { TrialPlan, TrialRecord } from '../trial.ts';
+import type { TrialPlan } from '../test-plan.ts';
+import type { TrialRecord } from '../test-record.ts';
 
 export const FINDING_KINDS = [
   'acknowledged-by-few',

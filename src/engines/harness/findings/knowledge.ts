@@ -3,12 +3,9 @@
  * knows can be lost, and a read that a node answers alone can be stale, whether or not this history shows it.
  */
 import type { TrialOperation } from '../clients.ts';
-import type { TrialPlan } from '../trial.ts';
+import type { TrialPlan } from '../test-plan.ts';
 import { WORKLOADS } from '../workloads/catalogue.ts';
 import { type Finding, namesOf } from './finding.ts';
-
-/** Leases allow local reads, and a single primary decides alone. */
-export type MajorityFor = 'all' | 'writes' | 'none';
 
 export function findUnsafeAnswers(plan: TrialPlan, operations: readonly TrialOperation[]): Finding[] {
   const { majorityFor } = plan;

@@ -4,7 +4,8 @@ import type { TrialOperation } from '../clients.ts';
 import { chooseTarget, type FaultKind, isNetworkFault } from '../faults.ts';
 import type { Trial } from '../findings/finding.ts';
 import { KNOWN_STORES } from '../known-stores.ts';
-import type { Expectations, StruckFault, TrialPlan, TrialRecord } from '../trial.ts';
+import type { StruckFault, TrialRecord } from '../test-record.ts';
+import type { Expectations, TrialPlan } from '../test-plan.ts';
 
 export const SERVERS = KNOWN_STORES.etcd;
 
