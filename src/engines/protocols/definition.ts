@@ -83,18 +83,6 @@ export interface Setup {
   readonly variant?: string;
 }
 
-/** A known mistake as a switch: it proves that the checks find something. */
-export interface Variant {
-  /** kebab-case: `commits-entries-of-earlier-terms`. */
-  readonly name: string;
-  /** What it does wrong, in one sentence. */
-  readonly statement: string;
-  /** Name of the property that it breaks: one of the protocol's, `linearizability`, or `availability`. */
-  readonly breaks: string;
-  /** Where it is described. */
-  readonly source: string;
-}
-
 export interface ClientRules<Config> {
   /** Nodes that take requests. */
   contacts(config: Config): readonly NodeIndex[];

@@ -10,7 +10,7 @@
  * `eventually` is judged when the faults are over, the network is whole and the cluster was given time to settle.
  */
 import type { NodeIndex } from '../../kernel/units.ts';
-import type { Request, Response } from './protocol.ts';
+import type { Request, Response } from './request.ts';
 
 /** One moment of a cluster. */
 export interface ClusterView<State> {

@@ -4,8 +4,8 @@
 import { registerWorkload } from '../definition.ts';
 import { defineProtocol, firstNodes, numbered } from '../kit/define-protocol.ts';
 import { valuesOf } from '../settings.ts';
-import type { AbdConfig, AbdDurable, AbdMessage, AbdState } from './abd-register.ts';
-import { abdRegister, SETTINGS } from './abd-register.ts';
+import { abdRegister } from './abd-register.ts';
+import { type AbdConfig, type AbdDurable, type AbdMessage, type AbdState, SETTINGS } from './abd-register-state.ts';
 import { abdRegisterMistakes } from './mistakes.ts';
 
 export const abdRegisterDefinition = defineProtocol<AbdConfig, AbdState, AbdMessage, AbdDurable>({

@@ -4,8 +4,15 @@
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import { type Complaint, firstComplaint, judgedOnChanges, judgedOnSteps, type Property } from '../property.ts';
-import type { AbdConfig, AbdState, Cell, Registers, Session } from './abd-register.ts';
-import { compareTags, describeCell } from './abd-register.ts';
+import {
+  type AbdConfig,
+  type AbdState,
+  type Cell,
+  compareTags,
+  describeCell,
+  type Registers,
+  type Session,
+} from './abd-register-state.ts';
 
 const SOURCE = 'attiya1995';
 const NONE: Registers = [];

@@ -3,7 +3,7 @@
  */
 import type { Mistake } from '../kit/mistake.ts';
 import { ONE_EACH, READ, UNRULY, WRITE } from '../kit/trouble.ts';
-import type { AbdConfig } from './abd-register.ts';
+import type { AbdConfig } from './abd-register-state.ts';
 
 export const abdRegisterMistakes: readonly Mistake<AbdConfig>[] = [
   {

@@ -6,8 +6,8 @@ import { defineProtocol, firstNodes, numbered } from '../kit/define-protocol.ts'
 import { message, times } from '../kit/write-steps.ts';
 import type { Command } from '../protocol.ts';
 import { valuesOf } from '../settings.ts';
-import type { CrdtConfig, CrdtDurable, CrdtMessage, CrdtState } from './crdt-gossip.ts';
-import { crdtGossip, SETTINGS } from './crdt-gossip.ts';
+import { crdtGossip } from './crdt-gossip.ts';
+import { type CrdtConfig, type CrdtDurable, type CrdtMessage, type CrdtState, SETTINGS } from './crdt-gossip-state.ts';
 import { UPDATES } from './data-types.ts';
 import { crdtGossipMistakes } from './mistakes.ts';
 

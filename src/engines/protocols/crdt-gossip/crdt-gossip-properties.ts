@@ -5,7 +5,7 @@
 import type { NodeIndex } from '../../../kernel/units.ts';
 import { type ClusterView, type Complaint, firstComplaint, judgedOnChanges, type Property } from '../property.ts';
 import { type Clock, holdsClock, NO_CLOCK } from '../vector-clock.ts';
-import { type CrdtConfig, type CrdtState, describeValue, valueAt } from './crdt-gossip.ts';
+import { type CrdtConfig, type CrdtState, describeValue, valueAt } from './crdt-gossip-state.ts';
 import { areSameValues, type Payload } from './data-types.ts';
 
 const SOURCE = 'shapiro2011';

@@ -6,8 +6,9 @@ import { createScriptedCluster } from '../scripted-cluster.ts';
 import { readSettings } from '../settings.ts';
 import { runRandomSchedule } from '../testdata/random-schedule.ts';
 import { runTranscript } from '../testdata/transcript.ts';
-import { crdtGossip, valueAt } from './crdt-gossip.ts';
+import { crdtGossip } from './crdt-gossip.ts';
 import { crdtGossipDefinition } from './crdt-gossip-definition.ts';
+import { valueAt } from './crdt-gossip-state.ts';
 import { DATA_TYPES } from './data-types.ts';
 
 const definition = crdtGossipDefinition as unknown as AnyDefinition;

@@ -11,72 +11,26 @@
  * Updates are answered when they are on the disk of one replica. A client asks its own replica always, which remembers
  * the client's last update there too: a repeated increment counts once. The data types are in `data-types.ts`.
  */
+
 import type { Milliseconds, NodeIndex } from '../../../kernel/units.ts';
 import { refuse, tell } from '../kit/answers.ts';
 import { withItem } from '../kit/lists.ts';
-import { byKind, type MessagesOf } from '../kit/messages.ts';
+import { byKind } from '../kit/messages.ts';
 import { respond, send, setTimer, stepBy, unchanged } from '../kit/steps.ts';
-import { NO_OUTPUTS, type NodeState, type Output, type Protocol, type Request, type Step } from '../protocol.ts';
-import { choice, type DeclaredValues, HOUR_MS, integer } from '../settings.ts';
+import { NO_OUTPUTS, type Output, type Protocol, type Request, type Step } from '../protocol.ts';
 import { type Clock, holdsClock, joinClocks, NO_CLOCK, withEntry } from '../vector-clock.ts';
 import { crdtProperties } from './crdt-gossip-properties.ts';
-import type { Operation, Payload } from './data-types.ts';
 import {
-  applyOperation,
-  DATA_TYPES,
-  emptyPayload,
-  mergePayloads,
-  prepare,
-  readPayload,
-  UPDATES,
-} from './data-types.ts';
-
-export const SETTINGS = {
-  dataType: choice('data_type', DATA_TYPES, 'g_counter')('is what the keys hold'),
-  replication: choice('replication', ['state_based', 'operation_based'])(
-    'sends whole states, which merge, or single operations, delivered once and in causal order',
-  ),
-  gossipMs: integer('gossip_interval_ms', 100, [1, HOUR_MS])('is how often a replica turns to a peer drawn at random'),
-};
-
-export interface CrdtConfig extends DeclaredValues<typeof SETTINGS> {
-  readonly nodes: number;
-  /**
-   * Known mistakes: operations applied as often as they arrive; in the order they arrive; counters merged by adding.
-   */
-  readonly appliesDuplicates: boolean;
-  readonly appliesOnArrival: boolean;
-  readonly mergesByAdding: boolean;
-}
-
-export type CrdtMessage = MessagesOf<{
-  state: { clock: Clock; payloads: readonly Payload[] };
-  digest: { clock: Clock };
-  operations: { operations: readonly Operation[] };
-}>;
-
-/** The last update of a client. */
-interface Answered {
-  readonly client: number;
-  readonly number: number;
-}
-
-export interface CrdtDurable {
-  /** By node: how many of its updates are in the payloads. */
-  readonly clock: Clock;
-  /** By key. */
-  readonly payloads: readonly Payload[];
-  /** Operations that wait for earlier ones. */
-  readonly pending: readonly Operation[];
-  /** Operations that some peer may lack. */
-  readonly log: readonly Operation[];
-  readonly clients: readonly Answered[];
-}
-
-export interface CrdtState extends CrdtDurable, NodeState<CrdtConfig> {
-  /** By node: what it is known to have. */
-  readonly seen: readonly Clock[];
-}
+  type CrdtConfig,
+  type CrdtDurable,
+  type CrdtMessage,
+  type CrdtState,
+  describeValue,
+  payloadAt,
+  valueAt,
+} from './crdt-gossip-state.ts';
+import type { Operation, Payload } from './data-types.ts';
+import { applyOperation, emptyPayload, mergePayloads, prepare, readPayload, UPDATES } from './data-types.ts';
 
 type CrdtOutput = Output<CrdtMessage, CrdtDurable>;
 type CrdtStep = Step<CrdtState, CrdtMessage, CrdtDurable>;
@@ -258,15 +212,6 @@ function deliverReady(state: CrdtState): CrdtState {
   return deliverReady(config.appliesOnArrival ? { ...delivered, payloads: state.payloads } : delivered);
 }
 
-function payloadAt(state: CrdtState, key: number): Payload {
-  return state.payloads[key] ?? emptyPayload(state.config.dataType);
-}
-
-/** What a reader of the key is told. */
-export function valueAt(state: CrdtState, key: number): ReturnType<typeof readPayload> {
-  return readPayload(payloadAt(state, key));
-}
-
 function persisted({ clock, payloads, pending, log, clients }: CrdtState): CrdtOutput {
   return { kind: 'persist', durable: { clock, payloads, pending, log, clients } };
 }
@@ -282,10 +227,6 @@ function describeState(state: CrdtState): string {
   const waiting = state.pending.map(({ node, count }) => `n${node + 1}:${count}`);
   const clock = Array.from({ length: state.config.nodes }, (_, node) => state.clock[node] ?? 0).join(' ');
   return [...values, `knows ${clock}`, ...(waiting.length === 0 ? [] : [`waiting: ${waiting.join(' ')}`])].join('; ');
-}
-
-export function describeValue(value: ReturnType<typeof readPayload>): string {
-  return typeof value === 'object' && value !== null ? `{${value.join(' ')}}` : String(value);
 }
 
 function describeOperation({ node, count, key, effect }: Operation): string {

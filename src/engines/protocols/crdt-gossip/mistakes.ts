@@ -3,7 +3,7 @@
  */
 import type { Mistake } from '../kit/mistake.ts';
 import { UNRULY } from '../kit/trouble.ts';
-import type { CrdtConfig } from './crdt-gossip.ts';
+import type { CrdtConfig } from './crdt-gossip-state.ts';
 
 export const crdtGossipMistakes: readonly Mistake<CrdtConfig>[] = [
   {

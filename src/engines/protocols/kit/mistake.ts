@@ -3,7 +3,6 @@
  * beside the protocol, in one list that the tools offer as variants, the simulator and the model checker search, and the
  * tests go through: that every mistake is found is what shows that the checks see anything at all.
  */
-import type { Variant } from '../definition.ts';
 import type { Command } from '../protocol.ts';
 import type { SettingValues } from '../settings.ts';
 import type { ClusterBounds, FaultBudget, NetworkRequest, RetryOptions, WorkloadRequest } from './conditions.ts';
@@ -69,4 +68,16 @@ export interface PathSearch extends Search {
   readonly steps: number;
   /** The right form has so many states that tests leave it to `npm run bench known-bug-checks`. */
   readonly isLarge?: boolean;
+}
+
+/** A known mistake as a switch: it proves that the checks find something. */
+export interface Variant {
+  /** kebab-case: `commits-entries-of-earlier-terms`. */
+  readonly name: string;
+  /** What it does wrong, in one sentence. */
+  readonly statement: string;
+  /** Name of the property that it breaks: one of the protocol's, `linearizability`, or `availability`. */
+  readonly breaks: string;
+  /** Where it is described. */
+  readonly source: string;
 }

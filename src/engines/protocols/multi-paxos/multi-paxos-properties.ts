@@ -6,8 +6,8 @@ import { isQuorum } from '../paxos/phase-quorums.ts';
 import { promisesAreKept } from '../paxos/promises-kept.ts';
 import { castVote, chosenBeside, takeBackVotes, type Vote } from '../paxos/votes.ts';
 import { type Complaint, judgedOnChanges, type Monitor, type Property } from '../property.ts';
-import { describeEntry } from './multi-paxos.ts';
 import type { Entry, MultiPaxosConfig, MultiPaxosState, Slots } from './multi-paxos-state.ts';
+import { describeEntry } from './multi-paxos-state.ts';
 
 const SOURCE = 'lamport1998';
 const NO_SLOTS: Slots = [];

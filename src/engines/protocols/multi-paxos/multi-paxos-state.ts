@@ -8,7 +8,7 @@ import type { MessagesOf } from '../kit/messages.ts';
 import type { Sessions, Store } from '../kit/register-store.ts';
 import { setTimer } from '../kit/steps.ts';
 import type { Ballot } from '../paxos/ballot.ts';
-import type { PaxosSwitches } from '../paxos/mistakes.ts';
+import type { PaxosSwitches } from '../paxos/paxos-state.ts';
 import { type NodeBits, QUORUM_SETTINGS } from '../paxos/phase-quorums.ts';
 import type { Command, NodeState, Output, Step } from '../protocol.ts';
 import { type DeclaredValues, integer, TEN_MINUTES_MS } from '../settings.ts';
@@ -115,4 +115,12 @@ export function persist({ promised, log }: MultiPaxosState): MultiPaxosOutput {
 export function follow(state: MultiPaxosState, seen: Ballot): MultiPaxosState {
   if (state.role === 'follower') return seen > state.seen ? { ...state, seen } : state;
   return { ...state, role: 'follower', seen: Math.max(seen, state.seen), campaign: null, tenure: null };
+}
+
+/** `write 0=3 of client 1/2`. */
+export function describeEntry(entry: Entry | null): string {
+  if (entry === null) return 'nothing';
+  if (entry.client < 0) return 'no-op';
+  const { kind, key, value } = entry.command;
+  return `${kind} ${key ?? 0}${value === undefined ? '' : `=${value}`} of client ${entry.client}/${entry.number}`;
 }

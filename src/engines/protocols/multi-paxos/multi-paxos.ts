@@ -6,6 +6,7 @@
  * is chosen from the commit index that comes with the next accept or heartbeat. Reads go through the log. A new leader
  * finishes what it finds. Not here: log compaction, membership change, leases for local reads.
  */
+
 import type { NodeIndex } from '../../../kernel/units.ts';
 import { redirect, refuse } from '../kit/answers.ts';
 import { byKind } from '../kit/messages.ts';
@@ -20,6 +21,7 @@ import {
   armHeartbeat,
   BATCH,
   type Campaign,
+  describeEntry,
   ELECTION,
   type Entry,
   follow,
@@ -397,14 +399,6 @@ function onChosen(state: MultiPaxosState, from: NodeIndex, message: Of<'chosen'>
 }
 
 // In words
-
-/** `write 0=3 of client 1/2`. */
-export function describeEntry(entry: Entry | null): string {
-  if (entry === null) return 'nothing';
-  if (entry.client < 0) return 'no-op';
-  const { kind, key, value } = entry.command;
-  return `${kind} ${key ?? 0}${value === undefined ? '' : `=${value}`} of client ${entry.client}/${entry.number}`;
-}
 
 function describeSlots(slots: Slots, from: number): string {
   if (slots.length === 0) return 'no entries';

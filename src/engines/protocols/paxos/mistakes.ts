@@ -1,19 +1,11 @@
 /**
  * Known mistakes in Paxos and Multi-Paxos: what they are, and how each shows in Paxos.
  */
+
 import type { Mistake, Texts } from '../kit/mistake.ts';
 import { ONE_EACH, UNRULY } from '../kit/trouble.ts';
 import type { Command } from '../protocol.ts';
-import type { PaxosConfig } from './paxos-state.ts';
-import type { PhaseQuorums } from './phase-quorums.ts';
-
-/** Switches in the configs of both. */
-export interface PaxosSwitches {
-  readonly quorums: PhaseQuorums;
-  readonly takesAnyReported: boolean;
-  readonly countsStalePromises: boolean;
-  readonly acceptKeepsPromise: boolean;
-}
+import type { PaxosConfig, PaxosSwitches } from './paxos-state.ts';
 
 /** The protocol as published. */
 export const RIGHT = { takesAnyReported: false, countsStalePromises: false, acceptKeepsPromise: false } as const;

@@ -1,12 +1,12 @@
 /**
  * Single-decree Paxos: what a node holds and what it sends. Every node is proposer, acceptor and learner.
  */
+
 import type { MessagesOf } from '../kit/messages.ts';
 import type { NodeState, Output, Step } from '../protocol.ts';
 import { type DeclaredValues, flag, integer, TEN_MINUTES_MS } from '../settings.ts';
 import type { Ballot } from './ballot.ts';
-import type { PaxosSwitches } from './mistakes.ts';
-import { type NodeBits, QUORUM_SETTINGS } from './phase-quorums.ts';
+import { type NodeBits, type PhaseQuorums, QUORUM_SETTINGS } from './phase-quorums.ts';
 
 export const SETTINGS = {
   ...QUORUM_SETTINGS,
@@ -71,3 +71,11 @@ export type PaxosMessage = MessagesOf<{
 
 export type PaxosOutput = Output<PaxosMessage, PaxosDurable>;
 export type PaxosStep = Step<PaxosState, PaxosMessage, PaxosDurable>;
+
+/** Switches in the configs of both. */
+export interface PaxosSwitches {
+  readonly quorums: PhaseQuorums;
+  readonly takesAnyReported: boolean;
+  readonly countsStalePromises: boolean;
+  readonly acceptKeepsPromise: boolean;
+}

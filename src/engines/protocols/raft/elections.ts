@@ -4,15 +4,17 @@
  * The election timeout runs in two parts: its least, `heard_leader`, from the last message of a leader, during which a
  * node is loyal to it; then the random rest, `election`.
  */
+
 import type { NodeIndex } from '../../../kernel/units.ts';
 import { NO_OUTPUTS } from '../protocol.ts';
+import { broadcast } from './broadcast.ts';
+import { becomeFollower, followerTimers, NOBODY } from './follower.ts';
 import { appendEntry, lastIndexOf, lastTermOf, type RaftLog } from './raft-log.ts';
 import {
   electionTimer,
   isEligible,
   isQuorum,
   isVoter,
-  NO_TENURE,
   peersOf,
   persist,
   type RaftMessage,
@@ -27,9 +29,6 @@ import {
   withHeard,
   withTenure,
 } from './raft-state.ts';
-import { broadcast } from './replication.ts';
-
-const NOBODY: readonly never[] = [];
 
 /** The leader was silent for the least election timeout: the rest of it is random. */
 export function onHeardLeaderTimer(state: RaftState): RaftStep {
@@ -181,33 +180,6 @@ function becomeLeader(state: RaftState): RaftStep {
   const own: RaftMessage = { kind: 'Appended', term, success: true, index: lastIndexOf(log), round: 0 };
   outputs.push(persist(sent), { kind: 'send', to: self, message: own });
   return { state: sent, outputs };
-}
-
-/** Falls back to following, in `term`; `leader` where the message shows one. */
-export function becomeFollower(state: RaftState, term: number, leader: NodeIndex | null): RaftState {
-  return stateOf({
-    ...state,
-    role: 'follower',
-    term,
-    votedFor: term > state.term ? null : state.votedFor,
-    leader,
-    votes: NOBODY,
-    nextIndex: NOBODY,
-    matchIndex: NOBODY,
-    tenure: NO_TENURE,
-  });
-}
-
-/** What a node that stops leading has to stop, and to start. */
-export function followerTimers(state: RaftState): RaftOutput[] {
-  return [
-    { kind: 'cancel_timer', timer: 'heartbeat' },
-    { kind: 'cancel_timer', timer: 'check_quorum' },
-    { kind: 'cancel_timer', timer: 'lease_0' },
-    { kind: 'cancel_timer', timer: 'lease_1' },
-    { kind: 'cancel_timer', timer: 'transfer' },
-    electionTimer(state),
-  ];
 }
 
 /** A leader that did not hear from a majority for an election timeout gives up (dissertation 6.2). */

@@ -4,11 +4,11 @@
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import { NO_OUTPUTS, type Request } from '../protocol.ts';
-import { becomeFollower, followerTimers } from './elections.ts';
-import { appendEntry, entryAt, lastIndexOf } from './raft-log.ts';
-import { isWitness, type Membership, type RaftOutput, type RaftState, type RaftStep, withLog } from './raft-state.ts';
+import { replicate } from './broadcast.ts';
+import { becomeFollower, followerTimers } from './follower.ts';
+import { appendEntry, entryAt, lastIndexOf, type Membership } from './raft-log.ts';
+import { isWitness, type RaftOutput, type RaftState, type RaftStep, withLog } from './raft-state.ts';
 import { canServeReads } from './reads.ts';
-import { replicate } from './replication.ts';
 
 /** Begins a change to the voters that the request names. */
 export function reconfigure(state: RaftState, request: Request): RaftStep {

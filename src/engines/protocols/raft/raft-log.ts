@@ -2,8 +2,8 @@
  * The log: a snapshot of everything up to `snapshotIndex`, and the entries after it. Indices start at 1 and never
  * change (sections 5.3 and 7). Entries are shared between logs and never copied.
  */
+import type { NodeIndex } from '../../../kernel/units.ts';
 import type { Request } from '../protocol.ts';
-import type { Membership } from './raft-state.ts';
 import type { Machine } from './state-machine.ts';
 
 export interface Entry {
@@ -76,4 +76,11 @@ export function compact(log: RaftLog, machine: Machine): RaftLog {
     snapshotMembership: membershipOf(dropped),
     entries: kept,
   };
+}
+
+/** Who votes: during joint consensus a majority of `voters` and of `outgoing`. */
+export interface Membership {
+  readonly voters: readonly NodeIndex[];
+  readonly outgoing: readonly NodeIndex[] | null;
+  readonly learners: readonly NodeIndex[];
 }

@@ -3,9 +3,10 @@
  * Understandable Consensus Algorithm", USENIX ATC 2014 (Figures 2 and 13), and D. Ongaro's dissertation, Stanford 2014,
  * for what the paper leaves out.
  */
+
 import type { Milliseconds, NodeIndex } from '../../../kernel/units.ts';
 import type { NodeState, Output, Step } from '../protocol.ts';
-import type { Entry, RaftLog } from './raft-log.ts';
+import type { Entry, Membership, RaftLog } from './raft-log.ts';
 import type { Machine } from './state-machine.ts';
 
 export type ReadMode = 'log' | 'read_index' | 'lease' | 'local';
@@ -57,13 +58,6 @@ export interface RaftRules {
   leaseMs(config: RaftConfig): Milliseconds;
   /** The configuration with which a change to `voters` begins, or why it cannot begin now (section 6). */
   changeTo(state: RaftState, voters: readonly NodeIndex[]): Membership | string;
-}
-
-/** Who votes: during joint consensus a majority of `voters` and of `outgoing`. */
-export interface Membership {
-  readonly voters: readonly NodeIndex[];
-  readonly outgoing: readonly NodeIndex[] | null;
-  readonly learners: readonly NodeIndex[];
 }
 
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';

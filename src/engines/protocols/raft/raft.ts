@@ -14,11 +14,10 @@
 import type { NodeIndex } from '../../../kernel/units.ts';
 import { refuse } from '../kit/answers.ts';
 import { type Input, NO_OUTPUTS, type Protocol, type Request } from '../protocol.ts';
+import { replicate } from './broadcast.ts';
 import { describeRaft } from './describe-raft.ts';
 import {
-  becomeFollower,
   campaign,
-  followerTimers,
   isLoyal,
   onCheckQuorum,
   onElectionTimeout,
@@ -26,6 +25,7 @@ import {
   onRequestVote,
   onVote,
 } from './elections.ts';
+import { becomeFollower, followerTimers } from './follower.ts';
 import { addLearner, reconfigure } from './membership.ts';
 import { appendEntry, lastIndexOf, membershipOf, NO_ENTRIES, type RaftLog, withEntries } from './raft-log.ts';
 import { raftProperties } from './raft-properties.ts';
@@ -47,7 +47,7 @@ import {
   withTenure,
 } from './raft-state.ts';
 import { onLeaseTimer, onRead } from './reads.ts';
-import { onAppendEntries, onAppended, onHeartbeatTimer, replicate } from './replication.ts';
+import { onAppendEntries, onAppended, onHeartbeatTimer } from './replication.ts';
 import { onInstallSnapshot } from './snapshots.ts';
 import { EMPTY_MACHINE } from './state-machine.ts';
 

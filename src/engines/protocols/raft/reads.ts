@@ -9,6 +9,7 @@
  */
 import type { Milliseconds } from '../../../kernel/units.ts';
 import { NO_OUTPUTS, type Request } from '../protocol.ts';
+import { broadcast } from './broadcast.ts';
 import { termAt } from './raft-log.ts';
 import {
   isQuorum,
@@ -21,7 +22,6 @@ import {
   withElement,
   withTenure,
 } from './raft-state.ts';
-import { broadcast } from './replication.ts';
 
 export function onRead(state: RaftState, { client, number, command }: Request): RaftStep {
   const key = command.key ?? 0;

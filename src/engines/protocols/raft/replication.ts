@@ -5,98 +5,41 @@
  * A heartbeat that brings no news leaves the follower's state as it is, and its answer the leader's: most of a
  * cluster's life is that.
  */
+
 import type { NodeIndex } from '../../../kernel/units.ts';
 import { NO_OUTPUTS } from '../protocol.ts';
+import { afterSending, appendFor, broadcast } from './broadcast.ts';
 import { applyTo, commitTo, compacted } from './commit.ts';
-import { becomeFollower, followerTimers } from './elections.ts';
-import { type Entry, entriesFrom, lastIndexOf, membershipOf, type RaftLog, termAt, withEntries } from './raft-log.ts';
+import { followingFirst, hear, heardTimer } from './follower.ts';
+import {
+  type Entry,
+  lastIndexOf,
+  type Membership,
+  membershipOf,
+  type RaftLog,
+  termAt,
+  withEntries,
+} from './raft-log.ts';
 import {
   type AppendEntries,
   type Appended,
-  isWitness,
-  type Membership,
   persist,
-  type RaftMessage,
   type RaftOutput,
   type RaftState,
   type RaftStep,
-  receiversOf,
   timer,
   withElement,
-  withHeard,
   withMatch,
   withReplicated,
   withTenure,
 } from './raft-state.ts';
 import { answerReads, startLease } from './reads.ts';
-import { snapshotFor } from './snapshots.ts';
-
-/**
- * Sends every peer what it was not sent yet, or a heartbeat; adds to `outputs`. Peers that are equally far get the same
- * message.
- */
-export function broadcast(state: RaftState, outputs: RaftOutput[]): RaftState {
-  const last = lastIndexOf(state.log);
-  const { config, self, membership } = state;
-  let nextIndex: number[] | undefined;
-  let shared: RaftMessage | undefined;
-  let sharedNext = -1;
-  for (const to of receiversOf(membership)) {
-    if (to === self) continue;
-    const next = state.nextIndex[to] ?? 0;
-    if (shared === undefined || next !== sharedNext || isWitness(config, to)) {
-      shared = appendFor(state, to, next);
-      sharedNext = isWitness(config, to) ? -1 : next;
-    }
-    outputs.push({ kind: 'send', to, message: shared });
-    if (next > last) continue;
-    nextIndex ??= state.nextIndex.slice();
-    nextIndex[to] = afterSending(state, next);
-  }
-  return nextIndex === undefined ? state : withMatch(state, nextIndex, state.matchIndex);
-}
 
 export function onHeartbeatTimer(state: RaftState): RaftStep {
   if (state.role !== 'leader') return { state, outputs: NO_OUTPUTS };
   const outputs: RaftOutput[] = [];
   const next = broadcast(state.config.reads === 'lease' ? startLease(state, outputs) : state, outputs);
   outputs.push(timer('heartbeat', state.config.heartbeatMs));
-  return { state: next, outputs };
-}
-
-function appendFor(state: RaftState, to: NodeIndex, next: number): RaftMessage {
-  const { log, term, commitIndex, config } = state;
-  const { round } = state.tenure;
-  if (next <= log.snapshotIndex)
-    return { kind: 'InstallSnapshot', term, log: snapshotFor(log, isWitness(config, to)), round };
-  const entries = entriesFrom(log, next, config.maxEntries);
-  return {
-    kind: 'AppendEntries',
-    term,
-    prevLogIndex: next - 1,
-    prevLogTerm: termAt(log, next - 1) ?? 0,
-    entries: entries.length > 0 && isWitness(config, to) ? entries.map(withoutCommand) : entries,
-    leaderCommit: commitIndex,
-    round,
-  };
-}
-
-/** What a witness is sent. */
-function withoutCommand({ term, membership }: Entry): Entry {
-  return { term, request: null, membership };
-}
-
-function afterSending({ log, config }: RaftState, next: number): number {
-  return next <= log.snapshotIndex ? log.snapshotIndex + 1 : Math.min(lastIndexOf(log) + 1, next + config.maxEntries);
-}
-
-/** The steps after a new entry in the leader's own log: to all others, to its disk, to itself. */
-export function replicate(state: RaftState): RaftStep {
-  const outputs: RaftOutput[] = [];
-  const next = broadcast(state, outputs);
-  const { term, log, self } = next;
-  const own: RaftMessage = { kind: 'Appended', term, success: true, index: lastIndexOf(log), round: next.tenure.round };
-  outputs.push(persist(next), { kind: 'send', to: self, message: own });
   return { state: next, outputs };
 }
 
@@ -117,25 +60,6 @@ export function onAppendEntries(state: RaftState, from: NodeIndex, message: Appe
   };
   const outputs = next.log === state.log ? [waiting, reply] : [waiting, persist(next), reply];
   return { state: next, outputs: followingFirst(state, outputs) };
-}
-
-/** A message of the term's leader: whoever hears it follows. The same state when it followed already. */
-export function hear(state: RaftState, from: NodeIndex): RaftState {
-  const isFollowing = state.role === 'follower' && state.leader === from;
-  const follower = isFollowing ? state : becomeFollower(state, state.term, from);
-  return follower.heardLeader ? follower : withHeard(follower, true);
-}
-
-export function heardTimer({ config }: RaftState): RaftOutput {
-  return timer('heard_leader', config.electionTimeoutMinMs);
-}
-
-/** Outputs of a node that hears its leader. One that did not hear it before first stops what it did without. */
-export function followingFirst(state: RaftState, outputs: readonly RaftOutput[]): readonly RaftOutput[] {
-  const leads = state.role === 'leader';
-  if (state.heardLeader && !leads) return outputs;
-  const waits: readonly RaftOutput[] = state.heardLeader ? NO_OUTPUTS : [{ kind: 'cancel_timer', timer: 'election' }];
-  return [...(leads ? followerTimers(state) : NO_OUTPUTS), ...waits, ...outputs];
 }
 
 /** 0 where the logs agree at `prevLogIndex`; else the index from which the leader should try. */

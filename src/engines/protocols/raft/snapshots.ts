@@ -4,6 +4,7 @@
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import { NO_OUTPUTS } from '../protocol.ts';
+import { followingFirst, hear, heardTimer } from './follower.ts';
 import { membershipOf, NO_ENTRIES, type RaftLog, termAt, withEntries } from './raft-log.ts';
 import {
   type InstallSnapshot,
@@ -13,7 +14,6 @@ import {
   type RaftStep,
   withReplicated,
 } from './raft-state.ts';
-import { followingFirst, hear, heardTimer } from './replication.ts';
 
 /** A witness gets no values. */
 export function snapshotFor(log: RaftLog, isForWitness: boolean): RaftLog {

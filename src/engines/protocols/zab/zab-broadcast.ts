@@ -12,7 +12,6 @@ import { redirect, refuse } from '../kit/answers.ts';
 import { answerTo, execute, isUnderWay, openStore, quorumAcked } from '../kit/register-store.ts';
 import { respond, send, setTimer, unchanged } from '../kit/steps.ts';
 import type { Request } from '../protocol.ts';
-import { look } from './zab-election.ts';
 import {
   compacted,
   lastCounter,
@@ -36,6 +35,7 @@ import {
   type ZabState,
   type ZabStep,
 } from './zab-state.ts';
+import { look } from './zab-voting.ts';
 
 export function onRequest(state: ZabState, request: Request): ZabStep {
   const { client, number, command } = request;

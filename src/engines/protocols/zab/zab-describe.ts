@@ -3,16 +3,8 @@
  */
 import { byKind } from '../kit/messages.ts';
 import type { Descriptions } from '../protocol.ts';
-import type { Transaction, Zxid } from './zab-history.ts';
-import {
-  type EpochAck,
-  isEstablished,
-  type Role,
-  type Sync,
-  type Vote,
-  type ZabMessage,
-  type ZabState,
-} from './zab-state.ts';
+import type { Sync, Transaction, Zxid } from './zab-history.ts';
+import { type EpochAck, isEstablished, type Role, type Vote, type ZabMessage, type ZabState } from './zab-state.ts';
 
 const HEADER_BYTES = 32;
 const TRANSACTION_BYTES = 16;

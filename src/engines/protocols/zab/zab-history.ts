@@ -4,9 +4,8 @@
  * Two histories that hold the same zxid are equal up to it: one leader broadcast all of an epoch, upon one initial
  * history. So a leader that knows a follower's last zxid knows what the follower has, and what it has too much.
  */
-import { execute, openStore } from '../kit/register-store.ts';
+import { execute, openStore, type Sessions, type Store } from '../kit/register-store.ts';
 import type { Command } from '../protocol.ts';
-import type { Database, Sync } from './zab-state.ts';
 
 export interface Zxid {
   readonly epoch: number;
@@ -123,3 +122,19 @@ export function compacted(history: History, delivered: number, keep: number): Hi
     log: log.slice(folded),
   };
 }
+
+/** What the transactions delivered so far have made. */
+export interface Database {
+  /** Values by key. */
+  readonly store: Store;
+  readonly sessions: Sessions;
+}
+
+/**
+ * How a follower gets from its last zxid to the leader's history. TCP keeps this in order with NEWLEADER; here it is in
+ * it.
+ */
+export type Sync =
+  | { readonly mode: 'diff'; readonly txns: readonly Transaction[] }
+  | { readonly mode: 'trunc'; readonly to: Zxid; readonly txns: readonly Transaction[] }
+  | { readonly mode: 'snap'; readonly snapshot: Snapshot; readonly txns: readonly Transaction[] };

@@ -13,7 +13,6 @@ import type { NodeIndex } from '../../../kernel/units.ts';
 import { quorumAcked } from '../kit/register-store.ts';
 import { cancelTimer, send, setTimer, unchanged } from '../kit/steps.ts';
 import { commit, deliverUpTo } from './zab-broadcast.ts';
-import { look } from './zab-election.ts';
 import {
   compareZxids,
   lastCounter,
@@ -21,6 +20,7 @@ import {
   lastZxid,
   logAfter,
   placeOf,
+  type Sync,
   syncFrom,
   synchronized,
   type Zxid,
@@ -34,13 +34,13 @@ import {
   LIMIT,
   type MessageOf,
   persist,
-  type Sync,
   TICK,
   type ZabMessage,
   type ZabOutput,
   type ZabState,
   type ZabStep,
 } from './zab-state.ts';
+import { look } from './zab-voting.ts';
 
 const END_OF_ELECTION: readonly ZabOutput[] = [cancelTimer(ELECTION), cancelTimer(FINALIZE)];
 

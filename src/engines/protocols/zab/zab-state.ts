@@ -5,12 +5,12 @@
  * the history the oldest part is a snapshot: the state after its first `index` transactions. Places in a history are
  * counted from its beginning, so that they stay when the snapshot moves on.
  */
+
 import type { NodeIndex } from '../../../kernel/units.ts';
 import type { MessagesOf } from '../kit/messages.ts';
-import type { Sessions, Store } from '../kit/register-store.ts';
 import type { NodeState, Output, Step } from '../protocol.ts';
 import { choice, type DeclaredValues, integer, MINUTE_MS, TEN_MINUTES_MS } from '../settings.ts';
-import type { History, Snapshot, Transaction, Zxid } from './zab-history.ts';
+import type { Database, History, Sync, Transaction, Zxid } from './zab-history.ts';
 
 export const SETTINGS = {
   tickMs: integer('tick_ms', 100, [2, MINUTE_MS])(
@@ -60,13 +60,6 @@ export interface PendingRead {
   readonly number: number;
   readonly key: number;
   readonly counter: number | null;
-}
-
-/** What the transactions delivered so far have made. */
-export interface Database {
-  /** Values by key. */
-  readonly store: Store;
-  readonly sessions: Sessions;
 }
 
 /** The server it votes for, with the current epoch and last zxid of that server. */
@@ -153,15 +146,6 @@ export interface ZabState extends NodeState<ZabConfig> {
 }
 
 export type ZabDurable = Pick<ZabState, 'acceptedEpoch' | 'currentEpoch' | 'history'>;
-
-/**
- * How a follower gets from its last zxid to the leader's history. TCP keeps this in order with NEWLEADER; here it is in
- * it.
- */
-export type Sync =
-  | { readonly mode: 'diff'; readonly txns: readonly Transaction[] }
-  | { readonly mode: 'trunc'; readonly to: Zxid; readonly txns: readonly Transaction[] }
-  | { readonly mode: 'snap'; readonly snapshot: Snapshot; readonly txns: readonly Transaction[] };
 
 export type ZabMessage = MessagesOf<{
   notification: { role: Role; round: number; vote: Vote };

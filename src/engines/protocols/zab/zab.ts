@@ -19,7 +19,7 @@ import { stepBy, unchanged } from '../kit/steps.ts';
 import type { Protocol } from '../protocol.ts';
 import { onAck, onCommit, onLeaderTick, onPing, onProposal, onRequest, onSync, onSynced } from './zab-broadcast.ts';
 import { describeZab } from './zab-describe.ts';
-import { look, onElectionTimer, onFinalizeTimer, onNotification } from './zab-election.ts';
+import { onElectionTimer, onFinalizeTimer, onNotification } from './zab-election.ts';
 import { EMPTY_HISTORY, lastPlace, NO_ZXID } from './zab-history.ts';
 import {
   onAckEpoch,
@@ -44,6 +44,7 @@ import {
   type ZabState,
   type ZabStep,
 } from './zab-state.ts';
+import { look } from './zab-voting.ts';
 
 export const zab: Protocol<ZabConfig, ZabState, ZabMessage, ZabDurable> = {
   timers: [ELECTION, FINALIZE, TICK, LIMIT],
