@@ -3,8 +3,10 @@
  * reads its files again and again, warm; `time-logs FOLDER LINES` reads one log of that many lines once, which is never
  * in memory as a whole. Answers in JSON on standard output.
  */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { LOG_FORMATS } from '../src/catalog/products/log-formats.ts';
 import { readLog } from '../src/engines/logs/read-log.ts';
 import { median } from './topic.ts';
 
@@ -31,7 +33,9 @@ interface Source {
 function readAll(sources: readonly Source[]): LogTimes {
   const startMs = performance.now();
   const before = process.cpuUsage();
-  const logs = sources.map(({ name, text }, source) => readLog({ name, text: [text] }, source));
+  const logs = sources.map(({ name, text }, source) =>
+    readLog({ name, text: [text] }, source, { formats: LOG_FORMATS }),
+  );
   const { user, system } = process.cpuUsage(before);
   return {
     lines: logs.reduce((sum, log) => sum + log.lines, 0),
@@ -53,7 +57,7 @@ function readWarm(sources: readonly Source[]): LogTimes {
 function readLarge(sources: readonly Source[], lines: number): LargeLogTimes {
   const startMs = performance.now();
   const before = process.cpuUsage();
-  const log = readLog({ name: 'large.log', text: repeated(sources, lines) }, 0);
+  const log = readLog({ name: 'large.log', text: repeated(sources, lines) }, 0, { formats: LOG_FORMATS });
   const { user, system } = process.cpuUsage(before);
   return {
     lines: log.lines,

@@ -6,9 +6,10 @@
 
 import { failureMode } from '../../src/catalog/knowledge/failure-modes.ts';
 import type { FailureModeId } from '../../src/catalog/knowledge/knowledge.generated.ts';
-import type { FailureMode, Situation } from '../../src/engines/logs/detectors/finding.ts';
+import type { Situation } from '../../src/engines/logs/detectors/finding.ts';
 import { nameList } from '../../src/engines/logs/detectors/wording.ts';
 import type { Diagnosis } from '../../src/engines/logs/diagnose.ts';
+import type { FailureMode } from '../../src/engines/logs/failure-modes.ts';
 
 export interface Advice {
   readonly resolution: readonly string[];

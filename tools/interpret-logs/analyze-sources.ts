@@ -3,6 +3,7 @@
  * supports.
  */
 
+import { LOG_FORMATS } from '../../src/catalog/products/log-formats.ts';
 import { BENIGN } from '../../src/engines/logs/certainty.ts';
 import { type Diagnosis, diagnose, type Interpretation } from '../../src/engines/logs/diagnose.ts';
 import { type Meter, metered, UNMETERED } from '../../src/engines/logs/meter.ts';
@@ -30,7 +31,7 @@ export function analyzeSources(sources: LogSources, input: LogRequest, budget: B
     endsEarly: (source: number) => boolean,
     meter: Meter,
   ): Interpretation => {
-    const incident = untilFirstCut(assembleIncident(logs, sources.given, meter), endsEarly);
+    const incident = untilFirstCut(assembleIncident(logs, LOG_FORMATS, sources.given, meter), endsEarly);
     const interpretation = diagnose(within(incident, input));
     return { ...interpretation, situation: { ...interpretation.situation, meter: UNMETERED } };
   };

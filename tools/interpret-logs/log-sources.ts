@@ -3,9 +3,9 @@
  */
 
 import { systemNamed } from '../../src/catalog/products/catalogue.ts';
+import { LOG_FORMATS } from '../../src/catalog/products/log-formats.ts';
 import { arrayLines } from '../../src/engines/logs/lines/array-lines.ts';
 import { eachLine } from '../../src/engines/logs/lines/lines.ts';
-import { FORMATS } from '../../src/engines/logs/log-format.ts';
 import { type ReadLogOptions, readLog, type SourceLog } from '../../src/engines/logs/read-log.ts';
 import type { Budget, Progress } from '../../src/kernel/budget.ts';
 import type { TextFile, TextFiles } from '../../src/kernel/call-services.ts';
@@ -123,13 +123,13 @@ function readOne(log: OpenableLog, source: number, options: ReadLogOptions, read
   });
   if (!isDocument(result, start ?? '')) return result;
   reading.unread.push({ name, reason: 'documentation, settings or source code', mayHoldLog: false });
-  return readLog({ name, text: [] }, source);
+  return readLog({ name, text: [] }, source, { formats: LOG_FORMATS });
 }
 
 function optionsFor({ system }: LogRequest): ReadLogOptions {
-  if (system === undefined) return {};
+  if (system === undefined) return { formats: LOG_FORMATS };
   const { id } = systemNamed(system, 'log');
-  return { formats: FORMATS.filter((format) => format.id === id) };
+  return { formats: LOG_FORMATS.filter((format) => format.id === id) };
 }
 
 /** The pieces of a log until a limit is reached; the part that was read counts. */

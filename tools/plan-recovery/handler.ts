@@ -3,6 +3,7 @@
  * ask for when the right commands depend on something that was not said.
  */
 
+import { RUNBOOK_LIBRARY } from '../../src/catalog/products/runbook-library.ts';
 import type { GivenNode, Topology } from '../../src/engines/recovery/cluster.ts';
 import { fillTemplate } from '../../src/engines/recovery/fill-template.ts';
 import { type PlannedStep, planRecovery, type RecoveryPlan } from '../../src/engines/recovery/plan-recovery.ts';
@@ -14,7 +15,7 @@ import { unusedArgumentNotes } from './unused-arguments.ts';
 
 export function answerRecovery({ topology, ...request }: RecoveryRequest): RecoveryReport {
   const question = { ...request, topology: topology && topologyOf(topology) };
-  const plan = planRecovery(question);
+  const plan = planRecovery(question, RUNBOOK_LIBRARY);
   const { system, scenario, runbook, cluster } = plan;
   const [survivor] = cluster.groups.survivor;
   const filled = (text: string): string =>

@@ -3,6 +3,7 @@
  * right when a runbook changes, which a table of arguments would not.
  */
 
+import { RUNBOOK_LIBRARY } from '../../src/catalog/products/runbook-library.ts';
 import type { GivenNode, Settings, Topology } from '../../src/engines/recovery/cluster.ts';
 import { fillTemplate } from '../../src/engines/recovery/fill-template.ts';
 import { planRecovery, type RecoveryPlan, type RecoveryQuestion } from '../../src/engines/recovery/plan-recovery.ts';
@@ -21,7 +22,7 @@ export function unusedArgumentNotes(question: RecoveryQuestion, plan: RecoveryPl
   ];
   const text = textOf(plan);
   const unused = variations.flatMap(([argument, changed]) => {
-    const other = attempt(() => planRecovery({ ...question, ...changed }));
+    const other = attempt(() => planRecovery({ ...question, ...changed }, RUNBOOK_LIBRARY));
     return other.ok && textOf(other.value) === text ? [argument] : [];
   });
   const isLeaderLost = topology?.leader !== undefined && topology.leader !== groups.survivor[0]?.name;

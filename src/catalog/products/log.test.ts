@@ -3,10 +3,11 @@
  * it writes them, each followed by the event that it tells of. Add lines, run `npx vitest run src/catalog/products -u`, and read
  * the diff.
  */
+
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { LogEvent } from '../../engines/logs/event.ts';
-import { readLog } from '../../engines/logs/read-log.ts';
+import { readTestLog } from '../../engines/logs/testdata/all-formats.ts';
 
 const ARROW = '    → ';
 const NAMES = '    names: ';
@@ -25,7 +26,7 @@ test.each(readdirSync(import.meta.dirname).filter((name) => existsSync(samplesOf
 );
 
 function annotated(lines: readonly string[]): string {
-  const log = readLog({ name: 'log', text: [lines.join('\n')] }, 0);
+  const log = readTestLog({ name: 'log', text: [lines.join('\n')] }, 0);
   const events = new Map(log.events.map((event) => [event.line, event]));
   const text = lines.flatMap((line, index) => {
     const event = events.get(index + 1);

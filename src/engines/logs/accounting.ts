@@ -3,8 +3,9 @@
  * left over may a log be called healthy.
  */
 import { BRINGS } from './brings.ts';
-import type { FailureMode, Finding, Situation } from './detectors/finding.ts';
+import type { Finding, Situation } from './detectors/finding.ts';
 import type { EventType } from './event.ts';
+import type { FailureMode } from './failure-modes.ts';
 import type { KindOfLine } from './key-lines.ts';
 import { NOTE_STRENGTH_MIN, START_MS } from './thresholds.ts';
 

@@ -1,7 +1,7 @@
 /**
  * What each kind of failure brings about. Found beside it, these are its consequences and not causes of their own.
  */
-import type { FailureMode } from './detectors/finding.ts';
+import type { FailureMode } from './failure-modes.ts';
 
 /** What others go through when a node is gone. */
 const GONE: readonly FailureMode[] = [

@@ -2,15 +2,17 @@
  * Logs with a known cause. `testdata/runs/` holds what was kept of the logs of real clusters to which something was
  * done; `testdata/cases/` holds a few lines each that show what a detector must find, and what it must rule out.
  */
+
 import { describe, expect, test } from 'vitest';
 import { diagnose } from './diagnose.ts';
-import { readLog } from './read-log.ts';
+import { assembleTestIncident, readTestLog } from './testdata/all-formats.ts';
 import { readRuns } from './testdata/runs.ts';
-import { assembleIncident } from './timeline/incident.ts';
 
 describe.each(['runs', 'cases'])('%s', (folder) => {
   test.each(readRuns(folder))('$name', ({ accept, never, clocks, logs }) => {
-    const incident = assembleIncident(logs.map(({ name, text }, source) => readLog({ name, text: [text] }, source)));
+    const incident = assembleTestIncident(
+      logs.map(({ name, text }, source) => readTestLog({ name, text: [text] }, source)),
+    );
     const { findings } = diagnose(incident);
 
     expect(accept).toContain(findings[0]?.mode);
@@ -23,7 +25,7 @@ describe.each(['runs', 'cases'])('%s', (folder) => {
     for (const { source, line } of findings.flatMap(({ evidence }) => evidence)) {
       const cited = logs[source]?.text.split('\n')[line - 1] ?? '';
       const known = incident.events.find((event) => event.source === source && event.line === line);
-      const [event] = readLog({ name: 'cited', text: [cited] }, 0).events;
+      const [event] = readTestLog({ name: 'cited', text: [cited] }, 0).events;
       expect({ line, cited, type: event?.type }).toEqual({ line, cited, type: known?.type });
     }
   });

@@ -3,12 +3,14 @@
  * it is, how rare its kind is, and how many words of roles and trouble it has. What servers say while they start is
  * seldom the cause.
  */
-import type { CitedLine } from './detectors/finding.ts';
 import type { EventType } from './event.ts';
 import type { Level } from './lines/level.ts';
 import { type Reading, readLine } from './reading/read-line.ts';
 import { troubleIn } from './reading/words.ts';
-import type { Incident } from './timeline/incident.ts';
+import type { Incident, IncidentEvent } from './timeline/incident.ts';
+
+/** A line that shows something, whether a format knows it or not. */
+export type CitedLine = Pick<IncidentEvent, 'source' | 'line' | 'node' | 'timeMs'>;
 
 export interface KindOfLine {
   /** The first of its kind. */

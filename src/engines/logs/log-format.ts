@@ -6,7 +6,6 @@
  * of a message are names of one node (its id, its address, its host name). Rows stand in the order in which they are
  * tried; the first that matches counts.
  */
-import { systemsWith } from '../../catalog/products/catalogue.ts';
 import { EVENT_TYPES, type EventDetails, type EventType } from './event.ts';
 
 export interface LogLines {
@@ -29,11 +28,9 @@ export interface RowConstants extends EventDetails {
   readonly isReason?: true;
 }
 
-/** All that are known. Their order decides nothing: a log's format is the one that knows most of its lines. */
-export const FORMATS: readonly LogFormat[] = systemsWith('log').map((format) =>
-  format.namesTypes ? { ...format, rows: [...format.rows, ...rowsOfTypes()] } : format,
-);
-
-function rowsOfTypes(): readonly FormatRow[] {
-  return Object.keys(EVENT_TYPES).map((type) => [type as EventType, `] ${type}: {reason}`]);
+/** Adds a row for each event type if the format sets `namesTypes`. */
+export function withEventTypeRows(format: LogFormat): LogFormat {
+  if (!format.namesTypes) return format;
+  const typeRows = Object.keys(EVENT_TYPES).map((type): FormatRow => [type as EventType, `] ${type}: {reason}`]);
+  return { ...format, rows: [...format.rows, ...typeRows] };
 }

@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
 import { LINE_LENGTH_MAX } from './lines/lines.ts';
-import { readLog, type SourceLog } from './read-log.ts';
+import type { SourceLog } from './read-log.ts';
+import { readTestLog } from './testdata/all-formats.ts';
 
 const SLOW = 'W | wal: sync duration of 2.5s, expected less than 1s';
 
 function read(text: string | readonly string[]): SourceLog {
-  return readLog({ name: 'x.log', text: typeof text === 'string' ? [text] : text }, 0);
+  return readTestLog({ name: 'x.log', text: typeof text === 'string' ? [text] : text }, 0);
 }
 
 /** Writer, line, time and type of each event. */

@@ -6,16 +6,16 @@
  */
 import { BY_ITS_FORM, type EventType, type LogEvent, NO_DETAILS } from './event.ts';
 import { EventList } from './event-list.ts';
-import { messageOfJson, parseObject, readMemberTime } from './lines/json-line.ts';
+import { messageOfJson, parseObject, readMemberTime, valueAt } from './lines/json-line.ts';
 import { type Level, levelOf } from './lines/level.ts';
-import { emptyLineHead, type LineHead, messageOf, readLineHead } from './lines/line-head.ts';
-import { findLayout, type LineLayout, valueAt } from './lines/line-layout.ts';
+import { emptyLineHead, type LineHead, type LineLayout, messageOf, readLineHead } from './lines/line-head.ts';
+import { findLayout } from './lines/line-layout.ts';
 import { eachBlock, LINE_LENGTH_MAX, plainText } from './lines/lines.ts';
 import { Restarts } from './lines/restarts.ts';
 import { Sections } from './lines/section.ts';
 import { emptyTimeStamp } from './lines/time-stamp.ts';
 import { unwrapLine } from './lines/wrapped-line.ts';
-import { FORMATS, type LogFormat } from './log-format.ts';
+import type { LogFormat } from './log-format.ts';
 import { emptyFields, type Fields, readField, sameNamesOf } from './patterns/fields.ts';
 import { readShapeKey } from './patterns/message-shape.ts';
 import { matchPattern } from './patterns/pattern.ts';
@@ -96,24 +96,24 @@ const NOTHING: ReadonlySet<EventType | 'identity'> = new Set();
 /** The lines that are being read, filled again and again. A character takes three bytes at most. */
 const TEXT = Buffer.alloc(3 * LINE_LENGTH_MAX + 100);
 
-let everyShape: ShapeCatalogue | undefined;
+/** Keyed by the array of formats, so that logs read with the same array share the row index and the shape cache. */
+const SHAPE_CACHES = new WeakMap<readonly LogFormat[], ShapeCatalogue>();
 
-/** For all formats; made when first needed. */
-function allShapes(): ShapeCatalogue {
-  everyShape ??= createShapeCatalogue(FORMATS);
-  return everyShape;
+function shapeCacheFor(formats: readonly LogFormat[]): ShapeCatalogue {
+  const cache = SHAPE_CACHES.get(formats) ?? createShapeCatalogue(formats);
+  SHAPE_CACHES.set(formats, cache);
+  return cache;
 }
 
 export interface ReadLogOptions {
-  /** Formats to know; all by default. */
-  readonly formats?: readonly LogFormat[];
+  /** The formats to recognize. Reuse the same array across calls to reuse its caches. */
+  readonly formats: readonly LogFormat[];
   /** Called now and then with the number of events, shapes and names that are kept so far. */
   readonly onRead?: (items: number) => void;
 }
 
-export function readLog(source: LogSource, sourceNumber: number, options: ReadLogOptions = {}): SourceLog {
-  const shapes = options.formats === undefined ? allShapes() : createShapeCatalogue(options.formats);
-  const reader = new LogReader(sourceNumber, shapes);
+export function readLog(source: LogSource, sourceNumber: number, options: ReadLogOptions): SourceLog {
+  const reader = new LogReader(sourceNumber, shapeCacheFor(options.formats));
   for (const block of eachBlock(source.text)) {
     reader.readBlock(plainText(block));
     options.onRead?.(reader.itemCount);

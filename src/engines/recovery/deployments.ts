@@ -4,10 +4,9 @@
  * know gets none.
  */
 
-import { systemsWith } from '../../catalog/products/catalogue.ts';
 import { fail, renderReceived } from '../../kernel/failure.ts';
 import { plainName } from '../../kernel/plain-name.ts';
-import type { Deployment, SystemRunbooks } from './runbook.ts';
+import type { Deployment, RunbookLibrary, SystemRunbooks } from './runbook.ts';
 
 /** A system as one deployment runs it. */
 export interface DeployedSystem {
@@ -20,8 +19,9 @@ export interface DeployedSystem {
 }
 
 /** `described` is what was said of the system, which may name a deployment too: `k8s etcd`. */
-export function deploySystem(system: SystemRunbooks, given: string | undefined, described: string): DeployedSystem {
-  const named = given ?? deploymentNamedIn(described);
+export function deploySystem(library: RunbookLibrary, described: string, given: string | undefined): DeployedSystem {
+  const system = library.resolveProduct(described);
+  const named = given ?? deploymentNamedIn(described, library);
   const all = Object.entries(system.deployments);
   const found = named === undefined ? all[0] : all.find((each) => isCalled(each, plainName(named)));
   if (found === undefined) return failOnDeployment(system, named, given === undefined ? 'system' : 'deployment');
@@ -42,8 +42,8 @@ function isCalled([name, { aliases }]: readonly [string, Deployment], given: str
   return [name, ...aliases].some((each) => `-${given}-`.includes(`-${each}-`));
 }
 
-function deploymentNamedIn(text: string): string | undefined {
-  const all = systemsWith('recovery').flatMap(({ deployments }) => Object.entries(deployments));
+function deploymentNamedIn(text: string, { products }: RunbookLibrary): string | undefined {
+  const all = products.flatMap(({ deployments }) => Object.entries(deployments));
   return all.some((each) => isCalled(each, plainName(text))) ? text : undefined;
 }
 

@@ -1,7 +1,9 @@
 /** What people say at three in the morning. */
+
 import { expect, test } from 'vitest';
 import { answerRecovery } from '../../../tools/plan-recovery/handler.ts';
 import { systemNamed } from '../../catalog/products/catalogue.ts';
+import { RUNBOOK_LIBRARY } from '../../catalog/products/runbook-library.ts';
 import { attempt } from '../../kernel/failure.ts';
 import { findScenario } from './scenarios.ts';
 
@@ -49,11 +51,14 @@ test.each([
   ['no failover', 'member-lost'],
   ['the primary is gone', 'member-lost'],
 ])('%s is %s', (given, scenario) => {
-  expect(findScenario(given)).toBe(scenario);
+  expect(findScenario(given, RUNBOOK_LIBRARY.failureModeScenarios)).toBe(scenario);
 });
 
 test.each(['add a node', 'replica does not sync', 'broker will not start'])('%s removes nobody', (given) => {
-  expect(attempt(() => findScenario(given))).toMatchObject({ ok: false, failure: { code: 'input/invalid' } });
+  expect(attempt(() => findScenario(given, RUNBOOK_LIBRARY.failureModeScenarios))).toMatchObject({
+    ok: false,
+    failure: { code: 'input/invalid' },
+  });
 });
 
 test('a scenario that was guessed is stated before the first step', () => {

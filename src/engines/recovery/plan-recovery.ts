@@ -7,18 +7,14 @@
  * service, ports and checks.
  */
 
-import { systemNamed } from '../../catalog/products/catalogue.ts';
 import { fail, renderReceived } from '../../kernel/failure.ts';
 import { invariant } from '../../kernel/invariant.ts';
 import { assembleCluster, type Cluster, type ClusterNode, type Topology } from './cluster.ts';
 import { type DeployedSystem, deploySystem } from './deployments.ts';
 import { fillTemplate } from './fill-template.ts';
-import type { Runbook, RunbookSource, RunbookStep, SystemRunbooks } from './runbook.ts';
+import type { Runbook, RunbookLibrary, RunbookSource, RunbookStep, SystemRunbooks } from './runbook.ts';
 import { findScenario, isNamedScenario, type Scenario } from './scenarios.ts';
 import { isNewerThanKnown, isWithin, readVersion } from './versions.ts';
-
-/** Procedures that hold for any replicated system. */
-export const GENERAL: SystemRunbooks = systemNamed('generic', 'recovery');
 
 export interface RecoveryQuestion {
   readonly system: string;
@@ -66,15 +62,16 @@ export interface RecoveryPlan {
   readonly asksForLeader: boolean;
 }
 
-export function planRecovery(question: RecoveryQuestion): RecoveryPlan {
-  const deployed = deploySystem(systemNamed(question.system, 'recovery'), question.deployment, question.system);
+export function planRecovery(question: RecoveryQuestion, library: RunbookLibrary): RecoveryPlan {
+  const { generic, failureModeScenarios } = library;
+  const deployed = deploySystem(library, question.system, question.deployment);
   const { system } = deployed;
-  const scenario = unlessAllAreDown(findScenario(question.scenario), question.topology);
+  const scenario = unlessAllAreDown(findScenario(question.scenario, failureModeScenarios), question.topology);
   const version = question.version === undefined ? undefined : readVersion(question.version, system);
   const cluster = assembleCluster(system, scenario, question.topology);
   const own = findRunbook(deployed, scenario);
-  const home = own === undefined ? GENERAL : system;
-  const runbook = own ?? generalRunbook(deployed, scenario);
+  const home = own === undefined ? generic : system;
+  const runbook = own ?? generalRunbook(generic, deployed, scenario);
   const all = [...stepsOf(home, runbook, deployed.name), ...rebuildOf(deployed, runbook)];
   const steps = all.filter(
     ({ versions }) => versions === undefined || version === undefined || isWithin(version, versions),
@@ -84,7 +81,7 @@ export function planRecovery(question: RecoveryQuestion): RecoveryPlan {
     system,
     deployed,
     scenario,
-    isScenarioGuessed: !isNamedScenario(question.scenario),
+    isScenarioGuessed: !isNamedScenario(question.scenario, failureModeScenarios),
     runbook,
     isGeneral: own === undefined,
     steps: atWorkstation(deployed, [...findPlace(planned, system, cluster), ...planned]),
@@ -148,11 +145,11 @@ function findRunbook({ system, name }: DeployedSystem, scenario: string): Runboo
 }
 
 /** The general ones are for services on machines; what an operator or a chart looks after needs its own. */
-function generalRunbook({ system, name }: DeployedSystem, scenario: Scenario): Runbook {
-  const found = GENERAL.runbooks.find((each) => each.scenario === scenario);
+function generalRunbook(generic: SystemRunbooks, { system, name }: DeployedSystem, scenario: Scenario): Runbook {
+  const found = generic.runbooks.find((each) => each.scenario === scenario);
   invariant(found !== undefined, `there is no general runbook for ${scenario}`);
   if (found.deployments.includes(name)) return { ...found, never: [...(system.generalNever ?? []), ...found.never] };
-  const known = [...system.runbooks, ...GENERAL.runbooks]
+  const known = [...system.runbooks, ...generic.runbooks]
     .filter(({ deployments }) => deployments.includes(name))
     .map((each) => each.scenario);
   return fail('input/invalid', {

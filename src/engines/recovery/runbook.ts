@@ -6,6 +6,7 @@
  * Commands are templates: `{{port}}` is a setting of the node for which the step is, `{{survivor.host}}` one of another
  * node, and `{{endpoints}}` a list or phrase that the system defines. Everything else is shell, and runs as it stands.
  */
+import type { FailureModeScenarios } from './scenarios.ts';
 
 /**
  * Nodes by what has become of them. `members`: all that the configuration names; `affected`: those in trouble, the
@@ -112,4 +113,14 @@ export interface SystemRunbooks extends Recovery {
    * Releases that the commands were compared with, oldest first; one alone is the newest, and older ones are as good.
    */
   readonly versions: readonly string[];
+}
+
+/** All the data that recovery planning draws on. */
+export interface RunbookLibrary {
+  readonly products: readonly SystemRunbooks[];
+  /** Runbooks that apply to any replicated system. */
+  readonly generic: SystemRunbooks;
+  readonly failureModeScenarios: FailureModeScenarios;
+  /** Resolves a product name or alias; fails with `input/invalid` if the product has no runbooks. */
+  resolveProduct(name: string): SystemRunbooks;
 }

@@ -1,10 +1,12 @@
 /**
  * Lint of all runbooks, as they are answered: filled in for every system, scenario and version.
  */
+
 import { spawnSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
 import { failureModes } from '../../catalog/knowledge/failure-modes.ts';
 import { systemsWith } from '../../catalog/products/catalogue.ts';
+import { RUNBOOK_LIBRARY } from '../../catalog/products/runbook-library.ts';
 import { planRecovery } from './plan-recovery.ts';
 import type { RunbookStep } from './runbook.ts';
 import { findScenario, SCENARIOS } from './scenarios.ts';
@@ -138,14 +140,14 @@ describe.each(systemsWith('recovery').map((system) => [system.id, system] as con
 
 test('every failure that logs can show leads to a runbook, by both spellings', () => {
   for (const { id } of failureModes()) {
-    const scenario = findScenario(id);
-    expect(findScenario(id.replaceAll('-', '_'))).toBe(scenario);
-    expect(planRecovery({ system: 'generic', scenario }).steps.length).toBeGreaterThan(0);
+    const scenario = findScenario(id, RUNBOOK_LIBRARY.failureModeScenarios);
+    expect(findScenario(id.replaceAll('-', '_'), RUNBOOK_LIBRARY.failureModeScenarios)).toBe(scenario);
+    expect(planRecovery({ system: 'generic', scenario }, RUNBOOK_LIBRARY).steps.length).toBeGreaterThan(0);
   }
 });
 
 test('a server of ZooKeeper keeps the file that says who it is', () => {
-  const { steps } = planRecovery({ system: 'zookeeper', scenario: 'leader-corrupted' });
+  const { steps } = planRecovery({ system: 'zookeeper', scenario: 'leader-corrupted' }, RUNBOOK_LIBRARY);
   expect(steps.filter(({ command }) => /-delete|\bmv /.test(command)).map(({ command }) => command)).toEqual([
     expect.stringMatching(/mv -T .*\/version-2 /),
   ]);
@@ -153,7 +155,7 @@ test('a server of ZooKeeper keeps the file that says who it is', () => {
 
 test('a version cuts the steps to those for it, and what is left says no version', () => {
   const versionsFor = (version?: string): readonly unknown[] => {
-    const { steps } = planRecovery({ system: 'tikv', scenario: 'quorum-lost', version });
+    const { steps } = planRecovery({ system: 'tikv', scenario: 'quorum-lost', version }, RUNBOOK_LIBRARY);
     return steps
       .filter(({ command }) => /unsafe/.test(command))
       .map((step) => step.versions ?? (step.command.includes('tikv-ctl') ? 'offline' : 'online'));

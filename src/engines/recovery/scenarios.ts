@@ -2,7 +2,6 @@
  * What a runbook can be asked for, by the names that people and `interpret_logs` use.
  */
 
-import { FAILURE_MODES, type FailureModeId } from '../../catalog/knowledge/knowledge.generated.ts';
 import { closestName } from '../../kernel/closest-name.ts';
 import { fail, renderReceived } from '../../kernel/failure.ts';
 import { plainName } from '../../kernel/plain-name.ts';
@@ -34,48 +33,8 @@ export const SCENARIOS = {
 
 export type Scenario = keyof typeof SCENARIOS;
 
-/** Where each failure that logs can show leads to; a new one does not compile until it is here. */
-const OF_FAILURE_MODES: Readonly<Record<FailureModeId, Scenario>> = {
-  'split-brain': 'split-brain',
-  'stale-leader': 'split-brain',
-  'unsafe-bootstrap': 'split-brain',
-  'quorum-loss': 'quorum-lost',
-  'node-crash': 'member-lost',
-  'node-crash-leader-failover': 'member-lost',
-  'replica-lost': 'member-lost',
-  'disk-error': 'member-lost',
-  'planned-restart': 'member-lost',
-  'leader-corruption': 'leader-corrupted',
-  'data-divergence': 'replica-diverged',
-  'state-transfer-failure': 'replica-diverged',
-  'data-loss-risk': 'replica-diverged',
-  'replication-topology-error': 'replica-diverged',
-  'disk-full-quota': 'disk-full',
-  'resource-alarm': 'disk-full',
-  'clock-skew': 'clock-skew',
-  'clock-jump': 'clock-skew',
-  'timestamp-oracle-fallback': 'clock-skew',
-  'network-partition': 'partition',
-  'partial-partition': 'partition',
-  'membership-flapping': 'partition',
-  'dcs-unavailable': 'partition',
-  'leader-flapping': 'leader-unstable',
-  'election-failed': 'leader-unstable',
-  'election-livelock': 'leader-unstable',
-  'leader-starvation-or-network': 'leader-unstable',
-  'leadership-transfer': 'leader-unstable',
-  'no-failover': 'member-lost',
-  'disk-stall': 'node-slow',
-  'process-pause': 'node-slow',
-  'replication-lag': 'node-slow',
-  'stale-read': 'node-slow',
-  overload: 'node-slow',
-  deadlock: 'transaction-blocked',
-  'membership-mistake': 'misconfigured',
-  'configuration-mistake': 'misconfigured',
-  'dns-failure': 'misconfigured',
-  'auth-failure': 'misconfigured',
-};
+/** Maps the id of a failure mode, as `interpret_logs` reports it, to a scenario. */
+export type FailureModeScenarios = Readonly<Record<string, Scenario>>;
 
 /** Words that settle it where the whole name is not known; the first that fits counts. */
 const BY_WORDS: readonly (readonly [RegExp, Scenario])[] = [
@@ -130,17 +89,17 @@ function failOnSkippedCopy(given: string): never {
 }
 
 /** Whether the scenario was named, and not guessed from a description. */
-export function isNamedScenario(given: string): boolean {
+export function isNamedScenario(given: string, failureModes: FailureModeScenarios): boolean {
   const name = plainName(given);
-  return Object.hasOwn(SCENARIOS, name) || Object.hasOwn(OF_FAILURE_MODES, name);
+  return Object.hasOwn(SCENARIOS, name) || Object.hasOwn(failureModes, name);
 }
 
 /** The scenario that is meant; fails with all that are known. */
-export function findScenario(given: string): Scenario {
+export function findScenario(given: string, failureModes: FailureModeScenarios): Scenario {
   const name = plainName(given);
   if (Object.hasOwn(SCENARIOS, name)) return name as Scenario;
   if (SKIPS_THE_COPY.test(name)) failOnSkippedCopy(given);
-  if (Object.hasOwn(OF_FAILURE_MODES, name)) return OF_FAILURE_MODES[name as FailureModeId];
+  if (Object.hasOwn(failureModes, name)) return failureModes[name] as Scenario;
   const described = byCount(name) ?? BY_WORDS.find(([words]) => words.test(name))?.[1];
   if (described !== undefined) return described;
   const known = Object.keys(SCENARIOS);
@@ -149,6 +108,6 @@ export function findScenario(given: string): Scenario {
     path: 'scenario',
     received: renderReceived(given),
     expected: `one of ${known.join(', ')}, or a mode that interpret_logs found`,
-    nextStep: `Call it again with scenario="${closestName(name, [...known, ...Object.keys(FAILURE_MODES)]) ?? 'member-lost'}".`,
+    nextStep: `Call it again with scenario="${closestName(name, [...known, ...Object.keys(failureModes)]) ?? 'member-lost'}".`,
   });
 }

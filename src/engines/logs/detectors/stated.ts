@@ -6,9 +6,11 @@
 import { defined } from '../../../kernel/defined.ts';
 import { largest } from '../analysis/time-index.ts';
 import type { EventDetails, EventType } from '../event.ts';
+import type { FailureMode } from '../failure-modes.ts';
+import type { CitedLine } from '../key-lines.ts';
 import { TOLD_MIN_MS } from '../thresholds.ts';
 import type { IncidentEvent } from '../timeline/incident.ts';
-import { type CitedLine, type FailureMode, type Finding, type Situation, spanOf } from './finding.ts';
+import { type Finding, type Situation, spanOf } from './finding.ts';
 import { lengthOf, nameList } from './wording.ts';
 
 interface Statement {

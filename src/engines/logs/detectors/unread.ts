@@ -2,9 +2,10 @@
  * What lines seem to tell that no format knows: for each cause that general words suggest, the most telling of them.
  */
 import { isTrouble } from '../accounting.ts';
+import type { FailureMode } from '../failure-modes.ts';
 import { citedLine } from '../key-lines.ts';
 import { UNREAD_SCORE_MAX } from '../thresholds.ts';
-import type { FailureMode, Finding, Situation } from './finding.ts';
+import type { Finding, Situation } from './finding.ts';
 import { nameList } from './wording.ts';
 
 export function detectUnread(situation: Situation): readonly Finding[] {

@@ -1,13 +1,13 @@
 /**
  * What a finding says of a node is what its lines show, and no more.
  */
+
 import { expect, test } from 'vitest';
 import { diagnose } from '../diagnose.ts';
-import { readLog } from '../read-log.ts';
-import { assembleIncident } from '../timeline/incident.ts';
+import { assembleTestIncident, readTestLog } from '../testdata/all-formats.ts';
 
 function findingsIn(...lines: readonly string[]) {
-  const incident = assembleIncident([readLog({ name: 'n1', text: [lines.join('\n')] }, 0)]);
+  const incident = assembleTestIncident([readTestLog({ name: 'n1', text: [lines.join('\n')] }, 0)]);
   return diagnose(incident).findings;
 }
 

@@ -139,3 +139,10 @@ function readEpoch(text: string, stamp: TimeStamp): boolean {
   stamp.resolutionMs = 0.001;
   return true;
 }
+
+export function valueAt(members: Readonly<Record<string, unknown>>, path: readonly string[]): string | undefined {
+  let value: unknown = members;
+  for (const name of path)
+    value = typeof value === 'object' && value !== null ? (value as Record<string, unknown>)[name] : undefined;
+  return typeof value === 'string' ? value : undefined;
+}

@@ -4,9 +4,18 @@
  *
  * The innermost time stamp counts, as the server wrote it; an outer one was written by whoever received the line.
  */
-import type { LineLayout } from './line-layout.ts';
 import { plainText } from './lines.ts';
 import { emptyTimeStamp, inNearestYear, readTimeStamp, type TimeStamp } from './time-stamp.ts';
+
+export interface LineLayout {
+  /** Matches what stands before the server's own line; its first group is the writer, if it has one. */
+  readonly prefix?: RegExp;
+  /** Where the server's own line stands in one that is an object, and where the writer's name. */
+  readonly lineMember?: readonly string[];
+  readonly writerMember?: readonly string[];
+  /** Servers write their own time stamps, so that those of the collector say nothing. */
+  readonly hasInnerStamps: boolean;
+}
 
 /** One object is filled again and again. */
 export interface LineHead {

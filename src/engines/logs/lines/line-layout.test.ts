@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { readLog } from '../read-log.ts';
+import { readTestLog } from '../testdata/all-formats.ts';
 
 const SLOW = 'W | wal: sync duration of 2.5s, expected less than 1s';
 
@@ -19,7 +19,7 @@ describe('who wrote a line is found in the lines', () => {
     ['a member', (node, line) => JSON.stringify({ tags: { az: 'a', instance: node }, body: line })],
     ['a member of a member', (node, line) => JSON.stringify({ _source: { message: line, k8s: { pod_name: node } } })],
   ])('%s', (_, wrap) => {
-    const { writers, events } = readLog({ name: 'x.log', text: [pasted(wrap)] }, 0);
+    const { writers, events } = readTestLog({ name: 'x.log', text: [pasted(wrap)] }, 0);
     expect(writers.map(({ name }) => name)).toEqual(['db-1', 'db-2']);
     expect(events.map(({ writer, type }) => `${writer} ${type}`).slice(0, 3)).toEqual([
       '0 slow_disk',
@@ -33,7 +33,7 @@ describe('who wrote a line is found in the lines', () => {
       ['INFO', 'WARN'],
       ['[811]', '[812]'],
     ] as const) {
-      const { writers } = readLog(
+      const { writers } = readTestLog(
         { name: 'x.log', text: [pasted((node, line) => `${node === 'db-1' ? one : other} ${line}${node}`)] },
         0,
       );
@@ -49,7 +49,7 @@ test.each([
 ])('a line that names a log begins it: %j', (one, other) => {
   const line = (second: number): string => `2026-11-22 10:21:${second}.000000 ${SLOW}`;
   const text = [one, line(10), line(20), other, line(11), line(21)].join('\n');
-  const { writers, events } = readLog({ name: 'x.md', text: [text] }, 0);
+  const { writers, events } = readTestLog({ name: 'x.md', text: [text] }, 0);
   expect(writers.map(({ name }) => name)).toEqual(['db-1', 'db-2']);
   expect(events.map(({ writer }) => writer)).toEqual([0, 0, 1, 1]);
 });

@@ -11,20 +11,10 @@
 import { defined } from '../../../kernel/defined.ts';
 import { shapeText } from '../patterns/message-shape.ts';
 import { MOST, NEARLY_ALL, SHARED_KINDS_MIN, STAMPED_MIN } from '../thresholds.ts';
-import { parseObject } from './json-line.ts';
-import { emptyLineHead, readHeadOf } from './line-head.ts';
+import { parseObject, valueAt } from './json-line.ts';
+import { emptyLineHead, type LineLayout, readHeadOf } from './line-head.ts';
 import { readTimeStamp } from './time-stamp.ts';
 import { lineIn } from './wrapped-line.ts';
-
-export interface LineLayout {
-  /** Matches what stands before the server's own line; its first group is the writer, if it has one. */
-  readonly prefix?: RegExp;
-  /** Where the server's own line stands in one that is an object, and where the writer's name. */
-  readonly lineMember?: readonly string[];
-  readonly writerMember?: readonly string[];
-  /** Servers write their own time stamps, so that those of the collector say nothing. */
-  readonly hasInnerStamps: boolean;
-}
 
 const SAMPLE_LINES = 300;
 /** So many lines show whether there is any wrapper at all. */
@@ -104,12 +94,6 @@ function pathsIn(members: Members, before = '', depth = 0): string[] {
     const isObject = typeof value === 'object' && value !== null && !Array.isArray(value) && depth < DEPTH_MAX;
     return isObject ? pathsIn(value as Members, `${before}${name}\n`, depth + 1) : [];
   });
-}
-
-export function valueAt(members: Members, path: readonly string[]): string | undefined {
-  let value: unknown = members;
-  for (const name of path) value = typeof value === 'object' && value !== null ? (value as Members)[name] : undefined;
-  return typeof value === 'string' ? value : undefined;
 }
 
 function messageIn(members: Members): string {

@@ -3,9 +3,8 @@
  * `{"labels":{…},"line":"…"}` of Loki, `{"MESSAGE":"…"}` of journald, and whatever else has a member that is itself a
  * line with a time stamp, or an object.
  */
-import { parseObject, readTimeValue } from './json-line.ts';
-import { completeStamp, emptyLineHead, type LineHead, messageOf, readHeadOf } from './line-head.ts';
-import { type LineLayout, valueAt } from './line-layout.ts';
+import { parseObject, readTimeValue, valueAt } from './json-line.ts';
+import { completeStamp, emptyLineHead, type LineHead, type LineLayout, messageOf, readHeadOf } from './line-head.ts';
 
 interface Wrapped {
   readonly line: string;

@@ -2,7 +2,7 @@
  * What a line that no format knows seems to tell: a thing, and what befell it. About a hundred general words, of no
  * system. Such a reading is a hint: it can make a cause possible or forbid "healthy", but asserts nothing.
  */
-import type { FailureMode } from '../detectors/finding.ts';
+import type { FailureMode } from '../failure-modes.ts';
 import { errorKindOf } from '../patterns/error-kind.ts';
 
 export interface Reading {

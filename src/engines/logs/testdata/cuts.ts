@@ -3,9 +3,10 @@
  * out, a node hidden, a clock shifted, and the wrappings in which people paste logs. What is still right, open or
  * confidently wrong then says more than the incidents that the interpreter was made with.
  */
+import { LOG_FORMATS } from '../../../catalog/products/log-formats.ts';
 import { earliestOnset } from '../certainty.ts';
 import { momentText } from '../../../kernel/calendar.ts';
-import { FORMATS, type LogFormat } from '../log-format.ts';
+import type { LogFormat } from '../log-format.ts';
 import { diagnose, type Interpretation } from '../diagnose.ts';
 import { readMemberTime, timeMemberOf } from '../lines/json-line.ts';
 import { emptyLineHead, readHeadOf } from '../lines/line-head.ts';
@@ -36,11 +37,11 @@ export interface Cut {
 
 export type Verdict = 'right' | 'open' | 'wrong';
 
-export function readAll({ logs, formats, shifts = [] }: Cut): Interpretation {
+export function readAll({ logs, formats = LOG_FORMATS, shifts = [] }: Cut): Interpretation {
   const read = logs.map(({ name, text }, source) =>
-    readLog({ name, text: [text] }, source, formats === undefined ? {} : { formats }),
+    readLog({ name, text: [text] }, source, { formats }),
   );
-  return diagnose(assembleIncident(read.map((log, source) => withShift(log, shifts[source] ?? 0))));
+  return diagnose(assembleIncident(read.map((log, source) => withShift(log, shifts[source] ?? 0)), LOG_FORMATS));
 }
 
 /** Open is what the answer itself calls uncertain. */
@@ -54,7 +55,7 @@ export function reworded({ logs }: KnownIncident, whole: Interpretation): readon
   const [cited] = whole.findings[0]?.evidence ?? [];
   const line = whole.situation.events.find((event) => event.source === cited?.source && event.line === cited.line);
   if (line === undefined) return [];
-  const formats = FORMATS.map((format) =>
+  const formats = LOG_FORMATS.map((format) =>
     format.id === line.system
       ? { ...format, rows: format.rows.filter(([, pattern]) => pattern !== line.statement) }
       : format,
@@ -64,7 +65,7 @@ export function reworded({ logs }: KnownIncident, whole: Interpretation): readon
 
 export function unknownSystem({ logs }: KnownIncident, { situation }: Interpretation): readonly Cut[] {
   const systems = new Set(situation.writers.flatMap(({ writer }) => [...writer.systems.keys()]));
-  return [{ name: 'unknown system', logs, formats: FORMATS.filter(({ id }) => !systems.has(id)) }];
+  return [{ name: 'unknown system', logs, formats: LOG_FORMATS.filter(({ id }) => !systems.has(id)) }];
 }
 
 /** The first lines of each node after the fault began, and as many of each node alone. */

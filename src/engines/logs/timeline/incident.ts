@@ -5,8 +5,10 @@
  * Events of one log stay in the order of its lines. Between logs the order is that of the corrected time, except that
  * nobody can learn of a leader before it leads.
  */
+
 import { groupBy } from '../../../kernel/group-by.ts';
 import { type LogEvent, namesLeader } from '../event.ts';
+import type { LogFormat } from '../log-format.ts';
 import { type Meter, UNMETERED } from '../meter.ts';
 import type { LogWriter, SourceLog } from '../read-log.ts';
 import { BEGINS_WITH_START_MS, ORDER_TOLERANCE_MS, SAME_LOSS_MS } from '../thresholds.ts';
@@ -59,11 +61,12 @@ export interface IncidentEvent extends LogEvent {
 
 export function assembleIncident(
   read: readonly SourceLog[],
+  formats: readonly LogFormat[],
   given: readonly (string | undefined)[] = [],
   meter: Meter = UNMETERED,
 ): Incident {
   const logs = withYears(read);
-  const joined = joinNodeLogs(logs, given);
+  const joined = joinNodeLogs(logs, formats, given);
   const known = nameNodes(joined);
   const writers = joined.flatMap(({ log, sources }) => log.writers.map((writer) => ({ sources, writer })));
   const placed = joined.flatMap(({ log }, index) =>

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { diagnose } from '../diagnose.ts';
-import { readLog } from '../read-log.ts';
-import { assembleIncident, type Incident } from './incident.ts';
+import { assembleTestIncident, readTestLog } from '../testdata/all-formats.ts';
+import type { Incident } from './incident.ts';
 
 const RUNS = ['patroni-isolated-primary', 'patroni-replica-cut', 'patroni-dcs-outage'];
 
@@ -19,8 +19,8 @@ function logsOf(run: string) {
 const OF_PATRONI = /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3} /;
 
 function read(logs: readonly { readonly name: string; readonly lines: readonly string[] }[]): Incident {
-  return assembleIncident(
-    logs.map(({ name, lines }, source) => readLog({ name, text: [`${lines.join('\n')}\n`] }, source)),
+  return assembleTestIncident(
+    logs.map(({ name, lines }, source) => readTestLog({ name, text: [`${lines.join('\n')}\n`] }, source)),
   );
 }
 

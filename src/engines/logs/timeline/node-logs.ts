@@ -5,7 +5,7 @@
  * (`db1/patroni.log`). A database and what supervises it are one node, since they live and die together; other
  * servers of one machine are not.
  */
-import { FORMATS } from '../log-format.ts';
+import type { LogFormat } from '../log-format.ts';
 import type { LogWriter, SourceLog } from '../read-log.ts';
 import { STAMPED_MIN } from '../thresholds.ts';
 import { joinClocks } from './node-clock.ts';
@@ -21,8 +21,15 @@ export interface NodeLogs {
 export type JoinedLog = Pick<SourceLog, 'name' | 'writers' | 'events' | 'sameNames'>;
 
 /** `given` holds the names that the caller gave to logs. */
-export function joinNodeLogs(logs: readonly SourceLog[], given: readonly (string | undefined)[]): readonly NodeLogs[] {
-  const places = placesOf(logs.map(({ name }) => name));
+export function joinNodeLogs(
+  logs: readonly SourceLog[],
+  formats: readonly LogFormat[],
+  given: readonly (string | undefined)[],
+): readonly NodeLogs[] {
+  const places = placesOf(
+    logs.map(({ name }) => name),
+    productWordsOf(formats),
+  );
   const groups: { readonly place: string; readonly sources: number[] }[] = [];
   const areAny = logs.some(isLog);
   for (const [source, log] of logs.entries()) {
@@ -67,9 +74,10 @@ interface Place {
 }
 
 /** By the names of the files, unless those repeat in several folders: then by the folders. */
-function placesOf(paths: readonly string[]): readonly Place[] {
+function placesOf(paths: readonly string[], productWords: ReadonlySet<string>): readonly Place[] {
   const stems = paths.map(stemOf);
-  if (new Set(stems).size === stems.length) return stems.map((name) => ({ machine: machineIn(name), name }));
+  if (new Set(stems).size === stems.length)
+    return stems.map((name) => ({ machine: machineIn(name, productWords), name }));
   const folders = paths.map((path) => path.split(SEPARATOR).slice(0, -1));
   let shared = 0;
   while (folders.every((folder) => folder[shared] !== undefined && folder[shared] === folders[0]?.[shared])) shared++;
@@ -79,22 +87,16 @@ function placesOf(paths: readonly string[]): readonly Place[] {
   });
 }
 
-const WORDS_OF_SYSTEMS: ReadonlySet<string> = new Set([
-  ...FORMATS.flatMap(({ id }) => id.split('-')),
-  'postgres',
-  'mysqld',
-  'mariadb',
-  'mariadbd',
-  'mongod',
-  'server',
-  'error',
-  'stderr',
-  'log',
-]);
+const PROGRAM_WORDS = ['postgres', 'mysqld', 'mariadb', 'mariadbd', 'mongod', 'server', 'error', 'stderr', 'log'];
+
+/** Words in a file name that identify the program rather than the machine. */
+function productWordsOf(formats: readonly LogFormat[]): ReadonlySet<string> {
+  return new Set([...formats.flatMap(({ id }) => id.split('-')), ...PROGRAM_WORDS]);
+}
 
 /** `db1` of `db1-postgresql`; the whole where nothing would be left. */
-function machineIn(stem: string): string {
-  const words = stem.split(/[-_. ]/).filter((word) => !WORDS_OF_SYSTEMS.has(word.toLowerCase()));
+function machineIn(stem: string, productWords: ReadonlySet<string>): string {
+  const words = stem.split(/[-_. ]/).filter((word) => !productWords.has(word.toLowerCase()));
   return words.length === 0 ? stem : words.join('-');
 }
 

@@ -1,13 +1,12 @@
 import { expect, test } from 'vitest';
 import { momentText } from '../../../kernel/calendar.ts';
-import { readLog } from '../read-log.ts';
-import { assembleIncident } from './incident.ts';
+import { assembleTestIncident, readTestLog } from '../testdata/all-formats.ts';
 
 const DATED = '2026-01-01 00:00:05.000000 I | etcdmain: etcd Version: 3.4.23';
 
 function times(...texts: readonly string[]): readonly string[] {
-  const logs = texts.map((text, source) => readLog({ name: `node${source}`, text: [text] }, source));
-  return assembleIncident(logs).events.map(({ timeMs }) => momentText(timeMs));
+  const logs = texts.map((text, source) => readTestLog({ name: `node${source}`, text: [text] }, source));
+  return assembleTestIncident(logs).events.map(({ timeMs }) => momentText(timeMs));
 }
 
 test('a log without years gets that of the others, also around new year', () => {

@@ -1,6 +1,7 @@
 /** Every answer that there is: each system, deployment, scenario and version. */
+import { RUNBOOK_LIBRARY } from '../../../catalog/products/runbook-library.ts';
 import { systemsWith } from '../../../catalog/products/catalogue.ts';
-import { GENERAL, type PlannedStep, planRecovery } from '../plan-recovery.ts';
+import { type PlannedStep, planRecovery } from '../plan-recovery.ts';
 import { SCENARIOS } from '../scenarios.ts';
 
 export interface NamedPlan {
@@ -26,15 +27,17 @@ function allPlans(): readonly NamedPlan[] {
         .filter(
           (scenario) =>
             deployment === 'systemd' ||
-            [...runbooks, ...GENERAL.runbooks].some(
+            [...runbooks, ...RUNBOOK_LIBRARY.generic.runbooks].some(
               (each) => each.scenario === scenario && each.deployments.includes(deployment),
             ),
         )
         .flatMap((scenario) =>
           [undefined, ...versions].map((version) => ({
             name: `${id} ${scenario}, ${deployment}, ${version ?? 'any version'}`,
-            ...{ system: id, scenario, deployment },
-            steps: planRecovery({ system: id, scenario, version, deployment }).steps,
+            system: id,
+            scenario,
+            deployment,
+            steps: planRecovery({ system: id, scenario, version, deployment }, RUNBOOK_LIBRARY).steps,
           })),
         ),
     ),

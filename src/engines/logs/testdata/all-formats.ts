@@ -1,0 +1,12 @@
+/** The engine's entry points, bound to the log formats of all products. */
+import { LOG_FORMATS } from '../../../catalog/products/log-formats.ts';
+import { type LogSource, readLog, type SourceLog } from '../read-log.ts';
+import { assembleIncident, type Incident } from '../timeline/incident.ts';
+
+export function readTestLog(source: LogSource, sourceNumber: number): SourceLog {
+  return readLog(source, sourceNumber, { formats: LOG_FORMATS });
+}
+
+export function assembleTestIncident(logs: readonly SourceLog[], nodeNames?: readonly (string | undefined)[]): Incident {
+  return assembleIncident(logs, LOG_FORMATS, nodeNames);
+}
