@@ -5,35 +5,20 @@
 
 import { remarkOn, settingsOf, systemNamed } from '../../src/catalog/products/catalogue.ts';
 import { cheapestSetUps, type PricedSetUp } from '../../src/engines/consistency/guarantees/cheapest-set-up.ts';
-import {
-  type BrokenModel,
-  judgeSetUp,
-  type SetUpJudgement,
-} from '../../src/engines/consistency/guarantees/judge-set-up.ts';
+import { judgeSetUp, type SetUpJudgement } from '../../src/engines/consistency/guarantees/judge-set-up.ts';
 import { completeSetUp, type GivenSetUp, type SetUp } from '../../src/engines/consistency/guarantees/set-up.ts';
 import { describeSteps, SHORT_HISTORIES } from '../../src/engines/consistency/guarantees/short-histories.ts';
 import { tradeOffOf } from '../../src/engines/consistency/guarantees/trade-off.ts';
-import type { ObjectModel } from '../../src/engines/histories/object-consistency/object-models.ts';
 import type { Budget } from '../../src/kernel/budget.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { fail, renderReceived } from '../../src/kernel/failure.ts';
 import { ignoredWhen, withIgnored } from '../../src/kernel/ignored-when.ts';
 import { holdsIfExercised, type Verdict, violated, withNotes } from '../../src/kernel/verdict.ts';
 import { ignoredSettingNotes } from '../analyze-quorum/ignored-settings.ts';
+import type { Findings } from './findings.ts';
 import type { ConsistencyReport, ConsistencyRequest } from './schema.ts';
-import { type Timing, timingOf } from './timing.ts';
+import { timingOf } from './timing.ts';
 import { assumptionsOf, evidenceOf, nextSteps, referencesOf, summaryOf } from './wording.ts';
-
-/** What the sentences are about. */
-export interface Findings {
-  readonly setUp: SetUp;
-  readonly judgement: SetUpJudgement;
-  readonly required: readonly ObjectModel[];
-  /** Those of the required models that are not kept. */
-  readonly missing: readonly BrokenModel[];
-  readonly cheapest: readonly PricedSetUp[];
-  readonly timing: Timing | undefined;
-}
 
 export function answerConsistency(input: ConsistencyRequest, budget: Budget): ConsistencyReport {
   const setUp = setUpFrom(input);

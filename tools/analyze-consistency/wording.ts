@@ -12,7 +12,7 @@ import { type ObjectModel, strongest } from '../../src/engines/histories/object-
 import { roundFigure } from '../../src/kernel/figures.ts';
 import { formatNumber, formatPercent, listed } from '../../src/kernel/format.ts';
 import type { Evidence } from '../../src/runtime/schemas/answer.ts';
-import type { Findings } from './handler.ts';
+import type { Findings } from './findings.ts';
 import type { ConsistencyReport } from './schema.ts';
 
 export function summaryOf({ judgement, missing, required, timing, setUp }: Findings): string {

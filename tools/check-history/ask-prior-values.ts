@@ -12,7 +12,7 @@ import {
 import type { ReadHistory } from '../../src/engines/histories/readers/read-history.ts';
 import { show } from '../../src/engines/histories/values.ts';
 import { plural } from '../../src/kernel/format.ts';
-import type { Assessment } from './handler.ts';
+import type { Assessment } from './history-case.ts';
 import { undecided } from './history-verdict.ts';
 import type { HistoryReport, HistoryRequest } from './schema.ts';
 

@@ -9,8 +9,8 @@ import { MapWatcher } from '../../src/engines/histories/readers/map-watcher.ts';
 import { namesOf } from '../../src/engines/histories/readers/names.ts';
 import { type ReadHistory, type ReadOptions, readHistory } from '../../src/engines/histories/readers/read-history.ts';
 import { withKnownTimes } from '../../src/engines/histories/readers/times.ts';
-import type { Budget, Progress } from '../../src/kernel/budget.ts';
-import type { TextFile, TextFiles } from '../../src/kernel/call-services.ts';
+import type { Budget } from '../../src/kernel/budget.ts';
+import type { TextFile } from '../../src/kernel/call-services.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { attempt, FailureError, fail } from '../../src/kernel/failure.ts';
 import { withIgnored } from '../../src/kernel/ignored-when.ts';
@@ -21,6 +21,7 @@ import { renderHistoryTimeline } from '../../src/render/diagrams/history-timelin
 import { answerWithPriorValues } from './ask-prior-values.ts';
 import { Coverage } from './coverage.ts';
 import { withFinalVerdict } from './drawn-history.ts';
+import type { Assessment, CountedJudgement, HistoryCase, HistoryContext } from './history-case.ts';
 import { type DraftReport, undecided, withVerdict } from './history-verdict.ts';
 import { ignoredArguments } from './ignored.ts';
 import { judgeBank } from './judge-bank.ts';
@@ -34,48 +35,6 @@ import { type ObjectQuestion, type Question, settleQuestion, type TransactionsQu
 import { operationCounts, remarksInShort, skippedInputNotes, whatWasRead } from './reading.ts';
 import { type Exercise, readWriteExercise } from './requirements.ts';
 import type { HistoryReport, HistoryRequest } from './schema.ts';
-
-export interface HistoryContext {
-  readonly budget: Budget;
-  readonly progress: Progress;
-  readonly files: TextFiles;
-  /** Whether the caller recorded the history itself: then the summary need not show how a file was understood. */
-  readonly isOwnRecording?: true;
-}
-
-/** What a judge adds to the report. */
-export type Judgement = Pick<
-  DraftReport,
-  | 'summary'
-  | 'verdict'
-  | 'anomalies'
-  | 'ruled_out'
-  | 'strongest_not_ruled_out'
-  | 'evidence'
-  | 'references'
-  | 'next_steps'
-> &
-  Partial<Pick<HistoryReport, 'witness' | 'unknown' | 'levels' | 'order' | 'outcomes'>> & {
-    readonly objects?: number;
-    readonly draw: () => DrawnHistory;
-  };
-
-/** A judgement of banks, sets, queues or logs, which count for themselves what was exercised. */
-export type CountedJudgement = Judgement & { readonly exercise: Exercise };
-
-/** A report, and the drawing of its history on demand. */
-export interface Assessment {
-  readonly report: HistoryReport;
-  readonly question: Question;
-  readonly draw: () => DrawnHistory;
-}
-
-export interface HistoryCase<Asked extends Question = Question> {
-  readonly history: ReadHistory;
-  readonly question: Asked;
-  readonly input: HistoryRequest;
-  readonly context: HistoryContext;
-}
 
 export function answerHistory(input: HistoryRequest, context: HistoryContext): HistoryReport {
   const { history, path } = input;

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { stepBudget } from '../../src/kernel/budget.ts';
-import { answerHistory, type HistoryContext } from './handler.ts';
+import { answerHistory } from './handler.ts';
+import type { HistoryContext } from './history-case.ts';
 import { judgeWhileReading } from './judge-stream.ts';
 import { type HistoryReport, historyRequestSchema } from './schema.ts';
 

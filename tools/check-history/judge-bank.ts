@@ -8,7 +8,7 @@ import type { ReadHistory } from '../../src/engines/histories/readers/read-histo
 import { lineOf, sameValue } from '../../src/engines/histories/values.ts';
 import { plural } from '../../src/kernel/format.ts';
 import { drawn, placesOf } from './drawn-history.ts';
-import type { CountedJudgement, HistoryCase } from './handler.ts';
+import type { CountedJudgement, HistoryCase } from './history-case.ts';
 import type { BankQuestion } from './question.ts';
 import { reportedOperation } from './reading.ts';
 import { type Exercise, requireWrite } from './requirements.ts';

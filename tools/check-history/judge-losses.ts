@@ -8,7 +8,7 @@ import { lineOf, show } from '../../src/engines/histories/values.ts';
 import { plural } from '../../src/kernel/format.ts';
 import type { VerdictStatus } from '../../src/kernel/verdict.ts';
 import { drawn, placesOf } from './drawn-history.ts';
-import type { CountedJudgement, HistoryCase } from './handler.ts';
+import type { CountedJudgement, HistoryCase } from './history-case.ts';
 import type { LossQuestion } from './question.ts';
 import { reportedOperation } from './reading.ts';
 import { type Exercise, requireWrite } from './requirements.ts';

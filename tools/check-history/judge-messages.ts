@@ -8,7 +8,7 @@ import { lineOf } from '../../src/engines/histories/values.ts';
 import { plural } from '../../src/kernel/format.ts';
 import { groupBy } from '../../src/kernel/group-by.ts';
 import { drawn, placesOf } from './drawn-history.ts';
-import type { CountedJudgement, HistoryCase } from './handler.ts';
+import type { CountedJudgement, HistoryCase } from './history-case.ts';
 import type { MessagesQuestion } from './question.ts';
 import { reportedOperation } from './reading.ts';
 import { requireWrite } from './requirements.ts';

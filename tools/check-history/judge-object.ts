@@ -3,13 +3,11 @@
  */
 
 import { type MinimalHistory, minimiseViolation } from '../../src/engines/histories/explanation/minimise-history.ts';
-import type { Operation, Value } from '../../src/engines/histories/history.ts';
+import type { Operation } from '../../src/engines/histories/history.ts';
 import type { Ruling } from '../../src/engines/histories/lattice.ts';
 import { findClockSlack } from '../../src/engines/histories/linearizability/clock-slack.ts';
 import { checkLinearizability } from '../../src/engines/histories/linearizability/linearizability.ts';
-import { interpretAll } from '../../src/engines/histories/linearizability/part.ts';
 import type { LinearizabilityResult, Violation } from '../../src/engines/histories/linearizability/result.ts';
-import { modelOf } from '../../src/engines/histories/models/catalogue.ts';
 import { checkObjectConsistency } from '../../src/engines/histories/object-consistency/check-object-consistency.ts';
 import {
   OBJECT_MODELS,
@@ -22,15 +20,12 @@ import { defined } from '../../src/kernel/defined.ts';
 import { plural } from '../../src/kernel/format.ts';
 import { timeText } from '../../src/kernel/time-text.ts';
 import { drawnLinearizability } from './drawn-history.ts';
-import type { HistoryCase, Judgement } from './handler.ts';
+import type { Judgement } from './history-case.ts';
 import { objectLevels } from './levels.ts';
+import { type ObjectCase, objectName, wordsFor } from './object-case.ts';
 import { couldHaveHappened } from './outcomes.ts';
-import type { ObjectQuestion } from './question.ts';
-import { reportedOperation } from './reading.ts';
 import { cited } from './references.ts';
 import type { HistoryReport, ReportedOperation } from './schema.ts';
-
-export type ObjectCase = HistoryCase<ObjectQuestion>;
 
 /** Steps for making a violation small, beside those for finding it. */
 const MINIMISING_STEPS = 50_000_000;
@@ -186,15 +181,6 @@ function slackOf(
   return slack.outcome === 'holds_from' ? slack.slackNs : undefined;
 }
 
-/** An operation as the model calls it. */
-export function wordsFor({ history, question }: ObjectCase): (operation: Operation) => ReportedOperation {
-  const model = modelOf(question.spec);
-  return (operation) => {
-    const [placed] = interpretAll([operation], model);
-    return reportedOperation(history, operation, placed === undefined ? undefined : model.describe(placed.action));
-  };
-}
-
 function byNumber(numbers: readonly number[], asked: ObjectCase): ReportedOperation[] {
   const { operations } = asked.history;
   return numbers.flatMap((number) => operations[number] ?? []).map(wordsFor(asked));
@@ -206,10 +192,6 @@ function ordersOf(linearizations: readonly (readonly number[])[], asked: ObjectC
     const [key] = keys;
     return { object: keys.size === 1 ? objectName(key) : 'several', operations: byNumber(numbers, asked) };
   });
-}
-
-export function objectName(key: Value | undefined): string {
-  return key === undefined || key === null ? 'the object' : show(key);
 }
 
 function evidenceOf({ verdict, decidedBy, peakConfigurations, operations }: LinearizabilityResult) {

@@ -16,7 +16,7 @@ import { plural } from '../../src/kernel/format.ts';
 import { withIgnored } from '../../src/kernel/ignored-when.ts';
 import { withNotes } from '../../src/kernel/verdict.ts';
 import { Coverage } from './coverage.ts';
-import type { HistoryContext } from './handler.ts';
+import type { HistoryContext } from './history-case.ts';
 import { type DraftReport, withVerdict } from './history-verdict.ts';
 import { ignoredArguments, ignoredWhileStreaming } from './ignored.ts';
 import { type ObjectQuestion, settleQuestion } from './question.ts';

@@ -23,7 +23,7 @@ import { shareOf } from '../../src/kernel/budget.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { plural } from '../../src/kernel/format.ts';
 import { drawnTransactions, titleOf } from './drawn-history.ts';
-import type { HistoryCase, Judgement } from './handler.ts';
+import type { HistoryCase, Judgement } from './history-case.ts';
 import { levelsOf } from './levels.ts';
 import type { TransactionsQuestion } from './question.ts';
 import { reportedOperation } from './reading.ts';

@@ -11,9 +11,9 @@ import {
 import { defined } from '../../src/kernel/defined.ts';
 import { plural } from '../../src/kernel/format.ts';
 import { drawn, placesOf } from './drawn-history.ts';
-import type { Judgement } from './handler.ts';
-import { type ObjectCase, wordsFor } from './judge-object.ts';
+import type { Judgement } from './history-case.ts';
 import { objectLevels } from './levels.ts';
+import { type ObjectCase, wordsFor } from './object-case.ts';
 import { couldHaveHappened } from './outcomes.ts';
 import { cited } from './references.ts';
 

@@ -10,7 +10,7 @@ import {
 } from '../../src/engines/histories/object-consistency/sequential-outcomes.ts';
 import { show } from '../../src/engines/histories/values.ts';
 import { shareOf } from '../../src/kernel/budget.ts';
-import { type ObjectCase, objectName, wordsFor } from './judge-object.ts';
+import { type ObjectCase, objectName, wordsFor } from './object-case.ts';
 import type { HistoryReport } from './schema.ts';
 
 const READS_MAX = 10;

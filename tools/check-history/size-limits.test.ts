@@ -1,7 +1,8 @@
 /** Answers on both sides of the size limits for witnesses, weaker models and histories held in memory. */
 import { expect, test } from 'vitest';
 import { stepBudget } from '../../src/kernel/budget.ts';
-import { answerHistory, type HistoryContext } from './handler.ts';
+import { answerHistory } from './handler.ts';
+import type { HistoryContext } from './history-case.ts';
 import { judgeWhileReading } from './judge-stream.ts';
 import { type HistoryReport, historyRequestSchema } from './schema.ts';
 

@@ -8,19 +8,14 @@ import { namedChoice, synonymsOf } from '../../src/engines/conflicts/named-choic
 import { lastWrite } from '../../src/engines/conflicts/versions/last-write.ts';
 import { MERGED_VERSIONS_MAX, type MergeableFamily } from '../../src/engines/conflicts/versions/merge-by-type.ts';
 import { orderVersions, type VersionOrder } from '../../src/engines/conflicts/versions/order-versions.ts';
-import {
-  type OrderedVersions,
-  type Resolution,
-  STRATEGIES,
-  type Strategy,
-} from '../../src/engines/conflicts/versions/resolutions.ts';
+import { type OrderedVersions, STRATEGIES, type Strategy } from '../../src/engines/conflicts/versions/resolutions.ts';
 import { readTimestamps } from '../../src/engines/conflicts/versions/timestamps.ts';
 import type { Json } from '../../src/kernel/canonical-json.ts';
 import { defined } from '../../src/kernel/defined.ts';
-import type { EpochUnit } from '../../src/kernel/epoch-unit.ts';
 import { fail, renderReceived } from '../../src/kernel/failure.ts';
 import type { IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';
 import { ignoredWhen, itemPaths, withIgnored } from '../../src/kernel/ignored-when.ts';
+import type { ResolvedVersions } from './resolved-versions.ts';
 import type { ConflictReport, ConflictRequest } from './schema.ts';
 import { dataTypeNamed } from './script-choices.ts';
 import {
@@ -30,12 +25,6 @@ import {
   versionSteps,
   versionSummary,
 } from './version-wording.ts';
-
-export interface ResolvedVersions extends OrderedVersions {
-  readonly resolutions: readonly Resolution[];
-  readonly chosen: Resolution;
-  readonly timestampUnit: EpochUnit;
-}
 
 export function answerVersions(
   given: NonNullable<ConflictRequest['versions']>,

@@ -9,7 +9,7 @@ import type { LastWrite } from '../../src/engines/conflicts/versions/last-write.
 import type { EpochUnit } from '../../src/kernel/epoch-unit.ts';
 import { formatNumber, plural } from '../../src/kernel/format.ts';
 import type { Evidence } from '../../src/runtime/schemas/answer.ts';
-import type { ResolvedVersions } from './answer-versions.ts';
+import type { ResolvedVersions } from './resolved-versions.ts';
 import type { ConflictReport } from './schema.ts';
 
 const IDS_SHOWN_MAX = 5;

@@ -10,7 +10,7 @@ import { type Budget, createBudget } from '../../src/kernel/budget.ts';
 import { plural } from '../../src/kernel/format.ts';
 import type { Programs } from '../../src/kernel/programs.ts';
 import { type Verdict, withNotes } from '../../src/kernel/verdict.ts';
-import type { HistoryContext } from '../check-history/handler.ts';
+import type { HistoryContext } from '../check-history/history-case.ts';
 import { drawTrial } from './draw-trial.ts';
 import { argumentNotes } from './ignored-arguments.ts';
 import { breachDetector } from './judge-recorded.ts';

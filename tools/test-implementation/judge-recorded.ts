@@ -8,7 +8,8 @@ import type { TrialPlan } from '../../src/engines/harness/test-plan.ts';
 import type { TrialRecord } from '../../src/engines/harness/test-record.ts';
 import type { WorkloadName } from '../../src/engines/harness/workloads/catalogue.ts';
 import { stepBudget } from '../../src/kernel/budget.ts';
-import { type Assessment, assessHistory, type HistoryContext } from '../check-history/handler.ts';
+import { assessHistory } from '../check-history/handler.ts';
+import type { Assessment, HistoryContext } from '../check-history/history-case.ts';
 import type { HistoryRequest } from '../check-history/schema.ts';
 
 type Promised = Pick<HistoryRequest, 'model' | 'consistency'>;

@@ -10,7 +10,7 @@ import { findInLastAnswers } from '../../src/engines/harness/findings/last-answe
 import { findMissteps, findStandstill, findUnavailability } from '../../src/engines/harness/findings/progress.ts';
 import type { VerdictStatus } from '../../src/kernel/verdict.ts';
 import type { DrawnHistory } from '../../src/render/diagrams/drawn-history.ts';
-import type { HistoryContext } from '../check-history/handler.ts';
+import type { HistoryContext } from '../check-history/history-case.ts';
 import type { HistoryReport, HistoryRequest } from '../check-history/schema.ts';
 import { explainByClient } from './explain-by-client.ts';
 import { judgeRecorded, recordedOperations } from './judge-recorded.ts';

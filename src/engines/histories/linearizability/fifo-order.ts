@@ -9,7 +9,7 @@
 import type { Value } from '../history.ts';
 import type { PlacedAction } from '../models/model.ts';
 import { addedAt, findFalseEmpty, leavesFrom, operationsOf, type Stay, staysOf } from './element-stays.ts';
-import type { ShortcutVerdict } from './shortcut.ts';
+import type { ShortcutVerdict } from './shortcut-verdict.ts';
 
 export function judgeFifoQueue(actions: readonly PlacedAction[], initial: Value): ShortcutVerdict | undefined {
   const found = staysOf(actions, initial);

@@ -14,7 +14,7 @@ import type { Value } from '../history.ts';
 import type { Model, PlacedAction } from '../models/model.ts';
 import { microsOf } from '../models/transactions.ts';
 import { sameValue } from '../values.ts';
-import type { ShortcutVerdict } from './shortcut.ts';
+import type { ShortcutVerdict } from './shortcut-verdict.ts';
 
 interface Growth {
   readonly placed: PlacedAction;

@@ -12,7 +12,7 @@
 import type { Value } from '../history.ts';
 import type { PlacedAction } from '../models/model.ts';
 import { addedAt, chainOf, coversOf, findFalseEmpty, operationsOf, type Stay, staysOf } from './element-stays.ts';
-import type { ShortcutVerdict } from './shortcut.ts';
+import type { ShortcutVerdict } from './shortcut-verdict.ts';
 
 /** Beyond this many looks at elements the searches may try. */
 const LOOKS_MAX = 50_000_000;

@@ -24,7 +24,8 @@ import {
 } from './explain-violation.ts';
 import { type Part, partitionHistory } from './part.ts';
 import type { LinearizabilityResult, Undecidedness } from './result.ts';
-import { judgeByShortcut, type ShortcutVerdict } from './shortcut.ts';
+import { judgeByShortcut } from './shortcut.ts';
+import type { ShortcutVerdict } from './shortcut-verdict.ts';
 
 export interface LinearizabilityOptions {
   /** Memory for the searches; 150 MB by default. */

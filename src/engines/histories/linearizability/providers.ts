@@ -4,7 +4,7 @@
  * dead.
  */
 import type { Action, LookAhead } from '../models/model.ts';
-import type { SearchProblem } from './search-problem.ts';
+import type { IndexedOperations } from './indexed-operations.ts';
 
 /** The providers of operation `i` are `list[start[i]]` up to `list[start[i + 1]]`. */
 export interface Providers {
@@ -17,9 +17,7 @@ export interface Providers {
 /** Beyond this many pairs looked at the rest goes without: looking ahead shall not cost more than it saves. */
 const PAIRS_MAX = 20_000_000;
 
-type Timed = Pick<SearchProblem, 'automaton' | 'kinds' | 'isOpen' | 'events' | 'completedAt'>;
-
-export function findProviders(problem: Timed, lookAhead: LookAhead | undefined): Providers {
+export function findProviders(problem: IndexedOperations, lookAhead: LookAhead | undefined): Providers {
   const { automaton, kinds, isOpen, events, completedAt } = problem;
   const count = kinds.length;
   const waits = new Uint8Array(count);
@@ -54,11 +52,11 @@ export function findProviders(problem: Timed, lookAhead: LookAhead | undefined):
 
 /** The operations under way. Of twins that stay open only the last counts: the searches let the others go first. */
 class Running {
-  private readonly problem: Timed;
+  private readonly problem: IndexedOperations;
   private readonly completing = new Set<number>();
   private readonly openByKind = new Map<number, number>();
 
-  constructor(problem: Timed) {
+  constructor(problem: IndexedOperations) {
     this.problem = problem;
   }
 

@@ -3,7 +3,7 @@
  */
 import type { Operation, Value } from '../history.ts';
 import type { Algorithm } from './dovetail.ts';
-import type { ShortcutAlgorithm } from './shortcut.ts';
+import type { ShortcutAlgorithm } from './shortcut-verdict.ts';
 
 export interface LinearizabilityResult {
   readonly verdict: 'holds' | 'violated' | 'unknown';

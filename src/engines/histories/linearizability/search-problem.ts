@@ -6,26 +6,13 @@
  * as well take effect first: exchanging them in an order gives an order. `twinBefore` is the one that has to go first;
  * among operations that stayed open it makes one choice out of many.
  */
+
 import type { Model, PlacedAction } from '../models/model.ts';
 import { Automaton } from './automaton.ts';
+import type { IndexedOperations } from './indexed-operations.ts';
 import { findProviders, type Providers } from './providers.ts';
 
-export interface SearchProblem {
-  readonly actions: readonly PlacedAction[];
-  readonly automaton: Automaton;
-  readonly kinds: Int32Array;
-  readonly isRead: Uint8Array;
-  /** 1 where the operation stayed open: it need not take effect. */
-  readonly isOpen: Uint8Array;
-  /** In order: an operation's number when it is invoked, its complement (~number) when it completes. */
-  readonly events: Int32Array;
-  /** Place of the invocation among the events. */
-  readonly invokedAt: Int32Array;
-  /**
-   * Place of the completion among the events; beyond the last event for operations that stayed open, in the order of
-   * invocation.
-   */
-  readonly completedAt: Int32Array;
+export interface SearchProblem extends IndexedOperations {
   /** -1 where there is none. */
   readonly twinBefore: Int32Array;
   readonly providers: Providers;

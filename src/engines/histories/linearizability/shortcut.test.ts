@@ -3,7 +3,8 @@ import { createPrng } from '../../../kernel/prng.ts';
 import { modelOf } from '../models/catalogue.ts';
 import { RANDOM_OBJECTS, randomHistory } from '../testdata/random-histories.ts';
 import { interpretAll } from './part.ts';
-import { judgeByShortcut, type ShortcutAlgorithm } from './shortcut.ts';
+import { judgeByShortcut } from './shortcut.ts';
+import type { ShortcutAlgorithm } from './shortcut-verdict.ts';
 import { AllOrders } from './testdata/all-orders.ts';
 
 /** For each algorithm and kind of object; more on demand. */

@@ -6,7 +6,7 @@ import type { Value } from '../history.ts';
 import { pairOf } from '../models/fit.ts';
 import type { PlacedAction } from '../models/model.ts';
 import { identityOf } from '../values.ts';
-import type { ShortcutVerdict } from './shortcut.ts';
+import type { ShortcutVerdict } from './shortcut-verdict.ts';
 import { chainValues, type Replacement, zoneOfChain } from './value-chains.ts';
 import { addRead, findConflict, type Zone, zoneOfInitialValue, zoneOfWrite } from './zones.ts';
 

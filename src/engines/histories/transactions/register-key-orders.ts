@@ -5,7 +5,7 @@
  */
 import { type EdgeList, NO_LABEL, WW } from './edge-list.ts';
 import { INITIAL } from './observations.ts';
-import type { RegisterOptions } from './rw-register.ts';
+import type { RegisterOptions } from './register-options.ts';
 import type { TransactionTable } from './transaction-table.ts';
 
 interface Reads {

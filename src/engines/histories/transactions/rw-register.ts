@@ -4,6 +4,7 @@
  * write, and each option that the caller takes adds what a key by itself is promised to do (Elle, section 5). What
  * stays open is for the search in `polygraph.ts`.
  */
+
 import { groupBy } from '../../../kernel/group-by.ts';
 import type { Value } from '../history.ts';
 import { identityOf } from '../values.ts';
@@ -11,21 +12,9 @@ import { type AnomalyLog, logOfKey, newLog, show } from './anomaly.ts';
 import { EdgeList, RW, rowsOf, WR, WW } from './edge-list.ts';
 import { INITIAL, type Observations } from './observations.ts';
 import { addKeyOrders } from './register-key-orders.ts';
+import type { RegisterOptions } from './register-options.ts';
 import { strongComponents } from './strong-components.ts';
 import { FAILED, OK, OPEN, READ, type TransactionTable, versionsByKey, writtenValue } from './transaction-table.ts';
-
-export interface RegisterOptions {
-  /** What a key reads as, beside null, where nobody wrote that value. */
-  readonly initial?: Value;
-  /** Within a transaction, what is written to a key follows what was read of it. */
-  readonly writesFollowReads?: boolean;
-  /** Each key by itself is sequentially consistent. */
-  readonly sequentialKeys?: boolean;
-  /** Each key by itself is linearizable. */
-  readonly linearizableKeys?: boolean;
-  /** False when the events of different processes have no order. Default true. */
-  readonly hasRealTime?: boolean;
-}
 
 interface Work {
   readonly table: TransactionTable;

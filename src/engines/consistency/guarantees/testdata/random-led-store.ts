@@ -4,7 +4,7 @@
  */
 import type { Value } from '../../../histories/history.ts';
 import type { Prng } from '../../../../kernel/prng.ts';
-import type { RandomStore } from './random-store.ts';
+import type { RandomStore } from './store.ts';
 import { majorityOf, type SetUp } from '../set-up.ts';
 import { shuffled } from './shuffled.ts';
 

@@ -3,18 +3,12 @@
  * they can be written down. It knows nothing of hazards or models. Operations follow one another; only unanswered
  * writes go on beside others.
  */
+import type { RandomStore } from './store.ts';
 import type { History, Operation, Value } from '../../../histories/history.ts';
 import type { Prng } from '../../../../kernel/prng.ts';
 import { RandomLeaderlessStore } from './random-leaderless-store.ts';
 import { RandomLedStore } from './random-led-store.ts';
 import type { SetUp } from '../set-up.ts';
-
-export interface RandomStore {
-  write(client: number, key: string, value: number, isAnswered: boolean): void;
-  read(client: number, key: string): Value;
-  /** Something happens in the background. */
-  pass(): void;
-}
 
 const KEYS = ['x', 'y'];
 
