@@ -12,7 +12,8 @@ import {
   STANDARD_REQUEST,
   STANDARD_WORKLOAD,
 } from '../src/engines/simulator/request.ts';
-import { type RunResult, run } from '../src/engines/simulator/run/run.ts';
+import { run } from '../src/engines/simulator/run/run.ts';
+import type { RunResult } from '../src/engines/simulator/run/run-result.ts';
 import { stepBudget } from '../src/kernel/budget.ts';
 import { runBareLoop } from './bare-event-loop.ts';
 import { median } from './topic.ts';

@@ -4,7 +4,7 @@
 
 import { plural } from '../../src/kernel/format.ts';
 import type { Evidence } from '../../src/runtime/schemas/answer.ts';
-import type { Findings } from './report.ts';
+import type { Findings } from './findings.ts';
 
 export function gatherSimulationEvidence({ prepared, runs, measures, invariants, example }: Findings): Evidence[] {
   const { request } = prepared;

@@ -4,8 +4,7 @@
  */
 
 import { remarkOn, systemNamed } from '../../src/catalog/products/catalogue.ts';
-import type { Known } from '../../src/catalog/products/system.ts';
-import { type Counterexample, reduceRun } from '../../src/engines/simulator/counterexample.ts';
+import { reduceRun } from '../../src/engines/simulator/counterexample.ts';
 import { measure } from '../../src/engines/simulator/measures.ts';
 import { type Prepared, prepare } from '../../src/engines/simulator/prepare.ts';
 import type { SimulationRequest } from '../../src/engines/simulator/request.ts';
@@ -17,8 +16,9 @@ import { withNotes } from '../../src/kernel/verdict.ts';
 import { counterexampleFields } from './counterexample.ts';
 import { drawRun } from './drawing.ts';
 import { gatherSimulationEvidence } from './evidence.ts';
+import type { Findings } from './findings.ts';
 import { describeGivenStates } from './given-states.ts';
-import { countFinished, isCutShort, type JudgedProperty, judgeProperties } from './invariants.ts';
+import { countFinished, isCutShort, judgeProperties } from './invariants.ts';
 import { metricsFields } from './metrics.ts';
 import { simulationRequestFrom, withVariantFaults } from './request.ts';
 import type { SimulationReport, SimulationToolRequest } from './schema.ts';
@@ -90,16 +90,6 @@ async function search(input: SimulationToolRequest, context: SimulationContext):
   const runs = await runAll(prepared, context);
   const note = `Random faults did not trigger ${request.variant}, so these runs used the faults and timing that are known to.`;
   return firstBreach(runs) === undefined ? first : { prepared, runs, note };
-}
-
-export interface Findings {
-  readonly prepared: Prepared;
-  readonly runs: readonly RunSummary[];
-  readonly measures: ReturnType<typeof measure>;
-  readonly invariants: readonly JudgedProperty[];
-  readonly example: Counterexample | undefined;
-  /** The product that was asked about. */
-  readonly product: Known<'replication'> | undefined;
 }
 
 interface RunsPart {

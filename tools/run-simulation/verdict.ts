@@ -13,8 +13,8 @@ import {
   violated,
   withNotes,
 } from '../../src/kernel/verdict.ts';
+import type { Findings } from './findings.ts';
 import { countFinished, isCutShort } from './invariants.ts';
-import type { Findings } from './report.ts';
 
 export function simulationVerdict(findings: Findings, summary: string): Verdict {
   const { prepared, runs, invariants } = findings;

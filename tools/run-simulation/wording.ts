@@ -9,10 +9,10 @@ import type { SimulationRequest } from '../../src/engines/simulator/request.ts';
 import { roundFigure } from '../../src/kernel/figures.ts';
 import { formatPercent, plural } from '../../src/kernel/format.ts';
 import type { Reference } from '../../src/runtime/schemas/answer.ts';
+import type { Findings } from './findings.ts';
 import { summariseGivenStates } from './given-states.ts';
 import { countFinished } from './invariants.ts';
 import { settingsOfProducts } from './product.ts';
-import type { Findings } from './report.ts';
 
 const PERCENT_DIGITS = 3;
 

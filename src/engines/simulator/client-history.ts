@@ -8,7 +8,7 @@ import type { History, Operation as HistoryOperation } from '../histories/histor
 import type { Naming } from '../histories/linearizability/explain-violation.ts';
 import { checkLinearizability } from '../histories/linearizability/linearizability.ts';
 import type { Operation } from './run/operation.ts';
-import type { RunResult } from './run/run.ts';
+import type { RunResult } from './run/run-result.ts';
 import { US_PER_MS } from './run/schedule.ts';
 import { countStaleReads } from './stale-reads.ts';
 

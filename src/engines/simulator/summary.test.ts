@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { stepBudget } from '../../kernel/budget.ts';
 import type { Operation } from './run/operation.ts';
-import type { RunResult } from './run/run.ts';
+import type { RunResult } from './run/run-result.ts';
 import { bellDefinition } from './run/testdata/bell-protocol.ts';
 import { LINEARIZABILITY, LIVENESS, summarizeRun } from './summary.ts';
 

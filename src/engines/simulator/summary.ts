@@ -6,7 +6,7 @@ import { checkHistory, type HistoryFindings } from './client-history.ts';
 import { type Histogram, histogramOf } from './histogram.ts';
 import type { Operation } from './run/operation.ts';
 import type { RunOptions } from './run/options.ts';
-import type { RunResult } from './run/run.ts';
+import type { RunResult } from './run/run-result.ts';
 import { US_PER_MS } from './run/schedule.ts';
 
 export interface BrokenProperty {

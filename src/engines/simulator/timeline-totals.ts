@@ -4,7 +4,7 @@
  */
 import { timeText } from '../../kernel/time-text.ts';
 import { counted, shortened } from './event-words.ts';
-import type { TimelineEntry } from './timeline.ts';
+import type { TimelineEntry } from './timeline-entry.ts';
 import type { Trace, TraceEvent } from './trace.ts';
 
 type Completion = TraceEvent & { readonly kind: 'complete' };

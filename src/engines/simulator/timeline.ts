@@ -20,17 +20,9 @@ import {
   type StateEvent,
   shortened,
 } from './event-words.ts';
+import type { TimelineEntry } from './timeline-entry.ts';
 import { lossEntries, progressEntries } from './timeline-totals.ts';
 import type { Trace, TraceEvent } from './trace.ts';
-
-export interface TimelineEntry {
-  readonly atUs: number;
-  /** For what lasts or repeats. */
-  readonly untilUs?: number;
-  readonly kind: 'violation' | 'leader' | 'fault' | 'fault-end' | 'restart' | 'gap' | 'role' | 'progress' | 'loss';
-  readonly node?: NodeIndex;
-  readonly text: string;
-}
 
 export interface Timeline {
   /** In order of time. */

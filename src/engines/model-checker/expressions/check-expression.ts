@@ -15,15 +15,6 @@ import { kindOf, type ValueKind } from './values.ts';
 /** Most names that quantifiers may have bound at one place: n elements each make n^6 combinations. */
 export const QUANTIFIED_NAMES_MAX = 6;
 
-export interface Known {
-  /** Variables of the state. */
-  readonly names: readonly string[];
-  /** Of the bound names, by slot. */
-  readonly kinds: readonly StaticKind[];
-  /** How many names quantifiers have bound so far. */
-  readonly quantified: number;
-}
-
 function staticKindOf(context: Context, expression: Expression): StaticKind {
   switch (expression.kind) {
     case 'literal':
@@ -95,7 +86,7 @@ export function bindValue(context: Context, { name, at, value }: Part<'let'>): C
 export function bind(context: Context, name: string, at: number, kind: StaticKind, quantified: 0 | 1): Context {
   const { source, known } = context;
   const scope = [...context.scope, name];
-  if (known === undefined) return { source, scope };
+  if (known === undefined) return { ...context, scope };
   const taken = [...context.scope.toReversed(), ...known.names];
   if (taken.includes(name)) {
     const problem = `the name ${JSON.stringify(name)} is taken`;
@@ -106,5 +97,5 @@ export function bind(context: Context, name: string, at: number, kind: StaticKin
     const limit = `at most ${QUANTIFIED_NAMES_MAX} names bound by quantifiers inside each other`;
     failOnLimit(source, `${count} names`, limit, 'Split it into several properties.');
   }
-  return { source, scope, known: { names: known.names, kinds: [...known.kinds, kind], quantified: count } };
+  return { ...context, scope, known: { names: known.names, kinds: [...known.kinds, kind], quantified: count } };
 }

@@ -7,6 +7,7 @@
 
 import { closestName } from '../../../kernel/closest-name.ts';
 import { bindValue, demandKind, demandVariable } from './check-expression.ts';
+import { compileAs } from './compile-as.ts';
 import { compileBinary } from './compile-operators.ts';
 import { compileQuantified, reduceNumbers } from './compile-quantified.ts';
 import { type Context, type Evaluate, type Frame, failOn, spend } from './evaluation.ts';
@@ -69,30 +70,6 @@ export function compileExpression(context: Context, expression: Expression): Eva
       };
     }
   }
-}
-
-/**
- * An expression whose value is of one of these kinds: fails on any other. `why` is the rule that another breaks, and
- * `rule` the same where that is plain before any state is seen.
- */
-export function compileAs<Kind extends ValueKind>(
-  context: Context,
-  expression: Expression,
-  kinds: readonly Kind[],
-  why: string,
-  rule: string = why,
-): (frame: Frame) => Values[Kind] {
-  const evaluate = compileExpression(context, expression);
-  demandKind(context, expression, kinds, rule);
-  const [only] = kinds;
-  return (frame) => {
-    const value = evaluate(frame);
-    // Most are conditions and numbers, whose kinds are called like their types.
-    if (typeof value === only || kinds.includes(kindOf(value) as Kind)) return value as Values[Kind];
-    const wantsList = only === 'list' && kinds.length === 1 && isRecord(value);
-    const hint = wantsList ? { nextStep: 'Write keys(…) or values(…) for what is in a record.' } : {};
-    return failOn(context, frame, expression, value, { problem: why, expected: namedKinds(kinds), ...hint });
-  };
 }
 
 function compileName(context: Context, expression: Part<'name'>): Evaluate {

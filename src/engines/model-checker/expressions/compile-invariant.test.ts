@@ -110,7 +110,10 @@ describe('the simple evaluator agrees', () => {
       fc.property(expressions('boolean', [], 4), (expression) => {
         const text = renderExpression(expression);
         const own = attempt(() =>
-          compileExpression({ source: { text, path: 'x' }, scope: [] }, expression)(frameOf(EXAMPLE_STATE)),
+          compileExpression(
+            { source: { text, path: 'x' }, scope: [], compile: compileExpression },
+            expression,
+          )(frameOf(EXAMPLE_STATE)),
         );
         // A limit is no opinion.
         if (!own.ok && own.failure.code === 'model/expression_limit') return;

@@ -4,7 +4,8 @@
  */
 import { fail } from '../../../kernel/failure.ts';
 import type { StateDescription, SystemProperty, TransitionSystem } from '../transition-system.ts';
-import { compileAs } from './compile-expression.ts';
+import { compileAs } from './compile-as.ts';
+import { compileExpression } from './compile-expression.ts';
 import { type Context, frameOf } from './evaluation.ts';
 import { explainExpression } from './explain-expression.ts';
 import type { Expression } from './expression.ts';
@@ -63,7 +64,7 @@ export function compileProperty(text: string, options: InvariantOptions): Compil
 }
 
 function compileBody(expression: Expression, text: string, { path, names }: InvariantOptions): Invariant {
-  const context: Context = { source: { text, path }, scope: [] };
+  const context: Context = { source: { text, path }, scope: [], compile: compileExpression };
   const known = { names, kinds: [], quantified: 0 };
   const holds = compileAs({ ...context, known }, expression, ['boolean'], 'a property is true or false');
   const explain = (state: StateDescription): string => explainExpression(context, expression, state);

@@ -3,7 +3,7 @@
  * of JSON, order, arithmetic.
  */
 import { demandKind, refuseForeign } from './check-expression.ts';
-import { compileAs, compileExpression } from './compile-expression.ts';
+import { compileAs } from './compile-as.ts';
 import { type Context, demandLength, type Evaluate, type Frame, failOn, spend } from './evaluation.ts';
 import type { ArithmeticOperator, Binary } from './expression.ts';
 import { isEqual, kindOf } from './values.ts';
@@ -58,8 +58,8 @@ function compileLogical(context: Context, { operator, left, right }: Binary): Ev
 }
 
 function compileEquality(context: Context, expression: Binary): (frame: Frame) => boolean {
-  const a = compileExpression(context, expression.left);
-  const b = compileExpression(context, expression.right);
+  const a = context.compile(context, expression.left);
+  const b = context.compile(context, expression.right);
   refuseForeign(context, expression);
   return (frame) => {
     const x = a(frame);
@@ -70,7 +70,7 @@ function compileEquality(context: Context, expression: Binary): (frame: Frame) =
 }
 
 function compileMembership(context: Context, { operator, left, right }: Binary): (frame: Frame) => boolean {
-  const element = compileExpression(context, left);
+  const element = context.compile(context, left);
   const list = compileAs(context, right, ['list'], `"${operator}" searches a list`);
   return (frame) => {
     const value = element(frame);
@@ -90,7 +90,7 @@ const ORDERS = {
 function compileOrder(context: Context, expression: Binary, isInOrder: (a: Ordered, b: Ordered) => boolean): Evaluate {
   const problem = `"${expression.operator}" compares two numbers or two strings`;
   const [a, b] = [expression.left, expression.right].map((side) => {
-    const evaluate = compileExpression(context, side);
+    const evaluate = context.compile(context, side);
     demandKind(context, side, ['number', 'string'], problem);
     return evaluate;
   }) as [Evaluate, Evaluate];

@@ -4,7 +4,7 @@
  */
 
 import { bind } from './check-expression.ts';
-import { compileAs, compileExpression } from './compile-expression.ts';
+import { compileAs } from './compile-as.ts';
 import { type Context, demandLength, type Evaluate, type Frame, failOn, spend } from './evaluation.ts';
 import type { Expression, Quantified } from './expression.ts';
 import { failAt } from './expression-source.ts';
@@ -44,7 +44,7 @@ export function compileQuantified(context: Context, expression: Quantified): Eva
       return (frame) => collect(frame, each, context, () => (holds(frame) ? frame.slots[slot] : undefined));
     }
     case 'map': {
-      const value = compileExpression(inner, body);
+      const value = context.compile(inner, body);
       return (frame) => collect(frame, each, context, () => value(frame));
     }
     default: {

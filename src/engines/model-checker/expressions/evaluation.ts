@@ -3,9 +3,9 @@
  * prevents a value becomes a failure that shows the place in the text, the value there and the names bound around it.
  */
 import type { StateDescription } from '../transition-system.ts';
-import type { Known } from './check-expression.ts';
 import type { Expression } from './expression.ts';
 import { failOnLimit, failOnValue, type Mistake, type Source } from './expression-source.ts';
+import type { StaticKind } from './functions.ts';
 import { renderExpression } from './render-expression.ts';
 import { labelOf, renderValue } from './values.ts';
 
@@ -24,12 +24,23 @@ export interface Frame {
   stepsLeft: number;
 }
 
+export interface Known {
+  /** Variables of the state. */
+  readonly names: readonly string[];
+  /** Of the bound names, by slot. */
+  readonly kinds: readonly StaticKind[];
+  /** How many names quantifiers have bound so far. */
+  readonly quantified: number;
+}
+
 /** What a part of an expression sees: the text it is from, and the bound names, whose places are their slots. */
 export interface Context {
   readonly source: Source;
   readonly scope: readonly string[];
   /** What is known before any state is seen; absent where a part that was checked is compiled again. */
   readonly known?: Known;
+  /** Compiles a subexpression. Passed in so that operators and quantifiers need not import the compiler. */
+  readonly compile: (context: Context, expression: Expression) => Evaluate;
 }
 
 export type Evaluate = (frame: Frame) => unknown;

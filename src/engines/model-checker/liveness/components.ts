@@ -2,7 +2,9 @@
  * Strongly connected components of a part of the graph (R. Tarjan, SIAM Journal on Computing 1(2), 1972), without
  * recursion: linear in states and edges.
  */
-import { OUTSIDE } from './state-graph.ts';
+
+/** Target of an edge that leaves the state constraint. */
+export const OUTSIDE = -1;
 
 /** Nodes by number, and of each its edges: numbers `firstEdge(n)` to `firstEdge(n + 1)`, the latter excluded. */
 export interface Edges {

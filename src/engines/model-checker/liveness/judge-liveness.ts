@@ -8,9 +8,9 @@
 import type { Budget } from '../../../kernel/budget.ts';
 import type { Fairness } from '../check-request.ts';
 import type { PropertyOf, TransitionSystem } from '../transition-system.ts';
-import { componentsOf } from './components.ts';
+import { componentsOf, OUTSIDE } from './components.ts';
 import { type Demand, loopThrough, shortestStem } from './lasso.ts';
-import { buildStateGraph, type GraphLimits, OUTSIDE, type StateGraph } from './state-graph.ts';
+import { buildStateGraph, type GraphLimits, type StateGraph } from './state-graph.ts';
 
 export type LivenessProperty = PropertyOf<'eventually'> | PropertyOf<'leads_to'>;
 

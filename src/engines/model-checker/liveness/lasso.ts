@@ -2,8 +2,8 @@
  * Stems and loops: the shortest way to where a run is trapped, and a loop in which a fair run can stay.
  */
 import { invariant } from '../../../kernel/invariant.ts';
-import type { Edges } from './components.ts';
-import { OUTSIDE, type StateGraph } from './state-graph.ts';
+import { type Edges, OUTSIDE } from './components.ts';
+import type { StateGraph } from './state-graph.ts';
 
 export interface Stem {
   readonly state: number;

@@ -8,7 +8,7 @@ import { GrowingWords } from '../explore/growing-words.ts';
 import { ExactSet } from '../explore/state-set.ts';
 import { Successors } from '../successors.ts';
 import type { TransitionSystem } from '../transition-system.ts';
-import type { Edges } from './components.ts';
+import { type Edges, OUTSIDE } from './components.ts';
 
 export interface StateGraph extends Edges {
   readonly states: ExactSet;
@@ -22,8 +22,6 @@ export interface StateGraph extends Edges {
   target(edge: number): number;
   action(edge: number): number;
 }
-
-export const OUTSIDE = -1;
 
 export interface GraphLimits {
   readonly statesMax: number;

@@ -4,7 +4,8 @@ import type { Fault } from '../../protocols/kit/fault.ts';
 import { prepare } from '../prepare.ts';
 import { type SimulationRequest, STANDARD_REQUEST } from '../request.ts';
 import type { NetworkOptions, RunOptions } from './options.ts';
-import { type RunResult, run } from './run.ts';
+import { run } from './run.ts';
+import type { RunResult } from './run-result.ts';
 import { type BellConfig, type BellState, bellDefinition } from './testdata/bell-protocol.ts';
 
 const CONSTANT = { sampleUs: () => 10_000 };

@@ -16,7 +16,7 @@ import { Leadership } from './leadership.ts';
 import { Monitors } from './monitors.ts';
 import type { RunOptions } from './options.ts';
 import { Recorder } from './recorder.ts';
-import type { RunResult } from './run.ts';
+import type { RunResult } from './run-result.ts';
 import { Schedule, US_PER_MS } from './schedule.ts';
 import { ScheduledClients } from './scheduled-clients.ts';
 import { ScheduledMessages } from './scheduled-messages.ts';

@@ -6,9 +6,8 @@
  * `every`, the edges that fail it are removed and the rest is searched again. That is polynomial for any number of weak
  * and strong fairness conditions; only a conjunction of disjunctions of `every` needs backtracking.
  */
-import { componentsOf, type Edges } from '../../model-checker/liveness/components.ts';
+import { componentsOf, type Edges, OUTSIDE } from '../../model-checker/liveness/components.ts';
 import { type Demand, loopThrough, type Taken, walk } from '../../model-checker/liveness/lasso.ts';
-import { OUTSIDE } from '../../model-checker/liveness/state-graph.ts';
 import type { Meter } from '../values/meter.ts';
 import type { Acceptance } from './acceptance.ts';
 import { type Product, WORK_PER_EDGE } from './product.ts';
