@@ -11,7 +11,7 @@ export default {
         'src/app/bin/quorate.ts',
         'bench/run.ts',
         'e2e/run.ts',
-        'scripts/{answer-tokens,build,codegen,count-reporter,judge-logs,judge-specifications,judge-trials}.ts',
+        'scripts/{answer-tokens,build,codegen,count-reporter,compare-with-tlc,evaluate-harness,evaluate-logs}.ts',
         'scripts/{mutate,smoke}.ts',
         'scripts/mutate/{runner,test-hooks}.ts',
         'e2e/released/record.ts',

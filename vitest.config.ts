@@ -1,8 +1,8 @@
 import { defineConfig } from 'vitest/config';
 
 /**
- * What searches long, or runs hundreds of programs, and so rarely fails that nobody needs to wait for it: `npm test`
- * leaves it to `npm run test:long`. CI runs both.
+ * Test files that run long searches or hundreds of processes, and rarely fail. `npm test` skips them and `npm run
+ * test:long` runs them. CI runs both.
  */
 const LONG = [
   'src/app/bin/quorate.test.ts',
@@ -33,7 +33,7 @@ const LONG = [
   'scripts/build/bundle-program.test.ts',
   'scripts/build/crlf-checkout.test.ts',
   'scripts/mutate/test-mutants.test.ts',
-  'scripts/readme.test.ts',
+  'scripts/docs.test.ts',
   'src/engines/simulator/calibration/*.test.ts',
   'src/engines/simulator/counterexample.test.ts',
   'src/engines/simulator/mistake-search.test.ts',
@@ -42,7 +42,7 @@ const LONG = [
   'tools/test-implementation/planted-mistakes.test.ts',
   'tools/interpret-logs/tool-limits.test.ts',
   'tools/large-inputs.test.ts',
-  'tools/range-ends.test.ts',
+  'tools/boundary-values.test.ts',
   'tools/run-simulation/tool.test.ts',
   'tools/solve-problem/tool-types.test.ts',
   'tools/test-implementation/tool.test.ts',
@@ -65,10 +65,10 @@ export default defineConfig({
     globalSetup: ['./scripts/testdata/run-folder.ts'],
     testTimeout: 60_000,
     hookTimeout: 60_000,
-    // Half of the time would go into loading the same modules again; no test changes what they hold.
+    // Isolation would spend half of the time reloading modules, and no test mutates module state.
     isolate: false,
     maxWorkers: '100%',
-    // What did not change since the last run is not transformed again: half of the work of running one file.
+    // Caches transformed modules between runs, which halves the time to run one file.
     experimental: { fsModuleCache: true },
   },
 });

@@ -1,5 +1,6 @@
 /**
- * Builds the program of a clone with npm. The build outlives the host that started it, and a second start joins the wait.
+ * Builds quorate in a fresh clone. The build is detached so that it survives the host, and a second launch waits for
+ * the same build.
  */
 import { spawn } from 'node:child_process';
 import { closeSync, existsSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -8,14 +9,14 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 const POLL_MS = 200;
 
-/** Resolves when `program` is there; rejects with what to do otherwise. */
+/** Resolves when `program` exists. Rejects with instructions if the build fails. */
 export async function buildProgram(root, program) {
   const log = join(root, 'build.log');
-  // Standard output belongs to the protocol.
+  // Standard output is reserved for MCP messages.
   process.stderr.write(
     `quorate: the first start installs dependencies and builds, which can take a few minutes; the log is ${log}\n`,
   );
-  /** Holds the process id of the build that is running. */
+  /** The lock file contains the pid of the running build. */
   const lock = join(root, 'build.lock');
   const builder = runningBuild(lock) ?? (await startBuild(root, log));
   writeFileSync(lock, String(builder));
@@ -26,7 +27,10 @@ export async function buildProgram(root, program) {
   throw new Error(`quorate could not be built; run "npm ci" in ${root} to see why. Its log ends with:\n${end}`);
 }
 
-/** `npm ci` fetches what the build needs, and builds. It would also remove what a developer has installed beside that. */
+/**
+ * `npm ci` installs the dependencies and builds. It is skipped if they are installed, because it would remove a
+ * developer's other packages.
+ */
 function startBuild(root, log) {
   const isInstalled = existsSync(join(root, 'node_modules', 'esbuild'));
   const args = isInstalled ? ['run', 'build'] : ['ci', '--no-audit', '--no-fund', '--loglevel=error'];
@@ -42,7 +46,7 @@ function startBuild(root, log) {
   return new Promise((resolve, reject) => {
     child.once('spawn', () => resolve(child.pid));
     child.once('error', ({ message }) =>
-      reject(new Error(`npm cannot be started (${message}); install Node.js with npm, then start again`)),
+      reject(new Error(`cannot run npm (${message}); install Node.js with npm, then start again`)),
     );
   });
 }

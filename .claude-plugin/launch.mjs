@@ -1,6 +1,6 @@
 /**
- * Starts the program for a host that runs this repository as it is, such as Claude Code with the plugin. A clone has no built program,
- * so the first start builds it, which needs npm's registry and can take minutes; later starts find it.
+ * Entry point for hosts that run this repository directly, such as the Claude Code plugin. A fresh clone has no build,
+ * so the first launch builds it, which needs the npm registry and can take minutes.
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,7 +1,6 @@
 /**
- * npm run answer-tokens: what a model pays for, in tokens of GPT-4o's tokenizer: the list of tools, and the answers of
- * each tool in every form. Asked are the calls of all cases in `evals/cases`, so the figures are those of real
- * questions. With `-- NAME …` only those tools are asked.
+ * `npm run answer-tokens [-- TOOL…]`: prints the size of the tool list and of each tool's results in every response
+ * format, in GPT-4o tokens. It uses the calls in `evals/cases`, so that the figures reflect realistic questions.
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -18,7 +17,7 @@ import { createTextFiles } from '../src/runtime/runs/text-files.ts';
 import { registry } from '../tools/index.ts';
 
 const FORMATS = ['brief', 'concise', 'detailed'] as const;
-const chosen = process.argv.slice(2);
+const selectedTools = process.argv.slice(2);
 
 const directory = mkdtempSync(join(tmpdir(), 'quorate-tokens-'));
 const executor = createInProcessExecutor({
@@ -37,10 +36,10 @@ for (const each of readCases('evals/cases')) {
 rmSync(directory, { recursive: true });
 
 const listed = describeTools(withoutPrograms(registry));
-process.stdout.write('| tool, as listed | tokens |\n| --- | --: |\n');
+process.stdout.write('| tool definition | tokens |\n| --- | --: |\n');
 for (const tool of listed) process.stdout.write(`| \`${tool.name}\` | ${countTokens(JSON.stringify(tool))} |\n`);
 process.stdout.write(`| tools/list | ${countTokens(JSON.stringify({ tools: listed }))} |\n\n`);
-process.stdout.write('| tool | format | answers | median | longest |\n| --- | --- | --: | --: | --: |\n');
+process.stdout.write('| tool | format | results | median | longest |\n| --- | --- | --: | --: | --: |\n');
 for (const [name, all] of [...lengths].sort(([a], [b]) => (a < b ? -1 : 1))) {
   process.stdout.write(`| ${name} | ${all.length} | ${median(all)} | ${Math.max(...all)} |\n`);
 }
@@ -55,7 +54,7 @@ function median(values: readonly number[]): number | undefined {
 
 async function measure(each: EvalCase, format: (typeof FORMATS)[number]): Promise<void> {
   const calls = each.calls
-    .filter(({ tool }) => chosen.length === 0 || chosen.includes(tool))
+    .filter(({ tool }) => selectedTools.length === 0 || selectedTools.includes(tool))
     .map((call) => ({ ...call, input: { ...call.input, response_format: format } }));
   const signal = new AbortController().signal;
   for (const step of (await arm.answer({ ...each, calls }, { directory, signal })).steps) {

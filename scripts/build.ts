@@ -1,9 +1,8 @@
 /**
- * `npm run build`: everything that is shipped, into `dist/`. `npm ci` runs it, and so does an installation from the
- * repository.
+ * `npm run build`: writes everything that ships to `dist/`. npm also runs it on `npm ci` and on an install from Git.
  *
  *   quorate.mjs   the program, which `npx quorate` and the Claude Code plugin run
- *   lib/          the modules that it loads when it needs them
+ *   lib/          lazily loaded modules
  *   mcpb/         the bundle for Claude Desktop, ready to be packed
  */
 import { cpSync, rmSync, writeFileSync } from 'node:fs';

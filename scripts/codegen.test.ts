@@ -14,7 +14,7 @@ import { failureCodesIn } from './codegen/failure-codes.ts';
 import { commonFields, fieldTable, withoutCommon } from './codegen/field-tables.ts';
 import { parseFrontMatter } from './codegen/front-matter.ts';
 import type { ReadSource } from './codegen/generated-file.ts';
-import { makeIfChanged } from './codegen/generated-modules.ts';
+import { generateIfChanged } from './codegen/generated-modules.ts';
 import { generateKnowledge } from './codegen/knowledge.ts';
 import { layoutJson } from './codegen/layout-json.ts';
 import { code, table } from './codegen/markdown.ts';
@@ -49,14 +49,14 @@ const countTool = defineTool({
 const registry = createRegistry([countTool]);
 const executor = createInProcessExecutor({ registry, runs: createMemoryRunStore(), nowMs: () => 0 });
 
-describe('generated parts of hand-written files', () => {
-  test('stand between markers, and only they change', () => {
+describe('generated sections of hand-written files', () => {
+  test('replaces only the text between the markers', () => {
     const text = 'before\n<!-- generated:x -->\n\nold\n\n<!-- /generated:x -->\nafter\n';
     expect(replaceBetweenMarkers(text, 'x', '\nnew\n')).toBe(text.replace('old', 'new'));
     expect(() => replaceBetweenMarkers(text, 'y', '')).toThrow('there is no <!-- generated:y -->');
   });
 
-  test('the tools of the agent', () => {
+  test('rewrites the tools line of agent.md', () => {
     const read = filesOf({ 'agent.md': '---\nname: a\ntools: Old\n---\nBody\n' });
     expect(generateAgentTools(registry, read).content).toBe(
       '---\nname: a\ntools: Read, Grep, Glob, mcp__plugin_quorate_quorate__count_letters\n---\nBody\n',
@@ -64,7 +64,7 @@ describe('generated parts of hand-written files', () => {
   });
 });
 
-test('the agent becomes a module with its whole text', () => {
+test('compiles agent.md into a module', () => {
   const content = generateAgent(filesOf({ 'agent.md': '---\nname: a\n---\nYou.\n\n## Method\n\nCompute.\n' }));
   expect(content).toContain('AGENT_TEXT: string = "You.\\n\\n## Method\\n\\nCompute."');
 });
@@ -73,7 +73,7 @@ describe('prompts', () => {
   const prompt = (body: string): string =>
     `---\nname: ask_it\ntitle: Ask it\ndescription: Asks a question.\narguments:\n  - { name: topic, description: What about it., required: true }\n---\n${body}\n`;
 
-  test('become a module', () => {
+  test('compiles prompts into a module', () => {
     const content = generatePrompts(['prompts/ask-it.md'], filesOf({ 'prompts/ask-it.md': prompt('On {{topic}}.') }));
     expect(content).toContain('"template":"On {{topic}}."');
   });
@@ -81,10 +81,10 @@ describe('prompts', () => {
   test.each([
     ['prompts/ask-it.md', prompt('On {{subject}}.'), 'declares topic but uses subject'],
     ['prompts/ask-it.md', prompt('On nothing.'), 'declares topic but uses '],
-    ['prompts/other.md', prompt('On {{topic}}.'), 'holds prompt ask_it'],
+    ['prompts/other.md', prompt('On {{topic}}.'), 'does not match the name of the prompt ask_it'],
     ['prompts/ask-it.md', prompt('{{topic}}').replace('title:', 'titel:'), 'Unrecognized key: "titel"'],
     ['prompts/ask-it.md', 'no head', 'does not begin with front matter'],
-  ])('%s is refused: %#', (path, text, message) => {
+  ])('rejects %s: %#', (path, text, message) => {
     expect(() => generatePrompts([path], filesOf({ [path]: text }))).toThrow(message);
   });
 
@@ -96,7 +96,7 @@ describe('prompts', () => {
   });
 });
 
-describe('the reference', () => {
+describe('the tool reference', () => {
   const sources = filesOf({
     'tools/count-letters/tool.ts': `import { a } from '../../src/a.ts';\nimport type { B } from './b.ts';`,
     'src/a.ts': `fail('quorum/syntax', {})`,
@@ -104,7 +104,7 @@ describe('the reference', () => {
     'src/runtime/runs/call-failures.ts': `code: 'call/cancelled'`,
   });
 
-  test('describes parameters, answer and failures, and shows the short answer to the first example', async () => {
+  test('lists parameters, result fields and errors, and shows the brief result of the first example', async () => {
     const { content } = await generateToolReference(executor, registry, sources);
     expect(content).toContain('| `word` | string, 1 to 9 characters | yes | A word, e.g. "a". |');
     expect(content).toContain('| `letters` | list of string | yes | The letters. |');
@@ -114,29 +114,29 @@ describe('the reference', () => {
     expect(content).toContain('- No word: `{"word":""}` fails with `input/invalid`');
   });
 
-  test('is the same every time', async () => {
+  test('is deterministic', async () => {
     const first = await generateToolReference(executor, registry, sources);
     const second = await generateToolReference(executor, registry, sources);
     expect(first).toEqual(second);
   });
 
-  test('failure codes are followed through imports that survive compilation', () => {
+  test('finds failure codes through value imports only', () => {
     expect(failureCodesIn(['tools/count-letters/tool.ts'], sources)).toEqual(['quorum/syntax']);
   });
 });
 
-test('tables of fields say nothing twice', () => {
+test('field tables do not repeat identical definitions', () => {
   const rows = ['nodes', 'nodes[].id', 'nodes[].zone', 'hosts', 'hosts[].id', 'hosts[].zone', 'run', 'run.id'].map(
     (path) => ({ path, type: 'string', required: true, description: 'It.' }),
   );
-  expect(fieldTable('field', rows, 'always')).toContain('| yes | It. Members as in `nodes`. |\n| `run` |');
+  expect(fieldTable('field', rows, 'always')).toContain('| yes | It. Same fields as `nodes`. |\n| `run` |');
   const other = rows.slice(0, 1);
   const run = rows.slice(-2);
   expect(commonFields([rows, run, other])).toEqual(run);
   expect(withoutCommon(rows, run)).toEqual([rows.slice(0, -2), ['run']]);
 });
 
-test('printed JSON breaks only what is too long for a line', () => {
+test('layoutJson wraps only values that exceed the line length', () => {
   const long = 'x'.repeat(60);
   const value = { short: { a: [1, 2], b: {} }, long: [long, { [long]: null }] };
   expect(layoutJson(value)).toBe(
@@ -188,7 +188,7 @@ describe('knowledge', () => {
       ...changes,
     });
 
-  test('becomes a module with the ids as types', () => {
+  test('compiles into a module with the ids as types', () => {
     expect(generateKnowledge(knowledge({}))).toContain('export type ReferenceId = "a2020";');
   });
 
@@ -199,12 +199,12 @@ describe('knowledge', () => {
       'there is no reference "b2021"',
     ],
     [
-      'an id twice',
+      'a duplicate id',
       { 'src/catalog/knowledge/bibliography.yaml': `${reference}\n${reference}` },
       'the id "a2020" occurs twice',
     ],
     [
-      'a term twice',
+      'a duplicate term',
       { 'src/catalog/knowledge/glossary.yaml': '- { term: dot, definition: One. }\n- { term: dot, definition: Two. }' },
       'the term "dot" occurs twice',
     ],
@@ -214,36 +214,36 @@ describe('knowledge', () => {
       'bibliography.yaml is not valid',
     ],
     [
-      'a year as text',
+      'a year given as a string',
       { 'src/catalog/knowledge/bibliography.yaml': reference.replace('year: 2020', 'year: "2020"') },
       '0.year',
     ],
-  ])('%s is refused', (_, changes, message) => {
+  ])('rejects %s', (_, changes, message) => {
     expect(() => generateKnowledge(knowledge(changes))).toThrow(message);
   });
 });
 
-test('a module is made again when its sources changed, whole for whoever reads it meanwhile', async () => {
+test('regenerates a module atomically, and only when its sources change', async () => {
   const root = mkdtempSync(join(tmpdir(), 'quorate-made-'));
   onTestFinished(() => rmSync(root, { recursive: true }));
   const source = join(root, 'a.md');
-  let times = 0;
+  let generations = 0;
   const make = async (): Promise<string> => {
-    times += 1;
+    generations += 1;
     return readFileSync(source, 'utf8');
   };
-  const made = async (): Promise<string> => {
-    await makeIfChanged(root, { path: 'a.generated.ts', sources: ['a.md'], make });
+  const generate = async (): Promise<string> => {
+    await generateIfChanged(root, { path: 'a.generated.ts', sources: ['a.md'], make });
     return readFileSync(join(root, 'a.generated.ts'), 'utf8');
   };
   writeFileSync(source, 'one');
-  expect(await made()).toMatch(/^\/\/ Made from .*\none$/);
-  expect(await made()).toMatch(/\none$/);
-  expect(times).toBe(1);
+  expect(await generate()).toMatch(/^\/\/ Generated from .*\none$/);
+  expect(await generate()).toMatch(/\none$/);
+  expect(generations).toBe(1);
   const reader = openSync(join(root, 'a.generated.ts'), 'r');
   onTestFinished(() => closeSync(reader));
   writeFileSync(source, 'two');
-  expect(await Promise.all([made(), made()])).toEqual([
+  expect(await Promise.all([generate(), generate()])).toEqual([
     expect.stringMatching(/\ntwo$/),
     expect.stringMatching(/\ntwo$/),
   ]);

@@ -1,6 +1,6 @@
 /**
- * `npm run codegen`: writes every committed file, or part of one, that is made from another. `-- --check` writes
- * nothing, names the files that are stale, and exits with 1.
+ * `npm run codegen`: regenerates all generated files. With `-- --check`, it lists the committed files that are stale
+ * without rewriting them, and exits with 1 if there are any.
  */
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -25,7 +25,7 @@ const check = process.argv.includes('--check');
 const read = sourceReader(ROOT);
 let stale = 0;
 
-/** Writes the file, or complains about it, unless it is as it should be. */
+/** Writes the file if it is stale, or only reports it in check mode. */
 function emit({ path, content }: GeneratedFile): void {
   if (read(path) === content) return;
   stale += 1;
@@ -33,7 +33,7 @@ function emit({ path, content }: GeneratedFile): void {
   else writeFileSync(ROOT + path, content);
 }
 
-// The clock stands still, so that no text depends on the speed of the machine.
+// The clock is frozen, so that the output does not depend on the speed of the machine.
 const executor = createInProcessExecutor({ registry, runs: createMemoryRunStore(), nowMs: () => 0 });
 emit(generateLimitsTable(read));
 emit(generateSystemsTable(read));

@@ -1,6 +1,4 @@
-/**
- * Prints the counts of a test run alone on its last line, for CI.
- */
+/** Prints the pass and fail counts as the last line of a test run, for CI. */
 import type { Reporter, TestModule } from 'vitest/node';
 
 export class CountReporter implements Reporter {
@@ -8,8 +6,8 @@ export class CountReporter implements Reporter {
     const tests = modules.flatMap((module) => [...module.children.allTests()]);
     const count = (state: string): number => tests.filter((test) => test.result().state === state).length;
     const suites = modules.flatMap((module) => [module, ...module.children.allSuites()]);
-    const brokenSuites = suites.filter((suite) => suite.errors().length > 0).length;
-    const failed = count('failed') + brokenSuites + unhandledErrors.length;
+    const failedSuites = suites.filter((suite) => suite.errors().length > 0).length;
+    const failed = count('failed') + failedSuites + unhandledErrors.length;
     const skipped = count('skipped') === 0 ? '' : `\n${count('skipped')} skipped`;
     process.stdout.write(`${skipped}\n${count('passed')} passed, ${failed} failed\n`);
   }

@@ -1,12 +1,12 @@
 /**
- * tsx scripts/with-codegen.ts [SCRIPT [ARGUMENT…]]: makes the modules whose sources have changed, then runs
- * the script, if one is named.
+ * `tsx scripts/with-codegen.ts [SCRIPT [ARGUMENT…]]`: regenerates stale `*.generated.ts` modules, then runs the script,
+ * if one is given.
  */
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { makeModules } from './codegen/generated-modules.ts';
+import { generateModules } from './codegen/generated-modules.ts';
 
-await makeModules();
+await generateModules();
 const [script] = process.argv.splice(2, 1);
 if (script !== undefined) {
   process.argv[1] = resolve(script);

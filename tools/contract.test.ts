@@ -1,6 +1,5 @@
 /**
- * What every tool must keep to, whatever it computes: the rules that hosts and models impose, executed on the real
- * registry.
+ * The contract that every tool must satisfy: the rules that hosts and models impose, checked against the real registry.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -26,77 +25,74 @@ import { registry } from './index.ts';
 
 const FOLDER = fileURLToPath(new URL('.', import.meta.url));
 
-/** Claude Code shows a tool as `mcp__plugin_<plugin>_<server>__<tool>`; 64 characters is what hosts take. */
+/** Claude Code names a tool `mcp__plugin_<plugin>_<server>__<tool>`, and hosts accept at most 64 characters. */
 const PLUGIN_PREFIX = 'mcp__plugin_quorate_quorate__';
 const QUALIFIED_NAME_LENGTH_MAX = 64;
 const SERVER_AND_TOOL_LENGTH_MAX = 60;
 
-/** Hosts take 4,096 characters; a model reads the list in every conversation. */
+/** Hosts accept 4,096 characters, but a model pays for the tool list in every conversation. */
 const DESCRIPTION_LENGTH_MAX = 800;
 const TOOL_COUNT_MAX = 20;
 const LIST_TOKENS_MAX = 6_000;
 
-/**
- * The median over real questions is far below, see `npm run answer-tokens`; this holds for every example of the
- * reference.
- */
+/** Applies to every example. The median for realistic questions is much lower; see `npm run answer-tokens`. */
 const BRIEF_TOKENS_MAX = 800;
 
-/** The reference clients wait 60 s for an answer; 50 s leave room for the way there and back. */
-const CLIENT_PATIENCE_MS = 50_000;
+/** The reference clients time out after 60 s; 50 s leaves room for transport latency. */
+const CLIENT_TIMEOUT_MS = 50_000;
 
 const tools = registry.tools.map((tool) => [tool.name, tool] as const);
 
-/** A clock that stands still: what an answer says must not depend on how fast it was computed. */
+/** The clock is frozen, so that results do not depend on the speed of the machine. */
 const call = (tool: AnyTool, args: unknown): Promise<Result<ToolAnswer>> =>
   createInProcessExecutor({ registry, runs: createMemoryRunStore(), nowMs: () => 0 }).call(tool.name, args);
 
-/** The answer to an example; several rules look at it. */
-const answers = new Map<unknown, Promise<Result<ToolAnswer>>>();
-function answerTo(tool: AnyTool, { input }: AnyTool['examples'][number]): Promise<Result<ToolAnswer>> {
-  const answer = answers.get(input) ?? call(tool, input);
-  answers.set(input, answer);
-  return answer;
+/** Caches the result of each example, which several tests use. */
+const results = new Map<unknown, Promise<Result<ToolAnswer>>>();
+function resultOf(tool: AnyTool, { input }: AnyTool['examples'][number]): Promise<Result<ToolAnswer>> {
+  const result = results.get(input) ?? call(tool, input);
+  results.set(input, result);
+  return result;
 }
 
 describe.each(tools)('%s', (name, tool) => {
   const file = `${name.replaceAll('_', '-')}/tool.ts`;
 
-  test('is called like its file, which has a test beside it', () => {
+  test('is defined in a folder with its name, and has a test', () => {
     expect(name).toMatch(/^[a-z][a-z0-9_]*$/);
     expect(existsSync(FOLDER + file), `tools/${file}`).toBe(true);
     expect(existsSync(FOLDER + file.replace(/\.ts$/, '.test.ts')), `tools/${file} has a test`).toBe(true);
     expect(readFileSync(FOLDER + file, 'utf8')).toContain(`name: '${name}'`);
   });
 
-  test('has a name that hosts do not cut', () => {
+  test('has a name that hosts do not truncate', () => {
     expect(`${PLUGIN_PREFIX}${name}`.length).toBeLessThanOrEqual(QUALIFIED_NAME_LENGTH_MAX);
     expect(`quorate${name}`.length).toBeLessThanOrEqual(SERVER_AND_TOOL_LENGTH_MAX);
   });
 
-  test('says what it does, when to use it and when not, briefly', () => {
+  test('has a short description, with use cases and exclusions', () => {
     expect(tool.title).toMatch(/^[A-Z].{4,59}$/);
     expect(tool.description).toMatch(/^[A-Z].*\.$/s);
     for (const clause of [tool.useWhen, tool.notFor]) expect(clause).toMatch(/^[^A-Z].*[^.\s]$/s);
     expect(describeTool(tool).length).toBeLessThanOrEqual(DESCRIPTION_LENGTH_MAX);
   });
 
-  test('states all four annotations: it reads only, repeats without effect and reaches nothing, unless it starts programs', () => {
-    // A program of the user's may do anything.
-    const isOurs = tool.startsPrograms !== true;
+  test('is annotated as read-only, idempotent and closed-world, unless it starts programs', () => {
+    // A user's program can do anything.
+    const isPure = tool.startsPrograms !== true;
     expect(tool.annotations).toEqual({
-      readOnlyHint: isOurs,
+      readOnlyHint: isPure,
       destructiveHint: false,
-      idempotentHint: isOurs,
-      openWorldHint: !isOurs,
+      idempotentHint: isPure,
+      openWorldHint: !isPure,
     });
   });
 
-  test('takes a plain object that every host and model understands', () => {
+  test('has an input schema that all hosts and models support', () => {
     expect(inputFaults(inputSchemaOf(tool))).toEqual([]);
   });
 
-  test('means by seed, time_limit_ms and response_format what every other tool means', () => {
+  test('uses the shared definitions of seed, time_limit_ms and response_format', () => {
     const { properties } = inputSchemaOf(tool);
     const shared = { seed: seedField, time_limit_ms: timeLimitField, response_format: responseFormatField };
     for (const [field, schema] of Object.entries(shared)) {
@@ -104,10 +100,10 @@ describe.each(tools)('%s', (name, tool) => {
       const { $schema: _, ...expected } = z.toJSONSchema(schema, { io: 'input' });
       expect(properties[field]).toEqual(expected);
     }
-    expect(TIME_LIMIT_MS_MAX).toBeLessThan(CLIENT_PATIENCE_MS);
+    expect(TIME_LIMIT_MS_MAX).toBeLessThan(CLIENT_TIMEOUT_MS);
   });
 
-  test('gives a plain object in which every field is described', () => {
+  test('has an output schema that describes every field', () => {
     expect(outputFaults(outputSchemaOf(tool))).toEqual([]);
     expect(outputSchemaOf(tool).required).toEqual(expect.arrayContaining(['summary', 'reproduce']));
   });
@@ -119,14 +115,14 @@ describe.each(tools)('%s', (name, tool) => {
   });
 
   describe.each(tool.examples.map((example) => [example.title, example] as const))('example: %s', (_, example) => {
-    test('has arguments that its own input schema takes, by both validators', () => {
+    test('has arguments that both zod and Ajv accept', () => {
       const validate = validatorOf(tool, inputSchemaOf);
       expect(validate(example.input), JSON.stringify(validate.errors)).toBe(true);
       expect(tool.input.safeParse(example.input).success).toBe(true);
     });
 
-    test('gives what it says: an answer within the schema and the size limit, or that failure', async () => {
-      const outcome = await answerTo(tool, example);
+    test('returns a valid result within the size limit, or the documented error', async () => {
+      const outcome = await resultOf(tool, example);
       if (example.fails !== undefined) {
         expect(outcome).toMatchObject({ ok: false, failure: { code: example.fails } });
         return;
@@ -136,40 +132,40 @@ describe.each(tools)('%s', (name, tool) => {
       expect(Buffer.byteLength(renderOutcome(outcome))).toBeLessThanOrEqual(ANSWER_BYTES_MAX);
     });
 
-    test('gives a brief form of the same answer: parts left out, nothing added, few tokens', async () => {
-      const whole = await answerTo(tool, example);
+    test('returns a brief result that is a subset of the full result, within the token limit', async () => {
+      const full = await resultOf(tool, example);
       const brief = await call(tool, { ...example.input, response_format: 'brief' });
-      if (!whole.ok || !brief.ok) {
-        expect(brief.ok).toBe(whole.ok);
+      if (!full.ok || !brief.ok) {
+        expect(brief.ok).toBe(full.ok);
         return;
       }
-      expect(brief.value.summary).toBe(whole.value.summary);
-      expect(partsNotIn(whole.value, brief.value)).toEqual([]);
+      expect(brief.value.summary).toBe(full.value.summary);
+      expect(partsNotIn(full.value, brief.value)).toEqual([]);
       expect(countTokens(renderOutcome(brief)) - commandTokens(brief.value)).toBeLessThanOrEqual(BRIEF_TOKENS_MAX);
     });
 
-    test('gives the same bytes twice', async () => {
-      expect(renderOutcome(await call(tool, example.input))).toBe(renderOutcome(await answerTo(tool, example)));
+    test('is deterministic', async () => {
+      expect(renderOutcome(await call(tool, example.input))).toBe(renderOutcome(await resultOf(tool, example)));
     });
   });
 
-  test('shows a call that works in its first example, or at least one that is well-formed', async () => {
+  test('has a first example that succeeds or fails as documented', async () => {
     expect(tool.examples.length).toBeGreaterThan(0);
     const [first] = tool.examples;
     if (first === undefined) return;
-    const outcome = await answerTo(tool, first);
+    const outcome = await resultOf(tool, first);
     if (!outcome.ok) expect(outcome.failure.code).toBe(first.fails);
   });
 
-  describe('bad arguments are refused with where, what and a call that works', () => {
+  describe('rejects invalid arguments with the path, the expected value and a working call', () => {
     const example = tool.examples[0]?.input as Record<string, unknown>;
 
-    test.each(damagedInputs(example).filter(([, args]) => !tool.input.safeParse(args).success))(
+    test.each(malformedInputs(example).filter(([, args]) => !tool.input.safeParse(args).success))(
       '%s',
       async (_, args, path) => {
         const failure = await failureOf(tool, args);
         expect(failure.code).toMatch(/^input\//);
-        if (path !== '') expect(failure.path?.startsWith(path), `${failure.path} lies in ${path}`).toBe(true);
+        if (path !== '') expect(failure.path?.startsWith(path), `${failure.path} is within ${path}`).toBe(true);
         expect(failure.expected).toBeTruthy();
         if (failure.code !== 'input/missing') expect(failure.received ?? failure.path).toBeTruthy();
         expect(failure.nextStep).toContain(`${name} ${JSON.stringify(example)}`);
@@ -194,7 +190,7 @@ describe('the list of tools', () => {
     expect(registry.tools.length).toBeLessThanOrEqual(TOOL_COUNT_MAX);
   });
 
-  test('costs a conversation less than 6,000 tokens', ({ annotate }) => {
+  test('costs fewer than 6,000 tokens', ({ annotate }) => {
     const tokens = countTokens(list);
     process.stdout.write(`tools/list: ${tokens} of ${LIST_TOKENS_MAX} tokens for ${served.tools.length} tools\n`);
     expect(tokens).toBeLessThan(LIST_TOKENS_MAX);
@@ -211,30 +207,30 @@ function validatorOf(tool: AnyTool, schemaOf: (tool: AnyTool) => object): Valida
   return validator;
 }
 
-function expectValid(tool: AnyTool, answer: ToolAnswer): void {
+function expectValid(tool: AnyTool, result: ToolAnswer): void {
   const validate = validatorOf(tool, outputSchemaOf);
-  expect(validate(answer), JSON.stringify(validate.errors)).toBe(true);
+  expect(validate(result), JSON.stringify(validate.errors)).toBe(true);
   const outline = validatorOf(tool, outputOutlineOf);
-  expect(outline(answer), JSON.stringify(outline.errors)).toBe(true);
-  expect(tool.output.safeParse(answer).success).toBe(true);
+  expect(outline(result), JSON.stringify(outline.errors)).toBe(true);
+  expect(tool.output.safeParse(result).success).toBe(true);
 }
 
-/** Paths in `part` that say something that `whole` does not. Items of a list may be left out, and figures rounded. */
-function partsNotIn(whole: unknown, part: unknown, path = ''): string[] {
-  // JSON has no such member.
+/** Returns the paths at which `part` is not a subset of `full`. List items may be omitted and numbers rounded. */
+function partsNotIn(full: unknown, part: unknown, path = ''): string[] {
+  // JSON omits undefined fields.
   if (part === undefined) return [];
-  if (typeof part === 'number' && typeof whole === 'number')
-    return part === whole || part === roundFigure(whole) ? [] : [path];
-  if (typeof part !== 'object' || part === null) return part === whole ? [] : [path];
-  if (typeof whole !== 'object' || whole === null) return [path];
+  if (typeof part === 'number' && typeof full === 'number')
+    return part === full || part === roundFigure(full) ? [] : [path];
+  if (typeof part !== 'object' || part === null) return part === full ? [] : [path];
+  if (typeof full !== 'object' || full === null) return [path];
   if (!Array.isArray(part))
-    return Object.entries(part).flatMap(([key, member]) =>
-      partsNotIn((whole as Record<string, unknown>)[key], member, `${path}.${key}`),
+    return Object.entries(part).flatMap(([key, field]) =>
+      partsNotIn((full as Record<string, unknown>)[key], field, `${path}.${key}`),
     );
-  if (!Array.isArray(whole)) return [path];
+  if (!Array.isArray(full)) return [path];
   let next = 0;
   return part.flatMap((item, index) => {
-    const found = whole.findIndex((each, at) => at >= next && partsNotIn(each, item).length === 0);
+    const found = full.findIndex((each, at) => at >= next && partsNotIn(each, item).length === 0);
     next = found + 1;
     return found === -1 ? [`${path}[${index}]`] : [];
   });
@@ -247,20 +243,21 @@ async function failureOf(tool: AnyTool, args: unknown): Promise<Failure> {
 }
 
 /**
- * Each leaf and each branch of `example` as weak clients send it: what is wrong, the arguments, the path of the fault.
+ * Corrupts each value in `example` in the ways that weak clients do. Returns the test title, the arguments and the path
+ * of the error.
  */
-function damagedInputs(example: Record<string, unknown>): [string, unknown, string][] {
-  const damaged: [string, unknown, string][] = [];
+function malformedInputs(example: Record<string, unknown>): [string, unknown, string][] {
+  const malformed: [string, unknown, string][] = [];
   for (const [path, value] of leavesAndBranches(example)) {
     const at = (replacement: unknown): unknown => replaceAt(example, path, replacement);
-    const where = renderPath(path);
-    const add = (what: string, replacement: unknown): void => {
-      damaged.push([`${what} at ${where}`, at(replacement), where]);
+    const location = renderPath(path);
+    const add = (title: string, replacement: unknown): void => {
+      malformed.push([`${title} at ${location}`, at(replacement), location]);
     };
     if (typeof value === 'number') {
       add('a number as a string', String(value));
-      for (const odd of [Number.NaN, Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY, -1e300, 1e300])
-        add(`${odd}`, odd);
+      for (const extreme of [Number.NaN, Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY, -1e300, 1e300])
+        add(`${extreme}`, extreme);
     }
     if (typeof value === 'boolean') add('a boolean as a string', String(value));
     if (typeof value === 'string') {
@@ -272,17 +269,17 @@ function damagedInputs(example: Record<string, unknown>): [string, unknown, stri
     add('a list in a list', [[value]]);
     add('an object', { surprise: value });
   }
-  damaged.push(['an unknown argument', { ...example, suprise: 1 }, '']);
-  damaged.push(
+  malformed.push(['an unknown argument', { ...example, suprise: 1 }, '']);
+  malformed.push(
     ['nothing', undefined, ''],
     ['null', null, ''],
     ['a list', [example], ''],
     ['JSON text', JSON.stringify(example), ''],
   );
-  return damaged;
+  return malformed;
 }
 
-/** What nobody sends by mistake. */
+/** Deliberately abusive inputs. */
 function hostileInputs(example: Record<string, unknown>): [string, unknown][] {
   const deep = JSON.parse(`${'{"a":'.repeat(10_000)}1${'}'.repeat(10_000)}`);
   const [first] = Object.keys(example);
@@ -304,7 +301,7 @@ function leavesAndBranches(value: unknown, path: Path = []): [Path, unknown][] {
   if (Array.isArray(value))
     return [...own, ...value.slice(0, 2).flatMap((item, index) => leavesAndBranches(item, [...path, index]))];
   if (typeof value !== 'object' || value === null) return own;
-  return [...own, ...Object.entries(value).flatMap(([key, member]) => leavesAndBranches(member, [...path, key]))];
+  return [...own, ...Object.entries(value).flatMap(([key, field]) => leavesAndBranches(field, [...path, key]))];
 }
 
 function replaceAt(root: unknown, path: Path, replacement: unknown): unknown {
@@ -323,7 +320,7 @@ function renderPath(path: Path): string {
   );
 }
 
-/** What somebody types into a shell cannot be shortened; a runbook consists of it. */
+/** Counts the tokens of runbook commands, which cannot be shortened. */
 function commandTokens({ steps }: Readonly<Record<string, unknown>>): number {
   if (!Array.isArray(steps)) return 0;
   const commands = steps

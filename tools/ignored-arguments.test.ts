@@ -1,6 +1,6 @@
 /**
  * An argument without effect is named in the summary. Each case is a call and the arguments added to it. The oracle is
- * the call without them: it must not have the note and, for `IGNORED`, must compute the same answer.
+ * the call without them: it must not have the note and, for `IGNORED`, must compute the same result.
  */
 import { describe, expect, test } from 'vitest';
 import { runQuorate } from '../src/app/cli/commands/testdata/run-quorate.ts';
@@ -185,7 +185,7 @@ const IGNORED: Readonly<Record<string, readonly Case[]>> = {
   ],
 };
 
-/** The answer echoes these arguments, or uses them only in part. */
+/** The result echoes these arguments, or uses them only in part. */
 const PARTLY_IGNORED: Readonly<Record<string, readonly Case[]>> = {
   analyze_quorum: [
     [{ nodes, reads: 'a*b + c' }, { reads: 'a*b' }, 'nodes[2] had no effect: the node is in no read or write quorum'],
@@ -243,32 +243,32 @@ const PARTLY_IGNORED: Readonly<Record<string, readonly Case[]>> = {
   ],
 };
 
-async function answersTo(tool: string, [base, added, note]: Case): Promise<readonly [ToolAnswer, ToolAnswer]> {
+async function resultsOf(tool: string, [base, added, note]: Case): Promise<readonly [ToolAnswer, ToolAnswer]> {
   const { answerTo } = askTool(tool);
   const without = await answerTo(base);
-  const given = await answerTo({ ...base, ...added });
-  expect(given.summary).toContain(note);
+  const withAdded = await answerTo({ ...base, ...added });
+  expect(withAdded.summary).toContain(note);
   expect(without.summary).not.toContain(note);
-  return [without, given];
+  return [without, withAdded];
 }
 
 /** Run ids derive from the call. */
-function computed(answer: ToolAnswer): string {
-  const { summary: _, reproduce: __, ...fields } = answer;
+function computed(result: ToolAnswer): string {
+  const { summary: _, reproduce: __, ...fields } = result;
   return JSON.stringify(fields).replaceAll(/[0-9a-f]{32}|quorate call [^"]*/g, '');
 }
 
 describe.each(Object.entries(IGNORED))('%s', (tool, cases) => {
   test.each(cases.map((each) => [each[2], each] as const))('%s', async (_, each) => {
-    const [without, given] = await answersTo(tool, each);
-    expect(computed(given)).toBe(computed(without));
+    const [without, withAdded] = await resultsOf(tool, each);
+    expect(computed(withAdded)).toBe(computed(without));
     expect(without.summary).not.toContain('no effect');
   });
 });
 
 describe.each(Object.entries(PARTLY_IGNORED))('%s', (tool, cases) => {
   test.each(cases.map((each) => [each[2], each] as const))('%s', async (_, each) => {
-    await answersTo(tool, each);
+    await resultsOf(tool, each);
   });
 });
 
@@ -282,7 +282,7 @@ test('read_run names paging arguments without a part, and a page that is shorter
   expect(await summaryOf({ part: 'lines', limit: 2 })).toBe('2 of 100 items of lines; the run was made by tool.');
 });
 
-test('analyze_quorum takes a number for nodes', async () => {
+test('analyze_quorum accepts a number for nodes', async () => {
   const { out } = await runQuorate(['call', 'analyze_quorum', 'nodes=5', '--json']);
   expect(JSON.parse(out)).toMatchObject({ node_count: 5, quorum_size: 3, failure_tolerance: 2 });
   expect(await askTool('analyze_quorum').refusalOf({ nodes: 1e9 })).toMatchObject({ path: 'nodes' });

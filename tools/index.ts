@@ -1,6 +1,4 @@
-/**
- * All tools, in the order in which they are listed everywhere.
- */
+/** All tools, in the order in which they are listed. */
 import { createRegistry } from '../src/runtime/registry/tool-registry.ts';
 import { analyzeConsistency } from './analyze-consistency/tool.ts';
 import { analyzeQuorum } from './analyze-quorum/tool.ts';

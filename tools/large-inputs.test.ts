@@ -1,6 +1,6 @@
 /**
- * Inputs that the schemas take, with the large fields near their ends: each is answered within the size limit or
- * refused for what it is. An answer that quotes its input must not fail for the length of the quotation.
+ * Valid inputs near the size limits of the schemas. Each must return a result within the size limit or a specific
+ * error. A result that quotes its input must not fail because the quotation is long.
  */
 import { expect, test } from 'vitest';
 import { ANSWER_BYTES_MAX } from '../src/runtime/registry/bound-answer.ts';
@@ -9,7 +9,7 @@ import { createInProcessExecutor } from '../src/runtime/runs/in-process-executor
 import { createMemoryRunStore } from '../src/runtime/runs/memory-run-store.ts';
 import { registry } from './index.ts';
 
-const HURRIED = { time_limit_ms: 300 };
+const SHORT_TIME_LIMIT = { time_limit_ms: 300 };
 
 const longIds = (count: number): string[] =>
   Array.from({ length: count }, (_, index) => `${'n'.repeat(60)}${1000 + index}`);
@@ -37,24 +37,24 @@ test.each<[string, string, object]>([
   [
     '1,000 nodes with long names and a zone each',
     'analyze_quorum',
-    { ...HURRIED, nodes: LONG_NODES, zones: undefined },
+    { ...SHORT_TIME_LIMIT, nodes: LONG_NODES, zones: undefined },
   ],
   [
-    '1,000 long names in quorums that do not meet',
+    '1,000 long names in quorums that do not intersect',
     'analyze_quorum',
     {
-      ...HURRIED,
+      ...SHORT_TIME_LIMIT,
       nodes: LONG_NODES,
       reads: `choose(400, ${longIds(1_000).join(', ')})`,
       writes: `choose(400, ${longIds(1_000).join(', ')})`,
     },
   ],
-  ['an expression of 900 names', 'analyze_quorum', { ...HURRIED, reads: sumOf(900) }],
-  ['all minimal quorums of many', 'analyze_quorum', { ...HURRIED, node_count: 21, list_limit: 10_000 }],
+  ['an expression of 900 names', 'analyze_quorum', { ...SHORT_TIME_LIMIT, reads: sumOf(900) }],
+  ['all minimal quorums of 21 nodes', 'analyze_quorum', { ...SHORT_TIME_LIMIT, node_count: 21, list_limit: 10_000 }],
   [
     'a change of all members',
     'analyze_quorum',
-    { ...HURRIED, node_count: 5, membership_change: { from: longIds(1_000), to: longIds(1_000).reverse() } },
+    { ...SHORT_TIME_LIMIT, node_count: 5, membership_change: { from: longIds(1_000), to: longIds(1_000).reverse() } },
   ],
   ['a proof of 100,000 characters', 'review_solution', review({ correctness_proof: 'x'.repeat(100_000) })],
   ['a proof full of false claims', 'review_solution', review({ correctness_proof: FALSE_CLAIM.repeat(3_000) })],
@@ -78,7 +78,7 @@ test.each<[string, string, object]>([
     },
   ],
   [
-    'everything at once',
+    'all large fields together',
     'review_solution',
     review({
       summary: LONG_TEXT,
@@ -106,10 +106,10 @@ test.each<[string, string, object]>([
   120_000,
 );
 
-test('a list of quorums that the size limit cut does not call itself complete', async () => {
+test('a quorum list truncated by the size limit is not marked complete', async () => {
   const runs = createMemoryRunStore();
   const executor = createInProcessExecutor({ registry, runs, nowMs: () => performance.now() });
-  // 13 choose 7 minimal quorums, all found: only the answer has no room for them.
+  // All 13-choose-7 minimal quorums are found, but they do not fit in the result.
   const outcome = await executor.call('analyze_quorum', { node_count: 13, list_limit: 10_000 });
   expect(outcome).toMatchObject({ ok: true, value: { read_quorums: { count: 1_716, complete: false } } });
   const small = await executor.call('analyze_quorum', { node_count: 5 });

@@ -134,6 +134,6 @@ test('analyze_quorum is unknown when the budget ends before intersection is deci
 });
 
 test('analyze_consistency has no verdict when no model is required', async () => {
-  const answer = await askTool('analyze_consistency').answerTo({ replication: 'consensus' });
-  expect([answer.verdict, answer.basis]).toEqual([undefined, undefined]);
+  const result = await askTool('analyze_consistency').answerTo({ replication: 'consensus' });
+  expect([result.verdict, result.basis]).toEqual([undefined, undefined]);
 });

@@ -1,5 +1,5 @@
 /**
- * The bundle behaves as the source does: the plugins that make it small and quick change nothing that can be seen.
+ * Checks that the bundle behaves like the source, despite the esbuild plugins that optimize its size and startup time.
  */
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -17,7 +17,7 @@ import { createMemoryRunStore } from '../../src/runtime/runs/memory-run-store.ts
 import { registry } from '../../tools/index.ts';
 import { builtProgram } from './testdata/built-program.ts';
 
-/** What a server offers unless its operator names a folder with programs. */
+/** The tools that a server offers without `--run`. */
 const served = withoutPrograms(registry).tools;
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
@@ -27,7 +27,7 @@ const program = join(built, 'quorate.mjs');
 const environment = { PATH: process.env.PATH, HOME: folder, QUORATE_STATE_DIR: join(folder, 'state') };
 
 beforeAll(async () => {
-  // Outside the checkout, so that a dependency left out of the bundle is missed.
+  // Run outside the checkout, so that a dependency missing from the bundle causes a failure.
   cpSync(await builtProgram(), built, { recursive: true });
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -35,7 +35,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 const quorate = (args: string[], input = ''): string =>
   execFileSync(process.execPath, [program, ...args], { input, cwd: folder, env: environment, encoding: 'utf8' });
 
-test('it lists the tools with the schemas of the source', () => {
+test('lists the same tool schemas as the source', () => {
   const listed = JSON.parse(quorate(['tools', '--json'])) as {
     name: string;
     inputSchema: object;
@@ -50,24 +50,24 @@ test('it lists the tools with the schemas of the source', () => {
   );
 });
 
-test('it answers with the bytes of the source', async () => {
+test('returns the same bytes as the source', async () => {
   const problem = { problem_type: 'consensus', nodes: 5, failure_tolerance: 2 };
   const executor = createInProcessExecutor({ registry, runs: createMemoryRunStore(), nowMs: () => 0 });
   const expected = renderOutcome(await executor.call('solve_problem', problem));
   expect(quorate(['call', 'solve_problem', '--input', '-', '--json'], JSON.stringify(problem))).toBe(`${expected}\n`);
 });
 
-test('it reads YAML', () => {
+test('reads YAML input', () => {
   expect(quorate(['call', 'analyze_quorum', '--input', '-'], 'node_count: 5\n')).toContain('quorums of 3');
 });
 
 describe('the plugin in a clone that was never built', () => {
-  /** A clone in which `npm run build` takes a moment and then does as `outcome` says. */
-  async function start(outcome: string): Promise<Client> {
+  /** Connects to a clone whose `npm run build` sleeps briefly and then runs `buildCommand`. */
+  async function start(buildCommand: string): Promise<Client> {
     const clone = mkdtempSync(join(folder, 'clone-'));
     cpSync(join(ROOT, '.claude-plugin'), join(clone, '.claude-plugin'), { recursive: true });
     mkdirSync(join(clone, 'node_modules/esbuild'), { recursive: true });
-    writeFileSync(join(clone, 'package.json'), JSON.stringify({ scripts: { build: `sleep 0.5 && ${outcome}` } }));
+    writeFileSync(join(clone, 'package.json'), JSON.stringify({ scripts: { build: `sleep 0.5 && ${buildCommand}` } }));
     const client = new Client({ name: 'test', version: '1.0.0' });
     const args = [join(clone, '.claude-plugin/launch.mjs'), 'serve'];
     const env = Object.fromEntries(Object.entries(environment).map(([name, value]) => [name, value ?? '']));
@@ -75,7 +75,7 @@ describe('the plugin in a clone that was never built', () => {
     return client;
   }
 
-  test('lists the tools at once, and answers a call when the program is there', async () => {
+  test('lists the tools immediately, and handles calls once the build ends', async () => {
     const client = await start(`cp -r ${built} dist`);
     expect((await client.listTools()).tools.map(({ name }) => name)).toEqual(served.map(({ name }) => name));
     const call = { name: 'analyze_quorum', arguments: { node_count: 5 } };
@@ -84,14 +84,14 @@ describe('the plugin in a clone that was never built', () => {
     await client.close();
   });
 
-  test('says why there is no answer when the build fails', async () => {
+  test('reports a build failure as the error of a call', async () => {
     const client = await start('echo no space left && exit 1');
     await expect(client.callTool({ name: 'analyze_quorum', arguments: {} })).rejects.toThrow(/npm ci.*no space left/s);
     await client.close();
   });
 });
 
-test('the packed package installs by itself, offline, and is the command quorate', () => {
+test('the packed package installs offline and provides the quorate command', () => {
   const { files } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as { files: string[] };
   const source = join(folder, 'source');
   const target = join(folder, 'target');
@@ -111,30 +111,31 @@ test('the packed package installs by itself, offline, and is the command quorate
   });
   for (const { name } of registry.tools) expect(listed).toContain(name);
 
-  const anywhere = (args: string[]): string =>
+  const runInstalled = (args: string[]): string =>
     execFileSync(join(target, 'node_modules/.bin/quorate'), args, { cwd: target, env: environment, encoding: 'utf8' });
-  expect(anywhere(['ask', '--backend', 'scripted:docs/examples/ask-quorum.yaml', 'Is it enough?'])).toContain(
+  expect(runInstalled(['ask', '--backend', 'scripted:docs/examples/ask-quorum.yaml', 'Is it enough?'])).toContain(
     'scripted',
   );
-  expect(anywhere(['eval', 'quorum-two-nodes'])).toMatch(/1 of 1|100/);
+  expect(runInstalled(['eval', 'quorum-two-nodes'])).toMatch(/1 of 1|100/);
 });
 
-test('libraries that answers can need are loaded from beside it, or the answer says how to install them', () => {
+test('loads optional libraries from the adjacent node_modules, or explains how to install them', () => {
   const call = ['call', 'resolve_conflict', '--input', '-'];
   const input = '{"operations":["A: insert(0, x)"],"strategy":"yjs"}';
   expect(() => quorate(call, input)).toThrow('npm install yjs');
-  const beside = join(folder, 'beside');
-  mkdirSync(join(beside, 'node_modules'), { recursive: true });
-  for (const name of ['yjs', 'lib0']) symlinkSync(join(ROOT, 'node_modules', name), join(beside, 'node_modules', name));
-  cpSync(built, beside, { recursive: true });
-  const answer = execFileSync(process.execPath, [join(beside, 'quorate.mjs'), ...call], {
+  const withLibraries = join(folder, 'beside');
+  mkdirSync(join(withLibraries, 'node_modules'), { recursive: true });
+  for (const name of ['yjs', 'lib0'])
+    symlinkSync(join(ROOT, 'node_modules', name), join(withLibraries, 'node_modules', name));
+  cpSync(built, withLibraries, { recursive: true });
+  const output = execFileSync(process.execPath, [join(withLibraries, 'quorate.mjs'), ...call], {
     input,
     env: environment,
     encoding: 'utf8',
   });
-  expect(answer).toContain('yjs gives "x"');
+  expect(output).toContain('yjs gives "x"');
 });
 
-test('it checks itself', () => {
+test('quorate doctor finds no problem', () => {
   expect(quorate(['doctor'])).not.toMatch(/^problem/m);
 });

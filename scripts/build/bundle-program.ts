@@ -1,6 +1,6 @@
 /**
- * The program, minified. Hosts start a server for every session, so `quorate.mjs` has what a server needs to start, and
- * no more.
+ * Bundles and minifies the CLI. Hosts start a server for every session, so `quorate.mjs` contains only the code needed
+ * at startup.
  */
 import { chmodSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,18 +9,16 @@ import type { ToolRegistry } from '../../src/runtime/registry/tool-registry.ts';
 import { keepZod } from './keep-zod.ts';
 import { lazyModules } from './lazy-modules.ts';
 import { lightValidator } from './light-validator.ts';
-import { readySchemas } from './ready-schemas.ts';
-import { readyTools } from './ready-tools.ts';
+import { precomputedSchemas } from './precomputed-schemas.ts';
+import { precomputedTools } from './precomputed-tools.ts';
 
-/**
- * CommonJS packages inside the bundle load Node's modules with `require`, which an ES module has to make for itself.
- */
+/** Bundled CommonJS packages load Node's built-in modules with `require`, which an ES module must create itself. */
 const BANNER = "import{createRequire as makeRequire}from'node:module';const require=makeRequire(import.meta.url);";
 
-/** Large, and loaded only when an answer needs them, from where the user has installed them. */
+/** Large optional peer dependencies, loaded on demand from the user's installation. */
 const OPTIONAL_PACKAGES = ['yjs', '@automerge/automerge', 'loro-crdt', 'bullmq', 'ioredis'];
 
-/** How every program for Node is bundled here. */
+/** esbuild options shared by all Node bundles. */
 export const BUNDLING = {
   bundle: true,
   minify: true,
@@ -32,10 +30,7 @@ export const BUNDLING = {
   logLevel: 'warning',
 } as const satisfies BuildOptions;
 
-/**
- * Writes `quorate.mjs`, executable, and the modules that it loads only when a command or a call needs them. Returns
- * their size in bytes.
- */
+/** Writes the executable `quorate.mjs` and its lazily loaded chunks. Returns their total size in bytes. */
 export async function bundleProgram(root: string, registry: ToolRegistry, folder: string): Promise<number> {
   const { outputFiles } = await build({
     ...BUNDLING,
@@ -46,15 +41,15 @@ export async function bundleProgram(root: string, registry: ToolRegistry, folder
     splitting: true,
     chunkNames: 'lib/[name]-[hash]',
     external: OPTIONAL_PACKAGES,
-    // Its CommonJS form loads its own files in a way that no bundler can follow.
+    // The CommonJS build uses dynamic `require` calls that a bundler cannot resolve.
     alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' },
-    plugins: [keepZod, lazyModules, lightValidator, readySchemas(registry), readyTools(registry)],
+    plugins: [keepZod, lazyModules, lightValidator, precomputedSchemas(registry), precomputedTools(registry)],
     write: false,
   });
   mkdirSync(join(folder, 'lib'), { recursive: true });
   const program = join(folder, 'quorate.mjs');
   for (const { path, contents } of outputFiles) writeFileSync(path === program ? `${path}.tmp` : path, contents);
-  // Last and at once: whoever waits for the program starts it as soon as it is there.
+  // Write the entry point last and atomically: the plugin launcher runs it as soon as it exists.
   chmodSync(`${program}.tmp`, 0o755);
   renameSync(`${program}.tmp`, program);
   return outputFiles.reduce((bytes, { contents }) => bytes + contents.length, 0);

@@ -1,7 +1,6 @@
 /**
- * Works around esbuild 0.28: when a module that is bundled eagerly uses a package that declares itself free of side
- * effects and that lazily loaded modules use too, the call that initialises the package can be dropped. Here that
- * package is zod.
+ * Works around a bug in esbuild 0.28. If eager and lazy modules share a package that is marked free of side effects
+ * (here zod), the call that initializes the package can be dropped.
  */
 import type { Plugin } from 'esbuild';
 

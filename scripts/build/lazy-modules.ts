@@ -1,25 +1,25 @@
 /**
- * Loads what is slow to load when the first module that uses it runs.
+ * Defers slow imports until the first module that uses them runs.
  *
- * As imports of an ES module, all of Node's own modules would be loaded before anything runs: a server over standard
- * input and output would pay for HTTP/2 at every start. `string-width` even waits until a text needs it: the package
- * makes its tables of emoji as soon as it is loaded, which would take a sixth of the start of every command.
+ * Static imports of Node's built-in modules are all loaded at startup, so a stdio server would pay for HTTP/2.
+ * `string-width` is deferred until its first call, because building its emoji tables takes a sixth of the startup time
+ * of a command.
  */
 import type { Plugin } from 'esbuild';
 
 const NAMESPACE = 'lazy';
-const WIDTHS = 'string-width';
+const STRING_WIDTH = 'string-width';
 
 export const lazyModules: Plugin = {
   name: 'lazy-modules',
   setup: (build) => {
-    build.onResolve({ filter: new RegExp(`^(?:node:.*|${WIDTHS})$`) }, ({ path, kind }) =>
+    build.onResolve({ filter: new RegExp(`^(?:node:.*|${STRING_WIDTH})$`) }, ({ path, kind }) =>
       kind === 'import-statement' ? { path, namespace: NAMESPACE } : undefined,
     );
     build.onLoad({ filter: /.*/, namespace: NAMESPACE }, ({ path }) => ({
       contents:
-        path === WIDTHS
-          ? `export default (text) => require('${WIDTHS}').default(text);`
+        path === STRING_WIDTH
+          ? `export default (text) => require('${STRING_WIDTH}').default(text);`
           : `module.exports = require('${path}')`,
       loader: 'js',
       resolveDir: build.initialOptions.absWorkingDir ?? '.',

@@ -1,10 +1,10 @@
 /**
- * The SDK brings two JSON Schema validators and takes the larger one (Ajv) on Node. It only checks what users answer to
- * questions of the server, which this server never asks; the smaller one of the two saves a tenth of the start-up.
+ * The MCP SDK ships two JSON Schema validators and uses the larger one (Ajv) on Node. It validates only elicitation
+ * responses, which this server never requests. Using the smaller validator saves a tenth of the startup time.
  */
 import type { Plugin } from 'esbuild';
 
-const SMALLER = [
+const SHIM_SOURCE = [
   `export { CfWorkerJsonSchemaValidator as DefaultJsonSchemaValidator } from '@modelcontextprotocol/server/validators/cf-worker';`,
   `export { default as process } from 'node:process';`,
 ].join('\n');
@@ -15,10 +15,10 @@ export const lightValidator: Plugin = {
     let replaced = false;
     build.onLoad({ filter: /@modelcontextprotocol\/server\/dist\/shimsNode\.mjs$/ }, () => {
       replaced = true;
-      return { contents: SMALLER, loader: 'js', resolveDir: build.initialOptions.absWorkingDir ?? '.' };
+      return { contents: SHIM_SOURCE, loader: 'js', resolveDir: build.initialOptions.absWorkingDir ?? '.' };
     });
     build.onEnd(() =>
-      replaced ? {} : { errors: [{ text: 'the SDK has no shimsNode.mjs any more: see light-validator.ts' }] },
+      replaced ? {} : { errors: [{ text: 'the SDK no longer contains shimsNode.mjs: update light-validator.ts' }] },
     );
   },
 };

@@ -1,6 +1,4 @@
-/**
- * What hosts and registries read about us says the same everywhere. Their own validators run in `npm run e2e`.
- */
+/** Checks that the package, plugin and registry manifests agree. The hosts' own validators run in `npm run e2e`. */
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
@@ -17,7 +15,7 @@ const plugin = readJson('.claude-plugin/plugin.json');
 const marketplace = readJson('.claude-plugin/marketplace.json');
 const server = readJson('server.json');
 
-test('one name, one version, one licence', () => {
+test('all manifests have the same name, version and license', () => {
   const { name, version, license } = packageJson;
   expect(version).toMatch(/^\d+\.\d+\.\d+$/);
   expect(plugin).toMatchObject({ name, version, license });
@@ -26,7 +24,7 @@ test('one name, one version, one licence', () => {
   expect(mcpbManifest(packageJson, registry)).toMatchObject({ name, version, license });
 });
 
-test('the registry entry keeps to the limits of its schema', () => {
+test('the registry entry satisfies the limits of its schema', () => {
   expect(server.$schema).toBe('https://static.modelcontextprotocol.io/schemas/2025-12-11/server.schema.json');
   expect(server.name).toMatch(/^[a-zA-Z0-9.-]+\/[a-zA-Z0-9._-]+$/);
   expect(server.description.length).toBeLessThanOrEqual(100);
@@ -34,9 +32,9 @@ test('the registry entry keeps to the limits of its schema', () => {
   expect(server.packages[0].packageArguments).toEqual([{ type: 'positional', value: 'serve' }]);
 });
 
-test('every file that a manifest names is there, or is made by the build', () => {
-  const made = ['dist/quorate.mjs', 'dist/lib'];
-  const named = [
+test('every file that a manifest references exists or is a build output', () => {
+  const buildOutputs = ['dist/quorate.mjs', 'dist/lib'];
+  const referenced = [
     ...packageJson.files,
     ...Object.values<string>(packageJson.bin),
     ...plugin.agents,
@@ -45,11 +43,11 @@ test('every file that a manifest names is there, or is made by the build', () =>
     plugin.mcpServers.quorate.args[0],
     plugin.icon,
   ].map((path: string) => path.replace(/^(?:\.|\$\{CLAUDE_PLUGIN_ROOT\})\//, ''));
-  for (const path of named) expect(made.includes(path) || existsSync(ROOT + path), path).toBe(true);
+  for (const path of referenced) expect(buildOutputs.includes(path) || existsSync(ROOT + path), path).toBe(true);
 });
 
 describe('the Claude Code plugin', () => {
-  test('names agent and skill as their files are called', () => {
+  test('declares the name and description of the agent and the skill', () => {
     for (const [path, name] of [
       ['agent.md', 'distributed-systems-engineer'],
       ['skills/distributed-systems/SKILL.md', 'distributed-systems'],
@@ -59,7 +57,7 @@ describe('the Claude Code plugin', () => {
     }
   });
 
-  test('has a skill that names only tools that exist, all of them, with inputs that they take', () => {
+  test('has a skill that mentions every tool, with valid example inputs', () => {
     const skill = read('skills/distributed-systems/SKILL.md');
     for (const { name } of registry.tools) expect(skill).toContain(name);
     const calls = [...skill.matchAll(/`([a-z]+_[a-z]+) (\{.*?\})`/g)];

@@ -1,10 +1,7 @@
-/**
- * The manifest of the MCP bundle (`.mcpb`), which Claude Desktop installs. Version 0.3 of the format is what the widest
- * range of hosts takes.
- */
+/** The manifest of the MCP bundle (`.mcpb`) for Claude Desktop. Format version 0.3 has the widest host support. */
 import type { ToolRegistry } from '../../src/runtime/registry/tool-registry.ts';
 
-interface PackageFacts {
+interface PackageMetadata {
   readonly version: string;
   readonly description: string;
   readonly license: string;
@@ -12,19 +9,19 @@ interface PackageFacts {
   readonly engines: { readonly node: string };
 }
 
-/** The host fills these in; the list of folders becomes one argument for each. */
+/** The host substitutes the placeholders, and expands the folder list into one argument per folder. */
 // biome-ignore-start lint/suspicious/noTemplateCurlyInString: placeholders of the format
 const SERVER = ['${__dirname}/server/quorate.mjs', 'serve', '--answers', 'brief', '--files', '${user_config.folders}'];
 // biome-ignore-end lint/suspicious/noTemplateCurlyInString: placeholders of the format
 
-export function mcpbManifest(facts: PackageFacts, registry: ToolRegistry): object {
+export function mcpbManifest(metadata: PackageMetadata, registry: ToolRegistry): object {
   return {
     manifest_version: '0.3',
     name: 'quorate',
     display_name: 'Quorate',
-    version: facts.version,
+    version: metadata.version,
     description: 'A distributed-systems engineer: quorums, consensus and failure analysis, computed with evidence.',
-    long_description: facts.description,
+    long_description: metadata.description,
     author: { name: 'quorate contributors' },
     icon: 'icon.png',
     server: {
@@ -36,17 +33,17 @@ export function mcpbManifest(facts: PackageFacts, registry: ToolRegistry): objec
       folders: {
         type: 'directory',
         title: 'Folders with logs and histories',
-        description: 'Quorate may read files in these folders, and nowhere else. Without one it reads no files.',
+        description: 'Quorate can read files only in these folders. If none is set, it reads no files.',
         multiple: true,
         required: false,
         default: [],
       },
     },
     tools: registry.tools.map(({ name, description }) => ({ name, description })),
-    // Their texts have parameters, so the server is asked for them.
+    // Prompts take arguments, so the host must fetch them from the server.
     prompts_generated: true,
-    keywords: facts.keywords,
-    license: facts.license,
-    compatibility: { platforms: ['darwin', 'win32', 'linux'], runtimes: { node: facts.engines.node } },
+    keywords: metadata.keywords,
+    license: metadata.license,
+    compatibility: { platforms: ['darwin', 'win32', 'linux'], runtimes: { node: metadata.engines.node } },
   };
 }

@@ -12,11 +12,14 @@ export function generateLimitsTable(read: ReadSource): GeneratedFile {
   const rows = Object.entries(SERVER_LIMITS).map(([name, { means, usual }]) => [
     `\`${name}\``,
     means,
-    // It depends on the machine that prints the table.
+    // The default thread count depends on the machine.
     name === 'threads' ? '' : String(usual),
   ]);
   const path = 'docs/serving.md';
-  return { path, content: replaceBetweenMarkers(read(path), 'limits', table(['limit', 'what', 'default'], rows)) };
+  return {
+    path,
+    content: replaceBetweenMarkers(read(path), 'limits', table(['limit', 'description', 'default'], rows)),
+  };
 }
 
 const NODES = 3;
@@ -31,7 +34,7 @@ export function generateSystemsTable(read: ReadSource): GeneratedFile {
     simulatedAs(system),
   ]);
   const path = 'docs/products.md';
-  const head = ['`system`', 'as documented for', 'settings', 'simulated as'];
+  const head = ['`system`', 'documented version', 'settings', 'simulated as'];
   return { path, content: replaceBetweenMarkers(read(path), 'systems', table(head, rows)) };
 }
 

@@ -1,6 +1,6 @@
 /**
- * The small clusters of all protocols → `tools/design/solution/explorations.generated.ts`: what exploring every schedule
- * of each gives.
+ * Generates `tools/design/solution/explorations.generated.ts`: the result of model checking a small cluster of each
+ * protocol.
  */
 import { PROTOCOLS } from '../../src/engines/protocols/catalogue.ts';
 import { explore } from '../../tools/design/solution/explored.ts';

@@ -1,14 +1,14 @@
 /**
- * Tables of parameters and of answer fields, in which nothing stands twice: members that an earlier field has too are
- * named by it, and fields that most tools share have one table for all.
+ * Renders tables of parameters and result fields without repetition: an object with the same fields as an earlier one
+ * refers to it, and fields that most tools share get a single table.
  */
 import type { SchemaRow } from '../../src/runtime/registry/schema-rows.ts';
 import { table } from './markdown.ts';
 
-export function fieldTable(what: string, rows: readonly SchemaRow[], requiredHead: string): string {
+export function fieldTable(nameHeader: string, rows: readonly SchemaRow[], requiredHeader: string): string {
   return table(
-    [what, 'type', requiredHead, 'meaning'],
-    withoutRepeatedMembers(rows).map(({ path, type, required, description }) => [
+    [nameHeader, 'type', requiredHeader, 'meaning'],
+    withoutRepeatedFields(rows).map(({ path, type, required, description }) => [
       `\`${path}\``,
       type,
       required ? 'yes' : '',
@@ -17,29 +17,31 @@ export function fieldTable(what: string, rows: readonly SchemaRow[], requiredHea
   );
 }
 
-/** With `nodes[].id` and `nodes[].zone` there, `servers[].id` and `servers[].zone` become "Members as in `nodes`." */
-function withoutRepeatedMembers(rows: readonly SchemaRow[]): SchemaRow[] {
-  const known = new Map<string, string>();
-  const shown: SchemaRow[] = [];
+/**
+ * If `nodes[].id` and `nodes[].zone` are listed, `servers[].id` and `servers[].zone` become "Same fields as `nodes`."
+ */
+function withoutRepeatedFields(rows: readonly SchemaRow[]): SchemaRow[] {
+  const pathByShape = new Map<string, string>();
+  const result: SchemaRow[] = [];
   let repeated: string | undefined;
   for (const row of rows) {
-    if (repeated !== undefined && isMember(row.path, repeated)) continue;
-    const members = rows.filter(({ path }) => isMember(path, row.path));
-    const key = JSON.stringify(members.map((each) => ({ ...each, path: each.path.slice(row.path.length) })));
-    const earlier = members.length > 1 ? known.get(key) : undefined;
+    if (repeated !== undefined && isNestedIn(row.path, repeated)) continue;
+    const children = rows.filter(({ path }) => isNestedIn(path, row.path));
+    const key = JSON.stringify(children.map((each) => ({ ...each, path: each.path.slice(row.path.length) })));
+    const earlier = children.length > 1 ? pathByShape.get(key) : undefined;
     repeated = earlier === undefined ? undefined : row.path;
-    known.set(key, earlier ?? row.path);
-    const like = earlier === undefined ? '' : ` Members as in \`${earlier}\`.`;
-    shown.push({ ...row, description: row.description + like });
+    pathByShape.set(key, earlier ?? row.path);
+    const reference = earlier === undefined ? '' : ` Same fields as \`${earlier}\`.`;
+    result.push({ ...row, description: row.description + reference });
   }
-  return shown;
+  return result;
 }
 
-function isMember(path: string, parent: string): boolean {
+function isNestedIn(path: string, parent: string): boolean {
   return path.startsWith(`${parent}.`) || path.startsWith(`${parent}[`);
 }
 
-/** Top-level fields, each with its members, that more than half of the `tables` have and describe alike. */
+/** Returns the top-level fields, with their nested fields, that are identical in more than half of the `tables`. */
 export function commonFields(tables: readonly (readonly SchemaRow[])[]): SchemaRow[] {
   const counts = new Map<string, number>();
   for (const field of tables.flatMap(topLevelFields)) {
@@ -50,7 +52,7 @@ export function commonFields(tables: readonly (readonly SchemaRow[])[]): SchemaR
   return common.flatMap(([key]) => JSON.parse(key) as SchemaRow[]);
 }
 
-/** `rows` without the fields of `common` that are described alike, and the names of those. */
+/** Splits `rows` into the rows that are not in `common` and the names of the top-level fields that are. */
 export function withoutCommon(rows: readonly SchemaRow[], common: readonly SchemaRow[]): [SchemaRow[], string[]] {
   const keys = new Set(topLevelFields(common).map((field) => JSON.stringify(field)));
   const [own, shared] = [false, true].map((isShared) =>
@@ -61,5 +63,5 @@ export function withoutCommon(rows: readonly SchemaRow[], common: readonly Schem
 
 function topLevelFields(rows: readonly SchemaRow[]): SchemaRow[][] {
   const names = [...new Set(rows.map(({ path }) => path.split(/[.[]/)[0] ?? path))];
-  return names.map((name) => rows.filter(({ path }) => path === name || isMember(path, name)));
+  return names.map((name) => rows.filter(({ path }) => path === name || isNestedIn(path, name)));
 }

@@ -1,6 +1,6 @@
 /**
- * What a host asks first → `.claude-plugin/first-answers.json`, from which the plugin answers while its program is
- * being built.
+ * Generates `.claude-plugin/first-answers.json`: the static MCP responses that the plugin serves while quorate is being
+ * built.
  */
 import { InMemoryTransport, type JSONRPCMessage, LATEST_PROTOCOL_VERSION } from '@modelcontextprotocol/server';
 import { createServerFactory } from '../../src/app/mcp/server.ts';
@@ -24,16 +24,16 @@ export async function generateFirstAnswers(dependencies: ServerDependencies): Pr
   const server = await createServerFactory(dependencies)({ era: 'legacy' });
   const [host, transport] = InMemoryTransport.createLinkedPair();
   await server.connect(transport);
-  const answers: Record<string, unknown> = {};
+  const responses: Record<string, unknown> = {};
   for (const [method, params] of Object.entries(FIRST_REQUESTS)) {
-    const answered = new Promise<JSONRPCMessage>((resolve) => {
+    const received = new Promise<JSONRPCMessage>((resolve) => {
       host.onmessage = resolve;
     });
     await host.send({ jsonrpc: '2.0', id: method, method, params });
-    const answer = await answered;
-    if (!('result' in answer)) throw new Error(`${method} was answered with ${JSON.stringify(answer)}`);
-    answers[method] = answer.result;
+    const response = await received;
+    if (!('result' in response)) throw new Error(`${method} returned ${JSON.stringify(response)}`);
+    responses[method] = response.result;
   }
   await server.close();
-  return { path: '.claude-plugin/first-answers.json', content: `${JSON.stringify(answers)}\n` };
+  return { path: '.claude-plugin/first-answers.json', content: `${JSON.stringify(responses)}\n` };
 }

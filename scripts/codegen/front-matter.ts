@@ -1,12 +1,10 @@
-/**
- * Markdown files with a YAML head between two lines of three dashes.
- */
+/** Parses Markdown files with YAML front matter. */
 import { parse } from 'yaml';
 
 export interface FrontMatterFile {
-  /** The parsed head. */
+  /** The parsed front matter. */
   readonly head: unknown;
-  /** The text after the head, trimmed. */
+  /** The text after the front matter, trimmed. */
   readonly body: string;
 }
 

@@ -1,9 +1,9 @@
-/** A file that `npm run codegen` writes, and how generators read their sources. */
+/** A file that `npm run codegen` writes. */
 export interface GeneratedFile {
   /** Path from the root of the repository. */
   readonly path: string;
   readonly content: string;
 }
 
-/** The text of a source file, by its path from the root of the repository. */
+/** Reads a source file, given its path from the repository root. */
 export type ReadSource = (path: string) => string;

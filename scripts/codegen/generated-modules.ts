@@ -1,8 +1,8 @@
 /**
- * Modules that are made from text for people, and the script of pages: `*.generated.ts`, which git ignores. Whoever
- * needs them makes them first: `scripts/with-codegen.ts` before a program, `run-folder.ts` before the tests.
+ * Generates the git-ignored `*.generated.ts` modules from Markdown, YAML and the browser script.
+ * `scripts/with-codegen.ts` calls this before a script runs, and `run-folder.ts` before the tests.
  *
- * The first line of each holds a digest of what it was made from, so that only a change makes it again.
+ * The first line of each module contains a hash of its sources, so that it is regenerated only when they change.
  */
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
@@ -10,25 +10,25 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { sourceReader } from './read-source.ts';
 
-export interface MadeModule {
-  /** Path from the root of the repository, like those of its sources. */
+export interface GeneratedModule {
+  /** Paths are relative to the repository root. */
   readonly path: string;
   readonly sources: readonly string[];
-  /** Its text. Loads what it needs, which takes longer than to see that nothing has changed. */
+  /** Returns the module text. Generators are imported lazily, because loading them takes longer than the hash check. */
   readonly make: (sources: readonly string[]) => Promise<string>;
 }
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
-/** What the runbooks of all systems share. */
+/** Steps and deployments shared by all runbooks. */
 const STEPS = 'src/engines/recovery/steps-and-deployments.yaml';
 const read = sourceReader(ROOT);
 
-export async function makeModules(): Promise<void> {
+export async function generateModules(): Promise<void> {
   const generators = filesIn('scripts/codegen', '.ts');
-  for (const each of modules()) await makeIfChanged(ROOT, each, generators);
+  for (const each of modules()) await generateIfChanged(ROOT, each, generators);
 }
 
-function modules(): MadeModule[] {
+function modules(): GeneratedModule[] {
   return [
     {
       path: 'src/catalog/knowledge/knowledge.generated.ts',
@@ -52,31 +52,35 @@ function modules(): MadeModule[] {
     },
     {
       path: 'src/render/diagrams/page/page-script.generated.ts',
-      // What esbuild writes may differ from one version to the next.
+      // The output of esbuild depends on its version.
       sources: [...filesIn('src/render/diagrams', '.ts'), ...filesIn('src/kernel', '.ts'), 'package-lock.json'],
       make: async () => (await import('./page-script.ts')).generatePageScript(ROOT),
     },
   ];
 }
 
-/** `also` are other files on which its text depends. */
-export async function makeIfChanged(root: string, module: MadeModule, also: readonly string[] = []): Promise<void> {
+export async function generateIfChanged(
+  root: string,
+  module: GeneratedModule,
+  extraSources: readonly string[] = [],
+): Promise<void> {
   const digest = createHash('sha256');
-  for (const source of [...module.sources, ...also]) digest.update(source).update(readFileSync(join(root, source)));
-  const head = `// Made from other files, ${digest.digest('hex')}. Do not edit.\n`;
+  for (const source of [...module.sources, ...extraSources])
+    digest.update(source).update(readFileSync(join(root, source)));
+  const head = `// Generated from sources with hash ${digest.digest('hex')}. Do not edit.\n`;
   const path = join(root, module.path);
   if (existsSync(path) && readFileSync(path, 'utf8').startsWith(head)) return;
   const text = await module.make(module.sources);
-  // At once: another process may be reading it, or making it too.
-  const unfinished = `${path}.${process.pid}`;
-  writeFileSync(unfinished, head + text);
-  renameSync(unfinished, path);
+  // Write atomically: another process may be reading or generating the same module.
+  const temporary = `${path}.${process.pid}`;
+  writeFileSync(temporary, head + text);
+  renameSync(temporary, path);
 }
 
-/** The files in `folder` and below it whose paths have that ending. */
-function filesIn(folder: string, ending: string): string[] {
+/** Lists the files under `folder` whose paths end with `suffix`. */
+function filesIn(folder: string, suffix: string): string[] {
   return readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' })
     .map((path) => `${folder}/${path.replaceAll('\\', '/')}`)
-    .filter((path) => path.endsWith(ending) && !path.endsWith('.generated.ts'))
+    .filter((path) => path.endsWith(suffix) && !path.endsWith('.generated.ts'))
     .sort();
 }

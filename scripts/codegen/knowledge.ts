@@ -55,13 +55,13 @@ function checkUnique<Key extends string>(key: Key, entries: readonly Readonly<Re
   if (repeated !== undefined) throw new Error(`the ${key} ${JSON.stringify(repeated)} occurs twice`);
 }
 
-/** Every `references` list and every `reference` anywhere in `value` names an entry of the bibliography. */
+/** Checks that every `references` and `reference` field in `value` names a bibliography entry. */
 function checkReferences(known: ReadonlySet<string>, value: unknown): void {
   if (typeof value !== 'object' || value === null) return;
-  for (const [key, member] of Object.entries(value)) {
-    const ids = key === 'references' ? (member as string[]) : key === 'reference' ? [member as string] : [];
+  for (const [key, field] of Object.entries(value)) {
+    const ids = key === 'references' ? (field as string[]) : key === 'reference' ? [field as string] : [];
     const unknown = ids.find((id) => !known.has(id));
     if (unknown !== undefined) throw new Error(`there is no reference ${JSON.stringify(unknown)} in the bibliography`);
-    checkReferences(known, member);
+    checkReferences(known, field);
   }
 }

@@ -1,4 +1,4 @@
-/** Pieces of Markdown. */
+/** Markdown formatting helpers. */
 
 export function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
   const line = (cells: readonly string[]): string => `| ${cells.map(cell).join(' | ')} |`;

@@ -1,5 +1,5 @@
 /**
- * Generated text inside hand-written files stands between a pair of comments:
+ * A generated section of a hand-written file is delimited by a pair of comments:
  *
  *     <!-- generated:tools -->
  *

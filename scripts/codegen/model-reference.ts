@@ -1,7 +1,4 @@
-/**
- * docs/model-checking.md: what can be explored, and the language of properties; from the definitions, so that it cannot
- * be stale.
- */
+/** Generates docs/model-checking.md from the definitions of the protocols, reference models and property language. */
 import { EXPRESSION_OPERATORS } from '../../src/engines/model-checker/expressions/expression-operators.ts';
 import { MODELS } from '../../src/engines/model-checker/models/catalogue.ts';
 import { PROTOCOLS } from '../../src/engines/protocols/catalogue.ts';
@@ -17,28 +14,28 @@ export function generateModelReference(): GeneratedFile {
   const sections = [
     '# Model checking',
     'Generated from the source by `npm run codegen`.',
-    'The tool [`check_model`](../tools/README.md#check_model) and the command `quorate check-model` explore every schedule of a protocol or of a reference model within bounds.',
+    'The tool [`check_model`](../tools/README.md#check_model) and the command `quorate check-model` explore every interleaving of a built-in protocol or reference model within given bounds. To check your own TLA+ specification, see [specifications.md](specifications.md).',
     '## Protocols',
-    'Run by the same code as in simulations. `variant` builds in one of the known mistakes.',
-    table(['Protocol', 'What it is', 'Known mistakes'], PROTOCOLS.map(protocolRow)),
-    '## Deep paths',
-    'Every order of messages is explored, which ends at some fifteen steps of a cluster. What lies deeper is reached by two bounds, each exhaustive in what it leaves, and named in the answer:',
+    'The model checker runs the same protocol code as the simulator. `variant` selects a seeded bug.',
+    table(['Protocol', 'Description', 'Variants'], PROTOCOLS.map(protocolRow)),
+    '## Deep counterexamples',
+    'Exploring every message order is feasible to a depth of about 15 steps. Two options reach deeper states. The search is exhaustive within them, and the result states which were used:',
     [
-      '- `bounds.late_steps`: what a step sends arrives at once and in order, but for so many steps whose messages come at any later time or never. Begin with 0; each more multiplies the states (delay-bounded scheduling, Emmi, Qadeer and Rakamaric, POPL 2011).',
-      '- `first_steps`: every path begins with these, worded as counterexamples word them. A step that is not possible there is refused with a list of those that are.',
+      '- `bounds.late_steps`: messages are delivered immediately and in order, except for those of at most this many steps, which may be delayed arbitrarily or lost. Start with 0, because each increment multiplies the state count (delay-bounded scheduling; Emmi, Qadeer and Rakamaric, POPL 2011).',
+      '- `first_steps`: a prefix for every path, written as steps appear in counterexamples. A step that is not enabled is rejected with a list of the enabled steps.',
     ].join('\n'),
-    'So Figure 8 of the Raft paper is found by the code of the protocol, in 31 steps:',
+    'For example, this command finds Figure 8 of the Raft paper in 31 steps:',
     `\`\`\`sh\n${FIGURE_8}\n\`\`\``,
     '## Reference models',
-    'Written from the specifications, and counted as TLC and Stateright count them. Each setting goes into `config`.',
+    'These models follow published specifications, and their state counts match those of TLC and Stateright. Pass settings in `config`.',
     ...MODELS.flatMap(({ name, title, description, settings }) => [
       `### \`${name}\`: ${title}`,
       description,
-      table(['Setting', 'Values', 'Default', 'It'], settings.map(settingRow)),
+      table(['Setting', 'Values', 'Default', 'Description'], settings.map(settingRow)),
     ]),
-    '## Properties of your own',
-    'An expression over the state as `check_model` shows it: `nodes`, `messages`, `environment` of a cluster, or the variables of a model. Nothing is executed but these operators; a test runs every example.',
-    table(['Written', 'Also', 'Meaning', 'Example'], EXPRESSION_OPERATORS.map(operatorRow)),
+    '## Custom properties',
+    'A property is an expression over the state that `check_model` prints: `nodes`, `messages` and `environment` for a protocol, or the variables of a reference model. Expressions are limited to these operators and cannot run other code.',
+    table(['Operator', 'Aliases', 'Meaning', 'Example'], EXPRESSION_OPERATORS.map(operatorRow)),
   ];
   return { path: 'docs/model-checking.md', content: `${sections.join('\n\n')}\n` };
 }

@@ -1,6 +1,6 @@
 /**
- * `src/render/diagrams/browser` → `src/render/diagrams/page/page-script.generated.ts`: one script for all pages with lanes, and its
- * digest, by which their policy lets it run.
+ * Bundles `src/render/diagrams/browser` into `page-script.generated.ts`: the script of all swimlane pages, and the hash
+ * that their Content Security Policy needs to allow it.
  */
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';

@@ -1,5 +1,6 @@
 /**
- * `prompts/*.md` → `src/app/mcp/prompts.generated.ts`, since the bundled server reads no files.
+ * Compiles `prompts/*.md` into `src/app/mcp/prompts.generated.ts`, because the bundled server reads no files at run
+ * time.
  */
 import * as z from 'zod';
 import { parseFrontMatter } from './front-matter.ts';
@@ -21,7 +22,7 @@ const headSchema = z.strictObject({
 
 const PLACEHOLDER = /\{\{(\w+)\}\}/g;
 
-/** `files` are paths from the root, in the order in which the prompts are listed. */
+/** `files` are relative to the repository root. Their order is the order of the prompt list. */
 export function generatePrompts(files: readonly string[], read: ReadSource): string {
   const prompts = files.map((file) => loadPrompt(file, read(file)));
   return `import type { PromptDefinition } from './prompt.ts';
@@ -34,7 +35,8 @@ function loadPrompt(file: string, text: string): object {
   const parsed = headSchema.safeParse(head);
   if (!parsed.success) throw new Error(`${file}: ${z.prettifyError(parsed.error)}`);
   const prompt = parsed.data;
-  if (`prompts/${prompt.name.replaceAll('_', '-')}.md` !== file) throw new Error(`${file} holds prompt ${prompt.name}`);
+  if (`prompts/${prompt.name.replaceAll('_', '-')}.md` !== file)
+    throw new Error(`${file} does not match the name of the prompt ${prompt.name}`);
   const used = [...new Set([...body.matchAll(PLACEHOLDER)].map((match) => match[1] ?? ''))].sort();
   const declared = prompt.arguments.map((argument) => argument.name).sort();
   if (used.join() !== declared.join()) throw new Error(`${file} declares ${declared.join()} but uses ${used.join()}`);

@@ -1,6 +1,4 @@
-/**
- * `src/catalog/products/NAME/recovery.yaml` → `src/catalog/products/runbooks.generated.ts`.
- */
+/** Compiles `src/catalog/products/NAME/recovery.yaml` into `src/catalog/products/runbooks.generated.ts`. */
 import { parse } from 'yaml';
 import * as z from 'zod';
 import type { ReadSource } from './generated-file.ts';
@@ -58,7 +56,7 @@ const deployment = z.strictObject({
   preconditions: z.array(text).default([]),
 });
 
-/** What all systems share: how servers are run, and steps that are the same everywhere. */
+/** Deployments and steps shared by all products. */
 const commonSchema = z.strictObject({
   settings,
   lists,
@@ -77,28 +75,28 @@ const description = {
   sources: z.record(id, z.strictObject({ title: text, publisher: text, year: z.int(), url: z.url() })),
 };
 
-const systemSchema = z.strictObject({ ...description, runbooks: z.array(runbook).min(1) });
-/** A fork is brought back as its origin is, with its own settings, phrases and sources. */
+const productSchema = z.strictObject({ ...description, runbooks: z.array(runbook).min(1) });
+/** A fork reuses the runbooks of its upstream product, with its own settings, phrases and sources. */
 const forkSchema = z.strictObject({ ...description, runbooksOf: id });
 
 type Common = z.output<typeof commonSchema>;
-type System = z.output<typeof systemSchema>;
+type ProductRunbooks = z.output<typeof productSchema>;
 type Fork = z.output<typeof forkSchema>;
 
 /**
- * All are paths from the root: `shared` is what every system needs, and `files` are one a system, in the folder named
- * after it.
+ * `shared` is the file of common steps, and `files` has one file per product, in a folder named after the product.
+ * Paths are relative to the repository root.
  */
 export function generateRunbooks(shared: string, files: readonly string[], read: ReadSource): string {
   const common = parseWith(commonSchema, shared, parse(read(shared)));
-  const loaded = new Map(files.map((file) => [idOf(file), loadSystem(file, read(file), common)]));
-  const systems = [...loaded].map(
-    ([id, system]) => [id, withCommon(withRunbooks(id, system, loaded), common)] as const,
+  const loaded = new Map(files.map((file) => [idOf(file), loadProduct(file, read(file), common)]));
+  const products = [...loaded].map(
+    ([id, product]) => [id, withCommon(withRunbooks(id, product, loaded), common)] as const,
   );
-  for (const [id, system] of systems) checkSources(id, system);
-  const ids = systems.map(([id]) => `'${id}'`).join(' | ');
+  for (const [id, product] of products) checkSources(id, product);
+  const ids = products.map(([id]) => `'${id}'`).join(' | ');
   return `import type { Recovery } from '../../engines/recovery/runbook.ts';
-export const RUNBOOKS: Readonly<Record<${ids}, Recovery>> = ${JSON.stringify(Object.fromEntries(systems))};
+export const RUNBOOKS: Readonly<Record<${ids}, Recovery>> = ${JSON.stringify(Object.fromEntries(products))};
 `;
 }
 
@@ -112,12 +110,12 @@ function parseWith<Schema extends z.ZodType>(schema: Schema, file: string, conte
   return parsed.data;
 }
 
-function loadSystem(file: string, source: string, common: Common): System | Fork {
+function loadProduct(file: string, source: string, common: Common): ProductRunbooks | Fork {
   const expand = (key: unknown, value: unknown): unknown =>
-    isSteps(key, value) ? value.map(written(common, file)) : value;
+    isSteps(key, value) ? value.map(expandStep(common, file)) : value;
   const content = parse(source, expand, { merge: true });
-  const schema = Object.hasOwn(content, 'runbooksOf') ? forkSchema : systemSchema;
-  return parseWith<z.ZodType<System | Fork>>(schema, file, content);
+  const schema = Object.hasOwn(content, 'runbooksOf') ? forkSchema : productSchema;
+  return parseWith<z.ZodType<ProductRunbooks | Fork>>(schema, file, content);
 }
 
 function isSteps(key: unknown, value: unknown): value is { readonly use?: string }[] {
@@ -125,10 +123,9 @@ function isSteps(key: unknown, value: unknown): value is { readonly use?: string
 }
 
 /**
- * `use: copy` stands for that step of `steps-and-deployments.yaml`; what is written beside it takes the place of what
- * stands there.
+ * Expands `use: copy` to that step of `steps-and-deployments.yaml`. Other fields of the step override the shared ones.
  */
-function written({ steps }: Common, file: string): (step: { readonly use?: string }) => object {
+function expandStep({ steps }: Common, file: string): (step: { readonly use?: string }) => object {
   return ({ use, ...own }) => {
     if (use === undefined) return own;
     if (!Object.hasOwn(steps, use)) throw new Error(`${file} uses the unknown step ${use}`);
@@ -136,8 +133,8 @@ function written({ steps }: Common, file: string): (step: { readonly use?: strin
   };
 }
 
-function withCommon(system: System, common: Common): System {
-  const deployments = Object.entries(system.deployments).map(([name, own]) => {
+function withCommon(product: ProductRunbooks, common: Common): ProductRunbooks {
+  const deployments = Object.entries(product.deployments).map(([name, own]) => {
     const shared = common.deployments[name];
     const { settings: ownSettings = {}, phrases: ownPhrases = {}, aliases = [], preconditions = [], ...rest } = own;
     return [
@@ -154,23 +151,27 @@ function withCommon(system: System, common: Common): System {
     ];
   });
   return {
-    ...system,
-    settings: { ...common.settings, ...system.settings },
-    lists: { ...common.lists, ...system.lists },
-    phrases: { ...common.phrases, ...system.phrases },
+    ...product,
+    settings: { ...common.settings, ...product.settings },
+    lists: { ...common.lists, ...product.lists },
+    phrases: { ...common.phrases, ...product.phrases },
     deployments: Object.fromEntries(deployments),
   };
 }
 
-function withRunbooks(id: string, system: System | Fork, all: ReadonlyMap<string, System | Fork>): System {
-  if (!('runbooksOf' in system)) return system;
-  const { runbooksOf, ...own } = system;
+function withRunbooks(
+  id: string,
+  product: ProductRunbooks | Fork,
+  all: ReadonlyMap<string, ProductRunbooks | Fork>,
+): ProductRunbooks {
+  if (!('runbooksOf' in product)) return product;
+  const { runbooksOf, ...own } = product;
   const origin = all.get(runbooksOf);
   if (origin === undefined || !('runbooks' in origin)) throw new Error(`${id}: ${runbooksOf} has no runbooks`);
   return { ...own, runbooks: origin.runbooks };
 }
 
-function checkSources(id: string, { runbooks, sources: known }: System): void {
+function checkSources(id: string, { runbooks, sources: known }: ProductRunbooks): void {
   for (const { scenario, sources } of runbooks) {
     const unknown = sources.find((each) => !(each in known));
     if (unknown !== undefined) throw new Error(`${id}: ${scenario} names the unknown source ${unknown}`);

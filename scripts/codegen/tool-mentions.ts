@@ -1,13 +1,11 @@
-/**
- * The line `tools` of the Claude Code agent names every tool.
- */
+/** Generates the `tools` line in the front matter of the Claude Code agent. */
 import type { ToolRegistry } from '../../src/runtime/registry/tool-registry.ts';
 import type { GeneratedFile, ReadSource } from './generated-file.ts';
 
-/** How Claude Code names a tool of a server inside a plugin. */
+/** The prefix that Claude Code adds to the tools of a plugin's server. */
 const PLUGIN_PREFIX = 'mcp__plugin_quorate_quorate__';
 
-/** Besides its own tools the agent may read what the user points at. */
+/** Host tools that let the agent read the user's files. */
 const HOST_TOOLS = ['Read', 'Grep', 'Glob'];
 
 const TOOLS_LINE = /^tools: .*$/m;

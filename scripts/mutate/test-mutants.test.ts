@@ -35,7 +35,7 @@ async function statusesWith(tests: string, source = SOURCE): Promise<string[]> {
   return outcomes.map(({ status }) => status);
 }
 
-test('tells apart survived, killed, uncovered and endless mutants', async () => {
+test('distinguishes survived, killed, uncovered and timed-out mutants', async () => {
   const tests = `
     test('adult', () => expect(a.isAdult(30)).toBe(true));
     test('double', () => expect(a.double(3)).toBe(6));

@@ -1,6 +1,6 @@
 /**
  * Runs tests against mutants. A baseline run must pass, and records the cost of each test and the mutants that it
- * reaches. Each mutant then meets only the tests that reach it, likeliest killer first, until one fails.
+ * reaches. Each mutant then runs against only the tests that reach it, likeliest killer first, until one fails.
  */
 import { dirname, relative, sep } from 'node:path';
 import type { Mutant } from './mutants.ts';

@@ -1,31 +1,31 @@
 /**
- * What takes seconds to make is made once for all tests of a run, by the first that needs it. The others wait, also
- * those in other processes.
+ * Builds an expensive fixture once per test run. The first caller builds it; other callers wait, even in other
+ * processes.
  */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { RUN_FOLDER } from './run-folder.ts';
 
-const LOOK_EVERY_MS = 50;
+const POLL_MS = 50;
 
-/** The folder of that name, when `make` has filled it. */
+/** Returns the fixture's folder once `make` has filled it. */
 export async function oncePerRun(name: string, make: (folder: string) => Promise<unknown>): Promise<string> {
   const folder = join(process.env[RUN_FOLDER] ?? '', name);
   const result = `${folder}.result`;
   if (isFirst(folder)) {
-    const fault = await make(folder).then(
+    const failure = await make(folder).then(
       () => '',
       (error: unknown) => String(error),
     );
-    writeFileSync(result, fault, { flush: true });
+    writeFileSync(result, failure, { flush: true });
   }
-  while (!existsSync(result)) await new Promise((resolve) => setTimeout(resolve, LOOK_EVERY_MS));
-  const fault = readFileSync(result, 'utf8');
-  if (fault !== '') throw new Error(`${name}: ${fault}`);
+  while (!existsSync(result)) await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+  const failure = readFileSync(result, 'utf8');
+  if (failure !== '') throw new Error(`${name}: ${failure}`);
   return folder;
 }
 
-/** Only one process can make a folder. */
+/** `mkdir` is atomic, so it serves as a lock. */
 function isFirst(folder: string): boolean {
   try {
     mkdirSync(folder);

@@ -1,19 +1,19 @@
 /**
- * Before the first test: the modules that are made from other files, and a folder for what several tests need, see
- * `once-per-run.ts`. It lies below the packages, so that a program there finds those that it loads only when asked.
+ * Vitest global setup: generates the modules and creates the folder for shared fixtures (`once-per-run.ts`). The folder
+ * is under node_modules, so that a bundle built there can resolve the optional dependencies.
  */
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { makeModules } from '../codegen/generated-modules.ts';
+import { generateModules } from '../codegen/generated-modules.ts';
 
 const CACHE = fileURLToPath(new URL('../../node_modules/.cache/', import.meta.url));
 
 export const RUN_FOLDER = 'TEST_RUN_FOLDER';
 
 export async function setup(): Promise<() => void> {
-  // Each project of the configuration asks.
+  // Vitest calls this once per project.
   if (process.env[RUN_FOLDER] !== undefined) return () => undefined;
-  await makeModules();
+  await generateModules();
   mkdirSync(CACHE, { recursive: true });
   const folder = mkdtempSync(`${CACHE}quorate-tests-`);
   process.env[RUN_FOLDER] = folder;

@@ -1,4 +1,4 @@
-/** The folder of the program as it is shipped, built once for all tests of a run. */
+/** Builds the shipped bundle once per test run and returns its folder. */
 import { fileURLToPath } from 'node:url';
 import { registry } from '../../../tools/index.ts';
 import { oncePerRun } from '../../testdata/once-per-run.ts';

@@ -1,12 +1,12 @@
 /**
- * Puts what a server lists of its tools into the bundle ready-made, so that it starts without loading them, and lets a
- * thread load only the tool that is called; see `src/app/bin/listed-tools.ts` and `src/app/bin/find-tool.ts`.
+ * Embeds precomputed tool metadata in the bundle, so that the server starts without loading any tool and a worker loads
+ * only the tool that it calls. Replaces `src/app/bin/listed-tools.ts` and `src/app/bin/find-tool.ts`.
  */
 import { dirname } from 'node:path';
 import type { Plugin } from 'esbuild';
 import type { ToolRegistry } from '../../src/runtime/registry/tool-registry.ts';
 
-export function readyTools({ tools }: ToolRegistry): Plugin {
+export function precomputedTools({ tools }: ToolRegistry): Plugin {
   const listed = tools.map((tool) => {
     const { name, title, description, useWhen, notFor, annotations, startsPrograms, takesLong, showsPage } = tool;
     return { name, title, description, useWhen, notFor, annotations, startsPrograms, takesLong, showsPage };
@@ -16,18 +16,21 @@ export function readyTools({ tools }: ToolRegistry): Plugin {
     `export const listedTools = createRegistry(JSON.parse(${JSON.stringify(JSON.stringify(listed))}));`,
   ].join('\n');
   return {
-    name: 'ready-tools',
+    name: 'precomputed-tools',
     setup: (build) => {
       const replace = (filter: RegExp, contents: string): void =>
         build.onLoad({ filter }, ({ path }) => ({ contents, loader: 'js', resolveDir: dirname(path) }));
       replace(/\/src\/app\/bin\/listed-tools\.ts$/, listing);
-      replace(/\/src\/app\/bin\/find-tool\.ts$/, findingTool(tools.map(({ name }) => name)));
+      replace(/\/src\/app\/bin\/find-tool\.ts$/, findToolSource(tools.map(({ name }) => name)));
     },
   };
 }
 
-/** `check_model` is exported by tools/check-model/tool.ts. The whole registry says what is wrong with an unknown name. */
-function findingTool(names: readonly string[]): string {
+/**
+ * `check_model` is loaded from tools/check-model/tool.ts. An unknown name falls back to the registry, which reports the
+ * error.
+ */
+function findToolSource(names: readonly string[]): string {
   const loaders = names.map((name) => `${name}: () => import('../../../tools/${name.replaceAll('_', '-')}/tool.ts'),`);
   return `
     const loaders = new Map(Object.entries({ ${loaders.join(' ')} }));

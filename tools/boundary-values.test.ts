@@ -1,5 +1,5 @@
 /**
- * An integer at an end of its range breaks no tool: alone, and in the tool's first example.
+ * No tool crashes on an integer argument at the minimum or maximum of its range, alone or in the tool's first example.
  */
 import { expect, test } from 'vitest';
 import { renderOutcome } from '../src/runtime/registry/call-tool.ts';
@@ -8,22 +8,22 @@ import type { AnyTool } from '../src/runtime/registry/tool-registry.ts';
 import { registry } from './index.ts';
 import { askTool } from './testdata/ask-tool.ts';
 
-/** Long enough to answer something, short enough for a test. */
+/** Long enough for a partial result, and short enough for a test. */
 const TIME_LIMIT_MS = 100;
 
-test.each(registry.tools.flatMap(rangeEnds))('%s: %s', async (name, _, args) => {
+test.each(registry.tools.flatMap(boundaryCases))('%s: %s', async (name, _, args) => {
   const outcome = await askTool(name, { nowMs: () => performance.now() }).outcomeOf(args);
   if (!outcome.ok) expect(renderOutcome(outcome)).not.toMatch(/^internal\//);
 });
 
-function rangeEnds(tool: AnyTool): [tool: string, title: string, args: unknown][] {
+function boundaryCases(tool: AnyTool): [tool: string, title: string, args: unknown][] {
   const example = tool.examples[0]?.input as Record<string, unknown>;
-  const hurried = 'time_limit_ms' in tool.input.shape ? { time_limit_ms: TIME_LIMIT_MS } : {};
+  const timeLimit = 'time_limit_ms' in tool.input.shape ? { time_limit_ms: TIME_LIMIT_MS } : {};
   return Object.entries(inputSchemaOf(tool).properties).flatMap(([field, { type, minimum, maximum }]) => {
     if (type !== 'integer') return [];
-    return [minimum, maximum].flatMap((end): [string, string, unknown][] => [
-      [tool.name, `${field} ${String(end)} alone`, { ...hurried, [field]: end }],
-      [tool.name, `${field} ${String(end)} in the example`, { ...example, ...hurried, [field]: end }],
+    return [minimum, maximum].flatMap((boundary): [string, string, unknown][] => [
+      [tool.name, `${field} ${String(boundary)} alone`, { ...timeLimit, [field]: boundary }],
+      [tool.name, `${field} ${String(boundary)} in the example`, { ...example, ...timeLimit, [field]: boundary }],
     ]);
   });
 }

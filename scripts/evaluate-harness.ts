@@ -1,9 +1,9 @@
 /**
- * Counts how often planted mistakes are caught in real processes, language by language:
+ * Measures how often the harness catches seeded bugs in real processes, for each language:
  *
- *   npx tsx scripts/judge-trials.ts [RUNS] [PART-OF-A-NAME]
+ * `npx tsx scripts/evaluate-harness.ts [RUNS] [NAME-FILTER]`
  *
- * The right programs run twice as often. `tools/test-implementation/planted-mistakes.test.ts` does the same in simulated time.
+ * The correct programs run twice as often. The tests in `tools/test-implementation` do the same in simulated time.
  */
 import { fileURLToPath } from 'node:url';
 import { PLANTED_MISTAKES } from '../src/engines/harness/testdata/planted-mistakes.ts';
@@ -12,16 +12,16 @@ import { createPrograms } from '../src/runtime/runs/programs.ts';
 import { answerTrials } from '../tools/test-implementation/handler.ts';
 import { type TrialReport, trialRequestSchema } from '../tools/test-implementation/schema.ts';
 
-const [runs = '10', part = ''] = process.argv.slice(2);
+const [runs = '10', filter = ''] = process.argv.slice(2);
 
 const FOLDER = fileURLToPath(new URL('../src/engines/harness/testdata/', import.meta.url));
-const CREATORS = { raft: 'createRaft', gossip: 'createGossip' };
-const LANGUAGES: Readonly<Record<string, (program: keyof typeof CREATORS) => readonly string[]>> = {
-  JavaScript: (program) => ['./run-node.mjs', `${program}.mjs`, CREATORS[program]],
+const FACTORIES = { raft: 'createRaft', gossip: 'createGossip' };
+const LANGUAGES: Readonly<Record<string, (program: keyof typeof FACTORIES) => readonly string[]>> = {
+  JavaScript: (program) => ['./run-node.mjs', `${program}.mjs`, FACTORIES[program]],
   Python: (program) => [`./${program}.py`],
 };
 
-async function tryOnce(input: object): Promise<TrialReport> {
+async function runOnce(input: object): Promise<TrialReport> {
   const programs = createPrograms({ directory: FOLDER, isConfined: false, path: process.env.PATH ?? '' });
   const files = { list: () => [], read: () => expectNoFile() };
   const context = { programs, files, signal: new AbortController().signal, progress: () => {} };
@@ -33,20 +33,20 @@ async function tryOnce(input: object): Promise<TrialReport> {
 }
 
 function expectNoFile(): never {
-  throw new Error('a trial reads no files');
+  throw new Error('a test run reads no files');
 }
 
-process.stdout.write('| program | language | mistake | caught | findings |\n|---|---|---|---|---|\n');
+process.stdout.write('| program | language | seeded bug | caught | findings |\n|---|---|---|---|---|\n');
 for (const [language, commandOf] of Object.entries(LANGUAGES)) {
   for (const { program, mistake, input } of PLANTED_MISTAKES) {
     const name = `${program} | ${language} | ${mistake ?? 'none'}`;
-    if (!name.includes(part)) continue;
+    if (!name.includes(filter)) continue;
     const total = Number(runs) * (mistake === undefined ? 2 : 1);
     const kinds = new Map<string, number>();
     let caught = 0;
     for (let seed = 1; seed <= total; seed++) {
       const command = [...commandOf(program), ...(mistake === undefined ? [] : [mistake])];
-      const { verdict, findings } = await tryOnce({ program: command, ...input, seed });
+      const { verdict, findings } = await runOnce({ program: command, ...input, seed });
       if (verdict !== 'holds') caught += 1;
       for (const { kind } of findings) kinds.set(kind, (kinds.get(kind) ?? 0) + 1);
     }

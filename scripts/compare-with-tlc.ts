@@ -1,7 +1,7 @@
 /**
- * Compares the answers of `check_specification` with those of TLC, model by model, and exits with 1 if any differs:
+ * Compares the results of `check_specification` with those of TLC, model by model, and exits with 1 if any differs:
  *
- *   npx tsx scripts/judge-specifications.ts FOLDER [COUNTS.json] [PART-OF-A-PATH]
+ *   npx tsx scripts/compare-with-tlc.ts FOLDER [COUNTS.json] [PATH-FILTER]
  *
  * FOLDER is a clone of github.com/tlaplus/Examples. COUNTS.json lists models with TLC's verdict, distinct and generated
  * states, and depth; the default is testdata/tlc-counts.json, which names the commits that it was recorded with.
@@ -36,11 +36,11 @@ function resultOf({ verdict, counterexample, states, summary }: SpecificationAns
 const [folder, ...others] = process.argv.slice(2);
 if (folder === undefined) throw new Error('expected the folder of a clone of github.com/tlaplus/Examples');
 const countsPath = others.find((each) => each.endsWith('.json'));
-const part = others.find((each) => each !== countsPath) ?? '';
+const filter = others.find((each) => each !== countsPath) ?? '';
 const counts = readFileSync(countsPath ?? new URL('testdata/tlc-counts.json', import.meta.url), 'utf8');
 const { models } = JSON.parse(counts) as { readonly models: readonly Expected[] };
-const chosen = models.filter(({ tla, cfg }) => `${tla} ${cfg}`.includes(part));
-// The clock stands still, so no time limit ends a check.
+const selected = models.filter(({ tla, cfg }) => `${tla} ${cfg}`.includes(filter));
+// The clock is frozen, so that no check reaches a time limit.
 const executor = createInProcessExecutor({
   registry,
   runs: createMemoryRunStore(),
@@ -48,19 +48,19 @@ const executor = createInProcessExecutor({
   nowMs: () => 0,
 });
 let equal = 0;
-for (const { tla, cfg, verdict, distinct, generated, depth, cpu_s } of chosen) {
+for (const { tla, cfg, verdict, distinct, generated, depth, cpu_s } of selected) {
   const start = process.cpuUsage();
   const outcome = await executor.call('check_specification', { path: tla, config: cfg });
   const { user, system } = process.cpuUsage(start);
-  const found = outcome.ok ? resultOf(outcome.value as SpecificationAnswer) : outcome.failure.message;
-  const wanted = `${verdict} ${distinct} ${generated} ${depth}`;
+  const actual = outcome.ok ? resultOf(outcome.value as SpecificationAnswer) : outcome.failure.message;
+  const expected = `${verdict} ${distinct} ${generated} ${depth}`;
   const seconds = `${((user + system) / 1e6).toFixed(2)} s (TLC ${cpu_s})`;
   process.stdout.write(
-    `${found === wanted ? 'equal ' : 'DIFFER'} ${basename(tla)} ${basename(cfg)}: ${found}; ${seconds}\n`,
+    `${actual === expected ? 'equal ' : 'DIFFER'} ${basename(tla)} ${basename(cfg)}: ${actual}; ${seconds}\n`,
   );
-  if (found === wanted) equal += 1;
-  else process.stdout.write(`       expected ${wanted}\n`);
+  if (actual === expected) equal += 1;
+  else process.stdout.write(`       expected ${expected}\n`);
 }
 await executor.close();
-process.stdout.write(`${equal} of ${chosen.length} equal\n`);
-if (chosen.length === 0 || equal < chosen.length) process.exitCode = 1;
+process.stdout.write(`${equal} of ${selected.length} equal\n`);
+if (selected.length === 0 || equal < selected.length) process.exitCode = 1;

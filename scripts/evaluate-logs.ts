@@ -1,11 +1,11 @@
 /**
- * npx tsx scripts/judge-logs.ts [FOLDER …] [-v]: how often the log interpreter is right, leaves it open, or is
- * sure of something wrong.
+ * `npx tsx scripts/evaluate-logs.ts [FOLDER…] [-v]`: counts correct, inconclusive and confidently wrong diagnoses of
+ * the log interpreter.
  *
- * It reads the project's own runs, and incidents in the folders: each is a folder with logs and `truth.json`, or an
- * excerpt in one JSON file. Where a folder has a name that ends in `real`, and for the own runs, the cuts of
- * `src/engines/logs/testdata/cuts.ts` are judged too. Labels of lines in `events.json` say which lines must be among the key
- * lines. With `-v` every miss is named.
+ * It reads the incidents in the test data and in the given folders. An incident is a folder with logs and `truth.json`,
+ * or an excerpt in one JSON file. For the test data and for folders whose name ends in `real`, it also evaluates
+ * degraded variants of the logs (a reworded message, a missing node, a shifted clock). `events.json` labels the lines
+ * that must be among the key lines. `-v` prints every miss.
  */
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -19,8 +19,8 @@ import { chooseKeyLines } from '../tools/interpret-logs/key-line-rows.ts';
 import { logRequestSchema } from '../tools/interpret-logs/schema.ts';
 import { interpretLogs } from '../tools/interpret-logs/tool.ts';
 
-interface Labelled extends KnownIncident {
-  /** Places of lines, `name:line`, one of which must be a key line for each expected event. */
+interface LabeledIncident extends KnownIncident {
+  /** For each expected event, the locations (`name:line`) of which at least one must be a key line. */
   readonly expected: readonly (readonly string[])[];
 }
 
@@ -32,14 +32,14 @@ const SHORT_LINES = 100;
 const counts = new Map<string, Map<string, number>>();
 const tokens = new Map<string, number[]>();
 
-for (const known of readRuns()) await measure('own runs', { ...known, expected: [] }, true);
+for (const incident of readRuns()) await measure('test data', { ...incident, expected: [] }, true);
 for (const folder of folders) {
   const set = basename(folder);
-  for (const known of incidentsIn(folder)) await measure(set, known, set.endsWith('real'));
+  for (const incident of incidentsIn(folder)) await measure(set, incident, set.endsWith('real'));
 }
 for (const [name, each] of counts) {
-  const told = [...each].map(([verdict, count]) => `${verdict} ${count}`).join(', ');
-  process.stdout.write(`${name.padEnd(44)} ${told}\n`);
+  const summary = [...each].map(([verdict, count]) => `${verdict} ${count}`).join(', ');
+  process.stdout.write(`${name.padEnd(44)} ${summary}\n`);
 }
 for (const [name, all] of tokens) {
   const sorted = [...all].sort((a, b) => a - b);
@@ -47,33 +47,35 @@ for (const [name, all] of tokens) {
   process.stdout.write(`${name.padEnd(44)} median ${median}, longest ${sorted.at(-1)}\n`);
 }
 
-async function measure(set: string, known: Labelled, hasCuts: boolean): Promise<void> {
-  const whole = readAll({ name: 'whole', logs: known.logs });
-  tell(set, 'whole', whole, known);
-  const keyLines = new Set(chooseKeyLines(whole).map(({ source, line }) => `${known.logs[source]?.name}:${line}`));
-  for (const places of known.expected) {
-    const isShown = places.some((place) => keyLines.has(place));
-    note(`${set} | expected lines`, isShown ? 'shown' : 'missing');
+async function measure(set: string, incident: LabeledIncident, includeDegraded: boolean): Promise<void> {
+  const complete = readAll({ name: 'whole', logs: incident.logs });
+  recordDiagnosis(set, 'whole', complete, incident);
+  const keyLines = new Set(
+    chooseKeyLines(complete).map(({ source, line }) => `${incident.logs[source]?.name}:${line}`),
+  );
+  for (const locations of incident.expected) {
+    const isKeyLine = locations.some((location) => keyLines.has(location));
+    increment(`${set} | expected lines`, isKeyLine ? 'shown' : 'missing');
   }
-  const lines = known.logs.reduce((sum, { text }) => sum + text.split('\n').length, 0);
-  const size = `${set} | tokens of a brief answer${lines < SHORT_LINES ? ' to a short log' : ''}`;
-  tokens.set(size, [...(tokens.get(size) ?? []), await briefTokens(known.logs)]);
-  if (!hasCuts || known.accept.includes('healthy')) return;
-  for (const cut of allCuts(known, whole)) tell(set, cut.name, readAll(cut), known);
+  const lines = incident.logs.reduce((sum, { text }) => sum + text.split('\n').length, 0);
+  const size = `${set} | tokens of a brief result${lines < SHORT_LINES ? ' for a short log' : ''}`;
+  tokens.set(size, [...(tokens.get(size) ?? []), await briefTokens(incident.logs)]);
+  if (!includeDegraded || incident.accept.includes('healthy')) return;
+  for (const cut of allCuts(incident, complete)) recordDiagnosis(set, cut.name, readAll(cut), incident);
 }
 
-function tell(set: string, cut: string, answer: Interpretation, { name, accept }: KnownIncident): void {
-  const verdict = judge(answer, accept);
-  const [first] = answer.findings;
-  const isSure = first?.certainty !== 'possible';
-  note(`${set} | ${cut}`, verdict === 'right' ? `right${isSure ? ' and sure' : ''}` : verdict);
+function recordDiagnosis(set: string, variant: string, result: Interpretation, { name, accept }: KnownIncident): void {
+  const verdict = judge(result, accept);
+  const [first] = result.findings;
+  const isCertain = first?.certainty !== 'possible';
+  increment(`${set} | ${variant}`, verdict === 'right' ? `right${isCertain ? ' and certain' : ''}` : verdict);
   if (isVerbose && verdict !== 'right')
     process.stdout.write(
-      `${verdict} ${set} | ${cut} | ${name} (${accept.join(', ')}): ${first?.mode} ${first?.cause}\n`,
+      `${verdict} ${set} | ${variant} | ${name} (${accept.join(', ')}): ${first?.mode} ${first?.cause}\n`,
     );
 }
 
-function note(name: string, verdict: string): void {
+function increment(name: string, verdict: string): void {
   const each = counts.get(name) ?? new Map<string, number>();
   counts.set(name, each.set(verdict, (each.get(verdict) ?? 0) + 1));
 }
@@ -81,15 +83,15 @@ function note(name: string, verdict: string): void {
 async function briefTokens(logs: readonly LogText[]): Promise<number> {
   const input = logRequestSchema.parse({ logs: logs.map(({ name, text }) => ({ node: name, text })) });
   const noFile = (): never => {
-    throw new Error('no file is read');
+    throw new Error('this script reads no files through the tool');
   };
   const context = { budget: stepBudget(1e9), progress: () => undefined, files: { list: noFile, read: noFile } };
-  const answer = { ...(await interpretLogs.run(input, context as never)), reproduce: '' };
-  return countTokens(JSON.stringify(briefAnswer(interpretLogs, input, answer)));
+  const result = { ...(await interpretLogs.run(input, context as never)), reproduce: '' };
+  return countTokens(JSON.stringify(briefAnswer(interpretLogs, input, result)));
 }
 
-function incidentsIn(folder: string): readonly Labelled[] {
-  return readdirSync(folder).flatMap((name): readonly Labelled[] => {
+function incidentsIn(folder: string): readonly LabeledIncident[] {
+  return readdirSync(folder).flatMap((name): readonly LabeledIncident[] => {
     const path = join(folder, name);
     if (name.endsWith('.json')) return [excerptIn(path)];
     const files = statSync(path).isDirectory() ? readdirSync(path) : [];
@@ -119,7 +121,7 @@ function expectedIn(path: string, files: readonly string[], events: readonly Rec
     .map((lines) => lines.map(({ file, line }) => `${basename(file, '.log')}:${line}`));
 }
 
-function excerptIn(path: string): Labelled {
+function excerptIn(path: string): LabeledIncident {
   const { id, diagnosis, raw, files } = JSON.parse(readFileSync(path, 'utf8'));
   const logs = (files ?? [{ name: 'log', raw }]).map((file: { readonly name: string; readonly raw: string }) => ({
     name: file.name,

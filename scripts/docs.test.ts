@@ -1,6 +1,6 @@
 /**
- * The examples in the manual are executed. A `console` block holds commands after `$ ` with the output they print; a
- * line with only `…` stands for any text. Line breaks and indentation do not matter.
+ * Runs the examples in the docs. A `console` block contains commands, prefixed with `$ `, and their output. A line with
+ * only `…` matches any text. Line breaks and indentation are ignored.
  */
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -39,17 +39,17 @@ function examplesOf(markdown: string): Example[] {
   );
 }
 
-/** What the command prints on both outputs, whatever its exit code. */
+/** Returns stdout and stderr, regardless of the exit code. */
 function runInShell(command: string, folder = ROOT): string {
   const script = `quorate() { ${process.execPath} ${program} "$@"; }; { ${command}; } 2>&1; true`;
   const env = { ...process.env, NO_COLOR: '1', COLUMNS: undefined, QUORATE_STATE_DIR: scratch };
   return execFileSync('bash', ['-c', script], { cwd: folder, env, encoding: 'utf8' });
 }
 
-/** Whether `printed` is what `expected` shows; where lines are broken depends on the terminal and does not matter. */
-function fits(expected: readonly string[], printed: string): boolean {
-  const pieces = expected.join('\n').split(/^…$/m).map(withoutLayout);
-  const text = withoutLayout(printed);
+/** Whether `printed` matches `expected`. Line wrapping depends on the terminal and is ignored. */
+function matches(expected: readonly string[], printed: string): boolean {
+  const pieces = expected.join('\n').split(/^…$/m).map(normalizeWhitespace);
+  const text = normalizeWhitespace(printed);
   let end = 0;
   for (const [index, piece] of pieces.entries()) {
     const isLast = index === pieces.length - 1;
@@ -61,27 +61,24 @@ function fits(expected: readonly string[], printed: string): boolean {
   return true;
 }
 
-function withoutLayout(text: string): string {
+function normalizeWhitespace(text: string): string {
   return text.replaceAll(/\s+/g, ' ').trim();
 }
 
 describe('examples in the manual', () => {
   const examples = ['README.md', 'docs/command-line.md', 'docs/verdicts.md'].flatMap((path) => examplesOf(read(path)));
 
-  test('there are some', () => {
+  test('finds examples', () => {
     expect(examples.length).toBeGreaterThan(1);
   });
 
   test.each(examples.map((example) => [example.command, example] as const))('%s', (command, { output }) => {
     const printed = runInShell(command);
-    if (!fits(output, printed)) expect(printed).toBe(output.join('\n'));
+    if (!matches(output, printed)) expect(printed).toBe(output.join('\n'));
   });
 });
 
-/**
- * Its specifications are files beside each other, and what a `diff` block says is done to the last one before the next
- * command.
- */
+/** `tla` blocks are written to one folder, and a `diff` block is applied to the most recent module. */
 test('examples in docs/specifications.md', () => {
   const markdown = read('docs/specifications.md');
   let path = '';
@@ -89,37 +86,37 @@ test('examples in docs/specifications.md', () => {
     if (kind === 'tla') {
       path = join(scratch, `${/MODULE (\w+)/.exec(text)?.[1]}.tla`);
       writeFileSync(path, text);
-    } else if (kind === 'diff') writeFileSync(path, corrected(readFileSync(path, 'utf8'), text));
+    } else if (kind === 'diff') writeFileSync(path, applyDiff(readFileSync(path, 'utf8'), text));
     else
       for (const { command, output } of examplesOf(block)) {
         const printed = runInShell(command, scratch);
-        if (!fits(output, printed)) expect(printed).toBe(output.join('\n'));
+        if (!matches(output, printed)) expect(printed).toBe(output.join('\n'));
       }
   }
   expect(path).toContain('Election.tla');
 }, 60_000);
 
-/** Lines after `-` and a space are in the text, and those after `+` and a space take their place. */
-function corrected(text: string, diff: string): string {
-  const side = (without: string): string =>
-    diff.replaceAll(/^(.)(.*\n)/gm, (_, sign, line) => (sign === without ? '' : line));
-  expect(text).toContain(side('+'));
-  return text.replace(side('+'), () => side('-'));
+/** Applies a unified diff without headers. The context and removed lines must occur in `text`. */
+function applyDiff(text: string, diff: string): string {
+  const withoutSign = (excluded: string): string =>
+    diff.replaceAll(/^(.)(.*\n)/gm, (_, sign, line) => (sign === excluded ? '' : line));
+  expect(text).toContain(withoutSign('+'));
+  return text.replace(withoutSign('+'), () => withoutSign('-'));
 }
 
-test('the matcher accepts what it should and nothing else', () => {
-  expect(fits(['a', '…', 'z'], 'a\nb\nz\n')).toBe(true);
-  expect(fits(['a', '…'], 'a')).toBe(true);
-  expect(fits(['a b'], 'a\n  b')).toBe(true);
-  expect(fits(['a', '…', 'b', '…', 'c'], 'a b x b c')).toBe(true);
-  expect(fits(['a', '…', 'z'], 'a b')).toBe(false);
-  expect(fits(['a'], 'a b')).toBe(false);
-  expect(fits(['a', 'b'], 'a')).toBe(false);
-  expect(fits(['b', '…'], 'a b')).toBe(false);
-  expect(fits(['a', '…', 'c', '…', 'b', '…'], 'a b c')).toBe(false);
+test('the output matcher handles wildcards and whitespace', () => {
+  expect(matches(['a', '…', 'z'], 'a\nb\nz\n')).toBe(true);
+  expect(matches(['a', '…'], 'a')).toBe(true);
+  expect(matches(['a b'], 'a\n  b')).toBe(true);
+  expect(matches(['a', '…', 'b', '…', 'c'], 'a b x b c')).toBe(true);
+  expect(matches(['a', '…', 'z'], 'a b')).toBe(false);
+  expect(matches(['a'], 'a b')).toBe(false);
+  expect(matches(['a', 'b'], 'a')).toBe(false);
+  expect(matches(['b', '…'], 'a b')).toBe(false);
+  expect(matches(['a', '…', 'c', '…', 'b', '…'], 'a b c')).toBe(false);
 });
 
-test('the manual lists every environment variable of ours, and no other', () => {
+test('the docs list exactly the environment variables that the source reads', () => {
   const sources = readdirSync(`${ROOT}src`, { recursive: true, encoding: 'utf8' }).filter((path) =>
     /(?<!\.test)\.ts$/.test(path),
   );
@@ -128,7 +125,7 @@ test('the manual lists every environment variable of ours, and no other', () => 
   expect(new Set(variablesOf(read('docs/command-line.md')))).toEqual(new Set(inCode));
 });
 
-describe('documents name only what exists', () => {
+describe('docs mention only existing tools, fields and limits', () => {
   const tools = registry.tools.map(({ name }) => name);
   const fields = registry.tools.flatMap((tool) =>
     [...schemaRows(inputSchemaOf(tool)), ...schemaRows(outputSchemaOf(tool))].flatMap(({ path }) =>
@@ -147,7 +144,7 @@ describe('documents name only what exists', () => {
   const prompts = readdirSync(`${ROOT}prompts`).map((name) => `prompts/${name}`);
 
   test.each([...documents, ...prompts])('%s', (path) => {
-    const named = [...read(path).matchAll(/`([a-z]+(?:_[a-z]+)+)`/g)].map((match) => match[1] ?? '');
-    expect(named.filter((name) => !known.has(name) && name !== 'verb_noun')).toEqual([]);
+    const mentioned = [...read(path).matchAll(/`([a-z]+(?:_[a-z]+)+)`/g)].map((match) => match[1] ?? '');
+    expect(mentioned.filter((name) => !known.has(name) && name !== 'verb_noun')).toEqual([]);
   });
 });
