@@ -1,8 +1,7 @@
 /**
- * The peer of the simulation benchmark: what a five-node cluster costs when somebody writes the loop for it alone.
- * Mutable nodes, no protocol contract, no properties, no client history; the same queue of events, network mishaps,
- * crashes and pace of messages as the simulated Raft (heartbeats, appends, answers, election timers). It is a ceiling,
- * not a Raft.
+ * The baseline of the simulation benchmark: a hand-written event loop for one five-node cluster. It has mutable nodes
+ * and no protocol interface, property checks or client history, but the same event queue, network faults, crashes and
+ * message rate as the simulated Raft. It is an upper bound on speed, not a Raft implementation.
  */
 
 import { streamOf } from '../src/engines/simulator/run/streams.ts';
@@ -13,7 +12,7 @@ const NODES = 5;
 const HEARTBEAT_US = 50_000;
 const DELIVER = 0;
 const TIMER = 1;
-const BEAT = 2;
+const HEARTBEAT = 2;
 const REQUEST = 3;
 const FAULT = 4;
 
@@ -27,7 +26,7 @@ interface Node {
 
 export function runBareLoop(events: number, seed: number): number {
   const queue = new EventQueue();
-  const draw: Prng = streamOf(seed, 'link');
+  const rng: Prng = streamOf(seed, 'link');
   const nodes: Node[] = Array.from({ length: NODES }, () => ({
     term: 1,
     log: 0,
@@ -39,18 +38,18 @@ export function runBareLoop(events: number, seed: number): number {
   let leader = 0;
   let nowUs = 0;
   const send = (from: number, to: number, log: number): void => {
-    if (draw.nextUint32() < 0x7ae147a) return;
-    queue.push(nowUs + 1000 + draw.nextInt(2000), DELIVER, to, from, log);
-    if (draw.nextUint32() < 0x7ae147a) queue.push(nowUs + 1000 + draw.nextInt(4000), DELIVER, to, from, log);
+    if (rng.nextUint32() < 0x7ae147a) return;
+    queue.push(nowUs + 1000 + rng.nextInt(2000), DELIVER, to, from, log);
+    if (rng.nextUint32() < 0x7ae147a) queue.push(nowUs + 1000 + rng.nextInt(4000), DELIVER, to, from, log);
   };
   const append = (): void => {
     for (let to = 0; to < NODES; to++) if (to !== leader) send(leader, to, (nodes[leader] as Node).log);
   };
-  const arm = (node: Node): void => {
-    node.deadlineUs = nowUs + 150_000 + draw.nextInt(150_000);
+  const resetElectionTimer = (node: Node): void => {
+    node.deadlineUs = nowUs + 150_000 + rng.nextInt(150_000);
   };
   for (let node = 0; node < NODES; node++) queue.push(200_000, TIMER, node, 0, undefined);
-  queue.push(0, BEAT, 0, 0, undefined);
+  queue.push(0, HEARTBEAT, 0, 0, undefined);
   queue.push(0, REQUEST, 0, 0, undefined);
   queue.push(1_000_000, FAULT, 1, 0, undefined);
   let done = 0;
@@ -67,7 +66,7 @@ export function runBareLoop(events: number, seed: number): number {
         for (let peer = 0; peer < NODES; peer++) if ((acknowledged[peer] as number) > node.committed) count += 1;
         if (count > NODES / 2) node.committed += 1;
       } else {
-        arm(node);
+        resetElectionTimer(node);
         if (log > node.log) node.log = log;
         send(queue.a, queue.b, node.log);
       }
@@ -77,16 +76,16 @@ export function runBareLoop(events: number, seed: number): number {
         node.term += 1;
       }
       queue.push(Math.max(node.deadlineUs, nowUs + 150_000), TIMER, queue.a, 0, undefined);
-    } else if (queue.kind === BEAT) {
+    } else if (queue.kind === HEARTBEAT) {
       append();
-      queue.push(nowUs + HEARTBEAT_US, BEAT, 0, 0, undefined);
+      queue.push(nowUs + HEARTBEAT_US, HEARTBEAT, 0, 0, undefined);
     } else if (queue.kind === REQUEST) {
       (nodes[leader] as Node).log += 1;
       append();
-      queue.push(nowUs + 10_000 + draw.nextInt(20_000), REQUEST, 0, 0, undefined);
+      queue.push(nowUs + 10_000 + rng.nextInt(20_000), REQUEST, 0, 0, undefined);
     } else {
       node.isUp = !node.isUp;
-      queue.push(nowUs + 500_000, FAULT, node.isUp ? draw.nextInt(NODES) : queue.a, 0, undefined);
+      queue.push(nowUs + 500_000, FAULT, node.isUp ? rng.nextInt(NODES) : queue.a, 0, undefined);
     }
   }
   return done;

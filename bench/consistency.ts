@@ -1,9 +1,9 @@
 /**
- * The staleness simulation against the same model in numpy, trials per second; and table 4 of the paper with four
- * million trials a row.
+ * Compares the staleness simulation with the same model in numpy, in trials per second, and reproduces Table 4 of the
+ * PBS paper with four million trials per row.
  *
- * CPU time of warm processes on one core. Both draw the delays, wait for the quorums and take 99.9th percentiles; ours
- * also prepares its tables of quantiles, and takes three more percentiles with confidence intervals.
+ * Times are CPU time of warm processes on one core. Both sample the delays, wait for the quorums and compute 99.9th
+ * percentiles. quorate also builds its quantile tables and computes three more percentiles with confidence intervals.
  */
 import table4 from '../src/engines/consistency/testdata/pbs-table-4.json' with { type: 'json' };
 import { installPbs, type PeerEstimate, type PeerRow, runPbs } from './peers/pbs/pbs.ts';
@@ -14,12 +14,12 @@ import { type Check, median, type Topic } from './topic.ts';
 const REPLICAS = 3;
 const SAMPLES = 5;
 const ROW_MS_MAX = 2_000;
-/** Of 99.9th percentiles from a million trials, on both sides. */
+/** Relative tolerance for 99.9th percentiles estimated from a million trials. */
 const TOLERANCE = 0.1;
 
 const ssd = { share: 0.9122, minimum: 0.235, shape: 10, rate: 1.66 };
 const disk = { share: 0.38, minimum: 1.05, shape: 1.51, rate: 0.183 };
-/** Table 3 of the paper once more, as the peer takes it. */
+/** Table 3 of the paper, in the input format of the peer. */
 const DELAYS: Readonly<Record<string, PeerRow['delays']>> = {
   'linkedin-ssd': { write: ssd, answer: ssd, remote_ms: 0 },
   'linkedin-disk': { write: disk, answer: ssd, remote_ms: 0 },
@@ -33,15 +33,15 @@ const DELAYS: Readonly<Record<string, PeerRow['delays']>> = {
 
 export const consistency: Topic = {
   name: 'consistency',
-  compares: 'staleness of quorums by simulation with numpy, a million trials, ratio = times faster',
+  compares: 'Monte Carlo estimate of quorum staleness versus numpy, a million trials; ratio = speedup',
   async run(note) {
     const numpy = await installPbs(note);
-    note('ours, and table 4 with four million trials a row, about a minute');
+    note('quorate, and Table 4 with four million trials per row (about a minute)');
     const { compared, table, trials } = JSON.parse(await runBundled('time-consistency.ts')) as TimedEstimates;
     note('numpy');
     const rows = compared.map(({ preset, readQuorum, writeQuorum }): PeerRow => {
       const delays = DELAYS[preset];
-      if (delays === undefined) throw new Error(`the peer does not know the delays of ${preset}`);
+      if (delays === undefined) throw new Error(`DELAYS has no entry for ${preset}`);
       return { read_quorum: readQuorum, write_quorum: writeQuorum, delays };
     });
     const peers = await runPbs(numpy, { rows, replicas: REPLICAS, trials, samples: SAMPLES });
@@ -65,16 +65,16 @@ export const consistency: Topic = {
           measured: `smallest ratio ${Math.min(...ratios).toFixed(2)}`,
           holds: Math.min(...ratios) >= 1,
         },
-        listed(
-          `same percentiles on both sides, within ${100 * TOLERANCE}%`,
+        allRowsCheck(
+          `same percentiles as numpy, within ${100 * TOLERANCE}%`,
           measured.filter(({ ours, peer }) => !agree(ours, peer)).map(({ ours }) => ours),
         ),
-        listed(
-          'table 4: latencies within 3%, t-visibility from that of the paper to 17% above',
-          table.filter((row) => !meetsPaper(row)),
+        allRowsCheck(
+          'Table 4: latencies within 3%, t-visibility at most 17% above the paper',
+          table.filter((row) => !matchesPaper(row)),
         ),
         {
-          claim: `table 4: every row in less than ${ROW_MS_MAX} ms`,
+          claim: `Table 4: every row in less than ${ROW_MS_MAX} ms`,
           measured: `slowest ${Math.max(...table.map(({ cpuMs }) => cpuMs)).toFixed(0)} ms`,
           holds: table.every(({ cpuMs }) => cpuMs < ROW_MS_MAX),
         },
@@ -87,8 +87,8 @@ function nameOf({ preset, readQuorum, writeQuorum }: TimedEstimate): string {
   return `${preset} R${readQuorum} W${writeQuorum}`;
 }
 
-function listed(claim: string, wrong: readonly TimedEstimate[]): Check {
-  const names = wrong.map(
+function allRowsCheck(claim: string, failing: readonly TimedEstimate[]): Check {
+  const names = failing.map(
     (row) =>
       `${nameOf(row)} (${[row.readMs, row.writeMs, row.visibilityMs].map((ms) => ms.toPrecision(4)).join(', ')})`,
   );
@@ -105,10 +105,10 @@ function agree(ours: TimedEstimate, peer: PeerEstimate): boolean {
 }
 
 /**
- * The latency of reads depends on R alone and that of writes on W alone: the paper has each several times, up to 3%
- * apart, and their mean counts.
+ * Read latency depends only on R, and write latency only on W. The paper reports each several times, up to 3% apart, so
+ * this compares with their mean.
  */
-function meetsPaper({ preset, readQuorum, writeQuorum, readMs, writeMs, visibilityMs }: TimedEstimate): boolean {
+function matchesPaper({ preset, readQuorum, writeQuorum, readMs, writeMs, visibilityMs }: TimedEstimate): boolean {
   const rows = table4[preset].map(([read = 0, write = 0, readLatencyMs = 0, writeLatencyMs = 0, visibleMs = 0]) => ({
     read,
     write,

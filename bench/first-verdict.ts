@@ -1,6 +1,6 @@
 /**
- * How long an agent waits for the verdict on a small specification: from the call to the answer, over standard input and
- * output, in a server that runs but has not been called yet, and when it is called again.
+ * Measures the latency of `check_specification` on a small specification over stdio: the first call to a running
+ * server, and the second.
  */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -21,16 +21,16 @@ export interface VerdictTimes {
   readonly secondMs: number;
 }
 
-/** Medians over servers that are started one after the other. */
+/** Returns medians over several servers, started one at a time. */
 export async function timeVerdicts(): Promise<VerdictTimes> {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-bench-'));
   try {
     await bundleProgram(ROOT, registry, folder);
-    const taken: VerdictTimes[] = [];
-    for (let server = 0; server < SERVERS; server++) taken.push(await timeServer(folder));
+    const samples: VerdictTimes[] = [];
+    for (let server = 0; server < SERVERS; server++) samples.push(await timeServer(folder));
     return {
-      firstMs: median(taken.map(({ firstMs }) => firstMs)),
-      secondMs: median(taken.map(({ secondMs }) => secondMs)),
+      firstMs: median(samples.map(({ firstMs }) => firstMs)),
+      secondMs: median(samples.map(({ secondMs }) => secondMs)),
     };
   } finally {
     await rm(folder, { recursive: true, force: true });
@@ -50,13 +50,13 @@ async function timeServer(folder: string): Promise<VerdictTimes> {
   }
 }
 
-/** The tool's own first example. */
+/** Calls the tool with its first example. */
 async function timeCall(client: Client): Promise<number> {
   const input = registry.find(TOOL).examples[0]?.input as Record<string, unknown>;
   const startMs = performance.now();
   const { structuredContent } = await client.callTool({ name: TOOL, arguments: input });
-  const tookMs = performance.now() - startMs;
+  const elapsedMs = performance.now() - startMs;
   const { verdict } = (structuredContent ?? {}) as { readonly verdict?: string };
-  if (verdict !== 'holds') throw new Error(`the small specification is ${verdict ?? 'not judged'}`);
-  return tookMs;
+  if (verdict !== 'holds') throw new Error(`expected the verdict holds, got ${verdict ?? 'none'}`);
+  return elapsedMs;
 }

@@ -1,6 +1,4 @@
-/**
- * The thundering herds that the retry benchmark simulates on both sides.
- */
+/** The thundering herd scenarios of the retry benchmark. */
 import type { JitterMode } from '../src/engines/retry/policy.ts';
 
 export interface Herd {

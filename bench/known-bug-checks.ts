@@ -1,7 +1,6 @@
 /**
- * The searches of src/engines/model-checker/testdata/mistake-checks.ts, timed: each mistake is to be found soon by a shortest
- * path, and the right form is to be explored to the end, also where that is too much for a test. There is no peer to
- * compare with; the context says what was found.
+ * Times the model checker on every seeded bug. Each bug must be found quickly with a shortest counterexample, and the
+ * correct protocol must be explored exhaustively, even where that is too slow for a test. There is no peer.
  */
 
 import { Check } from '../src/engines/model-checker/check.ts';
@@ -14,13 +13,13 @@ import { stepBudget } from '../src/kernel/budget.ts';
 import type { Comparison, Topic } from './topic.ts';
 
 const FOUND_WITHIN_S = 60;
-/** Successors; no search comes near. */
+/** In successor states; effectively unlimited. */
 const BUDGET = 1_000_000_000;
 
 export const knownBugChecks: Topic = {
   name: 'known-bug-checks',
-  compares: 'known mistakes, each found by the checker by a shortest path, and the right forms explored to the end',
-  run: (note) => Promise.resolve(comparison(MISTAKE_CHECKS.map((known) => measure(known, note)))),
+  compares: 'model checking of each seeded bug and of the correct protocol',
+  run: (note) => Promise.resolve(comparison(MISTAKE_CHECKS.map((seededBug) => measure(seededBug, note)))),
 };
 
 interface Outcome {
@@ -28,27 +27,27 @@ interface Outcome {
   readonly isFound: boolean;
   readonly foundMs: number;
   readonly isFixedClean: boolean;
-  readonly words: string;
+  readonly description: string;
 }
 
 function measure({ name: bug, request, fixed, breaks, steps }: MistakeCheck, note: (line: string) => void): Outcome {
   const before = performance.now();
-  const wrong = explored(request);
+  const buggy = explore(request);
   const foundMs = performance.now() - before;
-  const { finding } = wrong;
+  const { finding } = buggy;
   const isFound = finding?.property === breaks && finding.actions.length === steps + 1;
   const from = performance.now();
-  const right = explored(fixed);
+  const correct = explore(fixed);
   const fixedMs = performance.now() - from;
-  const isFixedClean = right.isExhaustive && right.finding === undefined;
-  const found = `${breaks} in ${steps} steps, ${wrong.measures.unique} states, ${foundMs.toFixed(0)} ms`;
-  const clean = `${right.measures.unique} states, ${fixedMs.toFixed(0)} ms`;
-  const words = `${isFound ? found : 'NOT FOUND'}; right form: ${isFixedClean ? '' : 'NOT CLEAN, '}${clean}`;
+  const isFixedClean = correct.isExhaustive && correct.finding === undefined;
+  const found = `${breaks} in ${steps} steps, ${buggy.measures.unique} states, ${foundMs.toFixed(0)} ms`;
+  const clean = `${correct.measures.unique} states, ${fixedMs.toFixed(0)} ms`;
+  const words = `${isFound ? found : 'NOT FOUND'}; correct protocol: ${isFixedClean ? '' : 'FAILED, '}${clean}`;
   note(`${bug}: ${words}`);
-  return { bug, isFound, foundMs, isFixedClean, words };
+  return { bug, isFound, foundMs, isFixedClean, description: words };
 }
 
-function explored(request: MistakeCheck['request']): Check {
+function explore(request: MistakeCheck['request']): Check {
   const check = new Check(request);
   check.run(stepBudget(BUDGET));
   return check;
@@ -57,23 +56,23 @@ function explored(request: MistakeCheck['request']): Check {
 function comparison(outcomes: readonly Outcome[]): Comparison {
   const slowestMs = Math.max(...outcomes.map(({ foundMs }) => foundMs));
   const found = outcomes.filter(({ isFound }) => isFound);
-  const unclean = outcomes.filter(({ isFixedClean }) => !isFixedClean);
+  const failing = outcomes.filter(({ isFixedClean }) => !isFixedClean);
   return {
     rows: [],
     checks: [
       {
-        claim: `each of ${outcomes.length} known mistakes is found by a path of its shortest length within ${FOUND_WITHIN_S} s`,
+        claim: `each of ${outcomes.length} seeded bugs is found with a shortest counterexample within ${FOUND_WITHIN_S} s`,
         measured: `${found.length} found, the slowest after ${(slowestMs / 1000).toFixed(2)} s`,
         holds: found.length === outcomes.length && slowestMs <= FOUND_WITHIN_S * 1000,
       },
       {
-        claim: 'every right form is explored to the end of the same bounds, and nothing is broken',
-        measured: unclean.length === 0 ? 'so it is' : unclean.map(({ bug }) => bug).join(', '),
-        holds: unclean.length === 0,
+        claim: 'every correct protocol is explored exhaustively within the same bounds, without a violation',
+        measured: failing.length === 0 ? 'all' : failing.map(({ bug }) => bug).join(', '),
+        holds: failing.length === 0,
       },
     ],
     context: Object.fromEntries([
-      ...outcomes.map(({ bug, words }): [string, string] => [bug, words]),
+      ...outcomes.map(({ bug, description: words }): [string, string] => [bug, words]),
       ...NOT_CHECKED.map(({ name, reason }): [string, string] => [name, `not checked, ${reason}`]),
     ]),
   };

@@ -1,10 +1,9 @@
 /**
- * The searches of src/engines/simulator/mistake-search.ts, timed: each mistake is to be found soon, and the
- * right form of the protocol is to survive many runs of the same search. There is no peer to compare with; the table of
- * the context says what was found.
+ * Times the simulator on every seeded bug. Each bug must be found quickly, and the correct protocol must pass many runs
+ * of the same search. There is no peer.
  *
- * Every row is measured in a process of its own, as many at a time as there are cores. `--rows=a,b` takes only these,
- * `--seeds=1000` so many runs of each right form.
+ * Each bug is measured in its own process, one per core. `--rows=a,b` selects bugs, and `--seeds=1000` sets the number
+ * of runs of each correct protocol.
  */
 import { availableParallelism } from 'node:os';
 import { MISTAKE_SEARCHES } from '../src/engines/simulator/mistake-search.ts';
@@ -13,11 +12,11 @@ import type { SearchTime } from './time-known-bugs.ts';
 import type { Comparison, Options, Topic } from './topic.ts';
 
 const FOUND_WITHIN_S = 60;
-const SURVIVED_RUNS = 10_000;
+const DEFAULT_RUNS = 10_000;
 
 export const knownBugs: Topic = {
   name: 'known-bugs',
-  compares: 'known mistakes, each found by a seeded search, and the protocols without them under the same search',
+  compares: 'randomized search for each seeded bug, and the same search on the correct protocol',
   options: ['rows', 'seeds'],
   run: async (note, options) => {
     const runs = runsIn(options);
@@ -26,35 +25,36 @@ export const knownBugs: Topic = {
 };
 
 function runsIn(options: Options): number {
-  const seeds = options.get('seeds') ?? String(SURVIVED_RUNS);
-  if (!/^[1-9]\d*$/.test(seeds)) throw new Error(`--seeds=${seeds}: a whole number from 1 was expected`);
+  const seeds = options.get('seeds') ?? String(DEFAULT_RUNS);
+  if (!/^[1-9]\d*$/.test(seeds)) throw new Error(`--seeds=${seeds}: expected a positive integer`);
   return Number(seeds);
 }
 
 function bugsIn(options: Options): readonly string[] {
   const known = MISTAKE_SEARCHES.map(({ name }) => name);
-  const wanted = options.get('rows')?.split(',') ?? known;
-  const unknown = wanted.filter((bug) => !known.includes(bug));
-  if (unknown.length > 0) throw new Error(`--rows: no ${unknown.join(', ')}; known are ${known.join(', ')}`);
-  return wanted;
+  const requested = options.get('rows')?.split(',') ?? known;
+  const unknown = requested.filter((bug) => !known.includes(bug));
+  if (unknown.length > 0)
+    throw new Error(`--rows: unknown bug ${unknown.join(', ')}; expected one of ${known.join(', ')}`);
+  return requested;
 }
 
-/** In the order of `bugs`, whichever ends first. */
+/** Returns results in the order of `bugs`. */
 async function measureAll(
   bugs: readonly string[],
   runs: number,
   note: (line: string) => void,
 ): Promise<readonly SearchTime[]> {
   const times: SearchTime[] = [];
-  const left = [...bugs.entries()];
+  const queue = [...bugs.entries()];
   const work = async (): Promise<void> => {
-    for (let next = left.shift(); next !== undefined; next = left.shift()) {
+    for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
       const [index, bug] = next;
       const [time] = JSON.parse(await runBundled('time-known-bugs.ts', [String(runs), bug])) as readonly SearchTime[];
       if (time === undefined) throw new Error(`${bug} was not measured`);
       times[index] = time;
       note(`${bug}: ${time.seed === null ? 'not found' : `seed ${time.seed}`} after ${time.foundMs.toFixed(0)} ms`);
-      for (const each of time.fallen.slice(0, 3)) note(each);
+      for (const each of time.failures.slice(0, 3)) note(each);
     }
   };
   await Promise.all(Array.from({ length: Math.min(bugs.length, availableParallelism()) }, work));
@@ -64,20 +64,20 @@ async function measureAll(
 function comparison(times: readonly SearchTime[], runs: number): Comparison {
   const found = times.filter(({ seed }) => seed !== null);
   const slowestMs = Math.max(...times.map(({ foundMs }) => foundMs));
-  const fallen = times.flatMap((time) => time.fallen);
+  const failures = times.flatMap((time) => time.failures);
   const survivalMs = times.reduce((sum, time) => sum + time.survivalMs, 0);
   return {
     rows: [],
     checks: [
       {
-        claim: `each of ${times.length} known mistakes is found within ${FOUND_WITHIN_S} s`,
+        claim: `each of ${times.length} seeded bugs is found within ${FOUND_WITHIN_S} s`,
         measured: `${found.length} found, the slowest after ${(slowestMs / 1000).toFixed(2)} s`,
         holds: found.length === times.length && slowestMs <= FOUND_WITHIN_S * 1000,
       },
       {
-        claim: `every right form survives ${runs.toLocaleString('en')} runs of the same search`,
-        measured: fallen[0] ?? `none fell, ${(survivalMs / 1000).toFixed(0)} s for all`,
-        holds: fallen.length === 0,
+        claim: `every correct protocol passes ${runs.toLocaleString('en')} runs of the same search`,
+        measured: failures[0] ?? `no violation, ${(survivalMs / 1000).toFixed(0)} s in total`,
+        holds: failures.length === 0,
       },
     ],
     context: Object.fromEntries(

@@ -1,18 +1,17 @@
 /**
- * Large histories for the benchmark: clients of one correct store, each with one operation at a time. An operation
- * takes effect at a random moment between its invocation and its completion, so histories are linearizable and strictly
- * serializable, with as much overlap as there are clients.
+ * Generates large histories of a correct store, with one outstanding operation per client. Each operation takes effect
+ * at a random point between its invocation and completion, so the histories are linearizable and strictly serializable.
  */
 import type { Prng } from '../src/kernel/prng.ts';
 
-/** What happens to the operation that a client has open. */
-interface Turns {
+/** Callbacks for the three phases of an operation. */
+interface Phases {
   readonly invoke: (client: number, operation: number) => void;
   readonly takeEffect: (client: number, operation: number) => void;
   readonly complete: (client: number, operation: number) => void;
 }
 
-function runClients(prng: Prng, operations: number, clients: number, turns: Turns): void {
+function runClients(prng: Prng, operations: number, clients: number, phases: Phases): void {
   const running = new Int32Array(clients).fill(-1);
   const hasTakenEffect = new Uint8Array(clients);
   let invoked = 0;
@@ -24,14 +23,14 @@ function runClients(prng: Prng, operations: number, clients: number, turns: Turn
       if (invoked === operations) continue;
       running[client] = invoked;
       hasTakenEffect[client] = 0;
-      turns.invoke(client, invoked++);
+      phases.invoke(client, invoked++);
     } else if (hasTakenEffect[client] === 0) {
       hasTakenEffect[client] = 1;
-      turns.takeEffect(client, operation);
+      phases.takeEffect(client, operation);
     } else {
       running[client] = -1;
       completed++;
-      turns.complete(client, operation);
+      phases.complete(client, operation);
     }
   }
 }
@@ -39,31 +38,33 @@ function runClients(prng: Prng, operations: number, clients: number, turns: Turn
 export interface RegisterShape {
   readonly operations: number;
   readonly clients: number;
-  /** How many values there are; absent: every write writes a new one. */
+  /** The number of distinct values. By default, every write is unique. */
   readonly values?: number;
 }
 
-/** Half reads, half writes, in the lines that `src/engines/histories/readers/register-text.ts` documents. */
+/**
+ * Generates half reads and half writes, in Porcupine's register benchmark format (see `src/engines/histories/readers`).
+ */
 export function registerLines(
   prng: Prng,
   { operations, clients, values }: RegisterShape,
   write: (line: string) => void,
 ): void {
   const isWrite = new Uint8Array(clients);
-  const shown = new Int32Array(clients);
+  const clientValues = new Int32Array(clients);
   let register = 0;
   const line = (kind: 'c' | 'r', client: number, operation: number): void =>
-    write(`${kind} ${operation} ${client} ${isWrite[client]} ${shown[client]}\n`);
+    write(`${kind} ${operation} ${client} ${isWrite[client]} ${clientValues[client]}\n`);
   runClients(prng, operations, clients, {
     invoke: (client, operation) => {
       isWrite[client] = prng.nextInt(2);
       const written = values === undefined ? operation + 1 : prng.nextInt(values);
-      shown[client] = isWrite[client] === 1 ? written : 0;
+      clientValues[client] = isWrite[client] === 1 ? written : 0;
       line('c', client, operation);
     },
     takeEffect: (client) => {
-      if (isWrite[client] === 1) register = shown[client] as number;
-      else shown[client] = register;
+      if (isWrite[client] === 1) register = clientValues[client] as number;
+      else clientValues[client] = register;
     },
     complete: (client, operation) => line('r', client, operation),
   });
@@ -85,8 +86,8 @@ interface MicroOperation {
 }
 
 /**
- * Transactions of one to four appends and reads of whole lists, in Jepsen's EDN, line by line. Ten keys are in use at a
- * time; one that was given 32 elements makes room for a new one, as in Jepsen's own workload.
+ * Generates list-append transactions of one to four micro-operations in Jepsen's EDN format. As in Jepsen's workload,
+ * ten keys are active at a time, and a key is retired after 32 appends.
  */
 export function appendLines(
   prng: Prng,
@@ -95,37 +96,37 @@ export function appendLines(
 ): void {
   const lists: number[][] = Array.from({ length: KEYS_IN_USE }, () => []);
   const keysInUse = lists.map((_, key) => key);
-  const given = new Int32Array(KEYS_IN_USE);
-  const asked: (readonly MicroOperation[])[] = Array.from({ length: clients }, () => []);
-  const answers: string[] = Array.from({ length: clients }, () => '');
+  const appendCounts = new Int32Array(KEYS_IN_USE);
+  const pending: (readonly MicroOperation[])[] = Array.from({ length: clients }, () => []);
+  const results: string[] = Array.from({ length: clients }, () => '');
   let elements = 0;
-  const ask = (): MicroOperation => {
-    const place = prng.nextInt(KEYS_IN_USE);
-    if (prng.nextInt(2) === 0) return { key: keysInUse[place] as number, element: undefined };
-    if (given[place] === ELEMENTS_PER_KEY) {
-      given[place] = 0;
-      keysInUse[place] = lists.push([]) - 1;
+  const randomMicroOperation = (): MicroOperation => {
+    const slot = prng.nextInt(KEYS_IN_USE);
+    if (prng.nextInt(2) === 0) return { key: keysInUse[slot] as number, element: undefined };
+    if (appendCounts[slot] === ELEMENTS_PER_KEY) {
+      appendCounts[slot] = 0;
+      keysInUse[slot] = lists.push([]) - 1;
     }
-    given[place] = (given[place] as number) + 1;
-    return { key: keysInUse[place] as number, element: ++elements };
+    appendCounts[slot] = (appendCounts[slot] as number) + 1;
+    return { key: keysInUse[slot] as number, element: ++elements };
   };
   const line = (type: string, client: number, micros: string): void =>
     write(`{:type :${type}, :process ${client}, :f :txn, :value [${micros}]}\n`);
   runClients(prng, transactions, clients, {
     invoke: (client) => {
-      const micros = Array.from({ length: 1 + prng.nextInt(MICRO_OPERATIONS_MAX) }, ask);
-      asked[client] = micros;
+      const micros = Array.from({ length: 1 + prng.nextInt(MICRO_OPERATIONS_MAX) }, randomMicroOperation);
+      pending[client] = micros;
       line('invoke', client, micros.map((micro) => textOf(micro, 'nil')).join(' '));
     },
     takeEffect: (client) => {
-      const micros = asked[client] ?? [];
-      answers[client] = micros.map((micro) => answerOf(lists[micro.key] ?? [], micro)).join(' ');
+      const micros = pending[client] ?? [];
+      results[client] = micros.map((micro) => apply(lists[micro.key] ?? [], micro)).join(' ');
     },
-    complete: (client) => line('ok', client, answers[client] ?? ''),
+    complete: (client) => line('ok', client, results[client] ?? ''),
   });
 }
 
-function answerOf(list: number[], micro: MicroOperation): string {
+function apply(list: number[], micro: MicroOperation): string {
   if (micro.element !== undefined) list.push(micro.element);
   return textOf(micro, `[${list.join(' ')}]`);
 }

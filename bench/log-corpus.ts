@@ -1,7 +1,7 @@
 /**
- * Logs for the benchmark, made from the lines in `src/catalog/products/NAME/testdata`: a log for each system, in which its
- * messages come back in drawn order, with times that go on and other numbers. Between them stand lines of ordinary
- * work, four of five, which is what logs of real clusters had during incidents.
+ * Generates one log per product from the sample lines in `src/catalog/products/NAME/testdata`, in random order, with
+ * increasing timestamps and varied numbers. Four lines in five are routine messages, as in the logs of real clusters
+ * during incidents.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,10 +12,10 @@ export interface GeneratedLog {
   readonly lines: readonly string[];
 }
 
-/** Below each line stand the events that it is read as, indented. */
+/** The sample files list the parsed events below each line, indented. */
 const EVENT = /^ {4}|^$/;
 const TIME_OF_DAY = /\d\d:\d\d:\d\d/;
-/** Times of day and dates stay what they are. */
+/** Matches numbers that are not part of a time or date. */
 const NUMBER = /(?<![\d:.-])\d{2,6}(?![\d:.-])/g;
 
 export function generateLogs(folder: string, linesEach: number): readonly GeneratedLog[] {
@@ -31,9 +31,9 @@ export function generateLogs(folder: string, linesEach: number): readonly Genera
     });
 }
 
-const QUIET_SHARE = 0.8;
-/** What servers say all day. */
-const QUIET = [
+const ROUTINE_SHARE = 0.8;
+/** Routine messages that produce no event. */
+const ROUTINE_MESSAGES = [
   'compacted the log up to index 4821377, kept 5000 entries for slow followers',
   'request 8213 of client 10.4.3.17:41210 answered in 12 ms with 2048 bytes',
   'accepted connection from 10.4.3.18:50122 (38 connections now open)',
@@ -49,9 +49,9 @@ function linesFrom(messages: readonly string[], count: number, seed: number): re
     const stamp = TIME_OF_DAY.exec(message);
     if (stamp === null) return message;
     const end = stamp.index + stamp[0].length;
-    const isQuiet = prng.nextFloat() < QUIET_SHARE;
-    const said = isQuiet ? ` INFO ${QUIET[prng.nextInt(QUIET.length)]}` : message.slice(end);
-    const rest = said.replaceAll(NUMBER, (digits) => digits.replace(/.$/, String(prng.nextInt(10))));
+    const isRoutine = prng.nextFloat() < ROUTINE_SHARE;
+    const body = isRoutine ? ` INFO ${ROUTINE_MESSAGES[prng.nextInt(ROUTINE_MESSAGES.length)]}` : message.slice(end);
+    const rest = body.replaceAll(NUMBER, (digits) => digits.replace(/.$/, String(prng.nextInt(10))));
     return message.slice(0, stamp.index) + timeOfDay(Math.floor(index / 20)) + rest;
   });
 }

@@ -1,7 +1,6 @@
 /**
- * How fast logs are read: every line with its time, its writer and what it tells, against Drain3, which finds the
- * templates of lines and nothing else, on the same files. And how much memory a log takes that is longer than anybody
- * reads.
+ * Compares log parsing (timestamp, node and event of every line) with Drain3, which only mines templates, on the same
+ * files. Also measures peak memory on a very large log.
  */
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -22,7 +21,7 @@ const MEGABYTES_MAX = 500;
 
 export const logs: Topic = {
   name: 'logs',
-  compares: 'reading logs of all known systems with Drain3, which finds their templates, ratio = times faster',
+  compares: 'parsing logs of all supported products versus Drain3 template mining; ratio = speedup',
   run: async (note) => {
     const drain3 = await installDrain3(note);
     const folder = await mkdtemp(join(tmpdir(), 'quorate-logs-'));
@@ -41,9 +40,9 @@ export const logs: Topic = {
         hasNoMedian: true,
         checks: checksOf(ours, rows, large),
         context: {
-          lines: `${rounded(ours.lines)}, of which ${rounded(ours.recognised)} tell something`,
+          lines: `${rounded(ours.lines)}, of which ${rounded(ours.recognised)} are recognized events`,
           'lines per second of CPU': `${rounded(perSecond(ours))}; Drain3 ${rounded(masked.lines / masked.cpu_s)} with masks, ${rounded(plain.lines / plain.cpu_s)} without`,
-          'the long log, lines per second of CPU': rounded(perSecond(large)),
+          'large log, lines per CPU second': rounded(perSecond(large)),
           versions: drain3.versions,
         },
       };
@@ -77,7 +76,7 @@ function checksOf(ours: LogTimes, [masked]: readonly Row[], large: LargeLogTimes
       holds: ratio >= TIMES_FASTER_MIN,
     },
     {
-      claim: `a log of ${rounded(LARGE_LINES)} lines within ${MEGABYTES_MAX} MB, the whole process`,
+      claim: `a log of ${rounded(LARGE_LINES)} lines within ${MEGABYTES_MAX} MB of process memory`,
       measured: `${rounded(large.megabytes)} MB`,
       holds: large.lines === LARGE_LINES && large.megabytes <= MEGABYTES_MAX,
     },

@@ -1,6 +1,4 @@
-/**
- * What the model-checking benchmark explores, and one search of ours through the same `Check` that tools use.
- */
+/** The models of the model-checking benchmark, searched through the same `Check` class that the tools use. */
 
 import { Check } from '../src/engines/model-checker/check.ts';
 import { type CheckRequest, STANDARD_SEARCH, type Subject } from '../src/engines/model-checker/check-request.ts';
@@ -9,18 +7,18 @@ import { protocolNamed } from '../src/engines/protocols/catalogue.ts';
 import { readSettings } from '../src/engines/protocols/settings.ts';
 import { stepBudget } from '../src/kernel/budget.ts';
 
-/** What a search to the end found and took, in a process of its own. */
-export interface SearchTaken {
+/** The result and cost of one search in its own process. */
+export interface SearchStats {
   readonly unique: number;
   readonly generated: number;
-  /** User and system, of the whole process, its start included. */
+  /** User and system time of the whole process, including startup. */
   readonly cpuMs: number;
-  /** Most memory that the process had at any time. */
+  /** Peak resident memory. */
   readonly peakBytes: number;
 }
 
-export interface OurSearchTaken extends SearchTaken {
-  /** What the explorer itself counts: states, paths and frontier. */
+export interface OurSearchStats extends SearchStats {
+  /** The model checker's own estimate for states, paths and frontier. */
   readonly explorerBytes: number;
 }
 
@@ -29,14 +27,14 @@ export interface OurSearch {
   /** Resource managers, clients or nodes. */
   readonly size: number;
   readonly order: 'breadth_first' | 'depth_first';
-  /** Absent: to the end. */
+  /** Unbounded by default. */
   readonly depthMax?: number;
   readonly statesMax?: number;
 }
 
 const NO_LIMIT = 1_000_000_000;
 
-export function searchWithOurs({ subject, size, order, depthMax, statesMax }: OurSearch): OurSearchTaken {
+export function searchWithOurs({ subject, size, order, depthMax, statesMax }: OurSearch): OurSearchStats {
   const search = {
     ...STANDARD_SEARCH,
     order,
@@ -49,7 +47,7 @@ export function searchWithOurs({ subject, size, order, depthMax, statesMax }: Ou
   check.run(stepBudget(NO_LIMIT));
   const isBounded = depthMax !== undefined || statesMax !== undefined;
   if (check.ending?.kind !== (isBounded ? 'stopped' : 'exhausted'))
-    throw new Error(`the search of ${subject} ended otherwise: ${JSON.stringify(check.ending)}`);
+    throw new Error(`the search of ${subject} ended unexpectedly: ${JSON.stringify(check.ending)}`);
   const { unique, generated, bytes } = check.measures;
   const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage();
   return {
@@ -72,7 +70,7 @@ function subjectOf(subject: OurSearch['subject'], size: number): Subject {
   }
 }
 
-/** Raft with every message in any order, one write, a crash and a loss, and three elections that may begin. */
+/** Raft on an unordered network, with one write, one crash, one lost message and at most three election timeouts. */
 function raftCluster(nodes: number): CheckRequest['subject'] {
   return {
     kind: 'protocol',

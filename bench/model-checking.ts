@@ -1,13 +1,11 @@
 /**
- * The explorer against Stateright and TLC on the same models, per CPU-second: two-phase commit with 8 and 9 resource
- * managers, and Paxos under three clients. Every search runs in a fresh process, and its user and system time counts
- * whole, start included; ours is bundled like the program that ships, searches breadth-first (so that its
- * counterexamples are shortest) and judges the model's properties on the way.
+ * Compares the model checker with Stateright and TLC in states per CPU-second, on two-phase commit with 8 and 9
+ * resource managers and Paxos with three clients. Every search runs in a fresh process, and its time includes startup.
+ * quorate is bundled as it ships, searches breadth-first and checks the model's properties.
  *
- * Stateright runs the examples of its own package with one thread, in whichever of its two orders takes less, in turns
- * with ours. TLC runs once, with one worker: it is an order of magnitude slower. It would take minutes, so both sides
- * are bounded to the first levels, so that neither has more time to warm up than the other; in this comparison the
- * start of both processes is left out.
+ * Stateright runs its own examples on one thread, in its faster search order, alternating with quorate. TLC runs once
+ * with one worker. A full TLC search would take minutes, so both checkers are limited to the same depth, and startup
+ * time is subtracted from both.
  */
 import { execFile } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
@@ -16,30 +14,30 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { build } from 'esbuild';
-import type { OurSearch, OurSearchTaken, SearchTaken } from './model-checking-cases.ts';
+import type { OurSearch, OurSearchStats, SearchStats } from './model-checking-cases.ts';
 import { buildStateright, type Stateright, searchWithStateright } from './peers/stateright/stateright.ts';
-import { installTlc, searchWithTlc, type Tlc, type TlcSearchTaken } from './peers/tlc/tlc.ts';
+import { installTlc, searchWithTlc, type Tlc, type TlcSearchStats } from './peers/tlc/tlc.ts';
 import { type Check, type Comparison, median, type Options, type Row, type Topic } from './topic.ts';
 
 const run = promisify(execFile);
 
-/** Of the searches that take seconds; one that takes a minute is its own average. */
+/** Rounds for searches that take seconds. A search that takes a minute runs once. */
 const ROUNDS = 3;
-const STATERIGHT_RATIO_WANTED = 2;
-const TLC_RATIO_WANTED = 10;
-const STATES_PER_SECOND_WANTED = 400_000;
+const STATERIGHT_RATIO_MIN = 2;
+const TLC_RATIO_MIN = 10;
+const STATES_PER_SECOND_MIN = 400_000;
 
 interface Case {
-  /** By which the option `rows` names it. */
+  /** The name for `--rows`. */
   readonly id: string;
   readonly name: string;
   readonly rounds: number;
   readonly subject: 'two_phase_commit' | 'paxos';
   readonly size: number;
   readonly module: 'TwoPhase' | 'Paxos';
-  /** How far TLC and ours go in their comparison; absent: there is none. */
+  /** The search depth of the comparison with TLC, if there is one. */
   readonly tlcLevels?: number;
-  /** Whether Stateright's breadth-first search, which keeps paths as ours does, is measured too. */
+  /** Whether to also run Stateright's breadth-first search, which stores paths as quorate does. */
   readonly comparesMemory: boolean;
 }
 
@@ -75,38 +73,38 @@ const CASES: readonly Case[] = [
   },
 ];
 
-/** Measured alone, beside the cases. */
+/** The Raft cluster has no peer. */
 const RAFT_ID = 'raft-3';
 const RAFT: OurSearch = { subject: 'raft', size: 3, order: 'breadth_first', statesMax: 3_000_000 };
 
-interface CaseTaken {
-  readonly each: Case;
-  readonly ours: readonly OurSearchTaken[];
-  readonly stateright: StaterightTaken | string;
-  readonly tlc: TlcTaken | undefined | string;
+interface CaseStats {
+  readonly benchmark: Case;
+  readonly ours: readonly OurSearchStats[];
+  readonly stateright: StaterightStats | string;
+  readonly tlc: TlcStats | undefined | string;
 }
 
-interface StaterightTaken {
-  readonly best: readonly SearchTaken[];
-  readonly breadthFirst: SearchTaken | undefined;
+interface StaterightStats {
+  readonly best: readonly SearchStats[];
+  readonly breadthFirst: SearchStats | undefined;
 }
 
-interface TlcTaken extends TlcSearchTaken {
-  /** Ours on the same levels. */
-  readonly ours: readonly OurSearchTaken[];
+interface TlcStats extends TlcSearchStats {
+  /** quorate at the same depth. */
+  readonly ours: readonly OurSearchStats[];
 }
 
 interface Peers {
   readonly stateright: Stateright | string;
   readonly tlc: Tlc | string;
-  /** What a search of one state takes, of TLC and of ours. */
+  /** Startup times, measured on a search of one state. */
   readonly tlcStartMs: number;
   readonly ourStartMs: number;
 }
 
 export const modelChecking: Topic = {
   name: 'model-checking',
-  compares: 'exploring with Stateright and with TLC, CPU time per million states, ratio = times faster',
+  compares: 'model checking versus Stateright and TLC, CPU time per million states; ratio = speedup',
   options: ['rows'],
   async run(note, options) {
     const ids = idsIn(options);
@@ -115,12 +113,12 @@ export const modelChecking: Topic = {
       const program = join(folder, 'time-model-checking.mjs');
       await bundle(program);
       const peers = await preparePeers(program, note);
-      const taken: CaseTaken[] = [];
-      for (const each of CASES) if (ids.includes(each.id)) taken.push(await measure(program, peers, each, note));
-      const raft: OurSearchTaken[] = [];
-      if (ids.includes(RAFT_ID)) note('a Raft cluster, ours alone');
+      const results: CaseStats[] = [];
+      for (const each of CASES) if (ids.includes(each.id)) results.push(await measure(program, peers, each, note));
+      const raft: OurSearchStats[] = [];
+      if (ids.includes(RAFT_ID)) note('Raft cluster (no peer)');
       for (let round = 0; ids.includes(RAFT_ID) && round < ROUNDS; round++) raft.push(await searchOnce(program, RAFT));
-      return comparisonOf(taken, raft, peers);
+      return comparisonOf(results, raft, peers);
     } finally {
       await rm(folder, { recursive: true, force: true });
     }
@@ -131,7 +129,8 @@ function idsIn(options: Options): readonly string[] {
   const known = [...CASES.map(({ id }) => id), RAFT_ID];
   const ids = options.get('rows')?.split(',') ?? known;
   const unknown = ids.filter((id) => !known.includes(id));
-  if (unknown.length > 0) throw new Error(`no row is called ${unknown.join(', ')}; there are ${known.join(', ')}`);
+  if (unknown.length > 0)
+    throw new Error(`--rows: unknown row ${unknown.join(', ')}; expected one of ${known.join(', ')}`);
   return ids;
 }
 
@@ -148,7 +147,7 @@ async function bundle(outfile: string): Promise<void> {
   });
 }
 
-/** A peer that cannot be had is its reason, and its promises count as missed. */
+/** An unavailable peer is represented by its error message, and its targets count as missed. */
 async function preparePeers(program: string, note: (line: string) => void): Promise<Peers> {
   const reasonOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
   const stateright = await buildStateright(note).catch(reasonOf);
@@ -165,13 +164,13 @@ async function measure(
   { stateright, tlc }: Peers,
   each: Case,
   note: (line: string) => void,
-): Promise<CaseTaken> {
+): Promise<CaseStats> {
   const { subject, size, rounds } = each;
   const search: OurSearch = { subject, size, order: 'breadth_first' };
-  const ours: OurSearchTaken[] = [];
-  const best: SearchTaken[] = [];
-  let breadthFirst: SearchTaken | undefined;
-  note(`${each.name}, in turns with Stateright`);
+  const ours: OurSearchStats[] = [];
+  const best: SearchStats[] = [];
+  let breadthFirst: SearchStats | undefined;
+  note(`${each.name}, alternating with Stateright`);
   for (let round = 0; round < rounds; round++) {
     ours.push(await searchOnce(program, search));
     if (typeof stateright === 'string') continue;
@@ -181,7 +180,7 @@ async function measure(
   }
   const isFaster = breadthFirst !== undefined && breadthFirst.cpuMs < medianOf(best, 'cpuMs');
   return {
-    each,
+    benchmark: each,
     ours,
     stateright:
       typeof stateright === 'string'
@@ -196,56 +195,56 @@ async function measureTlc(
   tlc: Tlc,
   { name, subject, size, module, tlcLevels }: Case,
   note: (line: string) => void,
-): Promise<TlcTaken | undefined> {
+): Promise<TlcStats | undefined> {
   if (tlcLevels === undefined) return undefined;
   note(`${name}, ${tlcLevels} levels with TLC`);
-  const taken = await searchWithTlc(tlc, { module, size, levels: tlcLevels });
+  const results = await searchWithTlc(tlc, { module, size, levels: tlcLevels });
   const ours = await searchOnce(program, { subject, size, order: 'breadth_first', depthMax: tlcLevels });
-  return { ...taken, ours: [ours] };
+  return { ...results, ours: [ours] };
 }
 
-async function searchOnce(program: string, search: OurSearch): Promise<OurSearchTaken> {
+async function searchOnce(program: string, search: OurSearch): Promise<OurSearchStats> {
   const { stdout } = await run(process.execPath, [program, JSON.stringify(search)]);
-  return JSON.parse(stdout) as OurSearchTaken;
+  return JSON.parse(stdout) as OurSearchStats;
 }
 
-function comparisonOf(taken: readonly CaseTaken[], raft: readonly OurSearchTaken[], peers: Peers): Comparison {
-  const againstStateright = taken.flatMap((each) => staterightRow(each));
-  const againstTlc = taken.flatMap((each) => tlcRow(each, peers));
-  const paxos = taken.find(({ each }) => each.subject === 'paxos')?.ours ?? [];
+function comparisonOf(results: readonly CaseStats[], raft: readonly OurSearchStats[], peers: Peers): Comparison {
+  const againstStateright = results.flatMap((each) => staterightRow(each));
+  const againstTlc = results.flatMap((each) => tlcRow(each, peers));
+  const paxos = results.find(({ benchmark: each }) => each.subject === 'paxos')?.ours ?? [];
   return {
     rows: [...againstStateright, ...againstTlc],
     hasNoMedian: true,
     context: {
-      ...Object.fromEntries(taken.map((each) => [each.each.name, countsText(each)])),
+      ...Object.fromEntries(results.map((each) => [each.benchmark.name, countsText(each)])),
       ...(raft[0] === undefined
         ? {}
         : { 'Raft cluster of 3': `${raft[0].unique} states, ${raft[0].generated} generated` }),
       versions: [peers.stateright, peers.tlc]
         .map((peer) => (typeof peer === 'string' ? peer : peer.version))
         .join('; '),
-      samples: `medians of ${ROUNDS} processes of ours and of Stateright, in turns, one of 9 managers; TLC once, less the ${peers.tlcStartMs.toFixed(0)} ms of its start, and there ours less ${peers.ourStartMs.toFixed(0)} ms`,
+      samples: `medians of ${ROUNDS} alternating processes for quorate and Stateright (one for 9 managers); one run for TLC, minus startup (TLC ${peers.tlcStartMs.toFixed(0)} ms, quorate ${peers.ourStartMs.toFixed(0)} ms)`,
     },
     checks: [
-      sameCounts(taken),
-      ...(taken.length === 0
+      sameCounts(results),
+      ...(results.length === 0
         ? []
-        : [fasterBy('Stateright', STATERIGHT_RATIO_WANTED, againstStateright, missing(peers.stateright))]),
-      ...(taken.every(({ tlc }) => tlc === undefined)
+        : [fasterBy('Stateright', STATERIGHT_RATIO_MIN, againstStateright, missing(peers.stateright))]),
+      ...(results.every(({ tlc }) => tlc === undefined)
         ? []
-        : [fasterBy('TLC', TLC_RATIO_WANTED, againstTlc, missing(peers.tlc))]),
-      ...(paxos.length === 0 ? [] : [statesPerSecond('Paxos of actors', paxos)]),
+        : [fasterBy('TLC', TLC_RATIO_MIN, againstTlc, missing(peers.tlc))]),
+      ...(paxos.length === 0 ? [] : [statesPerSecond('actor-based Paxos', paxos)]),
       ...(raft.length === 0 ? [] : [statesPerSecond('a Raft cluster', raft)]),
-      ...taken.filter(({ each }) => each.comparesMemory).map(memoryCheck),
+      ...results.filter(({ benchmark: each }) => each.comparesMemory).map(memoryCheck),
     ],
   };
 }
 
-function staterightRow({ each, ours, stateright }: CaseTaken): readonly Row[] {
+function staterightRow({ benchmark: each, ours, stateright }: CaseStats): readonly Row[] {
   return typeof stateright === 'string' ? [] : [rowOf(`${each.name}, Stateright`, ours, stateright.best)];
 }
 
-function tlcRow({ each, tlc }: CaseTaken, { tlcStartMs, ourStartMs }: Peers): readonly Row[] {
+function tlcRow({ benchmark: each, tlc }: CaseStats, { tlcStartMs, ourStartMs }: Peers): readonly Row[] {
   if (tlc === undefined || typeof tlc === 'string') return [];
   const ours = tlc.ours.map(({ unique, cpuMs }) => ({ unique, cpuMs: cpuMs - ourStartMs }));
   return [
@@ -264,39 +263,40 @@ interface Timed {
   readonly cpuMs: number;
 }
 
-function msPerMillion(taken: readonly Timed[]): number {
-  return median(taken.map(({ cpuMs, unique }) => (cpuMs * 1e6) / unique));
+function msPerMillion(results: readonly Timed[]): number {
+  return median(results.map(({ cpuMs, unique }) => (cpuMs * 1e6) / unique));
 }
 
-function countsText({ ours: [ours], stateright, tlc }: CaseTaken): string {
-  const peak = (taken: SearchTaken | undefined): string =>
-    taken === undefined ? 'not measured' : `${(taken.peakBytes / taken.unique).toFixed(0)} bytes a state`;
+function countsText({ ours: [ours], stateright, tlc }: CaseStats): string {
+  const peak = (results: SearchStats | undefined): string =>
+    results === undefined ? 'not measured' : `${(results.peakBytes / results.unique).toFixed(0)} bytes per state`;
   return [
     `${ours?.unique} states, ${ours?.generated} generated`,
-    `at most ${peak(ours)} in the process`,
+    `peak process memory ${peak(ours)}`,
     ...(typeof stateright === 'string'
       ? []
       : [
-          `Stateright ${peak(stateright.best[0])} depth-first, which keeps no paths of what it has explored, ${peak(stateright.breadthFirst)} breadth-first`,
+          `Stateright ${peak(stateright.best[0])} depth-first (stores no paths), ${peak(stateright.breadthFirst)} breadth-first`,
         ]),
     ...(tlc === undefined || typeof tlc === 'string' ? [] : [`TLC ${tlc.unique} states`]),
   ].join('; ');
 }
 
-function sameCounts(taken: readonly CaseTaken[]): Check {
-  const differing = taken.filter(
+function sameCounts(results: readonly CaseStats[]): Check {
+  const differing = results.filter(
     ({ ours, stateright, tlc }) =>
       (typeof stateright !== 'string' && !stateright.best.every((each) => areSame(each, ours[0]))) ||
       (tlc !== undefined && typeof tlc !== 'string' && !areSame(tlc, tlc.ours[0])),
   );
   return {
-    claim: 'as many states, and as many generated, as each peer that ran',
-    measured: differing.length === 0 ? 'all' : `not for ${differing.map(({ each }) => each.name).join('; ')}`,
+    claim: 'same distinct and generated state counts as each peer',
+    measured:
+      differing.length === 0 ? 'all' : `not for ${differing.map(({ benchmark: each }) => each.name).join('; ')}`,
     holds: differing.length === 0,
   };
 }
 
-type Counts = Pick<SearchTaken, 'unique' | 'generated'>;
+type Counts = Pick<SearchStats, 'unique' | 'generated'>;
 
 function areSame(a: Counts, b: Counts | undefined): boolean {
   return a.unique === b?.unique && a.generated === b.generated;
@@ -306,27 +306,27 @@ function missing(peer: Stateright | Tlc | string): string | undefined {
   return typeof peer === 'string' ? peer : undefined;
 }
 
-function fasterBy(peer: string, wanted: number, rows: readonly Row[], reason: string | undefined): Check {
+function fasterBy(peer: string, target: number, rows: readonly Row[], reason: string | undefined): Check {
   const smallest = Math.min(...rows.map(({ ratio }) => ratio));
   return {
-    claim: `at least ${wanted} times as many states per CPU-second as ${peer}`,
+    claim: `at least ${target} times as many states per CPU-second as ${peer}`,
     measured: reason === undefined ? `smallest ratio ${smallest.toFixed(1)}` : `not measured: ${reason}`,
-    holds: reason === undefined && smallest >= wanted,
+    holds: reason === undefined && smallest >= target,
   };
 }
 
-function statesPerSecond(what: string, taken: readonly OurSearchTaken[]): Check {
-  const perSecond = 1e9 / msPerMillion(taken);
+function statesPerSecond(subject: string, results: readonly OurSearchStats[]): Check {
+  const perSecond = 1e9 / msPerMillion(results);
   return {
-    claim: `at least ${STATES_PER_SECOND_WANTED.toLocaleString('en')} states of ${what} per CPU-second`,
+    claim: `at least ${STATES_PER_SECOND_MIN.toLocaleString('en')} states of ${subject} per CPU-second`,
     measured: Math.round(perSecond).toLocaleString('en'),
-    holds: perSecond >= STATES_PER_SECOND_WANTED,
+    holds: perSecond >= STATES_PER_SECOND_MIN,
   };
 }
 
-/** Like with like: breadth-first, with what is needed to tell a path to every state. */
-function memoryCheck({ each, ours, stateright }: CaseTaken): Check {
-  const claim = `${each.name}: at most the memory a state of Stateright's breadth-first search`;
+/** Compares breadth-first searches, because both store a path to every state. */
+function memoryCheck({ benchmark: each, ours, stateright }: CaseStats): Check {
+  const claim = `${each.name}: no more memory per state than Stateright's breadth-first search`;
   const theirs = typeof stateright === 'string' ? undefined : stateright.breadthFirst;
   if (theirs === undefined) return { claim, measured: 'not measured', holds: false };
   const oursPeak = medianOf(ours, 'peakBytes') / theirs.unique;
@@ -334,11 +334,11 @@ function memoryCheck({ each, ours, stateright }: CaseTaken): Check {
   const theirPeak = theirs.peakBytes / theirs.unique;
   return {
     claim,
-    measured: `${oursPeak.toFixed(0)} to ${theirPeak.toFixed(0)} bytes of the process; ${explorer.toFixed(0)} by our own count`,
+    measured: `${oursPeak.toFixed(0)} versus ${theirPeak.toFixed(0)} bytes of process memory; ${explorer.toFixed(0)} in the checker's tables`,
     holds: oursPeak <= theirPeak,
   };
 }
 
-function medianOf<Key extends string>(taken: readonly Readonly<Record<Key, number>>[], key: Key): number {
-  return median(taken.map((each) => each[key]));
+function medianOf<Key extends string>(results: readonly Readonly<Record<Key, number>>[], key: Key): number {
+  return median(results.map((each) => each[key]));
 }

@@ -1,6 +1,4 @@
-/**
- * Placing keys against the npm packages that do the same, key by key and with the same answers.
- */
+/** Compares key placement with npm packages that implement the same algorithms, and checks that the results agree. */
 import { installNpmPeers } from './peers/npm-packages.ts';
 import { PACKAGES } from './peers/placement.ts';
 import { runBundled } from './run-bundled.ts';
@@ -9,7 +7,7 @@ import type { Topic } from './topic.ts';
 
 export const partitioning: Topic = {
   name: 'partitioning',
-  compares: 'placing 200,000 keys with npm packages of the same algorithms, CPU time, ratio = times faster',
+  compares: 'placing 200,000 keys versus npm packages for the same algorithms, CPU time; ratio = speedup',
   async run(note) {
     const manifest = await installNpmPeers('placement', PACKAGES, note);
     note('placing keys');
@@ -28,15 +26,15 @@ export const partitioning: Topic = {
         versions: Object.entries(PACKAGES)
           .map(([name, version]) => `${name} ${version}`)
           .join(', '),
-        samples: 'medians of 5 rounds, in turns; keys are bytes beforehand, for packages that take them',
+        samples: 'medians of 5 alternating rounds; keys are pre-encoded for packages that take bytes',
       },
       checks: [
         {
-          claim: 'at least as many keys a second as the fastest package for the same algorithm',
+          claim: 'at least as many keys per second as the fastest package for the same algorithm',
           measured: `smallest ratio ${slowest.toFixed(2)}`,
           holds: slowest >= 1,
         },
-        { claim: 'every key in the same place', measured: `${differences} differences`, holds: differences === 0 },
+        { claim: 'every key maps to the same node', measured: `${differences} differences`, holds: differences === 0 },
       ],
     };
   },

@@ -1,6 +1,6 @@
 /**
- * The problems that both sides solve: the cases with known values in src/engines/quorum/testdata/quoracle-cases.json, and the
- * three searches of the case study (M. Whittaker et al., PaPoC 2021, 10.1145/3447865.3457962, section 6).
+ * The problems of the quorum benchmark: the cases in src/engines/quorum/testdata/quoracle-cases.json, and the three
+ * searches of the quoracle case study (M. Whittaker et al., PaPoC 2021, 10.1145/3447865.3457962, section 6).
  */
 import { readFileSync } from 'node:fs';
 import { dual } from '../src/engines/quorum/expressions/dual.ts';
@@ -11,7 +11,7 @@ import { searchQuorumSystems } from '../src/engines/quorum/search/search.ts';
 import { type Objective, optimizeStrategy, type StrategyGoal } from '../src/engines/quorum/strategies/strategy.ts';
 import { stepBudget } from '../src/kernel/budget.ts';
 
-/** As in the JSON file, and as the peer's script reads it. Times are seconds. */
+/** The format of the JSON file, which the peer's script also reads. Times are in seconds. */
 export interface Problem {
   readonly id: string;
   readonly title: string;
@@ -31,7 +31,7 @@ export interface Problem {
     readonly latency_limit?: number;
     readonly f?: number;
   };
-  /** Instead of reads and writes: the best system that survives so many failures. */
+  /** Replaces `reads` and `writes`: search for the best system that tolerates this many failures. */
   readonly search_resilience?: number;
 }
 
@@ -66,7 +66,7 @@ export function cases(): readonly Problem[] {
 const MS_PER_S = 1_000;
 const STEPS_MAX = 1_000_000_000;
 
-/** Load in seconds, messages, or seconds; undefined when no strategy meets the limits. */
+/** Returns the optimal load, message count or latency in seconds, or undefined if no strategy meets the limits. */
 export function solve(problem: Problem): number | undefined {
   const result = problem.search_resilience === undefined ? solveStrategy(problem) : solveSearch(problem);
   if (result.feasible === undefined) throw new Error(`${problem.id}: undecided: ${result.because}`);

@@ -1,6 +1,6 @@
 /**
- * Thundering herds under jitter against the same model in numpy, which goes through all trials at once; CPU time of
- * warm processes on one core.
+ * Compares the thundering herd simulation with the same model in vectorized numpy. Times are CPU time of warm processes
+ * on one core.
  */
 
 import { fileURLToPath } from 'node:url';
@@ -12,9 +12,9 @@ import type { TimedHerd } from './time-retry.ts';
 import { median, type Topic } from './topic.ts';
 
 const SCRIPT = fileURLToPath(new URL('peers/herd/run_herd.py', import.meta.url));
-/** Both sides in turns, since others may use the machine, too. */
+/** quorate and numpy alternate, so that background load affects both. */
 const ROUNDS = 5;
-/** Of means over the trials, on both sides. */
+/** Relative tolerance for means over the trials. */
 const TOLERANCE = 0.03;
 
 interface PeerHerd {
@@ -25,7 +25,7 @@ interface PeerHerd {
 
 export const retry: Topic = {
   name: 'retry',
-  compares: `thundering herds with numpy, ${TRIALS.toLocaleString('en')} trials, ratio = times faster`,
+  compares: `thundering herd simulation versus numpy, ${TRIALS.toLocaleString('en')} trials; ratio = speedup`,
   async run(note) {
     const numpy = await installPythonPeer(['numpy==2.4.6'], SCRIPT, note);
     const { initialDelayMs, maxDelayMs, multiplier } = DEFAULT_POLICY;
@@ -33,7 +33,7 @@ export const retry: Topic = {
     const rows = HERDS.map(({ clients, jitterMode }) => ({ ...policy, clients, jitter_mode: jitterMode }));
     const rounds: { readonly timed: readonly TimedHerd[]; readonly peers: readonly PeerHerd[] }[] = [];
     for (let round = 1; round <= ROUNDS; round++) {
-      note(`ours and numpy, round ${round} of ${ROUNDS}`);
+      note(`quorate and numpy, round ${round} of ${ROUNDS}`);
       rounds.push({
         timed: JSON.parse(await runBundled('time-retry.ts')) as readonly TimedHerd[],
         peers: await runPythonPeer<PeerHerd>(numpy, SCRIPT, { rows, trials: TRIALS, samples: SAMPLES }),
@@ -44,24 +44,24 @@ export const retry: Topic = {
       const peer = rounds[0]?.peers[index] as PeerHerd;
       const oursMs = median(rounds.map(({ timed }) => timed[index]?.cpuMs ?? Number.NaN));
       const peerMs = 1000 * median(rounds.flatMap(({ peers }) => peers[index]?.cpu_s ?? []));
-      const apart = Math.max(
+      const difference = Math.max(
         Math.abs(ours.completionMs / peer.completion_ms - 1),
         Math.abs(ours.calls / peer.calls - 1),
       );
       return {
         row: { name: `${clients} clients, ${jitterMode}`, oursMs, peerMs, ratio: peerMs / oursMs },
-        apart,
+        apart: difference,
       };
     });
     const slowest = Math.min(...measured.map(({ row }) => row.ratio));
-    const apart = Math.max(...measured.map((each) => each.apart));
+    const difference = Math.max(...measured.map((each) => each.apart));
     const perSecond = measured.map(({ row }) => Math.round((1000 * TRIALS) / row.oursMs).toLocaleString('en'));
     return {
       rows: measured.map(({ row }) => row),
       context: {
         versions: numpy.versions,
         'trials per second': perSecond.join('; '),
-        repetitions: `medians of ${ROUNDS} processes with ${SAMPLES} each, CPU time`,
+        repetitions: `medians of ${ROUNDS} processes with ${SAMPLES} samples each, CPU time`,
       },
       checks: [
         {
@@ -70,9 +70,9 @@ export const retry: Topic = {
           holds: slowest >= 1,
         },
         {
-          claim: `the same completion time and calls on both sides, within ${100 * TOLERANCE}%`,
-          measured: `at most ${(100 * apart).toFixed(1)}% apart`,
-          holds: apart <= TOLERANCE,
+          claim: `same completion time and call count as numpy, within ${100 * TOLERANCE}%`,
+          measured: `at most ${(100 * difference).toFixed(1)}% apart`,
+          holds: difference <= TOLERANCE,
         },
       ],
     };

@@ -1,7 +1,4 @@
-/**
- * Runs a file of this folder in a process of its own, bundled with the options of the program that ships, and answers
- * what it writes.
- */
+/** Bundles a file of this folder with the production options, runs it as a subprocess, and returns its output. */
 import { spawn } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -21,12 +18,12 @@ export async function runBundled(file: string, parameters: readonly string[] = [
       outfile,
     });
     const child = spawn(process.execPath, [outfile, ...parameters], { stdio: ['ignore', 'pipe', 'inherit'] });
-    const [written, code] = await Promise.all([
+    const [output, code] = await Promise.all([
       text(child.stdout),
       new Promise<number | null>((resolve, reject) => child.once('error', reject).once('close', resolve)),
     ]);
     if (code !== 0) throw new Error(`${file} ended with exit code ${code ?? 'none'}`);
-    return written;
+    return output;
   } finally {
     await rm(folder, { recursive: true, force: true });
   }

@@ -3,8 +3,8 @@
  * npm run bench -- model-checking [--rows=ROW,ROW…]
  * npm run bench -- known-bugs [--rows=BUG,BUG…] [--seeds=COUNT]
  *
- * `--readme` puts what was promised and measured into bench/README.md.
- * Exits 1 when a topic could not be measured or did not keep what the project promises.
+ * `--readme` records the targets and measurements in bench/README.md.
+ * Exits with 1 if a topic could not be measured or missed a target.
  */
 import { readFile, writeFile } from 'node:fs/promises';
 import { cpus, loadavg } from 'node:os';
@@ -59,7 +59,7 @@ async function main(parameters: readonly string[]): Promise<number> {
   ];
   const unknown = parameters.filter((parameter) => !known.includes(parameter.replace(/=.*$/s, '=')));
   if (unknown.length > 0) {
-    write(process.stderr, `unknown: ${unknown.join(', ')}; known are ${known.join(', ')}`);
+    write(process.stderr, `unknown argument ${unknown.join(', ')}; expected one of ${known.join(', ')}`);
     return 2;
   }
   const outcomes: Outcome[] = [];
@@ -70,11 +70,11 @@ async function main(parameters: readonly string[]): Promise<number> {
   }
   if (json) write(process.stdout, JSON.stringify({ machine: machine(), outcomes }, null, 2));
   else write(process.stdout, machine());
-  if (parameters.includes('--readme')) await keepInReadme(outcomes);
-  return outcomes.every(keptItsPromises) ? 0 : 1;
+  if (parameters.includes('--readme')) await updateReadme(outcomes);
+  return outcomes.every(metTargets) ? 0 : 1;
 }
 
-/** `--name=value`. */
+/** Parses arguments of the form `--name=value`. */
 function optionsIn(parameters: readonly string[]): Options {
   const pairs = parameters.flatMap((parameter) => {
     const [, name, value] = /^--([^=]+)=(.+)$/s.exec(parameter) ?? [];
@@ -92,7 +92,7 @@ async function measure({ name, compares, run }: Topic, options: Options): Promis
   }
 }
 
-function keptItsPromises({ comparison }: Outcome): boolean {
+function metTargets({ comparison }: Outcome): boolean {
   return comparison?.checks.every(({ holds }) => holds) ?? false;
 }
 
@@ -109,7 +109,7 @@ function render({ topic, compares, comparison, error }: Outcome): string {
     formatMs(peerMs),
     formatRatio(ratio),
   ];
-  const middle = (measured: readonly Measured[]): readonly string[] =>
+  const medianCells = (measured: readonly Measured[]): readonly string[] =>
     measured.length === 0 ? [] : ['', '', formatRatio(median(measured.map(({ ratio }) => ratio)))];
   return [
     title,
@@ -117,15 +117,15 @@ function render({ topic, compares, comparison, error }: Outcome): string {
       ? []
       : [line('', 'ours, ms', 'peer, ms', 'ratio', ...(cpus.length === 0 ? [] : ['ours, CPU', 'peer, CPU', 'ratio']))]),
     ...rows.map((row) => line(row.name, ...figures(row), ...(row.cpu === undefined ? [] : figures(row.cpu)))),
-    ...(rows.length > 1 && hasNoMedian !== true ? [line('median', ...middle(rows), ...middle(cpus))] : []),
-    ...checks.map(({ claim, measured, holds }) => `  ${holds ? 'kept' : 'MISSED'}: ${claim} (${measured})`),
+    ...(rows.length > 1 && hasNoMedian !== true ? [line('median', ...medianCells(rows), ...medianCells(cpus))] : []),
+    ...checks.map(({ claim, measured, holds }) => `  ${holds ? 'met' : 'MISSED'}: ${claim} (${measured})`),
     ...Object.entries(context).map(([key, value]) => `  ${key}: ${value}`),
     '',
   ].join('\n');
 }
 
-/** Puts what was promised and measured into the table of the README; rows of other topics stay. */
-async function keepInReadme(outcomes: readonly Outcome[]): Promise<void> {
+/** Replaces the rows of the measured topics in the README table. */
+async function updateReadme(outcomes: readonly Outcome[]): Promise<void> {
   const day = new Date().toISOString().slice(0, 10);
   const [text = '', table = ''] = (await readFile(README, 'utf8')).split(MEASURED);
   const kept = table.split('\n').filter((line) => !outcomes.some(({ topic }) => line.startsWith(`| ${topic} |`)));
@@ -135,9 +135,9 @@ async function keepInReadme(outcomes: readonly Outcome[]): Promise<void> {
     ),
   );
   const rows = [...kept, ...measured].filter((line) => TOPICS.some(({ name }) => line.startsWith(`| ${name} |`)));
-  const place = (row: string): number => TOPICS.findIndex(({ name }) => row.startsWith(`| ${name} |`));
-  rows.sort((a, b) => place(a) - place(b));
-  const lines = ['| topic | promise | measured | on |', '|---|---|---|---|', ...rows];
+  const topicIndex = (row: string): number => TOPICS.findIndex(({ name }) => row.startsWith(`| ${name} |`));
+  rows.sort((a, b) => topicIndex(a) - topicIndex(b));
+  const lines = ['| topic | target | measured | date |', '|---|---|---|---|', ...rows];
   await writeFile(README, `${text}${MEASURED}\nLast run on ${machine()}.\n\n${lines.join('\n')}\n`);
 }
 

@@ -1,10 +1,9 @@
 /**
- * The simulator's speed: five-node Raft with loss, duplication, crashes and partitions, every property judged on every
- * step, against a bare event loop written for one cluster alone, in the same process. Times are CPU time of that
- * process, bundled like the program that ships and warm.
+ * Compares the simulator with a bare event loop in the same warm process, in CPU time. The workload is five-node Raft
+ * with message loss, duplication, crashes and partitions, and every property is checked at every step.
  *
- * Events of ours are messages, timers, requests and answers that took effect; events of the bare loop are all that it
- * pops.
+ * The simulator counts messages, timers, requests and responses that took effect. The bare loop counts every event that
+ * it pops.
  */
 import { runBundled } from './run-bundled.ts';
 import type { SchedulesTime, SimulationTimes, SizeTime } from './time-simulation.ts';
@@ -12,12 +11,12 @@ import type { Check, Comparison, Topic } from './topic.ts';
 
 const EVENTS_PER_SECOND_MIN = 1_000_000;
 const EVENTS_PER_SECOND_GOAL = 2_000_000;
-/** How much dearer an event may be in a run of ten million than in one of a hundred thousand. */
-const LINEAR_WITHIN = 1.5;
+/** The maximum ratio between the cost per event in runs of different length. */
+const GROWTH_MAX = 1.5;
 
 export const simulation: Topic = {
   name: 'simulation',
-  compares: 'five-node Raft under faults with properties judged, against a bare event loop, per million events',
+  compares: 'five-node Raft with faults and property checks versus a bare event loop, per million events',
   run: async (note) => {
     note('runs of up to ten million events, about a minute');
     const { sizes, schedules } = JSON.parse(await runBundled('time-simulation.ts')) as SimulationTimes;
@@ -45,9 +44,9 @@ function checksOf(sizes: readonly SizeTime[]): Check[] {
       holds: perSecond >= EVENTS_PER_SECOND_MIN,
     },
     {
-      claim: `an event costs the same in runs of ${sizes.map(({ events }) => rounded(events)).join(', ')} events, within a factor of ${LINEAR_WITHIN}`,
-      measured: `dearest over cheapest ${growth.toFixed(2)}`,
-      holds: growth <= LINEAR_WITHIN,
+      claim: `an event costs the same in runs of ${sizes.map(({ events }) => rounded(events)).join(', ')} events, within a factor of ${GROWTH_MAX}`,
+      measured: `highest / lowest cost ${growth.toFixed(2)}`,
+      holds: growth <= GROWTH_MAX,
     },
   ];
 }
@@ -56,11 +55,11 @@ function contextOf(schedules: readonly SchedulesTime[]): Comparison['context'] {
   return {
     ...Object.fromEntries(
       schedules.map(({ workload, perSecond, eventsEach }) => [
-        `ten-second schedules with drawn faults, ${workload}`,
+        `ten-second schedules with random faults, ${workload}`,
         `${rounded(perSecond)} per second, ${rounded(eventsEach)} events each`,
       ]),
     ),
-    repetitions: 'medians of 5 in turns, one for the largest; CPU time; after six runs to warm up',
+    repetitions: 'medians of 5 alternating runs (one for the largest), CPU time, after six warm-up runs',
   };
 }
 

@@ -1,7 +1,6 @@
 /**
- * What a host waits for: from starting the process to the first answer to tools/list, over standard input and output,
- * of the same bundle as dist/quorate.mjs, against a bare server on the same SDK, bundled with the same esbuild options.
- * Starts alternate, so that a change in the machine's load meets both.
+ * Measures the time from spawning the bundled server to its first `tools/list` response over stdio, against a bare
+ * server on the same SDK and with the same esbuild options. The two alternate, so that background load affects both.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
@@ -18,11 +17,12 @@ const ROOT = fileURLToPath(new URL('..', import.meta.url));
 const PAIRS = 25;
 const WARM_UP_PAIRS = 3;
 const RATIO_MAX = 1.3;
-const ANSWER_MS_MAX = 30_000;
+const TIMEOUT_MS = 30_000;
 
 export const startUp: Topic = {
   name: 'start-up',
-  compares: 'spawn to first tools/list answer with a bare server on the same SDK, wall time, ratio = times slower',
+  compares:
+    'time from spawn to the first tools/list response versus a bare server on the same SDK, wall time; ratio = slowdown',
   async run(note) {
     const folder = await mkdtemp(join(tmpdir(), 'quorate-bench-'));
     try {
@@ -60,7 +60,7 @@ export const startUp: Topic = {
   },
 };
 
-/** As scripts/build/bundle-program.ts, without the plugins that are about quorate's own files. */
+/** Uses the options of scripts/build/bundle-program.ts, without the quorate-specific plugins. */
 async function bundleBareServer(outfile: string): Promise<void> {
   await build({
     entryPoints: [fileURLToPath(new URL('./peers/bare-server/bare-server.ts', import.meta.url))],
@@ -89,12 +89,12 @@ async function startUpMs(parameters: readonly string[], environment: NodeJS.Proc
   }
 }
 
-/** The handshake that every host speaks, one message after the other, as hosts do. */
+/** Performs the MCP handshake and requests the tool list, one message at a time, as hosts do. */
 function firstToolList(server: ChildProcess): Promise<void> {
   return new Promise((resolve, reject) => {
     const { stdin, stdout } = server;
-    if (stdin === null || stdout === null) throw new Error('the server has pipes');
-    const late = setTimeout(() => reject(new Error('no answer to tools/list')), ANSWER_MS_MAX);
+    if (stdin === null || stdout === null) throw new Error('the server was spawned without pipes');
+    const timeout = setTimeout(() => reject(new Error('tools/list timed out')), TIMEOUT_MS);
     const send = (message: object): void => {
       stdin.write(`${JSON.stringify({ jsonrpc: '2.0', ...message })}\n`);
     };
@@ -104,14 +104,14 @@ function firstToolList(server: ChildProcess): Promise<void> {
         send({ method: 'notifications/initialized' });
         send({ id: 2, method: 'tools/list' });
       } else if (id === 2) {
-        clearTimeout(late);
+        clearTimeout(timeout);
         if ((result?.tools?.length ?? 0) > 0) resolve();
-        else reject(new Error(`tools/list answered ${line.slice(0, 200)}`));
+        else reject(new Error(`tools/list returned ${line.slice(0, 200)}`));
       }
     });
     server.once('error', reject);
     server.once('exit', (code) => {
-      clearTimeout(late);
+      clearTimeout(timeout);
       reject(new Error(`the server ended with exit code ${code}`));
     });
     send({

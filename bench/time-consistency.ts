@@ -1,6 +1,4 @@
-/**
- * The process that times our side of the consistency benchmark, and prints JSON.
- */
+/** Times quorate for the consistency benchmark, and prints JSON. */
 import { estimateStaleness } from '../src/engines/consistency/staleness/estimate-staleness.ts';
 import { LATENCY_PRESETS, type LatencyPreset } from '../src/engines/consistency/staleness/latency-presets.ts';
 import { stepBudget } from '../src/kernel/budget.ts';
@@ -64,7 +62,7 @@ function measure(
   };
 }
 
-/** Rounds go over all rows, so that a change in the machine's load meets all. */
+/** Each round covers all rows, so that background load affects them equally. */
 function compareAll(): readonly TimedEstimate[] {
   const one = [1, 1] as const;
   const round = (): TimedEstimate[] => PRESETS.map((preset) => measure(preset, one, TRIALS));

@@ -1,7 +1,6 @@
 /**
- * The process that times our side of the histories benchmark: a job as JSON comes as its parameter, what it took goes
- * to standard output. Reading is timed by itself; a round checks every history once. Bundled by `histories.ts` like the
- * program that ships.
+ * Times quorate for the histories benchmark. Takes a job as a JSON argument and prints JSON. Parsing is timed
+ * separately, and each round checks every history once.
  */
 import { closeSync, openSync, readSync } from 'node:fs';
 import { checkLinearizability } from '../src/engines/histories/linearizability/linearizability.ts';
@@ -16,14 +15,14 @@ export interface HistoriesJob {
   readonly rounds: number;
 }
 
-/** Of each round; memory is the most that the process had at any time, with all that it read. */
-export interface RoundsTaken {
+/** Times per round, and the peak memory of the process, including the parsed histories. */
+export interface RoundStats {
   readonly wallMs: readonly number[];
   readonly cpuMs: readonly number[];
   readonly peakBytes: number;
 }
 
-export interface OurTaken extends RoundsTaken {
+export interface OurStats extends RoundStats {
   readonly verdicts: readonly ('holds' | 'violated' | 'unknown')[];
   readonly readingCpuMs: number;
 }
@@ -37,7 +36,7 @@ const MODELS: Readonly<Record<Exclude<HistoriesJob['subject'], 'list-append'>, M
   kv: { name: 'kv', initial: '' },
 };
 
-function check(subject: HistoriesJob['subject'], history: ReadHistory): OurTaken['verdicts'][number] {
+function check(subject: HistoriesJob['subject'], history: ReadHistory): OurStats['verdicts'][number] {
   if (subject !== 'list-append') return checkLinearizability(history, MODELS[subject], {}, stepBudget(STEPS)).verdict;
   const question = { workload: subject, consistency: 'strict-serializable' } as const;
   return checkTransactions(history, question, stepBudget(STEPS)).verdict;
@@ -63,15 +62,15 @@ function timed<Result>(work: () => Result): {
   return { result, wallMs: performance.now() - start, cpuMs: (user + system) / 1000 };
 }
 
-function run({ subject, files, rounds }: HistoriesJob): OurTaken {
+function run({ subject, files, rounds }: HistoriesJob): OurStats {
   const reading = timed(() => files.map((file) => readHistory(chunksOf(file))));
-  const taken = Array.from({ length: rounds }, () =>
+  const samples = Array.from({ length: rounds }, () =>
     timed(() => reading.result.map((history) => check(subject, history))),
   );
   return {
-    verdicts: taken[0]?.result ?? [],
-    wallMs: taken.map(({ wallMs }) => wallMs),
-    cpuMs: taken.map(({ cpuMs }) => cpuMs),
+    verdicts: samples[0]?.result ?? [],
+    wallMs: samples.map(({ wallMs }) => wallMs),
+    cpuMs: samples.map(({ cpuMs }) => cpuMs),
     readingCpuMs: reading.cpuMs,
     peakBytes: process.resourceUsage().maxRSS * 1024,
   };

@@ -1,7 +1,6 @@
 /**
- * Times the searches for known mistakes; see known-bugs.ts. Takes how many runs the right forms are to survive and the
- * names of the mistakes, answers in JSON on standard output. Times are wall time of this process, which has one core to
- * itself.
+ * Times the searches of known-bugs.ts. Takes the number of runs for each correct protocol and the bug names, and prints
+ * JSON. Times are wall time; the process has a core to itself.
  */
 
 import { reduceRun } from '../src/engines/simulator/counterexample.ts';
@@ -16,25 +15,32 @@ export interface SearchTime {
   readonly seed: number | null;
   readonly foundMs: number;
   readonly reduced: string;
-  /** Seeds of the right form that broke something, and what. */
-  readonly fallen: readonly string[];
+  /** Violations in runs of the correct protocol. */
+  readonly failures: readonly string[];
   readonly survivalMs: number;
 }
 
-/** Events; no search comes near. */
+/** In events; effectively unlimited. */
 const BUDGET = 100_000_000_000;
 const REDUCTION_BUDGET = 3_000_000;
 
-function measure(known: MistakeSearch, runs: number): SearchTime {
+function measure(seededBug: MistakeSearch, runs: number): SearchTime {
   const before = performance.now();
-  const seed = searchFor(known);
+  const seed = searchFor(seededBug);
   const foundMs = performance.now() - before;
-  const reduced = seed === undefined ? '' : reduce(known, seed);
+  const reduced = seed === undefined ? '' : reduce(seededBug, seed);
   const from = performance.now();
-  const fallen = simulate(prepare(known.fixed), stepBudget(BUDGET), { count: runs }).flatMap((summary) =>
-    summary.broken.map(({ property, text }) => `${known.name}, seed ${summary.seed}: ${property}: ${text}`),
+  const fallen = simulate(prepare(seededBug.fixed), stepBudget(BUDGET), { count: runs }).flatMap((summary) =>
+    summary.broken.map(({ property, text }) => `${seededBug.name}, seed ${summary.seed}: ${property}: ${text}`),
   );
-  return { bug: known.name, seed: seed ?? null, foundMs, reduced, fallen, survivalMs: performance.now() - from };
+  return {
+    bug: seededBug.name,
+    seed: seed ?? null,
+    foundMs,
+    reduced,
+    failures: fallen,
+    survivalMs: performance.now() - from,
+  };
 }
 
 function searchFor({ request, breaks }: MistakeSearch): number | undefined {
@@ -54,5 +60,7 @@ function reduce({ request, breaks }: MistakeSearch, seed: number): string {
 }
 
 const [runs, ...bugs] = process.argv.slice(2);
-const times = MISTAKE_SEARCHES.filter(({ name }) => bugs.includes(name)).map((known) => measure(known, Number(runs)));
+const times = MISTAKE_SEARCHES.filter(({ name }) => bugs.includes(name)).map((seededBug) =>
+  measure(seededBug, Number(runs)),
+);
 process.stdout.write(JSON.stringify(times));

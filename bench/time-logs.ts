@@ -1,7 +1,6 @@
 /**
- * Reads generated logs in a process of its own, bundled like the program that ships; see logs.ts. `time-logs FOLDER`
- * reads its files again and again, warm; `time-logs FOLDER LINES` reads one log of that many lines once, which is never
- * in memory as a whole. Answers in JSON on standard output.
+ * Times log parsing for logs.ts, and prints JSON. `time-logs FOLDER` parses the files repeatedly in a warm process.
+ * `time-logs FOLDER LINES` streams one log with that many lines.
  */
 
 import { readdirSync, readFileSync } from 'node:fs';
@@ -18,7 +17,7 @@ export interface LogTimes {
 }
 
 export interface LargeLogTimes extends LogTimes {
-  /** Of the whole process, at its largest. */
+  /** Peak resident memory. */
   readonly megabytes: number;
 }
 
@@ -68,7 +67,7 @@ function readLarge(sources: readonly Source[], lines: number): LargeLogTimes {
   };
 }
 
-/** The logs one after the other until there are enough lines, each a piece. */
+/** Yields the logs repeatedly, one per chunk, until `lines` lines are produced. */
 function* repeated(sources: readonly Source[], lines: number): Generator<string> {
   for (let written = 0; written < lines; ) {
     for (const { text } of sources) {

@@ -1,7 +1,4 @@
-/**
- * The process that makes one search of ours: the search as JSON comes as its parameter, what it took goes to standard
- * output. Bundled by `model-checking.ts` like the program that ships.
- */
+/** Runs one search for model-checking.ts. Takes the search as a JSON argument and prints its cost as JSON. */
 import { type OurSearch, searchWithOurs } from './model-checking-cases.ts';
 
 const [text = ''] = process.argv.slice(2);

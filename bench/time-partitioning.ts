@@ -1,6 +1,6 @@
 /**
- * The process that times placements of ours and of npm packages in turns, and prints JSON. Its parameter is the
- * manifest of the folder that has the packages.
+ * Times key placement in quorate and in npm packages, alternately, and prints JSON. The argument is the package.json to
+ * resolve the packages from.
  */
 
 import { createPlacement } from '../src/engines/partitioning/create-placement.ts';
@@ -14,7 +14,7 @@ export interface TimedPlacement {
   readonly peer: string;
   readonly oursMs: number;
   readonly peerMs: number;
-  /** Keys that the two put in different places. */
+  /** The number of keys that the two map to different nodes. */
   readonly differences: number;
 }
 
@@ -43,7 +43,7 @@ const OURS: Readonly<Record<keyof Awaited<ReturnType<typeof loadPeers>>, Ours>> 
   xxhash64: { algorithm: 'modulo', nodes: numbered(BUCKETS), settings: { hash: 'xxhash64' } },
 };
 
-/** CPU time of `work` in ms, and what it gave. */
+/** Returns the CPU time of `work` in milliseconds, and its result. */
 function timed<T>(work: () => T): readonly [ms: number, result: T] {
   const before = process.cpuUsage();
   const result = work();
@@ -51,7 +51,7 @@ function timed<T>(work: () => T): readonly [ms: number, result: T] {
   return [(user + system) / 1000, result];
 }
 
-/** Both start from the keys in the form that they take. */
+/** Key encoding is not timed. */
 function compare({ algorithm, nodes, settings, isNumeric }: Ours, peer: PlacementPeer): TimedPlacement {
   const texts = Array.from({ length: KEYS }, (_, index) =>
     isNumeric ? String(index * 46_116_860_141) : `user:${index * 7919}`,
@@ -64,20 +64,20 @@ function compare({ algorithm, nodes, settings, isNumeric }: Ours, peer: Placemen
   const table = keyTable(texts);
   const keys = texts.map((text) => peer.prepare(text)) as never[];
   const rounds = Array.from({ length: ROUNDS + 1 }, () => {
-    // A table of its own, since the answer for the latest table is kept.
+    // Copy the table, because the result for the most recent table is cached.
     const fresh = { ...table };
     const [oursMs, owners] = timed(() => placeAll(placement, fresh));
-    const [peerMs, answers] = timed(() => keys.map((key) => peer.place(key)));
-    return { oursMs, peerMs, owners, answers };
+    const [peerMs, results] = timed(() => keys.map((key) => peer.place(key)));
+    return { oursMs, peerMs, owners, answers: results };
   });
-  const [{ owners, answers } = { owners: [], answers: [] }, ...others] = rounds;
+  const [{ owners, answers: results } = { owners: [], answers: [] }, ...others] = rounds;
   const nodeOf = peer.nodeOf ?? Number;
   return {
     algorithm,
     peer: peer.name,
     oursMs: median(others.map(({ oursMs }) => oursMs)),
     peerMs: median(others.map(({ peerMs }) => peerMs)),
-    differences: answers.filter((answer, key) => nodeOf(answer as never) !== owners[key]).length,
+    differences: results.filter((result, key) => nodeOf(result as never) !== owners[key]).length,
   };
 }
 

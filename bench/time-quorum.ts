@@ -1,7 +1,7 @@
 /**
- * The process that times our side of the quorum benchmark, as quoracle's `run_quoracle.py` times the other: reads
- * problems as JSON from standard input, and prints one JSON line a problem. Bundled by `quorum.ts` like the program
- * that ships, since a loader that compiles on the fly adds a third to small problems.
+ * Times quorate for the quorum benchmark, as `run_quoracle.py` times quoracle. Reads problems as JSON from stdin and
+ * prints one JSON line per problem. It runs bundled, because an on-the-fly TypeScript loader adds a third to the time
+ * of small problems.
  */
 import { text } from 'node:stream/consumers';
 import { type Problem, solve } from './quorum-problems.ts';
@@ -11,11 +11,11 @@ const SAMPLES = 9;
 const SAMPLE_MS = 50;
 const WARM_UP_MS = 500;
 
-export interface TimedAnswer {
+export interface TimedResult {
   readonly id: string;
   /** Null when no strategy meets the limits. */
   readonly value: number | null;
-  /** Medians, of one call. */
+  /** Median times per call. */
   readonly wallMs: number;
   readonly cpuMs: number;
 }
@@ -26,10 +26,10 @@ interface Times {
 }
 
 /**
- * All problems are warmed up together, so that the compiler has seen everything; samples go round, so that a change in
- * the machine's load meets all problems.
+ * Warms up all problems first, so that the JIT has seen all code paths. Samples are taken round-robin, so that
+ * background load affects all problems equally.
  */
-function timeAll(problems: readonly Problem[]): readonly TimedAnswer[] {
+function timeAll(problems: readonly Problem[]): readonly TimedResult[] {
   const repeats = problems.map(warmUp);
   const rounds = Array.from({ length: SAMPLES }, () =>
     problems.map((problem, index) => timeRepeated(problem, repeats[index] ?? 1)),
@@ -44,7 +44,7 @@ function timeAll(problems: readonly Problem[]): readonly TimedAnswer[] {
   }));
 }
 
-/** How many calls fill a sample. */
+/** Returns the number of calls needed to fill one sample. */
 function warmUp(problem: Problem): number {
   const startMs = performance.now();
   let call = timeRepeated(problem, 1);
@@ -62,4 +62,4 @@ function timeRepeated(problem: Problem, repeats: number): Times {
 }
 
 const problems = JSON.parse(await text(process.stdin)) as readonly Problem[];
-for (const answer of timeAll(problems)) process.stdout.write(`${JSON.stringify(answer)}\n`);
+for (const result of timeAll(problems)) process.stdout.write(`${JSON.stringify(result)}\n`);

@@ -1,6 +1,4 @@
-/**
- * The process that times our side of the retry benchmark, and prints JSON.
- */
+/** Times quorate for the retry benchmark, and prints JSON. */
 
 import { simulateHerd } from '../src/engines/retry/herd.ts';
 import { DEFAULT_POLICY } from '../src/engines/retry/policy.ts';
@@ -21,7 +19,7 @@ function measure({ clients, jitterMode }: Herd): TimedHerd {
   return { completionMs: outcome.completionMs, calls: outcome.calls, cpuMs: (user + system) / 1000 };
 }
 
-/** Rounds go over all herds, so that a change in the machine's load meets all; the first warms up. */
+/** Each round covers all herds, so that background load affects them equally. The first round is a warm-up. */
 const [first = [], ...rounds] = Array.from({ length: SAMPLES + 1 }, () => HERDS.map(measure));
 const timed = first.map((herd, index) => ({
   ...herd,

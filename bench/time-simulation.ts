@@ -1,6 +1,6 @@
 /**
- * Measures the simulator and the bare event loop in one warm process, bundled like the program that ships; see
- * simulation.ts. Answers in JSON on standard output. Times are CPU time of this process, all threads.
+ * Times the simulator and the bare event loop in one warm process for simulation.ts, and prints JSON. Times are CPU
+ * time of all threads.
  */
 
 import type { WorkloadRequest } from '../src/engines/protocols/kit/conditions.ts';
@@ -41,16 +41,14 @@ const REPETITIONS = 5;
 const WARM_UP_RUNS = 6;
 const SCHEDULES = 500;
 
-/** Three clients that go on as soon as they may, and a trickle as of a control plane. */
+/** Three closed-loop clients with a short think time. */
 const BUSY: WorkloadRequest = { ...STANDARD_WORKLOAD, clients: 3, thinkMs: 10 };
 const WORKLOADS: readonly (readonly [string, WorkloadRequest])[] = [
   ['three busy clients', BUSY],
   ['ten requests a second', { ...STANDARD_WORKLOAD, clients: 3, ratePerSecond: 10 }],
 ];
 
-/**
- * The engine compiles the loop anew as it learns what a second and a third run change; from then on runs cost the same.
- */
+/** V8 recompiles the event loop during the first few runs; after that, the cost is stable. */
 function warmUp(): void {
   for (let seed = 91; seed < 91 + WARM_UP_RUNS; seed++) {
     runRaft(200_000, seed);
@@ -62,7 +60,7 @@ function measureSize(events: number): SizeTime {
   const repetitions = events > 1_000_000 ? 1 : REPETITIONS;
   const ours: number[] = [];
   const bare: number[] = [];
-  // In turns, so that what disturbs the machine disturbs both.
+  // Alternate the two, so that background load affects both.
   for (let repetition = 0; repetition < repetitions; repetition++) {
     ours.push(perMillion(() => runRaft(events, repetition + 1).events));
     bare.push(perMillion(() => runBareLoop(events, repetition + 1)));
@@ -78,7 +76,7 @@ function perMillion(work: () => number): number {
   return (user + system) / 1000 / (events / 1e6);
 }
 
-/** Every two seconds a fault, so that a run of any length is as troubled as a short one. */
+/** Injects a fault every two seconds, so that the fault density does not depend on the length of the run. */
 function faultsFor(durationMs: number): Fault[] {
   return Array.from({ length: Math.floor(durationMs / 2000) }, (_, index): Fault => {
     const span = { atMs: 1000 + 2000 * index, untilMs: 1700 + 2000 * index };
@@ -111,11 +109,11 @@ function faultyRequest(durationMs: number, seed: number, workload: WorkloadReque
 }
 
 function runRaft(events: number, seed: number): RunResult {
-  // Faults are a list, so the duration is: from 600 events on take a second of virtual time.
+  // The fault list needs a duration up front. One virtual second has at least 600 events.
   const durationMs = Math.ceil(events / 0.6);
   const options = prepare(faultyRequest(durationMs, seed, BUSY)).optionsOf(seed, stepBudget(events));
   const result = run({ ...options, faults: faultsFor(durationMs) });
-  if (result.violations.length > 0) throw new Error(`Raft broke ${result.violations[0]?.property}`);
+  if (result.violations.length > 0) throw new Error(`Raft violated ${result.violations[0]?.property}`);
   return result;
 }
 

@@ -1,20 +1,20 @@
 /**
- * The process that checks one specification: its files by name come as JSON on the command line, `Bounded` being the one
- * to check; what it took goes to standard output.
+ * Checks the module `Bounded` for specifications.ts. Takes the files as a JSON argument, keyed by name, and prints the
+ * cost as JSON.
  */
 
 import { SpecificationCheck } from '../src/engines/tla/check/check-specification.ts';
 import { parseConfiguration } from '../src/engines/tla/configuration/parse-configuration.ts';
 import { linkSpecification } from '../src/engines/tla/names/link-specification.ts';
 import { stepBudget } from '../src/kernel/budget.ts';
-import type { OurSearchTaken } from './model-checking-cases.ts';
+import type { OurSearchStats } from './model-checking-cases.ts';
 
 const LIMITS = { statesMax: 100_000_000, bytesMax: 4 * 1024 ** 3 };
 
-function check(files: Readonly<Record<string, string>>): OurSearchTaken {
+function check(files: Readonly<Record<string, string>>): OurSearchStats {
   const { configuration } = parseConfiguration({ name: 'Bounded.cfg', text: files['Bounded.cfg'] ?? '' });
   if (configuration === undefined) throw new Error('the configuration cannot be read');
-  // As the flag -deadlock of TLC, whose version here does not know CHECK_DEADLOCK.
+  // Equivalent to TLC's -deadlock flag; the benchmarked TLC version does not support CHECK_DEADLOCK.
   const { specification, problems } = linkSpecification({
     root: { name: 'Bounded', text: files['Bounded.tla'] ?? '' },
     textOf: (name) => files[`${name}.tla`],

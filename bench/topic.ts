@@ -1,43 +1,40 @@
-/**
- * What a topic of the benchmark answers: ratios against a peer measured in the same run. Absolute times are context
- * only.
- */
+/** A benchmark topic. Its results are ratios to a peer measured in the same run; absolute times are only context. */
 export interface Topic {
   readonly name: string;
-  /** One line: what is compared with what. */
+  /** A one-line description of the comparison. */
   readonly compares: string;
-  /** What it may be told beyond its name: `seeds` is given as `--seeds=1000`. */
+  /** Accepted options, e.g. `seeds` for `--seeds=1000`. */
   readonly options?: readonly string[];
   readonly run: (note: (line: string) => void, options: Options) => Promise<Comparison>;
 }
 
-/** Those that were given, by name. */
+/** Option values by name. */
 export type Options = ReadonlyMap<string, string>;
 
 export interface Comparison {
   readonly rows: readonly Row[];
-  /** The rows are about different peers, so that no median speaks for all. */
+  /** Set if the rows have different peers, so that a median would be meaningless. */
   readonly hasNoMedian?: true;
-  /** What the numbers depend on: versions, repetitions. */
+  /** Versions, repetitions and other conditions of the measurement. */
   readonly context: Readonly<Record<string, string>>;
   readonly checks: readonly Check[];
 }
 
-/** Wall time, what a caller waits. */
+/** One row of results, in wall time. */
 export interface Row extends Measured {
   readonly name: string;
-  /** User and system time, with that of the processes that were started; where it was measured. */
+  /** User and system time, including child processes, if measured. */
   readonly cpu?: Measured;
 }
 
 export interface Measured {
   readonly oursMs: number;
   readonly peerMs: number;
-  /** The topic says of what; see the checks. */
+  /** Speedup or slowdown, as stated in the topic's `compares`. */
   readonly ratio: number;
 }
 
-/** A promise of the project, and whether this run kept it. */
+/** A performance target, and whether this run met it. */
 export interface Check {
   readonly claim: string;
   readonly measured: string;

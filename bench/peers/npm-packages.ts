@@ -1,6 +1,4 @@
-/**
- * Peers from the npm registry, in a folder of their own outside of the repository, installed once.
- */
+/** Installs npm peers into a cache folder outside the repository. */
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
@@ -10,7 +8,7 @@ import { promisify } from 'node:util';
 
 const run = promisify(execFile);
 
-/** Exact versions by name. Answers the file from which they can be required; fails with what was tried. */
+/** `versions` maps package names to exact versions. Returns the path of the package.json to resolve them from. */
 export async function installNpmPeers(
   name: string,
   versions: Readonly<Record<string, string>>,

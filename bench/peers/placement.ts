@@ -1,6 +1,6 @@
 /**
- * The npm packages that place keys by the same algorithms, each called as its documentation does, on keys in the form
- * that it takes.
+ * Adapters for npm packages that implement the same placement algorithms. Each is called as its documentation
+ * recommends.
  */
 import { createRequire } from 'node:module';
 
@@ -18,15 +18,15 @@ export const PACKAGES = {
 
 export interface PlacementPeer {
   readonly name: string;
-  /** From a text to the form in which it takes keys fastest, before the time runs. */
+  /** Converts a key to the package's fastest input type. Not timed. */
   readonly prepare: (text: string) => unknown;
-  /** What is timed, one key after the other: the index of a node. */
+  /** The timed call. Returns a node index, unless `nodeOf` is set. */
   readonly place: (key: never) => unknown;
-  /** Where that index would not be had cheaply: from what `place` gives, after the time has run. */
-  readonly nodeOf?: (answer: never) => number;
+  /** Converts the result of `place` to a node index. Not timed. */
+  readonly nodeOf?: (result: never) => number;
 }
 
-/** A 64-bit number of its own. */
+/** The 64-bit token type of cassandra-driver. */
 interface Token {
   toString(): string;
 }

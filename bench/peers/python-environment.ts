@@ -1,7 +1,4 @@
-/**
- * Python packages from PyPI for peers: each list in a virtual environment of its own, outside of the repository,
- * installed once.
- */
+/** Installs Python peers from PyPI into cached virtual environments outside the repository. */
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
@@ -12,12 +9,12 @@ import { promisify } from 'node:util';
 const run = promisify(execFile);
 
 export interface PythonPeer {
-  /** The interpreter that has the packages. */
+  /** The interpreter of the virtual environment. */
   readonly python: string;
   readonly versions: string;
 }
 
-/** `script` checks itself and prints versions when called with --versions. Fails with what was tried. */
+/** `script --versions` must run a self-check and print the installed versions. */
 export async function installPythonPeer(
   requirements: readonly string[],
   script: string,
@@ -44,12 +41,12 @@ export async function installPythonPeer(
   }
 }
 
-/** Gives the script `work` as JSON, and reads a JSON value from each line that it prints. */
-export function runPythonPeer<Answer>(
+/** Sends `work` to the script as JSON, and parses each output line as JSON. */
+export function runPythonPeer<Output>(
   { python }: PythonPeer,
   script: string,
   work: unknown,
-): Promise<readonly Answer[]> {
+): Promise<readonly Output[]> {
   return new Promise((resolve, reject) => {
     const child = execFile(python, [script], { maxBuffer: 1 << 28 }, (error, stdout) => {
       if (error === null)
@@ -57,7 +54,7 @@ export function runPythonPeer<Answer>(
           stdout
             .trim()
             .split('\n')
-            .map((line) => JSON.parse(line) as Answer),
+            .map((line) => JSON.parse(line) as Output),
         );
       else reject(new Error(`${script}: ${error.message}`, { cause: error }));
     });

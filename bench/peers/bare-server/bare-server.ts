@@ -1,6 +1,4 @@
-/**
- * The least that can be served with the SDK that quorate uses: one tool, over standard input and output.
- */
+/** A minimal stdio server with one tool, on the same SDK as quorate. */
 import { Server } from '@modelcontextprotocol/server';
 import { serveStdio } from '@modelcontextprotocol/server/stdio';
 
@@ -10,7 +8,7 @@ serveStdio(() => {
     tools: [
       {
         name: 'echo',
-        description: 'Returns what it is given.',
+        description: 'Returns its input.',
         inputSchema: { type: 'object', properties: { text: { type: 'string' } }, required: ['text'] },
       },
     ],

@@ -1,6 +1,6 @@
 /**
- * Drain3 (https://github.com/logpai/Drain3, MIT), installed from PyPI into a virtual environment outside of the
- * repository and run as a process of its own. Nothing of it is copied here.
+ * Installs Drain3 (https://github.com/logpai/Drain3, MIT) from PyPI into a virtual environment outside the repository,
+ * and runs it as a subprocess.
  */
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -27,7 +27,7 @@ export interface Drain3Times {
   readonly cpu_s: number;
 }
 
-/** Installs it once; later runs find it. Fails with what was tried when it cannot be installed. */
+/** Installs Drain3 unless it is already cached. */
 export async function installDrain3(note: (line: string) => void): Promise<Drain3> {
   const cache = process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache');
   const folder = join(cache, 'quorate-bench', REQUIREMENT.replace('==', '-'));

@@ -1,7 +1,7 @@
-"""Mines the templates of log files with Drain3 and says how long it took.
+"""Mines the templates of log files with Drain3 and reports the time.
 
-Prints {"lines", "templates", "wall_s", "cpu_s"} for the files of a folder, each with a miner of its own, reading them and imports excluded. With --masked it masks
-identifiers, addresses and numbers first, as Drain3's own documentation proposes. With --versions it prints what is installed.
+Prints {"lines", "templates", "wall_s", "cpu_s"} for a folder, with one miner per file. File reads and imports are not timed. --masked masks
+identifiers, addresses and numbers first, as Drain3's documentation recommends. --versions prints the installed versions.
 """
 
 import importlib.metadata

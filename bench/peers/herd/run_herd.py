@@ -1,8 +1,8 @@
-"""Simulates thundering herds with numpy, as its users would: all trials at once, each step the next successful write of every trial.
+"""Simulates thundering herds in vectorized numpy: each step processes the next successful write of every trial.
 
 Clients read a row's version and write if it is still the same, else wait with jitter and try again (M. Brooker, AWS Architecture Blog, 2015).
-Reads {"rows": [{"clients", "jitter_mode", "initial_ms", "cap_ms", "multiplier"}], "trials", "samples"} on stdin, and prints one JSON line a row:
-{"completion_ms", "calls", "cpu_s": [...]}. With --versions it prints what is installed.
+Reads {"rows": [{"clients", "jitter_mode", "initial_ms", "cap_ms", "multiplier"}], "trials", "samples"} on stdin, and prints one JSON line per row:
+{"completion_ms", "calls", "cpu_s": [...]}. --versions prints the installed versions.
 """
 
 import json
@@ -14,7 +14,7 @@ import numpy
 
 
 def messages(random, count, size):
-    """So many one after the other: the sum of normal values is normal, too."""
+    """Total delay of `count` consecutive messages. A sum of normal variables is normal."""
     return numpy.abs(random.normal(10 * count, 2 * count**0.5, size))
 
 
@@ -28,7 +28,7 @@ def wait(random, row, retries, before):
 
 
 def simulate(random, row, trials):
-    """The earliest write succeeds, and whoever had read before it tries again: as in src/engines/retry/herd.ts, and twice as fast as one write at a time."""
+    """The earliest write succeeds, and clients that read before it retry. Batching them is twice as fast as one write at a time."""
     shape = (trials, row["clients"])
     read = messages(random, 1, shape)
     due = read + messages(random, 2, shape)

@@ -1,14 +1,11 @@
-/**
- * The WARS model in numpy, whole arrays at a time: `run_pbs.py`, written for this comparison, run as a process of its
- * own.
- */
+/** Runs `run_pbs.py`, a vectorized numpy implementation of the WARS model, as a subprocess. */
 import { fileURLToPath } from 'node:url';
 import { installPythonPeer, type PythonPeer, runPythonPeer } from '../python-environment.ts';
 
 const REQUIREMENTS = ['numpy==2.4.6'];
 const SCRIPT = fileURLToPath(new URL('run_pbs.py', import.meta.url));
 
-/** A share of the delays is Pareto, the others are exponential. */
+/** A mixture of a Pareto distribution (with weight `share`) and an exponential distribution. */
 interface PeerDelay {
   readonly share: number;
   readonly minimum: number;

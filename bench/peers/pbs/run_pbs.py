@@ -1,8 +1,8 @@
-"""Simulates quorum staleness with numpy, as its users would: every step on whole arrays, no loop over trials.
+"""Simulates quorum staleness in vectorized numpy, with no loop over trials.
 
-The model is WARS (Bailis et al., PVLDB 5(8), 2012): of each replica the delays of the write, its acknowledgement, the read request and its answer.
-Reads {"rows": [{"delays", "read_quorum", "write_quorum"}], "replicas", "trials", "samples"} on stdin, and prints one JSON line a row:
-{"read_p999", "write_p999", "visibility_p999", "consistent", "cpu_s": [...]}. With --versions it prints what is installed.
+The model is WARS (Bailis et al., PVLDB 5(8), 2012): each replica has four delays, for the write, its acknowledgement, the read request and its response.
+Reads {"rows": [{"delays", "read_quorum", "write_quorum"}], "replicas", "trials", "samples"} on stdin, and prints one JSON line per row:
+{"read_p999", "write_p999", "visibility_p999", "consistent", "cpu_s": [...]}. --versions prints the installed versions.
 """
 
 import json
@@ -13,15 +13,15 @@ import time
 import numpy
 
 
-def draw(random, delay, shape):
-    """A share of the delays is Pareto, the others are exponential."""
+def sample(random, delay, shape):
+    """Samples a mixture of a Pareto and an exponential distribution."""
     slow = random.standard_exponential(shape) / delay["rate"]
     heavy = delay["minimum"] * numpy.exp(random.standard_exponential(shape) / delay["shape"])
     return numpy.where(random.random(shape) < delay["share"], heavy, slow)
 
 
 def remote(random, remote_ms, shape):
-    """Every replica but one is in another region than the coordinator."""
+    """Only one replica is in the coordinator's region."""
     nearest = random.integers(0, shape[1], size=shape[0])
     return numpy.where(numpy.arange(shape[1]) == nearest[:, None], 0.0, remote_ms)
 
@@ -29,17 +29,17 @@ def remote(random, remote_ms, shape):
 def simulate(random, row, replicas, trials):
     shape = (trials, replicas)
     delays = row["delays"]
-    arrived = draw(random, delays["write"], shape)
-    acknowledgement = draw(random, delays["answer"], shape)
-    request = draw(random, delays["answer"], shape)
-    answer = draw(random, delays["answer"], shape)
+    arrived = sample(random, delays["write"], shape)
+    acknowledgement = sample(random, delays["answer"], shape)
+    request = sample(random, delays["answer"], shape)
+    answer = sample(random, delays["answer"], shape)
     if delays["remote_ms"] > 0:
-        way = remote(random, delays["remote_ms"], shape)
-        arrived += way
-        acknowledgement += way
-        way = remote(random, delays["remote_ms"], shape)
-        request += way
-        answer += way
+        distance = remote(random, delays["remote_ms"], shape)
+        arrived += distance
+        acknowledgement += distance
+        distance = remote(random, delays["remote_ms"], shape)
+        request += distance
+        answer += distance
     written = numpy.partition(arrived + acknowledgement, row["write_quorum"] - 1, axis=1)[:, row["write_quorum"] - 1]
     round_trip = request + answer
     read = numpy.partition(round_trip, row["read_quorum"] - 1, axis=1)[:, row["read_quorum"] - 1]
@@ -59,14 +59,14 @@ def measure(row, replicas, trials, samples):
         random = numpy.random.Generator(numpy.random.SFC64(seed))
         start = time.process_time()
         read, written, stale = simulate(random, row, replicas, trials)
-        answer = {
+        result = {
             "read_p999": high_percentile(read),
             "write_p999": high_percentile(written),
             "visibility_p999": high_percentile(stale),
             "consistent": float((stale == 0).mean()),
         }
         cpu.append(time.process_time() - start)
-    return {**answer, "cpu_s": cpu}
+    return {**result, "cpu_s": cpu}
 
 
 def main():

@@ -2,7 +2,7 @@ package main
 
 import "github.com/anishathalye/porcupine"
 
-// Porcupine knows no operation that stays open, so these return at the very end, with an output that fits anything.
+// events builds a history. Porcupine has no pending operations, so they return at the end with an output that matches any state.
 type events struct {
 	list    []porcupine.Event
 	open    map[int]int

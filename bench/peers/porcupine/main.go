@@ -1,9 +1,9 @@
-// Checks histories with Porcupine and prints what it took as one line of JSON:
+// Checks histories with Porcupine and prints the cost as one line of JSON:
 //
 //	porcupine-peer etcd|register|kv|kv-whole TIMEOUT_MS ROUNDS FILE...
 //
 // etcd: Jepsen's log of a compare-and-set register. register: lines "c|r operation client 1|0 value". kv: EDN lines of a key-value store,
-// checked key by key; kv-whole: the same as one object. Reading the files is not measured; a round checks all of them.
+// checked key by key; kv-whole: the same store as a single object. Reading the files is not measured; a round checks all of them.
 package main
 
 import (
@@ -54,18 +54,18 @@ func main() {
 		}
 		histories = append(histories, subject.read(string(text)))
 	}
-	taken := result{}
+	stats := result{}
 	for round := 0; round < number(os.Args[3]); round++ {
-		taken.Verdicts = nil
+		stats.Verdicts = nil
 		start, cpuBefore := time.Now(), usage()
 		for _, history := range histories {
-			taken.Verdicts = append(taken.Verdicts, porcupine.CheckEventsTimeout(subject.model, history, timeout))
+			stats.Verdicts = append(stats.Verdicts, porcupine.CheckEventsTimeout(subject.model, history, timeout))
 		}
-		taken.WallMs = append(taken.WallMs, float64(time.Since(start).Microseconds())/1000)
-		taken.CPUMs = append(taken.CPUMs, cpuMs(usage())-cpuMs(cpuBefore))
+		stats.WallMs = append(stats.WallMs, float64(time.Since(start).Microseconds())/1000)
+		stats.CPUMs = append(stats.CPUMs, cpuMs(usage())-cpuMs(cpuBefore))
 	}
-	taken.PeakBytes = usage().Maxrss * 1024
-	line, err := json.Marshal(taken)
+	stats.PeakBytes = usage().Maxrss * 1024
+	line, err := json.Marshal(stats)
 	if err != nil {
 		log.Fatal(err)
 	}

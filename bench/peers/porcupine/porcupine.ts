@@ -1,7 +1,6 @@
 /**
- * Porcupine (https://github.com/anishathalye/porcupine, MIT) from the Go module proxy, with the recorded histories that
- * its module carries as test data: nothing of either is copied here. A small driver (main.go) checks histories in a
- * process of its own and tells what that took.
+ * Builds Porcupine (https://github.com/anishathalye/porcupine, MIT) from the Go module proxy, which also supplies its
+ * test histories. A small driver (main.go) checks histories in a subprocess and reports the cost.
  */
 import { execFile } from 'node:child_process';
 import { mkdir } from 'node:fs/promises';
@@ -9,7 +8,7 @@ import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import type { RoundsTaken } from '../../time-histories.ts';
+import type { RoundStats } from '../../time-histories.ts';
 
 const run = promisify(execFile);
 
@@ -22,14 +21,14 @@ export interface Porcupine {
   readonly testData: string;
 }
 
-/** `kv` goes key by key, `kv-whole` takes the store as one object. */
+/** `kv` is partitioned by key; `kv-whole` checks the store as a single object. */
 export type PorcupineSubject = 'etcd' | 'register' | 'kv' | 'kv-whole';
 
-export interface PorcupineTaken extends RoundsTaken {
+export interface PorcupineStats extends RoundStats {
   readonly verdicts: readonly ('Ok' | 'Illegal' | 'Unknown')[];
 }
 
-/** Builds it once; later runs find it. Fails with what was tried when it cannot be built. */
+/** Builds the driver; Go's build cache makes later calls fast. */
 export async function buildPorcupine(note: (line: string) => void): Promise<Porcupine> {
   const cache = process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache');
   const program = join(cache, 'quorate-bench', 'porcupine', 'porcupine-peer');
@@ -55,7 +54,7 @@ export async function checkWithPorcupine(
   subject: PorcupineSubject,
   files: readonly string[],
   { timeoutMs, rounds }: { readonly timeoutMs: number; readonly rounds: number },
-): Promise<PorcupineTaken> {
+): Promise<PorcupineStats> {
   const { stdout } = await run(program, [subject, String(timeoutMs), String(rounds), ...files]);
-  return JSON.parse(stdout) as PorcupineTaken;
+  return JSON.parse(stdout) as PorcupineStats;
 }

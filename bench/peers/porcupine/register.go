@@ -10,13 +10,13 @@ import (
 
 const nothing = -1
 
-// What is asked of a register: a read, a write of a value, or a compare-and-set.
+// registerInput is a read, a write or a compare-and-set.
 type registerInput struct {
 	f             string
 	expected, new int
 }
 
-// What became of it. Nobody knows of an operation that timed out.
+// registerOutput is the result of an operation. It is unknown after a timeout.
 type registerOutput struct {
 	unknown, failed bool
 	read            int
@@ -27,17 +27,17 @@ func registerModel(initial int) porcupine.Model {
 		Init: func() interface{} { return initial },
 		Hash: func(state interface{}) uint64 { return uint64(state.(int)) },
 		Step: func(state, input, output interface{}) (bool, interface{}) {
-			asked, answer, value := input.(registerInput), output.(registerOutput), state.(int)
-			switch asked.f {
+			in, out, value := input.(registerInput), output.(registerOutput), state.(int)
+			switch in.f {
 			case "read":
-				return answer.unknown || answer.read == value, value
+				return out.unknown || out.read == value, value
 			case "write":
-				return true, asked.new
+				return true, in.new
 			default:
-				if value != asked.expected {
-					return answer.unknown || answer.failed, value
+				if value != in.expected {
+					return out.unknown || out.failed, value
 				}
-				return answer.unknown || !answer.failed, asked.new
+				return out.unknown || !out.failed, in.new
 			}
 		},
 	}
@@ -55,11 +55,11 @@ func readJepsenLog(text string) []porcupine.Event {
 		client, kind, f, value := number(match[1]), match[2], match[3], match[4]
 		switch {
 		case kind == "invoke":
-			events.call(client, askedBy(f, value))
+			events.call(client, parseInput(f, value))
 		case kind == "info":
-			// Never returns, as far as anybody knows.
+			// The operation stays pending.
 		case kind == "fail" && f == "read":
-			// Its process goes on.
+			// The process continues, so the read must be closed.
 			events.returned(client, registerOutput{unknown: true})
 		case f == "read":
 			events.returned(client, registerOutput{read: valueOf(value)})
@@ -70,17 +70,17 @@ func readJepsenLog(text string) []porcupine.Event {
 	return events.finished()
 }
 
-func askedBy(f, value string) registerInput {
-	asked := registerInput{f: f}
+func parseInput(f, value string) registerInput {
+	in := registerInput{f: f}
 	switch f {
 	case "write":
-		asked.new = valueOf(value)
+		in.new = valueOf(value)
 	case "cas":
-		if _, err := fmt.Sscanf(value, "[%d %d]", &asked.expected, &asked.new); err != nil {
+		if _, err := fmt.Sscanf(value, "[%d %d]", &in.expected, &in.new); err != nil {
 			panic(err)
 		}
 	}
-	return asked
+	return in
 }
 
 func valueOf(text string) int {
@@ -93,13 +93,13 @@ func valueOf(text string) int {
 func readRegister(text string) []porcupine.Event {
 	events := newEvents(registerOutput{unknown: true})
 	for _, line := range strings.Split(text, "\n") {
-		members := strings.Fields(line)
-		if len(members) != 5 {
+		fields := strings.Fields(line)
+		if len(fields) != 5 {
 			continue
 		}
-		client, isWrite, value := number(members[2]), members[3] == "1", number(members[4])
+		client, isWrite, value := number(fields[2]), fields[3] == "1", number(fields[4])
 		switch {
-		case members[0] == "r":
+		case fields[0] == "r":
 			events.returned(client, registerOutput{read: value})
 		case isWrite:
 			events.call(client, registerInput{f: "write", new: value})

@@ -9,63 +9,63 @@ import (
 	"github.com/anishathalye/porcupine"
 )
 
-// What is asked of a key-value store of texts: get, put or append.
+// storeInput is a get, put or append on a key-value store of strings.
 type storeInput struct {
 	f, key, value string
 }
 
 var seed = maphash.MakeSeed()
 
-func step(before string, asked storeInput, answer string) (bool, string) {
-	switch asked.f {
+func step(before string, in storeInput, out string) (bool, string) {
+	switch in.f {
 	case "get":
-		return answer == before, before
+		return out == before, before
 	case "put":
-		return true, asked.value
+		return true, in.value
 	default:
-		return true, before + asked.value
+		return true, before + in.value
 	}
 }
 
-// Key by key: the best that can be done for Porcupine.
+// Partitioning by key is Porcupine's best case.
 var partitionedStoreModel = porcupine.Model{
 	PartitionEvent: func(history []porcupine.Event) [][]porcupine.Event {
-		places := map[string]int{}
-		placeOf := map[int]int{}
+		partitionOfKey := map[string]int{}
+		partitionOfCall := map[int]int{}
 		parts := [][]porcupine.Event{}
 		for _, event := range history {
 			if event.Kind == porcupine.CallEvent {
 				key := event.Value.(storeInput).key
-				if _, known := places[key]; !known {
-					places[key] = len(parts)
+				if _, known := partitionOfKey[key]; !known {
+					partitionOfKey[key] = len(parts)
 					parts = append(parts, nil)
 				}
-				placeOf[event.Id] = places[key]
+				partitionOfCall[event.Id] = partitionOfKey[key]
 			}
-			place := placeOf[event.Id]
-			parts[place] = append(parts[place], event)
+			partition := partitionOfCall[event.Id]
+			parts[partition] = append(parts[partition], event)
 		}
 		return parts
 	},
 	Init: func() interface{} { return "" },
 	Step: func(state, input, output interface{}) (bool, interface{}) {
-		fits, after := step(state.(string), input.(storeInput), output.(string))
-		return fits, after
+		ok, after := step(state.(string), input.(storeInput), output.(string))
+		return ok, after
 	},
 	Hash: func(state interface{}) uint64 { return maphash.String(seed, state.(string)) },
 }
 
-// As one object.
+// wholeStoreModel treats the store as a single object.
 var wholeStoreModel = porcupine.Model{
 	Init: func() interface{} { return map[string]string{} },
 	Step: func(state, input, output interface{}) (bool, interface{}) {
-		before, asked := state.(map[string]string), input.(storeInput)
-		fits, value := step(before[asked.key], asked, output.(string))
-		if !fits || asked.f == "get" {
-			return fits, before
+		before, in := state.(map[string]string), input.(storeInput)
+		ok, value := step(before[in.key], in, output.(string))
+		if !ok || in.f == "get" {
+			return ok, before
 		}
 		after := maps.Clone(before)
-		after[asked.key] = value
+		after[in.key] = value
 		return true, after
 	},
 	Equal: func(one, other interface{}) bool {

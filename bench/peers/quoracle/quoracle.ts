@@ -1,6 +1,4 @@
-/**
- * quoracle (https://github.com/mwhittaker/quoracle, MIT), run as a process of its own. Nothing of it is copied here.
- */
+/** Runs quoracle (https://github.com/mwhittaker/quoracle, MIT) as a subprocess. */
 import { fileURLToPath } from 'node:url';
 import type { Problem } from '../../quorum-problems.ts';
 import { installPythonPeer, type PythonPeer, runPythonPeer } from '../python-environment.ts';
@@ -8,7 +6,7 @@ import { installPythonPeer, type PythonPeer, runPythonPeer } from '../python-env
 const REQUIREMENTS = ['quoracle==0.0.4', 'pulp==3.3.2'];
 const SCRIPT = fileURLToPath(new URL('run_quoracle.py', import.meta.url));
 
-export interface PeerAnswer {
+export interface PeerResult {
   readonly id: string;
   /** Null when quoracle finds no strategy. */
   readonly value: number | null;
@@ -23,7 +21,7 @@ export function installQuoracle(note: (line: string) => void): Promise<PythonPee
 export async function runQuoracle(
   quoracle: PythonPeer,
   work: { readonly problems: readonly Problem[]; readonly samples: number },
-): Promise<ReadonlyMap<string, PeerAnswer>> {
-  const answers = await runPythonPeer<PeerAnswer>(quoracle, SCRIPT, work);
-  return new Map(answers.map((answer) => [answer.id, answer]));
+): Promise<ReadonlyMap<string, PeerResult>> {
+  const results = await runPythonPeer<PeerResult>(quoracle, SCRIPT, work);
+  return new Map(results.map((result) => [result.id, result]));
 }

@@ -1,8 +1,8 @@
-"""Solves problems with quoracle and says how long it took.
+"""Solves problems with quoracle and reports the time.
 
 Reads {"problems": [...], "samples": n} on stdin, in the format of src/engines/quorum/testdata/quoracle-cases.json, and prints one
-JSON line a problem: {"id", "value", "wall_s": [...], "cpu_s": [...]}. CPU time is user and system time of this process and
-of the solver processes it starts; imports are in neither. With --versions it prints what is installed, after checking that it can solve.
+JSON line per problem: {"id", "value", "wall_s": [...], "cpu_s": [...]}. CPU time is user and system time of this process and
+of the solver processes it starts; imports are not timed. --versions runs a self-check and prints the installed versions.
 """
 
 import datetime
@@ -18,7 +18,7 @@ import pulp
 import quoracle
 
 if not pulp.PULP_CBC_CMD(msg=False).available() and shutil.which("cbc"):
-    # Distributions strip the solver that pulp brings along; quoracle names that one, so the installed one takes its place.
+    # Some distributions remove pulp's bundled solver, which quoracle hard-codes, so substitute the system one.
     pulp.apis.PULP_CBC_CMD = pulp.COIN_CMD
 
 
@@ -32,12 +32,12 @@ def seconds(value):
 
 
 def make_node(spec):
-    given = {}
+    options = {}
     if "read_capacity" in spec:
-        given = {"read_capacity": spec["read_capacity"], "write_capacity": spec["write_capacity"]}
+        options = {"read_capacity": spec["read_capacity"], "write_capacity": spec["write_capacity"]}
     if "latency_s" in spec:
-        given["latency"] = seconds(spec["latency_s"])
-    return quoracle.Node(spec["id"], **given)
+        options["latency"] = seconds(spec["latency_s"])
+    return quoracle.Node(spec["id"], **options)
 
 
 def fraction_of(problem):
@@ -46,7 +46,7 @@ def fraction_of(problem):
 
 
 def solve(problem):
-    """From text to the value of the objective."""
+    """Parses a problem and returns the optimal value of its objective."""
     nodes = [make_node(spec) for spec in problem["nodes"]]
     names = {node.x: node for node in nodes}
     query = problem["query"]

@@ -1,5 +1,5 @@
-//! Makes modules of the examples that the stateright package ships, each with a function behind it that checks its model. They are
-//! read from the package (STATERIGHT_EXAMPLES is its examples folder) and stay as they are, so that the peer runs its authors' models.
+//! Turns the examples of the stateright package (in STATERIGHT_EXAMPLES) into modules, and appends a `check` function to each.
+//! The examples are otherwise unchanged, so that the peer runs its authors' models.
 
 use std::path::{Path, PathBuf};
 use std::{env, fs};

@@ -1,14 +1,13 @@
 /**
- * Stateright (https://github.com/stateright/stateright, MIT) from crates.io, with the models that its package ships as
- * examples: nothing of it is copied here. A small driver (src/main.rs) checks one of them to the end with one thread,
- * in a process of its own, and tells CPU time and peak memory of that process.
+ * Builds Stateright (https://github.com/stateright/stateright, MIT) from crates.io with its example models. A small
+ * driver (src/main.rs) checks one model exhaustively on one thread, and reports CPU time and peak memory.
  */
 import { execFile } from 'node:child_process';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import type { SearchTaken } from '../../model-checking-cases.ts';
+import type { SearchStats } from '../../model-checking-cases.ts';
 
 const run = promisify(execFile);
 
@@ -22,7 +21,7 @@ export interface Stateright {
   readonly version: string;
 }
 
-/** Builds it once; later runs find it. Fails with what was tried when it cannot be built. */
+/** Builds the driver; Cargo's cache makes later calls fast. */
 export async function buildStateright(note: (line: string) => void): Promise<Stateright> {
   const cache = process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache');
   const target = join(cache, 'quorate-bench', 'stateright');
@@ -61,7 +60,7 @@ export async function searchWithStateright(
   model: 'two_phase_commit' | 'paxos',
   size: number,
   order: StaterightOrder,
-): Promise<SearchTaken> {
+): Promise<SearchStats> {
   const { stdout } = await run(program, [model, String(size), order]);
   const { unique, generated, cpu_s, peak_bytes } = JSON.parse(stdout) as Record<string, number>;
   return {

@@ -1,13 +1,13 @@
 /**
- * tla-checker (https://github.com/fabracht/tla-rs, MIT or Apache-2.0), a checker for TLA+ in Rust, from crates.io: on
- * the same files as TLC, a process for each.
+ * Builds tla-checker (https://github.com/fabracht/tla-rs, MIT or Apache-2.0), a TLA+ model checker in Rust, and runs it
+ * on the same files as TLC.
  */
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { type TlcSearch, type TlcSearchTaken, timedOnFiles } from '../tlc/tlc.ts';
+import { type TlcSearch, type TlcSearchStats, timedOnFiles } from '../tlc/tlc.ts';
 
 const run = promisify(execFile);
 
@@ -20,16 +20,16 @@ export interface TlaChecker {
   readonly version: string;
 }
 
-/** Builds it once; later runs find it. Fails with what was tried when it cannot be built. */
+/** Builds tla-checker unless it is already cached. */
 export async function buildTlaChecker(note: (line: string) => void): Promise<TlaChecker> {
   const cache = process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache');
   const folder = join(cache, 'quorate-bench', `tla-checker-${VERSION}`);
   const program = join(folder, 'bin', 'tla');
   try {
     if (!existsSync(program)) {
-      note(`building tla-checker ${VERSION} in ${folder}; it takes some minutes`);
-      const what = ['tla-checker', '--version', `=${VERSION}`, '--locked', '--root', folder];
-      await run('cargo', ['install', ...what], { maxBuffer: OUTPUT_BYTES_MAX });
+      note(`building tla-checker ${VERSION} in ${folder}; this takes a few minutes`);
+      const crateArgs = ['tla-checker', '--version', `=${VERSION}`, '--locked', '--root', folder];
+      await run('cargo', ['install', ...crateArgs], { maxBuffer: OUTPUT_BYTES_MAX });
     }
     return { program, version: `tla-checker ${VERSION}` };
   } catch (error) {
@@ -38,14 +38,14 @@ export async function buildTlaChecker(note: (line: string) => void): Promise<Tla
   }
 }
 
-/** It counts no duplicate successors, so only distinct states can be compared. */
+/** tla-checker does not count generated states, so only distinct states can be compared. */
 export async function searchWithTlaChecker(
   { program }: TlaChecker,
   search: TlcSearch,
-): Promise<Omit<TlcSearchTaken, 'generated'>> {
+): Promise<Omit<TlcSearchStats, 'generated'>> {
   const command = `"${program}" Bounded.tla --config Bounded.cfg --allow-deadlock --max-states ${STATES_MAX}`;
   const { output, cpuMs } = await timedOnFiles(search, command);
   const found = /^ *Reachable states: (\d+)$/m.exec(output);
-  if (found === null) throw new Error(`tla-checker did not end well: ${output.slice(-500)}`);
+  if (found === null) throw new Error(`tla-checker failed: ${output.slice(-500)}`);
   return { unique: Number(found[1]), cpuMs };
 }

@@ -1,7 +1,7 @@
 -------------------------------- MODULE Paxos --------------------------------
-(* Single-decree Paxos (L. Lamport, Paxos Made Simple, 2001) among three servers, under clients that each put a value and then get:
-   the states of src/engines/model-checker/models/paxos.ts and of Stateright's examples/paxos.rs, one for one. A client stands for its value. No message is
-   ever on its way twice, so the network is a set. What does nothing is no step. *)
+(* Single-decree Paxos (L. Lamport, Paxos Made Simple, 2001) on three servers. Each client does a put and then a get, and its id is its
+   value. The states map one to one to those of quorate's `paxos` model and of Stateright's examples/paxos.rs. Messages are never
+   duplicated, so the network is a set. A delivery that changes nothing is not a step. *)
 EXTENDS Integers, FiniteSets
 CONSTANTS ClientCount, None
 
@@ -20,7 +20,7 @@ Init ==
        [ballot |-> <<0, 0>>, proposal |-> None, promises |-> [peer \in Servers |-> None], accepts |-> {},
         accepted |-> None, isDecided |-> FALSE]]
   /\ clients = [self \in Clients |-> "putting"]
-  (* How many operations have returned; of the get: how many of each client had when it was invoked, and what it returned. *)
+  (* Per client: the number of completed operations, every client's count when its get was invoked, and the result of the get. *)
   /\ history = [self \in Clients |-> [returned |-> 0, after |-> None, result |-> None]]
   /\ network = {[from |-> self, to |-> self % 3, kind |-> "put"] : self \in Clients}
 
@@ -43,7 +43,7 @@ Prepare(m, state) ==
   /\ Becomes(m, [state EXCEPT !.ballot = m.ballot],
        {[from |-> m.to, to |-> m.from, kind |-> "prepared", ballot |-> m.ballot, accepted |-> state.accepted]})
 
-(* What the highest ballot among the promises has accepted, else the server's own proposal. *)
+(* The value accepted with the highest ballot among the promises, or else the server's own proposal. *)
 Chosen(promises, own) ==
   LET accepted == {promises[peer][1] : peer \in {each \in Servers : promises[each] # None}} \ {None}
   IN  IF accepted = {} THEN own

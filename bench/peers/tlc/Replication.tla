@@ -129,7 +129,7 @@ Next ==
 
 Spec == Init /\ [][Next]_vars
 
-OneLeaderATerm ==
+OneLeaderPerTerm ==
   \A a, b \in Node : role[a] = "leader" /\ role[b] = "leader" /\ term[a] = term[b] => a = b
 
 CommittedAgree ==

@@ -1,4 +1,4 @@
-//! Checks a model to the end with one thread and prints what it took as one line of JSON:
+//! Checks a model exhaustively on one thread and prints the cost as one line of JSON:
 //!
 //!     stateright-peer two_phase_commit|paxos SIZE breadth_first|depth_first
 
@@ -15,7 +15,7 @@ pub struct Counts {
     generated: usize,
 }
 
-/// As the examples do it, with one thread.
+/// Runs the checker as the examples do, but on one thread.
 pub fn check<M>(model: M, depth_first: bool) -> Counts
 where
     M: Model + Send + Sync + 'static,
@@ -60,7 +60,7 @@ fn main() {
 }
 
 struct Usage {
-    /// User and system, of the whole process so far.
+    /// User and system time of the whole process.
     cpu_s: f64,
     peak_bytes: i64,
 }
@@ -73,6 +73,6 @@ fn usage() -> Usage {
         usage.assume_init()
     };
     let seconds = |time: libc::timeval| time.tv_sec as f64 + time.tv_usec as f64 / 1e6;
-    // Linux tells kibibytes.
+    // Linux reports kibibytes.
     Usage { cpu_s: seconds(usage.ru_utime) + seconds(usage.ru_stime), peak_bytes: usage.ru_maxrss * 1024 }
 }
