@@ -1,6 +1,4 @@
-/**
- * One page of a headless browser, used as a person would: by clicks, keys and what is to be seen.
- */
+/** A page in a headless browser, driven by mouse and keyboard events. */
 import { z } from 'zod';
 import type { Browser } from './browser.ts';
 import { expectThat } from './check.ts';
@@ -9,8 +7,8 @@ const evaluated = z.looseObject({
   result: z.looseObject({ value: z.unknown() }),
   exceptionDetails: z.looseObject({ text: z.string() }).optional(),
 });
-/** What the browser itself does at a key, it does by these. */
-const ACTING_KEYS: Readonly<Record<string, object>> = {
+/** Keys need these extra fields to trigger the browser's default action. */
+const KEY_EVENT_FIELDS: Readonly<Record<string, object>> = {
   Tab: { windowsVirtualKeyCode: 9 },
   Enter: { windowsVirtualKeyCode: 13, text: '\r' },
 };
@@ -18,8 +16,8 @@ const performanceMetrics = z.object({ metrics: z.array(z.object({ name: z.string
 const point = z.object({ x: z.number(), y: z.number() });
 
 export class BrowserPage {
-  /** What the page complained about: exceptions, and what its policy forbade. */
-  readonly complaints: string[] = [];
+  /** Uncaught exceptions and log entries, including Content Security Policy violations. */
+  readonly errors: string[] = [];
   private readonly browser: Browser;
   private readonly session: string;
 
@@ -27,8 +25,7 @@ export class BrowserPage {
     this.browser = browser;
     this.session = session;
     browser.onEvent(({ method, params }) => {
-      if (method === 'Runtime.exceptionThrown' || method === 'Log.entryAdded')
-        this.complaints.push(JSON.stringify(params));
+      if (method === 'Runtime.exceptionThrown' || method === 'Log.entryAdded') this.errors.push(JSON.stringify(params));
     });
   }
 
@@ -49,67 +46,69 @@ export class BrowserPage {
     return page;
   }
 
-  /** The value of a JavaScript expression, or what it promises. */
-  async read(expression: string): Promise<unknown> {
-    const answer = evaluated.parse(
+  /** Evaluates a JavaScript expression and awaits its value. */
+  async evaluate(expression: string): Promise<unknown> {
+    const response = evaluated.parse(
       await this.send('Runtime.evaluate', { expression, returnByValue: true, awaitPromise: true }),
     );
-    expectThat(answer.exceptionDetails === undefined, `${expression}: ${answer.exceptionDetails?.text}`);
-    return answer.result.value;
+    expectThat(response.exceptionDetails === undefined, `${expression}: ${response.exceptionDetails?.text}`);
+    return response.result.value;
   }
 
-  /** Presses and releases the mouse in the middle of an element. */
+  /** Clicks the center of an element. */
   async click(selector: string): Promise<void> {
-    const at = await this.middleOf(selector);
+    const at = await this.centerOf(selector);
     for (const type of ['mousePressed', 'mouseReleased']) {
       await this.send('Input.dispatchMouseEvent', { type, ...at, button: 'left', clickCount: 1 });
     }
-    await this.drawn();
+    await this.nextFrame();
   }
 
   async type(text: string): Promise<void> {
     await this.send('Input.insertText', { text });
-    await this.drawn();
+    await this.nextFrame();
   }
 
   async press(key: string): Promise<void> {
-    const pressed = { key, ...ACTING_KEYS[key] };
+    const pressed = { key, ...KEY_EVENT_FIELDS[key] };
     for (const type of ['keyDown', 'keyUp']) await this.send('Input.dispatchKeyEvent', { type, ...pressed });
-    await this.drawn();
+    await this.nextFrame();
   }
 
-  /** Turns the wheel over the middle of an element; negative is away from the person. */
+  /** Scrolls the wheel over the center of an element. A negative delta scrolls up. */
   async wheel(selector: string, deltaY: number): Promise<void> {
     await this.send('Input.dispatchMouseEvent', {
       type: 'mouseWheel',
-      ...(await this.middleOf(selector)),
+      ...(await this.centerOf(selector)),
       deltaX: 0,
       deltaY,
     });
-    await this.drawn();
+    await this.nextFrame();
   }
 
-  /** Pages draw what an action changes with the next frame. */
-  private async drawn(): Promise<void> {
-    await this.read('new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(() => drawn(0))))');
+  /** Waits for the frame that shows the effect of an action. */
+  private async nextFrame(): Promise<void> {
+    await this.evaluate(
+      'new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(() => resolve(0))))',
+    );
   }
 
-  /** What the page has computed so far, other programs on the machine aside. */
-  async computedMs(): Promise<number> {
+  /** CPU time of the page so far, which does not depend on other load. */
+  async cpuTimeMs(): Promise<number> {
     const { metrics } = performanceMetrics.parse(await this.send('Performance.getMetrics'));
     return (metrics.find(({ name }) => name === 'TaskDuration')?.value ?? 0) * 1000;
   }
 
-  /** A PNG of what is to be seen. */
+  /** A PNG of the viewport. */
   async screenshot(): Promise<Buffer> {
-    const answer = await this.send('Page.captureScreenshot', { format: 'png' });
-    return Buffer.from(z.object({ data: z.string() }).parse(answer).data, 'base64');
+    const response = await this.send('Page.captureScreenshot', { format: 'png' });
+    return Buffer.from(z.object({ data: z.string() }).parse(response).data, 'base64');
   }
 
-  private async middleOf(selector: string): Promise<z.infer<typeof point>> {
+  private async centerOf(selector: string): Promise<z.infer<typeof point>> {
     const middle = `(({ x, y, width, height }) => ({ x: x + width / 2, y: y + height / 2 }))`;
     const box = `document.querySelector(${JSON.stringify(selector)}).getBoundingClientRect()`;
-    return point.parse(await this.read(`${middle}(${box})`));
+    return point.parse(await this.evaluate(`${middle}(${box})`));
   }
 
   private send(method: string, params: object = {}): Promise<unknown> {

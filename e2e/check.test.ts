@@ -1,6 +1,4 @@
-/**
- * The runner of the checks, and the registry's rules on documents that break them.
- */
+/** Tests the check runner, and that the registry schema rejects invalid documents. */
 import { readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { Ajv } from 'ajv';
@@ -10,7 +8,7 @@ import { runChecks } from './check.ts';
 import { startModelStub } from './model-stub.ts';
 import { runProgram, runToSuccess } from './run-program.ts';
 
-test('failed checks are counted and shown, and the others still run', async () => {
+test('counts and prints a failed check, and runs the remaining checks', async () => {
   const lines: string[] = [];
   const checks = [
     { name: 'first', run: () => Promise.reject(new Error('two\nlines')) },
@@ -23,7 +21,7 @@ test('failed checks are counted and shown, and the others still run', async () =
   ]);
 });
 
-test('a program that fails, hangs or is not there is an error with its output', async () => {
+test('reports a program that fails, hangs or does not exist', async () => {
   const options = { cwd: tmpdir(), env: { ONLY: 'this' } };
   const script = 'process.stderr.write(JSON.stringify(process.env)); process.exitCode = 3';
   await expect(runToSuccess(process.execPath, ['-e', script], options)).rejects.toThrow(/3, not 0:\n\{"ONLY":"this"\}/);
@@ -47,14 +45,14 @@ test.each<[string, object]>([
   ['HTTP without a URL', { packages: [{ ...npmPackage, transport: { type: 'streamable-http' } }] }],
   ['a bundle without its hash', { packages: [{ ...npmPackage, registryType: 'mcpb' }] }],
   ['a named argument without name', { packages: [{ ...npmPackage, packageArguments: [{ type: 'named' }] }] }],
-])('server.json with %s breaks the rules', (_, change) => {
+])('the schema rejects server.json with %s', (_, change) => {
   const schema = JSON.parse(readFileSync(new URL('./server.schema.json', import.meta.url), 'utf8'));
   const valid = new Ajv({ strict: false, formats: { uri: () => true } }).compile(schema);
   expect(valid(serverJson)).toBe(true);
   expect(valid(JSON.parse(JSON.stringify({ ...serverJson, ...change })))).toBe(false);
 });
 
-test('the stub of the model calls the tool once and ends when the result comes back', async () => {
+test('the model stub calls the tool once and stops after the result', async () => {
   const stub = await startModelStub('tool_of_a_plugin', { n: 1 });
   const ask = async (body: object): Promise<string> =>
     (await fetch(`${stub.url}/v1/messages?beta=true`, { method: 'POST', body: JSON.stringify(body) })).text();

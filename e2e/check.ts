@@ -1,21 +1,18 @@
-/**
- * One thing that is checked from outside, and how the outcome is shown.
- */
+/** An end-to-end check, and the runner that prints the outcomes. */
 export interface Check {
   readonly name: string;
-  /** What was seen, in a few words; throws when it is not as it should be. */
+  /** Returns a short description of the outcome, or throws if the check fails. */
   readonly run: () => Promise<string>;
 }
 
-/** What all checks need to know about this machine. */
-export interface Surroundings {
+export interface CheckContext {
   /** Root of the repository. */
   readonly root: string;
-  /** An empty folder for everything that the tools write. */
+  /** An empty folder for all files that the checks write. */
   readonly scratch: string;
-  /** Environment of every tool: a home of its own, no telemetry, Node 22 first in the path. */
+  /** The environment of every program: a private home, no telemetry, and Node 22 first in the PATH. */
   readonly env: Readonly<Record<string, string>>;
-  /** The Node that runs the product: this one. */
+  /** The Node executable that runs quorate. */
   readonly productNode: string;
 }
 
@@ -26,8 +23,8 @@ export async function runChecks(checks: readonly Check[], print: (line: string) 
     const startedMs = performance.now();
     const seconds = (): string => `${((performance.now() - startedMs) / 1000).toFixed(1)} s`;
     try {
-      const seen = await run();
-      print(`pass  ${name} (${seconds()}): ${seen}`);
+      const outcome = await run();
+      print(`pass  ${name} (${seconds()}): ${outcome}`);
     } catch (error) {
       failed += 1;
       print(`FAIL  ${name} (${seconds()})\n${indented(error instanceof Error ? error.message : String(error))}`);
@@ -36,8 +33,8 @@ export async function runChecks(checks: readonly Check[], print: (line: string) 
   return failed;
 }
 
-export function expectThat(condition: boolean, complaint: string): asserts condition {
-  if (!condition) throw new Error(complaint);
+export function expectThat(condition: boolean, message: string): asserts condition {
+  if (!condition) throw new Error(message);
 }
 
 function indented(text: string): string {

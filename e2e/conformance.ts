@@ -1,27 +1,27 @@
 /**
- * The official conformance suite, against quorate as it is shipped and against the fixture server on the same HTTP
+ * Runs the official MCP conformance suite against the shipped server, and against the fixture server on the same HTTP
  * stack.
  *
- * A run fails when a scenario fails that is not listed in `e2e/expected-failures/`, and when a listed one passes.
+ * A run fails if a scenario fails that is not listed in `e2e/expected-failures/`, or if a listed scenario passes.
  */
 import { join } from 'node:path';
 import { pino } from 'pino';
 import { serveOverHttp } from '../src/app/mcp/http/serve-over-http.ts';
-import { type Check, expectThat, type Surroundings } from './check.ts';
+import { type Check, type CheckContext, expectThat } from './check.ts';
 import { createFixtureFactory } from './fixture-server.ts';
 import { runToSuccess } from './run-program.ts';
 import { startShippedServer } from './shipped-server.ts';
 
 const REVISIONS = ['2025-11-25', '2026-07-28'] as const;
 
-export function conformanceChecks(surroundings: Surroundings): readonly Check[] {
+export function conformanceChecks(context: CheckContext): readonly Check[] {
   return [
     {
       name: 'conformance: quorate over HTTP',
       run: async () => {
-        const server = await startShippedServer(surroundings);
+        const server = await startShippedServer(context);
         try {
-          return await judgeAll(surroundings, server.url, 'quorate');
+          return await runAllRevisions(context, server.url, 'quorate');
         } finally {
           const exitCode = await server.stop();
           expectThat(exitCode === 0, `the server ended with ${exitCode} after SIGTERM`);
@@ -33,7 +33,7 @@ export function conformanceChecks(surroundings: Surroundings): readonly Check[] 
       run: async () => {
         const service = await serveOverHttp(createFixtureFactory(), { port: 0, logger: pino({ level: 'silent' }) });
         try {
-          return await judgeAll(surroundings, service.url, 'fixtures');
+          return await runAllRevisions(context, service.url, 'fixtures');
         } finally {
           await service.close();
         }
@@ -42,14 +42,14 @@ export function conformanceChecks(surroundings: Surroundings): readonly Check[] 
   ];
 }
 
-async function judgeAll(surroundings: Surroundings, url: string, subject: string): Promise<string> {
+async function runAllRevisions(context: CheckContext, url: string, subject: string): Promise<string> {
   const outcomes: string[] = [];
-  for (const revision of REVISIONS) outcomes.push(await judge(surroundings, url, subject, revision));
+  for (const revision of REVISIONS) outcomes.push(await runSuite(context, url, subject, revision));
   return outcomes.join('; ');
 }
 
-async function judge(
-  { root, scratch, env }: Surroundings,
+async function runSuite(
+  { root, scratch, env }: CheckContext,
   url: string,
   subject: string,
   revision: string,

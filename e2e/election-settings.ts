@@ -1,6 +1,6 @@
 /**
- * Lets clustered systems read the settings that `tune_timeouts` writes for them: each value must arrive as it was
- * meant, on a near and on a far network.
+ * Has real products parse the settings that `tune_timeouts` generates, for a low-latency and a high-latency network,
+ * and compares the parsed values with the recommended ones.
  */
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -10,7 +10,7 @@ import { createMemoryRunStore } from '../src/runtime/runs/memory-run-store.ts';
 import { registry } from '../tools/index.ts';
 import type { TimeoutReport } from '../tools/tune-timeouts/schema.ts';
 import { type Check, expectThat } from './check.ts';
-import { GO_COMMAND, javaCommand, pythonCommand, runForeignProject } from './foreign-project.ts';
+import { GO_COMMAND, javaCommand, pythonCommand, runExternalProject } from './external-project.ts';
 
 const PROJECTS = fileURLToPath(new URL('election-settings/', import.meta.url));
 
@@ -19,8 +19,8 @@ const NETWORKS = {
   far: { nodes: 5, rtt_ms: 300, rtt_p99_ms: 500 },
 };
 
-/** An address of its own, since another etcd may run here. */
-const ETCD_SURROUNDINGS = `
+/** A private loopback address, because another etcd may be running on this machine. */
+const ETCD_BASE_CONFIG = `
 logger: zap
 data-dir: etcd
 listen-peer-urls: http://127.9.0.1:2380
@@ -30,8 +30,8 @@ advertise-client-urls: http://127.9.0.1:2379
 
 interface Reader {
   readonly project: string;
-  /** For each system the file that is read, and what stands around the settings there. */
-  readonly files: Readonly<Record<string, readonly [file: string, around?: (settings: string) => string]>>;
+  /** For each product, its configuration file and a function that embeds the generated settings in it. */
+  readonly files: Readonly<Record<string, readonly [file: string, wrap?: (settings: string) => string]>>;
   readonly command: string;
 }
 
@@ -39,11 +39,11 @@ const READERS: readonly Reader[] = [
   {
     project: 'servers',
     files: {
-      etcd: ['etcd.conf.yml', (settings) => settings + ETCD_SURROUNDINGS],
+      etcd: ['etcd.conf.yml', (settings) => settings + ETCD_BASE_CONFIG],
       'redis-cluster': ['redis.conf'],
       'redis-sentinel': ['sentinel.conf', (settings) => `sentinel monitor mymaster 127.0.0.1 6379 2\n${settings}`],
     },
-    command: 'sh judge.sh',
+    command: 'sh check.sh',
   },
   {
     project: 'go',
@@ -59,9 +59,9 @@ const READERS: readonly Reader[] = [
       akka: ['application.conf'],
       cassandra: ['cassandra.yaml'],
     },
-    command: javaCommand('Judge'),
+    command: javaCommand('Check'),
   },
-  { project: 'python', files: { patroni: ['dynamic.yaml'] }, command: pythonCommand('judge.py') },
+  { project: 'python', files: { patroni: ['dynamic.yaml'] }, command: pythonCommand('check.py') },
 ];
 
 export function electionSettingsChecks(scratch: string): readonly Check[] {
@@ -71,27 +71,27 @@ export function electionSettingsChecks(scratch: string): readonly Check[] {
       const read = [];
       for (const [name, network] of Object.entries(NETWORKS))
         read.push(...(await compare(reader, network, join(scratch, `${reader.project}-${name}`))));
-      return `${read.length} values arrive`;
+      return `${read.length} values match`;
     },
   }));
 }
 
 async function compare({ project, files, command }: Reader, network: object, folder: string): Promise<string[]> {
-  const meant = new Map<string, number>();
+  const recommendedValues = new Map<string, number>();
   const written: Record<string, string> = {};
-  for (const [system, [file, around = String]] of Object.entries(files)) {
+  for (const [system, [file, wrap = String]] of Object.entries(files)) {
     const { recommended, config } = await tune({ ...network, system });
-    for (const { name, value } of recommended.settings) meant.set(`${system} ${name}`, value);
-    written[file] = around(config.content);
+    for (const { name, value } of recommended.settings) recommendedValues.set(`${system} ${name}`, value);
+    written[file] = wrap(config.content);
   }
-  const answer = await runForeignProject({ sources: join(PROJECTS, project), folder, files: written, command });
-  const read = answer as Readonly<Record<string, Readonly<Record<string, number>>>>;
-  for (const [key, value] of meant) {
+  const output = await runExternalProject({ sources: join(PROJECTS, project), folder, files: written, command });
+  const read = output as Readonly<Record<string, Readonly<Record<string, number>>>>;
+  for (const [key, value] of recommendedValues) {
     const [system = '', name = ''] = key.split(' ');
     const got = read[system]?.[name];
-    expectThat(got === value, `${key}: read as ${got}, meant as ${value}\n${JSON.stringify(written)}`);
+    expectThat(got === value, `${key}: parsed as ${got}, expected ${value}\n${JSON.stringify(written)}`);
   }
-  return [...meant.keys()];
+  return [...recommendedValues.keys()];
 }
 
 async function tune(request: object): Promise<TimeoutReport> {

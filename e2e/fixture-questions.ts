@@ -1,9 +1,9 @@
 /**
- * The fixture tools and the prompt that ask the client something before they answer (multi-round-trip requests of
+ * Fixture tools and a prompt that request input from the client before they return (multi-round-trip requests, revision
  * 2026-07-28).
  *
- * A tool is a list of rounds, each a record of questions. The round that was asked last is signed into the request
- * state, so that no server has to remember it; a tool of one round needs no state.
+ * A tool is a list of rounds, each with a set of questions. The current round is stored in the signed request state, so
+ * that the server stays stateless. A tool with one round needs no state.
  */
 import {
   type CallToolResult,
@@ -19,7 +19,7 @@ import {
 
 type Questions = Readonly<Record<string, InputRequest>>;
 
-interface AskingTool {
+interface InteractiveTool {
   readonly rounds: readonly Questions[];
   readonly answer: string;
   readonly stateful: boolean;
@@ -44,10 +44,14 @@ const GREETING = { greeting: sample('Generate a greeting') };
 const ROOTS = { client_roots: inputRequired.listRoots() };
 const CONFIRM = { confirm: form('Please confirm', 'ok', 'boolean') };
 
-const once = (questions: Questions, answer: string): AskingTool => ({ rounds: [questions], answer, stateful: false });
-const signed = (rounds: readonly Questions[], answer: string): AskingTool => ({ rounds, answer, stateful: true });
+const once = (questions: Questions, answer: string): InteractiveTool => ({
+  rounds: [questions],
+  answer,
+  stateful: false,
+});
+const signed = (rounds: readonly Questions[], answer: string): InteractiveTool => ({ rounds, answer, stateful: true });
 
-const TOOLS: Readonly<Record<string, AskingTool>> = {
+const TOOLS: Readonly<Record<string, InteractiveTool>> = {
   test_input_required_result_elicitation: once(USER_NAME, 'Hello!'),
   test_streaming_elicitation: once(USER_NAME, 'Hello!'),
   test_input_required_result_sampling: once({ capital_question: sample('What is the capital of France?') }, 'Thanks.'),
@@ -65,7 +69,7 @@ const TOOLS: Readonly<Record<string, AskingTool>> = {
   ),
 };
 
-export function registerAskingTools(server: McpServer, state: RequestStateCodec<number>): void {
+export function registerInteractiveTools(server: McpServer, state: RequestStateCodec<number>): void {
   for (const [name, tool] of Object.entries(TOOLS)) {
     server.registerTool(
       name,
@@ -77,7 +81,7 @@ export function registerAskingTools(server: McpServer, state: RequestStateCodec<
     );
   }
   const context = once({ user_context: form('What context should the prompt use?', 'context') }, 'Use the context.');
-  // The SDK refuses what the client has not declared; the other tools leave such questions out.
+  // The SDK rejects a request for a capability that the client has not declared. The other tools omit such requests.
   const inputRequests = { question: sample('What is the capital of France?') };
   server.registerTool('test_missing_capability', { description: 'Needs sampling' }, () =>
     inputRequired({ inputRequests }),
@@ -88,19 +92,19 @@ export function registerAskingTools(server: McpServer, state: RequestStateCodec<
   });
 }
 
-/** What has to be asked now; undefined when everything was answered. */
+/** Returns the questions of the next round, or undefined after the last round. */
 async function askNext(
-  { rounds, stateful }: AskingTool,
+  { rounds, stateful }: InteractiveTool,
   state: RequestStateCodec<number>,
   context: ServerContext,
 ): Promise<InputRequiredResult | undefined> {
   const signedRound = context.mcpReq.requestState<number>();
-  const asked = signedRound ?? 0;
-  const open = unanswered(rounds[asked] ?? {}, context.mcpReq.inputResponses);
+  const currentRound = signedRound ?? 0;
+  const open = unanswered(rounds[currentRound] ?? {}, context.mcpReq.inputResponses);
   const answered = open.length === 0 && (!stateful || signedRound !== undefined);
-  const round = answered ? asked + 1 : asked;
+  const round = answered ? currentRound + 1 : currentRound;
   if (round === rounds.length) return undefined;
-  const inputRequests = askable(rounds[round] ?? {}, context);
+  const inputRequests = supportedQuestions(rounds[round] ?? {}, context);
   return inputRequired({ inputRequests, ...(stateful ? { requestState: await state.mint(round, context) } : {}) });
 }
 
@@ -116,14 +120,14 @@ function unanswered(questions: Questions, responses: Record<string, unknown> | u
     .map(([, question]) => question);
 }
 
-/** Only what the client has declared that it can answer. */
-function askable(questions: Questions, context: ServerContext): Questions {
+/** Keeps the questions that the client has declared a capability for. */
+function supportedQuestions(questions: Questions, context: ServerContext): Questions {
   const declared = declaredCapabilities(context);
   const capabilityOf = (method: string): string => method.split('/')[0] ?? '';
   return Object.fromEntries(Object.entries(questions).filter(([, { method }]) => capabilityOf(method) in declared));
 }
 
-/** Clients of 2026-07-28 say with each request what they can do. */
+/** In revision 2026-07-28, clients send their capabilities with every request. */
 function declaredCapabilities({ mcpReq }: ServerContext): object {
   const envelope: Record<string, unknown> = { ...mcpReq.envelope };
   const declared = envelope[CLIENT_CAPABILITIES_META_KEY];

@@ -1,7 +1,7 @@
 /**
- * The server that the conformance suite's fixture scenarios ask for: tools, resources and prompts with the names and
- * answers that their descriptions prescribe. It exists to prove our HTTP stack under traffic that quorate's own tools
- * never make, such as images, log messages and questions to the client. No part of the product.
+ * A test server with the tools, resources and prompts that the conformance suite's scenarios prescribe. It exercises
+ * quorate's HTTP stack with traffic that quorate's own tools never produce: images, log messages and requests to the
+ * client.
  */
 import { randomBytes } from 'node:crypto';
 import {
@@ -12,7 +12,7 @@ import {
 } from '@modelcontextprotocol/server';
 import { z } from 'zod';
 import { PNG } from './fixture-media.ts';
-import { registerAskingTools } from './fixture-questions.ts';
+import { registerInteractiveTools } from './fixture-questions.ts';
 import { registerTools } from './fixture-tools.ts';
 
 export function createFixtureFactory(): McpServerFactory {
@@ -26,7 +26,7 @@ export function createFixtureFactory(): McpServerFactory {
       },
     );
     registerTools(server);
-    registerAskingTools(server, state);
+    registerInteractiveTools(server, state);
     registerResources(server);
     registerPrompts(server);
     server.server.setRequestHandler('completion/complete', () => ({
@@ -62,16 +62,16 @@ function registerResources(server: McpServer): void {
 }
 
 function registerPrompts(server: McpServer): void {
-  const says = (text: string) => ({ role: 'user' as const, content: { type: 'text' as const, text } });
+  const userMessage = (text: string) => ({ role: 'user' as const, content: { type: 'text' as const, text } });
   server.registerPrompt('test_simple_prompt', { description: 'No arguments' }, () => ({
-    messages: [says('This is a simple prompt for testing.')],
+    messages: [userMessage('This is a simple prompt for testing.')],
   }));
   const twoArguments = z.object({ arg1: z.string(), arg2: z.string() });
   server.registerPrompt(
     'test_prompt_with_arguments',
     { description: 'Two arguments', argsSchema: twoArguments },
     ({ arg1, arg2 }) => ({
-      messages: [says(`Prompt with arguments: arg1='${arg1}', arg2='${arg2}'`)],
+      messages: [userMessage(`Prompt with arguments: arg1='${arg1}', arg2='${arg2}'`)],
     }),
   );
   const resourceUri = z.object({ resourceUri: z.string() });
@@ -81,14 +81,14 @@ function registerPrompts(server: McpServer): void {
     ({ resourceUri: uri }) => ({
       messages: [
         { role: 'user', content: { type: 'resource', resource: { uri, mimeType: 'text/plain', text: 'Embedded.' } } },
-        says('Please process the embedded resource above.'),
+        userMessage('Please process the embedded resource above.'),
       ],
     }),
   );
   server.registerPrompt('test_prompt_with_image', { description: 'Has an image' }, () => ({
     messages: [
       { role: 'user', content: { type: 'image', data: PNG, mimeType: 'image/png' } },
-      says('Please analyze the image above.'),
+      userMessage('Please analyze the image above.'),
     ],
   }));
 }

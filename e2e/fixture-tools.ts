@@ -1,6 +1,6 @@
 /**
- * The fixture tools that answer by themselves: each content type, errors, progress, log messages, a schema of JSON
- * Schema 2020-12.
+ * Fixture tools that need no client input. They cover each content type, errors, progress, log messages and JSON Schema
+ * 2020-12.
  */
 import { type CallToolResult, fromJsonSchema, type McpServer, type ServerContext } from '@modelcontextprotocol/server';
 import { PNG, WAV } from './fixture-media.ts';
@@ -9,7 +9,7 @@ type Content = CallToolResult['content'][number];
 
 const text = (words: string): Content => ({ type: 'text', text: words });
 const image: Content = { type: 'image', data: PNG, mimeType: 'image/png' };
-const described = (what: string) => ({ description: `Fixture for ${what}` });
+const fixtureConfig = (feature: string) => ({ description: `Fixture for ${feature}` });
 const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 50));
 
 const CONTENT: Readonly<Record<string, readonly Content[]>> = {
@@ -35,16 +35,16 @@ const CONTENT: Readonly<Record<string, readonly Content[]>> = {
 
 export function registerTools(server: McpServer): void {
   for (const [name, content] of Object.entries(CONTENT))
-    server.registerTool(name, described(name), () => ({ content: [...content] }));
-  server.registerTool('test_error_handling', described('errors'), () => ({
+    server.registerTool(name, fixtureConfig(name), () => ({ content: [...content] }));
+  server.registerTool('test_error_handling', fixtureConfig('errors'), () => ({
     content: [text('This tool intentionally returns an error for testing')],
     isError: true,
   }));
-  server.registerTool('test_tool_with_progress', described('progress'), reportProgress);
+  server.registerTool('test_tool_with_progress', fixtureConfig('progress'), reportProgress);
   for (const name of ['test_tool_with_logging', 'test_logging_tool'])
-    server.registerTool(name, described(name), logThreeTimes);
+    server.registerTool(name, fixtureConfig(name), logThreeTimes);
   const inputSchema = fromJsonSchema<Record<string, unknown>>(SCHEMA_2020_12);
-  server.registerTool('json_schema_2020_12_tool', { ...described('schemas'), inputSchema }, () => ({
+  server.registerTool('json_schema_2020_12_tool', { ...fixtureConfig('schemas'), inputSchema }, () => ({
     content: [text('Understood.')],
   }));
 }

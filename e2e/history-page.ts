@@ -1,6 +1,6 @@
 /**
- * The page of a violating history, as a browser shows it: the culprit is in view when it opens, on wide and on narrow
- * screens, and zooming, searching and choosing an operation change what is to be seen. Leaves a picture in `dist/`.
+ * Opens the page of a non-linearizable history in a browser. The violating operation must be in view on wide and narrow
+ * screens, and zoom, search and selection must update the view. Saves a screenshot in `dist/`.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,30 +13,30 @@ import { renderHistoryPage } from '../src/render/diagrams/history-page.ts';
 import { drawnLinearizability } from '../tools/check-history/drawn-history.ts';
 import { Browser } from './browser.ts';
 import { BrowserPage } from './browser-page.ts';
-import { type Check, expectThat, type Surroundings } from './check.ts';
+import { type Check, type CheckContext, expectThat } from './check.ts';
 
 const HISTORY = 'src/engines/histories/linearizability/testdata/etcd_000.log';
-const PICTURE = 'dist/history-page.png';
+const SCREENSHOT = 'dist/history-page.png';
 
-export function historyPageChecks(surroundings: Surroundings): readonly Check[] {
-  const { root, scratch } = surroundings;
+export function historyPageChecks(context: CheckContext): readonly Check[] {
+  const { root, scratch } = context;
   return [
     {
-      name: 'chromium: the page of a history opens on the culprit, zooms and searches',
+      name: 'chromium: a history page opens at the violating operation, zooms and searches',
       run: async () => {
         const path = join(scratch, 'history.html');
         writeFileSync(path, pageOf(readFileSync(join(root, HISTORY), 'utf8')));
-        const browser = new Browser(surroundings);
+        const browser = new Browser(context);
         try {
           const url = pathToFileURL(path).href;
-          await opensOnCulprit(await BrowserPage.open(browser, url, 400, 800));
+          await checkViolationInView(await BrowserPage.open(browser, url, 400, 800));
           const page = await BrowserPage.open(browser, url, 1400, 900);
-          await opensOnCulprit(page);
-          writeFileSync(join(root, PICTURE), await page.screenshot());
-          await zooms(page);
-          const found = await searches(page);
-          expectThat(page.complaints.length === 0, page.complaints.join('\n'));
-          return `${found}; picture in ${PICTURE}`;
+          await checkViolationInView(page);
+          writeFileSync(join(root, SCREENSHOT), await page.screenshot());
+          await checkZoom(page);
+          const found = await checkSearch(page);
+          expectThat(page.errors.length === 0, page.errors.join('\n'));
+          return `${found}; screenshot in ${SCREENSHOT}`;
         } finally {
           await browser.close();
         }
@@ -54,40 +54,46 @@ function pageOf(text: string): string {
   return renderHistoryPage({ title: 'etcd', history: drawnLinearizability(history, result, spec, minimal) });
 }
 
-async function opensOnCulprit(page: BrowserPage): Promise<void> {
-  const isSeen = await page.read(`(() => {
+async function checkViolationInView(page: BrowserPage): Promise<void> {
+  const isVisible = await page.evaluate(`(() => {
     const { x, y, width, height } = document.querySelector('.ln-alarm[id] rect').getBoundingClientRect();
     return document.elementFromPoint(x + width / 2, y + height / 2)?.closest('.ln-alarm') != null;
   })()`);
-  expectThat(isSeen === true, 'the culprit is not in view when the page opens');
+  expectThat(isVisible === true, 'the violating operation is not in view when the page opens');
 }
 
-async function zooms(page: BrowserPage): Promise<void> {
+async function checkZoom(page: BrowserPage): Promise<void> {
   const barWidth = async () =>
-    Number(await page.read(`document.querySelector('.ln-alarm[id] rect').getBoundingClientRect().width`));
+    Number(await page.evaluate(`document.querySelector('.ln-alarm[id] rect').getBoundingClientRect().width`));
   const before = await barWidth();
-  const seen = await page.screenshot();
+  const screenshot = await page.screenshot();
   await page.click('#zoom-in');
   const after = await barWidth();
-  expectThat(Math.abs(after / before - 2) < 0.01, `zooming in made a bar of ${before} px ${after} px wide`);
-  expectThat(!seen.equals(await page.screenshot()), 'zooming in changed nothing that is to be seen');
+  expectThat(
+    Math.abs(after / before - 2) < 0.01,
+    `zooming in changed the width of a bar from ${before} px to ${after} px`,
+  );
+  expectThat(!screenshot.equals(await page.screenshot()), 'zooming in did not change the view');
   await page.click('#whole');
 }
 
-async function searches(page: BrowserPage): Promise<string> {
-  const seen = await page.screenshot();
+async function checkSearch(page: BrowserPage): Promise<string> {
+  const screenshot = await page.screenshot();
   await page.click('#find');
   await page.type('read value:2');
-  const found = String(await page.read(`document.getElementById('found').value`));
+  const found = String(await page.evaluate(`document.getElementById('found').value`));
   const count = Number.parseInt(found, 10);
-  expectThat(count > 1, `several reads returned 2, the search says: ${found}`);
-  expectThat(!seen.equals(await page.screenshot()), 'searching changed nothing that is to be seen');
+  expectThat(count > 1, `several reads returned 2, but the search reports: ${found}`);
+  expectThat(!screenshot.equals(await page.screenshot()), 'searching did not change the view');
   const details = new Set<string>();
   for (let match = 0; match < count; match++) {
     await page.press('Enter');
-    details.add(String(await page.read(`document.getElementById('detail').value`)));
+    details.add(String(await page.evaluate(`document.getElementById('detail').value`)));
   }
   const wrong = [...details].filter((detail) => !detail.includes(': read 2\n'));
-  expectThat(details.size === count && wrong.length === 0, `${count} matches are told as:\n${[...details].join('\n')}`);
+  expectThat(
+    details.size === count && wrong.length === 0,
+    `${count} matches have these details:\n${[...details].join('\n')}`,
+  );
   return found;
 }

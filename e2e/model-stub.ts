@@ -1,8 +1,6 @@
 /**
- * Plays the model for a real Claude Code, on loopback: calls one tool, and ends when its result comes back.
- *
- * Speaks as much of `POST /v1/messages` as that takes (streamed events of one content block), and keeps what was sent
- * to "the model".
+ * A loopback stub of the Messages API for Claude Code. It calls one tool, records the result and ends the turn. It
+ * implements only streamed responses with one content block.
  */
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -10,7 +8,7 @@ import { z } from 'zod';
 
 export interface ModelStub {
   readonly url: string;
-  /** Texts of the tool results that the host sent back. */
+  /** The tool results that the host sent back. */
   readonly toolResults: () => readonly string[];
   readonly close: () => void;
 }
@@ -22,12 +20,12 @@ const requestBody = z.object({
 
 export async function startModelStub(tool: string, input: unknown): Promise<ModelStub> {
   const toolResults: string[] = [];
-  const server = createServer((request, response) => void answer(request, response));
+  const server = createServer((request, response) => void handle(request, response));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-  // Listening on a port, so the address is no pipe's name.
+  // A TCP server's address is never a pipe name.
   const { port } = server.address() as AddressInfo;
 
-  async function answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+  async function handle(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const chunks = await request.toArray();
     if (request.method !== 'POST' || !request.url?.startsWith('/v1/messages?')) {
       response.writeHead(request.method === 'HEAD' ? 200 : 404).end();
@@ -37,7 +35,7 @@ export async function startModelStub(tool: string, input: unknown): Promise<Mode
     const results = messages.flatMap(({ content }) =>
       typeof content === 'string' ? [] : content.filter(({ type }) => type === 'tool_result'),
     );
-    // Requests without tools are the host's own, e.g. for a title.
+    // Requests without tools come from the host itself, e.g. to generate a title.
     if (results.length > 0) toolResults.push(...results.map((result) => JSON.stringify(result.content)));
     const callTool = results.length === 0 && tools.length > 0;
     const block = callTool

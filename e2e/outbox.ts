@@ -1,6 +1,6 @@
 /**
- * Lets clients of a PostgreSQL server write through the outbox of `plan_transaction` while others relay the messages, a
- * third of them more than once.
+ * Tests the outbox SQL that `plan_transaction` generates on a real PostgreSQL. Clients write while relays deliver the
+ * messages, a third of them more than once.
  */
 import { POSTGRESQL } from '../src/engines/transactions/definitions/postgresql.ts';
 import { planTransaction } from '../src/engines/transactions/plan.ts';
@@ -37,10 +37,7 @@ SELECT announce(id, jsonb_build_object('version', version)) FROM aggregate WHERE
 COMMIT;
 `;
 
-/**
- * Effects, those that are missing or too many, those that came before an earlier one, and deliveries that were
- * repeated.
- */
+/** Counts the effects, the missing or duplicate effects, the out-of-order effects, and the redeliveries. */
 const VERDICT = `
 WITH ordered AS (
   SELECT version * 10 + step AS place, lag(version * 10 + step) OVER (PARTITION BY aggregate_id ORDER BY number) AS last FROM effect
@@ -60,7 +57,7 @@ psql -Atf verdict.sql
 `;
 
 export function outboxChecks(scratch: string): readonly Check[] {
-  return [{ name: 'outbox: messages have their effect once and in order', run: () => relayAll(scratch) }];
+  return [{ name: 'outbox: each message takes effect exactly once and in order', run: () => relayAll(scratch) }];
 }
 
 async function relayAll(scratch: string): Promise<string> {
@@ -76,7 +73,7 @@ async function relayAll(scratch: string): Promise<string> {
   const verdict = stdout.match(/^\d+\|.*$/m)?.[0] ?? '';
   const [effects, missing, late, repeated] = verdict.split('|').map(Number);
   expectThat(missing === 0 && late === 0, `of ${effects} effects ${missing} are missing, ${late} out of order`);
-  expectThat(Number(effects) > 0 && Number(repeated) > 0, `nothing was put to the test: ${verdict}`);
+  expectThat(Number(effects) > 0 && Number(repeated) > 0, `no effect or no redelivery occurred: ${verdict}`);
   return `${effects} effects, ${repeated} repeated deliveries`;
 }
 

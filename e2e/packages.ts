@@ -1,12 +1,12 @@
 /**
- * What others install: npm takes the repository and the package, the bundle for Claude Desktop packs, and `server.json`
- * keeps the rules of the MCP registry.
+ * Checks the distribution formats: npm installs from Git and from the tarball, the Claude Desktop bundle packs, and
+ * `server.json` satisfies the MCP registry's schema.
  */
 import { mkdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { Ajv } from 'ajv';
 import { z } from 'zod';
-import { type Check, expectThat, type Surroundings } from './check.ts';
+import { type Check, type CheckContext, expectThat } from './check.ts';
 import { runToSuccess } from './run-program.ts';
 
 const INSTALL_TIMEOUT_MS = 300_000;
@@ -14,7 +14,7 @@ const INSTALL_TIMEOUT_MS = 300_000;
 const publishedServer = z.looseObject({ name: z.string(), version: z.string() });
 const npmPackage = z.looseObject({ mcpName: z.string(), version: z.string() });
 
-export function packageChecks({ root, scratch, env }: Surroundings): readonly Check[] {
+export function packageChecks({ root, scratch, env }: CheckContext): readonly Check[] {
   const readJson = (path: string): unknown => JSON.parse(readFileSync(join(root, path), 'utf8'));
   return [
     {
@@ -35,7 +35,7 @@ export function packageChecks({ root, scratch, env }: Surroundings): readonly Ch
           seconds.push(Math.round((performance.now() - startedMs) / 1000));
           expectThat(stdout.includes('Raft on 5 nodes'), stdout);
         }
-        return `${seconds.join(' s and ')} s to the first answer`;
+        return `${seconds.join(' s and ')} s to the first result`;
       },
     },
     {
@@ -49,7 +49,7 @@ export function packageChecks({ root, scratch, env }: Surroundings): readonly Ch
       },
     },
     {
-      name: 'registry: server.json keeps the rules and names this package',
+      name: 'registry: server.json is valid and names this package',
       run: async () => {
         const server = publishedServer.parse(readJson('server.json'));
         const { mcpName, version } = npmPackage.parse(readJson('package.json'));

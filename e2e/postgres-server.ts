@@ -1,6 +1,6 @@
 /**
- * A throw-away PostgreSQL server of Debian's packages, and shell commands that reach it by `psql` without saying where
- * it is.
+ * Runs shell commands against a temporary PostgreSQL server from Debian's packages. `psql` finds the server through the
+ * environment.
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,8 +9,8 @@ import { runToSuccess } from './run-program.ts';
 const PACKAGES = 'postgresql postgresql-contrib';
 
 /**
- * Writes the files to `folder`, runs the commands there, and gives what they print. `settings` are those of
- * `postgresql.conf`: `name=value`.
+ * Writes the files to `folder`, runs the commands there and returns their output. `settings` are `name=value` lines of
+ * `postgresql.conf`.
  */
 export async function runWithPostgres(
   folder: string,

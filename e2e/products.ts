@@ -1,6 +1,6 @@
 /**
- * What is known of products (`src/catalog/products`), held against their releases: each fact is looked up in the source or the
- * program that a package registry has. Needs Go, Maven, Python, PostgreSQL, Redis, mongosh and micromamba.
+ * Checks the facts in `src/catalog/products` against released source code and binaries from package registries. Needs
+ * Go, Maven, Python, PostgreSQL, Redis, mongosh and micromamba.
  */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,23 +9,23 @@ import type { Known } from '../src/catalog/products/system.ts';
 import { type Check, expectThat } from './check.ts';
 import { runToSuccess } from './run-program.ts';
 
-type Product = Known<'replication'>;
+type ReplicatedProduct = Known<'replication'>;
 
 interface Fact {
   readonly system: string;
-  /** Prints where the fact stands. */
+  /** A shell command whose output contains the fact. */
   readonly command: string;
-  readonly expected: (system: Product) => RegExp;
+  readonly expected: (system: ReplicatedProduct) => RegExp;
 }
 
-const FETCHING_MS_MAX = 600_000;
-const standardOf = (system: Product, name: string): string => String(settingsOf(system)[name]);
-const timeoutOf = (system: Product, name: string): number | undefined =>
+const FETCH_TIMEOUT_MS = 600_000;
+const defaultOf = (system: ReplicatedProduct, name: string): string => String(settingsOf(system)[name]);
+const timeoutOf = (system: ReplicatedProduct, name: string): number | undefined =>
   systemNamed(system.id, 'elections').settings.find((setting) => setting.name === name)?.standard;
-/** All of these, in any order. */
-const holding = (...patterns: readonly string[]): RegExp =>
+/** Matches a string that contains all patterns, in any order. */
+const containingAll = (...patterns: readonly string[]): RegExp =>
   new RegExp(`^${patterns.map((pattern) => `(?=[^]*${pattern})`).join('')}`);
-const settingOf = (system: Product, name: string): boolean =>
+const settingOf = (system: ReplicatedProduct, name: string): boolean =>
   system.simulation?.(settingsOf(system), 3).settings[name] === true;
 
 const goSource = (module: string, path: string, words: string): string =>
@@ -34,21 +34,21 @@ const javaClass = (artifact: string, name: string, options: string): string =>
   `mvn -q -B dependency:copy -Dartifact=${artifact} -DoutputDirectory=jars >&2 && javap ${options} -cp 'jars/*' ${name}`;
 const program = (name: string): string => `micromamba create -y -q -p "$PWD/program" -c conda-forge ${name} >&2`;
 
-/** A set of eight voters is refused, one of a single member tells its defaults. */
-const ASK_MONGODB = `
+/** Shows that a replica set with eight voters is rejected, and prints the defaults of a single-member set. */
+const MONGODB_PROBE = `
   const eight = Array.from({ length: 8 }, (_, index) => ({ _id: index, host: "127.9.0.2:" + (27017 + index) }));
   try { rs.initiate({ _id: "r", members: eight }); } catch ({ message }) { print(message); }
   rs.initiate({ _id: "r", members: [eight[0]] });
   while (!db.hello().isWritablePrimary) sleep(100);
   print(JSON.stringify(rs.conf().settings), JSON.stringify(db.adminCommand({ getDefaultRWConcern: 1 })));`;
 
-const ASK_MYSQL =
+const MYSQL_PROBE =
   "SELECT @@group_replication_consistency, @@group_replication_member_expel_timeout INTO OUTFILE '$PWD/answer'; SHUTDOWN;";
 
-const ASK_KAFKA =
+const KAFKA_PROBE =
   'class Ask { public static void main(String[] none) { System.out.println("acks=" + org.apache.kafka.clients.producer.ProducerConfig.configDef().defaultValues().get("acks")); } }';
 
-const FIVE = Array.from({ length: 5 }, (_, index) => ({ index, votes: 1, holdsData: true, site: undefined }));
+const FIVE_MEMBERS = Array.from({ length: 5 }, (_, index) => ({ index, votes: 1, holdsData: true, site: undefined }));
 
 const FACTS: readonly Fact[] = [
   {
@@ -77,7 +77,7 @@ const FACTS: readonly Fact[] = [
       'org.apache.kafka.server.config.ServerLogConfigs',
       '-constants',
     ),
-    expected: (system) => new RegExp(`MIN_IN_SYNC_REPLICAS_DEFAULT = ${standardOf(system, 'min.insync.replicas')};`),
+    expected: (system) => new RegExp(`MIN_IN_SYNC_REPLICAS_DEFAULT = ${defaultOf(system, 'min.insync.replicas')};`),
   },
   {
     system: 'kafka',
@@ -87,7 +87,7 @@ const FACTS: readonly Fact[] = [
       '-constants',
     ),
     expected: (system) =>
-      new RegExp(`UNCLEAN_LEADER_ELECTION_ENABLE = ${standardOf(system, 'unclean.leader.election.enable')};`),
+      new RegExp(`UNCLEAN_LEADER_ELECTION_ENABLE = ${defaultOf(system, 'unclean.leader.election.enable')};`),
   },
   {
     system: 'kafka',
@@ -95,10 +95,10 @@ const FACTS: readonly Fact[] = [
       ...['org.apache.kafka:kafka-clients:4.1.0', 'org.slf4j:slf4j-api:2.0.17'].map(
         (artifact) => `mvn -q -B dependency:copy -Dartifact=${artifact} -DoutputDirectory=jars >&2`,
       ),
-      `echo '${ASK_KAFKA}' > Ask.java`,
+      `echo '${KAFKA_PROBE}' > Ask.java`,
       "java -cp 'jars/*' Ask.java",
     ].join(' && '),
-    expected: (system) => new RegExp(`acks=${standardOf(system, 'acks')}$`, 'm'),
+    expected: (system) => new RegExp(`acks=${defaultOf(system, 'acks')}$`, 'm'),
   },
   {
     system: 'zookeeper',
@@ -111,14 +111,14 @@ const FACTS: readonly Fact[] = [
       program('mongodb'),
       'mkdir data',
       'program/bin/mongod --fork --replSet r --bind_ip 127.9.0.2 --dbpath data --logpath log >&2',
-      `(mongosh --quiet --host 127.9.0.2 --eval '${ASK_MONGODB}'; program/bin/mongod --shutdown --dbpath data >&2)`,
+      `(mongosh --quiet --host 127.9.0.2 --eval '${MONGODB_PROBE}'; program/bin/mongod --shutdown --dbpath data >&2)`,
     ].join(' && '),
     expected: (system) =>
-      holding(
+      containingAll(
         `no more than ${system.votersMax}\\b`,
         `"heartbeatIntervalMillis":${timeoutOf(system, 'heartbeatIntervalMillis')},`,
         `"electionTimeoutMillis":${timeoutOf(system, 'electionTimeoutMillis')},`,
-        `"defaultReadConcern":{"level":"${standardOf(system, 'readConcern')}"}`,
+        `"defaultReadConcern":{"level":"${defaultOf(system, 'readConcern')}"}`,
         '"defaultWriteConcern":{"w":"majority"',
       ),
   },
@@ -126,14 +126,14 @@ const FACTS: readonly Fact[] = [
     system: 'mysql-group-replication',
     command: [
       program('mysql-server'),
-      `echo "${ASK_MYSQL}" > ask.sql`,
+      `echo "${MYSQL_PROBE}" > ask.sql`,
       'program/bin/mysqld --no-defaults --user="$(id -un)" --datadir="$PWD/data" --initialize-insecure >&2',
       'program/bin/mysqld --no-defaults --user="$(id -un)" --datadir="$PWD/data" --skip-networking --mysqlx=OFF --socket="$PWD/socket" --plugin-load-add=group_replication.so --secure-file-priv= --init-file="$PWD/ask.sql" >&2',
       'cat answer',
     ].join(' && '),
     expected: (system) =>
       new RegExp(
-        `^${standardOf(system, 'group_replication_consistency')}\\t${timeoutOf(system, 'group_replication_member_expel_timeout')}$`,
+        `^${defaultOf(system, 'group_replication_consistency')}\\t${timeoutOf(system, 'group_replication_member_expel_timeout')}$`,
         'm',
       ),
   },
@@ -141,7 +141,7 @@ const FACTS: readonly Fact[] = [
     system: 'redlock',
     command:
       'npm pack --silent redlock@5.0.0-beta.2 >&2 && tar -xzf redlock-*.tgz && node -p "const clientResults = { length: 5 }; $(grep -o \'Math.floor(clientResults.length[^,]*\' package/dist/cjs/index.js)"',
-    expected: ({ quorums }) => new RegExp(`^${quorums(FIVE, {}).formula.split(': ')[1]}$`, 'm'),
+    expected: ({ quorums }) => new RegExp(`^${quorums(FIVE_MEMBERS, {}).formula.split(': ')[1]}$`, 'm'),
   },
   {
     system: 'cassandra',
@@ -152,25 +152,25 @@ const FACTS: readonly Fact[] = [
     system: 'patroni',
     command:
       'python3 -m pip download -q --no-deps patroni==4.1.1 && python3 -m zipfile -e patroni-*.whl . && cat patroni/global_config.py',
-    expected: (system) => new RegExp(`'synchronous_node_count', ${standardOf(system, 'synchronous_node_count')}\\b`),
+    expected: (system) => new RegExp(`'synchronous_node_count', ${defaultOf(system, 'synchronous_node_count')}\\b`),
   },
   {
     system: 'postgresql',
     command: 'postgres --describe-config',
-    expected: (system) => new RegExp(`synchronous_commit\\t.*\\tENUM\\t${standardOf(system, 'synchronous_commit')}\\t`),
+    expected: (system) => new RegExp(`synchronous_commit\\t.*\\tENUM\\t${defaultOf(system, 'synchronous_commit')}\\t`),
   },
   {
     system: 'redis-sentinel',
     command: 'cat /etc/redis/sentinel.conf',
-    expected: (system) => new RegExp(`^sentinel monitor \\S+ \\S+ \\d+ ${standardOf(system, 'quorum')}$`, 'm'),
+    expected: (system) => new RegExp(`^sentinel monitor \\S+ \\S+ \\d+ ${defaultOf(system, 'quorum')}$`, 'm'),
   },
 ];
 
-/** All levels exist, and ANY is refused for reads. */
-function levelsOf({ settings }: Product): RegExp {
+/** All consistency levels exist, and ANY is rejected for reads. */
+function levelsOf({ settings }: ReplicatedProduct): RegExp {
   const [setting] = settings;
   const levels = setting?.kind === 'choice' ? setting.options : [];
-  return holding(
+  return containingAll(
     ...levels.map((level) => `ConsistencyLevel ${level};`),
     'ANY ConsistencyLevel is only supported for writes',
   );
@@ -182,7 +182,7 @@ export function productChecks(scratch: string, env: Readonly<Record<string, stri
     run: async () => {
       const cwd = join(scratch, `product-${index}`);
       mkdirSync(cwd, { recursive: true });
-      const { stdout } = await runToSuccess('sh', ['-ec', command], { cwd, env, timeoutMs: FETCHING_MS_MAX });
+      const { stdout } = await runToSuccess('sh', ['-ec', command], { cwd, env, timeoutMs: FETCH_TIMEOUT_MS });
       const pattern = expected(systemNamed(system, 'replication'));
       expectThat(pattern.test(stdout), `${pattern} is not in ${stdout.slice(0, 1_000)}`);
       return pattern.source.slice(0, 80);

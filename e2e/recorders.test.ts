@@ -1,6 +1,6 @@
 /**
- * The TypeScript recorder of docs/recording-histories.md with a store of a few lines. `npm run e2e -- recorders` runs
- * all three with Redis.
+ * Tests the TypeScript recorder in docs/recording-histories.md against a small fake Redis. `npm run e2e -- recorders`
+ * tests all three recorders against a real one.
  */
 import { mkdtempSync, readFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
@@ -11,15 +11,15 @@ import { runQuorate } from '../src/app/cli/commands/testdata/run-quorate.ts';
 import { prepareClients, recorderIn } from './recorders.ts';
 import { runToSuccess } from './run-program.ts';
 
-/** Answers SET, also with NX, GET, DEL and INCR. What `isLate` reads is the value before the last. */
-async function startStore(isLate: boolean) {
+/** Supports SET (with NX), GET, DEL and INCR. With `isStale`, GET returns the previous value. */
+async function startStore(isStale: boolean) {
   const values = new Map<string, (string | null)[]>();
-  const answer = ([command, key = '', value = '', option]: readonly string[]): string => {
-    const held = values.get(key) ?? [null];
-    const last = held.at(-1) ?? null;
-    const put = (next: string | null) => values.set(key, [...held.slice(-1), next]);
+  const execute = ([command, key = '', value = '', option]: readonly string[]): string => {
+    const versions = values.get(key) ?? [null];
+    const last = versions.at(-1) ?? null;
+    const put = (next: string | null) => values.set(key, [...versions.slice(-1), next]);
     if (command === 'GET') {
-      const seen = isLate ? held[0] : last;
+      const seen = isStale ? versions[0] : last;
       return seen == null ? '$-1' : `$${seen.length}\r\n${seen}`;
     }
     if (command === 'SET' && option === 'NX' && last !== null) return '$-1';
@@ -29,7 +29,7 @@ async function startStore(isLate: boolean) {
   const server = createServer((socket) => {
     socket.setEncoding('utf8').on('data', (text: string) => {
       const words = text.split('\r\n').filter((_, index) => index > 0 && index % 2 === 0);
-      socket.write(`${answer(words)}\r\n`);
+      socket.write(`${execute(words)}\r\n`);
     });
     socket.on('error', () => undefined);
   });
@@ -42,18 +42,18 @@ test.each([
   ['lock', false, 0, /^Linearizable/],
   ['incr', false, 0, /^Linearizable/],
   ['register', true, 1, /^Not linearizable/],
-])('%s, late reads: %s', async (workload, isLate, exitCode, summary) => {
+])('%s, stale reads: %s', async (workload, isStale, exitCode, summary) => {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-recorder-'));
   const [program, ...args] = await prepareClients('ts', folder);
-  const store = await startStore(isLate);
+  const store = await startStore(isStale);
   try {
     await runToSuccess(program, [...args, workload, `${store.port}`, `${store.port}`], { cwd: folder, env: {} });
   } finally {
     store.stop();
   }
   expect(readFileSync(join(folder, 'history.jsonl'), 'utf8').split('\n').length).toBeGreaterThan(100);
-  const answer = await runQuorate(['check', join(folder, 'history.jsonl')]);
-  expect([answer.exitCode, answer.out]).toEqual([exitCode, expect.stringMatching(summary)]);
+  const result = await runQuorate(['check', join(folder, 'history.jsonl')]);
+  expect([result.exitCode, result.out]).toEqual([exitCode, expect.stringMatching(summary)]);
 });
 
 test('a recorder is about 20 lines', () => {

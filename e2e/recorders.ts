@@ -1,6 +1,6 @@
 /**
- * Lets the recorders of docs/recording-histories.md record clients of a real Redis, and checks what they wrote: what
- * the primary answers is linearizable, what a replica answers that is 20 ms behind is not.
+ * Runs the recorders in docs/recording-histories.md against a real Redis and checks their histories: reads from the
+ * primary are linearizable, and reads from a replica that lags by 20 ms are not.
  */
 import type { ChildProcess } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { transform } from 'esbuild';
 import { type Check, expectThat } from './check.ts';
-import { answering, freePort, listening, startRedisServer } from './redis-server.ts';
+import { freePort, listenOnFreePort, startRedisServer, waitForReply } from './redis-server.ts';
 import { runProgram, runToSuccess } from './run-program.ts';
 
 const ROOT = fileURLToPath(new URL('../', import.meta.url));
@@ -20,14 +20,14 @@ const REPLICA_DELAY_MS = 20;
 
 export type Language = 'python' | 'go' | 'ts';
 
-/** The recorder of the page. */
+/** Extracts a recorder's source from the guide. */
 export function recorderIn(language: Language): string {
   const [, code] = new RegExp(`\`\`\`${language}\\n([^]*?)\`\`\``).exec(readFileSync(PAGE, 'utf8')) ?? [];
-  if (code === undefined) throw new Error(`the page has no recorder in ${language}`);
+  if (code === undefined) throw new Error(`docs/recording-histories.md has no recorder in ${language}`);
   return code;
 }
 
-/** Writes recorder and clients to the folder; the command that runs them. */
+/** Writes the recorder and its clients to `folder`, and returns the command that runs them. */
 export async function prepareClients(
   language: Language,
   folder: string,
@@ -71,15 +71,15 @@ export function recorderChecks(scratch: string, env: Readonly<Record<string, str
         return `${verdict}: ${summary}`;
       };
       try {
-        const seen: string[] = [];
+        const passed: string[] = [];
         for (const workload of ['register', 'lock', 'cas', 'incr']) {
-          const said = await verdictOf(workload, redis.primary);
-          expectThat(said.startsWith('holds'), `${workload} on the primary: ${said}`);
-          seen.push(workload);
+          const verdict = await verdictOf(workload, redis.primary);
+          expectThat(verdict.startsWith('holds'), `${workload} on the primary: ${verdict}`);
+          passed.push(workload);
         }
-        const late = await verdictOf('register', redis.replica);
-        expectThat(late.startsWith('violated'), `reads of the replica: ${late}`);
-        return `${seen.join(', ')} hold on the primary; reads of the replica are stale`;
+        const stale = await verdictOf('register', redis.replica);
+        expectThat(stale.startsWith('violated'), `reads of the replica: ${stale}`);
+        return `${passed.join(', ')} hold on the primary; reads of the replica are stale`;
       } finally {
         redis.stop();
       }
@@ -87,7 +87,7 @@ export function recorderChecks(scratch: string, env: Readonly<Record<string, str
   }));
 }
 
-/** A primary, and a replica that hears of everything a little later. */
+/** Starts a primary and a replica with delayed replication. */
 async function startRedis(folder: string) {
   const primary = await freePort();
   const replica = await freePort();
@@ -96,9 +96,9 @@ async function startRedis(folder: string) {
     servers.push(await startRedisServer(folder, port, ['--repl-diskless-sync-delay', '0', ...args]));
   };
   await start(primary);
-  const delay = await delayed(primary);
+  const delay = await startDelayProxy(primary);
   await start(replica, '--replicaof', `127.0.0.1 ${delay.port}`);
-  await answering(replica, /master_link_status:up/, 'INFO replication');
+  await waitForReply(replica, /master_link_status:up/, 'INFO replication');
   const stop = (): void => {
     for (const server of servers) server.kill();
     delay.server.close();
@@ -106,19 +106,19 @@ async function startRedis(folder: string) {
   return { primary, replica, stop };
 }
 
-/** Passes everything on, what comes from the target with a delay. */
-async function delayed(target: number): Promise<{ server: Server; port: number }> {
-  const server = createServer((near) => {
-    const far = createConnection(target, '127.0.0.1');
-    near.pipe(far);
-    far.on('data', (piece) => setTimeout(() => near.write(piece), REPLICA_DELAY_MS));
+/** Starts a TCP proxy that delays the data coming from `target`. */
+async function startDelayProxy(target: number): Promise<{ server: Server; port: number }> {
+  const server = createServer((client) => {
+    const upstream = createConnection(target, '127.0.0.1');
+    client.pipe(upstream);
+    upstream.on('data', (chunk) => setTimeout(() => client.write(chunk), REPLICA_DELAY_MS));
     for (const [one, other] of [
-      [near, far],
-      [far, near],
+      [client, upstream],
+      [upstream, client],
     ] as const) {
       one.on('error', () => other.destroy());
       one.on('close', () => other.destroy());
     }
   });
-  return { server, port: await listening(server) };
+  return { server, port: await listenOnFreePort(server) };
 }

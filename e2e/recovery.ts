@@ -1,7 +1,7 @@
 /**
- * Breaks real clusters and follows `plan_recovery` to bring them back: the commands that are run are those of its
- * answers, and afterwards the data is compared with what was there before. The servers come from Debian's packages,
- * from conda-forge or, Kafka, from Maven Central, and run as processes on loopback addresses.
+ * Causes outages in real clusters, runs the commands that `plan_recovery` returns, and compares the data with the data
+ * before the outage. The servers come from Debian, conda-forge or Maven Central (Kafka), and run as processes on
+ * loopback addresses.
  */
 import { join } from 'node:path';
 import type { Check } from './check.ts';
@@ -23,7 +23,7 @@ import { zookeeperOutages } from './recovery/zookeeper.ts';
 
 const OTHER_FOLDERS = ['/usr/share/zookeeper/bin'];
 
-/** What must be installed, from Debian or from conda-forge, and what is then checked. */
+/** The required packages (Debian, or conda-forge if `environment` is set) and the outages of each product. */
 const CLUSTERS = [
   { packages: 'zookeeper', programs: ['java', 'zkCli.sh'], outages: zookeeperOutages },
   {
@@ -52,11 +52,11 @@ const CLUSTERS = [
     outages: patroniOutages,
   },
   { packages: 'postgresql', programs: ['psql', 'runuser', 'mount'], outages: postgresqlOutages },
-  // Debian's has neither Khepri nor a way out for quorum queues.
+  // Debian's version has neither Khepri nor forced recovery of quorum queues.
   { environment: 'rabbitmq', packages: 'rabbitmq-server=4.2.4', programs: ['rabbitmqctl'], outages: rabbitmqOutages },
   { packages: 'default-jre-headless maven', programs: ['java', 'mvn'], outages: kafkaOutages },
   { environment: 'consul', packages: 'consul=1.7.3', programs: ['consul'], outages: consulOutages },
-  // Newer ones are not open source.
+  // Later versions are not open source.
   { environment: 'nomad', packages: 'nomad=1.6.3', programs: ['nomad'], outages: nomadOutages },
   {
     environment: 'opensearch',
@@ -82,19 +82,19 @@ export function recoveryChecks(scratch: string): readonly Check[] {
         run: () => follow(join(scratch, name.toLowerCase().replaceAll(/\W+/g, '-'))),
       }));
     }
-    const complaint = `${missing.join(', ')} not found; ${installationOf(cluster)}`;
-    return [{ name: `recovery: ${cluster.packages}`, run: () => Promise.reject(new Error(complaint)) }];
+    const message = `${missing.join(', ')} not found; ${installationOf(cluster)}`;
+    return [{ name: `recovery: ${cluster.packages}`, run: () => Promise.reject(new Error(message)) }];
   });
 }
 
-interface Origin {
+interface Installation {
   readonly packages: string;
   readonly environment?: string;
-  /** Installs what neither has. */
+  /** A command that installs any further programs. */
   readonly others?: string;
 }
 
-function installationOf({ packages, environment, others }: Origin): string {
+function installationOf({ packages, environment, others }: Installation): string {
   if (environment === undefined) return `on Debian: apt-get install ${packages}`;
   const command = `micromamba create -y -p /opt/${environment} -c conda-forge ${packages}`;
   return `from conda-forge: ${command}${others === undefined ? '' : `; then ${others}`}`;

@@ -1,10 +1,8 @@
-/**
- * A Redis or Valkey server on loopback, with a folder of its own.
- */
+/** Starts a temporary Redis or Valkey server on loopback. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { type AddressInfo, createConnection, createServer, type Server } from 'node:net';
 
-/** Resolves when it answers. */
+/** Resolves once the server responds to PING. */
 export async function startRedisServer(
   folder: string,
   port: number,
@@ -15,33 +13,33 @@ export async function startRedisServer(
   const server = spawn(program, args, { cwd: folder, stdio: 'ignore' });
   const ended = new Promise<never>((_, reject) => {
     server.on('error', () => reject(new Error(`${program} not found; on Debian: apt-get install redis-server`)));
-    // What answers at this port is then another server.
-    server.on('exit', () => reject(new Error(`${program} ended at once on port ${port}`)));
+    // If the server exited, any response on this port comes from another server.
+    server.on('exit', () => reject(new Error(`${program} exited immediately on port ${port}`)));
   });
   ended.catch(() => {});
-  await Promise.race([ended, answering(port, /PONG/, 'PING')]);
+  await Promise.race([ended, waitForReply(port, /PONG/, 'PING')]);
   return server;
 }
 
 export async function freePort(): Promise<number> {
   const server = createServer();
-  const port = await listening(server);
+  const port = await listenOnFreePort(server);
   await new Promise((resolve) => server.close(resolve));
   return port;
 }
 
-export function listening(server: Server): Promise<number> {
+export function listenOnFreePort(server: Server): Promise<number> {
   return new Promise((resolve) => {
     server.listen(0, '127.0.0.1', () => resolve((server.address() as AddressInfo).port));
   });
 }
 
-const PATIENCE_MS = 20_000;
+const TIMEOUT_MS = 20_000;
 
-/** Asks until the answer is the one that is waited for. */
-export async function answering(port: number, expected: RegExp, command: string): Promise<void> {
-  for (const endMs = performance.now() + PATIENCE_MS; performance.now() < endMs; ) {
-    const answer = await new Promise<string>((resolve) => {
+/** Repeats a command until its reply matches `expected`. */
+export async function waitForReply(port: number, expected: RegExp, command: string): Promise<void> {
+  for (const endMs = performance.now() + TIMEOUT_MS; performance.now() < endMs; ) {
+    const reply = await new Promise<string>((resolve) => {
       const socket = createConnection(port, '127.0.0.1', () => socket.write(`${command}\r\n`)).setEncoding('utf8');
       socket.on('data', (text: string) => {
         socket.destroy();
@@ -49,7 +47,7 @@ export async function answering(port: number, expected: RegExp, command: string)
       });
       socket.on('error', () => resolve(''));
     });
-    if (expected.test(answer)) return;
+    if (expected.test(reply)) return;
     await new Promise((resolve) => setTimeout(resolve, 50));
   }
   throw new Error(`no ${expected} from the server on port ${port}`);

@@ -1,7 +1,6 @@
 /**
- * Lets the libraries and systems of other languages use what `generate_retry_config` writes for them: it is compiled or
- * read as their users do, and they fail on purpose while their waits are taken. What has a parser in JavaScript
- * is judged by the tests.
+ * Compiles or loads the output of `generate_retry_config` with the real libraries of other languages, makes every
+ * attempt fail, and measures the delays. Targets with a JavaScript parser are covered by the unit tests.
  */
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -9,13 +8,13 @@ import { DEFAULT_POLICY, type RetryPolicy } from '../src/engines/retry/policy.ts
 import { RETRY_TARGETS } from '../src/engines/retry/targets/catalogue.ts';
 import type { EmittedConfig } from '../src/engines/retry/targets/target.ts';
 import { type Check, expectThat } from './check.ts';
-import { GO_COMMAND, javaCommand, pythonCommand, runForeignProject } from './foreign-project.ts';
+import { GO_COMMAND, javaCommand, pythonCommand, runExternalProject } from './external-project.ts';
 import { tryEnvoy, tryNginx } from './retry-targets/proxies.ts';
 
 const PROJECTS = fileURLToPath(new URL('retry-targets/', import.meta.url));
 const OPERATION = { name: 'orders', isIdempotent: true };
 
-/** Short, for twenty tries each; the last is as odd as callers may ask, and has to be accepted all the same. */
+/** Delays are short because each policy runs 20 times. The last policy has unusual but valid values. */
 const POLICIES: Readonly<Record<string, RetryPolicy>> = {
   proportional: { ...DEFAULT_POLICY, maxAttempts: 4, initialDelayMs: 20, maxDelayMs: 60 },
   full: { ...DEFAULT_POLICY, maxAttempts: 3, initialDelayMs: 30, maxDelayMs: 40, jitterMode: 'full' },
@@ -37,7 +36,7 @@ interface Language {
   readonly command: string;
 }
 
-/** The tests run these with the versions that the project installs; here they are the current ones. */
+/** The unit tests use the versions that this project pins; these checks use the latest releases. */
 const NODE_TARGETS = ['axios-retry', 'cockatiel', 'got', 'ioredis', 'p-retry', 'tanstack-query', 'undici'];
 
 const LANGUAGES: readonly Language[] = [
@@ -62,15 +61,15 @@ const LANGUAGES: readonly Language[] = [
       'spring-retry': 'WithRetries.java',
       'temporal-java': 'Retries.java',
     },
-    command: javaCommand(`Judge ${OPERATION.name}`),
+    command: javaCommand(`Check ${OPERATION.name}`),
   },
-  { name: 'spring', files: { 'spring-framework': 'WithRetries.java' }, command: javaCommand('Judge') },
+  { name: 'spring', files: { 'spring-framework': 'WithRetries.java' }, command: javaCommand('Check') },
   {
     name: 'node',
     files: Object.fromEntries(NODE_TARGETS.map((target) => [target, `${target}.ts`])),
-    // Installed beside the folder, where Node looks too: once for all policies.
+    // Install in the parent folder, so that all policies share one installation.
     command:
-      'cp package.json .. && npm install --prefix .. --no-audit --no-fund --loglevel=error >&2 && PATH="$PWD/../node_modules/node/bin:$PATH" ../node_modules/.bin/tsx judge.mjs',
+      'cp package.json .. && npm install --prefix .. --no-audit --no-fund --loglevel=error >&2 && PATH="$PWD/../node_modules/node/bin:$PATH" ../node_modules/.bin/tsx check.mjs',
   },
   {
     name: 'rust',
@@ -87,7 +86,7 @@ const LANGUAGES: readonly Language[] = [
       boto3: 'boto3.py',
       'temporal-python': 'temporal-python.py',
     },
-    command: pythonCommand('judge.py'),
+    command: pythonCommand('check.py'),
   },
 ];
 
@@ -99,27 +98,28 @@ export function retryTargetChecks(scratch: string): readonly Check[] {
   const libraries = LANGUAGES.map((language) => ({
     name: `retries: ${Object.keys(language.files).join(', ')}`,
     run: async () => {
-      const seen: string[] = [];
-      for (const [name, policy] of Object.entries(POLICIES)) seen.push(await judge(language, name, policy, scratch));
-      return seen.join('; ');
+      const observed: string[] = [];
+      for (const [name, policy] of Object.entries(POLICIES))
+        observed.push(await checkPolicy(language, name, policy, scratch));
+      return observed.join('; ');
     },
   }));
   return [...proxies, ...libraries];
 }
 
-/** For each target the attempts that it understood, or the waits of each try. */
-type Answer = Readonly<Record<string, number | readonly (readonly number[])[]>>;
+/** For each target, the configured number of attempts, or the measured delays of each run. */
+type Observations = Readonly<Record<string, number | readonly (readonly number[])[]>>;
 
-async function judge({ name, files, command }: Language, label: string, policy: RetryPolicy, scratch: string) {
+async function checkPolicy({ name, files, command }: Language, label: string, policy: RetryPolicy, scratch: string) {
   const emitted = Object.entries(files).map(([target, file]) => ({ file, target, config: emit(target, policy) }));
-  const answer = (await runForeignProject({
+  const observations = (await runExternalProject({
     sources: join(PROJECTS, name),
     folder: join(scratch, `${name}-${label}`),
     files: Object.fromEntries(emitted.map(({ file, config }) => [file, config.content])),
     command,
-  })) as Answer;
-  for (const { target, config } of emitted) expectBehaviour(target, config, answer[target]);
-  return `${label} jitter, ${Object.keys(answer).length} as predicted`;
+  })) as Observations;
+  for (const { target, config } of emitted) expectBehavior(target, config, observations[target]);
+  return `${label} jitter, ${Object.keys(observations).length} as predicted`;
 }
 
 function emit(name: string, policy: RetryPolicy): EmittedConfig {
@@ -128,26 +128,33 @@ function emit(name: string, policy: RetryPolicy): EmittedConfig {
   return target.emit(policy, OPERATION);
 }
 
-function expectBehaviour(target: string, { attempts, wait }: EmittedConfig, seen: Answer[string] | undefined): void {
-  if (typeof seen === 'number') {
-    expectThat(seen === attempts, `${target}: ${seen} attempts, not ${attempts}`);
+function expectBehavior(
+  target: string,
+  { attempts, wait }: EmittedConfig,
+  observed: Observations[string] | undefined,
+): void {
+  if (typeof observed === 'number') {
+    expectThat(observed === attempts, `${target}: ${observed} attempts, not ${attempts}`);
     return;
   }
-  expectThat(seen !== undefined && seen.length > 0, `${target}: nothing seen`);
-  for (const waits of seen)
+  expectThat(observed !== undefined && observed.length > 0, `${target}: no attempts were observed`);
+  for (const waits of observed)
     expectThat(waits.length === attempts - 1, `${target}: ${waits.length + 1} attempts, not ${attempts}`);
   for (let retry = 1; retry < attempts; retry++) {
     const { minMs, maxMs } = wait(retry);
-    const waits = seen.map((each) => each[retry - 1] as number).sort((a, b) => a - b);
+    const waits = observed.map((each) => each[retry - 1] as number).sort((a, b) => a - b);
     const shortest = waits[0] as number;
-    const usual = waits[waits.length >> 2] as number;
+    const lowerQuartile = waits[waits.length >> 2] as number;
     const range = `${minMs.toFixed(1)} to ${maxMs.toFixed(1)} ms`;
     expectThat(shortest >= minMs - CLOCK_MS, `${target}: retry ${retry} after ${shortest} ms, not ${range}`);
-    expectThat(usual <= maxMs + OVERHEAD_MS, `${target}: retry ${retry} usually after ${usual} ms, not ${range}`);
+    expectThat(
+      lowerQuartile <= maxMs + OVERHEAD_MS,
+      `${target}: retry ${retry} has a lower quartile of ${lowerQuartile} ms, not ${range}`,
+    );
   }
 }
 
-/** Timers may be early by so much. */
+/** Timers may fire this much too early. */
 const CLOCK_MS = 1.5;
-/** A call and a late timer take so long on a machine with ten times the work that it can do. */
+/** Allows for call overhead and late timers on a heavily overloaded machine. */
 const OVERHEAD_MS = 60;

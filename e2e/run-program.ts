@@ -1,6 +1,4 @@
-/**
- * Runs a program to its end, with nothing of this process's environment but what is given.
- */
+/** Runs a program to completion, with only the given environment. */
 import { spawn } from 'node:child_process';
 
 export interface ProgramOptions {
@@ -16,7 +14,7 @@ export interface ProgramResult {
 }
 
 const TIMEOUT_MS = 120_000;
-const OUTPUT_SHOWN_MAX = 4_000;
+const ERROR_OUTPUT_MAX = 4_000;
 
 export function runProgram(
   program: string,
@@ -36,7 +34,7 @@ export function runProgram(
   });
 }
 
-/** The result, if the exit code is `expected`; otherwise an error with the end of the output. */
+/** Returns the result if the exit code is `expected`, and otherwise throws with the end of the output. */
 export async function runToSuccess(
   program: string,
   args: readonly string[],
@@ -45,6 +43,6 @@ export async function runToSuccess(
 ): Promise<ProgramResult> {
   const result = await runProgram(program, args, options);
   if (result.exitCode === expected) return result;
-  const output = `${result.stdout}\n${result.stderr}`.trim().slice(-OUTPUT_SHOWN_MAX);
+  const output = `${result.stdout}\n${result.stderr}`.trim().slice(-ERROR_OUTPUT_MAX);
   throw new Error(`${program} ${args.join(' ')}\nended with ${result.exitCode}, not ${expected}:\n${output}`);
 }

@@ -1,28 +1,25 @@
 /**
- * `npm run e2e`: what others' programs say about the built product. Prints a line for each check; ends with 1 if one
- * failed.
+ * `npm run e2e`: tests the built package with third-party clients, prints one line per check, and exits with 1 if any
+ * fails. The clients are installed once into `e2e/clients`, with the Node 22 that they need.
  *
- * The judges need Node 22, so they and it are installed in `e2e/`, which is skipped when they are there already. They
- * write only to a scratch folder, and reach nothing but loopback.
- *
- * `npm run e2e -- NAME` runs one of `REAL_SYSTEMS` instead, which need none of the judges but programs that they name
- * when those are missing; any other NAME chooses among the checks of the judges, e.g. `codex`.
+ * `npm run e2e -- NAME` runs one suite of `REAL_SYSTEMS` instead. Any other NAME filters the default checks, e.g.
+ * `codex`.
  */
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type Check, runChecks, type Surroundings } from './check.ts';
+import { type Check, type CheckContext, runChecks } from './check.ts';
 import { claudeCodeChecks } from './claude-code.ts';
 import { conformanceChecks } from './conformance.ts';
+import { diagramChecks } from './diagrams.ts';
 import { electionSettingsChecks } from './election-settings.ts';
 import { historyPageChecks } from './history-page.ts';
 import { hostChecks } from './hosts.ts';
 import { inspectorChecks } from './inspector.ts';
-import { installJudges } from './install-judges.ts';
+import { installPackages } from './install-packages.ts';
 import { outboxChecks } from './outbox.ts';
 import { packageChecks } from './packages.ts';
-import { pictureChecks } from './pictures.ts';
 import { productChecks } from './products.ts';
 import { recorderChecks } from './recorders.ts';
 import { recoveryChecks } from './recovery.ts';
@@ -34,7 +31,7 @@ import { sweepChecks } from './sweep.ts';
 import { temporalChecks } from './temporal.ts';
 import { twoPhaseCommitChecks } from './two-phase-commit.ts';
 
-/** What the product writes, used by what it is written for. */
+/** Suites that need real servers or other toolchains, and so do not run in CI. */
 const REAL_SYSTEMS: Readonly<Record<string, (scratch: string, env: Record<string, string>) => readonly Check[]>> = {
   recovery: recoveryChecks,
   outbox: outboxChecks,
@@ -60,37 +57,37 @@ async function main(scratch: string): Promise<number> {
   );
   const [name = '', part = ''] = process.argv.slice(2);
   const realSystem = REAL_SYSTEMS[name];
-  if (realSystem !== undefined) return report(chosen(realSystem(scratch, ownEnv), part));
-  const installed = await installJudges(join(root, 'e2e/clients'), ownEnv);
-  print(installed ? 'installed the tools of e2e/' : 'the tools of e2e/ are installed');
+  if (realSystem !== undefined) return report(filterChecks(realSystem(scratch, ownEnv), part));
+  const installed = await installPackages(join(root, 'e2e/clients'), ownEnv);
+  print(installed ? 'installed e2e/clients' : 'e2e/clients is up to date');
   await runToSuccess('npm', ['run', '--silent', 'build'], { cwd: root, env: ownEnv });
 
-  const surroundings: Surroundings = {
+  const context: CheckContext = {
     root,
     scratch,
     env: toolEnvironment(scratch, ownEnv),
     productNode: process.execPath,
   };
   const checks = [
-    ...conformanceChecks(surroundings),
-    ...shutdownChecks(surroundings),
-    ...inspectorChecks(surroundings),
-    ...claudeCodeChecks(surroundings),
-    ...hostChecks(surroundings),
-    ...packageChecks(surroundings),
-    ...historyPageChecks(surroundings),
-    ...pictureChecks(surroundings),
+    ...conformanceChecks(context),
+    ...shutdownChecks(context),
+    ...inspectorChecks(context),
+    ...claudeCodeChecks(context),
+    ...hostChecks(context),
+    ...packageChecks(context),
+    ...historyPageChecks(context),
+    ...diagramChecks(context),
   ];
-  return report(chosen(checks, name));
+  return report(filterChecks(checks, name));
 }
 
-/** Those with `part` in their names. */
-function chosen(checks: readonly Check[], part: string): readonly Check[] {
-  const named = checks.filter((check) => check.name.toLowerCase().includes(part.toLowerCase()));
-  if (named.length > 0) return named;
+/** Keeps the checks whose name contains `part`. */
+function filterChecks(checks: readonly Check[], part: string): readonly Check[] {
+  const matching = checks.filter((check) => check.name.toLowerCase().includes(part.toLowerCase()));
+  if (matching.length > 0) return matching;
   const systems = Object.keys(REAL_SYSTEMS).join(', ');
   throw new Error(
-    `no check is called ${part}; there are ${systems}, and\n${checks.map(({ name }) => name).join('\n')}`,
+    `no check matches ${part}; expected one of ${systems}, or part of:\n${checks.map(({ name }) => name).join('\n')}`,
   );
 }
 
@@ -102,7 +99,9 @@ async function report(checks: readonly Check[]): Promise<number> {
   return failed === 0 ? 0 : 1;
 }
 
-/** Of the caller's environment only the certificates of npm's registry reach the tools: no keys, no configuration. */
+/**
+ * Passes on only the CA certificates from the caller's environment, so that no keys or configuration reach the clients.
+ */
 function toolEnvironment(scratch: string, own: Readonly<Record<string, string>>): Record<string, string> {
   const home = join(scratch, 'home');
   mkdirSync(home);

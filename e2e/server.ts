@@ -1,10 +1,6 @@
-/**
- * `npm run e2e -- server`: the shipped server under load and faults, in less than 90 seconds.
- *
- * The times hold for a machine that does nothing else.
- */
+/** `npm run e2e -- server`: tests the shipped server under load and faults. The time limits assume an idle machine. */
 import { fileURLToPath } from 'node:url';
-import { type Check, expectThat, type Surroundings } from './check.ts';
+import { type Check, type CheckContext, expectThat } from './check.ts';
 import { runToSuccess } from './run-program.ts';
 import { faultChecks } from './server/faults.ts';
 import { loadChecks } from './server/load.ts';
@@ -13,7 +9,7 @@ const root = fileURLToPath(new URL('../', import.meta.url)).replace(/\/$/, '');
 
 export function serverChecks(scratch: string, env: Record<string, string>): readonly Check[] {
   const ownEnv = { ...env, QUORATE_STATE_DIR: `${scratch}/state` };
-  const surroundings: Surroundings = { root, scratch, env: ownEnv, productNode: process.execPath };
+  const context: CheckContext = { root, scratch, env: ownEnv, productNode: process.execPath };
   return [
     {
       name: 'server: the product is built',
@@ -23,7 +19,7 @@ export function serverChecks(scratch: string, env: Record<string, string>): read
         return stdout.trim();
       },
     },
-    ...loadChecks(surroundings),
-    ...faultChecks(surroundings),
+    ...loadChecks(context),
+    ...faultChecks(context),
   ];
 }

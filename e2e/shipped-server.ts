@@ -1,23 +1,21 @@
-/**
- * `dist/quorate.mjs serve --http`, as a user would start it.
- */
+/** Starts `dist/quorate.mjs serve --http` as a user would. */
 import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
-import type { Surroundings } from './check.ts';
+import type { CheckContext } from './check.ts';
 
 export interface ShippedServer {
   readonly url: string;
   /** Sends SIGTERM; resolves to the exit code. */
   readonly stop: () => Promise<number | null>;
   readonly processId: number | undefined;
-  /** Leaves the log in its pipe from now on. */
+  /** Stops reading the log, so that its pipe fills up. */
   readonly stopReading: () => void;
 }
 
 const START_TIMEOUT_MS = 15_000;
 
 export async function startShippedServer(
-  { root, scratch, env, productNode }: Surroundings,
+  { root, scratch, env, productNode }: CheckContext,
   options: readonly string[] = [],
 ): Promise<ShippedServer> {
   const child = spawn(productNode, [`${root}/dist/quorate.mjs`, 'serve', '--http', '0', ...options], {
@@ -32,7 +30,7 @@ export async function startShippedServer(
   };
   const log = createInterface({ input: child.stderr });
   const url = new Promise<string>((resolve, reject) => {
-    const timer = setTimeout(() => reject(new Error('the server did not say that it listens')), START_TIMEOUT_MS);
+    const timer = setTimeout(() => reject(new Error('the server did not start listening')), START_TIMEOUT_MS);
     log.on('line', (line) => {
       const listening = /"url":"([^"]+)".*"msg":"listening"/.exec(line)?.[1];
       if (listening === undefined) return;

@@ -1,6 +1,6 @@
 /**
- * Sweeps through a real Redis: the same result as without a queue, although a worker and the server of the queue are
- * killed on the way; and how much of the local speed is left.
+ * Runs sweeps through a real Redis queue. The result must equal that of a local sweep although a worker and Redis are
+ * killed midway. Also measures throughput relative to a local sweep.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
@@ -14,11 +14,11 @@ import { runToSuccess } from './run-program.ts';
 const ROOT = fileURLToPath(new URL('../', import.meta.url));
 const PROGRAM = join(ROOT, 'dist/quorate.mjs');
 const WORKERS = 2;
-/** Of short runs, so that a million takes minutes and not hours. */
+/** The runs are short, so that a million take minutes. */
 const SEEDS = 1_000_000;
 const RUN = ['run_simulation', 'protocol=raft', 'nodes=3', 'duration_ms=400', 'settle_ms=0', 'workload.clients=1'];
 const SWEEP_MS_MAX = 3_600_000;
-/** Keeps what it was told over a restart. */
+/** Persists the queue across a restart. */
 const DURABLE = ['--appendonly', 'yes'];
 
 interface Result {
@@ -28,20 +28,20 @@ interface Result {
 }
 
 export function sweepChecks(scratch: string, env: Readonly<Record<string, string>>): readonly Check[] {
-  const { sweep, startWorker, withQueue } = surroundingsOf(join(scratch, 'sweep'), env);
+  const { sweep, startWorker, withQueue } = createSweepRunner(join(scratch, 'sweep'), env);
   return [
     {
-      name: `sweep: ${SEEDS} seeds on ${WORKERS} workers, one of them and Redis killed on the way`,
+      name: `sweep: ${SEEDS} seeds on ${WORKERS} workers, with one worker and Redis killed midway`,
       run: async () => {
         await runToSuccess('npm', ['run', '--silent', 'build'], { cwd: ROOT, env });
-        const alone = await sweep(SEEDS, 'alone', '--threads', `${WORKERS}`);
+        const local = await sweep(SEEDS, 'alone', '--threads', `${WORKERS}`);
         const queued = await withQueue(async (url, restart) => {
           const workers = Array.from({ length: WORKERS }, (_, index) => startWorker(url, `worker-${index}`));
           const running = sweep(SEEDS, 'queued', '--queue', url);
-          await pause(alone.ms / 4);
+          await pause(local.ms / 4);
           workers[0]?.kill('SIGKILL');
           workers.push(startWorker(url, 'worker-again'));
-          await pause(alone.ms / 8);
+          await pause(local.ms / 8);
           await restart();
           return running.finally(() => {
             for (const worker of workers) worker.kill('SIGKILL');
@@ -49,33 +49,33 @@ export function sweepChecks(scratch: string, env: Readonly<Record<string, string
         });
         expectThat(queued.result.totals.runs_done === SEEDS, `${queued.result.totals.runs_done} runs were counted`);
         expectThat(
-          queued.result.hash === alone.result.hash,
-          `${queued.result.hash}, and ${alone.result.hash} without a queue`,
+          queued.result.hash === local.result.hash,
+          `${queued.result.hash}, and ${local.result.hash} without a queue`,
         );
-        return `the same ${SEEDS} runs, hash ${queued.result.hash.slice(0, 8)}; ${seconds(alone.ms)} s alone, ${seconds(queued.ms)} s with the failures`;
+        return `the same ${SEEDS} runs, hash ${queued.result.hash.slice(0, 8)}; ${seconds(local.ms)} s locally, ${seconds(queued.ms)} s with the failures`;
       },
     },
     {
       name: 'sweep: speed through the queue',
       run: async () => {
         const seeds = SEEDS / 5;
-        const alone = await sweep(seeds, 'alone', '--threads', `${WORKERS}`);
+        const local = await sweep(seeds, 'alone', '--threads', `${WORKERS}`);
         const queued = await withQueue(async (url) => {
           const workers = Array.from({ length: WORKERS }, (_, index) => startWorker(url, `worker-${index}`));
-          // Workers that wait for jobs cost nothing, starting them does.
+          // Exclude the startup time of the workers.
           await pause(3_000);
           return sweep(seeds, 'queued', '--queue', url).finally(() => {
             for (const worker of workers) worker.kill('SIGKILL');
           });
         });
-        expectThat(queued.result.hash === alone.result.hash, 'the results differ');
-        return `${Math.round((100 * alone.ms) / queued.ms)}% of the local speed`;
+        expectThat(queued.result.hash === local.result.hash, 'the results differ');
+        return `${Math.round((100 * local.ms) / queued.ms)}% of the local speed`;
       },
     },
   ];
 }
 
-function surroundingsOf(folder: string, env: Readonly<Record<string, string>>) {
+function createSweepRunner(folder: string, env: Readonly<Record<string, string>>) {
   const sweep = async (seeds: number, state: string, ...options: string[]): Promise<{ result: Result; ms: number }> => {
     const startedMs = performance.now();
     const args = [PROGRAM, 'sweep', ...RUN, '--seeds', `${seeds}`, '--per-job', '2000', '--json', ...options];

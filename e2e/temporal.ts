@@ -1,21 +1,21 @@
 /**
- * Lets Temporal run the workflows that `plan_transaction` writes, while everything goes wrong that stands in the crash
- * matrix of the same answer. Each run has to end as it says there.
+ * Runs the workflows that `plan_transaction` generates on a real Temporal server, with every fault of the crash matrix,
+ * and checks each outcome against the matrix.
  */
 import { mkdtempSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { answerTransaction } from '../tools/plan-transaction/handler.ts';
 import { type TransactionReport, transactionRequestSchema } from '../tools/plan-transaction/schema.ts';
 import { type Check, expectThat } from './check.ts';
-import { complaintsOf, type Entry, type FaultRun, faultRuns } from './temporal/fault-runs.ts';
+import { type Entry, type FaultRun, faultRuns, violationsOf } from './temporal/fault-runs.ts';
 import { retryAll } from './temporal/retries.ts';
-import { end, startTemporal, type TemporalServer, until } from './temporal/server.ts';
+import { startTemporal, type TemporalServer, terminate, until } from './temporal/server.ts';
 import { startWorker, writeWorkflows } from './temporal/worker.ts';
 
 const ATTEMPTS = 3;
 /**
- * Calls of dead coordinators are only given up after all attempts, on the slowest machine; a new one waits for one
- * attempt.
+ * The timeout is long enough that a dead coordinator's calls do not exhaust their attempts on a slow machine. A new
+ * coordinator waits for one timeout.
  */
 const STEP = { idempotent: true, timeout_ms: 20_000, max_attempts: ATTEMPTS };
 const TRANSACTIONS = {
@@ -65,34 +65,34 @@ export function temporalChecks(scratch: string, env: Readonly<Record<string, str
     },
   });
   return [
-    check('retries are as many as generate_retry_config says, and no earlier', (server, folder) =>
+    check('retries match the count and minimum delays of generate_retry_config', (server, folder) =>
       retryAll(server, folder, env),
     ),
-    check('workflows end as the crash matrix says', async (server, folder) => {
-      const answers = Object.entries(TRANSACTIONS).map(([name, request]) => {
+    check('workflow outcomes match the crash matrix', async (server, folder) => {
+      const reports = Object.entries(TRANSACTIONS).map(([name, request]) => {
         return {
           name,
-          answer: answerTransaction(transactionRequestSchema.parse({ ...request, targets: ['temporal'] })),
+          report: answerTransaction(transactionRequestSchema.parse({ ...request, targets: ['temporal'] })),
         };
       });
-      await writeWorkflows(folder, filesOf(answers), env);
-      return new Trial(server, folder).run(
-        answers.flatMap(({ name, answer }) => faultRuns(name, answer, ATTEMPTS + 2)),
+      await writeWorkflows(folder, filesOf(reports), env);
+      return new WorkflowTest(server, folder).run(
+        reports.flatMap(({ name, report }) => faultRuns(name, report, ATTEMPTS + 2)),
       );
     }),
   ];
 }
 
-/** Each definition as it is, and a file that gives their workflows different names. */
+/** Returns each generated definition, and an index file that exports their workflows under distinct names. */
 function filesOf(
-  answers: readonly { readonly name: string; readonly answer: TransactionReport }[],
+  reports: readonly { readonly name: string; readonly report: TransactionReport }[],
 ): Record<string, string> {
-  const names = answers.map(({ name }) => `export { runTransaction as ${name} } from './${name}.ts';\n`);
-  const definitions = answers.map(({ name, answer }) => [`${name}.ts`, answer.definitions[0]?.content ?? '']);
+  const names = reports.map(({ name }) => `export { runTransaction as ${name} } from './${name}.ts';\n`);
+  const definitions = reports.map(({ name, report }) => [`${name}.ts`, report.definitions[0]?.content ?? '']);
   return { ...Object.fromEntries(definitions), 'workflows.ts': names.join('') };
 }
 
-class Trial {
+class WorkflowTest {
   private readonly server: TemporalServer;
   private readonly folder: string;
 
@@ -102,35 +102,39 @@ class Trial {
   }
 
   async run(runs: readonly FaultRun[]): Promise<string> {
-    const doomed = runs.filter(({ mishap }) => mishap.fault === 'crash' && mishap.who === undefined);
-    const others = runs.filter((run) => !doomed.includes(run));
-    const refused = runs.filter(({ mishap }) => mishap.fault === undefined);
-    const cancelled = refused.map((run): FaultRun => {
-      return { ...run, id: `${run.id}-cancelled`, title: 'cancelled', mishap: {}, ending: 'either' };
+    const coordinatorCrashes = runs.filter(
+      ({ injection }) => injection.fault === 'crash' && injection.who === undefined,
+    );
+    const others = runs.filter((run) => !coordinatorCrashes.includes(run));
+    const rejected = runs.filter(({ injection }) => injection.fault === undefined);
+    const cancelled = rejected.map((run): FaultRun => {
+      return { ...run, id: `${run.id}-cancelled`, title: 'cancelled', injection: {}, ending: 'either' };
     });
-    await this.killCoordinators(doomed);
+    await this.killCoordinators(coordinatorCrashes);
     const worker = startWorker(this.server.address, this.folder);
     try {
       await this.start([...others, ...cancelled]);
       await Promise.all(cancelled.map(({ id }) => this.server.cancel(id)));
-      await this.judge([...runs, ...cancelled]);
+      await this.verify([...runs, ...cancelled]);
       const effects = this.entries().length;
 
-      const repeated = [...refused, ...others.filter(({ mishap }) => mishap.fault === 'duplicate')];
+      const repeated = [...rejected, ...others.filter(({ injection }) => injection.fault === 'duplicate')];
       await Promise.all(repeated.map(({ id }) => this.server.reset(id)));
-      await this.judge(repeated);
-      expectThat(this.entries().length === effects, 'workflows that were reset had other effects');
+      await this.verify(repeated);
+      expectThat(this.entries().length === effects, 'resetting the workflows caused new effects');
 
-      const again = refused.map((run): FaultRun => ({ ...run, title: 'run again', mishap: {}, ending: 'committed' }));
+      const again = rejected.map(
+        (run): FaultRun => ({ ...run, title: 'run again', injection: {}, ending: 'committed' }),
+      );
       await this.start(again);
-      await this.judge(again, effects);
+      await this.verify(again, effects);
       return `${runs.length} faults, ${cancelled.length} cancellations, ${repeated.length} resets, ${again.length} second runs`;
     } finally {
-      await end(worker, 'SIGTERM');
+      await terminate(worker, 'SIGTERM');
     }
   }
 
-  /** All at once, when each has come as far as it may. */
+  /** Kills the worker once every workflow has finished or reached its crash point. */
   private async killCoordinators(runs: readonly FaultRun[]): Promise<void> {
     let dead = 0;
     const worker = startWorker(this.server.address, this.folder, 'ipc').on('message', () => dead++);
@@ -138,28 +142,28 @@ class Trial {
       await this.start(runs);
       await until(async () => (await this.running()) === dead, 'all coordinators to die');
     } finally {
-      await end(worker, 'SIGKILL');
+      await terminate(worker, 'SIGKILL');
     }
   }
 
   private async start(runs: readonly FaultRun[]): Promise<void> {
-    await Promise.all(runs.map(({ workflow, id, mishap }) => this.server.start(workflow, id, mishap)));
+    await Promise.all(runs.map(({ workflow, id, injection }) => this.server.start(workflow, id, injection)));
   }
 
   private async running(): Promise<number> {
     return [...(await this.server.statuses()).values()].filter((status) => status === 'RUNNING').length;
   }
 
-  /** Looks at what was stored since there were `known` entries. */
-  private async judge(runs: readonly FaultRun[], known = 0): Promise<void> {
+  /** Checks the outcomes, ignoring the first `skipped` entries. */
+  private async verify(runs: readonly FaultRun[], skipped = 0): Promise<void> {
     await until(async () => (await this.running()) === 0, 'all transactions to end');
     const statuses = await this.server.statuses();
-    const entries = this.entries().slice(known);
-    const complaints = runs.flatMap((run) => {
+    const entries = this.entries().slice(skipped);
+    const violations = runs.flatMap((run) => {
       const own = entries.filter(({ transaction }) => transaction.startsWith(`${run.id}/`));
-      return complaintsOf(run, statuses.get(run.id), own);
+      return violationsOf(run, statuses.get(run.id), own);
     });
-    expectThat(complaints.length === 0, complaints.join('\n'));
+    expectThat(violations.length === 0, violations.join('\n'));
   }
 
   private entries(): Entry[] {

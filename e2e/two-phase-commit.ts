@@ -1,6 +1,6 @@
 /**
- * Lets a coordinator of two-phase commit crash after each of its statements, as `plan_transaction` writes them, and
- * ends what it has left as it says there.
+ * Crashes a two-phase commit coordinator after each statement, then runs the recovery SQL that `plan_transaction`
+ * generates, on a real PostgreSQL.
  */
 import { PREPARED_TRANSACTIONS } from '../src/engines/transactions/definitions/prepared-transactions.ts';
 import { planTransaction } from '../src/engines/transactions/plan.ts';
@@ -8,7 +8,7 @@ import type { Step } from '../src/engines/transactions/step.ts';
 import { type Check, expectThat } from './check.ts';
 import { runWithPostgres } from './postgres-server.ts';
 
-/** Where each statement runs, and the statement; T is the transaction. */
+/** Each line is a database and a statement. T is the transaction id. */
 const STATEMENTS = `debit|BEGIN; INSERT INTO effect VALUES ('T'); PREPARE TRANSACTION 'T:1'
 credit|BEGIN; INSERT INTO effect VALUES ('T'); PREPARE TRANSACTION 'T:2'
 coordinator|SELECT decide('T', true)
@@ -17,8 +17,8 @@ credit|COMMIT PREPARED 'T:2'
 `;
 
 /**
- * Prints what is in doubt before the recovery and after it, what has had its effect, and what a coordinator hears that
- * comes back too late.
+ * Prints the in-doubt transactions before and after recovery, the committed effects, and the decision that a late
+ * coordinator reads.
  */
 const COMMANDS = `
 set -e
@@ -58,19 +58,19 @@ too late: f`;
 
 export function twoPhaseCommitChecks(scratch: string): readonly Check[] {
   return [
-    { name: 'two-phase commit: crashes of the coordinator end alike everywhere', run: () => recoverAll(scratch) },
+    { name: 'two-phase commit: all participants agree after each coordinator crash', run: () => recoverAll(scratch) },
   ];
 }
 
 async function recoverAll(scratch: string): Promise<string> {
   const plan = planTransaction('transfer', '2pc', ['debit', 'credit'].map(stepNamed));
   const files = { 'commit.sql': PREPARED_TRANSACTIONS.emit(plan), statements: STATEMENTS };
-  const seen = await runWithPostgres(scratch, files, COMMANDS, ['max_prepared_transactions=10']);
-  expectThat(seen.includes(EXPECTED), `expected\n${EXPECTED}\nbut saw\n${seen}`);
+  const output = await runWithPostgres(scratch, files, COMMANDS, ['max_prepared_transactions=10']);
+  expectThat(output.includes(EXPECTED), `expected\n${EXPECTED}\nbut saw\n${output}`);
   return 'a crash after each of 5 statements, 3 transactions committed and 2 aborted';
 }
 
-/** A moment is enough for what is in doubt to count as left behind. */
+/** The 1 ms timeout makes every prepared transaction count as abandoned. */
 function stepNamed(name: string): Step {
   const action = { participant: name, action: name, kind: 'pivot', isKindGiven: true } as const;
   return { name, ...action, dependsOn: [], isOutside: false, timeoutMs: 1 };

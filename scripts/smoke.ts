@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { runChecks } from '../e2e/check.ts';
-import { installJudges } from '../e2e/install-judges.ts';
+import { installPackages } from '../e2e/install-packages.ts';
 import { smokeChecks } from '../e2e/smoke.ts';
 
 const ROOT = fileURLToPath(new URL('../', import.meta.url));
@@ -22,7 +22,7 @@ if (majors.some((major) => !supported.includes(major)))
 const ownEnv = Object.fromEntries(
   Object.entries(process.env).filter((entry): entry is [string, string] => !entry[0].startsWith('npm_')),
 );
-await installJudges(NODES, ownEnv);
+await installPackages(NODES, ownEnv);
 
 const scratch = mkdtempSync(join(tmpdir(), 'quorate-smoke-'));
 const checks = majors.flatMap((major) => {

@@ -1,4 +1,4 @@
-# The HTTP server is stateless, so in the 2025 protocols it has no stream on which it could ask the client something and wait.
+# The HTTP server is stateless, so in the 2025 revisions it has no stream for requests to the client.
 server:
   - tools-call-sampling
   - tools-call-elicitation

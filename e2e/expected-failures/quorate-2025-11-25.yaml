@@ -1,5 +1,5 @@
-# Scenarios of revision 2025-11-25 that quorate's own server cannot pass. Each asks for a tool, resource or prompt of a fixed name;
-# all but the last group run against the fixture server instead.
+# Scenarios of revision 2025-11-25 that quorate cannot pass, because each needs a tool, resource or prompt with a fixed
+# name. All except the last group run against the fixture server instead.
 server:
   - completion-complete
   - tools-call-simple-text
@@ -17,11 +17,11 @@ server:
   - prompts-get-with-args
   - prompts-get-embedded-resource
   - prompts-get-with-image
-  # Capabilities that quorate does not declare: log messages to the client, and resources that change.
+  # Capabilities that quorate does not declare: logging and resource subscriptions.
   - logging-set-level
   - resources-subscribe
   - resources-unsubscribe
-  # Questions of the server to the client, which quorate never asks.
+  # Requests from the server to the client, which quorate never sends.
   - tools-call-sampling
   - tools-call-elicitation
   - elicitation-sep1034-defaults

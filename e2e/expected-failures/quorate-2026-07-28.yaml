@@ -1,5 +1,5 @@
-# Scenarios of revision 2026-07-28 that quorate's own server cannot pass. Each asks for a tool, resource or prompt of a fixed name;
-# all of them run against the fixture server instead, and pass there.
+# Scenarios of revision 2026-07-28 that quorate cannot pass, because each needs a tool, resource or prompt with a fixed
+# name. They all pass against the fixture server.
 server:
   - completion-complete
   - tools-call-simple-text
@@ -28,7 +28,7 @@ server:
   - input-required-result-capability-check
   - input-required-result-missing-input-response
   - input-required-result-ignore-extra-params
-  # Four of 28 checks want a diagnostic tool.
+  # Four of the 28 checks need a diagnostic tool.
   - server-stateless:sep-2575-server-rejects-undeclared-capability
   - server-stateless:sep-2575-missing-capability-http-400
   - server-stateless:sep-2575-http-server-no-independent-requests-on-stream

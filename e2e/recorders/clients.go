@@ -1,4 +1,4 @@
-// Five clients of Redis, recorded as docs/recording-histories.md says. Arguments: what they do, the port to write to, the port to read from.
+// Five Redis clients that record a history as in docs/recording-histories.md. Arguments: workload, write port, read port.
 package main
 
 import (
@@ -58,7 +58,7 @@ func (r redis) call(words ...any) (any, error) {
 
 func client(process int, workload, writePort, readPort string) {
 	primary, reader := connect(writePort), connect(readPort)
-	chance := rand.New(rand.NewSource(int64(process)))
+	rng := rand.New(rand.NewSource(int64(process)))
 	for step := 0; step < 60; step++ {
 		switch {
 		case workload == "incr":
@@ -68,10 +68,10 @@ func client(process int, workload, writePort, readPort string) {
 			if got != nil {
 				Record(process, "release", nil, func() (any, error) { return primary.call("DEL", "lock") })
 			}
-		case chance.Intn(2) == 0:
+		case rng.Intn(2) == 0:
 			Record(process, "read", nil, func() (any, error) { return reader.call("GET", workload) })
 		case workload == "cas":
-			from, to := chance.Intn(3), chance.Intn(3)
+			from, to := rng.Intn(3), rng.Intn(3)
 			Record(process, "cas", []int{from, to}, func() (any, error) { return primary.call("EVAL", cas, 1, "cas", from, to) })
 		default:
 			value := 1000*process + step

@@ -1,6 +1,6 @@
-/** Five clients of Redis, recorded as docs/recording-histories.md says. Arguments: what they do, the port to write to, the port to read from. */
+/** Five Redis clients that record a history as in docs/recording-histories.md. Arguments: workload, write port, read port. */
 import { createConnection } from 'node:net';
-// The recorder of the page, written beside this file.
+// e2e/recorders.ts extracts this module from the guide.
 import { record } from './recorder.mjs';
 
 const [workload, writePort, readPort] = process.argv.slice(2);
@@ -12,8 +12,8 @@ function connect(port) {
   const call = (...words) =>
     new Promise((resolve, reject) => {
       let text = '';
-      const take = (piece) => {
-        text += piece;
+      const take = (chunk) => {
+        text += chunk;
         const [head, value, end] = text.split('\r\n');
         const hasValue = head.startsWith('$') && head !== '$-1';
         if (value === undefined || (hasValue && end === undefined)) return;
@@ -31,7 +31,8 @@ function connect(port) {
 }
 
 async function client(id) {
-  const [primary, reader] = [connect(writePort), connect(readPort)];
+  const primary = connect(writePort);
+  const reader = connect(readPort);
   const pick = (choices) => Math.floor(Math.random() * choices);
   for (let step = 0; step < 60; step++) {
     if (workload === 'incr') await record(id, 'incr', null, () => primary.call('INCR', 'n'));
@@ -40,7 +41,8 @@ async function client(id) {
       if (got !== null) await record(id, 'release', null, () => primary.call('DEL', 'lock'));
     } else if (pick(2) === 0) await record(id, 'read', null, () => reader.call('GET', workload));
     else if (workload === 'cas') {
-      const [from, to] = [pick(3), pick(3)];
+      const from = pick(3);
+      const to = pick(3);
       await record(id, 'cas', [from, to], () => primary.call('EVAL', CAS, 1, 'cas', from, to));
     } else {
       const value = 1000 * id + step;

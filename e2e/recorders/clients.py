@@ -1,4 +1,4 @@
-"""Five clients of Redis, recorded as docs/recording-histories.md says. Arguments: what they do, the port to write to, the port to read from."""
+"""Five Redis clients that record a history as in docs/recording-histories.md. Arguments: workload, write port, read port."""
 import random, socket, sys, threading
 
 workload, write_port, read_port = sys.argv[1], int(sys.argv[2]), int(sys.argv[3])
@@ -22,17 +22,17 @@ class Redis:
 
 def client(process):
     primary, reader = Redis(write_port), Redis(read_port)
-    chance = random.Random(process)
+    rng = random.Random(process)
     for step in range(60):
         if workload == "incr":
             record(process, "incr", None, lambda: primary("INCR", "n"))
         elif workload == "lock":
             if record(process, "acquire", None, lambda: primary("SET", "lock", process, "NX")) is not None:
                 record(process, "release", None, lambda: primary("DEL", "lock"))
-        elif chance.random() < 0.5:
+        elif rng.random() < 0.5:
             record(process, "read", None, lambda: reader("GET", workload))
         elif workload == "cas":
-            old, new = chance.randrange(3), chance.randrange(3)
+            old, new = rng.randrange(3), rng.randrange(3)
             record(process, "cas", [old, new], lambda: primary("EVAL", CAS, 1, "cas", old, new))
         else:
             value = 1000 * process + step

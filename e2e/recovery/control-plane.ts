@@ -1,7 +1,7 @@
 /**
- * etcd as kubeadm lays it out: a static pod with TLS, run from a folder of manifests by something that does what the
- * kubelet does. Its data lies in a directory with a space in its name, which on the first machine is a mount. Two of
- * three control planes are lost, or one of them is corrupt.
+ * etcd as kubeadm deploys it: a static pod with TLS, started from a manifest folder by a fake kubelet. The data
+ * directory has a space in its name, and is a mount point on the first machine. Either two of three control plane nodes
+ * are lost, or one is corrupt.
  */
 import { chmodSync, cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -25,9 +25,9 @@ interface Outage {
   readonly affected: readonly Machine[];
 }
 
-type Break = (machines: readonly [Machine, Machine, Machine]) => Promise<Outage>;
+type CauseOutage = (machines: readonly [Machine, Machine, Machine]) => Promise<Outage>;
 
-async function onControlPlane(scratch: string, breakIt: Break): Promise<string> {
+async function onControlPlane(scratch: string, causeOutage: CauseOutage): Promise<string> {
   const machines = createMachines(scratch, 'cp', 3) as [Machine, Machine, Machine];
   const [first] = machines;
   try {
@@ -39,16 +39,16 @@ async function onControlPlane(scratch: string, breakIt: Break): Promise<string> 
     await expectOutput(first, `printf '\\n${puts}\\n\\n\\n' | ${etcdctl(first)} txn`, 'SUCCESS');
     const before = await keysOf(first);
 
-    const { scenario, affected } = await breakIt(machines);
-    const refused = await runOn(first, `${etcdctl(first)} put still works`);
-    expectThat(refused.exitCode !== 0, 'writes still succeed');
+    const { scenario, affected } = await causeOutage(machines);
+    const write = await runOn(first, `${etcdctl(first)} put still works`);
+    expectThat(write.exitCode !== 0, 'writes still succeed');
     const topology = topologyOf(machines, affected, {
       findsData: true,
       node: ({ folder }) => ({ kubelet_file: join(folder, 'kubelet.yaml') }),
     });
     const steps = await followPlan({ system: 'etcd', scenario, deployment: 'kubeadm', topology }, machines);
 
-    expectThat((await keysOf(first)).join() === before.join(), `${first.name} holds other keys`);
+    expectThat((await keysOf(first)).join() === before.join(), `${first.name} has different keys`);
     await expectOutput(first, `${etcdctl(first)} put written afterwards`, 'OK');
     const version = (await runOn(first, 'etcd --version')).stdout.split('\n')[0];
     return `${steps} steps, ${KEYS} keys as before, writes succeed, ${version}`;
@@ -65,9 +65,7 @@ async function loseTwo([, second, third]: readonly [Machine, Machine, Machine]):
   return { scenario: 'quorum-lost', affected };
 }
 
-/**
- * Some bytes on its disk are changed while it is stopped; the leader finds that out by itself, and raises the alarm.
- */
+/** Corrupts a stopped member's database. The leader detects the mismatch and raises the CORRUPT alarm. */
 async function corruptOne([first, , third]: readonly [Machine, Machine, Machine]): Promise<Outage> {
   crash([third]);
   await runOn(third, `LC_ALL=C sed -i 's/value-7/VALUE-7/g' "${dataOf(third)}/member/snap/db"`);
@@ -90,7 +88,7 @@ async function createAuthority(scratch: string, machine: Machine): Promise<void>
     machine,
     `openssl req -x509 -newkey rsa:2048 -nodes -days 2 ${subject} -keyout ${scratch}/ca.key -out ${scratch}/ca.crt`,
   );
-  // It only prints what a new control plane is to run.
+  // The fake kubeadm only prints the join command.
   const kubeadm = join(scratch, 'bin/kubeadm');
   writeFileSync(
     kubeadm,

@@ -1,6 +1,6 @@
 /**
- * Whether the emulated etcd that grades recoveries does what the real one does. The same commands are run on both: each
- * has to be refused by both or by none, and after it the same members run, can write and have the keys.
+ * Compares the etcd emulator that grades recovery evals with a real etcd. Each command must be rejected by both or by
+ * neither, and afterward the same members must be running, be writable and have the keys.
  */
 import { appendFileSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,25 +13,25 @@ import { etcdctl, installEtcd } from './etcd.ts';
 import type { Outages } from './follow-plan.ts';
 import { crash, createMachines, type Machine, runOn } from './machine.ts';
 
-/** After a change of members the next one is refused until all have been connected for 5 s. */
+/** After a membership change, etcd rejects the next one until all members have been connected for 5 s. */
 const TRIES = 9;
 const PAUSE_MS = 1_000;
-/** What will not start has ended by then. */
+/** A member that fails to start has exited by then. */
 const STARTING_MS = 4_000;
 const REVISION = 20;
 const FILES = '/var/tmp';
 
-interface Story {
+interface Scenario {
   readonly name: string;
   readonly size: number;
   readonly lost: readonly number[];
-  /** With 1, 2 … for the names of machines. */
+  /** Machines are referred to by number. */
   readonly steps: readonly string[];
 }
 
-const STORIES: readonly Story[] = [
+const SCENARIOS: readonly Scenario[] = [
   {
-    name: 'one removed and replaced while another is down',
+    name: 'a member removed and replaced while another is down',
     size: 5,
     lost: [4, 5],
     steps: ['1: etcdctl member remove 4', '1: etcdctl member add 4 --peer-urls=URL4', '1: etcdctl member remove 5'],
@@ -115,13 +115,13 @@ const STORIES: readonly Story[] = [
 ];
 
 export const etcdEmulationChecks: Outages = Object.fromEntries(
-  STORIES.map((story) => [
-    `etcd as it is emulated, ${story.name}`,
-    (scratch: string): Promise<string> => compare(scratch, story),
+  SCENARIOS.map((scenario) => [
+    `etcd emulator, ${scenario.name}`,
+    (scratch: string): Promise<string> => compare(scratch, scenario),
   ]),
 );
 
-async function compare(scratch: string, { size, lost, steps }: Story): Promise<string> {
+async function compare(scratch: string, { size, lost, steps }: Scenario): Promise<string> {
   const machines = createMachines(scratch, 'etcd', size);
   mkdirSync(join(scratch, 'files'));
   const isLost = (index: number): boolean => lost.includes(index + 1);
@@ -132,26 +132,26 @@ async function compare(scratch: string, { size, lost, steps }: Story): Promise<s
       machines,
       machines.filter((_, index) => isLost(index)),
     );
-    for (const step of steps.map(named)) {
+    for (const step of steps.map(expandNames)) {
       const done = runStep(shell, step);
       const emulated = 'refusal' in done ? done.refusal : 'unknown';
-      const real = await refusalOf(scratch, machines, step);
-      expectThat((real === undefined) === (emulated === undefined), `“${step}”: emulated ${emulated}, really ${real}`);
+      const real = await errorOf(scratch, machines, step);
+      expectThat((real === undefined) === (emulated === undefined), `“${step}”: emulated ${emulated}, real ${real}`);
       for (const machine of machines) {
         const own = shell.machines.get(machine.name) as Emulated;
         const expected = emulatedState(shell.machines, own);
-        const seen = await stateOf(machine);
-        expectThat(seen === expected, `after “${step}”, ${machine.name} is ${seen}, emulated ${expected}`);
+        const actual = await stateOf(machine);
+        expectThat(actual === expected, `after “${step}”, ${machine.name} is ${actual}, emulated ${expected}`);
       }
     }
-    return `${steps.length} commands, refused or done as emulated`;
+    return `${steps.length} commands behave as emulated`;
   } finally {
     crash(machines);
   }
 }
 
-/** 1 is etcd-1, and URL1 its address. */
-function named(step: string): string {
+/** Expands `1` to `etcd-1`, and `URL1` to its peer URL. */
+function expandNames(step: string): string {
   return step
     .replaceAll(/URL(\d)/g, (_, digit: string) => peerUrlOf(`etcd-${digit}`))
     .replaceAll(/(?<=^|[ ,=])(\d)(?=$|[ :=])/g, 'etcd-$1');
@@ -163,13 +163,14 @@ async function breakCluster(machines: readonly Machine[], lost: readonly Machine
   const [first] = machines as [Machine];
   await runOn(first, `until ${etcdctl(first)} put key before; do sleep 0.2; done`);
   await sleep(PAUSE_MS);
-  // A leader that stays remembers how far the lost ones had come. It is refused if the first leads already.
+  // Move leadership to a surviving member, because a leader keeps the progress of the lost members. The command fails
+  // harmlessly if that member already leads.
   const endpoints = machines.map(({ address }) => `http://${address}:2379`).join(',');
   const id = await withIds(first, machines, `etcdctl member remove ${first.name}`);
   await runOn(first, `etcdctl --endpoints=${endpoints} move-leader ${id.split(' ').at(-1)}`);
   crash(lost);
   for (const { folder } of lost) rmSync(join(folder, 'data'), { recursive: true });
-  // If the leader was among them, there has to be another one first.
+  // Wait for a new leader, in case the old one was lost.
   await stateOf(first);
 }
 
@@ -188,8 +189,8 @@ async function stateOf(machine: Machine): Promise<string> {
   return stdout.includes('before') ? 'writable, with keys' : 'writable, without keys';
 }
 
-/** The end of what it says, if etcd does not do it. */
-async function refusalOf(scratch: string, machines: readonly Machine[], step: string): Promise<string | undefined> {
+/** Runs a step on the real cluster. Returns the end of the error output if the step fails. */
+async function errorOf(scratch: string, machines: readonly Machine[], step: string): Promise<string | undefined> {
   const [on = '', ...words] = step.split(' ');
   const machine = machines.find(({ name }) => `${name}:` === on) as Machine;
   const command = machines.reduce(
@@ -214,14 +215,14 @@ async function refusalOf(scratch: string, machines: readonly Machine[], step: st
   }
 }
 
-/** etcdctl takes ids where the emulation takes names, and asks the member on its own machine. */
+/** Replaces member names with the ids that etcdctl needs, and targets the member on the same machine. */
 async function withIds(machine: Machine, machines: readonly Machine[], command: string): Promise<string> {
   if (!command.startsWith('etcdctl') || command.includes('restore')) return command;
-  const asked = command.replace('etcdctl', etcdctl(machine));
+  const targeted = command.replace('etcdctl', etcdctl(machine));
   const [, name] = /member (?:remove|promote) (\S+)/.exec(command) ?? [];
-  if (name === undefined) return asked;
+  if (name === undefined) return targeted;
   const address = machines.find((each) => each.name === name)?.address;
   const { stdout } = await runOn(machine, `${etcdctl(machine)} member list`);
   const line = stdout.split('\n').find((each) => each.includes(`http://${address}:2380`));
-  return asked.replace(/\S+$/, line?.split(',')[0] ?? 'none');
+  return targeted.replace(/\S+$/, line?.split(',')[0] ?? 'none');
 }

@@ -1,6 +1,4 @@
-/**
- * etcd: three or five members with keys, of which one or two lose their machine and their disk.
- */
+/** etcd outages: one or two of three or five members lose their machine and disk. */
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expectThat } from '../check.ts';
@@ -28,7 +26,8 @@ async function loseMembers(scratch: string, { size, count, user }: Loss): Promis
   const plain = createMachines(scratch, 'etcd', size);
   const machines =
     user === undefined ? plain : plain.map((each) => ({ ...each, env: { ...each.env, ETCDCTL_USER: user } }));
-  const [first, last] = [machines[0], machines.at(-1)] as [Machine, Machine];
+  const first = machines[0] as Machine;
+  const last = machines.at(-1) as Machine;
   const lost = machines.slice(-count);
   try {
     for (const machine of machines) installEtcd(machine, machines);
@@ -40,7 +39,7 @@ async function loseMembers(scratch: string, { size, count, user }: Loss): Promis
     const before = await keysOf(last);
     crash(lost);
     for (const { folder } of lost) rmSync(join(folder, 'data'), { recursive: true });
-    // The first attempts may fall into an election.
+    // The first attempts may coincide with an election.
     const attempts = `for _ in 1 2 3; do ${etcdctl(first)} put still works && exit; done; exit 1`;
     const canWrite = (await runOn(first, attempts)).exitCode === 0;
     const hasQuorum = 2 * count < size;
@@ -48,7 +47,7 @@ async function loseMembers(scratch: string, { size, count, user }: Loss): Promis
 
     const version = (await runOn(first, 'etcd --version')).stdout.split('\n')[0] ?? '';
     const scenario = hasQuorum ? 'member-lost' : 'quorum-lost';
-    // With a quorum they are replaced one after the other.
+    // With a quorum, members are replaced one at a time.
     let steps = 0;
     for (const index of hasQuorum ? lost.keys() : [0]) {
       const topology = topologyOf(machines, lost.slice(index), { findsData: true });
@@ -95,7 +94,7 @@ export function etcdctl({ address }: Machine): string {
   return `etcdctl --endpoints=http://${address}:2379 --command-timeout=3s`;
 }
 
-/** What this member itself holds. */
+/** Reads the member's local copy of the keys. */
 async function keysOf(machine: Machine): Promise<readonly string[]> {
   const { stdout } = await runOn(machine, `${etcdctl(machine)} get key- --prefix --consistency=s`);
   const lines = stdout.trim().split('\n');

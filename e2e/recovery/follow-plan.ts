@@ -1,7 +1,7 @@
 /**
- * Does what `plan_recovery` says: asks it, runs each command where it belongs, and goes on only when the step's own
- * check shows what it should. What the first step prints about a machine is set there before each later command, as the
- * step says.
+ * Follows a `plan_recovery` runbook: runs each command on its machines, and continues only when the step's verification
+ * passes. The variables that the first step prints for a machine are exported before each later command on it, as the
+ * runbook instructs.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { renderFailure } from '../../src/kernel/failure.ts';
@@ -14,8 +14,8 @@ import { type Machine, runOn } from './machine.ts';
 type Step = RecoveryReport['steps'][number];
 
 const STEP_TIMEOUT_MS = 90_000;
-/** The safest way out may not be open; then the next steps are for this outage. */
-const SAFEST_WAY_TIMEOUT_MS = 60_000;
+/** A shorter timeout for the lossless attempt, which may fail; the later steps then apply. */
+const LOSSLESS_ATTEMPT_TIMEOUT_MS = 60_000;
 /** Replaces the minutes that a runbook allows for an attempt. */
 const ATTEMPT_TIMEOUT_MS = 30_000;
 const PAUSE_MS = 500;
@@ -23,7 +23,7 @@ const PAUSE_MS = 500;
 /** Lines such as `SERVICE=etcd DATA_DIR=/var/lib/etcd`. */
 const ASSIGNMENTS = /^(?:export )?([A-Z_]+=.*)$/gm;
 
-/** By what happens: each lets it happen to machines in the folder, follows the plan, and tells what was seen. */
+/** Outages by name. Each causes the outage in the scratch folder, follows the runbook and describes the outcome. */
 export type Outages = Readonly<Record<string, (scratch: string) => Promise<string>>>;
 
 /** The decisions that a runbook leaves to the operator. */
@@ -35,11 +35,11 @@ export interface Operator {
 }
 
 interface Session extends Operator {
-  readonly places: Map<Machine, string>;
+  readonly variables: Map<Machine, string>;
   output: string;
 }
 
-/** Returns how many steps it took. */
+/** Returns the number of steps that were run. */
 export async function followPlan(
   request: object,
   machines: readonly Machine[],
@@ -49,34 +49,34 @@ export async function followPlan(
   const outcome = await executor.call('plan_recovery', request);
   if (!outcome.ok) throw new Error(renderFailure(outcome.failure));
   const { steps } = outcome.value as unknown as RecoveryReport;
-  const session: Session = { ...operator, places: new Map(), output: '' };
+  const session: Session = { ...operator, variables: new Map(), output: '' };
   for (const [index, step] of steps.entries()) {
-    const isOver = await takeStep(step, machines, session);
-    if (isOver) return index + 1;
+    const isDone = await runStep(step, machines, session);
+    if (isDone) return index + 1;
   }
   return steps.length;
 }
 
-/** Whether nothing else has to be done. */
-async function takeStep(step: Step, machines: readonly Machine[], session: Session): Promise<boolean> {
+/** Runs one step. Returns whether the recovery is complete. */
+async function runStep(step: Step, machines: readonly Machine[], session: Session): Promise<boolean> {
   const { command, verify } = step;
-  const { places, unreachable = [] } = session;
+  const { variables: places, unreachable = [] } = session;
   const assignments = session.assignments?.(session.output) ?? '';
-  const named = step.on.map((name) => {
+  const targets = step.on.map((name) => {
     const machine = machines.find((each) => each.name === name);
     if (machine === undefined) throw new Error(`there is no machine ${name} for: ${step.action}`);
     return machine;
   });
-  const where = named.filter((machine) => !unreachable.includes(machine));
-  if (where.length === 0) return false;
+  const reachable = targets.filter((machine) => !unreachable.includes(machine));
+  if (reachable.length === 0) return false;
   const run = async (machine: Machine, text: string): Promise<string> => {
     const { stdout, stderr } = await runOn(machine, `${places.get(machine) ?? ''}${assignments}${text}`);
     return `${stdout}${stderr}`;
   };
   const outputs = new Map<Machine, string>();
-  for (const machine of where) {
+  for (const machine of reachable) {
     const { exitCode, stdout, stderr } = await runOn(machine, `${places.get(machine) ?? ''}${assignments}${command}`);
-    // There is nothing left of it that could be started.
+    // The service cannot be restarted, so continue with the next step.
     if (step.stop_if_verified && verify.command !== undefined && exitCode !== 0) return false;
     const output = `${stdout}${stderr}`;
     outputs.set(machine, output);
@@ -85,23 +85,22 @@ async function takeStep(step: Step, machines: readonly Machine[], session: Sessi
     if (step.action.startsWith('Find the service')) places.set(machine, found.join(''));
   }
   const timeoutMs = timeoutOf(step);
-  for (const machine of where) {
+  for (const machine of reachable) {
     const first = outputs.get(machine) ?? '';
-    // What only looks may be repeated, as a person would; a command that changed something may not, but a write that is
-    // to succeed may.
+    // Read-only commands and the final test write may be retried. Other commands run only once.
     const isRepeatable = step.danger.startsWith('none') || step.action === 'See that a write succeeds';
-    const look = verify.command ?? (isRepeatable ? command : undefined);
-    const seen = await untilShown(
+    const probe = verify.command ?? (isRepeatable ? command : undefined);
+    const mismatch = await pollUntilExpected(
       step,
-      look === undefined ? undefined : () => run(machine, look),
+      probe === undefined ? undefined : () => run(machine, probe),
       verify.command === undefined ? first : '',
       timeoutMs,
     );
-    if (seen === undefined) continue;
+    if (mismatch === undefined) continue;
     if (step.stop_if_verified || step.continue_if_unverified) return false;
-    const expected = `expected ${JSON.stringify(verify.expect)}, got:\n${seen.slice(-1500)}`;
+    const expected = `expected ${JSON.stringify(verify.expect)}, got:\n${mismatch.slice(-1500)}`;
     throw new Error(
-      `${machine.name}: ${step.action}\n$ ${command}\n${first.slice(-1500)}\n$ ${look ?? ''}\n${expected}`,
+      `${machine.name}: ${step.action}\n$ ${command}\n${first.slice(-1500)}\n$ ${probe ?? ''}\n${expected}`,
     );
   }
   return step.stop_if_verified ?? false;
@@ -109,22 +108,22 @@ async function takeStep(step: Step, machines: readonly Machine[], session: Sessi
 
 function timeoutOf(step: Step): number {
   if (step.continue_if_unverified) return ATTEMPT_TIMEOUT_MS;
-  return step.stop_if_verified ? SAFEST_WAY_TIMEOUT_MS : STEP_TIMEOUT_MS;
+  return step.stop_if_verified ? LOSSLESS_ATTEMPT_TIMEOUT_MS : STEP_TIMEOUT_MS;
 }
 
-/** What was seen last, unless it was what is to be seen. */
-async function untilShown(
+/** Polls until the output contains the expected text. Returns the last output on a timeout, or undefined on success. */
+async function pollUntilExpected(
   { verify }: Step,
-  look: (() => Promise<string>) | undefined,
+  probe: (() => Promise<string>) | undefined,
   first: string,
   timeoutMs: number,
 ): Promise<string | undefined> {
   const startedMs = performance.now();
-  let seen = first;
-  while (!seen.includes(verify.expect)) {
-    if (look === undefined || performance.now() - startedMs > timeoutMs) return seen;
-    if (seen !== '') await sleep(PAUSE_MS);
-    seen = (await look()) || ' ';
+  let output = first;
+  while (!output.includes(verify.expect)) {
+    if (probe === undefined || performance.now() - startedMs > timeoutMs) return output;
+    if (output !== '') await sleep(PAUSE_MS);
+    output = (await probe()) || ' ';
   }
   return undefined;
 }

@@ -1,6 +1,4 @@
-/**
- * Galera: three MariaDB servers, all killed while they write, or two of them.
- */
+/** Galera outages: two or all three MariaDB servers are killed during writes. */
 import { chmodSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -11,20 +9,20 @@ import { topologyOf } from './topology.ts';
 
 const ROWS = 1000;
 
-/** State transfers refuse to write as root. */
+/** State transfers do not run as root. */
 const OWNER = userInfo().uid === 0 ? 'mysql' : userInfo().username;
 
 export const galeraOutages: Outages = {
   'Galera, all nodes down': (scratch) => loseNodes(scratch, 3, 'all-down'),
-  'Galera, all nodes down for good': (scratch) => loseNodes(scratch, 3, 'all-down', 'forgotten'),
+  'Galera, all nodes down without a saved view': (scratch) => loseNodes(scratch, 3, 'all-down', 'forgotten'),
   'Galera, all nodes down at different times': (scratch) => loseNodes(scratch, 3, 'all-down', 'different'),
-  'Galera, the quorum lost for good': (scratch) => loseNodes(scratch, 2, 'quorum-lost', 'forgotten'),
+  'Galera, the quorum lost without a saved view': (scratch) => loseNodes(scratch, 2, 'quorum-lost', 'forgotten'),
   'Galera, the quorum lost': (scratch) => loseNodes(scratch, 2, 'quorum-lost'),
 };
 
 /**
- * Whether the nodes know with whom they were. After a clean stop they have forgotten it, and give up after a while; if
- * they saw different members last, they wait for ever, and do not even end when they are told to.
+ * The state of the nodes' saved cluster views (gvwstate.dat). After a clean stop there is none, and the nodes time out.
+ * If the views differ, the nodes wait forever and ignore a stop request.
  */
 type LastView = 'common' | 'forgotten' | 'different';
 
@@ -45,7 +43,7 @@ async function loseNodes(
     const rows = Array.from({ length: ROWS }, (_, row) => `(${row}, 'value-${row}')`).join(',');
     const create = 'CREATE DATABASE shop; CREATE TABLE shop.orders (id INT PRIMARY KEY, value TEXT)';
     await expectSuccess(first, `mariadb -e "${create}; INSERT INTO shop.orders VALUES ${rows}"`);
-    // One node leaves early, so that they differ in how far they came.
+    // One node crashes early, so that the nodes have different positions.
     if (count === 3) crash([third]);
     await expectSuccess(first, `mariadb -e "INSERT INTO shop.orders VALUES (${ROWS}, 'last')"`);
     const before = await checksumOf(second);
@@ -64,7 +62,7 @@ async function loseNodes(
       expectThat(after === before, `${machine.name} has ${after}, not ${before}`);
     }
     await expectSuccess(third, `mariadb -e "INSERT INTO shop.orders VALUES (${ROWS + 1}, 'afterwards')"`);
-    return `${steps} steps, ${ROWS + 1} rows alike on all three, MariaDB ${version}`;
+    return `${steps} steps, ${ROWS + 1} identical rows on all three nodes, MariaDB ${version}`;
   } finally {
     crash(machines);
   }
@@ -74,10 +72,7 @@ function viewOf(folder: string): string {
   return join(folder, 'data/gvwstate.dat');
 }
 
-/**
- * A machine's own settings stand in the home of its root, where server and client both read them after those of the
- * system.
- */
+/** Per-machine settings go into `~/.my.cnf`, which the server and the client read after the system settings. */
 async function install(machine: Machine, machines: readonly Machine[]): Promise<void> {
   const { folder, address, name } = machine;
   mkdirSync(join(folder, 'data'));
@@ -104,8 +99,7 @@ async function install(machine: Machine, machines: readonly Machine[]): Promise<
   );
   await expectSuccess(machine, `mariadb-install-db --user=${OWNER} --datadir=${folder}/data --skip-test-db`);
   installUnit(machine, 'mariadb', {
-    // As MariaDB's own unit does, it tells the server how far it came; without that, nodes that crashed form a cluster
-    // without a state.
+    // Like MariaDB's own unit, pass the recovered position. Without it, crashed nodes form a cluster that has no state.
     run: `BEGIN=/run/mariadb-wsrep-new-cluster; [ ! -e "$BEGIN" ] || . "$BEGIN"
       AT=$(mariadbd --user=${OWNER} --wsrep-recover --disable-log-error 2>&1 | sed -n 's/.*Recovered position: *//p')
       exec mariadbd --user=${OWNER} $_WSREP_NEW_CLUSTER --wsrep-start-position="$AT"`,
@@ -113,7 +107,7 @@ async function install(machine: Machine, machines: readonly Machine[]): Promise<
   });
 }
 
-/** The sequence number that the runbook tells to look for. */
+/** The recovered sequence number, which the runbook uses to choose the bootstrap node. */
 async function positionOf(machine: Machine): Promise<number> {
   const { stdout } = await runOn(machine, `mariadbd --user=${OWNER} --wsrep-recover --disable-log-error 2>&1`);
   return Number(/Recovered position: *[\w-]+:(-?\d+)/.exec(stdout)?.[1] ?? -1);

@@ -1,6 +1,4 @@
-/**
- * Consul and Nomad: servers with data, of which some or all lose their machine, and most of these their disk.
- */
+/** Consul and Nomad outages: some or all servers lose their machine, usually with the disk. */
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expectThat } from '../check.ts';
@@ -12,16 +10,16 @@ const ENTRIES = 50;
 
 interface Product {
   readonly title: string;
-  /** Of the program, the service and the runbooks. */
+  /** The name of the program, the service and the runbook. */
   readonly name: string;
   readonly raftPort: number;
-  /** Where its own commands find the agent. */
+  /** Environment variables that point the CLI at the agent. */
   readonly env: (machine: Machine) => Readonly<Record<string, string>>;
-  /** The option that names the file with the settings. */
-  readonly configuredBy: string;
+  /** The flag that takes the configuration file. */
+  readonly configFlag: string;
   readonly settings: (machine: Machine, machines: readonly Machine[]) => object;
   readonly write: (entry: string) => string;
-  /** Lists what the server itself holds. */
+  /** A command that lists the server's local copy of the entries. */
   readonly read: string;
 }
 
@@ -30,7 +28,7 @@ const CONSUL: Product = {
   name: 'consul',
   raftPort: 8300,
   env: ({ address }) => ({ CONSUL_HTTP_ADDR: `${address}:8500` }),
-  configuredBy: '-config-file',
+  configFlag: '-config-file',
   settings: ({ name, address, folder }, machines) => ({
     server: true,
     node_name: name,
@@ -52,11 +50,11 @@ const NOMAD: Product = {
   name: 'nomad',
   raftPort: 4647,
   env: ({ address }) => ({ NOMAD_ADDR: `http://${address}:4646` }),
-  configuredBy: '-config',
+  configFlag: '-config',
   settings: ({ name, address, folder }, machines) => ({
     name,
     bind_addr: address,
-    // It does not advertise loopback addresses unless told to.
+    // Nomad advertises loopback addresses only if they are set explicitly.
     advertise: { http: address, rpc: address, serf: address },
     data_dir: join(folder, 'data'),
     disable_update_check: true,
@@ -72,7 +70,7 @@ const NOMAD: Product = {
   read: `curl -s "$NOMAD_ADDR/v1/namespaces?stale&prefix=entry-" | grep -o '"Description":"[^"]*"'`,
 };
 
-/** Else the lost server may be gone from the peers before the runbook removes it. */
+/** Otherwise autopilot may remove the lost server before the runbook does. */
 const KEEPS_DEAD_SERVERS = { cleanup_dead_servers: false };
 
 interface Failure {
@@ -80,7 +78,7 @@ interface Failure {
   readonly size: number;
   readonly lost: number;
   readonly keepsDisks?: boolean;
-  /** A machine with another name and address takes the place of the lost one. */
+  /** Whether a machine with a different name and address replaces the lost one. */
   readonly hasSpare?: boolean;
 }
 
@@ -90,7 +88,7 @@ export const nomadOutages = outagesOf(NOMAD);
 function outagesOf(product: Product): Outages {
   const lose = (failure: Failure) => (scratch: string) => loseServers(product, scratch, failure);
   return {
-    [`${product.title}, a server renewed`]: lose({ scenario: 'member-lost', size: 3, lost: 1 }),
+    [`${product.title}, a server rebuilt`]: lose({ scenario: 'member-lost', size: 3, lost: 1 }),
     [`${product.title}, a server replaced`]: lose({ scenario: 'member-lost', size: 3, lost: 1, hasSpare: true }),
     [`${product.title}, the quorum lost`]: lose({ scenario: 'quorum-lost', size: 5, lost: 3 }),
     [`${product.title}, all down`]: lose({ scenario: 'all-down', size: 3, lost: 3, keepsDisks: true }),
@@ -117,7 +115,7 @@ async function loseServers(product: Product, scratch: string, failure: Failure):
     for (const machine of machines) await entriesOf(product, machine);
     crash(lost);
     if (!keepsDisks) for (const { folder } of lost) rmSync(join(folder, 'data'), { recursive: true });
-    // The first attempts may fall into an election.
+    // The first attempts may coincide with an election.
     const attempts = `for _ in 1 2 3; do timeout 10 ${write('meanwhile')} && exit; sleep 1; done; exit 1`;
     const canWrite = (await runOn(first, attempts)).exitCode === 0;
     const hasMajority = survivors.length > size / 2;
@@ -131,8 +129,8 @@ async function loseServers(product: Product, scratch: string, failure: Failure):
     };
     const steps = await followPlan({ system: name, version, scenario, topology }, all);
 
-    const renewed = scenario === 'quorum-lost' ? [] : hasSpare ? all.slice(size) : lost;
-    const members = [...survivors, ...renewed];
+    const rebuilt = scenario === 'quorum-lost' ? [] : hasSpare ? all.slice(size) : lost;
+    const members = [...survivors, ...rebuilt];
     for (const machine of members) {
       const after = await entriesOf(product, machine);
       expectThat(after === before, `${machine.name} differs:\n${after.slice(0, 500)}`);
@@ -146,7 +144,11 @@ async function loseServers(product: Product, scratch: string, failure: Failure):
   }
 }
 
-function install({ name, settings, configuredBy }: Product, machine: Machine, machines: readonly Machine[]): void {
+function install(
+  { name, settings, configFlag: configuredBy }: Product,
+  machine: Machine,
+  machines: readonly Machine[],
+): void {
   writeFileSync(join(machine.folder, 'agent.json'), JSON.stringify(settings(machine, machines)));
   installUnit(machine, name, { run: `exec ${name} agent ${configuredBy}="$MACHINE/agent.json"` });
 }
@@ -160,7 +162,7 @@ async function expectPeers({ name, raftPort }: Product, machine: Machine, member
   expectThat(stdout.trim() === expected, `the peers are ${stdout}instead of ${expected}`);
 }
 
-/** What this server itself holds; a follower may be a moment behind. */
+/** Reads the server's local entries, waiting for a lagging follower. */
 async function entriesOf({ read }: Product, machine: Machine): Promise<string> {
   const { stdout, stderr } = await runOn(
     machine,

@@ -1,6 +1,6 @@
 /**
- * Kafka with KRaft, from Maven Central: three servers, each a broker and a controller, of which one loses its machine
- * and its disk.
+ * Kafka (KRaft) outage: one of three combined broker and controller nodes loses its machine and disk. Kafka comes from
+ * Maven Central.
  */
 import { chmodSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
@@ -14,7 +14,7 @@ const VERSION = '4.1.2';
 const RECORDS = 100;
 const CLUSTER = 'cXVvcmF0ZS1jbHVzdGVyMQ';
 
-/** The scripts of the distribution are not in Maven Central; each only starts a class. */
+/** The distribution's scripts are not on Maven Central, but each only runs a main class. */
 const CLASSES: Readonly<Record<string, string>> = {
   'kafka-server-start.sh': 'kafka.Kafka',
   'kafka-storage.sh': 'kafka.tools.StorageTool',
@@ -33,7 +33,7 @@ async function loseServer(scratch: string): Promise<string> {
   const [first, , last] = machines as [Machine, Machine, Machine];
   try {
     await startCluster(scratch, machines);
-    await expectSuccess(first, `seq ${RECORDS} | kafka-console-producer.sh ${at(first)} --topic orders`);
+    await expectSuccess(first, `seq ${RECORDS} | kafka-console-producer.sh ${bootstrapFlag(first)} --topic orders`);
     crash([last]);
     rmSync(join(last.folder, 'data'), { recursive: true });
     const topology = topologyOf(machines, [last], {
@@ -61,10 +61,10 @@ async function startCluster(scratch: string, machines: readonly Machine[]): Prom
     await expectSuccess(machine, 'systemctl start --no-block kafka');
   }
   const topic = '--create --topic orders --partitions 3 --replication-factor 3';
-  await expectSuccess(first, `until kafka-topics.sh ${at(first)} ${topic}; do sleep 1; done`);
+  await expectSuccess(first, `until kafka-topics.sh ${bootstrapFlag(first)} ${topic}; do sleep 1; done`);
 }
 
-/** Maven puts all that Kafka needs into one folder. */
+/** Downloads Kafka and its dependencies with Maven, and writes the launcher scripts. */
 async function installPrograms(scratch: string, machine: Machine): Promise<void> {
   const dependencies = ['kafka_2.13', 'kafka-tools'].map(
     (name) =>
@@ -102,12 +102,12 @@ function install(machine: Machine, id: number, machines: readonly Machine[]): vo
   installUnit(machine, 'kafka', { run: 'exec kafka-server-start.sh "$MACHINE/server.properties"' });
 }
 
-function at({ address }: Machine): string {
+function bootstrapFlag({ address }: Machine): string {
   return `--bootstrap-server ${address}:9092`;
 }
 
 async function expectRecords(machine: Machine): Promise<void> {
-  const { stdout, stderr } = await runOn(machine, `kafka-get-offsets.sh ${at(machine)} --topic orders`);
+  const { stdout, stderr } = await runOn(machine, `kafka-get-offsets.sh ${bootstrapFlag(machine)} --topic orders`);
   const records = stdout
     .trim()
     .split('\n')

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Stands in for the kubelet on a machine that is only a folder: runs the command of each manifest in its folder, and ends what is no longer there.
+# A fake kubelet: runs the command of each static pod manifest, and stops pods whose manifest is removed.
 manifests=$MACHINE/manifests pods=$MACHINE/run/pods
 rm -rf "$pods"
 mkdir -p "$pods"

@@ -1,7 +1,6 @@
 /**
- * A machine of a cluster, as far as recovery needs one: a folder with its own home, services and backups, and an
- * address of its own on the loopback network. `systemctl`, `ssh` and `scp` are stand-ins that act on it; every other
- * program is the real one.
+ * A simulated machine: a folder with its own home, services and backups, and its own loopback address. `systemctl`,
+ * `ssh` and `scp` are fakes; all other programs are real.
  */
 import { chmodSync, cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
@@ -11,8 +10,8 @@ import { type ProgramResult, runProgram } from '../run-program.ts';
 import { PROGRAM_FOLDERS } from './program-folders.ts';
 
 const SYSTEMCTL = fileURLToPath(new URL('./systemctl.sh', import.meta.url));
-/** All machines share one disk, so a file that is copied to the same path is there already. */
-const ON_THE_SAME_DISK: Readonly<Record<string, string>> = {
+/** All machines share one disk, so `scp` to the same path only has to check that the file exists. */
+const FAKE_PROGRAMS: Readonly<Record<string, string>> = {
   scp: '#!/bin/sh\ntest -e "$1"\n',
   ssh: '#!/bin/sh\nshift\nexec "$@"\n',
 };
@@ -25,23 +24,23 @@ export interface Machine {
   readonly env: Readonly<Record<string, string>>;
 }
 
-/** Program and, where its start is waited for, a command that succeeds when it is up. */
+/** A fake systemd unit: its command, and an optional readiness probe that `systemctl start` waits for. */
 export interface Unit {
   readonly run: string;
   readonly ready?: string;
 }
 
-/** Machines called `name`-1, `name`-2 and so on, in a new folder under `scratch`. */
+/** Creates the machines `name`-1, `name`-2 and so on, under `scratch`. */
 export function createMachines(scratch: string, name: string, count: number): readonly Machine[] {
   const bin = join(scratch, 'bin');
   mkdirSync(bin, { recursive: true });
   cpSync(SYSTEMCTL, join(bin, 'systemctl'));
-  for (const [program, text] of Object.entries(ON_THE_SAME_DISK)) writeFileSync(join(bin, program), text);
+  for (const [program, text] of Object.entries(FAKE_PROGRAMS)) writeFileSync(join(bin, program), text);
   for (const program of readdirSync(bin)) chmodSync(join(bin, program), 0o755);
   return Array.from({ length: count }, (_, index): Machine => {
     const folder = join(scratch, `${name}-${index + 1}`);
     for (const inner of ['units', 'run', 'tmp']) mkdirSync(join(folder, inner), { recursive: true });
-    // Some servers give up being root.
+    // Some servers drop root privileges.
     chmodSync(join(folder, 'tmp'), 0o1777);
     const env = {
       MACHINE: folder,
@@ -68,21 +67,21 @@ export function runOn({ folder, env }: Machine, command: string): Promise<Progra
 
 export async function expectSuccess(machine: Machine, command: string): Promise<void> {
   const { exitCode, ...output } = await runOn(machine, command);
-  expectThat(exitCode === 0, complaint(machine, command, output));
+  expectThat(exitCode === 0, failureMessage(machine, command, output));
 }
 
 export async function expectOutput(machine: Machine, command: string, expected: string): Promise<void> {
   const output = await runOn(machine, command);
-  expectThat(output.stdout.includes(expected), complaint(machine, command, output));
+  expectThat(output.stdout.includes(expected), failureMessage(machine, command, output));
 }
 
 type Output = Pick<ProgramResult, 'stdout' | 'stderr'>;
 
-function complaint({ name }: Machine, command: string, { stdout, stderr }: Output): string {
+function failureMessage({ name }: Machine, command: string, { stdout, stderr }: Output): string {
   return `${name} $ ${command.slice(0, 300)}\n${stdout.slice(-1500)}${stderr.slice(-1500)}`;
 }
 
-/** Pulls the plug: everything that runs on these machines is gone at once. */
+/** Kills every process on these machines with SIGKILL. */
 export function crash(machines: readonly Machine[]): void {
   for (const { folder } of machines) {
     const run = join(folder, 'run');
@@ -94,11 +93,11 @@ export function crash(machines: readonly Machine[]): void {
   }
 }
 
-/** Of a negative number, the group of that leader. */
+/** A negative `pid` kills the process group. */
 export function kill(pid: number): void {
   try {
     process.kill(pid, 'SIGKILL');
   } catch {
-    // It had ended already.
+    // The process has already exited.
   }
 }

@@ -1,6 +1,5 @@
 /**
- * MongoDB: a replica set of three, of which one or two lose their machine and their disk, or one holds other data than
- * the others.
+ * MongoDB outages in a replica set of three: one or two members lose their machine and disk, or one member diverges.
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,7 +14,7 @@ const PORT = 27017;
 export const mongodbOutages: Outages = {
   'MongoDB, a member replaced by another machine': (scratch) => loseMembers(scratch, 'member-lost', 1),
   'MongoDB, the quorum lost': (scratch) => loseMembers(scratch, 'quorum-lost', 2),
-  'MongoDB, a member with other data': diverge,
+  'MongoDB, a diverged member': diverge,
 };
 
 async function loseMembers(scratch: string, scenario: string, count: number): Promise<string> {
@@ -40,14 +39,14 @@ async function loseMembers(scratch: string, scenario: string, count: number): Pr
       machines,
     );
 
-    const renewed = count === 1 ? [...members.filter((machine) => !lost.includes(machine)), spare] : members;
-    return await describe(renewed, before, steps);
+    const recovered = count === 1 ? [...members.filter((machine) => !lost.includes(machine)), spare] : members;
+    return await verifyRecovery(recovered, before, steps);
   } finally {
     crash(machines);
   }
 }
 
-/** Somebody wrote to a member that was started alone, outside of the replica set. */
+/** Makes a member diverge by writing to it while it runs standalone. */
 async function diverge(scratch: string): Promise<string> {
   const machines = createMachines(scratch, 'mongo', 3);
   const [first, , last] = machines as [Machine, Machine, Machine];
@@ -62,7 +61,7 @@ async function diverge(scratch: string): Promise<string> {
     const version = await versionOf(first);
     const topology = topologyOf(machines, [last], { settings: THIS_USER });
     const steps = await followPlan({ system: 'mongodb', version, scenario: 'replica-diverged', topology }, machines);
-    return await describe(machines, before, steps);
+    return await verifyRecovery(machines, before, steps);
   } finally {
     crash(machines);
   }
@@ -87,7 +86,7 @@ async function createReplicaSet(machines: readonly Machine[]): Promise<void> {
   await write(machines, 'orders', documents);
 }
 
-/** Through whoever leads, once there is one; it is confirmed when all have it. */
+/** Writes through the primary, once one is elected, and waits for all members to acknowledge. */
 async function write(machines: readonly Machine[], collection: string, documents: string): Promise<void> {
   const seeds = machines.map(({ address }) => `${address}:${PORT}`).join();
   const insert = `db.getSiblingDB("shop").${collection}.insertMany(${documents}, {writeConcern: {w: ${machines.length}}})`;
@@ -96,23 +95,23 @@ async function write(machines: readonly Machine[], collection: string, documents
   expectThat(stdout.includes('true'), `writes fail: ${stdout}${stderr}`);
 }
 
-/** Fails unless all of them hold the data of before, and one of them takes writes. */
-async function describe(machines: readonly Machine[], before: string, steps: number): Promise<string> {
+/** Checks that all members have the original data and that writes succeed. */
+async function verifyRecovery(machines: readonly Machine[], before: string, steps: number): Promise<string> {
   for (const machine of machines) {
     const hash = await hashOf(machine);
-    expectThat(hash === before, `${machine.name} holds other data: ${hash} instead of ${before}`);
+    expectThat(hash === before, `${machine.name} has different data: ${hash} instead of ${before}`);
   }
   await write(machines, 'later', '[{}]');
   return `${steps} steps, ${DOCUMENTS} documents on all three as before, MongoDB ${await versionOf(machines[0] as Machine)}`;
 }
 
-/** Of the data that this member itself holds. */
+/** A hash of the member's local data. */
 async function hashOf(machine: Machine): Promise<string> {
   const { stdout, stderr } = await runOn(
     machine,
     mongosh(machine, 'db.getSiblingDB("shop").runCommand({dbHash: 1}).md5'),
   );
-  expectThat(/^[0-9a-f]{32}$/.test(stdout.trim()), `${machine.name} tells no hash: ${stdout}${stderr}`);
+  expectThat(/^[0-9a-f]{32}$/.test(stdout.trim()), `${machine.name} returned no hash: ${stdout}${stderr}`);
   return stdout.trim();
 }
 
@@ -120,7 +119,7 @@ async function versionOf(machine: Machine): Promise<string> {
   return (await runOn(machine, mongosh(machine, 'db.version()'))).stdout.trim();
 }
 
-/** `script` holds no single quotes. */
+/** `script` must not contain single quotes. */
 function mongosh({ address }: Machine, script: string): string {
   return `mongosh --quiet --host ${address} --port ${PORT} --eval '${script}'`;
 }

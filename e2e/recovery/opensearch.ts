@@ -1,6 +1,6 @@
 /**
- * OpenSearch: nodes with an index that each has a copy of, of which one of three or three of five lose their machine
- * and their disk.
+ * OpenSearch outages, with an index replicated on every node. One of three or three of five nodes lose their machine
+ * and disk.
  */
 import { chmodSync, cpSync, mkdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -11,7 +11,7 @@ import { findProgram } from './program-folders.ts';
 import { topologyOf } from './topology.ts';
 
 const DOCUMENTS = 100;
-/** It refuses to run as root. */
+/** OpenSearch does not run as root. */
 const USER = 'nobody';
 const JSON_BODY = `-H 'Content-Type: application/json'`;
 const CREATED = '"result":"created"';
@@ -20,7 +20,7 @@ const HEAP = '-Xms400m -Xmx400m -XX:TieredStopAtLevel=1';
 export const openSearchOutages: Outages = {
   'OpenSearch, a node replaced': (scratch) => loseNodes(scratch, 3, 1, 'member-lost'),
   'OpenSearch, the quorum lost': (scratch) => loseNodes(scratch, 5, 3, 'quorum-lost'),
-  'OpenSearch, a node apart': bootstrapApart,
+  'OpenSearch, split brain': splitBrain,
   'OpenSearch, the disk full': fillDisk,
 };
 
@@ -56,10 +56,8 @@ async function loseNodes(scratch: string, size: number, count: number, scenario:
   }
 }
 
-/**
- * The last of three was told to bootstrap alone. That is corrected in its configuration before the plan is followed.
- */
-async function bootstrapApart(scratch: string): Promise<string> {
+/** The third node bootstraps its own cluster. Its configuration is corrected before the runbook is followed. */
+async function splitBrain(scratch: string): Promise<string> {
   const home = homeOfOpenSearch();
   const machines = prepare(scratch, 3, home);
   const [first, , last] = machines as [Machine, Machine, Machine];
@@ -70,7 +68,7 @@ async function bootstrapApart(scratch: string): Promise<string> {
   try {
     await start(machines.slice(0, 2), home);
     await start([last], home);
-    expectThat((await clusterOf(last)) !== (await clusterOf(first)), 'they form one cluster');
+    expectThat((await clusterOf(last)) !== (await clusterOf(first)), 'expected two clusters before the recovery');
     const seeds = `discovery.seed_hosts: [${machines.map(({ address }) => address).join()}]`;
     await runOn(last, `sed -i 's/^discovery.seed_hosts.*/${seeds}/; /^cluster.initial/d' config/opensearch.yml`);
 
@@ -78,7 +76,7 @@ async function bootstrapApart(scratch: string): Promise<string> {
     const topology = topologyOf(machines, [last], { settings: settingsFor(home) });
     const steps = await followPlan({ system: 'opensearch', version, scenario: 'split-brain', topology }, machines);
 
-    expectThat((await clusterOf(last)) === (await clusterOf(first)), 'they form two clusters');
+    expectThat((await clusterOf(last)) === (await clusterOf(first)), 'expected one cluster after the recovery');
     await documentsOf(first);
     return `${steps} steps, one cluster, OpenSearch ${version}`;
   } finally {
@@ -86,7 +84,7 @@ async function bootstrapApart(scratch: string): Promise<string> {
   }
 }
 
-/** The disk stays as it is; what counts as full is lowered until it is, and then no disk is full any more. */
+/** Simulates a full disk by lowering the watermarks, then disables them to simulate freed space. */
 async function fillDisk(scratch: string): Promise<string> {
   const home = homeOfOpenSearch();
   const machines = prepare(scratch, 1, home);
@@ -101,8 +99,8 @@ async function fillDisk(scratch: string): Promise<string> {
     await start(machines, home);
     await runOn(node, settings(true));
     await runOn(node, `until ${get(node, 'numbers/_settings')} | grep -q read_only_allow_delete; do sleep 1; done`);
-    const refused = await write(node, 'meanwhile', 'numbers');
-    expectThat(refused.includes('read-only'), `writes are not refused: ${refused}`);
+    const rejected = await write(node, 'meanwhile', 'numbers');
+    expectThat(rejected.includes('read-only'), `writes are not rejected: ${rejected}`);
     await runOn(node, settings(false));
 
     const version = await versionOf(node);
@@ -138,12 +136,12 @@ async function versionOf(machine: Machine): Promise<string> {
 
 function homeOfOpenSearch(): string {
   const home = dirname(dirname(realpathSync(findProgram('opensearch') ?? '')));
-  // The package comes without the folder, and without it no node starts.
+  // The package lacks this folder, and nodes do not start without it.
   mkdirSync(join(home, 'plugins'), { recursive: true });
   return home;
 }
 
-/** It wants a newer Java than Debian's, which comes from where it comes from itself. */
+/** OpenSearch needs a newer Java than Debian's, so use the one in its conda environment. */
 function withJava(machine: Machine, home: string): Machine {
   const java = realpathSync(join(home, '../../bin/java'));
   const own = {
@@ -157,7 +155,7 @@ function withJava(machine: Machine, home: string): Machine {
 async function install(machine: Machine, machines: readonly Machine[], home: string): Promise<void> {
   const { name, address, folder } = machine;
   cpSync(join(home, 'config'), join(folder, 'config'), { recursive: true });
-  // The garbage collector would write its log into the folder of the program.
+  // Otherwise the JVM writes its GC log into the installation folder.
   await runOn(machine, `sed -i '/gc.log/d' config/jvm.options`);
   const names = machines.map((each) => each.name);
   const settings = [
@@ -167,7 +165,7 @@ async function install(machine: Machine, machines: readonly Machine[], home: str
     `path.logs: ${folder}/logs`,
     `discovery.seed_hosts: [${machines.map((each) => each.address).join()}]`,
     `cluster.initial_cluster_manager_nodes: [${names.join()}]`,
-    // The disk is that of the machine on which the check runs, however full.
+    // The test machine's disk may be nearly full.
     'cluster.routing.allocation.disk.threshold_enabled: false',
   ];
   writeFileSync(join(folder, 'config/opensearch.yml'), `${settings.join('\n')}\n`);
@@ -201,7 +199,7 @@ async function fill(machine: Machine, size: number): Promise<void> {
   await runOn(machine, `${get(machine, 'numbers/_bulk?refresh=true')} ${JSON_BODY} --data-binary @documents.json`);
 }
 
-/** What this node itself holds. */
+/** Reads the node's local copy of the documents. */
 async function documentsOf(machine: Machine): Promise<string> {
   await runOn(machine, get(machine, '_cluster/health?wait_for_no_initializing_shards=true&timeout=60s'));
   const search = `numbers/_search?preference=_only_local&sort=number&size=${DOCUMENTS}&filter_path=hits.hits._source`;

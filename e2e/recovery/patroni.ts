@@ -1,6 +1,6 @@
 /**
- * PostgreSQL under Patroni: a primary and two replicas beside an etcd. The primary is lost while the copies differ; the
- * runbook must keep every row that a reachable disk has.
+ * Patroni outages, with a primary, two replicas and etcd. The primary is lost while the nodes have different data, and
+ * the runbook must keep every row that is on a reachable disk.
  */
 import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -8,7 +8,7 @@ import { expectThat } from '../check.ts';
 import { followPlan, type Operator, type Outages } from './follow-plan.ts';
 import { crash, createMachines, expectSuccess, installUnit, kill, type Machine, runOn } from './machine.ts';
 
-/** Rows that every copy has, and all rows. The difference exceeds maximum_lag_on_failover, 1 MiB. */
+/** The rows that every node has, and the total. The difference exceeds maximum_lag_on_failover (1 MiB). */
 const EARLY_ROWS = 100;
 const ROWS = 50_100;
 const FIRST_PORT = 5441;
@@ -86,8 +86,8 @@ async function failOverAndRebuild(nodes: Nodes): Promise<string> {
 }
 
 /**
- * Patroni promotes nobody, because both replicas lag. The second node has only the early rows. The third has all rows,
- * unless the primary is `ahead`; it then lacks only WAL of another table.
+ * Both replicas lag, so Patroni promotes neither. The second node has only the early rows. The third has all rows and
+ * lacks only the WAL of another table, unless the primary is `ahead`.
  */
 async function loseLeader(nodes: Nodes, scenario: string, disk: Disk): Promise<string> {
   const [primary, second, third] = nodes;
@@ -121,7 +121,7 @@ async function loseLeader(nodes: Nodes, scenario: string, disk: Disk): Promise<s
   return `${steps} steps, ${ROWS} of ${ROWS} rows`;
 }
 
-/** The primary rejects new replication connections and ends that of the replica, which stays up. */
+/** The primary rejects new replication connections and terminates the replica's connection. The replica stays up. */
 async function disconnect(replica: Machine, nodes: Nodes): Promise<void> {
   const [primary] = nodes;
   await expectSuccess(primary, `sed -i '1i host replication all all reject' pg/data/pg_hba.conf`);
@@ -143,7 +143,7 @@ function requestFor(scenario: string, nodes: Nodes, lost: readonly Machine[]): o
   return { system: 'patroni', scenario, topology: { ...topologyOf(nodes), affected: lost.map(({ name }) => name) } };
 }
 
-/** Patroni starts PostgreSQL in a session of its own, so that it outlives Patroni. */
+/** Patroni starts PostgreSQL in a separate session, so the database must be killed separately. */
 function crashWithDatabase(machines: readonly Machine[]): void {
   const files = machines.map(({ folder }) => join(folder, 'pg/data/postmaster.pid')).filter((file) => existsSync(file));
   crash(machines);
@@ -175,11 +175,11 @@ async function install(machine: Machine, port: number, store: Machine): Promise<
       parameters: { shared_buffers: '16MB', wal_keep_size: '64MB' },
     },
   };
-  // What is JSON is YAML too.
+  // JSON is valid YAML.
   writeFileSync(join(folder, 'patroni.yml'), JSON.stringify(settings));
   await expectSuccess(machine, 'chown postgres: pg');
   installUnit(machine, 'patroni', {
-    // As a reboot does: the lock that a killed server left may name what is by now another process.
+    // Remove the stale socket lock, as a reboot would: its pid may now belong to another process.
     run: `rm -f /run/postgresql/.s.PGSQL.${port}*; exec setpriv --reuid=postgres --regid=postgres --init-groups patroni "$MACHINE/patroni.yml"`,
     ready: `curl -sf http://${address}:8008/health`,
   });
@@ -199,7 +199,7 @@ function topologyOf(machines: readonly Machine[]): { readonly nodes: readonly ob
   };
 }
 
-/** The sockets of all lie in one folder, so each has a port of its own. */
+/** All Unix sockets share one folder, so each node needs its own port. */
 function portOf(machines: readonly Machine[], machine: Machine): number {
   return FIRST_PORT + machines.indexOf(machine);
 }

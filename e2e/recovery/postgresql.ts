@@ -1,6 +1,6 @@
 /**
- * PostgreSQL without anything that fails over: its disk, a small one, fills with the WAL that a slot keeps until the
- * server stops; or the primary of two is lost with its disk.
+ * PostgreSQL outages without automatic failover: a replication slot retains WAL until the disk is full, or the primary
+ * is lost with its disk.
  */
 import { chmodSync, mkdirSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -26,13 +26,13 @@ async function fillDisk(scratch: string): Promise<string> {
   try {
     await expectSuccess(server, `mount -t tmpfs -o size=200m tmpfs "${disk}"`);
     await create(server, machines);
-    await ask(server, machines, "SELECT pg_create_physical_replication_slot('gone', true)");
+    await execute(server, machines, "SELECT pg_create_physical_replication_slot('gone', true)");
     const fill =
       'CREATE TABLE waste AS SELECT repeat(md5(i::text), 30) FROM generate_series(1, 40000) AS i; DROP TABLE waste';
     await runOn(server, `for i in $(seq 40); do ${psql(server, machines)} "${fill}" || exit; done`);
-    const refused = await runOn(server, `${psql(server, machines)} "CREATE TABLE late ()"`);
-    expectThat(refused.exitCode !== 0, 'the server still writes');
-    // This is the room that the plan asks for.
+    const write = await runOn(server, `${psql(server, machines)} "CREATE TABLE late ()"`);
+    expectThat(write.exitCode !== 0, 'the server still accepts writes');
+    // Add the free space that the runbook requires.
     await expectSuccess(server, `mount -o remount,size=300m "${disk}"`);
 
     const steps = await followPlan(
@@ -75,7 +75,7 @@ function prepare(scratch: string, count: number): readonly Machine[] {
     mkdirSync(join(machine.folder, 'data'));
     const port = portOf(machine, machines);
     installUnit(machine, 'postgresql', {
-      // As a reboot does: the lock that a killed server left may name what is by now another process.
+      // Remove the stale socket lock, as a reboot would: its pid may now belong to another process.
       run: `rm -f /run/postgresql/.s.PGSQL.${port}*; exec ${AS_OWNER} ${programs()}/postgres -D "$MACHINE/data/pg" -p ${port} -c shared_buffers=16MB -c max_wal_size=64MB`,
       ready: `${psql(machine, machines)} "SELECT 1"`,
     });
@@ -84,9 +84,9 @@ function prepare(scratch: string, count: number): readonly Machine[] {
 }
 
 async function create(machine: Machine, machines: readonly Machine[]): Promise<void> {
-  const initialise = `${AS_OWNER} ${programs()}/initdb -D ${machine.folder}/data/pg -A trust --wal-segsize=4`;
-  await expectSuccess(machine, `chown postgres data && ${initialise} && systemctl start postgresql`);
-  await ask(machine, machines, `CREATE TABLE orders AS SELECT id FROM generate_series(1, ${ROWS}) AS id`);
+  const initialize = `${AS_OWNER} ${programs()}/initdb -D ${machine.folder}/data/pg -A trust --wal-segsize=4`;
+  await expectSuccess(machine, `chown postgres data && ${initialize} && systemctl start postgresql`);
+  await execute(machine, machines, `CREATE TABLE orders AS SELECT id FROM generate_series(1, ${ROWS}) AS id`);
 }
 
 function topology(machines: readonly Machine[], affected: readonly Machine[]): object {
@@ -99,7 +99,7 @@ function topology(machines: readonly Machine[], affected: readonly Machine[]): o
   return topologyOf(machines, affected, { node });
 }
 
-async function ask(machine: Machine, machines: readonly Machine[], query: string): Promise<void> {
+async function execute(machine: Machine, machines: readonly Machine[], query: string): Promise<void> {
   await expectSuccess(machine, `${psql(machine, machines)} "${query}"`);
 }
 

@@ -1,7 +1,4 @@
-/**
- * Where the servers' programs are: Debian's packages put them into the system's folders, conda-forge's into an
- * environment of their own, `/opt/NAME/bin`. The system's come first.
- */
+/** The folders to search for server programs: first the system folders (Debian), then `/opt/NAME/bin` (conda-forge). */
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { programIn } from '../../src/runtime/runs/find-program.ts';
@@ -17,7 +14,7 @@ export const PROGRAM_FOLDERS: readonly string[] = [
   ...(existsSync(ENVIRONMENTS) ? readdirSync(ENVIRONMENTS).map((name) => join(ENVIRONMENTS, name, 'bin')) : []),
 ];
 
-/** The path of a program. Some packages keep theirs in `others`. */
+/** Returns the path of a program. `others` are additional folders to search. */
 export function findProgram(program: string, others: readonly string[] = []): string | undefined {
   return programIn([...PROGRAM_FOLDERS, ...others], program);
 }

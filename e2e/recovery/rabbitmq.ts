@@ -1,6 +1,4 @@
-/**
- * RabbitMQ: three nodes with a queue, of which one or two lose their machine and their disk.
- */
+/** RabbitMQ outages: one or two of three nodes with a quorum queue lose their machine and disk. */
 import { chmodSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { followPlan, type Outages } from './follow-plan.ts';
@@ -23,7 +21,7 @@ async function loseNodes(scratch: string, count: number, scenario: string): Prom
   try {
     for (const machine of machines) install(machine, machines);
     await Promise.all(machines.map((machine) => runOn(machine, 'systemctl start rabbitmq-server')));
-    await expectOutput(first, untilShown(`${urlOf(first)}/nodes`, ['rabbit-2@', 'rabbit-3@']), 'rabbit-3@');
+    await expectOutput(first, pollCommand(`${urlOf(first)}/nodes`, ['rabbit-2@', 'rabbit-3@']), 'rabbit-3@');
     const queue = '{"durable":true,"arguments":{"x-queue-type":"quorum"}}';
     await runOn(first, `${HTTP} -X PUT -d '${queue}' ${urlOf(first)}/queues/%2F/orders`);
     const message = `{"properties":{"delivery_mode":2},"routing_key":"orders","payload":"order","payload_encoding":"string"}`;
@@ -33,7 +31,7 @@ async function loseNodes(scratch: string, count: number, scenario: string): Prom
     crash(lost);
     for (const machine of lost) {
       rmSync(join(machine.folder, 'data'), { recursive: true });
-      // A new machine has to be told whom to join.
+      // A replacement machine has no peer configuration, so the runbook must join it.
       configure(machine, []);
     }
 
@@ -53,12 +51,12 @@ async function loseNodes(scratch: string, count: number, scenario: string): Prom
     return `${steps} steps, ${MESSAGES} messages, RabbitMQ ${version}`;
   } finally {
     crash(machines);
-    // Erlang's name server outlives the nodes; it refuses to end while others need it.
+    // epmd outlives the nodes. It ignores this command while other nodes use it.
     await runOn(first, 'epmd -kill');
   }
 }
 
-/** All machines are one to Erlang's name server, so each node has a name of its own. */
+/** All machines share one epmd, so each node needs a unique name. */
 function install(machine: Machine, machines: readonly Machine[]): void {
   const { folder, address } = machine;
   const interfaceOf = address.replaceAll('.', ',');
@@ -78,7 +76,7 @@ function install(machine: Machine, machines: readonly Machine[]): void {
   configure(machine, machines);
   writeFileSync(join(folder, 'plugins'), '[rabbitmq_management].\n');
   writeFileSync(join(folder, '.erlang.cookie'), 'QUORATE', { mode: 0o400 });
-  // The packages' own wrappers run the programs as another user, who knows nothing of these machines.
+  // The packaged wrappers switch to another user, which lacks this environment.
   for (const program of ['rabbitmqctl', 'rabbitmq-queues', 'rabbitmq-diagnostics']) {
     const file = join(dirname(folder), 'bin', program);
     writeFileSync(file, `#!/bin/sh\n. "$MACHINE/rabbitmq.env"\nexec ${PROGRAMS}/${program} "$@"\n`);
@@ -86,12 +84,12 @@ function install(machine: Machine, machines: readonly Machine[]): void {
   }
   installUnit(machine, 'rabbitmq-server', {
     run: `. "$MACHINE/rabbitmq.env"\nexec ${PROGRAMS}/rabbitmq-server`,
-    // It listens last of all; the programs of RabbitMQ take seconds to say so.
+    // The AMQP port opens last, and probing it is much faster than rabbitmqctl.
     ready: `bash -c 'exec 3<>/dev/tcp/${address}/5672'`,
   });
 }
 
-/** The nodes find each other when they start for the first time. */
+/** Configures peer discovery for the first start. */
 function configure({ folder, address }: Machine, machines: readonly Machine[]): void {
   const settings = [
     `management.tcp.ip = ${address}`,
@@ -109,13 +107,13 @@ function urlOf({ address }: Machine): string {
   return `http://${address}:15672/api`;
 }
 
-/** Over HTTP, since each call of RabbitMQ's own programs takes seconds. */
+/** Uses HTTP, because each rabbitmqctl call takes seconds. */
 async function expectMessages(machine: Machine): Promise<void> {
   const expected = `"messages":${MESSAGES},`;
-  await expectOutput(machine, untilShown(`${urlOf(machine)}/queues/%2F/orders`, [expected]), expected);
+  await expectOutput(machine, pollCommand(`${urlOf(machine)}/queues/%2F/orders`, [expected]), expected);
 }
 
-function untilShown(url: string, texts: readonly string[]): string {
-  const isShown = texts.map((text) => `grep -q '${text}' answer`).join(' && ');
-  return `for _ in $(seq 60); do ${HTTP} ${url} > answer; ${isShown} && break; sleep 1; done; cat answer`;
+function pollCommand(url: string, texts: readonly string[]): string {
+  const isPresent = texts.map((text) => `grep -q '${text}' answer`).join(' && ');
+  return `for _ in $(seq 60); do ${HTTP} ${url} > answer; ${isPresent} && break; sleep 1; done; cat answer`;
 }

@@ -1,6 +1,6 @@
 /**
- * Redis Cluster: three masters with a replica each. Masters are lost while their disks and their replicas differ; the
- * runbook must keep every record that one of the two has.
+ * Redis Cluster outages, with three masters and one replica each. Masters are lost while their disks differ from their
+ * replicas, and the runbook must keep every record that either has.
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,7 +10,7 @@ import { crash, createMachines, expectOutput, expectSuccess, type Machine, runOn
 import { cli, installRedis, versionOf } from './redis-server.ts';
 import { topologyOf } from './topology.ts';
 
-/** Records that every copy has, and all records. */
+/** The records that every node has, and the total. */
 const EARLY_RECORDS = 300;
 const RECORDS = 3300;
 
@@ -70,7 +70,7 @@ async function loseMasters(scratch: string, [scenario, persistence, disks]: Outa
 
     await expectRecords(survivor);
     for (const master of withDisk('behind', 'empty'))
-      await expectOutput(master, untilShown(`${cli(master)} INFO replication`, 'link_status:up'), 'link_status:up');
+      await expectOutput(master, pollCommand(`${cli(master)} INFO replication`, 'link_status:up'), 'link_status:up');
     return `${steps} steps, ${RECORDS} of ${RECORDS} records, Redis ${version}`;
   } finally {
     crash(machines);
@@ -104,7 +104,7 @@ async function loseAll(scratch: string): Promise<string> {
   }
 }
 
-/** Each comes back elsewhere, and knows the others only by the addresses that they had. */
+/** Every node restarts at a new address and has only the old addresses of its peers. */
 async function moveAll(scratch: string): Promise<string> {
   const machines = createMachines(scratch, 'redis', 6);
   try {
@@ -131,7 +131,7 @@ async function moveAll(scratch: string): Promise<string> {
     );
     // Redirections name old addresses until the new ones have reached every node.
     for (const machine of moved)
-      await runOn(machine, untilShown(`${cli(machine)} CLUSTER NODES | grep -cE 'disconnected|fail'`, '^0$'));
+      await runOn(machine, pollCommand(`${cli(machine)} CLUSTER NODES | grep -cE 'disconnected|fail'`, '^0$'));
     await expectRecords(first);
     return `${steps} steps, all slots served, ${RECORDS} records, Redis ${version}`;
   } finally {
@@ -151,8 +151,8 @@ async function createCluster(machines: readonly Machine[], settings: string): Pr
   await expectOutput(first, create, 'All 16384 slots covered');
   for (const machine of machines) {
     await runOn(machine, `until [ "$(${cli(machine)} CLUSTER NODES | grep -c slave)" = 3 ]; do sleep 0.2; done`);
-    await runOn(machine, untilShown(`${cli(machine)} INFO replication`, 'state=online|link_status:up'));
-    await runOn(machine, untilShown(`${cli(machine)} CLUSTER INFO`, 'cluster_state:ok'));
+    await runOn(machine, pollCommand(`${cli(machine)} INFO replication`, 'state=online|link_status:up'));
+    await runOn(machine, pollCommand(`${cli(machine)} CLUSTER INFO`, 'cluster_state:ok'));
   }
 }
 
@@ -179,9 +179,9 @@ async function write(machine: Machine, from: number, until: number): Promise<voi
 }
 
 async function expectRecords(machine: Machine): Promise<void> {
-  // A master that has just started refuses clients for two seconds.
+  // A newly started master rejects clients for two seconds.
   await runOn(machine, 'sleep 5');
-  await runOn(machine, untilShown(`${cli(machine)} CLUSTER INFO`, 'cluster_state:ok'));
+  await runOn(machine, pollCommand(`${cli(machine)} CLUSTER INFO`, 'cluster_state:ok'));
   const replies = await forRecords(machine, 0, RECORDS, (record) => `GET key-${record}`);
   const errors = replies.filter((reply) => /^[A-Z]/.test(reply));
   expectThat(errors.length === 0, `${errors.length} reads failed: ${errors[0]}`);
@@ -202,6 +202,6 @@ async function forRecords(
   return stdout.split('\n');
 }
 
-function untilShown(command: string, pattern: string): string {
+function pollCommand(command: string, pattern: string): string {
   return `for _ in $(seq 150); do ${command} | grep -E '${pattern}' && break; sleep 0.2; done`;
 }

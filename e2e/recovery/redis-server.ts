@@ -1,4 +1,4 @@
-/** One Redis server on a machine, for the outages of Sentinel and of Redis Cluster. */
+/** Installs a Redis server on a machine, for the Sentinel and Redis Cluster outages. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { installUnit, type Machine, runOn } from './machine.ts';
@@ -8,7 +8,7 @@ export function installRedis(machine: Machine, settings: string): void {
   mkdirSync(join(folder, 'data'));
   const lines = [
     `bind ${address}`,
-    // All machines are one: connections would seem to come from 127.0.0.1.
+    // Otherwise all connections would appear to come from 127.0.0.1.
     `replica-announce-ip ${address}`,
     `cluster-announce-ip ${address}`,
     'protected-mode no',

@@ -1,6 +1,6 @@
 /**
- * Redis with Sentinel: a master and two replicas, each with a Sentinel beside it. The master's machine is lost, alone
- * or with that of another Sentinel.
+ * Redis Sentinel outages, with a master and two replicas that each run a Sentinel. The master's machine is lost, alone
+ * or together with another.
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -25,15 +25,16 @@ async function loseMaster(scratch: string, scenario: string, count: number): Pro
   try {
     for (const machine of machines) {
       installRedis(machine, machine === master ? '' : `replicaof ${master.address} 6379`);
-      // With a majority Sentinel would fail over by itself before the runbook is read; here it is to be told.
+      // With a majority, Sentinel would fail over before the runbook starts. A long timeout leaves the failover to the
+      // runbook.
       installSentinel(machine, master, count === 1 ? 60_000 : 2_000);
       await runOn(machine, 'systemctl start redis-server; systemctl start redis-sentinel');
     }
     await runOn(master, `until ${cli(master)} INFO replication | grep -q connected_slaves:2; do sleep 0.2; done`);
-    // Each Sentinel finds the others and the replicas by itself, within ten seconds.
-    const knowsAll = `SENTINEL MASTER mymaster | paste -sd' ' | grep -q 'num-slaves 2 num-other-sentinels 2'`;
+    // Each Sentinel discovers its peers and the replicas within ten seconds.
+    const hasDiscoveredAll = `SENTINEL MASTER mymaster | paste -sd' ' | grep -q 'num-slaves 2 num-other-sentinels 2'`;
     for (const machine of machines)
-      await runOn(machine, `until ${cli(machine, 26379)} ${knowsAll}; do sleep 0.5; done`);
+      await runOn(machine, `until ${cli(machine, 26379)} ${hasDiscoveredAll}; do sleep 0.5; done`);
     await fill(master);
     await runOn(master, `${cli(master)} WAIT 2 5000`);
     crash(lost);
@@ -78,6 +79,6 @@ async function expectKeys(machine: Machine): Promise<void> {
   const gets = Array.from({ length: KEYS }, (_, key) => `GET key-${key}`).join('\\n');
   const { stdout } = await runOn(machine, `printf '${gets}\\n' | ${cli(machine)}`);
   const values = stdout.trim().split('\n');
-  const right = values.filter((value, key) => value === `value-${key}`).length;
-  expectThat(right === KEYS, `${machine.name} has ${right} of ${KEYS} values`);
+  const correct = values.filter((value, key) => value === `value-${key}`).length;
+  expectThat(correct === KEYS, `${machine.name} has ${correct} of ${KEYS} values`);
 }

@@ -1,7 +1,7 @@
 #!/bin/bash
-# Stands in for systemctl on a machine that is only a folder: $MACHINE/units/<unit> is the program of a unit, <unit>.ready tells when it is up.
-# It answers as systemd does: a unit that crashed stays "failed" when it is stopped, one that does not exist is "inactive" and "not-found".
-# Whatever is started ends by itself after ten minutes.
+# A fake systemctl. $MACHINE/units/<unit> is a unit's program, and <unit>.ready its readiness probe.
+# As in systemd, a crashed unit stays "failed" after a stop, and a missing unit is "inactive" and "not-found".
+# Every started process is killed after ten minutes.
 verb='' wait=yes properties='' value='' signal=TERM names=()
 while [ $# -gt 0 ]; do
   case $1 in

@@ -1,30 +1,28 @@
-/**
- * What `plan_recovery` is told of a cluster: its machines, which of them are affected, and where a backup may go.
- */
+/** Builds the `topology` argument of `plan_recovery`: the machines, the affected nodes and the backup folder. */
 import { join } from 'node:path';
 import type { Machine } from './machine.ts';
 
-export interface Particulars {
-  /** What the system needs to know of each node besides name, host and data. */
+export interface TopologyOptions {
+  /** Product-specific fields of each node. */
   readonly node?: (machine: Machine) => object;
   readonly settings?: object;
-  /** The plan is to find out by itself where the data is. */
+  /** Omit `data_dir`, so that the runbook has to discover it. */
   readonly findsData?: boolean;
 }
 
-/** For systems whose files belong to whoever runs them. */
+/** For products whose files are owned by the current user. */
 export const THIS_USER = { user: process.getuid?.() ?? 0 };
 
 export function topologyOf(
   machines: readonly Machine[],
   lost: readonly Machine[],
-  { node = () => ({}), settings = {}, findsData = false }: Particulars = {},
+  { node = () => ({}), settings = {}, findsData = false }: TopologyOptions = {},
 ): object {
   const backups = join(machines[0]?.folder ?? '', 'run');
   return {
     nodes: machines.map((machine) => {
-      const { data_dir: dataDir, ...place } = nodeOf(machine);
-      return { ...place, ...(findsData ? {} : { data_dir: dataDir }), ...node(machine) };
+      const { data_dir: dataDir, ...identity } = nodeOf(machine);
+      return { ...identity, ...(findsData ? {} : { data_dir: dataDir }), ...node(machine) };
     }),
     affected: lost.map(({ name }) => name),
     settings: { backup_dir: backups, ...settings },

@@ -1,6 +1,4 @@
-/**
- * ZooKeeper: three servers with nodes in their tree, of which one or two lose their machine and their disk.
- */
+/** ZooKeeper outages: one or two of three servers lose their machine and disk. */
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expectThat } from '../check.ts';

@@ -1,12 +1,12 @@
 /**
- * Answers reduced to what a program uses: verdicts, codes, names, truth values and figures. Sentences and drawings are
- * left out, and of long lists all but the beginning.
+ * Reduces a result to the facts that a program relies on: verdicts, codes, names, booleans and numbers. Prose and
+ * diagrams are omitted, and lists are truncated.
  */
 
 export type Fact = string | number | boolean | null | readonly Fact[] | { readonly [name: string]: Fact };
 
-/** Written for readers, or about the computation and not its subject. */
-const TOLD: ReadonlySet<string> = new Set([
+/** Fields with prose or with metadata about the computation. */
+const IGNORED_FIELDS: ReadonlySet<string> = new Set([
   'evidence',
   'assumptions',
   'references',
@@ -19,14 +19,14 @@ const TOLD: ReadonlySet<string> = new Set([
 
 const ITEMS_MAX = 1;
 const NAME = /^[\w.:/@+-]{0,39}\w$/;
-/** Of texts, which may be reworded. */
+/** Hashes may cover prose, which can be reworded. */
 const FINGERPRINT = /^[0-9a-f]{8,}$/;
 const DIGITS = 5;
-/** Above what is lost to rounding, and far below a change of unit. Counts are exact, but for how a machine computes. */
+/** Larger than the rounding error, and much smaller than a change of unit. Counts must match almost exactly. */
 const TOLERANCE = 1e-3;
 const TOLERANCE_OF_COUNTS = 1e-12;
 
-/** Undefined where there is nothing but text. */
+/** Returns undefined if the value contains only prose. */
 export function factsOf(value: unknown): Fact | undefined {
   if (typeof value === 'number') return Number.isInteger(value) ? value : Number(value.toPrecision(DIGITS));
   if (typeof value === 'string') return NAME.test(value) && !FINGERPRINT.test(value) ? value : undefined;
@@ -38,29 +38,29 @@ export function factsOf(value: unknown): Fact | undefined {
       .filter((item) => item !== undefined);
     return items.length === 0 ? undefined : items;
   }
-  const members = Object.entries(value).flatMap(([name, member]) => {
-    const fact = TOLD.has(name) ? undefined : factsOf(member);
+  const fields = Object.entries(value).flatMap(([name, field]) => {
+    const fact = IGNORED_FIELDS.has(name) ? undefined : factsOf(field);
     return fact === undefined ? [] : [[name, fact]];
   });
-  return members.length === 0 ? undefined : Object.fromEntries(members);
+  return fields.length === 0 ? undefined : Object.fromEntries(fields);
 }
 
 /**
- * One line for each recorded fact that `answer` does not contain. Lists may have got more items, in between as well.
+ * One line for each recorded fact that `result` does not contain. Lists may gain items at any position.
  */
-export function factChanges(recorded: Fact, answer: unknown, path: string): string[] {
+export function factChanges(recorded: Fact, result: unknown, path: string): string[] {
   if (typeof recorded !== 'object' || recorded === null) {
-    return isSame(recorded, answer) ? [] : [`${path}: was ${shown(recorded)}, is ${shown(answer)}`];
+    return isSame(recorded, result) ? [] : [`${path}: was ${format(recorded)}, is ${format(result)}`];
   }
-  if (typeof answer !== 'object' || answer === null) return [`${path}: was ${shown(recorded)}, is ${shown(answer)}`];
+  if (typeof result !== 'object' || result === null) return [`${path}: was ${format(recorded)}, is ${format(result)}`];
   if (!Array.isArray(recorded)) {
     return Object.entries(recorded).flatMap(([name, fact]) =>
-      factChanges(fact, (answer as Readonly<Record<string, unknown>>)[name], `${path}.${name}`),
+      factChanges(fact, (result as Readonly<Record<string, unknown>>)[name], `${path}.${name}`),
     );
   }
   let next = 0;
   return (recorded as readonly Fact[]).flatMap((fact, index) => {
-    const changes = Object.values(answer)
+    const changes = Object.values(result)
       .slice(next)
       .map((item) => factChanges(fact, item, `${path}[${index}]`));
     const found = changes.findIndex((each) => each.length === 0);
@@ -69,12 +69,12 @@ export function factChanges(recorded: Fact, answer: unknown, path: string): stri
   });
 }
 
-function isSame(recorded: Fact, answer: unknown): boolean {
-  if (typeof recorded !== 'number' || typeof answer !== 'number') return recorded === answer;
+function isSame(recorded: Fact, result: unknown): boolean {
+  if (typeof recorded !== 'number' || typeof result !== 'number') return recorded === result;
   const tolerance = Number.isInteger(recorded) ? TOLERANCE_OF_COUNTS : TOLERANCE;
-  return Math.abs(recorded - answer) <= tolerance * Math.abs(recorded);
+  return Math.abs(recorded - result) <= tolerance * Math.abs(recorded);
 }
 
-function shown(value: unknown): string {
+function format(value: unknown): string {
   return value === undefined ? 'gone' : JSON.stringify(value).slice(0, 80);
 }

@@ -1,6 +1,4 @@
-/**
- * Calls with the facts of their answers, as a released version gave them.
- */
+/** Tool calls with the results that a release returned, reduced to their facts. */
 import { fileURLToPath } from 'node:url';
 import { confinedTo } from '../../src/runtime/runs/find-program.ts';
 import { createInProcessExecutor } from '../../src/runtime/runs/in-process-executor.ts';
@@ -17,7 +15,7 @@ export interface RecordedCall {
   readonly with: Fields;
   /** Restricts the record to these fields, for a call whose other fields depend on timing. */
   readonly only?: readonly string[];
-  /** The failure code, where the call is refused. */
+  /** The recorded facts, or the failure code if the call is rejected. */
   readonly gives?: Fact;
 }
 
@@ -26,10 +24,10 @@ const PROGRAMS = fileURLToPath(new URL('c8bd43fd/testdata', import.meta.url));
 const runs = createMemoryRunStore();
 let previousRunId: string | undefined;
 
-/** The whole answer, or `{ code }`. */
-async function answerTo({ call, with: input }: RecordedCall): Promise<Fields> {
+/** Returns the full result, or `{ code }` for an error. */
+async function resultOf({ call, with: input }: RecordedCall): Promise<Fields> {
   const programs = createPrograms(confinedTo(PROGRAMS));
-  // The clock stands still, so that no answer depends on the speed of the machine.
+  // The clock is frozen, so that results do not depend on the speed of the machine.
   const executor = createInProcessExecutor({ registry, runs, programs, nowMs: () => 0 });
   const outcome = await executor.call(call, input.run_id === 'previous' ? { ...input, run_id: previousRunId } : input);
   await executor.close();
@@ -39,14 +37,14 @@ async function answerTo({ call, with: input }: RecordedCall): Promise<Fields> {
 }
 
 export async function recordCall(recorded: RecordedCall): Promise<RecordedCall> {
-  const fields = Object.entries(await answerTo(recorded)).filter(([name]) => recorded.only?.includes(name) ?? true);
+  const fields = Object.entries(await resultOf(recorded)).filter(([name]) => recorded.only?.includes(name) ?? true);
   return { ...recorded, gives: factsOf(Object.fromEntries(fields)) ?? {} };
 }
 
 export async function callChanges(recorded: RecordedCall): Promise<string[]> {
   return factChanges(
     recorded.gives ?? {},
-    await answerTo(recorded),
+    await resultOf(recorded),
     `${recorded.call} ${JSON.stringify(recorded.with)}`,
   );
 }

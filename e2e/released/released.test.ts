@@ -1,17 +1,15 @@
-/**
- * Released is released: what worked with the recorded version works with this one, and answers the same.
- */
+/** The compatibility test: everything that worked in a release still works and returns the same results. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { type Fact, factChanges, factsOf } from './facts.ts';
 import { callChanges, type RecordedCall } from './recorded-calls.ts';
-import type { Shape, Side } from './shape.ts';
+import type { Direction, Shape } from './shape.ts';
 import { shapeChanges } from './shape-changes.ts';
-import { type Surface, surfaceChanges, surfaceOfToday } from './surface.ts';
+import { currentSurface, type Surface, surfaceChanges } from './surface.ts';
 
-/** A few seconds of computing, on a machine that may have other work. */
-const PATIENCE_MS = 180_000;
+/** The test needs a few CPU seconds; the rest allows for a busy machine. */
+const TIMEOUT_MS = 180_000;
 
 const read = <Content>(name: string): Content => parse(readFileSync(new URL(name, import.meta.url), 'utf8'));
 
@@ -20,9 +18,9 @@ const RELEASES = ['20e7b5d', 'c8bd43fd'] as const;
 
 type Accepted = Record<(typeof RELEASES)[number], { readonly change: string; readonly because: string }[]>;
 
-test.each(RELEASES)('everything that release %s offered still works', { timeout: PATIENCE_MS }, async (release) => {
+test.each(RELEASES)('everything that release %s offered still works', { timeout: TIMEOUT_MS }, async (release) => {
   const accepted = read<Accepted>('accepted.yaml');
-  const changes = surfaceChanges(read<Partial<Surface>>(`${release}/surface.yaml`), await surfaceOfToday());
+  const changes = surfaceChanges(read<Partial<Surface>>(`${release}/surface.yaml`), await currentSurface());
   for (const call of read<RecordedCall[]>(`${release}/answers.yaml`)) changes.push(...(await callChanges(call)));
   // A change since a later release is also a change since this one.
   const applicable = RELEASES.slice(RELEASES.indexOf(release)).flatMap((each) => accepted[each]);
@@ -31,20 +29,20 @@ test.each(RELEASES)('everything that release %s offered still works', { timeout:
   expect({ unaccepted, obsolete }).toEqual({ unaccepted: [], obsolete: [] });
 });
 
-/** `*` stands for any part of a line. */
+/** `*` is a wildcard. */
 function covers(change: string, line: string): boolean {
   const parts = change.split('*').map((part) => part.replace(/[.?+^$()[\]{}|\\/]/g, '\\$&'));
   return new RegExp(`^${parts.join('.*')}$`).test(line);
 }
 
-test('an accepted change covers the whole complaint, and a star any part of it', () => {
+test('an accepted change must match the whole line, and * matches any part of it', () => {
   expect(covers('answers a.*: is gone', 'answers a.rows[].b: is gone')).toBe(true);
   expect(covers('answers a.*: is gone', 'answers ab.rows: is gone')).toBe(false);
   expect(covers('answers a.b', 'answers a.b: is gone')).toBe(false);
 });
 
-describe('what a program would notice', () => {
-  test.each<[Side, Shape, Shape, string]>([
+describe('detection of breaking changes', () => {
+  test.each<[Direction, Shape, Shape, string]>([
     ['input', { 'a?': 'integer' }, {}, 'a: is gone'],
     ['input', { 'a?': 'integer' }, { a: 'integer' }, 'a: could be left out, and is required'],
     ['input', {}, { a: 'integer' }, 'a: was unknown, and is required'],
@@ -66,7 +64,7 @@ describe('what a program would notice', () => {
     expect(shapeChanges(before, now, side, '')).toEqual([change]);
   });
 
-  test.each<[Side, Shape, Shape]>([
+  test.each<[Direction, Shape, Shape]>([
     ['input', { a: 'integer 1..5' }, { 'a?': 'integer 0..9', 'b?': 'string' }],
     ['input', { a: 'word fast' }, { a: 'word fast safe' }],
     ['input', { a: 'word fast safe' }, { a: 'string 1..9' }],
@@ -74,11 +72,11 @@ describe('what a program would notice', () => {
     ['input', { 'a list 1..5': 'integer' }, { a: ['string', { '_ list 1..9': 'integer' }] }],
     ['output', { 'a?': 'number' }, { a: 'integer', b: 'string' }],
     ['output', { a: 'word holds' }, { a: 'word holds unknown' }],
-  ])('%s: not that %j became %j', (side, before, now) => {
+  ])('%s: %j to %j is compatible', (side, before, now) => {
     expect(shapeChanges(before, now, side, '')).toEqual([]);
   });
 
-  test('a figure in another unit, but no new item and no other sentence', () => {
+  test('detects a changed unit, and ignores new list items and reworded text', () => {
     const facts = factsOf({ share: 0.123456, nodes: [{ id: 'a', text: 'It is up.' }] }) as Fact;
     expect(facts).toEqual({ share: 0.12346, nodes: [{ id: 'a' }] });
     expect(factChanges(facts, { share: 0.1235, nodes: [{ id: 'b' }, { id: 'a', text: 'Up.' }] }, 'x')).toEqual([]);

@@ -1,20 +1,19 @@
 /**
- * What a program that was written against one shape would notice of another. Arguments may take more than they did, and
- * answers may say more; whatever is taken away, or means something else, is a change. How shapes are written:
- * `shape.ts`.
+ * Finds the breaking changes between two shapes (see `shape.ts`). Inputs may accept more and outputs may contain more;
+ * anything that is removed or changes its meaning is breaking.
  */
-import type { Shape, Side } from './shape.ts';
+import type { Direction, Shape } from './shape.ts';
 
 type Fields = { readonly [member: string]: Shape };
 
-/** One line for each change, beginning with the place where it is. */
-export function shapeChanges(recorded: Shape, today: Shape, side: Side, path: string): string[] {
+/** Returns one line per breaking change, starting with its path. */
+export function shapeChanges(recorded: Shape, today: Shape, direction: Direction, path: string): string[] {
   const before = formsOf(recorded);
   const now = formsOf(today);
-  // Every form that was sent must be taken; every form that comes must be one that was known.
-  return side === 'input'
-    ? before.flatMap((form) => fewest(now.map((each) => formChanges(form, each, side, path))))
-    : now.flatMap((form) => fewest(before.map((each) => formChanges(each, form, side, path))));
+  // Every input variant must still be accepted, and every output variant must have existed before.
+  return direction === 'input'
+    ? before.flatMap((form) => fewest(now.map((each) => formChanges(form, each, direction, path))))
+    : now.flatMap((form) => fewest(before.map((each) => formChanges(each, form, direction, path))));
 }
 
 function formsOf(shape: Shape): readonly Shape[] {
@@ -25,24 +24,24 @@ function fewest(changes: readonly string[][]): string[] {
   return changes.reduce((best, each) => (each.length < best.length ? each : best));
 }
 
-function formChanges(recorded: Shape, today: Shape, side: Side, path: string): string[] {
-  if ((side === 'input' ? today : recorded) === 'any') return [];
-  if (typeof recorded === 'string' && typeof today === 'string') return lineChanges(recorded, today, side, path);
+function formChanges(recorded: Shape, today: Shape, direction: Direction, path: string): string[] {
+  if ((direction === 'input' ? today : recorded) === 'any') return [];
+  if (typeof recorded === 'string' && typeof today === 'string') return lineChanges(recorded, today, direction, path);
   const before = layerOf(recorded);
   const now = layerOf(today);
   if (before.word !== now.word) return [`${path}: was ${before.word}, is ${now.word}`];
   if (before.inner === undefined || now.inner === undefined) {
-    return memberChanges(recorded as Fields, today as Fields, side, path);
+    return fieldChanges(recorded as Fields, today as Fields, direction, path);
   }
-  const inner = shapeChanges(before.inner, now.inner, side, `${path}${now.word === 'list' ? '[]' : '{}'}`);
-  return [...lineChanges(before.line, now.line, side, path), ...inner];
+  const inner = shapeChanges(before.inner, now.inner, direction, `${path}${now.word === 'list' ? '[]' : '{}'}`);
+  return [...lineChanges(before.line, now.line, direction, path), ...inner];
 }
 
 interface Layer {
   readonly word: string;
-  /** The word with its limits. */
+  /** The type name with its limits. */
   readonly line: string;
-  /** Of a list or a dictionary: what it is of. */
+  /** The element shape of a list or map. */
   readonly inner?: Shape;
 }
 
@@ -55,21 +54,21 @@ function layerOf(shape: Shape): Layer {
   return { word, line: word + limits, inner: rest === undefined ? inner : { [`_${rest}`]: inner } };
 }
 
-function memberChanges(recorded: Fields, today: Fields, side: Side, path: string): string[] {
-  const before = membersOf(recorded);
-  const now = membersOf(today);
+function fieldChanges(recorded: Fields, today: Fields, direction: Direction, path: string): string[] {
+  const before = parseFields(recorded);
+  const now = parseFields(today);
   const changes = [...before].flatMap(([name, { optional, shape }]) => {
     const at = join(path, name);
-    const member = now.get(name);
-    if (member === undefined) return [`${at}: is gone`];
-    const inner = shapeChanges(shape, member.shape, side, at);
-    if (optional === member.optional || optional === (side === 'output')) return inner;
+    const field = now.get(name);
+    if (field === undefined) return [`${at}: is gone`];
+    const inner = shapeChanges(shape, field.shape, direction, at);
+    if (optional === field.optional || optional === (direction === 'output')) return inner;
     return [
-      `${at}: ${side === 'input' ? 'could be left out, and is required' : 'was always there, and may be missing'}`,
+      `${at}: ${direction === 'input' ? 'could be left out, and is required' : 'was always there, and may be missing'}`,
       ...inner,
     ];
   });
-  if (side === 'output') return changes;
+  if (direction === 'output') return changes;
   const added = [...now].filter(([name, { optional }]) => !optional && !before.has(name));
   return [...changes, ...added.map(([name]) => `${join(path, name)}: was unknown, and is required`)];
 }
@@ -78,37 +77,42 @@ function join(path: string, name: string): string {
   return path === '' ? name : `${path}.${name}`;
 }
 
-interface Member {
+interface Field {
   readonly optional: boolean;
   readonly shape: Shape;
 }
 
-function membersOf(fields: Fields): ReadonlyMap<string, Member> {
+function parseFields(fields: Fields): ReadonlyMap<string, Field> {
   return new Map(
-    Object.entries(fields).map(([key, shape]): [string, Member] => {
-      const [, name = key, mark, around] = /^([^ ?]+)(\?)?( .*)?$/.exec(key) ?? [];
-      return [name, { optional: mark !== undefined, shape: around === undefined ? shape : { [`_${around}`]: shape } }];
+    Object.entries(fields).map(([key, shape]): [string, Field] => {
+      const [, name = key, mark, wrappers] = /^([^ ?]+)(\?)?( .*)?$/.exec(key) ?? [];
+      return [
+        name,
+        { optional: mark !== undefined, shape: wrappers === undefined ? shape : { [`_${wrappers}`]: shape } },
+      ];
     }),
   );
 }
 
-function lineChanges(recorded: string, today: string, side: Side, path: string): string[] {
+function lineChanges(recorded: string, today: string, direction: Direction, path: string): string[] {
   const before = lineOf(recorded);
   const now = lineOf(today);
-  const [wide, narrow] = side === 'input' ? [now, before] : [before, now];
+  const [wide, narrow] = direction === 'input' ? [now, before] : [before, now];
   if (!(wide.type === narrow.type || WIDER[narrow.type] === wide.type))
     return [`${path}: was ${recorded}, is ${today}`];
   const gone = now.type === 'word' ? before.words.filter((word) => !now.words.includes(word)) : [];
-  const changes = gone.map((word) => `${path}: ${word} is ${side === 'input' ? 'refused' : 'never answered any more'}`);
-  if (side === 'output') return changes;
+  const changes = gone.map(
+    (word) => `${path}: ${word} is ${direction === 'input' ? 'refused' : 'never answered any more'}`,
+  );
+  if (direction === 'output') return changes;
   if (now.type !== 'word' && isNarrower(now, before)) changes.push(`${path}: took ${recorded}, takes ${today}`);
-  if (before.standard !== undefined && before.standard !== now.standard) {
-    changes.push(`${path}: left out, it was ${before.standard}, and is ${now.standard ?? 'not set'}`);
+  if (before.defaultValue !== undefined && before.defaultValue !== now.defaultValue) {
+    changes.push(`${path}: left out, it was ${before.defaultValue}, and is ${now.defaultValue ?? 'not set'}`);
   }
   return changes;
 }
 
-/** Which type holds every value of another. */
+/** Maps a type to its supertype. */
 const WIDER: Readonly<Record<string, string>> = { integer: 'number', word: 'string' };
 
 interface Line {
@@ -118,12 +122,11 @@ interface Line {
   readonly isOpen: boolean;
   readonly high: number;
   readonly pattern: string | undefined;
-  /** The value that stands for an argument that was left out. */
-  readonly standard: string | undefined;
+  readonly defaultValue: string | undefined;
 }
 
 function lineOf(text: string): Line {
-  const [, head = '', open, low, high, pattern, standard] =
+  const [, head = '', open, low, high, pattern, defaultValue] =
     /^(.*?)(?: (>)?([-+.\de]*?)\.\.([-+.\de]*))?(?: \/(.*)\/)?(?: = (.*))?$/.exec(text) ?? [];
   const words = head.match(/"[^"]*"|\S+/g) ?? [];
   const isCounted = ['string', 'list', 'map'].includes(head);
@@ -134,7 +137,7 @@ function lineOf(text: string): Line {
     isOpen: open !== undefined,
     high: high ? Number(high) : Number.POSITIVE_INFINITY,
     pattern,
-    standard,
+    defaultValue,
   };
 }
 
@@ -144,7 +147,7 @@ function isNarrower(now: Line, before: Line): boolean {
   return isHigher || now.high < high || (now.pattern !== undefined && now.pattern !== before.pattern);
 }
 
-/** Any text takes a word of a list, if its limits do. */
+/** A string type accepts the values of an enum if its length limits allow them. */
 function lengthsOf(words: readonly string[]): Pick<Line, 'low' | 'high'> {
   const lengths = words.map((word) => word.replaceAll('"', '').length);
   return { low: Math.min(...lengths), high: Math.max(...lengths) };

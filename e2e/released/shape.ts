@@ -1,52 +1,51 @@
 /**
- * A JSON Schema as short text in a tree: what a program that calls a tool relies on, and none of the wording.
+ * A compact form of a JSON Schema that keeps only what callers rely on, without descriptions.
  *
- * An object is a map from members to shapes. `?` marks what may be left out; `list 1..5` and `map` behind a name say
- * that its value is a list or a dictionary of what follows. A value is a line such as `integer 1..9 = 3` (range and
- * default) or `word a b`; one of several forms is an array of shapes, in which `_ list` stands for a list without a
- * name.
+ * An object maps field names to shapes. `?` marks an optional field, and `list 1..5` or `map` after a name wraps its
+ * shape in a list or map. A scalar is a line such as `integer 1..9 = 3` (range and default) or `word a b` (an enum). A
+ * union is an array of shapes, in which `_ list` is an unnamed list.
  */
 import type { JsonSchema, ObjectSchema } from '../../src/runtime/registry/json-schema.ts';
 
 export type Shape = string | readonly Shape[] | { readonly [member: string]: Shape };
 
-/** Arguments are held to ranges and defaults. Of answers only the types count: a figure may get larger. */
-export type Side = 'input' | 'output';
+/** Inputs record ranges and defaults. Outputs record only types, because their values may grow. */
+export type Direction = 'input' | 'output';
 
 type Fields = { readonly [member: string]: Shape };
 
-export function shapeOf(schema: JsonSchema, side: Side): Shape {
+export function shapeOf(schema: JsonSchema, direction: Direction): Shape {
   if (Array.isArray(schema.anyOf)) {
-    return (schema.anyOf as JsonSchema[]).map((form) => shapeOf({ default: schema.default, ...form }, side));
+    return (schema.anyOf as JsonSchema[]).map((form) => shapeOf({ default: schema.default, ...form }, direction));
   }
-  if (schema.properties !== undefined) return fieldsOf(schema as ObjectSchema, side);
-  const { around, inner } = unwrap(schema, side);
-  return around === '' ? lineOf(schema, side) : { [`_${around}`]: shapeOf(inner, side) };
+  if (schema.properties !== undefined) return fieldsOf(schema as ObjectSchema, direction);
+  const { wrappers: around, inner } = unwrap(schema, direction);
+  return around === '' ? lineOf(schema, direction) : { [`_${around}`]: shapeOf(inner, direction) };
 }
 
-function fieldsOf({ properties, required = [], additionalProperties }: ObjectSchema, side: Side): Fields {
-  const members = Object.entries(properties).map(([name, schema]): [string, Shape] => {
-    const { around, inner } = unwrap(schema, side);
-    return [`${name}${required.includes(name) ? '' : '?'}${around}`, shapeOf(inner, side)];
+function fieldsOf({ properties, required = [], additionalProperties }: ObjectSchema, direction: Direction): Fields {
+  const fields = Object.entries(properties).map(([name, schema]): [string, Shape] => {
+    const { wrappers: around, inner } = unwrap(schema, direction);
+    return [`${name}${required.includes(name) ? '' : '?'}${around}`, shapeOf(inner, direction)];
   });
-  // Members that nobody listed: a program may send them as well.
-  const open = side === 'input' && additionalProperties !== false;
-  return Object.fromEntries(open ? [...members, ['others?', 'any']] : members);
+  // An open object also accepts unlisted fields.
+  const open = direction === 'input' && additionalProperties !== false;
+  return Object.fromEntries(open ? [...fields, ['others?', 'any']] : fields);
 }
 
 interface Wrapped {
-  /** ` list 1..5` or ` map` for each layer, from the outside. */
-  readonly around: string;
+  /** ` list 1..5` or ` map` for each layer, outermost first. */
+  readonly wrappers: string;
   readonly inner: JsonSchema;
 }
 
-function unwrap(schema: JsonSchema, side: Side): Wrapped {
+function unwrap(schema: JsonSchema, direction: Direction): Wrapped {
   const [word, next] = layerOf(schema);
-  if (next === undefined) return { around: '', inner: schema };
-  const { around, inner } = unwrap(next as JsonSchema, side);
-  // The names in a dictionary have limits of their own.
+  if (next === undefined) return { wrappers: '', inner: schema };
+  const { wrappers: around, inner } = unwrap(next as JsonSchema, direction);
+  // Map keys have their own limits.
   const limited = { ...(schema.propertyNames as JsonSchema | undefined), ...schema };
-  return { around: ` ${word}${side === 'input' ? limitsOf(limited) : ''}${around}`, inner };
+  return { wrappers: ` ${word}${direction === 'input' ? limitsOf(limited) : ''}${around}`, inner };
 }
 
 function layerOf({ type, items, additionalProperties, properties }: JsonSchema): [string, unknown] {
@@ -55,17 +54,17 @@ function layerOf({ type, items, additionalProperties, properties }: JsonSchema):
   return ['map', isMap ? additionalProperties : undefined];
 }
 
-function lineOf(schema: JsonSchema, side: Side): string {
+function lineOf(schema: JsonSchema, direction: Direction): string {
   const words = schema.enum ?? (schema.const === undefined ? undefined : [schema.const]);
   const type = words === undefined ? (schema.type ?? 'any') : `word ${(words as unknown[]).map(quoted).join(' ')}`;
-  return side === 'input' ? `${type}${limitsOf(schema)}` : type;
+  return direction === 'input' ? `${type}${limitsOf(schema)}` : type;
 }
 
 function quoted(word: unknown): string {
   return /\s/.test(String(word)) ? JSON.stringify(word) : String(word);
 }
 
-/** Range, pattern and default. An empty list or dictionary as default is what leaving it out means anyway. */
+/** Formats the range, pattern and default. An empty list or map is the implicit default, so it is omitted. */
 function limitsOf(schema: JsonSchema): string {
   const limit = (...names: string[]): string => {
     const value = names.map((name) => schema[name]).find((each) => typeof each === 'number');
@@ -76,8 +75,8 @@ function limitsOf(schema: JsonSchema): string {
   const high = limit('maximum', 'maxLength', 'maxItems');
   const range = low + high === '' ? '' : ` ${low}..${high}`;
   const pattern = schema.pattern === undefined ? '' : ` /${schema.pattern as string}/`;
-  const standard = JSON.stringify(schema.default);
-  return `${range}${pattern}${['[]', '{}', undefined].includes(standard) ? '' : ` = ${standard}`}`;
+  const defaultValue = JSON.stringify(schema.default);
+  return `${range}${pattern}${['[]', '{}', undefined].includes(defaultValue) ? '' : ` = ${defaultValue}`}`;
 }
 
 /** `1e9` rather than `1000000000`. */

@@ -41,10 +41,10 @@ test('a specification checkpoint resumes with its states, configuration and live
 });
 
 test('a model checkpoint resumes', async () => {
-  const answer = JSON.parse(await quorate('call check_model continue=34cabd959553a78ab9b348fc057b044c --json'));
+  const result = JSON.parse(await quorate('call check_model continue=34cabd959553a78ab9b348fc057b044c --json'));
   // TLC finds 288 states for TwoPhase.tla with three resource managers.
-  expect(answer).toMatchObject({ verdict: 'holds', states: { unique: 288 } });
-  expect(answer.summary).not.toMatch(/again|restart/);
+  expect(result).toMatchObject({ verdict: 'holds', states: { unique: 288 } });
+  expect(result.summary).not.toMatch(/again|restart/);
 });
 
 test('a half-finished sweep keeps its finished jobs and runs the rest', async () => {
@@ -61,12 +61,12 @@ test('a half-finished sweep keeps its finished jobs and runs the rest', async ()
 
 test('a saved test result replays with its program, options and faults', async () => {
   const saved = JSON.parse(read('test-result.json'));
-  const answer = JSON.parse(await quorate('test --replay test-result.json --json'));
+  const result = JSON.parse(await quorate('test --replay test-result.json --json'));
   // A replayed fault is aimed at the node that acknowledged last, so its links can be mirrored.
   const [{ kind, after_ms: afterMs, for_ms: forMs }] = saved.replay.faults;
-  expect(answer).toMatchObject({ verdict: 'violated', replay: { seed: 1, faults: [{ kind, after_ms: afterMs }] } });
-  expect(answer.replay.faults[0].for_ms).toBeGreaterThanOrEqual(forMs);
-  expect(answer.reproduce.split(' ')).toEqual(expect.arrayContaining(['clients=4', 'nodes=2', 'rate=50', 'seconds=3']));
+  expect(result).toMatchObject({ verdict: 'violated', replay: { seed: 1, faults: [{ kind, after_ms: afterMs }] } });
+  expect(result.replay.faults[0].for_ms).toBeGreaterThanOrEqual(forMs);
+  expect(result.reproduce.split(' ')).toEqual(expect.arrayContaining(['clients=4', 'nodes=2', 'rate=50', 'seconds=3']));
 });
 
 test('the answers to an eval export are graded against the same questions', async () => {

@@ -1,6 +1,6 @@
 /**
- * The public surface of the program as it stands: all that programs, scripts and hosts address by name, read from the
- * code that serves it. Each section maps names to shapes; see `shape.ts`.
+ * Extracts the current public surface from the code: everything that programs, scripts and hosts refer to by name. Each
+ * section maps names to shapes (see `shape.ts`).
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -20,12 +20,12 @@ import { FAILURE_CODES, type FailureCode } from '../../src/kernel/failure.ts';
 import { inputSchemaOf, outputSchemaOf } from '../../src/runtime/registry/json-schema.ts';
 import { TOOL_GROUPS } from '../../src/runtime/registry/tool-groups.ts';
 import { registry } from '../../tools/index.ts';
-import { type Shape, type Side, shapeOf } from './shape.ts';
+import { type Direction, type Shape, shapeOf } from './shape.ts';
 import { shapeChanges } from './shape-changes.ts';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 
-/** What is sent to the program, and what comes from it or is there. */
+/** Whether each section is an input or an output of quorate. */
 const SECTIONS = {
   arguments: 'input',
   answers: 'output',
@@ -37,24 +37,24 @@ const SECTIONS = {
   names: 'output',
   exits: 'output',
   failures: 'output',
-} as const satisfies Readonly<Record<string, Side>>;
+} as const satisfies Readonly<Record<string, Direction>>;
 
 export type Surface = Readonly<Record<keyof typeof SECTIONS, Readonly<Record<string, Shape>>>>;
 
-/** One line for each change that a program written against `recorded` would notice. */
+/** Returns one line per change that would break a program written against `recorded`. */
 export function surfaceChanges(recorded: Partial<Surface>, today: Surface): string[] {
   return Object.entries(SECTIONS).flatMap(([section, side]) => {
     const now = today[section as keyof Surface];
     return Object.entries(recorded[section as keyof Surface] ?? {}).flatMap(([name, shape]) => {
-      const member = now[name];
-      return member === undefined
+      const current = now[name];
+      return current === undefined
         ? [`${section} ${name}: is gone`]
-        : shapeChanges(shape, member, side, `${section} ${name}`);
+        : shapeChanges(shape, current, side, `${section} ${name}`);
     });
   });
 }
 
-export async function surfaceOfToday(): Promise<Surface> {
+export async function currentSurface(): Promise<Surface> {
   const tools = (shape: (tool: (typeof registry.tools)[number]) => Shape): Record<string, Shape> =>
     Object.fromEntries(registry.tools.map((tool) => [tool.name, shape(tool)]));
   return {
@@ -62,7 +62,7 @@ export async function surfaceOfToday(): Promise<Surface> {
     answers: tools((tool) => shapeOf(outputSchemaOf(tool), 'output')),
     commands: commandShapes(createProgram(SILENT, () => {})),
     choices: choiceShapes(),
-    prompts: Object.fromEntries(PROMPTS.map(({ name, arguments: taken }) => [name, namesOf(taken)])),
+    prompts: Object.fromEntries(PROMPTS.map(({ name, arguments: parameters }) => [name, namesOf(parameters)])),
     resources: resourceShapes(),
     environment: Object.fromEntries(variablesRead().map((name) => [name, 'variable'])),
     names: productNames(),
@@ -84,29 +84,29 @@ export async function surfaceOfToday(): Promise<Surface> {
   };
 }
 
-/** Enough of a command line to build the program and to refuse a flag. */
+/** A minimal stub that is enough to build the commands and reject an unknown flag. */
 const SILENT = {
   version: '',
   registry,
   terminal: { out: { write: () => {} }, err: { write: () => {} }, environment: {} },
 } as unknown as CommandLine;
 
-/** By path, such as `eval run`; the program itself is `quorate`. */
+/** Keyed by command path, such as `quorate eval grade`. */
 function commandShapes(command: Command, parent = ''): Record<string, Shape> {
   const path = `${parent}${command.name()}`;
-  const taken = command.registeredArguments;
+  const parameters = command.registeredArguments;
   const options = command.options;
   const own: Record<string, Shape> = Object.fromEntries([
-    ...taken.map(argumentShape),
+    ...parameters.map(argumentShape),
     ...options.flatMap(optionShapes),
   ]);
-  const standard: unknown = Reflect.get(command, '_defaultCommandName');
-  if (typeof standard === 'string') own['command?'] = `string = ${standard}`;
+  const defaultValue: unknown = Reflect.get(command, '_defaultCommandName');
+  if (typeof defaultValue === 'string') own['command?'] = `string = ${defaultValue}`;
   const inner = command.commands.map((each) => commandShapes(each, parent === '' ? 'quorate ' : `${path} `));
   return Object.assign({ [path]: own }, ...inner) as Record<string, Shape>;
 }
 
-/** Arguments go by their place; what help calls them is wording. */
+/** Positional arguments are recorded by position, because their names are only help text. */
 function argumentShape({ required, variadic, defaultValue }: Argument, index: number): [string, Shape] {
   return [`<${index + 1}>${required ? '' : '?'}${variadic ? ' list' : ''}`, valueShape('string', defaultValue)];
 }
@@ -119,12 +119,12 @@ function optionShapes({ long, short, required, optional, mandatory, variadic, ..
   return names.map((name, index) => [`${name}${suffix}`, index === 0 ? shape : `same as ${names[0]}`]);
 }
 
-function valueShape(type: string, standard: unknown): string {
-  const isSet = standard !== undefined && !(Array.isArray(standard) && standard.length === 0);
-  return isSet ? `${type} = ${JSON.stringify(standard)}` : type;
+function valueShape(type: string, defaultValue: unknown): string {
+  const isSet = defaultValue !== undefined && !(Array.isArray(defaultValue) && defaultValue.length === 0);
+  return isSet ? `${type} = ${JSON.stringify(defaultValue)}` : type;
 }
 
-/** Values of command-line arguments that are looked up in a table, which the parser does not know. */
+/** Argument values that are validated by a table lookup, and so are unknown to the parser. */
 function choiceShapes(): Record<string, Shape> {
   const groups = Object.entries(TOOL_GROUPS).map(([name, tools]) => [
     `serve --tools ${name}`,
@@ -138,23 +138,23 @@ function choiceShapes(): Record<string, Shape> {
   };
 }
 
-function namesOf(taken: readonly { readonly name: string; readonly required: boolean }[]): Shape {
-  return Object.fromEntries(taken.map(({ name, required }) => [`${name}${required ? '' : '?'}`, 'string']));
+function namesOf(parameters: readonly { readonly name: string; readonly required: boolean }[]): Shape {
+  return Object.fromEntries(parameters.map(({ name, required }) => [`${name}${required ? '' : '?'}`, 'string']));
 }
 
 function resourceShapes(): Record<string, Shape> {
   const knowledge = { bibliography: [], glossary: [] };
-  const catalogue = createResourceCatalogue({ registry, knowledge } as unknown as ServerDependencies);
+  const catalog = createResourceCatalogue({ registry, knowledge } as unknown as ServerDependencies);
   return Object.fromEntries([
-    ...[...catalogue.listed, VIEWER].map(({ uri, mimeType }) => [uri, String(mimeType)]),
-    ...catalogue.templates.map(({ uriTemplate, mimeType }) => [uriTemplate, String(mimeType)]),
+    ...[...catalog.listed, VIEWER].map(({ uri, mimeType }) => [uri, String(mimeType)]),
+    ...catalog.templates.map(({ uriTemplate, mimeType }) => [uriTemplate, String(mimeType)]),
     ...[ENDPOINT_PATH, HEALTH_PATH, METADATA_PATH].map((path) => [path, 'http']),
   ]);
 }
 
 const VARIABLE_READ = /(?<=\benvironment\.|\bvariable\(')[A-Z_]+\b|(?<=')QUORATE_[A-Z_]+(?=')/g;
 
-/** Environment variables that the sources of the product read. */
+/** The environment variables that the source reads. */
 function variablesRead(): string[] {
   const files = readdirSync(`${ROOT}src`, { recursive: true, encoding: 'utf8' });
   const product = files.filter((file) => file.endsWith('.ts') && !/\.test\.ts$|\/testdata\//.test(file));
@@ -164,7 +164,7 @@ function variablesRead(): string[] {
   return [...new Set(names)].sort();
 }
 
-/** What hosts, package managers and settings call the product and its parts. */
+/** The names by which hosts, package managers and configuration files refer to quorate and its parts. */
 function productNames(): Record<string, Shape> {
   const json = (path: string) => JSON.parse(readFileSync(ROOT + path, 'utf8'));
   const plugin = json('.claude-plugin/plugin.json');

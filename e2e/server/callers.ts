@@ -1,12 +1,10 @@
-/**
- * Clients that call tools over HTTP, each from an address of its own on loopback, and what they saw.
- */
+/** HTTP clients for the load tests. Each uses its own loopback address. */
 import { Agent, request } from 'node:http';
 
-export interface Answer {
+export interface TimedResponse {
   readonly status: number;
   readonly text: string;
-  readonly tookMs: number;
+  readonly elapsedMs: number;
 }
 
 export interface ToolCall {
@@ -14,9 +12,9 @@ export interface ToolCall {
   readonly arguments: Readonly<Record<string, unknown>>;
 }
 
-export type Caller = (call: ToolCall) => Promise<Answer>;
+export type Caller = (call: ToolCall) => Promise<TimedResponse>;
 
-/** `index` from 1 to 250. */
+/** `index` must be between 1 and 250. */
 export function createCaller(url: string, index: number): Caller {
   const agent = new Agent({ keepAlive: true, localAddress: `127.0.0.${index}` });
   const headers = { 'content-type': 'application/json', accept: 'application/json, text/event-stream' };
@@ -32,7 +30,7 @@ export function createCaller(url: string, index: number): Caller {
         });
         response.on('error', reject);
         response.on('end', () =>
-          resolve({ status: response.statusCode ?? 0, text, tookMs: performance.now() - startedMs }),
+          resolve({ status: response.statusCode ?? 0, text, elapsedMs: performance.now() - startedMs }),
         );
       });
       sent.on('error', reject);
@@ -40,31 +38,36 @@ export function createCaller(url: string, index: number): Caller {
     });
 }
 
-export interface Seen {
-  readonly answersMs: readonly number[];
-  /** The beginnings of refusals and failures. */
-  readonly refusals: readonly string[];
+export interface CallStats {
+  readonly latenciesMs: readonly number[];
+  /** The start of each error response. */
+  readonly errors: readonly string[];
 }
 
-/** Calls one after the other until `endMs`; the clock is that of `performance`. */
-export async function callUntil(endMs: number, caller: Caller, calls: readonly ToolCall[], pauseMs = 0): Promise<Seen> {
-  const answersMs: number[] = [];
-  const refusals: string[] = [];
+/** Makes calls one at a time until `performance.now()` reaches `endMs`. */
+export async function callUntil(
+  endMs: number,
+  caller: Caller,
+  calls: readonly ToolCall[],
+  pauseMs = 0,
+): Promise<CallStats> {
+  const latenciesMs: number[] = [];
+  const errors: string[] = [];
   for (let turn = 0; performance.now() < endMs; turn++) {
     const call = calls[turn % calls.length];
     if (call === undefined) break;
-    const { status, text, tookMs } = await caller(call);
-    if (status === 200 && !text.includes('"isError":true')) answersMs.push(tookMs);
-    else refusals.push(`${call.name}: ${status} ${text.slice(0, 300)}`);
+    const { status, text, elapsedMs: tookMs } = await caller(call);
+    if (status === 200 && !text.includes('"isError":true')) latenciesMs.push(tookMs);
+    else errors.push(`${call.name}: ${status} ${text.slice(0, 300)}`);
     await new Promise((resolve) => setTimeout(resolve, pauseMs));
   }
-  return { answersMs, refusals };
+  return { latenciesMs, errors };
 }
 
-export function together(seen: readonly Seen[]): Seen {
+export function mergeStats(stats: readonly CallStats[]): CallStats {
   return {
-    answersMs: seen.flatMap(({ answersMs }) => answersMs),
-    refusals: seen.flatMap(({ refusals }) => refusals),
+    latenciesMs: stats.flatMap(({ latenciesMs: answersMs }) => answersMs),
+    errors: stats.flatMap(({ errors: refusals }) => refusals),
   };
 }
 

@@ -1,14 +1,12 @@
-/**
- * Quick calls beside long ones, from several clients and from one.
- */
+/** Tests the latency of quick calls while long calls run, from several clients and from one. */
 import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { registry } from '../../tools/index.ts';
-import { type Check, expectThat, type Surroundings } from '../check.ts';
+import { type Check, type CheckContext, expectThat } from '../check.ts';
 import { startShippedServer } from '../shipped-server.ts';
-import { callUntil, createCaller, percentile, type Seen, type ToolCall, together } from './callers.ts';
+import { type CallStats, callUntil, createCaller, mergeStats, percentile, type ToolCall } from './callers.ts';
 
-/** Every one takes about ten milliseconds. */
+/** Each call takes about 10 ms. */
 const QUICK: readonly ToolCall[] = [
   'analyze_quorum',
   'plan_partitions',
@@ -19,12 +17,12 @@ const QUICK: readonly ToolCall[] = [
 const QUICK_CLIENTS = 10;
 const QUICK_PAUSE_MS = 500;
 const QUICK_P99_MAX_MS = 250;
-/** On a machine that is busy with other things: so many times what it is without long calls. */
+/** On a busy machine, the limit is relative to the latency without long calls. */
 const QUICK_SLOWDOWN_MAX = 5;
 
 const LONG_CLIENTS = 4;
 const LONG_SHARE_MIN = 0.85;
-/** More states than any machine explores in that time. */
+/** This model has more states than any machine can explore within the time limit. */
 const longCall = (timeLimitMs: number): ToolCall => ({
   name: 'check_model',
   arguments: {
@@ -36,22 +34,25 @@ const longCall = (timeLimitMs: number): ToolCall => ({
   },
 });
 
-export function loadChecks(surroundings: Surroundings): readonly Check[] {
+export function loadChecks(context: CheckContext): readonly Check[] {
   return [
     {
-      name: 'server: quick calls do not wait for long ones, which lose little',
-      run: () => besideEachOther(surroundings),
+      name: 'server: quick calls do not wait for long calls, and barely slow them down',
+      run: () => mixedLoad(context),
     },
-    { name: 'server: the same for one host that calls three tools at once', run: () => threeAtOnce(surroundings) },
+    {
+      name: 'server: a quick call does not wait for two long calls from the same host',
+      run: () => concurrentCallsOverStdio(context),
+    },
   ];
 }
 
-async function besideEachOther(surroundings: Surroundings): Promise<string> {
-  const { url, stop } = await startShippedServer(surroundings);
-  const quickFor = (seconds: number, pauseMs: number): Promise<Seen> => {
+async function mixedLoad(context: CheckContext): Promise<string> {
+  const { url, stop } = await startShippedServer(context);
+  const quickFor = (seconds: number, pauseMs: number): Promise<CallStats> => {
     const endMs = performance.now() + 1000 * seconds;
     const clients = Array.from({ length: QUICK_CLIENTS }, (_, index) => createCaller(url, 10 + index));
-    return Promise.all(clients.map((client) => callUntil(endMs, client, QUICK, pauseMs))).then(together);
+    return Promise.all(clients.map((client) => callUntil(endMs, client, QUICK, pauseMs))).then(mergeStats);
   };
   const longFor = async (seconds: number): Promise<number> => {
     const endMs = performance.now() + 1000 * seconds;
@@ -65,40 +66,39 @@ async function besideEachOther(surroundings: Surroundings): Promise<string> {
     await quickFor(3, 0);
     const quickAlone = await quickFor(5, QUICK_PAUSE_MS);
     const alone = await longFor(8);
-    const [beside, quick] = await Promise.all([longFor(12), quickFor(12, QUICK_PAUSE_MS)]);
-    const [p99AloneMs, p99Ms] = [quickAlone, quick].map(({ answersMs }) => Math.round(percentile(answersMs, 0.99))) as [
-      number,
-      number,
-    ];
+    const [concurrent, quick] = await Promise.all([longFor(12), quickFor(12, QUICK_PAUSE_MS)]);
+    const [p99AloneMs, p99Ms] = [quickAlone, quick].map(({ latenciesMs: answersMs }) =>
+      Math.round(percentile(answersMs, 0.99)),
+    ) as [number, number];
     const p99MaxMs = Math.max(QUICK_P99_MAX_MS, QUICK_SLOWDOWN_MAX * p99AloneMs);
-    const share = beside / alone;
-    const seen = `${quick.answersMs.length} quick answers, p99 ${p99Ms} ms, ${p99AloneMs} ms without long calls; long calls ${Math.round(100 * share)}% as fast as alone`;
-    expectThat(quick.refusals.length === 0, `${quick.refusals.length} quick calls refused: ${quick.refusals[0]}`);
-    expectThat(p99Ms <= p99MaxMs && share >= LONG_SHARE_MIN, seen);
-    return seen;
+    const share = concurrent / alone;
+    const outcome = `${quick.latenciesMs.length} quick calls, p99 ${p99Ms} ms, ${p99AloneMs} ms without long calls; long calls ${Math.round(100 * share)}% as fast as alone`;
+    expectThat(quick.errors.length === 0, `${quick.errors.length} quick calls failed: ${quick.errors[0]}`);
+    expectThat(p99Ms <= p99MaxMs && share >= LONG_SHARE_MIN, outcome);
+    return outcome;
   } finally {
     await stop();
   }
 }
 
-/** How many states the calls of this client generated. */
+/** Returns the number of states that this client's calls generated. */
 async function statesUntil(endMs: number, client: ReturnType<typeof createCaller>): Promise<number> {
   let states = 0;
   while (performance.now() < endMs) {
     const { text } = await client(longCall(3_000));
     const generated = /\((\d+) generated/.exec(text)?.[1];
-    expectThat(generated !== undefined, `a long call was answered with ${text.slice(0, 500)}`);
+    expectThat(generated !== undefined, `a long call returned ${text.slice(0, 500)}`);
     states += Number(generated);
   }
   return states;
 }
 
-async function threeAtOnce({ root, scratch, env, productNode }: Surroundings): Promise<string> {
+async function concurrentCallsOverStdio({ root, scratch, env, productNode }: CheckContext): Promise<string> {
   const child = spawn(productNode, [`${root}/dist/quorate.mjs`, 'serve'], { cwd: scratch, env });
-  const answers = new Map<unknown, number>();
+  const responseTimes = new Map<unknown, number>();
   const ended = new Promise((resolve) => child.on('close', resolve));
   createInterface({ input: child.stdout }).on('line', (line) => {
-    answers.set((JSON.parse(line) as { id?: unknown }).id, performance.now());
+    responseTimes.set((JSON.parse(line) as { id?: unknown }).id, performance.now());
   });
   const send = (id: number, method: string, params: object): void =>
     void child.stdin.write(`${JSON.stringify({ jsonrpc: '2.0', id, method, params })}\n`);
@@ -109,8 +109,8 @@ async function threeAtOnce({ root, scratch, env, productNode }: Surroundings): P
   send(3, 'tools/call', QUICK[0] as ToolCall);
   child.stdin.end();
   await ended;
-  const [first = 0, second = 0, quick = Number.POSITIVE_INFINITY] = [1, 2, 3].map((id) => answers.get(id));
-  const seen = `the quick call took ${Math.round(quick - startMs)} ms with its thread, the long ones ${Math.round(Math.max(first, second) - startMs)} ms`;
-  expectThat(quick - startMs < 3_000 && Math.min(first, second) - startMs > 4_000, seen);
-  return seen;
+  const [first = 0, second = 0, quick = Number.POSITIVE_INFINITY] = [1, 2, 3].map((id) => responseTimes.get(id));
+  const outcome = `the quick call took ${Math.round(quick - startMs)} ms including thread startup, the long calls ${Math.round(Math.max(first, second) - startMs)} ms`;
+  expectThat(quick - startMs < 3_000 && Math.min(first, second) - startMs > 4_000, outcome);
+  return outcome;
 }

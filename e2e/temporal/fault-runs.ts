@@ -1,37 +1,37 @@
 /**
- * The faults of a crash matrix as runs of the workflow in the same answer: which message they strike, and what has to
- * be stored when all is over.
+ * Turns the rows of a crash matrix into workflow runs: the message that each fault affects, and the expected final
+ * state.
  */
 import type { TransactionReport } from '../../tools/plan-transaction/schema.ts';
 
 export interface FaultRun {
-  /** Of the workflow. */
+  /** The workflow id. */
   readonly id: string;
   readonly workflow: string;
   readonly plan: TransactionReport['plan'];
-  /** As the matrix says it. */
+  /** The fault as the matrix describes it. */
   readonly title: string;
-  readonly mishap: Mishap;
+  readonly injection: Injection;
   readonly ending: 'committed' | 'undone' | 'either';
 }
 
 /**
- * What `e2e/temporal/sdk/worker.mjs` does to a transaction. Messages are `call` and `answer` with the name of an activity,
- * `:undo` behind it for its compensation.
+ * The fault that `e2e/temporal/sdk/worker.mjs` injects into a transaction. A message is `call` or `answer` followed by
+ * an activity name, with `:undo` for its compensation.
  */
-export interface Mishap {
+export interface Injection {
   readonly fault?: Row['fault'];
-  /** When it happens: a message, or `start`. */
+  /** The message at which the fault occurs, or `start`. */
   readonly at?: string;
-  /** Step whose participant crashes; absent: the coordinator. */
+  /** The step whose participant crashes. If absent, the coordinator crashes. */
   readonly who?: string;
   /** Calls that a participant misses after its crash. */
   readonly misses?: number;
-  /** Activity that is refused. */
+  /** The activity that rejects the request. */
   readonly refusing?: string;
 }
 
-/** What a participant has stored of an activity; `barred` is one that was undone before it came. */
+/** A participant's record of an activity. `barred` means that the compensation arrived first. */
 export interface Entry {
   readonly transaction: string;
   readonly name: string;
@@ -40,30 +40,30 @@ export interface Entry {
 
 type Row = TransactionReport['crash_matrix'][number];
 
-/** `misses` is more than the attempts of any step. */
+/** `misses` must exceed the maximum attempts of every step. */
 export function faultRuns(
   workflow: string,
   { plan, crash_matrix: rows }: TransactionReport,
   misses: number,
 ): FaultRun[] {
-  // Orders in which a participant hears its calls are no runs of a transaction.
+  // Reordering rows describe a single participant, not a run of the transaction.
   const cases = rows.filter(({ fault }) => fault !== 'reordering').flatMap((row) => row.at.map((at) => ({ row, at })));
   return cases.map(({ row, at }, index) => {
-    const mishap = mishapOf(row, at, plan, misses);
-    // Without a log of its tries a coordinator cancels after a crash; a workflow goes on.
-    const goesOn = row.who === 'coordinator' && mishap.refusing === undefined;
+    const injection = injectionOf(row, at, plan, misses);
+    // A TCC coordinator without a log cancels after a crash, but a Temporal workflow resumes.
+    const resumes = row.who === 'coordinator' && injection.refusing === undefined;
     return {
       id: `${workflow}-${index}`,
       workflow,
       plan,
       title: [row.fault, row.who, at].join(' '),
-      mishap,
-      ending: goesOn || row.ends === 'committed' ? 'committed' : 'undone',
+      injection,
+      ending: resumes || row.ends === 'committed' ? 'committed' : 'undone',
     };
   });
 }
 
-/** Activities by what the protocols call their messages. */
+/** Maps protocol message names to activity names. */
 const ACTIVITIES: readonly (readonly [RegExp, (step: string) => string])[] = [
   [/^(do|done|refused)$/, (step) => step],
   [/^(undo|undone)$/, (step) => `${step}:undo`],
@@ -71,9 +71,9 @@ const ACTIVITIES: readonly (readonly [RegExp, (step: string) => string])[] = [
   [/^(cancel|cancelled)$/, (step) => `try ${step}:undo`],
   [/^(confirm|confirmed)$/, (step) => `confirm ${step}`],
 ];
-const ON_THE_WAY_BACK = /^(refused|undo|undone|failed|cancel|cancelled)$/;
+const ROLLBACK_MESSAGES = /^(refused|undo|undone|failed|cancel|cancelled)$/;
 
-function mishapOf({ fault, who }: Row, at: string, plan: FaultRun['plan'], misses: number): Mishap {
+function injectionOf({ fault, who }: Row, at: string, plan: FaultRun['plan'], misses: number): Injection {
   const refusable = plan.filter(({ kind }) => kind !== 'retriable').map(({ step }) => step);
   if (fault === 'refusal') return { refusing: refusable.find((step) => step === at || step === `try ${at}`) ?? at };
   const [, name = '', moment = ''] = /^(?:(.*): )?(?:at the |after )?(.*)$/.exec(at) ?? [];
@@ -84,26 +84,31 @@ function mishapOf({ fault, who }: Row, at: string, plan: FaultRun['plan'], misse
     fault,
     at: activity === undefined ? moment : `${arrow === '→' ? 'call' : 'answer'} ${activity}`,
     ...(who === 'participant' ? { who: name, misses } : {}),
-    ...(ON_THE_WAY_BACK.test(verb) && refusing !== undefined ? { refusing } : {}),
+    ...(ROLLBACK_MESSAGES.test(verb) && refusing !== undefined ? { refusing } : {}),
   };
 }
 
-/** All is done once and in order; or what was done is undone in reverse, except for what nothing undoes. */
-export function complaintsOf(run: FaultRun, status: string | undefined, entries: readonly Entry[]): string[] {
+/**
+ * Either every step ran once and in order, or the completed steps that have a compensation were undone in reverse
+ * order.
+ */
+export function violationsOf(run: FaultRun, status: string | undefined, entries: readonly Entry[]): string[] {
   const { id, title, plan, ending } = run;
   const steps = plan.map(({ step }) => step);
   const undoable = plan.filter(({ compensation }) => compensation !== undefined).map(({ step }) => step);
   const done = entries.filter((entry) => entry.status === 'done').map(({ name }) => name);
   const undone = entries.filter((entry) => entry.status !== 'done').map(({ name }) => name);
   const isCommitted = status === 'COMPLETED';
-  const seen = { isCommitted, done, undone, left: done.filter((name) => !undone.includes(name)) };
+  const actual = { isCommitted, done, undone, left: done.filter((name) => !undone.includes(name)) };
   const expected = {
     isCommitted: ending === 'either' ? isCommitted : ending === 'committed',
     done: isCommitted ? steps : steps.slice(0, done.length),
     undone: isCommitted ? [] : undoable.slice(0, undone.length).reverse(),
     left: isCommitted ? steps : done.filter((name) => !undoable.includes(name)),
   };
-  const wanted = JSON.stringify(expected);
-  const got = JSON.stringify(seen);
-  return wanted === got ? [] : [`${id}, ${title}: expected ${wanted}, but it is ${status} with ${got}`];
+  const expectedJson = JSON.stringify(expected);
+  const actualJson = JSON.stringify(actual);
+  return expectedJson === actualJson
+    ? []
+    : [`${id}, ${title}: expected ${expectedJson}, but it is ${status} with ${actualJson}`];
 }

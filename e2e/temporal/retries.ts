@@ -1,12 +1,12 @@
 /**
- * Lets Temporal repeat an activity that always fails, with the options that `generate_retry_config` writes, and reads
- * in its history what it did.
+ * Has Temporal retry a failing activity with the options from `generate_retry_config`, and reads the attempts from the
+ * workflow history.
  */
 import { DEFAULT_POLICY, type RetryPolicy } from '../../src/engines/retry/policy.ts';
 import type { EmittedConfig } from '../../src/engines/retry/targets/target.ts';
 import { TEMPORAL } from '../../src/engines/retry/targets/temporal.ts';
 import { expectThat } from '../check.ts';
-import { end, type TemporalServer, until } from './server.ts';
+import { type TemporalServer, terminate, until } from './server.ts';
 import { startWorker, writeWorkflows } from './worker.ts';
 
 const POLICIES: Readonly<Record<string, RetryPolicy>> = {
@@ -14,8 +14,8 @@ const POLICIES: Readonly<Record<string, RetryPolicy>> = {
   short: DEFAULT_POLICY,
   long: { ...DEFAULT_POLICY, maxAttempts: 4, initialDelayMs: 400, maxDelayMs: 1500, multiplier: 3 },
 };
-const MISHAP = { fault: 'crash', at: 'start', who: 'anybody', misses: 1000 };
-const CALL = { transaction: 'any', step: 'anybody', idempotencyKey: 'any:anything', input: MISHAP };
+const INJECTION = { fault: 'crash', at: 'start', who: 'anybody', misses: 1000 };
+const CALL = { transaction: 'any', step: 'anybody', idempotencyKey: 'any:anything', input: INJECTION };
 
 export async function retryAll(
   server: TemporalServer,
@@ -37,19 +37,19 @@ export const ${name} = (call: object) => proxyActivities(${name}Options).fail(ca
   try {
     await Promise.all(configs.map(({ name }) => server.start(name, name, CALL)));
     await until(async () => ![...(await server.statuses()).values()].includes('RUNNING'), 'all retries to end');
-    return (await Promise.all(configs.map(({ name, config }) => judge(server, name, config)))).join(', ');
+    return (await Promise.all(configs.map(({ name, config }) => verifyRetries(server, name, config)))).join(', ');
   } finally {
-    await end(worker, 'SIGTERM');
+    await terminate(worker, 'SIGTERM');
   }
 }
 
-/** A busy machine may wait for longer than it should, never for less. */
-async function judge(server: TemporalServer, name: string, { attempts, wait }: EmittedConfig): Promise<string> {
-  const seen = await server.lastAttempt(name);
+/** Checks only the lower bound, because a busy machine can add any delay. */
+async function verifyRetries(server: TemporalServer, name: string, { attempts, wait }: EmittedConfig): Promise<string> {
+  const observed = await server.lastAttempt(name);
   const waits = Array.from({ length: attempts - 1 }, (_, index) => wait(index + 1));
   const minMs = waits.reduce((sum, each) => sum + each.minMs, 0);
   const maxMs = waits.reduce((sum, each) => sum + each.maxMs, 0);
-  const text = `${seen.attempt} attempts in ${seen.afterMs} ms (${minMs} to ${maxMs})`;
-  expectThat(seen.attempt === attempts && seen.afterMs >= minMs, `${name}: ${text}, not ${attempts} attempts`);
+  const text = `${observed.attempt} attempts in ${observed.afterMs} ms (${minMs} to ${maxMs})`;
+  expectThat(observed.attempt === attempts && observed.afterMs >= minMs, `${name}: ${text}, not ${attempts} attempts`);
   return text;
 }

@@ -1,31 +1,31 @@
-/** A throw-away Temporal server, reached by its HTTP interface. */
+/** A temporary Temporal server, accessed through its HTTP API. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { setTimeout as wait } from 'node:timers/promises';
 
-const ADVICE =
+const INSTALL_HINT =
   'temporal not found; micromamba create -p /opt/temporal -c conda-forge temporalio-cli, and add its bin to PATH';
 const POLL_MS = 200;
-const PATIENCE_MS = 300_000;
-/** Of the first event at which the workflow had been called: what comes behind it is done again. */
+const TIMEOUT_MS = 300_000;
+/** The event id of the first completed workflow task. A reset reruns everything after it. */
 const FIRST_TASK_COMPLETED = '4';
 
 export interface TemporalServer {
-  /** Where workers connect. */
+  /** The gRPC address for workers. */
   readonly address: string;
   start(workflow: string, id: string, input: unknown): Promise<void>;
   cancel(id: string): Promise<void>;
-  /** Calls the workflow again from its start. */
+  /** Reruns the workflow from its start. */
   reset(id: string): Promise<void>;
-  /** Of the last run of each workflow, by its id: `RUNNING`, `COMPLETED`, `FAILED`, `CANCELED`. */
+  /** The status of each workflow's latest run, by id: `RUNNING`, `COMPLETED`, `FAILED` or `CANCELED`. */
   statuses(): Promise<ReadonlyMap<string, string>>;
-  /** Of the first activity of a workflow that is over: its number, and when it began after the activity was ordered. */
+  /** The last attempt of a finished workflow's first activity, and its start time relative to the scheduling. */
   lastAttempt(id: string): Promise<{ readonly attempt: number; readonly afterMs: number }>;
   stop(): Promise<void>;
 }
 
-interface Listed {
+interface ListResponse {
   readonly executions?: readonly {
     readonly execution: { readonly workflowId: string };
     readonly status: string;
@@ -33,7 +33,7 @@ interface Listed {
   }[];
 }
 
-interface Recorded {
+interface HistoryResponse {
   readonly history: {
     readonly events: readonly {
       readonly eventTime: string;
@@ -48,14 +48,14 @@ export async function startTemporal(): Promise<TemporalServer> {
   const httpPort = await freePort();
   const options = ['--headless', '--log-level', 'never', '--port', `${port}`, '--http-port', `${httpPort}`];
   const child = spawn('temporal', ['server', 'start-dev', ...options], { stdio: 'ignore' });
-  await once(child, 'spawn').catch(() => Promise.reject(new Error(ADVICE)));
+  await once(child, 'spawn').catch(() => Promise.reject(new Error(INSTALL_HINT)));
   const workflows = `http://127.0.0.1:${httpPort}/api/v1/namespaces/default/workflows`;
   const post = async (path: string, body: object): Promise<void> => {
     const response = await fetch(`${workflows}/${path}`, { method: 'POST', body: JSON.stringify(body) });
     if (!response.ok) throw new Error(`${path}: ${await response.text()}`);
   };
   const read = async <T>(path: string): Promise<T> => (await fetch(workflows + path)).json() as Promise<T>;
-  const list = (): Promise<Listed> => read('?pageSize=1000');
+  const list = (): Promise<ListResponse> => read('?pageSize=1000');
   await until(() => list().then(Boolean, () => false), 'the server to listen');
   return {
     address: `127.0.0.1:${port}`,
@@ -69,24 +69,24 @@ export async function startTemporal(): Promise<TemporalServer> {
       return new Map(inOrder.map(({ execution, status }) => [execution.workflowId, status.replace(/^.*_/, '')]));
     },
     lastAttempt: async (id) => {
-      const { events } = (await read<Recorded>(`/${id}/history`)).history;
-      const ordered = events.find(({ eventType }) => eventType === 'EVENT_TYPE_ACTIVITY_TASK_SCHEDULED');
-      const begun = events.find(({ eventType }) => eventType === 'EVENT_TYPE_ACTIVITY_TASK_STARTED');
-      const afterMs = Date.parse(begun?.eventTime ?? '') - Date.parse(ordered?.eventTime ?? '');
-      return { attempt: begun?.activityTaskStartedEventAttributes?.attempt ?? 0, afterMs };
+      const { events } = (await read<HistoryResponse>(`/${id}/history`)).history;
+      const scheduled = events.find(({ eventType }) => eventType === 'EVENT_TYPE_ACTIVITY_TASK_SCHEDULED');
+      const started = events.find(({ eventType }) => eventType === 'EVENT_TYPE_ACTIVITY_TASK_STARTED');
+      const afterMs = Date.parse(started?.eventTime ?? '') - Date.parse(scheduled?.eventTime ?? '');
+      return { attempt: started?.activityTaskStartedEventAttributes?.attempt ?? 0, afterMs };
     },
-    stop: () => end(child, 'SIGTERM'),
+    stop: () => terminate(child, 'SIGTERM'),
   };
 }
 
-export async function until(isSo: () => Promise<boolean>, what: string): Promise<void> {
-  for (let waitedMs = 0; !(await isSo()); waitedMs += POLL_MS) {
-    if (waitedMs > PATIENCE_MS) throw new Error(`waited too long for ${what}`);
+export async function until(condition: () => Promise<boolean>, description: string): Promise<void> {
+  for (let waitedMs = 0; !(await condition()); waitedMs += POLL_MS) {
+    if (waitedMs > TIMEOUT_MS) throw new Error(`timed out waiting for ${description}`);
     await wait(POLL_MS);
   }
 }
 
-export async function end(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
+export async function terminate(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
   if (child.exitCode !== null || child.signalCode !== null) return;
   const ended = once(child, 'exit');
   child.kill(signal);

@@ -1,7 +1,7 @@
 <project>
   <modelVersion>4.0.0</modelVersion>
-  <groupId>judge</groupId>
-  <artifactId>judge</artifactId>
+  <groupId>check</groupId>
+  <artifactId>check</artifactId>
   <version>1</version>
   <dependencies>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-raft</artifactId><version>4.1.2</version></dependency>

@@ -1,4 +1,4 @@
-module judge
+module check
 
 go 1.25
 

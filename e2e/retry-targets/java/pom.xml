@@ -1,8 +1,8 @@
 <project>
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-parent</artifactId><version>3.5.9</version></parent>
-  <groupId>judge</groupId>
-  <artifactId>judge</artifactId>
+  <groupId>check</groupId>
+  <artifactId>check</artifactId>
   <version>1</version>
   <dependencies>
     <dependency><groupId>io.github.resilience4j</groupId><artifactId>resilience4j-spring-boot3</artifactId><version>2.3.0</version></dependency>

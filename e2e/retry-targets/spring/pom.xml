@@ -1,7 +1,7 @@
 <project>
   <modelVersion>4.0.0</modelVersion>
-  <groupId>judge</groupId>
-  <artifactId>judge</artifactId>
+  <groupId>check</groupId>
+  <artifactId>check</artifactId>
   <version>1</version>
   <dependencies>
     <dependency><groupId>org.springframework</groupId><artifactId>spring-context</artifactId><version>7.1.1</version></dependency>

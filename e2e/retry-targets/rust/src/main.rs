@@ -1,4 +1,4 @@
-//! Uses the emitted settings as their users would, and prints as JSON for each target the waits in ms between attempts that fail.
+//! Runs each generated configuration against a failing server, and prints the delays between attempts (in ms) as JSON.
 
 #[path = "backon.rs"]
 mod with_backon;
@@ -48,8 +48,8 @@ async fn start_server(attempts: Attempts) -> String {
             let mut request = [0; 4096];
             let _ = socket.read(&mut request).await;
             attempts.lock().unwrap().push(Instant::now());
-            let answer = b"HTTP/1.1 503 Service Unavailable\r\ncontent-length: 0\r\nconnection: close\r\n\r\n";
-            let _ = socket.write_all(answer).await;
+            let response = b"HTTP/1.1 503 Service Unavailable\r\ncontent-length: 0\r\nconnection: close\r\n\r\n";
+            let _ = socket.write_all(response).await;
         }
     });
     format!("http://{address}/")

@@ -1,5 +1,6 @@
 /**
- * A small program of another language that uses files which the product wrote, and prints what it made of them.
+ * Builds and runs a small project in another language, which loads files that quorate generated and reports how it
+ * interpreted them.
  */
 import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -7,17 +8,17 @@ import { runToSuccess } from './run-program.ts';
 
 const TIMEOUT_MS = 600_000;
 
-export interface ForeignProject {
-  /** Is copied, since the program is built there. */
+export interface ExternalProject {
+  /** The source folder, which is copied to `folder` and built there. */
   readonly sources: string;
   readonly folder: string;
-  /** Content by path in the folder. */
+  /** File contents, keyed by path relative to `folder`. */
   readonly files: Readonly<Record<string, string>>;
-  /** For a shell in that folder. The last line that it prints is the answer, as JSON. */
+  /** A shell command that runs in `folder`. The last line of its output is the result, as JSON. */
   readonly command: string;
 }
 
-export async function runForeignProject({ sources, folder, files, command }: ForeignProject): Promise<unknown> {
+export async function runExternalProject({ sources, folder, files, command }: ExternalProject): Promise<unknown> {
   cpSync(sources, folder, { recursive: true });
   for (const [path, content] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
@@ -29,8 +30,8 @@ export async function runForeignProject({ sources, folder, files, command }: For
 }
 
 /**
- * Packages from PyPI in an environment of their own beside the folder, which runs `script` without looking for modules
- * in the folder itself.
+ * Installs the requirements into a virtual environment next to the folder. `-P` keeps the generated files from
+ * shadowing the installed packages.
  */
 export function pythonCommand(script: string): string {
   const packages = '../python-packages';

@@ -1,6 +1,4 @@
-/**
- * Installs the tools of `e2e/` with `npm ci`, unless what is installed came from the same lock file.
- */
+/** Runs `npm ci` in a folder, unless its node_modules was installed from the same lock file. */
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,7 +7,7 @@ import { runToSuccess } from './run-program.ts';
 const INSTALL_TIMEOUT_MS = 240_000;
 
 /** Returns whether it had to install. */
-export async function installJudges(folder: string, env: Readonly<Record<string, string>>): Promise<boolean> {
+export async function installPackages(folder: string, env: Readonly<Record<string, string>>): Promise<boolean> {
   const lock = createHash('sha256')
     .update(readFileSync(join(folder, 'package-lock.json')))
     .digest('hex');

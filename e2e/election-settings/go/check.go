@@ -1,4 +1,4 @@
-// Prints as JSON what hashicorp/raft and the components of Kubernetes make of the emitted settings.
+// Prints, as JSON, the values that hashicorp/raft and the Kubernetes components parse from the generated settings.
 package main
 
 import (

@@ -7,10 +7,10 @@ import org.springframework.core.retry.RetryTemplate;
 import org.springframework.resilience.annotation.EnableResilientMethods;
 import org.springframework.web.client.ResourceAccessException;
 
-/** Uses the emitted settings as annotation and in code, and prints as JSON the waits in ms between attempts that fail. */
+/** Uses the generated settings as an annotation and in code, and prints the delays between attempts (in ms) as JSON. */
 @Configuration
 @EnableResilientMethods
-public class Judge {
+public class Check {
   private static final int TRIES = 20;
 
   public static class Operation {
@@ -26,7 +26,7 @@ public class Judge {
       throw new ResourceAccessException("unavailable");
     }
 
-    /** Of a call that ends with a failure. */
+    /** Runs a failing call and returns the delays between its attempts. */
     public List<Double> waits(Runnable call) {
       attempts.clear();
       try {
@@ -47,7 +47,7 @@ public class Judge {
   }
 
   public static void main(String[] arguments) {
-    try (var context = new AnnotationConfigApplicationContext(Judge.class)) {
+    try (var context = new AnnotationConfigApplicationContext(Check.class)) {
       Operation operation = context.getBean(Operation.class);
       var template = new RetryTemplate(WithRetries.POLICY);
       List<Object> waits = new ArrayList<>();

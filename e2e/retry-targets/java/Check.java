@@ -13,10 +13,10 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.retry.annotation.EnableRetry;
 import org.springframework.web.client.ResourceAccessException;
 
-/** Uses the emitted settings as their users would, and prints as JSON for each target the waits in ms between attempts that fail. */
+/** Runs each generated configuration against a failing call, and prints the delays between attempts (in ms) as JSON. */
 @EnableAutoConfiguration
 @EnableRetry
-public class Judge {
+public class Check {
   private static final int TRIES = 20;
 
   public static class Operation {
@@ -32,7 +32,7 @@ public class Judge {
       throw new ResourceAccessException("unavailable");
     }
 
-    /** Of a call that ends with a failure. */
+    /** Runs a failing call and returns the delays between its attempts. */
     public List<Double> waits(Runnable call) {
       attempts.clear();
       try {
@@ -53,10 +53,10 @@ public class Judge {
 
   /** The first argument is the name of the operation. */
   public static void main(String[] arguments) throws Exception {
-    Map<String, Object> answer = new TreeMap<>();
-    answer.put("kafka-producer", kafkaAttempts());
-    answer.put("temporal-java", Retries.ACTIVITY_OPTIONS.getRetryOptions().getMaximumAttempts());
-    var application = new SpringApplication(Judge.class);
+    Map<String, Object> results = new TreeMap<>();
+    results.put("kafka-producer", kafkaAttempts());
+    results.put("temporal-java", Retries.ACTIVITY_OPTIONS.getRetryOptions().getMaximumAttempts());
+    var application = new SpringApplication(Check.class);
     application.setDefaultProperties(Map.of(
         "spring.config.location", "file:resilience4j.yaml", "spring.main.banner-mode", "off", "logging.level.root", "error"));
     try (var context = application.run()) {
@@ -68,13 +68,13 @@ public class Judge {
         resilience4j.add(operation.waits(() -> retry.executeRunnable(operation::fail)));
         springRetry.add(operation.waits(operation::failWithRetries));
       }
-      answer.put("resilience4j", resilience4j);
-      answer.put("spring-retry", springRetry);
+      results.put("resilience4j", resilience4j);
+      results.put("spring-retry", springRetry);
     }
-    System.out.println(answer.toString().replaceAll("([\\w-]+)=", "\"$1\":"));
+    System.out.println(results.toString().replaceAll("([\\w-]+)=", "\"$1\":"));
   }
 
-  /** As the producer reads them; names that it does not know are an error here, where it only logs them. */
+  /** Parses the producer configuration, and rejects unknown names, which Kafka would only log. */
   private static int kafkaAttempts() throws Exception {
     Properties settings = new Properties();
     settings.load(new FileReader("kafka-producer.properties"));

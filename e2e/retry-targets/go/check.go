@@ -1,4 +1,4 @@
-// Uses the emitted settings as their users would, and prints as JSON for each target the waits in ms between the attempts that a failing server saw.
+// Runs each generated configuration against a failing server, and prints the delays between attempts (in ms) as JSON.
 package main
 
 import (
@@ -27,18 +27,18 @@ import (
 	gateway "sigs.k8s.io/gateway-api/apis/v1"
 	"sigs.k8s.io/yaml"
 
-	cenkalti "judge/cenkalti-backoff"
-	retryable "judge/go-retryablehttp"
-	temporal "judge/temporal-go"
+	cenkalti "check/cenkalti-backoff"
+	retryable "check/go-retryablehttp"
+	temporal "check/temporal-go"
 )
 
 const tries = 20
 
 func main() {
 	var attempts []time.Time
-	server := httptest.NewServer(http.HandlerFunc(func(answer http.ResponseWriter, _ *http.Request) {
+	server := httptest.NewServer(http.HandlerFunc(func(response http.ResponseWriter, _ *http.Request) {
 		attempts = append(attempts, time.Now())
-		answer.WriteHeader(http.StatusServiceUnavailable)
+		response.WriteHeader(http.StatusServiceUnavailable)
 	}))
 	defer server.Close()
 
@@ -70,7 +70,7 @@ func main() {
 	})
 }
 
-// grpcCall calls a method that is never available, with the emitted service config.
+// grpcCall calls a method that always returns UNAVAILABLE, using the generated service config.
 func grpcCall(attempts *[]time.Time) func() {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	must(err)
@@ -88,7 +88,7 @@ func grpcCall(attempts *[]time.Time) func() {
 	}
 }
 
-// temporalAttempts lets an activity fail in Temporal's test environment, where time jumps.
+// temporalAttempts counts the attempts of a failing activity in Temporal's time-skipping test environment.
 func temporalAttempts() int {
 	var suite testsuite.WorkflowTestSuite
 	environment, attempts := suite.NewTestWorkflowEnvironment(), 0
@@ -109,7 +109,7 @@ func gatewayAttempts() int {
 	return 1 + *rule.Retry.Attempts
 }
 
-// istioAttempts reads the documents as Istio's own messages and refuses fields that they don't know.
+// istioAttempts parses the documents with Istio's protobuf types, which reject unknown fields.
 func istioAttempts() uint32 {
 	service, rule := &networking.VirtualService{}, &networking.DestinationRule{}
 	for index, document := range bytes.Split(read("istio.yaml"), []byte("\n---\n")) {
@@ -125,7 +125,7 @@ func istioAttempts() uint32 {
 	return 1 + uint32(service.Http[0].Retries.Attempts)
 }
 
-// jobAttempts reads the fragment as the spec of a Job of Kubernetes' own types.
+// jobAttempts parses the fragment as a Kubernetes JobSpec.
 func jobAttempts() int32 {
 	var spec batch.JobSpec
 	must(yaml.UnmarshalStrict(read("kubernetes-job.yaml"), &spec))
@@ -138,8 +138,8 @@ func read(name string) []byte {
 	return content
 }
 
-func print(answer any) {
-	must(json.NewEncoder(os.Stdout).Encode(answer))
+func print(results any) {
+	must(json.NewEncoder(os.Stdout).Encode(results))
 }
 
 func must(err error) {

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Starts real servers with the emitted settings and prints as JSON what they took over.
+# Starts real servers with the generated settings, and prints the effective values as JSON.
 set -eu
 
 port=$((20000 + $$ % 10000))
@@ -11,7 +11,7 @@ sentinel_pid=$!
 redis-server redis.conf --cluster-enabled yes --bind 127.0.0.1 --port "$((port + 1))" --save '' >redis.log 2>&1 &
 trap 'kill $! $sentinel_pid $etcd_pid 2>/dev/null || true' EXIT
 
-# Both say what they took over within moments, or never.
+# Wait until all three servers are up.
 tries=0
 until grep -q '"election-timeout":' etcd.log && [ "$(redis-cli -p "$port" ping 2>/dev/null)" = PONG ] &&
   [ "$(redis-cli -p "$((port + 1))" ping 2>/dev/null)" = PONG ]; do
@@ -20,7 +20,7 @@ until grep -q '"election-timeout":' etcd.log && [ "$(redis-cli -p "$port" ping 2
   sleep 0.1
 done
 
-# Seconds or ms, as etcd prints durations.
+# etcd prints durations in seconds or milliseconds.
 etcd_ms() {
   grep -om1 "\"$1\":\"[0-9.]*m*s\"" etcd.log | sed 's/.*"\([0-9.]*\)\(m*\)s"$/\1 \2/' | awk '{ print ($2 == "m" ? $1 : $1 * 1000) }'
 }

@@ -1,7 +1,5 @@
-/**
- * A call of each tool that draws for the person: its picture stands in `docs/pictures.md`.
- */
-export const DRAWN_CALLS: Readonly<Record<string, object>> = {
+/** One call for each tool that renders a diagram. Their screenshots appear in `docs/diagrams.md`. */
+export const DIAGRAM_CALLS: Readonly<Record<string, object>> = {
   check_model: {
     protocol: 'raft',
     nodes: 3,

@@ -1,4 +1,4 @@
-"""Prints as JSON what Patroni accepts of the emitted settings, by its own check of configurations."""
+"""Prints, as JSON, the generated settings that pass Patroni's configuration validator."""
 
 import json
 

@@ -1,6 +1,6 @@
 /**
- * Uses the emitted settings with the current libraries, and prints as JSON for each target the waits in ms between the
- * attempts that a failing server saw.
+ * Runs each generated configuration with the latest libraries against a failing server, and prints the delays between
+ * attempts (in ms) as JSON.
  */
 import { createServer as createHttpServer } from 'node:http';
 import { createServer } from 'node:net';
@@ -18,30 +18,30 @@ import { dispatcher } from './undici.ts';
 const TRIES = 20;
 /** @type {number[]} */
 let attempts = [];
-const note = () => void attempts.push(performance.now());
+const recordAttempt = () => void attempts.push(performance.now());
 
 const http = await listening(
   createHttpServer((_, response) => {
-    note();
+    recordAttempt();
     response.writeHead(503).end();
   }),
 );
-/** Ends each connection at once. */
+/** Closes every connection immediately. */
 const redis = await listening(
   createServer((socket) => {
-    note();
+    recordAttempt();
     socket.destroy();
   }),
 );
 
 /** @returns {Promise<never>} */
 async function fail() {
-  note();
+  recordAttempt();
   throw Object.assign(new Error('unavailable'), { status: 503 });
 }
 
 /** @returns {Promise<void>} */
-async function askRedis() {
+async function callRedis() {
   const client = new Redis({ ...REDIS_OPTIONS, port: redis, host: '127.0.0.1', lazyConnect: true });
   client.on('error', () => undefined);
   await client.get('key').finally(() => client.disconnect());
@@ -53,7 +53,7 @@ const CALLS = {
   'axios-retry': () => axiosClient.get(url),
   cockatiel: () => resilience.execute(fail),
   got: () => gotClient(url),
-  ioredis: askRedis,
+  ioredis: callRedis,
   'p-retry': () => withRetries(fail),
   'tanstack-query': () =>
     new QueryClient({ defaultOptions: DEFAULT_OPTIONS }).fetchQuery({ queryKey: ['orders'], queryFn: fail }),
@@ -61,20 +61,20 @@ const CALLS = {
 };
 
 /** @type {Record<string, number[][]>} */
-const answer = {};
+const results = {};
 for (const [name, call] of Object.entries(CALLS)) {
-  answer[name] = [];
+  results[name] = [];
   for (let each = 0; each < TRIES; each++) {
     attempts = [];
     await call().catch(() => undefined);
-    answer[name].push(attempts.slice(1).map((ms, index) => ms - (attempts[index] ?? 0)));
+    results[name].push(attempts.slice(1).map((ms, index) => ms - (attempts[index] ?? 0)));
   }
 }
-process.stdout.write(`${JSON.stringify(answer)}\n`, () => process.exit());
+process.stdout.write(`${JSON.stringify(results)}\n`, () => process.exit());
 
 /**
  * @param {import('node:net').Server} server
- * @returns {Promise<number>} Its port.
+ * @returns {Promise<number>} The port.
  */
 async function listening(server) {
   await new Promise((done) => void server.listen(0, '127.0.0.1', () => done(undefined)));

@@ -1,12 +1,12 @@
 /**
- * A host with MCP Apps, made of the extension's own bridge: a page with the view in a sandboxed frame under the content
- * security policy that the specification prescribes. What the view asks of the host is kept in the page's title, as JSON.
+ * A minimal MCP Apps host based on the extension's reference bridge. It shows the viewer in a sandboxed frame under the
+ * Content Security Policy of the specification, and records the viewer's messages as JSON in the page title.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 
-export interface ShownAnswer {
+export interface HostedResult {
   readonly viewer: string;
   readonly result: unknown;
   readonly theme: 'light' | 'dark';
@@ -42,7 +42,7 @@ frame.srcdoc = viewer.replace('<head>', ${JSON.stringify(`<head><meta http-equiv
 `;
 
 /** Writes the page, and returns its path. */
-export async function writeHostPage(root: string, folder: string, answer: ShownAnswer): Promise<string> {
+export async function writeHostPage(root: string, folder: string, hosted: HostedResult): Promise<string> {
   const bundle = join(folder, 'host.js');
   await build({
     stdin: { contents: SCRIPT, resolveDir: root },
@@ -52,13 +52,13 @@ export async function writeHostPage(root: string, folder: string, answer: ShownA
     logLevel: 'warning',
   });
   const inline = (text: string): string => text.replaceAll('</', '<\\/');
-  const path = join(folder, `host-${answer.theme}.html`);
-  const colours = answer.theme === 'dark' ? 'background:#1f1f1e;color:#eee' : 'background:#fff;color:#222';
+  const path = join(folder, `host-${hosted.theme}.html`);
+  const colors = hosted.theme === 'dark' ? 'background:#1f1f1e;color:#eee' : 'background:#fff;color:#222';
   const frame = '<iframe sandbox="allow-scripts" style="border:1px solid #8888;border-radius:8px;width:100%"></iframe>';
   writeFileSync(
     path,
-    `<!DOCTYPE html><meta charset="utf-8"/><title></title><body style="margin:8px;${colours}">${frame}` +
-      `<script type="application/json" id="answer">${inline(JSON.stringify(answer))}</script>` +
+    `<!DOCTYPE html><meta charset="utf-8"/><title></title><body style="margin:8px;${colors}">${frame}` +
+      `<script type="application/json" id="answer">${inline(JSON.stringify(hosted))}</script>` +
       `<script type="module">${inline(readFileSync(bundle, 'utf8'))}</script>`,
   );
   return path;

@@ -13,16 +13,16 @@ import org.apache.kafka.raft.QuorumConfig;
 import org.apache.kafka.server.config.KRaftConfigs;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 
-/** Prints as JSON what Kafka, ZooKeeper, Akka and Cassandra make of the emitted settings. */
-public class Judge {
+/** Prints, as JSON, the values that Kafka, ZooKeeper, Akka and Cassandra parse from the generated settings. */
+public class Check {
   public static void main(String[] arguments) throws Exception {
-    Map<String, Map<String, Object>> answer = new TreeMap<>();
-    answer.put("kafka-kraft", kafka(QuorumConfig.CONFIG_DEF, "controller.properties"));
-    answer.put("kafka-broker", kafka(KRaftConfigs.CONFIG_DEF, "server.properties"));
-    answer.put("zookeeper", zookeeper());
-    answer.put("akka", akka());
-    answer.put("cassandra", cassandra());
-    System.out.println(answer.toString().replaceAll("([\\w.-]+)=", "\"$1\":"));
+    Map<String, Map<String, Object>> results = new TreeMap<>();
+    results.put("kafka-kraft", kafka(QuorumConfig.CONFIG_DEF, "controller.properties"));
+    results.put("kafka-broker", kafka(KRaftConfigs.CONFIG_DEF, "server.properties"));
+    results.put("zookeeper", zookeeper());
+    results.put("akka", akka());
+    results.put("cassandra", cassandra());
+    System.out.println(results.toString().replaceAll("([\\w.-]+)=", "\"$1\":"));
   }
 
   private static Map<String, Object> kafka(ConfigDef known, String file) throws Exception {
@@ -41,7 +41,7 @@ public class Judge {
     return Map.of("tickTime", read.getTickTime(), "initLimit", read.getInitLimit(), "syncLimit", read.getSyncLimit());
   }
 
-  /** A path that Akka's own configuration doesn't have would be read by nobody. */
+  /** Akka silently ignores a path that is not in its reference configuration, so reject those. */
   private static Map<String, Object> akka() {
     Config settings = ConfigFactory.parseFile(new File("application.conf"));
     Config known = ConfigFactory.defaultReference();

@@ -1,4 +1,4 @@
-"""Uses the emitted settings as their users would, and prints as JSON for each target the waits in ms between the attempts that a failing server saw."""
+"""Runs each generated configuration against a failing server, and prints the delays between attempts (in ms) as JSON."""
 
 import importlib.util
 import json
@@ -18,8 +18,8 @@ from celery import Celery, Task
 from temporalio.api.common.v1 import RetryPolicy
 
 TRIES = 20
-AWS_TRIES = 5  # a client takes half a second to make
-QUIET_S = 16  # Celery notices a lost process after 10
+AWS_TRIES = 5  # creating a client takes half a second
+QUIET_S = 16  # Celery detects a lost worker process after 10 s
 attempts = []
 
 
@@ -39,7 +39,7 @@ class Failing(BaseHTTPRequestHandler):
 
 
 def emitted(name):
-    """The file as a module, which cannot have its own name: that is the library's."""
+    """Imports a generated file under another name, so that it does not shadow the library."""
     specification = importlib.util.spec_from_file_location(f"emitted_{name}", f"{name}.py")
     module = importlib.util.module_from_spec(specification)
     specification.loader.exec_module(module)
@@ -56,12 +56,12 @@ def waits(call):
 
 
 def countdowns(retries):
-    """Without a broker a task is run again at once, so the waits are those that Celery asks the broker for."""
-    asked = []
+    """In eager mode, Celery retries immediately, so record the countdowns that it requests."""
+    requested = []
 
     class Watched(Task):
         def retry(self, *args, countdown=None, **options):
-            asked.append(1000 * countdown)
+            requested.append(1000 * countdown)
             return super().retry(*args, countdown=countdown, **options)
 
     app = Celery(broker="memory://")
@@ -72,13 +72,13 @@ def countdowns(retries):
         raise requests.ConnectionError
 
     fail.delay()
-    return asked[:-1]  # the last one asks in vain
+    return requested[:-1]  # the last request exceeds max_retries
 
 
 def queue():
     """Celery with a folder as its broker, and a task whose process is killed each time."""
     folders = {name: "queue" for name in ("data_folder_in", "data_folder_out")}
-    app = Celery("judge", broker="filesystem://", broker_connection_retry_on_startup=True)
+    app = Celery("check", broker="filesystem://", broker_connection_retry_on_startup=True)
     app.conf.broker_transport_options = {**folders, "control_folder": "control"}
 
     @app.task(name="vanish", **{**emitted("celery").RETRIES, "max_retries": 1})
@@ -91,7 +91,7 @@ def queue():
 
 
 def runs_of_vanishing_task():
-    """Of a task that takes its process with it; the worker goes on."""
+    """Counts the runs of a task that kills its own process."""
     for name in ("queue", "control"):
         Path(name).mkdir()
     Path("runs").touch()
@@ -110,7 +110,7 @@ def runs_of_vanishing_task():
 
 
 def aws_call(port):
-    """With a client of its own, since clients stop retrying after many failures."""
+    """Uses a new client, because a client stops retrying after many failures."""
     config = emitted("boto3").CONFIG
     where = {"endpoint_url": f"http://127.0.0.1:{port}", "region_name": "eu-west-1"}
     client = boto3.client("dynamodb", config=config, aws_access_key_id="a", aws_secret_access_key="b", **where)
@@ -118,7 +118,7 @@ def aws_call(port):
 
 
 def temporal_attempts():
-    """As the SDK checks the policy, and sends it to the server."""
+    """Validates and serializes the policy as the SDK does."""
     policy = RetryPolicy()
     emitted("temporal-python").ACTIVITY_OPTIONS["retry_policy"].apply_to_proto(policy)
     return policy.maximum_attempts
@@ -136,18 +136,18 @@ def main():
 
     call.url = f"http://127.0.0.1:{server.server_port}/"
 
-    answer = {name: [waits(emitted(name).with_retries(call)) for _ in range(TRIES)] for name in ("tenacity", "stamina")}
-    answer["httpx"] = [waits(lambda: emitted("httpx").client.get(call.url)) for _ in range(TRIES)]
-    answer["boto3"] = [waits(aws_call(server.server_port)) for _ in range(AWS_TRIES)]
-    answer["temporal-python"] = temporal_attempts()
-    answer["celery"] = [countdowns(emitted("celery").RETRIES) for _ in range(TRIES)]
-    # Once, in the folder of all policies: it takes half a minute.
+    results = {name: [waits(emitted(name).with_retries(call)) for _ in range(TRIES)] for name in ("tenacity", "stamina")}
+    results["httpx"] = [waits(lambda: emitted("httpx").client.get(call.url)) for _ in range(TRIES)]
+    results["boto3"] = [waits(aws_call(server.server_port)) for _ in range(AWS_TRIES)]
+    results["temporal-python"] = temporal_attempts()
+    results["celery"] = [countdowns(emitted("celery").RETRIES) for _ in range(TRIES)]
+    # This takes half a minute, so run it only once for all policies.
     seen = Path("../seen-lost-worker")
     runs = 2 if seen.exists() else runs_of_vanishing_task()
     seen.touch()
     if runs != 2:
         raise SystemExit(f"a task whose process was killed ran {runs} times, not twice")
-    print(json.dumps(answer))
+    print(json.dumps(results))
 
 
 main()

@@ -1,0 +1,120 @@
+/**
+ * Runs the built server in an MCP Apps host based on the extension's reference bridge, and operates the diagrams by
+ * keyboard. Saves the screenshots of `docs/diagrams.md`.
+ */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
+import { pathToFileURL } from 'node:url';
+import { Client } from '@modelcontextprotocol/client';
+import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
+import { countTokens } from 'gpt-tokenizer';
+import { PAGE_KEY } from '../src/render/viewer/viewer-script.ts';
+import { Browser } from './browser.ts';
+import { BrowserPage } from './browser-page.ts';
+import { type Check, type CheckContext, expectThat } from './check.ts';
+import { DIAGRAM_CALLS } from './diagrams/calls.ts';
+import { type HostedResult, writeHostPage } from './diagrams/host.ts';
+import { largePageChecks } from './diagrams/large-pages.ts';
+
+const TOKENS_MAX = 600;
+const SCREENSHOTS = 'docs/diagrams';
+const WIDTH_PX = 720;
+const HEIGHT_PX = 560;
+const RENDER_WAIT_MS = 1000;
+
+export function diagramChecks(context: CheckContext): readonly Check[] {
+  return [
+    {
+      name: 'diagrams: step through a counterexample and ask about a step by keyboard',
+      run: () =>
+        withHost(context, async ({ call: answerOf, open }) => {
+          const { tokens, ...view } = await answerOf('check_model');
+          await checkQuestionAboutStep(await open({ ...view, theme: 'light' }));
+          return `${tokens} tokens for the model`;
+        }),
+    },
+    {
+      name: 'diagrams: every tool with a diagram renders it, and its screenshot is saved for the docs',
+      run: () =>
+        withHost(context, async ({ diagramTools: drawingTools, call: answerOf, open }) => {
+          const tokens: number[] = [];
+          for (const name of drawingTools) {
+            const view = await answerOf(name);
+            tokens.push(view.tokens);
+            const page = await open({ ...view, theme: 'light' });
+            expectThat(page.errors.length === 0, `${name}: ${page.errors.join('\n')}`);
+            writeFileSync(join(context.root, SCREENSHOTS, `${name.replaceAll('_', '-')}.png`), await page.screenshot());
+          }
+          return `${drawingTools.length} screenshots in ${SCREENSHOTS}, at most ${Math.max(...tokens)} tokens for the model`;
+        }),
+    },
+    ...largePageChecks(context),
+  ];
+}
+
+interface Host {
+  readonly diagramTools: readonly string[];
+  readonly call: (name: string) => Promise<ToolView>;
+  readonly open: (view: HostedResult) => Promise<BrowserPage>;
+}
+
+interface ToolView extends Pick<HostedResult, 'viewer' | 'result'> {
+  /** The size of the text that the model receives. */
+  readonly tokens: number;
+}
+
+async function withHost(context: CheckContext, use: (host: Host) => Promise<string>): Promise<string> {
+  const { root, scratch, env, productNode } = context;
+  const extensions = { 'io.modelcontextprotocol/ui': { mimeTypes: ['text/html;profile=mcp-app'] } };
+  const client = new Client({ name: 'host', version: '1' }, { capabilities: { extensions } });
+  const args = [join(root, 'dist/quorate.mjs'), 'serve', '--run', join(root, 'src/engines/harness/testdata')];
+  await client.connect(new StdioClientTransport({ command: productNode, args, cwd: scratch, env: { ...env } }));
+  const browser = new Browser(context);
+  try {
+    const { tools } = await client.listTools();
+    const drawingTools = tools.filter(({ _meta: meta }) => meta?.ui !== undefined).map(({ name }) => name);
+    const open = async (view: HostedResult): Promise<BrowserPage> => {
+      const path = await writeHostPage(root, scratch, view);
+      const page = await BrowserPage.open(browser, pathToFileURL(path).href, WIDTH_PX, HEIGHT_PX);
+      await pause(RENDER_WAIT_MS);
+      return page;
+    };
+    return await use({ diagramTools: drawingTools, call: (name) => callTool(client, name), open });
+  } finally {
+    await browser.close();
+    await client.close();
+  }
+}
+
+async function callTool(client: Client, name: string): Promise<ToolView> {
+  const result = await client.callTool({ name, arguments: { ...DIAGRAM_CALLS[name] } });
+  const text = result.content.map((each) => (each.type === 'text' ? each.text : '')).join('');
+  const tokens = countTokens(text);
+  expectThat(tokens <= TOKENS_MAX, `the result of ${name} has ${tokens} tokens:\n${text}`);
+  expectThat(result._meta?.[PAGE_KEY] !== undefined, `${name} returned no diagram: ${text}`);
+  const [content] = (await client.readResource({ uri: 'ui://quorate/viewer' })).contents;
+  expectThat(content !== undefined && 'text' in content, 'the viewer resource has no text');
+  return { viewer: content.text, result, tokens };
+}
+
+/** Checks that nothing is sent before the user submits, and that the message quotes the selected step. */
+async function checkQuestionAboutStep(page: BrowserPage): Promise<void> {
+  // Focus the step buttons.
+  await page.press('Tab');
+  await page.press('Tab');
+  await page.press('ArrowLeft');
+  await page.press('ArrowLeft');
+  expectThat((await page.evaluate('document.title')) === '', 'a message was sent before the user submitted it');
+  // Tab past the zoom buttons and the diagram.
+  for (let stop = 0; stop < 4; stop++) await page.press('Tab');
+  await page.type('Why may n2 vote again?');
+  await page.press('Enter');
+  await pause(200);
+  const sent = String(await page.evaluate('document.title'));
+  expectThat(
+    sent.includes('Why may n2 vote again?') && sent.includes('> 6. n2 restarts'),
+    `unexpected message: ${sent}`,
+  );
+  expectThat(page.errors.length === 0, page.errors.join('\n'));
+}
