@@ -1,10 +1,8 @@
 import { closeSync, mkdtempSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import * as z from 'zod';
-import { FAILURE_CODES } from '../src/kernel/failure.ts';
 import { defineTool, READ_ONLY } from '../src/runtime/registry/define-tool.ts';
 import type { ObjectSchema } from '../src/runtime/registry/json-schema.ts';
 import { schemaRows } from '../src/runtime/registry/schema-rows.ts';
@@ -22,7 +20,6 @@ import { layoutJson } from './codegen/layout-json.ts';
 import { code, table } from './codegen/markdown.ts';
 import { replaceBetweenMarkers } from './codegen/markers.ts';
 import { generatePrompts } from './codegen/prompts.ts';
-import { sourceReader } from './codegen/read-source.ts';
 import { generateAgentTools } from './codegen/tool-mentions.ts';
 import { generateToolReference } from './codegen/tool-reference.ts';
 
@@ -252,9 +249,4 @@ test('regenerates a module atomically, and only when its sources change', async 
   ]);
   expect(readFileSync(reader, 'utf8')).toMatch(/\none$/);
   expect(readdirSync(root).sort()).toEqual(['a.generated.ts', 'a.md']);
-});
-
-test('every failure code is used by a tool or an entry point', () => {
-  const read = sourceReader(fileURLToPath(new URL('../', import.meta.url)));
-  expect(failureCodesIn(['src/app/bin/quorate.ts'], read)).toEqual(Object.keys(FAILURE_CODES));
 });

@@ -1,0 +1,90 @@
+/**
+ * Enforces the layers in docs/architecture.md. Biome's `noImportCycles` covers cycles between files; this test covers
+ * upward imports, and cycles between the folders of a layer. Type imports count. Tests and test data are exempt.
+ */
+import { execFileSync } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { expect, test } from 'vitest';
+import { importsOf, resolveImport } from './imports.ts';
+
+/** From top to bottom. A file may import from its own layer and from lower rows, but not across its row. */
+const LAYERS = [['src/app'], ['tools'], ['src/catalog'], ['src/engines', 'src/runtime', 'src/render'], ['src/kernel']];
+
+const ROOT = fileURLToPath(new URL('../', import.meta.url));
+
+type Sources = Readonly<Record<string, string>>;
+
+const layerOf = (path: string) => LAYERS.flat().find((layer) => path.startsWith(`${layer}/`));
+const rowOf = (path: string) => LAYERS.findIndex((row) => row.includes(layerOf(path) ?? ''));
+
+/** The engine, tool or other direct child of a layer that contains the file. */
+const folderOf = (path: string) => path.match(new RegExp(`^${layerOf(path)}/[^/]+`))?.[0] ?? path;
+
+function edgesOf(sources: Sources): (readonly [from: string, to: string])[] {
+  return Object.entries(sources).flatMap(([from, text]) =>
+    importsOf(text).flatMap(({ specifier }) => {
+      const to = resolveImport(from, specifier);
+      return to === undefined || to === 'package.json' ? [] : [[from, to] as const];
+    }),
+  );
+}
+
+function layerViolations(sources: Sources): string[] {
+  const misplaced = Object.keys(sources).filter((path) => layerOf(path) === undefined);
+  const upward = edgesOf(sources).filter(([from, to]) => layerOf(from) !== layerOf(to) && rowOf(to) <= rowOf(from));
+  return [...misplaced.map((path) => `${path} is in no layer`), ...upward.map(([from, to]) => `${from} imports ${to}`)];
+}
+
+function folderCycles(sources: Sources): string[] {
+  const edges = edgesOf(sources).map((edge) => edge.map(folderOf));
+  const cycles: string[] = [];
+  const visited = new Set<string>();
+  const visit = (folder: string, ancestors: readonly string[]): void => {
+    const path = [...ancestors, folder];
+    if (ancestors.includes(folder)) cycles.push(path.slice(ancestors.indexOf(folder)).join(' -> '));
+    if (visited.has(folder)) return;
+    visited.add(folder);
+    for (const next of new Set(edges.filter(([from, to]) => from === folder && to !== folder).map(([, to]) => to!)))
+      visit(next, path);
+  };
+  for (const [from] of edges) visit(from!, []);
+  return cycles;
+}
+
+function productSources(): Sources {
+  const listing = execFileSync('git', ['ls-files', '-z', '-co', '--exclude-standard', 'src', 'tools'], { cwd: ROOT });
+  const paths = String(listing)
+    .split('\0')
+    .filter((path) => /(?<!\.test)\.ts$/.test(path) && !path.includes('/testdata/') && existsSync(ROOT + path));
+  return Object.fromEntries(paths.map((path) => [path, readFileSync(ROOT + path, 'utf8')]));
+}
+
+test('the source has no upward imports and no cycles between folders', () => {
+  const sources = productSources();
+  expect(Object.keys(sources)).toContain('tools/index.ts');
+  expect(layerViolations(sources)).toEqual([]);
+  expect(folderCycles(sources)).toEqual([]);
+});
+
+test.each([
+  ['src/kernel/a.ts', "import type { B } from '../engines/tla/b.ts';", 'src/engines/tla/b.ts'],
+  ['src/engines/logs/a.ts', "import { b } from '../../catalog/b.ts';", 'src/catalog/b.ts'],
+  ['src/engines/logs/a.ts', "import { b } from '../../runtime/b.ts';", 'src/runtime/b.ts'],
+  ['tools/read-run/a.ts', "const b = await import('../../src/app/b.ts');", 'src/app/b.ts'],
+  ['src/app/a.ts', "export { b } from '../../scripts/b.ts';", 'scripts/b.ts'],
+])('rejects an upward or sideways import in %s: %s', (from, text, to) => {
+  expect(layerViolations({ [from]: text })).toEqual([`${from} imports ${to}`]);
+});
+
+test('rejects a file outside the layers', () => {
+  expect(layerViolations({ 'src/misc/a.ts': '' })).toEqual(['src/misc/a.ts is in no layer']);
+});
+
+test('finds a cycle between two engines whose files form no cycle', () => {
+  const sources = {
+    'src/engines/tla/a.ts': "import { b } from '../logs/b.ts';",
+    'src/engines/logs/c.ts': "import type { D } from '../tla/d.ts';",
+  };
+  expect(folderCycles(sources)).toEqual(['src/engines/tla -> src/engines/logs -> src/engines/tla']);
+});
