@@ -1,10 +1,8 @@
-/**
- * What is assumed when a caller leaves an argument out. The schemas state it, and the answers say where it mattered.
- */
+/** Defaults for omitted arguments. The schemas document them, and results mention the defaults that mattered. */
 
-/** Minimal quorums in an answer. */
+/** Number of minimal quorums listed in a result. */
 export const QUORUMS_LISTED = 20;
-/** Clients that retry at once. */
+/** Number of clients that retry concurrently. */
 export const CLIENTS_ASSUMED = 100;
-/** Part of the capacity that is in use without retries. */
+/** Fraction of capacity in use without retries. */
 export const UTILIZATION_ASSUMED = 0.8;

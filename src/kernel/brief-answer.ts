@@ -1,4 +1,4 @@
-/** The same fields with the same meaning, any of them left out. */
+/** A deep partial: any field may be omitted, and the remaining fields keep their meaning. */
 export type BriefAnswer<Value> = Value extends readonly (infer Item)[]
   ? readonly BriefAnswer<Item>[]
   : Value extends object

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { createBudget, reservingTime, shareOf, stepBudget } from './budget.ts';
 
-test('a budget allows exactly its steps, and stays exhausted', () => {
+test('a budget allows exactly its step limit and then stays exhausted', () => {
   const budget = stepBudget(3);
   expect([budget.spend(), budget.spend(2), budget.spend(), budget.spend(0)]).toEqual([true, true, false, false]);
   expect(budget.exhausted).toBe('step limit of 3 reached');
 });
 
-test('a budget says nothing about exhaustion while there is some left', () => {
+test('a budget is not exhausted until its limit is exceeded', () => {
   const budget = stepBudget(2);
   budget.spend(2);
   expect(budget.exhausted).toBeUndefined();
@@ -20,7 +20,7 @@ describe('the deadline', () => {
     () =>
       readings.shift() ?? Number.NaN;
 
-  test('ends spending when the injected clock reaches it', () => {
+  test('exhausts the budget when the injected clock reaches it', () => {
     const budget = createBudget({ steps: 1e9, deadline: { nowMs: clock([5, 10]), atMs: 10, limitMs: 10 } });
     expect(budget.spend(2048)).toBe(true);
     expect(budget.spend(2048)).toBe(false);
@@ -28,19 +28,19 @@ describe('the deadline', () => {
   });
 
   test('is checked only every 2048 steps, so that spending stays cheap', () => {
-    let looks = 0;
+    let clockReads = 0;
     const nowMs = (): number => {
-      looks += 1;
+      clockReads += 1;
       return 0;
     };
     const budget = createBudget({ steps: 1e9, deadline: { nowMs, atMs: 1, limitMs: 1 } });
     for (let step = 0; step < 10 * 2048; step++) budget.spend();
-    expect(looks).toBe(10);
+    expect(clockReads).toBe(10);
   });
 });
 
-describe('a share', () => {
-  test('runs out on its own and leaves the rest to others', () => {
+describe('a sub-budget', () => {
+  test('can be exhausted without exhausting its parent', () => {
     const parent = stepBudget(100);
     const share = shareOf(parent, 10);
     expect([share.spend(10), share.spend()]).toEqual([true, false]);
@@ -49,14 +49,14 @@ describe('a share', () => {
     expect(parent.spend(90)).toBe(true);
   });
 
-  test('ends with its parent', () => {
+  test('is exhausted when its parent is', () => {
     const share = shareOf(stepBudget(5), 10);
     expect(share.spend(6)).toBe(false);
     expect(share.exhausted).toBe('step limit of 5 reached');
   });
 });
 
-test('a reserving budget ends early, by the limit of its parent, which goes on', () => {
+test('a budget that reserves time ends early, reports the limit of its parent, and leaves the parent usable', () => {
   let nowMs = 0;
   const parent = createBudget({ steps: 1_000_000, deadline: { nowMs: () => nowMs, atMs: 1_000, limitMs: 1_000 } });
   const search = reservingTime(parent, 0.9);

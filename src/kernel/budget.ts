@@ -1,43 +1,41 @@
 /**
- * Work budgets. A search spends steps; a step costs what the engine says it costs. The clock is injected, so that
- * engines never read the time themselves, and is checked only every few thousand steps.
+ * Work budgets. A search spends steps, and each engine defines what a step is. The clock is injected so that engines
+ * never read the time directly, and it is checked only every few thousand steps.
  *
- * An exhausted budget means `unknown`, never `holds`.
+ * An exhausted budget yields `unknown`, never `holds`.
  */
 
 export interface Budget {
-  /**
-   * Spends `steps` (default 1); false when the budget is exhausted or the call was cancelled. Stays false after that.
-   */
+  /** Spends `steps` (default 1). Returns false, permanently, once the budget is exhausted or the call is canceled. */
   spend(steps?: number): boolean;
-  /** Why spending stopped, in words for an answer; undefined while there is budget. */
+  /** Human-readable reason why the budget is exhausted; undefined until then. */
   readonly exhausted: string | undefined;
   readonly stepsSpent: number;
-  /** The time limit, and which share of it had passed when the clock was last looked at; undefined without a limit. */
+  /** The time limit and the fraction of it that had elapsed at the last clock check; undefined without a limit. */
   readonly time?: { readonly limitMs: number; readonly share: number } | undefined;
 }
 
-/** Called when `done` of `total` units of work are finished, with what comes next. */
+/** Progress callback: `done` of `total` work units are finished, and `message` describes the next one. */
 export type Progress = (done: number, total: number, message: string) => void;
 
 export interface BudgetOptions {
-  /** The most steps that may be spent. */
+  /** Maximum number of steps. */
   readonly steps: number;
-  /** Clock in milliseconds, and the reading at which to stop. */
+  /** A millisecond clock and the time at which to stop. */
   readonly deadline?: { readonly nowMs: () => number; readonly atMs: number; readonly limitMs: number };
-  /** Whether the caller asked the work to stop; polled together with the clock. */
+  /** Whether the caller requested a stop; polled together with the clock. */
   readonly isInterrupted?: () => boolean;
 }
 
 /** The value of `Budget.exhausted` after an interrupt. */
 export const INTERRUPTED = 'interrupted';
 
-const STEPS_PER_CLOCK_LOOK = 2048;
+const STEPS_PER_CLOCK_CHECK = 2048;
 
 export function createBudget(options: BudgetOptions): Budget {
   const { steps, deadline, isInterrupted } = options;
   let spent = 0;
-  let nextLook = STEPS_PER_CLOCK_LOOK;
+  let nextClockCheck = STEPS_PER_CLOCK_CHECK;
   let exhausted: string | undefined;
   let time = deadline === undefined ? undefined : { limitMs: deadline.limitMs, share: 0 };
 
@@ -46,12 +44,12 @@ export function createBudget(options: BudgetOptions): Budget {
     spent += cost;
     if (spent > steps) {
       exhausted = `step limit of ${steps} reached`;
-    } else if (deadline !== undefined && spent >= nextLook) {
-      nextLook = spent + STEPS_PER_CLOCK_LOOK;
-      const leftMs = deadline.atMs - deadline.nowMs();
-      time = { limitMs: deadline.limitMs, share: 1 - leftMs / deadline.limitMs };
+    } else if (deadline !== undefined && spent >= nextClockCheck) {
+      nextClockCheck = spent + STEPS_PER_CLOCK_CHECK;
+      const remainingMs = deadline.atMs - deadline.nowMs();
+      time = { limitMs: deadline.limitMs, share: 1 - remainingMs / deadline.limitMs };
       if (isInterrupted?.() === true) exhausted = INTERRUPTED;
-      else if (leftMs <= 0) exhausted = `time limit of ${deadline.limitMs} ms reached`;
+      else if (remainingMs <= 0) exhausted = `time limit of ${deadline.limitMs} ms reached`;
     }
     return exhausted === undefined;
   };
@@ -70,31 +68,31 @@ export function createBudget(options: BudgetOptions): Budget {
   };
 }
 
-/** A budget of steps alone: for tests and for engines called outside a tool. */
+/** A budget with only a step limit, for tests and for engines called outside a tool. */
 export function stepBudget(steps: number): Budget {
   return createBudget({ steps });
 }
 
 /**
- * A share of `parent`: at most `steps` steps, each also spent there. When the share runs out, the parent can continue,
- * so one part of an answer that proves too large does not spoil the others.
+ * A sub-budget of at most `steps` steps, which are also charged to `parent`. The parent remains usable when the
+ * sub-budget is exhausted, so one oversized part of a result does not starve the others.
  */
 export function shareOf(parent: Budget, steps: number): Budget {
-  const own = createBudget({ steps });
+  const local = createBudget({ steps });
   return {
-    spend: (cost = 1) => own.spend(cost) && parent.spend(cost),
+    spend: (cost = 1) => local.spend(cost) && parent.spend(cost),
     get exhausted() {
-      return own.exhausted ?? parent.exhausted;
+      return local.exhausted ?? parent.exhausted;
     },
     get stepsSpent() {
-      return own.stepsSpent;
+      return local.stepsSpent;
     },
   };
 }
 
 /**
- * `parent` for work that is followed by more, such as storing its result: ends when `share` of the time limit has
- * passed, so that the whole keeps the limit.
+ * Wraps `parent` so that it ends once the fraction `share` of the time limit has elapsed. This reserves time for
+ * follow-up work, such as storing the result.
  */
 export function reservingTime(parent: Budget, share: number): Budget {
   const isOver = (): boolean => (parent.time?.share ?? 0) >= share;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { momentOf, momentText } from './calendar.ts';
 
 test.each(['2026-02-28T23:59:59.999Z', '2024-02-29 00:00', '1970-01-01T00:00:00+05:30', '2000-12-31T12:30:15-0800'])(
-  '%s is the time that JavaScript reads',
+  'parses %s like Date.parse',
   (text) => {
     const withZone = /(?:Z|[+-]\d\d:?\d\d)$/.test(text) ? text : `${text}Z`;
     expect(momentOf(text)).toBe(Date.parse(withZone));
@@ -10,6 +10,6 @@ test.each(['2026-02-28T23:59:59.999Z', '2024-02-29 00:00', '1970-01-01T00:00:00+
   },
 );
 
-test.each(['2026-01-01', '2026-01-01T24:00Z', 'yesterday'])('%s is not a time', (text) => {
+test.each(['rejects %s as a timestamp', '2026-01-01T24:00Z', 'yesterday'])('%s is not a time', (text) => {
   expect(momentOf(text)).toBeUndefined();
 });

@@ -1,9 +1,7 @@
-/**
- * The Gregorian calendar by arithmetic, in UTC (H. Hinnant, "chrono-compatible low-level date algorithms").
- */
+/** Gregorian calendar arithmetic in UTC (H. Hinnant, "chrono-compatible low-level date algorithms"). */
 const DAY_MS = 86_400_000;
 
-/** Days since 1970; NaN for a month or day that does not exist. */
+/** Days since the Unix epoch; NaN if the month or day is out of range. */
 export function dayNumber(year: number, month: number, day: number): number {
   if (month < 1 || month > 12 || day < 1 || day > 31) return Number.NaN;
   const marchYear = month <= 2 ? year - 1 : year;
@@ -21,7 +19,7 @@ export interface CalendarDate {
   readonly day: number;
 }
 
-/** The date of a time in ms since 1970. */
+/** The date of a Unix timestamp in milliseconds. */
 export function dateOf(ms: number): CalendarDate {
   const days = Math.floor(ms / DAY_MS) + 719_468;
   const era = Math.floor(days / 146_097);
@@ -36,25 +34,25 @@ export function dateOf(ms: number): CalendarDate {
   return { year: yearOfEra + era * 400 + (month <= 2 ? 1 : 0), month, day };
 }
 
-/** The same day and time in the year that brings it closest to `referenceMs`. */
+/** Shifts a timestamp to the year that brings it closest to `referenceMs`, keeping the day and time. */
 export function nearestYear(ms: number, referenceMs: number): number {
   const { year, month, day } = dateOf(ms);
   const reference = dateOf(referenceMs).year;
-  const moved = [reference - 1, reference, reference + 1].map(
+  const candidates = [reference - 1, reference, reference + 1].map(
     (candidate) => ms + (dayNumber(candidate, month, day) - dayNumber(year, month, day)) * DAY_MS,
   );
-  return moved.reduce((best, each) => (Math.abs(each - referenceMs) < Math.abs(best - referenceMs) ? each : best));
+  return candidates.reduce((best, each) => (Math.abs(each - referenceMs) < Math.abs(best - referenceMs) ? each : best));
 }
 
-const MOMENT =
+const ISO_TIMESTAMP =
   /^(\d{4})-(\d\d)-(\d\d)[T ]([01]\d|2[0-3]):([0-5]\d)(?::([0-5]\d(?:\.\d+)?))?(?:Z|([+-])(\d\d):?(\d\d))?$/;
 
-/** ISO 8601 in ms since 1970, in UTC where no zone is written; undefined if it is not a time. */
+/** Parses ISO 8601 to Unix milliseconds, assuming UTC if there is no offset. Returns undefined for invalid input. */
 export function momentOf(text: string): number | undefined {
-  const found = MOMENT.exec(text);
-  if (found === null) return undefined;
-  const part = (index: number): number => Number(found[index] ?? 0);
-  const zone = (found[7] === '-' ? -1 : 1) * (part(8) * 60 + part(9));
+  const match = ISO_TIMESTAMP.exec(text);
+  if (match === null) return undefined;
+  const part = (index: number): number => Number(match[index] ?? 0);
+  const zone = (match[7] === '-' ? -1 : 1) * (part(8) * 60 + part(9));
   const minutes = part(4) * 60 + part(5) - zone;
   return dayNumber(part(1), part(2), part(3)) * DAY_MS + minutes * 60_000 + Math.round(part(6) * 1000);
 }
@@ -62,16 +60,16 @@ export function momentOf(text: string): number | undefined {
 /** `2026-11-22T10:20:57.255Z` */
 export function momentText(ms: number): string {
   const { year, month, day } = dateOf(ms);
-  return `${year}-${padded(month, 2)}-${padded(day, 2)}T${timeOfDayText(ms)}Z`;
+  return `${year}-${zeroPad(month, 2)}-${zeroPad(day, 2)}T${timeOfDayText(ms)}Z`;
 }
 
 /** `10:20:57.255` */
 export function timeOfDayText(ms: number): string {
   const rest = Math.floor(ms - Math.floor(ms / DAY_MS) * DAY_MS);
   const [hour, minute, second] = [rest / 3_600_000, (rest / 60_000) % 60, (rest / 1000) % 60].map(Math.floor);
-  return `${padded(hour, 2)}:${padded(minute, 2)}:${padded(second, 2)}.${padded(rest % 1000, 3)}`;
+  return `${zeroPad(hour, 2)}:${zeroPad(minute, 2)}:${zeroPad(second, 2)}.${zeroPad(rest % 1000, 3)}`;
 }
 
-function padded(value: number | undefined, width: number): string {
+function zeroPad(value: number | undefined, width: number): string {
   return String(value).padStart(width, '0');
 }

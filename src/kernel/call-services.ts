@@ -1,9 +1,7 @@
-/**
- * What a call gets besides its budget: other threads for parts of its work, storage for checkpoints, and files.
- */
+/** Services available to a tool call: parallel execution of its parts, checkpoint storage and file access. */
 
 export interface CheckpointStore {
-  /** Largest checkpoint. */
+  /** Maximum checkpoint size. */
   readonly bytesMax: number;
   /** Returns the id. Fails with `run/store_unavailable`. */
   save(bytes: Uint8Array): Promise<string>;
@@ -12,9 +10,9 @@ export interface CheckpointStore {
 }
 
 /**
- * Runs the tool's `part` for each part, in several threads if there are any; the answers keep the order of the parts.
- * `onDone` is called whenever one is finished. Each part may use all the time left when it starts, or with `sharing:
- * 'evenly'` only its share, so that later parts get theirs.
+ * Runs the tool's `part` function on each part, in worker threads if available, and returns the results in order.
+ * `onDone` is called after each part. A part may use all the remaining time or, with `sharing: 'evenly'`, only an equal
+ * share, which leaves time for later parts.
  */
 export type PartsRunner = (
   parts: readonly unknown[],
@@ -22,25 +20,24 @@ export type PartsRunner = (
   sharing?: TimeSharing,
 ) => Promise<readonly unknown[]>;
 
-/** The message of `file/unreadable` if nothing has that path, for callers to whom the file is optional. */
+/** The `file/unreadable` message for a missing file. Callers match on it when a file is optional. */
 export const FILE_IS_ABSENT = 'the file does not exist';
 
-/** Files that the caller names by path. */
+/** Read access to files that the caller specifies by path. */
 export interface TextFiles {
   /**
-   * The files in a folder and its subfolders; for a file, the path itself. Fails as `read` does, and for an empty
-   * folder.
+   * Lists a directory recursively; for a file, returns the path itself. Fails like `read`, and also for an empty
+   * directory.
    */
   list(path: string): readonly string[];
-  /** Opens the file while `use` runs. Fails with `file/not_allowed` or `file/unreadable`. */
+  /** Keeps the file open while `use` runs. Fails with `file/not_allowed` or `file/unreadable`. */
   read<T>(path: string, use: (file: TextFile) => T): T;
 }
 
 export interface TextFile {
   readonly bytes: number;
-  /** How much has been read. */
   readonly bytesRead: number;
-  /** Starts from the beginning each time. Invalid UTF-8 becomes U+FFFD. */
+  /** Each iteration restarts at the beginning of the file. Invalid UTF-8 becomes U+FFFD. */
   readonly chunks: Iterable<string>;
 }
 

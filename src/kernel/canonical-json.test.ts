@@ -21,7 +21,7 @@ describe('RFC 8785', () => {
     expect(Buffer.from(canonicalJson(sample), 'utf8').toString('hex')).toBe(bytes.replaceAll(' ', ''));
   });
 
-  test('section 3.2.3: members sorted by UTF-16 code units', () => {
+  test('section 3.2.3: keys are sorted by UTF-16 code units', () => {
     const sample = {
       '\u20ac': 'Euro Sign',
       '\r': 'Carriage Return',
@@ -74,17 +74,17 @@ describe('RFC 8785', () => {
 });
 
 test.each([Number.NaN, Number.POSITIVE_INFINITY, undefined, () => 1, Symbol('s'), { list: [undefined] }])(
-  '%s has no canonical text',
+  'rejects %s, which has no canonical form',
   (value) => {
     expect(() => canonicalJson(value)).toThrow(InvariantError);
   },
 );
 
-test('members that are undefined are left out', () => {
+test('omits undefined fields', () => {
   expect(canonicalJson({ b: undefined, a: 1 })).toBe('{"a":1}');
 });
 
-test('any JSON value survives, in any order of its members', () => {
+test('round-trips any JSON value, regardless of key order', () => {
   fc.assert(
     fc.property(fc.jsonValue(), (value) => {
       const text = canonicalJson(value);
@@ -102,13 +102,13 @@ test('the fingerprint is the hash of the canonical text in UTF-8', () => {
   expect(fingerprint({ b: [2, 1], a: '€' })).not.toBe(fingerprint({ b: [1, 2], a: '€' }));
 });
 
-/** The same value with the members of every object in the opposite order. */
+/** Recursively reverses the key order of every object. */
 function reversed(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(reversed);
   if (typeof value !== 'object' || value === null) return value;
   return Object.fromEntries(
     Object.entries(value)
       .reverse()
-      .map(([key, member]) => [key, reversed(member)]),
+      .map(([key, child]) => [key, reversed(child)]),
   );
 }

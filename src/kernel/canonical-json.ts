@@ -1,26 +1,27 @@
 /**
- * Canonical JSON (RFC 8785: keys sorted by UTF-16 code units, ECMAScript numbers, no white space) and its fingerprint.
- * Two values are equal exactly if their canonical texts are: run ids, caches and state fingerprints rely on it.
+ * Canonical JSON (RFC 8785: keys sorted by UTF-16 code units, ECMAScript numbers, no whitespace) and its fingerprint.
+ * Two values are equal if and only if their canonical forms are equal; run ids, caches and state fingerprints rely on
+ * this.
  */
 import { murmurHash3 } from './fingerprint.ts';
 import { invariant } from './invariant.ts';
 
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
-/** The canonical text of a JSON value. Object members that are `undefined` are left out, as JSON.stringify does. */
+/** Serializes a JSON value canonically. Like JSON.stringify, omits `undefined` fields. */
 export function canonicalJson(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(canonicalJson).join(',')}]`;
   if (typeof value === 'object' && value !== null) return canonicalObject(value as Record<string, unknown>);
-  if (typeof value === 'number') invariant(Number.isFinite(value), 'canonical JSON holds finite numbers only');
+  if (typeof value === 'number') invariant(Number.isFinite(value), 'canonical JSON contains only finite numbers');
   const text = JSON.stringify(value);
-  invariant(text !== undefined, 'canonical JSON holds JSON values only');
+  invariant(text !== undefined, 'canonical JSON contains only JSON values');
   return text;
 }
 
 function canonicalObject(object: Record<string, unknown>): string {
   const keys = Object.keys(object).filter((key) => object[key] !== undefined);
-  const members = keys.sort().map((key) => `${JSON.stringify(key)}:${canonicalJson(object[key])}`);
-  return `{${members.join(',')}}`;
+  const fields = keys.sort().map((key) => `${JSON.stringify(key)}:${canonicalJson(object[key])}`);
+  return `{${fields.join(',')}}`;
 }
 
 /** 128-bit fingerprint of a JSON value, as 32 hexadecimal digits. */

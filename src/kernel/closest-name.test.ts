@@ -11,10 +11,10 @@ test.each([
   ['quorum', undefined],
   ['', undefined],
   ['n'.repeat(1e6), undefined],
-])('%#: the name that was meant', (given, meant) => {
-  expect(closestName(given, ['nodes', 'reads', 'node_count', 'latency_limit_ms'])).toBe(meant);
+])('%#: suggests the closest name', (input, expected) => {
+  expect(closestName(input, ['nodes', 'reads', 'node_count', 'latency_limit_ms'])).toBe(expected);
 });
 
-test('what joins the parts of a name does not matter', () => {
+test('ignores separators within a name', () => {
   expect(closestName('db1', ['web-01', 'db-01'])).toBe('db-01');
 });

@@ -1,25 +1,25 @@
 /**
- * The name that was probably meant: the one with the smallest edit distance (insertions, deletions, replacements and
- * swaps of neighbours; optimal string alignment), if that distance is small for names of this length. O(names ·
- * length²).
+ * Suggests a correction for a misspelled name: the candidate with the smallest edit distance (optimal string alignment:
+ * insertions, deletions, substitutions and adjacent transpositions), if that distance is small for the name's length.
+ * O(names · length²).
  */
 
-/** Allows one typing mistake in three characters. */
-const CHARACTERS_PER_SLIP = 3;
+/** Allows one typo per three characters. */
+const CHARACTERS_PER_TYPO = 3;
 const NAME_LENGTH_MAX = 64;
 
-export function closestName(given: string, known: readonly string[]): string | undefined {
-  if (given.length > NAME_LENGTH_MAX) return undefined;
-  const slipsMax = Math.ceil(given.length / CHARACTERS_PER_SLIP);
-  const [closest] = known
-    .map((name) => ({ name, slips: editDistance(letters(given), letters(name)) }))
-    .filter(({ slips }) => slips <= slipsMax)
-    .sort((a, b) => a.slips - b.slips);
+export function closestName(input: string, candidates: readonly string[]): string | undefined {
+  if (input.length > NAME_LENGTH_MAX) return undefined;
+  const distanceMax = Math.ceil(input.length / CHARACTERS_PER_TYPO);
+  const [closest] = candidates
+    .map((name) => ({ name, distance: editDistance(normalize(input), normalize(name)) }))
+    .filter(({ distance }) => distance <= distanceMax)
+    .sort((a, b) => a.distance - b.distance);
   return closest?.name;
 }
 
-/** `db1` is meant for `db-01`: what joins the parts of a name is no slip. */
-function letters(name: string): string {
+/** Strips case and separators, so that `db1` is close to `db-01`. */
+function normalize(name: string): string {
   return name.toLowerCase().replaceAll(/[\s._-]/g, '');
 }
 

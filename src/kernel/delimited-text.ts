@@ -1,15 +1,15 @@
 /**
- * Tables as text (RFC 4180), with any of the separators that spreadsheets write: comma, semicolon, tab or bar. Cells
- * may be quoted and then hold separators and line ends. Rows without any text are left out.
+ * Parses delimited text (RFC 4180) with any common spreadsheet separator: comma, semicolon, tab or pipe. Quoted cells
+ * may contain separators and line breaks. Blank rows are skipped.
  */
 
 import { plural } from './format.ts';
 
 export interface Row {
-  /** Of its beginning, from 1. */
+  /** The 1-based line on which the row starts. */
   readonly line: number;
   readonly cells: readonly string[];
-  /** The last cell opens a quote that is never closed, and so holds the rest of the text. */
+  /** The last cell has an unterminated quote and therefore contains the rest of the input. */
   readonly hasOpenQuote?: true;
 }
 
@@ -21,9 +21,9 @@ export function* readRows(
 ): Generator<Row> {
   let cells: string[] = [];
   let quoted: string | undefined;
-  let first = 0;
+  let startLine = 0;
   for (const { line, text } of lines) {
-    if (quoted === undefined) first = line;
+    if (quoted === undefined) startLine = line;
     else quoted += '\n';
     let at = 0;
     for (;;) {
@@ -48,30 +48,30 @@ export function* readRows(
       at++;
     }
     if (quoted !== undefined) continue;
-    const row: Row = { line: first, cells };
+    const row: Row = { line: startLine, cells };
     if (cells.some((cell) => cell !== '')) yield row;
     cells = [];
   }
-  // A quote that is never closed ends with the text.
-  if (quoted !== undefined) yield { line: first, cells: [...cells, quoted], hasOpenQuote: true };
+  // An unterminated quote extends to the end of the input.
+  if (quoted !== undefined) yield { line: startLine, cells: [...cells, quoted], hasOpenQuote: true };
 }
 
 /**
- * Why the cells of a row cannot be matched to the columns of its header, or undefined if they can. A missing or extra
- * cell shifts every later value into the wrong column. Empty cells beyond the header are only a trailing separator.
+ * Explains why a row's cells cannot be matched to the header columns; undefined if they can. A missing or extra cell
+ * would shift every later value into the wrong column. Empty cells beyond the header count as trailing separators.
  */
-export function rowDefect({ cells, hasOpenQuote }: Row, titles: readonly string[]): RowDefect | undefined {
+export function rowDefect({ cells, hasOpenQuote }: Row, header: readonly string[]): RowDefect | undefined {
   if (hasOpenQuote === true) {
     const nextStep = 'close the quote, and double any quote inside a cell';
-    return { message: 'a quote is never closed', expected: 'a closing quote', nextStep };
+    return { message: 'unterminated quote', expected: 'a closing quote', nextStep };
   }
-  const columns = titles.findLastIndex((title) => title !== '') + 1;
-  const isLong = cells.slice(titles.length).some((cell) => cell !== '');
+  const columns = header.findLastIndex((title) => title !== '') + 1;
+  const isLong = cells.slice(header.length).some((cell) => cell !== '');
   if (!isLong && cells.length >= columns) return undefined;
   return {
-    message: `the row has ${plural(cells.length, 'cell')}, but the header ${columns}`,
+    message: `the row has ${plural(cells.length, 'cell')}, but the header has ${columns}`,
     expected: `${columns} cells`,
-    nextStep: isLong ? 'put quotes around cells that hold the separator' : 'keep the separator of every empty cell',
+    nextStep: isLong ? 'quote cells that contain the separator' : 'keep the separator of every empty cell',
   };
 }
 

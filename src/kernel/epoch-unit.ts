@@ -1,10 +1,10 @@
 /**
- * The unit of a time since 1970, told from its size: 1700000000 are seconds, 1700000000000 milliseconds, and so on. It
- * holds for the years 1973 to 5138. It says nothing of times that count from the start of a process or a machine.
+ * Infers the unit of a Unix timestamp from its magnitude: 1700000000 is in seconds, 1700000000000 in milliseconds, and
+ * so on. Valid for the years 1973 to 5138; does not apply to times relative to process start or boot.
  */
 export type EpochUnit = 'seconds' | 'milliseconds' | 'microseconds' | 'nanoseconds';
 
-/** Dividing by it gives milliseconds. */
+/** Divide a timestamp by this factor to get milliseconds. */
 export const UNITS_PER_MS: Readonly<Record<EpochUnit, number>> = {
   seconds: 1e-3,
   milliseconds: 1,
@@ -12,7 +12,7 @@ export const UNITS_PER_MS: Readonly<Record<EpochUnit, number>> = {
   nanoseconds: 1e6,
 };
 
-/** Undefined where the number is too small for a time of today in any unit. */
+/** Returns undefined if the number is too small to be a recent timestamp in any unit. */
 export function epochUnitOf(time: number): EpochUnit | undefined {
   if (!(time >= 1e8)) return undefined;
   if (time < 1e11) return 'seconds';

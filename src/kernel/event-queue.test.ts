@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { EventQueue } from './event-queue.ts';
 
-/** The simple version: a list that is searched for its earliest element. */
+/** Reference implementation: a stable sort by time. */
 function naiveOrder(times: readonly number[]): number[] {
   return times
     .map((timeUs, index) => ({ timeUs, index }))
@@ -16,7 +16,7 @@ function drain(queue: EventQueue): number[] {
   return order;
 }
 
-test('events leave by time, and simultaneous ones in the order of insertion', () => {
+test('pops events in time order, and ties in insertion order', () => {
   fc.assert(
     fc.property(fc.array(fc.nat(20), { maxLength: 600 }), (times) => {
       const queue = new EventQueue();
@@ -27,7 +27,7 @@ test('events leave by time, and simultaneous ones in the order of insertion', ()
   );
 });
 
-test('alternating push and pop gives the same as a sorted list', () => {
+test('matches a sorted list under interleaved push and pop', () => {
   fc.assert(
     fc.property(fc.array(fc.option(fc.nat(50)), { maxLength: 400 }), (steps) => {
       const queue = new EventQueue();
@@ -50,7 +50,7 @@ test('alternating push and pop gives the same as a sorted list', () => {
   );
 });
 
-test('a queue that was cleared is like a new one', () => {
+test('a cleared queue behaves like a new queue', () => {
   const queue = new EventQueue();
   for (let id = 0; id < 5; id++) queue.push(id, 1, id, 0, { id });
   queue.pop();
@@ -60,7 +60,7 @@ test('a queue that was cleared is like a new one', () => {
   expect(drain(queue)).toEqual([0, 1, 2]);
 });
 
-test('an event in a reserved place leaves as if it had been inserted then', () => {
+test('an event with a reserved sequence number pops as if it had been pushed at reservation time', () => {
   fc.assert(
     fc.property(fc.array(fc.record({ timeUs: fc.nat(20), isLate: fc.boolean() }), { maxLength: 200 }), (events) => {
       const queue = new EventQueue();

@@ -9,7 +9,7 @@ import { invariant } from './invariant.ts';
 const CAPACITY_INITIAL = 256;
 
 export class EventQueue {
-  /** The event that {@link pop} took. */
+  /** The event most recently removed by {@link pop}. */
   timeUs = 0;
   kind = 0;
   a = 0;
@@ -36,12 +36,12 @@ export class EventQueue {
     this.pushAt(this.order++, timeUs, kind, a, b, payload);
   }
 
-  /** Reserves a place in the order of insertion for an event that may be added later. */
+  /** Reserves an insertion sequence number for an event that may be pushed later. */
   reserve(): number {
     return this.order++;
   }
 
-  /** Adds an event at a reserved place. */
+  /** Pushes an event with a reserved sequence number. */
   pushAt(order: number, timeUs: number, kind: number, a: number, b: number, payload: unknown): void {
     if (this.size === this.times.length) this.grow();
     const slot = this.free.pop() ?? this.used++;
@@ -52,7 +52,7 @@ export class EventQueue {
     this.siftUp(this.size++, timeUs, order, slot);
   }
 
-  /** Takes the earliest event into the fields; false when the queue is empty. */
+  /** Removes the earliest event and stores it in the public fields. Returns false if the queue is empty. */
   pop(): boolean {
     if (this.size === 0) return false;
     const slot = this.slots[0] ?? 0;
@@ -71,7 +71,7 @@ export class EventQueue {
     return true;
   }
 
-  /** Forgets all events, for the next use of the same memory. */
+  /** Removes all events but keeps the buffers for reuse. */
   clear(): void {
     this.size = 0;
     this.used = 0;
@@ -130,16 +130,16 @@ export class EventQueue {
   private grow(): void {
     const capacity = this.times.length * 2;
     invariant(capacity <= 2 ** 26, 'pending events stay below 2^26');
-    this.times = grown(this.times, new Float64Array(capacity));
-    this.orders = grown(this.orders, new Float64Array(capacity));
-    this.slots = grown(this.slots, new Int32Array(capacity));
-    this.kinds = grown(this.kinds, new Uint8Array(capacity));
-    this.as = grown(this.as, new Int32Array(capacity));
-    this.bs = grown(this.bs, new Int32Array(capacity));
+    this.times = copyInto(this.times, new Float64Array(capacity));
+    this.orders = copyInto(this.orders, new Float64Array(capacity));
+    this.slots = copyInto(this.slots, new Int32Array(capacity));
+    this.kinds = copyInto(this.kinds, new Uint8Array(capacity));
+    this.as = copyInto(this.as, new Int32Array(capacity));
+    this.bs = copyInto(this.bs, new Int32Array(capacity));
   }
 }
 
-function grown<Typed extends Float64Array | Int32Array | Uint8Array>(from: Typed, to: Typed): Typed {
+function copyInto<Typed extends Float64Array | Int32Array | Uint8Array>(from: Typed, to: Typed): Typed {
   to.set(from);
   return to;
 }

@@ -5,7 +5,7 @@ import { attempt, FAILURE_CODES, FailureError, fail, renderFailure, renderReceiv
 import { InvariantError, invariant, unreachable } from './invariant.ts';
 
 describe('failure codes', () => {
-  test.each(Object.entries(FAILURE_CODES))('%s is domain/reason with one line that explains it', (code, line) => {
+  test.each(Object.entries(FAILURE_CODES))('%s has the form domain/reason and a one-line description', (code, line) => {
     expect(code).toMatch(/^[a-z]+\/[a-z][a-z_]*[a-z]$/);
     expect(line).toMatch(/^[A-Z][^\n]{10,120}\.$/);
   });
@@ -24,7 +24,7 @@ describe('messages', () => {
       .flatMap((file) => messagesIn(readFileSync(`${root}${folder}/${file}`, 'utf8'))),
   );
 
-  /** Literals after `message:`, and both of a condition. */
+  /** Extracts the string literals after `message:`, including both branches of a conditional. */
   function messagesIn(source: string): string[] {
     const literal = String.raw`(?:'((?:[^'\\]|\\.)*)'|\`((?:[^\`\\]|\\.)*)\`)`;
     const pattern = new RegExp(String.raw`\bmessage:\s*(?:[^,;'\`]*\?\s*${literal}\s*:\s*)?${literal}`, 'g');
@@ -34,11 +34,11 @@ describe('messages', () => {
   test('are found in the sources', () => {
     expect(messages.length).toBeGreaterThan(80);
     expect(messages).toContain('a bearer token is required');
-    expect(messages).toContain('the bearer token is not valid here');
+    expect(messages).toContain('the bearer token is not valid for this server');
   });
 
-  test('are clauses: they begin in lower case and end without a full stop', () => {
-    // A word in capitals, or with a capital inside, is a name.
+  test('are clauses that start in lowercase and have no trailing period', () => {
+    // Acronyms and words with an inner capital are proper names.
     const wrong = messages.filter((message) => /^[A-Z][a-z]*\b/.test(message) || message.endsWith('.'));
     expect(wrong).toEqual([]);
   });
@@ -58,7 +58,7 @@ describe('attempt', () => {
     expect(attempt(() => 7)).toEqual({ ok: true, value: 7 });
   });
 
-  test('lets our own bugs through', () => {
+  test('rethrows internal errors', () => {
     expect(() => attempt(() => invariant(false, 'two is three'))).toThrow(InvariantError);
     expect(() =>
       attempt(() => {
@@ -67,14 +67,14 @@ describe('attempt', () => {
     ).toThrow(RangeError);
   });
 
-  test('an uncaught failure names its code', () => {
+  test('an uncaught failure includes its code in the error message', () => {
     expect(() => fail('quorum/unknown_node', details)).toThrow(FailureError);
     expect(() => fail('quorum/unknown_node', details)).toThrow('quorum/unknown_node: no such node');
   });
 });
 
 describe('rendering', () => {
-  test('a failure takes three lines: what, got and expected, what next', () => {
+  test('renders three lines: the message, the received and expected values, and the next step', () => {
     const text = renderFailure({
       code: 'input/invalid',
       message: 'an argument is not valid',
@@ -105,7 +105,7 @@ describe('rendering', () => {
     expect(renderReceived(value)).toBe(text);
   });
 
-  test('long values are cut, with their length', () => {
+  test('truncates long values and reports their length', () => {
     const text = renderReceived('x'.repeat(1_000_000));
     expect(text).toHaveLength(120 + '… (1000002 characters)'.length);
     expect(text.endsWith('… (1000002 characters)')).toBe(true);
@@ -113,12 +113,12 @@ describe('rendering', () => {
 });
 
 describe('invariants', () => {
-  test('state the broken claim', () => {
-    expect(() => invariant(0, 'the sum is positive')).toThrow('invariant broken: the sum is positive');
+  test('report the violated condition', () => {
+    expect(() => invariant(0, 'the sum is positive')).toThrow('invariant violated: the sum is positive');
     expect(() => invariant(1, 'the sum is positive')).not.toThrow();
   });
 
-  test('an unhandled case names itself', () => {
+  test('unreachable reports the unhandled value', () => {
     expect(() => unreachable({ kind: 'new' } as never)).toThrow('unhandled case {"kind":"new"}');
   });
 });

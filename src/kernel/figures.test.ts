@@ -14,20 +14,20 @@ test.each([
   [5, 5],
   [9_007_199_254_740_991, 9_007_199_254_740_991],
   [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY],
-])('%d is shown as %d', (value, told) => expect(roundFigure(value)).toBeCloseTo(told, 12));
+])('rounds %d to %d', (value, expected) => expect(roundFigure(value)).toBeCloseTo(expected, 12));
 
-test('a probability below 1 is never shown as 1, and no value changes by more than half a per cent', () => {
+test('never rounds a probability below 1 up to 1, and changes no value by more than 0.5%', () => {
   fc.assert(
     fc.property(fc.double({ min: 1e-12, max: 1e6, noNaN: true }), (value) => {
-      const told = roundFigure(value);
-      expect(Math.abs(told - value)).toBeLessThanOrEqual(0.005 * value);
-      if (value < 1 - 1e-12) expect(told).toBeLessThan(1);
+      const rounded = roundFigure(value);
+      expect(Math.abs(rounded - value)).toBeLessThanOrEqual(0.005 * value);
+      if (value < 1 - 1e-12) expect(rounded).toBeLessThan(1);
     }),
     { seed: 1 },
   );
 });
 
-test('numbers are rounded at any depth, and texts stay', () => {
+test('rounds nested numbers and leaves strings unchanged', () => {
   expect(roundFigures({ load: [0.30000000000000004], id: '0.30000000000000004' })).toEqual({
     load: [0.3],
     id: '0.30000000000000004',

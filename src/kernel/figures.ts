@@ -1,13 +1,11 @@
-/**
- * Figures without meaningless digits.
- */
+/** Rounds computed values to significant digits. */
 
-/** As many digits as the inputs justify: a round trip, a capacity or a probability is rarely known better. */
+/** Inputs such as latencies, capacities and probabilities are rarely more precise than this. */
 const DIGITS = 3;
 
 /**
- * `value` with {@link DIGITS} significant digits, whole numbers untouched: 0.6000000000000001 becomes 0.6, and 1234.56
- * becomes 1235. Close to 1 the distance to 1 matters, so that keeps its digits: 0.99999012 becomes 0.9999901, not 1.
+ * Rounds to {@link DIGITS} significant digits but keeps all integer digits: 0.6000000000000001 becomes 0.6, and 1234.56
+ * becomes 1235. Just below 1, the distance to 1 is rounded instead: 0.99999012 becomes 0.9999901, not 1.
  */
 export function roundFigure(value: number): number {
   if (!Number.isFinite(value) || Number.isInteger(value)) return value;
@@ -17,11 +15,11 @@ export function roundFigure(value: number): number {
 }
 
 /**
- * A copy of `value` with every number in it rounded. For computed values only: the user's own numbers stay unchanged.
+ * Returns a deep copy with all numbers rounded. Use it only for computed values; user input must be echoed unchanged.
  */
 export function roundFigures<Value>(value: Value): Value {
   if (typeof value === 'number') return roundFigure(value) as Value;
   if (Array.isArray(value)) return value.map(roundFigures) as Value;
   if (typeof value !== 'object' || value === null) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, roundFigures(member)])) as Value;
+  return Object.fromEntries(Object.entries(value).map(([key, child]) => [key, roundFigures(child)])) as Value;
 }

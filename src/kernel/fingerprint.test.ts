@@ -29,8 +29,8 @@ test('is written as the four lanes in order, 32 hexadecimal digits with leading 
 });
 
 test('hashes a view into a larger buffer like a copy of it', () => {
-  const whole = Uint8Array.from({ length: 64 }, (_, index) => index * 7);
-  expect(murmurHash3(whole.subarray(5, 42))).toBe(murmurHash3(whole.slice(5, 42)));
+  const buffer = Uint8Array.from({ length: 64 }, (_, index) => index * 7);
+  expect(murmurHash3(buffer.subarray(5, 42))).toBe(murmurHash3(buffer.slice(5, 42)));
 });
 
 test('the empty input hashes to zeros, and one changed bit changes about half of the bits', () => {

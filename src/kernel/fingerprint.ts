@@ -1,6 +1,6 @@
 /**
- * MurmurHash3, the 128-bit variant for 32-bit machines (A. Appleby, SMHasher, public domain): fast in JavaScript, and
- * wide enough that accidental collisions do not happen. It does not protect against deliberate collisions.
+ * MurmurHash3_x86_128 (A. Appleby, SMHasher, public domain): fast in JavaScript, and wide enough to make accidental
+ * collisions negligible. It does not protect against deliberate collisions.
  */
 
 /** Hash of `bytes` as 32 hexadecimal digits: the four 32-bit lanes in order. */

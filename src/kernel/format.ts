@@ -1,13 +1,11 @@
-/**
- * Numbers for sentences.
- */
+/** Formatting of numbers and lists for messages. */
 
 /** At most six significant digits, without trailing zeros. */
 export function formatNumber(value: number): string {
   return String(Number(value.toPrecision(6)));
 }
 
-/** With enough digits to show the distance from one: 0.99999, not 1.0. */
+/** Uses enough digits to show the distance from 1: 0.99999, not 1.0. */
 export function formatProbability(value: number): string {
   const nines = value >= 1 || value <= 0 ? 0 : Math.max(0, Math.floor(-Math.log10(1 - value)));
   return String(Number(value.toFixed(Math.min(15, nines + 4))));
@@ -15,21 +13,21 @@ export function formatProbability(value: number): string {
 
 const VISIBLE_UNAVAILABILITY = 1e-12;
 
-/** An availability, or the small gap to 100% if the digits would only be nines. */
+/** Formats an availability, as `1 - x` if the decimal form would consist only of nines. */
 export function formatAvailability(value: number, unavailability: number): string {
   const hidden = unavailability > 0 && unavailability < VISIBLE_UNAVAILABILITY;
   return hidden ? `1 - ${unavailability.toExponential(1)}` : formatProbability(value);
 }
 
-/** A probability in percent. */
+/** Formats a probability as a percentage. */
 export function formatPercent(value: number): string {
   return `${Number((100 * Number(formatProbability(value))).toPrecision(15))}%`;
 }
 
 /** `n1`, `n1 and n2`, `n1, n2 and n3`. */
-export function listed(items: readonly string[], word: 'and' | 'or' = 'and'): string {
+export function listed(items: readonly string[], conjunction: 'and' | 'or' = 'and'): string {
   const last = items.at(-1) ?? '';
-  return items.length < 2 ? last : `${items.slice(0, -1).join(', ')} ${word} ${last}`;
+  return items.length < 2 ? last : `${items.slice(0, -1).join(', ')} ${conjunction} ${last}`;
 }
 
 export function plural(count: number, noun: string): string {

@@ -18,7 +18,7 @@ test('names the arguments that were sent, grouped by reason', () => {
   ]);
 });
 
-test('is silent about arguments that were not sent', () => {
+test('does not report arguments that were not sent', () => {
   const paths = ['seed', 'bounds.timeouts', 'walks.count', 'nodes[1].zone'];
   expect(describeIgnored(args, () => paths.map((path) => ({ path, reason: 'unused' })))).toEqual([]);
 });

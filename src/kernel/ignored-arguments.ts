@@ -1,5 +1,5 @@
 /**
- * Arguments that a caller sent but that cannot affect the answer, e.g. `walks` without a random walk. The summary names
+ * Arguments that a caller sent but that cannot affect the result, e.g. `walks` without a random walk. The summary names
  * each of them, so that nothing is ignored silently.
  */
 import { listed } from './format.ts';
@@ -8,7 +8,7 @@ import { groupBy } from './group-by.ts';
 export interface IgnoredArgument {
   /** The dotted path in the input, e.g. `bounds.max_term`. */
   readonly path: string;
-  /** A clause without a full stop, e.g. "a reference model has no terms". */
+  /** A clause without a trailing period, e.g. "a reference model has no terms". */
   readonly reason: string;
 }
 
@@ -20,16 +20,16 @@ export function ignoredIf(isIgnored: boolean, paths: readonly string[], reason: 
 }
 
 /**
- * One sentence for each reason. A tool may list every argument that its mode ignores: those that the caller did not send
- * are dropped here, and of two entries for one path the first counts.
+ * Returns one sentence per reason. A tool may list every argument that its mode ignores: arguments that the caller did
+ * not send are dropped here, and the first entry for a path wins.
  */
 export function describeIgnored(
   args: unknown,
-  listIgnored: (isGiven: IsGiven) => readonly IgnoredArgument[],
+  listIgnored: (isProvided: IsGiven) => readonly IgnoredArgument[],
 ): string[] {
-  const isGiven: IsGiven = (path) => valueAt(args, path) !== undefined;
-  const ignored = listIgnored(isGiven).filter(
-    ({ path }, index, all) => isGiven(path) && all.findIndex((other) => other.path === path) === index,
+  const isProvided: IsGiven = (path) => valueAt(args, path) !== undefined;
+  const ignored = listIgnored(isProvided).filter(
+    ({ path }, index, all) => isProvided(path) && all.findIndex((other) => other.path === path) === index,
   );
   return [...groupBy(ignored, ({ reason }) => reason)].map(
     ([reason, group]) => `${listed(group.map(({ path }) => path))} had no effect: ${reason}.`,

@@ -1,4 +1,4 @@
-/** Helpers for listing the arguments that an input leaves without effect. */
+/** Helpers for listing the arguments that have no effect for a given input. */
 import { describeIgnored, type IgnoredArgument } from './ignored-arguments.ts';
 import { withNotes } from './verdict.ts';
 
@@ -6,8 +6,8 @@ export function ignoredWhen(isIgnored: boolean, paths: readonly string[], reason
   return isIgnored ? paths.map((path) => ({ path, reason })) : [];
 }
 
-/** A list can have thousands of items, and a summary only a few sentences. */
-const ITEMS_NAMED_MAX = 3;
+/** Keeps the summary short, since a list can have thousands of items. */
+const REPORTED_ITEMS_MAX = 3;
 
 /** The paths of the first few matching items, e.g. `nodes[2].zone` for the list `nodes` and the suffix `.zone`. */
 export function itemPaths<Item>(
@@ -17,12 +17,12 @@ export function itemPaths<Item>(
   suffix = '',
 ): string[] {
   const indices = [...items.keys()].filter((index) => isMatch(items[index] as Item, index));
-  return indices.slice(0, ITEMS_NAMED_MAX).map((index) => `${list}[${index}]${suffix}`);
+  return indices.slice(0, REPORTED_ITEMS_MAX).map((index) => `${list}[${index}]${suffix}`);
 }
 
 /**
- * For engines that learn only while running which arguments matter. `input` is parsed, so the engine must not list an
- * argument that has its default value.
+ * Appends notes on ignored arguments, for engines that determine them only at run time. `input` already has its
+ * defaults applied, so the engine must not list an argument that has its default value.
  */
 export function withIgnored<Report extends { readonly summary: string }>(
   report: Report,

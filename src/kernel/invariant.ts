@@ -1,18 +1,18 @@
 /**
- * Broken invariants: bugs of ours. They crash the call they happen in and are reported once, at the boundary, as
- * `internal/invariant` with the seed and the input's fingerprint, so that they can be replayed.
+ * Invariant violations are bugs in quorate. They abort the current call and are reported once, at the boundary, as
+ * `internal/invariant` with the seed and the input fingerprint needed to reproduce them.
  */
 
 export class InvariantError extends Error {
   override readonly name = 'InvariantError';
 }
 
-/** Asserts what must be true for any input; `claim` states it as a fact. */
+/** Asserts a condition that must hold for any input. `claim` states the expected condition. */
 export function invariant(condition: unknown, claim: string): asserts condition {
-  if (!condition) throw new InvariantError(`invariant broken: ${claim}`);
+  if (!condition) throw new InvariantError(`invariant violated: ${claim}`);
 }
 
 /** For the default branch of an exhaustive switch. */
 export function unreachable(value: never): never {
-  throw new InvariantError(`invariant broken: unhandled case ${JSON.stringify(value)}`);
+  throw new InvariantError(`invariant violated: unhandled case ${JSON.stringify(value)}`);
 }

@@ -1,6 +1,4 @@
-/**
- * Results as JUnit XML, which CI servers show.
- */
+/** Renders test results as JUnit XML for CI servers. */
 export interface JunitTest {
   readonly name: string;
   readonly seconds: number;

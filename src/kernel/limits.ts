@@ -1,9 +1,9 @@
-/** Limits that several folders keep. */
+/** Limits shared by several modules. */
 
-/** Nodes of one system. */
+/** Maximum number of nodes in a system. */
 export const SYSTEM_NODES_MAX = 1_000;
-/** For calls without `time_limit_ms`; well below the time that clients wait. */
+/** Default for `time_limit_ms`; well below typical client timeouts. */
 export const TIME_LIMIT_MS_DEFAULT = 20_000;
-/** The most that a check of a specification may be allowed. */
+/** Upper bounds on the state and memory limits of a specification check. */
 export const SPECIFICATION_STATES_MAX = 100_000_000;
 export const SPECIFICATION_MEMORY_MB_MAX = 16_384;

@@ -7,6 +7,6 @@ test.each([
   [19_123.456, 12, '19.12 s ± 0.01 s'],
   [350.4, 20, '350 ms ± 20 ms'],
   [42_000, 0, '42.000 s ± 0.001 s'],
-])('%d ms, give or take %d ms', (ms, errorMs, text) => {
+])('formats %d ms with an error of %d ms', (ms, errorMs, text) => {
   expect(measuredTime(ms, errorMs)).toBe(text);
 });

@@ -1,5 +1,6 @@
 /**
- * A time with its error, and as many digits as the error allows: `270.0 s ± 0.5 s`, `207 s ± 2 s`, `350 ms ± 20 ms`.
+ * Formats a duration with its measurement error, to matching precision: `270.0 s ± 0.5 s`, `207 s ± 2 s`, `350 ms ± 20
+ * ms`.
  */
 export function measuredTime(ms: number, errorMs: number): string {
   const [unit, unitMs] = Math.abs(ms) < 1000 ? ['ms', 1] : ['s', 1000];

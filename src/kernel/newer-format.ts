@@ -1,21 +1,25 @@
 /**
- * Every reader refuses files from a newer version of the program with this message, instead of misreading or removing
- * them.
+ * Readers reject files written by a newer version of quorate with this failure, instead of misreading or deleting them.
  */
 import type { Failure } from './failure.ts';
 
 /** Data without a format number has format 1. */
-export function isNewer(format: unknown, known: number): boolean {
-  return typeof format === 'number' && format > known;
+export function isNewer(format: unknown, supported: number): boolean {
+  return typeof format === 'number' && format > supported;
 }
 
-/** `stored` names the data, such as `the transcript`; `place` is its file or argument. */
-export function newerFormat(stored: string, place: string, format: unknown, known: number): Omit<Failure, 'code'> {
+/** `subject` names the data, such as `the transcript`; `location` is its file path or argument name. */
+export function newerFormat(
+  subject: string,
+  location: string,
+  format: unknown,
+  supported: number,
+): Omit<Failure, 'code'> {
   return {
-    message: `${stored} was made by a newer version of quorate`,
-    path: place,
+    message: `${subject} was written by a newer version of quorate`,
+    path: location,
     received: `format ${String(format)}`,
-    expected: `format ${known} or an older one`,
+    expected: `format ${supported} or older`,
     nextStep: 'Update quorate and repeat the call; nothing was changed.',
   };
 }

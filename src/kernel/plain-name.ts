@@ -1,6 +1,6 @@
-/** A name as it is compared: `Redis 7.2 Cluster` is `redis-7-2-cluster`. */
-export function plainName(given: string): string {
-  return given
+/** Normalizes a name for comparison: `Redis 7.2 Cluster` becomes `redis-7-2-cluster`. */
+export function plainName(name: string): string {
+  return name
     .trim()
     .toLowerCase()
     .replaceAll(/[^a-z0-9]+/g, '-');

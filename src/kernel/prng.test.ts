@@ -7,14 +7,14 @@ const draws = (prng: Prng, count: number): number[] => Array.from({ length: coun
 
 describe('published vectors', () => {
   test('xoshiro128** 1.1 from state 1, 2, 3, 4', () => {
-    // Made with xoshiro128starstar.c 1.1; printed in the test of rand_xoshiro, src/xoshiro128starstar.rs.
+    // Generated with xoshiro128starstar.c 1.1; taken from the tests of rand_xoshiro, src/xoshiro128starstar.rs.
     expect(draws(prngFromState([1, 2, 3, 4]), 10)).toEqual([
       11520, 0, 5927040, 70819200, 2031721883, 1637235492, 1287239034, 3734860849, 3729100597, 4258142804,
     ]);
   });
 
   test('SplitMix64 from seed 1234567', () => {
-    // Rosetta Code, "Pseudo-random numbers/Splitmix64"; made with splitmix64.c.
+    // Rosetta Code, "Pseudo-random numbers/Splitmix64"; generated with splitmix64.c.
     expect([1n, 2n, 3n, 4n, 5n].map((index) => splitMix64(1234567n, index))).toEqual([
       6457827717110365317n,
       3203168211198807973n,
@@ -25,8 +25,8 @@ describe('published vectors', () => {
   });
 });
 
-/** The generator once more, slowly: big integers and remainders instead of 32-bit tricks. */
-function* slowXoshiro(state: readonly number[]): Generator<number> {
+/** Reference implementation that uses BigInt arithmetic instead of 32-bit operations. */
+function* referenceXoshiro(state: readonly number[]): Generator<number> {
   const WORD = 2n ** 32n;
   const rotate = (word: bigint, count: bigint): bigint => (word * 2n ** count + word / 2n ** (32n - count)) % WORD;
   let [s0, s1, s2, s3] = state.map(BigInt) as [bigint, bigint, bigint, bigint];
@@ -47,7 +47,7 @@ test('agrees with a big-integer implementation from any state', () => {
   const states = fc.tuple(word, word, word, word).filter((words) => words.some((each) => each !== 0));
   fc.assert(
     fc.property(states, (state) => {
-      const slow = slowXoshiro(state);
+      const slow = referenceXoshiro(state);
       const expected = Array.from({ length: 20 }, () => slow.next().value);
       expect(draws(prngFromState(state), 20)).toEqual(expected);
     }),
@@ -55,7 +55,7 @@ test('agrees with a big-integer implementation from any state', () => {
   );
 });
 
-test('filling a list gives the same draws as single ones, and continues from there', () => {
+test('fillUint32 yields the same sequence as nextUint32 and advances the state', () => {
   const filling = createPrng(5);
   const single = createPrng(5);
   const words = new Uint32Array(100);
@@ -81,20 +81,20 @@ describe('seeds', () => {
     expect(() => createPrng(seed)).toThrow(InvariantError);
   });
 
-  test('an all-zero state is refused: the generator would never leave it', () => {
+  test('rejects the all-zero state, which is a fixed point of the generator', () => {
     expect(() => prngFromState([0, 0, 0, 0])).toThrow(InvariantError);
   });
 });
 
-describe('streams by name', () => {
-  test('do not depend on draws made before', () => {
+describe('named streams', () => {
+  test('do not depend on earlier draws', () => {
     const fresh = createPrng(1);
     const used = createPrng(1);
     draws(used, 100);
     expect(draws(used.fork('faults'), 5)).toEqual(draws(fresh.fork('faults'), 5));
   });
 
-  test('do not disturb their parent stream', () => {
+  test('do not affect their parent stream', () => {
     const forked = createPrng(1);
     forked.fork('faults').nextUint32();
     expect(draws(forked, 5)).toEqual(draws(createPrng(1), 5));
@@ -107,7 +107,7 @@ describe('streams by name', () => {
       return [root, ...names.flatMap((name) => [root.fork(name), root.fork('deep').fork(name)])];
     });
     const all = streams.flatMap((stream) => draws(stream, 1_000));
-    // 30,000 draws of 32 bits collide about 0.1 times by chance; related streams would collide in thousands.
+    // 30,000 draws of 32 bits have about 0.1 collisions by chance; correlated streams would have thousands.
     expect(all.length - new Set(all).size).toBeLessThan(5);
   });
 
@@ -116,7 +116,7 @@ describe('streams by name', () => {
     const b = createPrng(9).fork('b');
     let differing = 0;
     for (let draw = 0; draw < 10_000; draw++) differing += bitCount(a.nextUint32() ^ b.nextUint32());
-    // Mean 160,000, standard deviation 283: five of them.
+    // Five standard deviations: the mean is 160,000 and the standard deviation is 283.
     expect(Math.abs(differing - 160_000)).toBeLessThan(1_415);
   });
 });
@@ -132,19 +132,19 @@ describe('bounded integers', () => {
     );
   });
 
-  test('are whole draws at the largest bound', () => {
+  test('equal the raw 32-bit output at the largest bound', () => {
     expect(createPrng(6).nextInt(2 ** 32)).toBe(createPrng(6).nextUint32());
   });
 
-  test('are unbiased where a plain remainder is not: bound 3·2^30', () => {
-    // A remainder would put one half of all draws into the lowest third.
+  test('have no modulo bias at bound 3·2^30', () => {
+    // A plain modulo would put half of all draws in the lowest third.
     const prng = createPrng(3);
     let low = 0;
     for (let draw = 0; draw < 30_000; draw++) low += prng.nextInt(3 * 2 ** 30) < 2 ** 30 ? 1 : 0;
     expect(Math.abs(low - 10_000)).toBeLessThan(409);
   });
 
-  test('spread evenly over small bounds', () => {
+  test('are uniform for small bounds', () => {
     const prng = createPrng(4);
     const counts = new Array<number>(10).fill(0);
     for (let draw = 0; draw < 100_000; draw++) counts[prng.nextInt(10)]! += 1;
@@ -158,7 +158,7 @@ describe('bounded integers', () => {
   });
 });
 
-test('floats lie in [0, 1), use 53 bits and average one half', () => {
+test('floats lie in [0, 1), use 53 bits and have a mean of 0.5', () => {
   const prng = createPrng(5);
   const floats = Array.from({ length: 10_000 }, () => prng.nextFloat());
   expect(Math.min(...floats)).toBeGreaterThanOrEqual(0);

@@ -4,7 +4,7 @@
  * D. Blackman, S. Vigna, "Scrambled Linear Pseudorandom Number Generators", ACM TOMS 47(4), 2021, 10.1145/3460772;
  * G. Steele, D. Lea, C. Flood, "Fast Splittable Pseudorandom Number Generators", OOPSLA 2014, 10.1145/2660193.2660195.
  *
- * One seed decides everything. {@link Prng.fork} derives a stream for each purpose by name, so that an extra draw for
+ * One seed determines all output. {@link Prng.fork} derives a stream for each purpose by name, so that an extra draw for
  * one purpose does not shift the draws for another. Not for cryptography.
  */
 import { invariant } from './invariant.ts';
@@ -13,23 +13,23 @@ import type { Seed } from './units.ts';
 export interface Prng {
   /** The next 32 bits, as an unsigned integer. */
   nextUint32(): number;
-  /** Fills `words` with draws, for loops in which the time of a draw matters. */
+  /** Fills `words` with random values; faster than repeated calls in hot loops. */
   fillUint32(words: Uint32Array): void;
   /** Uniform in [0, 1) with 53 random bits. */
   nextFloat(): number;
   /** Uniform integer in [0, bound); `bound` is in [1, 2^32]. Unbiased, by rejection. */
   nextInt(bound: number): number;
-  /** An independent stream for one purpose. It depends on this stream's seed and the name, not on draws made so far. */
+  /** Derives an independent stream from this stream's seed and `name`, regardless of earlier draws. */
   fork(name: string): Prng;
 }
 
-/** Creates the stream of `seed`, a safe non-negative integer. */
+/** Creates a generator from `seed`, a safe non-negative integer. */
 export function createPrng(seed: Seed): Prng {
   invariant(Number.isSafeInteger(seed) && seed >= 0, 'a seed is a safe non-negative integer');
   return prngFromSeed64(BigInt(seed));
 }
 
-/** Creates a stream from the four raw state words: for test vectors. */
+/** Creates a generator from four raw state words, for test vectors. */
 export function prngFromState(words: readonly [number, number, number, number]): Prng {
   invariant(
     words.some((word) => word !== 0),
@@ -47,7 +47,7 @@ function prngFromSeed64(seed64: bigint): Prng {
   return new Xoshiro128StarStar(words as [number, number, number, number], seed64);
 }
 
-/** The `index`-th output (from 1) of SplitMix64 started at `seed64`. */
+/** The `index`-th output (1-based) of SplitMix64 started at `seed64`. */
 export function splitMix64(seed64: bigint, index: bigint): bigint {
   let z = (seed64 + index * 0x9e3779b97f4a7c15n) & MASK_64;
   z = ((z ^ (z >> 30n)) * 0xbf58476d1ce4e5b9n) & MASK_64;
@@ -55,9 +55,7 @@ export function splitMix64(seed64: bigint, index: bigint): bigint {
   return z ^ (z >> 31n);
 }
 
-/**
- * FNV-1a over UTF-16 code units: it hashes only our own names, so its weakness against chosen input does not matter.
- */
+/** FNV-1a over UTF-16 code units. It hashes only internal stream names, so collision attacks are not a concern. */
 function hashName(name: string): bigint {
   let hash = 0xcbf29ce484222325n;
   for (let index = 0; index < name.length; index++) {
@@ -94,7 +92,7 @@ class Xoshiro128StarStar implements Prng {
     return result >>> 0;
   }
 
-  /** The same steps as {@link nextUint32}, with the state in registers: half the time. */
+  /** Same algorithm as {@link nextUint32}, but twice as fast because the state stays in registers. */
   fillUint32(words: Uint32Array): void {
     let { s0, s1, s2, s3 } = this;
     for (let index = 0; index < words.length; index++) {
@@ -122,7 +120,7 @@ class Xoshiro128StarStar implements Prng {
 
   nextInt(bound: number): number {
     invariant(Number.isInteger(bound) && bound >= 1 && bound <= 0x100000000, 'a bound is in [1, 2^32]');
-    // Remainders of unsigned 32-bit integers take one instruction, those of other numbers a call.
+    // A uint32 modulo compiles to one instruction; for other numbers it needs a runtime call.
     const divisor = bound >>> 0;
     if (divisor === 0) return this.nextUint32();
     const limit = 0x100000000 - ((-divisor >>> 0) % divisor);

@@ -1,20 +1,18 @@
-/**
- * Programs that the operator allowed to be started, and the clock that they run by.
- */
+/** Process management for the programs that the operator allows, and the clock that they run on. */
 export interface Programs {
-  /** A clock that never goes back. */
+  /** A monotonic clock. */
   nowMs(): number;
-  /** When the command or the call began. */
+  /** Start time of the command or call. */
   readonly calledMs: number;
-  /** When the caller stops waiting for an answer; absent if it waits indefinitely. */
+  /** The caller's deadline; absent if the caller waits indefinitely. */
   readonly deadlineMs?: number | undefined;
-  /** How many times faster than usual this clock runs. */
+  /** Speed of this clock relative to real time. */
   readonly clockSpeed: number;
-  /** Calls `act` once, unless the returned function is called before. */
-  after(delayMs: number, act: () => void): () => void;
+  /** Schedules `callback` once and returns a function that cancels it. */
+  after(delayMs: number, callback: () => void): () => void;
   /**
-   * Starts a command in a group of processes of its own, which ends with this process at the latest. Its temporary files
-   * go into the folder, if one is given. `clockSpeed` makes time pass faster for it.
+   * Starts a command in its own process group, which is killed no later than this process exits. Temporary files go to
+   * `temporaryFolder`, if set. `clockSpeed` accelerates the program's clock.
    */
   start(
     command: readonly string[],
@@ -22,11 +20,14 @@ export interface Programs {
     temporaryFolder?: string,
     clockSpeed?: number,
   ): RunningProgram;
-  /** A port on which nothing listens. */
+  /** Finds an unused port. */
   freePort(): Promise<number>;
-  /** An empty folder, which is removed at the end. */
+  /** Creates an empty temporary directory, which is removed at the end of the call. */
   folder(name: string): string;
-  /** Passes on connections to a port of a program, as long as `isOpen` says so of the program that opened them. */
+  /**
+   * Starts a TCP proxy to a program's port. A connection is forwarded while `isOpen` returns true for the program that
+   * opened it.
+   */
   relay(
     toPort: number,
     isOpen: (from: () => RunningProgram | undefined) => boolean,
@@ -36,33 +37,35 @@ export interface Programs {
 
 export interface Relay {
   readonly port: number;
-  /** Asks anew which connections are open: the others fall silent, and end when they could go on. */
+  /** Re-evaluates `isOpen`. Blocked connections are blackholed, and closed once they would be allowed again. */
   refresh(): void;
-  /** From now on, what the program says is passed on only in the first so many pieces, and the rest when there may be more. */
-  keepAnswersAfter(pieces: number): void;
-  /** With all that was kept back; new ones pass everything on. */
+  /**
+   * Forwards only the next `chunks` response chunks from the program, and buffers the rest until the limit is raised.
+   */
+  keepAnswersAfter(chunks: number): void;
+  /** Closes all connections and drops buffered responses. New connections forward everything. */
   endConnections(): void;
-  /** Connections that programs have opened to it. */
+  /** Number of connections accepted. */
   readonly accepted: number;
-  /** Connections that fell silent, or were opened in vain. */
+  /** Number of connections that were blackholed, either when opened or later. */
   readonly silenced: number;
-  /** Ends its connections, and takes no more. */
+  /** Closes all connections and stops listening. */
   close(): void;
 }
 
 export interface ProgramListener {
-  /** A line of its standard output. */
+  /** Called for each line of standard output. */
   readonly line: (text: string) => void;
-  /** A line of its standard error. */
+  /** Called for each line of standard error. */
   readonly log: (text: string) => void;
   /** Called once, for example with `exit code 1` or `cannot be started: no such file`. */
-  readonly ended: (how: string) => void;
+  readonly ended: (reason: string) => void;
 }
 
 export interface RunningProgram {
-  /** Writes a line to its standard input. */
+  /** Writes a line to standard input. */
   write(line: string): void;
-  /** Stops all its processes where they are, until `resume`. */
+  /** Suspends the process group until `resume`. */
   pause(): void;
   resume(): void;
   kill(): void;

@@ -1,7 +1,7 @@
 /** A comma outside brackets. */
 const SEPARATOR = /,(?![^[{]*[\]}])/;
 
-/** `list, [1, 2]` has two parts. */
+/** Splits at top-level commas: `list, [1, 2]` has two parts. */
 export function splitAtCommas(text: string): string[] {
   return text.split(SEPARATOR);
 }

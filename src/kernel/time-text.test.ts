@@ -15,6 +15,6 @@ test.each([
   expect(`${millisecondsText(us)} ms`).toBe(text);
 });
 
-test('thousands are separated, decimals are not', () => {
+test('adds thousands separators to the integer part only', () => {
   expect([0, 999, 1000, -1234567, 1234.5678].map(grouped)).toEqual(['0', '999', '1,000', '-1,234,567', '1,234.5678']);
 });

@@ -1,6 +1,4 @@
-/**
- * Virtual times as text: milliseconds with only the significant decimals.
- */
+/** Formats virtual time in milliseconds, with only the significant decimals. */
 
 /** `0.035 ms`, `4.25 ms`, `812.4 ms`, `12,400 ms`. */
 export function timeText(us: number): string {
@@ -13,9 +11,9 @@ export function millisecondsText(us: number): string {
   return grouped(Math.round(ms * scale) / scale);
 }
 
-/** Commas between thousands in every locale. */
+/** Inserts commas as thousands separators, regardless of locale. */
 export function grouped(value: number): string {
-  const [whole = '0', fraction] = String(value).split('.');
-  const digits = whole.replaceAll(/\B(?=(?:\d{3})+$)/g, ',');
+  const [integer = '0', fraction] = String(value).split('.');
+  const digits = integer.replaceAll(/\B(?=(?:\d{3})+$)/g, ',');
   return fraction === undefined ? digits : `${digits}.${fraction}`;
 }

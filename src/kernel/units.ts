@@ -1,6 +1,4 @@
-/**
- * Branded units: numbers and strings that must not be mixed up, checked once where they enter.
- */
+/** Branded types for numbers and strings that must not be mixed up. They are validated once, at the input boundary. */
 import { fail, renderReceived } from './failure.ts';
 
 declare const unit: unique symbol;
@@ -8,7 +6,7 @@ type Branded<Base, Name extends string> = Base & { readonly [unit]?: Name };
 
 /** A cluster member's name. */
 export type NodeId = Branded<string, 'NodeId'>;
-/** Index of a node in its system's node list, from 0. */
+/** Zero-based index into the system's node list. */
 export type NodeIndex = Branded<number, 'NodeIndex'>;
 export type Milliseconds = Branded<number, 'Milliseconds'>;
 /** In [0, 1]. */
@@ -24,6 +22,6 @@ export function probability(value: number, path: string): Probability {
     path,
     received: renderReceived(value),
     expected: 'a number from 0 to 1, e.g. 0.999',
-    nextStep: `Give ${path} as a fraction: 0.999, not 99.9.`,
+    nextStep: `Specify ${path} as a fraction: 0.999, not 99.9.`,
   });
 }

@@ -1,5 +1,5 @@
 /**
- * Marks, as the `$comment` of a schema, alternative names and forms that a tool accepts because callers naturally try
- * them. They are not in the list of tools, which every conversation pays for.
+ * The schema `$comment` that marks aliases and alternative forms, which a tool accepts because callers often try them.
+ * They are omitted from the tool list, which costs tokens in every conversation.
  */
 export const UNLISTED = 'unlisted';

@@ -23,7 +23,7 @@ describe('holdsIfExercised', () => {
     expect(summary).toBe('No write was acknowledged: record writes. No read returned: record reads.');
   });
 
-  test.each([{}, { reads: 0 }])('is unknown when the counts are %j, whatever the requirements say', (exercised) => {
+  test.each([{}, { reads: 0 }])('is unknown when the counts are %j, even if all requirements are met', (exercised) => {
     const verdict = holdsIfExercised({ ...evidence, exercised, requires: [read] });
     expect(verdict).toMatchObject({ verdict: 'unknown', summary: expect.stringMatching(/^Nothing was exercised: /) });
   });

@@ -2,13 +2,13 @@
  * The verdict of a check, with its evidence. The summary, the JSON, the HTML page, JUnit and the exit code are all
  * rendered from this one value.
  *
- * Only the functions of this file can construct a `Verdict`. `holdsIfExercised` is the only way to `holds`: it takes
+ * Only the functions in this file can construct a `Verdict`. `holdsIfExercised` is the only way to `holds`: it takes
  * counts of what was exercised and the checker's requirements, and returns `unknown` if the check was vacuous.
  */
 
 export const VERDICT_STATUSES = ['holds', 'violated', 'unknown'] as const;
 
-/** The bare outcome, for single properties and for results inside an engine. */
+/** The status alone, for individual properties and for results inside an engine. */
 export type VerdictStatus = (typeof VERDICT_STATUSES)[number];
 
 /**
@@ -25,17 +25,17 @@ export type Basis = (typeof BASES)[number];
 /** Counts of what a check exercised, by snake_case name, e.g. `{ states: 349, properties: 2 }`. */
 export type Exercised = Readonly<Record<string, number>>;
 
-/** Something that must have happened for "no violation found" to mean anything. */
+/** A condition that must be met for "no violation found" to be meaningful. */
 export interface Requirement {
   readonly isMet: boolean;
-  /** A capitalized clause without a full stop, e.g. "No write was acknowledged". */
+  /** A capitalized clause without a trailing period, e.g. "No write was acknowledged". */
   readonly missing: string;
-  /** An imperative clause without a full stop, e.g. "check that the client can write". */
+  /** An imperative clause without a trailing period, e.g. "check that the client can write". */
   readonly remedy: string;
 }
 
 interface Evidence {
-  /** One to three sentences. For `holds`, they say what it is that holds. */
+  /** One to three sentences. For `holds`, they state the property that holds. */
   readonly summary: string;
   /** For `unknown`, the method that was attempted. */
   readonly basis: Basis;
@@ -50,7 +50,7 @@ type Constructed<Status extends VerdictStatus> = Evidence & {
   readonly [constructed]: Status;
 };
 
-/** These are the leading fields of an answer: spread the value into the report. */
+/** The leading fields of a tool result; spread the value into the report. */
 export type Verdict = Constructed<'holds'> | Constructed<'violated'> | Constructed<'unknown'>;
 
 /** `Report` with its verdict fields replaced by a constructed `Verdict`. */
