@@ -11,16 +11,16 @@ import { reproduceField, responseFormatField, summaryField } from '../../src/run
 
 const LIMIT_DEFAULT = 50;
 const LIMIT_MAX = 500;
-/** Leaves room for the rest of the answer. */
+/** Leaves room for the rest of the result. */
 const PAGE_BYTES_MAX = 24_000;
 
 const input = z.strictObject({
   run_id: z
     .string()
     .regex(/^[0-9a-f]{32}$/, 'a run id: 32 hexadecimal digits')
-    .describe('From run.id of an answer.'),
+    .describe('From run.id of a result.'),
   part: z.string().min(1).max(200).optional().describe('E.g. "runs"; without it, lists the parts.'),
-  cursor: z.string().max(200).optional().describe('next_cursor of the page before.'),
+  cursor: z.string().max(200).optional().describe("The previous page's next_cursor."),
   limit: z.int().min(1).max(LIMIT_MAX).default(LIMIT_DEFAULT).describe('E.g. 50.'),
   response_format: responseFormatField,
 });
@@ -34,7 +34,7 @@ const output = z.object({
     .array(
       z.object({
         name: z.string().describe('Name of the part.'),
-        items: z.int().min(0).max(Number.MAX_SAFE_INTEGER).describe('Items in it.'),
+        items: z.int().min(0).max(Number.MAX_SAFE_INTEGER).describe('Number of items.'),
       }),
     )
     .describe('All parts of the run.'),
@@ -45,14 +45,14 @@ const output = z.object({
 export const readRun = defineTool({
   name: 'read_run',
   title: 'Read a stored result',
-  description: 'Pages through a result that was too long for an answer.',
-  useWhen: 'an answer has a `run`',
-  notFor: 'lists that the answer shows in full',
+  description: 'Pages through data that was too long for a result.',
+  useWhen: 'a result has a `run`',
+  notFor: 'lists that the result shows in full',
   input,
   output,
   examples: [
     {
-      title: 'A run that is not stored, or no longer',
+      title: 'A run that does not exist or has expired',
       input: { run_id: '0123456789abcdef0123456789abcdef', part: 'read_quorums.minimal', limit: 2 },
       fails: 'run/not_found',
     },
@@ -60,13 +60,13 @@ export const readRun = defineTool({
   run: async ({ run_id, part, cursor, limit }, { runs }) => {
     const run = await runs.describe(run_id);
     const page = part === undefined ? undefined : await readFittingPage(runs, { runId: run_id, part, cursor, limit });
-    const shown =
+    const headline =
       page === undefined
         ? `The run has ${run.parts.length} parts`
         : `${page.items.length} of ${page.total} items of ${part}`;
-    const isCut = page?.nextCursor !== undefined && page.items.length < limit;
+    const isTruncated = page?.nextCursor !== undefined && page.items.length < limit;
     return {
-      summary: `${shown}; the run was made by ${run.tool}.${isCut ? ' The page is shorter than limit, to fit the size of an answer.' : ''}`,
+      summary: `${headline}; the run was created by ${run.tool}.${isTruncated ? ' The page has fewer items than limit, to fit the result size limit.' : ''}`,
       items: page?.texts ?? [],
       total: page?.total ?? 0,
       ...defined({ next_cursor: page?.nextCursor }),
@@ -79,7 +79,7 @@ export const readRun = defineTool({
     part === undefined ? { parts } : { items, total, next_cursor },
 });
 
-/** Reads again as many items as fit an answer, so that a page is never cut by the general size limit. */
+/** Re-reads with a smaller limit until the page fits, so that the general size limit never truncates a page. */
 async function readFittingPage(runs: RunReader, request: RunPageRequest): Promise<RunPage & { texts: string[] }> {
   const page = await runs.readPage(request);
   const texts = page.items.map((item) => JSON.stringify(item));
@@ -89,10 +89,10 @@ async function readFittingPage(runs: RunReader, request: RunPageRequest): Promis
 
 function countFitting(texts: readonly string[]): number {
   const encoder = new TextEncoder();
-  let left = PAGE_BYTES_MAX;
+  let remainingBytes = PAGE_BYTES_MAX;
   const first = texts.findIndex((text) => {
-    left -= encoder.encode(JSON.stringify(text)).length + 1;
-    return left < 0;
+    remainingBytes -= encoder.encode(JSON.stringify(text)).length + 1;
+    return remainingBytes < 0;
   });
   return first === -1 ? texts.length : first;
 }

@@ -14,7 +14,7 @@ import { BASES } from '../../kernel/verdict.ts';
 import { PAGE_KEY } from '../../render/viewer/viewer-script.ts';
 import { outputOutlineOf, outputSchemaOf } from '../../runtime/registry/json-schema.ts';
 import type { AnyTool } from '../../runtime/registry/tool-registry.ts';
-import { ANSWER_FORMATS, type AnswerFormat } from '../../runtime/runs/answer-format.ts';
+import { type AnswerFormat, RESPONSE_FORMATS } from '../../runtime/runs/answer-format.ts';
 import { createInProcessExecutor } from '../../runtime/runs/in-process-executor.ts';
 import { createMemoryRunStore } from '../../runtime/runs/memory-run-store.ts';
 import { startCommand } from '../setup/start-command.ts';
@@ -67,7 +67,7 @@ test.each(['.claude-plugin/plugin.json', '.mcp.json'])('%s starts the server wit
 
 describe.each(TRANSPORTS)('%s', (transport) => {
   describe.each(GENERATIONS)('protocol %s', (generation) => {
-    describe.each(ANSWER_FORMATS)('%s answers', (format) => {
+    describe.each(RESPONSE_FORMATS)('%s answers', (format) => {
       const client = useClient(transport, generation, format);
 
       test('all tools are listed, without the viewer', async () => {

@@ -18,7 +18,7 @@ import { renderOutcome } from '../../runtime/registry/call-tool.ts';
 import type { ToolAnswer } from '../../runtime/registry/define-tool.ts';
 import { describeTool } from '../../runtime/registry/define-tool.ts';
 import { inputOutlineOf, outputOutlineOf } from '../../runtime/registry/json-schema.ts';
-import { NOT_KEPT } from '../../runtime/registry/keep-run.ts';
+import { NOT_STORED_PREFIX } from '../../runtime/registry/keep-run.ts';
 import type { AnyTool, ToolRegistry } from '../../runtime/registry/tool-registry.ts';
 import type { CallOptions } from '../../runtime/runs/tool-executor.ts';
 import { pageReceiver, showsPages, withViews } from './person-pages.ts';
@@ -62,7 +62,7 @@ export function serveTools(server: Server, tools: Tool[], { registry, executor, 
 
 /** The caller reads it in the answer; the operator, who can mend it, reads the log. */
 function warnOfLoss({ next_steps: steps }: ToolAnswer, tool: string, logger: ServerLogger): void {
-  const notices = Array.isArray(steps) ? steps.filter((step) => String(step).includes(NOT_KEPT)) : [];
+  const notices = Array.isArray(steps) ? steps.filter((step) => String(step).includes(NOT_STORED_PREFIX)) : [];
   for (const notice of notices) logger.warn({ tool, notice: String(notice).slice(0, 500) }, 'details not stored');
 }
 

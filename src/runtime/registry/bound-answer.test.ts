@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import * as z from 'zod';
 import { createMemoryRunStore } from '../runs/memory-run-store.ts';
-import { boundAnswer } from './bound-answer.ts';
+import { limitResultSize } from './bound-answer.ts';
 import { defineTool, READ_ONLY } from './define-tool.ts';
 
 const tool = defineTool({
@@ -11,37 +11,37 @@ const tool = defineTool({
   useWhen: 'a test needs it',
   notFor: 'anything else',
   input: z.strictObject({}),
-  output: z.object({ summary: z.string().describe('What happened.') }),
+  output: z.object({ summary: z.string().describe('Summary.') }),
   annotations: READ_ONLY,
   examples: [],
   run: () => ({ summary: 'listed' }),
 });
 
 const LONG = Array.from({ length: 5_000 }, (_, index) => `item ${index}`);
-const bounded = (answer: object): Promise<object> =>
-  boundAnswer({ tool, input: {}, reproduce: '' }, { summary: 'listed', ...answer }, createMemoryRunStore());
+const bounded = (result: object): Promise<object> =>
+  limitResultSize({ tool, input: {}, reproduce: '' }, { summary: 'listed', ...result }, createMemoryRunStore());
 
-test('only the `complete` next to a shortened list becomes false', async () => {
-  const answer = {
+test('truncating a list resets only the `complete` flag next to it', async () => {
+  const result = {
     complete: true,
-    cut: { complete: true, items: LONG },
-    whole: { complete: true, items: ['one', 'two'] },
+    long: { complete: true, items: LONG },
+    short: { complete: true, items: ['one', 'two'] },
     other: { complete: 'yes', items: LONG },
   };
-  expect(await bounded(answer)).toMatchObject({
+  expect(await bounded(result)).toMatchObject({
     complete: true,
-    cut: { complete: false },
-    whole: { complete: true, items: ['one', 'two'] },
+    long: { complete: false },
+    short: { complete: true, items: ['one', 'two'] },
     other: { complete: 'yes' },
   });
-  expect(answer.cut.complete).toBe(true);
+  expect(result.long.complete).toBe(true);
 });
 
-test('so it does if the only item of the list is a shortened list', async () => {
-  expect(await bounded({ cut: { complete: true, items: [LONG] } })).toMatchObject({ cut: { complete: false } });
+test('truncating the only item of a list also resets `complete`', async () => {
+  expect(await bounded({ long: { complete: true, items: [LONG] } })).toMatchObject({ long: { complete: false } });
 });
 
-test('an answer that fits keeps `complete`', async () => {
-  const answer = { cut: { complete: true, items: ['one', 'two'] } };
-  expect(await bounded(answer)).toEqual({ summary: 'listed', ...answer });
+test('a result within the limit keeps `complete`', async () => {
+  const result = { short: { complete: true, items: ['one', 'two'] } };
+  expect(await bounded(result)).toEqual({ summary: 'listed', ...result });
 });

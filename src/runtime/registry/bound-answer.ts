@@ -1,27 +1,28 @@
 /**
- * Keeps every answer below the size that hosts show in full. It cuts long texts, then the longest lists, stores the
- * originals as a run, and names it in the answer: a model sees the first page at once, and nothing is lost unless the
- * store fails, which the answer says.
+ * Keeps every result below the size that hosts display in full. Long strings are truncated first, then the longest
+ * lists. The originals are stored as a run that the result links to, so the model gets the first page immediately.
+ * Nothing is lost unless the store fails, which the result then reports.
  *
- * By convention, a boolean `complete` beside a list says whether all of it is shown; it becomes false when the list is
- * cut here.
+ * By convention, a boolean `complete` next to a list says whether the list is complete; truncation sets it to false.
  */
 import { fail } from '../../kernel/failure.ts';
 import type { RunWriter, ToolAnswer } from './define-tool.ts';
-import { type KeptRun, keepRun } from './keep-run.ts';
+import { keepRun, type SaveRunResult } from './keep-run.ts';
 import type { AnyTool } from './tool-registry.ts';
 
-/** Codex cuts near 48 KB, Claude Code at 25,000 tokens: an answer stays below both. */
+/** Codex truncates near 48 KB and Claude Code at 25,000 tokens; this limit is below both. */
 export const ANSWER_BYTES_MAX = 32_768;
 
-/** Room for the sentence and the link that are added when something is cut. */
+/** Space reserved for the truncation notice and the run link. */
 const NOTICE_BYTES = 1_024;
-/** Paths that the sentence names. */
+/** Maximum number of paths named in the notice. */
 const NOTICE_PATHS_MAX = 5;
 
-/** Longer texts quote an input; they are cut to this length, and stored in pieces that fit into an answer. */
+/**
+ * Longer strings are echoes of the input. They are truncated to this length and stored in chunks that fit in a result.
+ */
 const TEXT_LENGTH_MAX = 2_000;
-const PIECE_LENGTH = 4_000;
+const CHUNK_LENGTH = 4_000;
 
 type Container = Record<string, unknown> | unknown[];
 
@@ -29,58 +30,58 @@ type Parts = Record<string, readonly unknown[]>;
 
 interface List {
   readonly path: string;
-  readonly whole: readonly unknown[];
+  readonly original: readonly unknown[];
   readonly replace: (items: unknown[]) => void;
 }
 
-export interface AnsweredCall {
+export interface CompletedCall {
   readonly tool: AnyTool;
   readonly input: Readonly<Record<string, unknown>>;
   readonly reproduce: string;
 }
 
-export async function boundAnswer(call: AnsweredCall, answer: ToolAnswer, runs: RunWriter): Promise<ToolAnswer> {
-  if (byteLength(answer) <= ANSWER_BYTES_MAX) return answer;
-  const cut: Parts = {};
-  const copy = cutTexts(answer, '', cut) as Record<string, unknown>;
-  cutLongestLists(call, copy, cut);
-  const content = { tool: call.tool.name, reproduce: call.reproduce, parts: cut };
-  return withNotice(copy, await keepRun(runs, content, 'what was cut'), Object.keys(cut));
+export async function limitResultSize(call: CompletedCall, result: ToolAnswer, runs: RunWriter): Promise<ToolAnswer> {
+  if (byteLength(result) <= ANSWER_BYTES_MAX) return result;
+  const overflow: Parts = {};
+  const copy = truncateStrings(result, '', overflow) as Record<string, unknown>;
+  truncateLongestLists(call, copy, overflow);
+  const content = { tool: call.tool.name, reproduce: call.reproduce, parts: overflow };
+  return withNotice(copy, await keepRun(runs, content, 'the truncated content'), Object.keys(overflow));
 }
 
-/** A copy with long texts shortened; the full texts go into `cut`, in pieces. */
-function cutTexts(value: unknown, path: string, cut: Parts): unknown {
+/** Returns a copy with long strings truncated, and adds the originals to `overflow` in chunks. */
+function truncateStrings(value: unknown, path: string, overflow: Parts): unknown {
   if (typeof value === 'string') {
     if (value.length <= TEXT_LENGTH_MAX) return value;
-    cut[path] = piecesOf(value, PIECE_LENGTH);
-    return `${piecesOf(value, TEXT_LENGTH_MAX)[0]}… (${value.length} characters)`;
+    overflow[path] = splitIntoChunks(value, CHUNK_LENGTH);
+    return `${splitIntoChunks(value, TEXT_LENGTH_MAX)[0]}… (${value.length} characters)`;
   }
-  if (Array.isArray(value)) return value.map((item, index) => cutTexts(item, `${path}[${index}]`, cut));
+  if (Array.isArray(value)) return value.map((item, index) => truncateStrings(item, `${path}[${index}]`, overflow));
   if (typeof value !== 'object' || value === null) return value;
   return Object.fromEntries(
-    Object.entries(value).map(([key, member]) => [key, cutTexts(member, join(path, key), cut)]),
+    Object.entries(value).map(([key, child]) => [key, truncateStrings(child, join(path, key), overflow)]),
   );
 }
 
-/** In code points, so that no character is split. */
-function piecesOf(text: string, length: number): string[] {
+/** Splits by code point, so that no surrogate pair is separated. */
+function splitIntoChunks(text: string, length: number): string[] {
   return text.match(new RegExp(`[^]{1,${length}}`, 'gu')) ?? [];
 }
 
-/** Halves the largest list until the answer fits; the full lists go into `cut`. */
-function cutLongestLists(call: AnsweredCall, answer: Record<string, unknown>, cut: Parts): void {
-  while (byteLength(answer) > ANSWER_BYTES_MAX - NOTICE_BYTES) {
-    const largest = longest(findLists(answer), ({ whole }) => whole);
-    if (largest === undefined) failOnSize(call, answer);
-    // Inner lists may be shortened later, but not in the stored copy.
-    cut[largest.path] ??= structuredClone(largest.whole);
-    largest.replace(largest.whole.slice(0, Math.floor(largest.whole.length / 2)));
+/** Halves the largest list until the result fits, and adds the original lists to `overflow`. */
+function truncateLongestLists(call: CompletedCall, result: Record<string, unknown>, overflow: Parts): void {
+  while (byteLength(result) > ANSWER_BYTES_MAX - NOTICE_BYTES) {
+    const largest = longest(findLists(result), ({ original: whole }) => whole);
+    if (largest === undefined) failOnSize(call, result);
+    // Cloned because inner lists may be truncated later.
+    overflow[largest.path] ??= structuredClone(largest.original);
+    largest.replace(largest.original.slice(0, Math.floor(largest.original.length / 2)));
   }
 }
 
 /**
- * Every outermost list of at least two items: those are the pages a reader would ask for. Inner lists count only if the
- * outer one cannot get shorter.
+ * Finds the outermost lists with at least two items, which are the natural units of paging. Inner lists are considered
+ * only if the outer list cannot be shortened.
  */
 function findLists(container: Container, prefix = '', parent?: Record<string, unknown>): List[] {
   const owner = Array.isArray(container) ? parent : container;
@@ -92,40 +93,40 @@ function findLists(container: Container, prefix = '', parent?: Record<string, un
       (container as Record<string, unknown>)[key] = items;
       if (owner?.complete === true) owner.complete = false;
     };
-    return [{ path, whole: value, replace }];
+    return [{ path, original: value, replace }];
   });
 }
 
-function withNotice(answer: Record<string, unknown>, kept: KeptRun, paths: readonly string[]): ToolAnswer {
+function withNotice(result: Record<string, unknown>, stored: SaveRunResult, paths: readonly string[]): ToolAnswer {
   const named = paths.slice(0, NOTICE_PATHS_MAX).map((path) => path.slice(0, 100));
   const others = paths.length > named.length ? ` and ${paths.length - named.length} more` : '';
-  const { run } = kept;
+  const { run } = stored;
   const more =
     run === undefined
-      ? kept.notice
+      ? stored.notice
       : `Page through them with read_run ${JSON.stringify({ run_id: run.id, part: paths[0] })}.`;
   const notice = `Shortened: ${named.join(', ')}${others}. ${more}`;
-  const steps = Array.isArray(answer.next_steps) ? (answer.next_steps as unknown[]) : [];
-  return { ...answer, next_steps: [notice, ...steps], ...(run === undefined ? {} : { run }) };
+  const steps = Array.isArray(result.next_steps) ? (result.next_steps as unknown[]) : [];
+  return { ...result, next_steps: [notice, ...steps], ...(run === undefined ? {} : { run }) };
 }
 
-/** Call it after restoring the full lists and texts, or if they are not needed. */
-export function withoutNotice({ run, ...answer }: ToolAnswer): ToolAnswer {
-  return run === undefined ? answer : { ...answer, next_steps: (answer.next_steps as unknown[]).slice(1) };
+/** Removes the truncation notice, once the full content is restored or no longer needed. */
+export function withoutNotice({ run, ...result }: ToolAnswer): ToolAnswer {
+  return run === undefined ? result : { ...result, next_steps: (result.next_steps as unknown[]).slice(1) };
 }
 
-function failOnSize({ tool, input }: AnsweredCall, answer: Readonly<Record<string, unknown>>): never {
-  const [field = 'none'] = longest(Object.entries(answer), ([, value]) => value) ?? [];
+function failOnSize({ tool, input }: CompletedCall, result: Readonly<Record<string, unknown>>): never {
+  const [field = 'none'] = longest(Object.entries(result), ([, value]) => value) ?? [];
   const detailed = 'response_format' in tool.input.shape && input.response_format === 'detailed';
   return fail('answer/too_large', {
-    message: `the answer takes ${byteLength(answer)} bytes and cannot be shortened further; most of it is ${field}`,
+    message: `the result is ${byteLength(result)} bytes and cannot be truncated further; the largest field is ${field}`,
     expected: `at most ${ANSWER_BYTES_MAX} bytes`,
-    nextStep: detailed ? 'Set "response_format":"concise".' : `Ask a smaller question, so that ${field} is shorter.`,
+    nextStep: detailed ? 'Set "response_format":"concise".' : `Reduce the input so that ${field} is shorter.`,
   });
 }
 
-function longest<Item>(items: readonly Item[], measured: (item: Item) => unknown): Item | undefined {
-  const sized = items.map((item) => ({ item, bytes: byteLength(measured(item)) }));
+function longest<Item>(items: readonly Item[], valueOf: (item: Item) => unknown): Item | undefined {
+  const sized = items.map((item) => ({ item, bytes: byteLength(valueOf(item)) }));
   return sized.sort((a, b) => b.bytes - a.bytes)[0]?.item;
 }
 

@@ -63,16 +63,16 @@ function argumentsInShell(commands: readonly string[]): string[][] {
     .map((words) => words.split('\u0001').slice(0, -1));
 }
 
-test('after a shell has parsed a command, the command line gives back the original input', () => {
-  const given = fc
+test('the input round-trips through a shell and the CLI argument parser', () => {
+  const samples = fc
     .sample(inputs, { seed: 42, numRuns: 300 })
     .map((input) => JSON.parse(JSON.stringify(input)) as Record<string, unknown>)
     .filter((input) => !/\\u000[012]|__proto__/.test(JSON.stringify(input)));
-  const words = argumentsInShell(given.map((input) => callCommand('analyze_quorum', input)));
-  expect(words.length).toBe(given.length);
+  const words = argumentsInShell(samples.map((input) => callCommand('analyze_quorum', input)));
+  expect(words.length).toBe(samples.length);
   for (const [index, [command, tool, ...assignments]] of words.entries()) {
     expect([command, tool]).toEqual(['call', 'analyze_quorum']);
-    expect(applyAssignments({}, assignments, schema)).toEqual(given[index]);
+    expect(applyAssignments({}, assignments, schema)).toEqual(samples[index]);
   }
 });
 
@@ -92,14 +92,14 @@ test('the command does not depend on the order of the arguments', () => {
   expect(reproduceCommand('t', { b: "it's", a: 1 })).toBe("quorate call t a=1 b='it'\\''s'");
 });
 
-test('a long input is read from a file, and identified by its fingerprint', () => {
+test('a long input is read from a file and identified by its fingerprint', () => {
   const long = (letter: string): string => reproduceCommand('t', { reads: letter.repeat(3_000) });
   expect(long('a')).toMatch(/^quorate call t --input input\.json # .* fingerprint [0-9a-f]{32}$/);
   expect(long('a')).toBe(long('a'));
   expect(long('a')).not.toBe(long('b'));
 });
 
-test('input that cannot be an argument of a process is read from a file', () => {
+test('input that is not a valid process argument is read from a file', () => {
   for (const reads of ['\0', '\ud800']) expect(reproduceCommand('t', { reads })).toContain('--input input.json');
   expect(reproduceCommand('t', { reads: '🗳' })).toContain("reads='🗳'");
 });

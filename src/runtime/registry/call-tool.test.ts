@@ -21,7 +21,7 @@ const sumTool = defineTool({
   useWhen: 'you have numbers',
   notFor: 'words',
   input: z.strictObject({
-    numbers: z.array(z.number().min(-1e9).max(1e9)).min(1).max(50_000).describe('What to add.'),
+    numbers: z.array(z.number().min(-1e9).max(1e9)).min(1).max(50_000).describe('Numbers to add.'),
     rounding: z
       .strictObject({ digits: z.int().min(0).max(10).describe('Digits.') })
       .optional()
@@ -33,23 +33,23 @@ const sumTool = defineTool({
     given: z
       .array(
         z.union([
-          z.strictObject({ sum: z.number().describe('Sum.'), count: z.number().describe('Of how many.') }),
+          z.strictObject({ sum: z.number().describe('Sum.'), count: z.number().describe('Count.') }),
           z.strictObject({ mean: z.number().describe('Mean.'), deviation: z.number().optional().describe('Spread.') }),
         ]),
       )
       .optional()
-      .describe('What is known.'),
-    mode: z.enum(['plain', 'listed', 'nested', 'wide', 'bug', 'wrong', 'huge', 'refuse']).describe('What to do.'),
+      .describe('Known statistics.'),
+    mode: z.enum(['plain', 'listed', 'nested', 'wide', 'bug', 'wrong', 'huge', 'refuse']).describe('Mode.'),
     note: z.string().max(10).optional().describe('A note.'),
     seed: z.int().min(0).max(Number.MAX_SAFE_INTEGER).default(0).describe('Seed.'),
   }),
   output: z.object({
     sum: z.number().describe('The sum.'),
-    partial: z.object({ sums: z.array(z.number()).describe('Partial sums.') }).describe('On the way.'),
+    partial: z.object({ sums: z.array(z.number()).describe('Partial sums.') }).describe('Intermediate results.'),
     rows: z.array(z.array(z.number())).describe('A list in a list.'),
-    wide: z.record(z.string(), z.number()).describe('Many members.'),
+    wide: z.record(z.string(), z.number()).describe('Many fields.'),
     text: z.string().describe('Text.'),
-    next_steps: z.array(z.string()).describe('What next.'),
+    next_steps: z.array(z.string()).describe('Next steps.'),
     run: z.object({ id: z.string(), uri: z.string() }).optional().describe('Stored.'),
   }),
   annotations: READ_ONLY,
@@ -60,8 +60,8 @@ const sumTool = defineTool({
     const sums = mode === 'listed' ? numbers.map((_, index) => index + 0.123456789) : [];
     const sum = mode === 'wrong' ? ('three' as unknown as number) : numbers.reduce((a, b) => a + b, 0);
     const rows = mode === 'nested' ? [numbers] : [];
-    const members = Array.from({ length: mode === 'wide' ? 4_000 : 0 }, (_, index) => [`m${1000 + index}`, 1] as const);
-    const wide = Object.fromEntries(members);
+    const fields = Array.from({ length: mode === 'wide' ? 4_000 : 0 }, (_, index) => [`m${1000 + index}`, 1] as const);
+    const wide = Object.fromEntries(fields);
     return {
       sum,
       partial: { sums },
@@ -99,7 +99,7 @@ describe('arguments', () => {
   const EXAMPLE = 'add_numbers {"numbers":[1,2],"mode":"plain"}';
 
   test.each<[string, unknown, Partial<Failure>]>([
-    ['nothing at all', undefined, { code: 'input/missing', expected: 'an object' }],
+    ['no arguments', undefined, { code: 'input/missing', expected: 'an object' }],
     ['null', null, { code: 'input/invalid', received: 'null', expected: 'an object' }],
     ['JSON text', '{"numbers":[1]}', { code: 'input/invalid', expected: 'an object, without quotes around it' }],
     ['a missing argument', { mode: 'plain' }, { code: 'input/missing', path: 'numbers', expected: 'a list' }],
@@ -110,7 +110,7 @@ describe('arguments', () => {
       { path: 'numbers[1]', received: '"5"', expected: 'a finite number, without quotes around it' },
     ],
     [
-      'a word for a number',
+      'a non-numeric string for a number',
       { numbers: ['five'], mode: 'plain' },
       { path: 'numbers[0]', received: '"five"', expected: 'a finite number' },
     ],
@@ -156,7 +156,7 @@ describe('arguments', () => {
       { path: 'note', expected: 'at most 10 characters' },
     ],
     [
-      'another choice',
+      'an invalid enum value',
       { numbers: [1], mode: 'fancy' },
       {
         path: 'mode',
@@ -173,12 +173,12 @@ describe('arguments', () => {
       },
     ],
     [
-      'an unknown key that resembles none',
+      'an unknown key with no close match',
       { numbers: [1], mode: 'plain', precision: 2 },
       { expected: 'no key "precision"; the keys are numbers, rounding, weights, given, mode, note, seed' },
     ],
     [
-      'a key that belongs into an argument',
+      'a key that belongs in a nested object',
       { numbers: [1], mode: 'plain', digits: 2 },
       {
         expected:
@@ -201,12 +201,12 @@ describe('arguments', () => {
       },
     ],
     [
-      'one of two forms, with a member of the wrong type',
+      'a union with a field of the wrong type',
       { numbers: [1], mode: 'plain', given: [{ sum: 1, count: 2 }, { mean: '3' }] },
       { path: 'given[1].mean', received: '"3"', expected: 'a finite number, without quotes around it' },
     ],
     [
-      'one of two forms, with a member misspelt',
+      'a union with a misspelled field',
       { numbers: [1], mode: 'plain', given: [{ sum: 1, count: 2, cuont: 3 }] },
       {
         path: 'given[0]',
@@ -214,22 +214,22 @@ describe('arguments', () => {
       },
     ],
     [
-      'one of two forms, with a member missing',
+      'a union with a missing field',
       { numbers: [1], mode: 'plain', given: [{ sum: 1 }] },
       { path: 'given[0].count', expected: 'a finite number', code: 'input/missing' },
     ],
     [
-      'neither of two forms',
+      'a value that matches no union member',
       { numbers: [1], mode: 'plain', given: [7] },
       { path: 'given[0]', received: '7', expected: 'an object' },
     ],
   ])('%s', async (_, args, expected) => {
     const failure = await failureOf(args);
     expect(failure).toMatchObject({ code: 'input/invalid', ...expected });
-    expect(failure.nextStep).toBe(`A call that works: ${EXAMPLE}`);
+    expect(failure.nextStep).toBe(`Example of a valid call: ${EXAMPLE}`);
   });
 
-  test('several faults: the first is shown, the others are named', async () => {
+  test('reports the first of several errors in full and lists the others', async () => {
     expect(await failureOf({ numbers: ['1', 2], mode: 'fancy', note: 5 })).toMatchObject({
       message: 'an argument is not valid (and 2 more)',
       path: 'numbers[0]',
@@ -239,19 +239,19 @@ describe('arguments', () => {
     });
   });
 
-  test('very many faults: a few are named, the others counted', async () => {
+  test('lists only the first few of many errors and counts the rest', async () => {
     const { message, expected } = await failureOf({ numbers: new Array<string>(1_000).fill('x'), mode: 'plain' });
     expect(message).toBe('an argument is not valid (and 999 more)');
     expect(expected).toMatch(/; numbers\[8\]: a finite number; and 991 more$/);
   });
 
-  test.each(['__proto__', 'constructor', 'prototype'])('the key %s is refused wherever it stands', async (key) => {
+  test.each(['__proto__', 'constructor', 'prototype'])('rejects the key %s at any depth', async (key) => {
     const args = JSON.parse(`{"numbers":[1],"mode":"plain","rounding":{"${key}":{"polluted":1}}}`);
     expect(await failureOf(args)).toMatchObject({ code: 'input/invalid', path: `rounding.${key}` });
     expect(({} as Record<string, unknown>).polluted).toBeUndefined();
   });
 
-  test('nesting of ten thousand levels is refused before anything walks it', async () => {
+  test('rejects 10,000 levels of nesting before traversing them', async () => {
     const deep = JSON.parse(`${'['.repeat(10_000)}${']'.repeat(10_000)}`);
     const failure = await failureOf({ numbers: deep, mode: 'plain' });
     expect(failure).toMatchObject({
@@ -261,12 +261,12 @@ describe('arguments', () => {
     expect(failure.path!.length).toBeLessThanOrEqual(200);
   });
 
-  test('too many values are refused', async () => {
+  test('rejects too many values', async () => {
     const failure = await failureOf({ numbers: new Array<number>(INPUT_VALUES_MAX).fill(1), mode: 'plain' });
     expect(failure).toMatchObject({ code: 'input/too_large', expected: `at most ${INPUT_VALUES_MAX} values in total` });
   });
 
-  test('a key of a megabyte is shown in part', async () => {
+  test('truncates a 1 MB key in the message', async () => {
     const failure = await failureOf({ numbers: [1], mode: 'plain', ['k'.repeat(1e6)]: 1 });
     expect(failure.code).toBe('input/invalid');
     expect(JSON.stringify(failure).length).toBeLessThan(2_000);
@@ -274,19 +274,19 @@ describe('arguments', () => {
 });
 
 describe('a call', () => {
-  test('answers', async () => {
+  test('returns the result of the tool', async () => {
     const outcome = await call({ numbers: [1, 2], mode: 'plain' });
     expect(outcome).toMatchObject({ ok: true, value: { sum: 3 } });
     expect(JSON.parse(renderOutcome(outcome))).toMatchObject({ sum: 3 });
   });
 
-  test("gives the tool's failures as values", async () => {
+  test('returns tool failures as values', async () => {
     const outcome = await call({ numbers: [1], mode: 'refuse' });
     expect(outcome).toMatchObject({ ok: false, failure: { code: 'quorum/infeasible' } });
     expect(renderOutcome(outcome)).toBe('quorum/infeasible: no\nNext: Stop.');
   });
 
-  test('reports a broken invariant with seed and input, and still works afterwards', async () => {
+  test('reports an invariant violation with the seed and input, and keeps working afterward', async () => {
     const failure = await failureOf({ numbers: [1], mode: 'bug', seed: 42 });
     expect(failure.code).toBe('internal/invariant');
     expect(failure.message).toContain('sums are sums');
@@ -294,47 +294,47 @@ describe('a call', () => {
     expect(await call({ numbers: [1], mode: 'plain' })).toMatchObject({ ok: true });
   });
 
-  test('an answer that breaks its own schema is a bug of ours', async () => {
+  test('reports a result that violates its output schema as an internal error', async () => {
     expect(await failureOf({ numbers: [1], mode: 'wrong' })).toMatchObject({ code: 'internal/invariant' });
   });
 });
 
-describe('the size of an answer', () => {
+describe('the result size limit', () => {
   const many = { numbers: new Array<number>(20_000).fill(1), mode: 'listed' };
 
-  test('stays under the limit: long lists are cut and stored whole', async () => {
+  test('truncates long lists and stores them in full', async () => {
     const runs = createMemoryRunStore();
     const outcome = await call(many, sumTool, runs);
-    invariant(outcome.ok, 'a long answer is an answer');
+    invariant(outcome.ok, 'an oversized result succeeds');
     expect(Buffer.byteLength(JSON.stringify(outcome.value))).toBeLessThanOrEqual(ANSWER_BYTES_MAX);
     const { id } = outcome.value.run as { id: string };
-    const shown = (outcome.value.partial as { sums: number[] }).sums;
-    expect(shown.length).toBeGreaterThan(100);
+    const returned = (outcome.value.partial as { sums: number[] }).sums;
+    expect(returned.length).toBeGreaterThan(100);
     expect(await runs.describe(id)).toMatchObject({
       tool: 'add_numbers',
       parts: [{ name: 'partial.sums', items: 20_000 }],
     });
-    const page = await runs.readPage({ runId: id, part: 'partial.sums', limit: shown.length });
-    expect(page.items).toEqual(shown);
+    const page = await runs.readPage({ runId: id, part: 'partial.sums', limit: returned.length });
+    expect(page.items).toEqual(returned);
   });
 
-  test('a shortened answer says how to read the rest, and still satisfies its schema', async () => {
+  test('a truncated result explains how to read the rest and still satisfies its schema', async () => {
     const outcome = await call(many);
-    invariant(outcome.ok, 'a long answer is an answer');
+    invariant(outcome.ok, 'an oversized result succeeds');
     const steps = outcome.value.next_steps as string[];
     expect(steps[0]).toContain('read_run {"run_id":"');
     expect(steps[1]).toBe('Rest.');
     expect(sumTool.output.safeParse(outcome.value).success).toBe(true);
   });
 
-  test('the same long answer is cut in the same place', async () => {
+  test('truncation is deterministic', async () => {
     expect(renderOutcome(await call(many))).toBe(renderOutcome(await call(many)));
   });
 
-  test('a long text is cut, and stored in full, in pieces', async () => {
+  test('truncates a long string and stores it in chunks', async () => {
     const runs = createMemoryRunStore();
     const outcome = await call({ numbers: [1], mode: 'huge' }, sumTool, runs);
-    invariant(outcome.ok, 'a long text is an answer');
+    invariant(outcome.ok, 'a result with a long string succeeds');
     expect(outcome.value.text).toBe(`${'🗳'.repeat(2_000)}… (40000 characters)`);
     const { id } = outcome.value.run as { id: string };
     const { items } = await runs.readPage({ runId: id, part: 'text', limit: 100 });
@@ -342,25 +342,25 @@ describe('the size of an answer', () => {
     expect(items.join('')).toBe('🗳'.repeat(20_000));
   });
 
-  test('the inner list of a one-item list is cut and stored in full too', async () => {
+  test('truncates and stores the inner list of a one-item list', async () => {
     const runs = createMemoryRunStore();
     const outcome = await call({ ...many, mode: 'nested' }, sumTool, runs);
-    invariant(outcome.ok, 'a long row is an answer');
+    invariant(outcome.ok, 'a result with a long row succeeds');
     const { id } = outcome.value.run as { id: string };
     expect((await runs.describe(id)).parts).toEqual([{ name: 'rows[0]', items: 20_000 }]);
   });
 
-  test('an answer that cannot be cut fails, with its size and its largest field', async () => {
+  test('fails with the size and the largest field if the result cannot be truncated', async () => {
     const failure = await failureOf({ numbers: [1], mode: 'wide' });
     expect(failure).toMatchObject({
       code: 'answer/too_large',
-      message: expect.stringMatching(/takes 40\d{3} bytes .* most of it is wide$/),
-      nextStep: 'Ask a smaller question, so that wide is shorter.',
+      message: expect.stringMatching(/is 40\d{3} bytes .* the largest field is wide$/),
+      nextStep: 'Reduce the input so that wide is shorter.',
     });
   });
 
-  test('the concise form is suggested only to calls that did not use it', async () => {
-    const input = sumTool.input.extend({ response_format: z.enum(['concise', 'detailed']).describe('How much.') });
+  test('suggests the concise format only to calls that did not use it', async () => {
+    const input = sumTool.input.extend({ response_format: z.enum(['concise', 'detailed']).describe('Format.') });
     const wordy = { ...sumTool, input } as AnyTool;
     const args = { numbers: [1], mode: 'wide' };
     const nextStep = async (response_format: string): Promise<string | undefined> => {
@@ -368,7 +368,7 @@ describe('the size of an answer', () => {
       return outcome.ok ? undefined : outcome.failure.nextStep;
     };
     expect(await nextStep('detailed')).toBe('Set "response_format":"concise".');
-    expect(await nextStep('concise')).toMatch(/^Ask a smaller question/);
+    expect(await nextStep('concise')).toMatch(/^Reduce the input/);
   });
 });
 
@@ -379,31 +379,31 @@ describe('schemas', () => {
     expect(inputSchemaOf(sumTool)).not.toHaveProperty('$schema');
   });
 
-  test('the outline of an answer names its own fields', () => {
+  test('the output outline names the tool-specific fields', () => {
     expect(outputOutlineOf(sumTool)).toEqual({
       type: 'object',
       description: 'sum, partial, rows, wide, text',
     });
   });
 
-  test('the outline of an input shows what inner objects require, and names the rest', () => {
+  test('the input outline shows required nested fields and only names optional fields', () => {
     const input = z.strictObject({
       faults: z
         .array(
           z.strictObject({
-            at_ms: z.number().min(0).describe('When.'),
-            side: z.enum(['in', 'out']).optional().describe('Which way.'),
+            at_ms: z.number().min(0).describe('Time.'),
+            side: z.enum(['in', 'out']).optional().describe('Direction.'),
           }),
         )
         .max(9)
-        .describe('What fails.'),
+        .describe('Faults.'),
     });
     expect(inputOutlineOf({ ...sumTool, input })).toEqual({
       type: 'object',
       required: ['faults'],
       properties: {
         faults: {
-          description: 'What fails. Members: side (in|out).',
+          description: 'Faults. Fields: side (in|out).',
           type: 'array',
           items: { type: 'object', properties: { at_ms: { type: 'number' } }, required: ['at_ms'] },
         },
@@ -411,7 +411,7 @@ describe('schemas', () => {
     });
   });
 
-  test('the description that a model reads says when and when not', () => {
+  test('the tool description says when to use the tool and when not to', () => {
     expect(describeTool(sumTool)).toBe('Adds. Use when you have numbers. Not for words.');
   });
 });
@@ -423,29 +423,32 @@ describe('the registry', () => {
     expect(() => registry.find('toString')).toThrow('input/unknown_tool: there is no tool "toString"');
   });
 
-  test('refuses two tools with the same name', () => {
+  test('rejects two tools with the same name', () => {
     expect(() => createRegistry([sumTool, sumTool])).toThrow('tool names are unique');
   });
 });
 
 describe('a verdict without evidence is an internal error', () => {
-  const answering = (answer: object): AnyTool => ({
+  const toolReturning = (result: object): AnyTool => ({
     ...sumTool,
     output: z.looseObject({}),
-    run: () => ({ summary: 'Fine.', ...answer }),
+    run: () => ({ summary: 'Fine.', ...result }),
   });
 
   test.each([
     { verdict: 'violated' },
     { verdict: 'holds', basis: 'proof' },
     { verdict: 'holds', basis: 'proof', exercised: { states: 0 } },
-  ])('%j', async (answer) => {
-    const outcome = await call({ numbers: [1], mode: 'plain' }, answering(answer));
+  ])('%j', async (result) => {
+    const outcome = await call({ numbers: [1], mode: 'plain' }, toolReturning(result));
     expect(outcome).toMatchObject({ ok: false, failure: { code: 'internal/invariant' } });
   });
 
-  test('with evidence it is passed on', async () => {
-    const answer = { verdict: 'holds', basis: 'proof', exercised: { states: 1 } };
-    expect(await call({ numbers: [1], mode: 'plain' }, answering(answer))).toMatchObject({ ok: true, value: answer });
+  test('a verdict with evidence is returned unchanged', async () => {
+    const result = { verdict: 'holds', basis: 'proof', exercised: { states: 1 } };
+    expect(await call({ numbers: [1], mode: 'plain' }, toolReturning(result))).toMatchObject({
+      ok: true,
+      value: result,
+    });
   });
 });

@@ -1,14 +1,14 @@
 /**
- * One call of one tool: arguments are checked, the tool runs, its answer is checked against its own output schema and
- * brought under the size limit. What a caller can fix comes back as a failure; a broken invariant is caught only here,
- * and reported as `internal/invariant` with the input's fingerprint and the seed.
+ * Executes one tool call: validates the arguments, runs the tool, validates the result against the output schema and
+ * enforces the size limit. Errors that the caller can fix are returned as failures. Invariant violations are caught
+ * only here, and reported as `internal/invariant` with the input fingerprint and the seed.
  */
 import { fingerprint } from '../../kernel/canonical-json.ts';
 import { type Failure, FailureError, type Result, renderFailure } from '../../kernel/failure.ts';
 import { describeIgnored } from '../../kernel/ignored-arguments.ts';
 import { invariant } from '../../kernel/invariant.ts';
 import { type Exercised, isAnythingExercised, withNotes } from '../../kernel/verdict.ts';
-import { boundAnswer } from './bound-answer.ts';
+import { limitResultSize } from './bound-answer.ts';
 import { briefAnswer, isBrief } from './brief-answer.ts';
 import { reproduceCommand } from './call-command.ts';
 import { checkInput } from './check-input.ts';
@@ -16,7 +16,9 @@ import type { ToolAnswer, ToolContext } from './define-tool.ts';
 import { runWithPage } from './person-page.ts';
 import type { AnyTool } from './tool-registry.ts';
 
-/** Calls `tool` with unchecked `args`. `makeContext` gets the checked input, for its `seed` and `time_limit_ms`. */
+/**
+ * Calls `tool` with unvalidated `args`. `makeContext` receives the validated input, for its `seed` and `time_limit_ms`.
+ */
 export async function callTool(
   tool: AnyTool,
   args: unknown,
@@ -27,28 +29,32 @@ export async function callTool(
     const input = checkInput(tool, args);
     const context = makeContext(input);
     seed = context.seed;
-    // The input as sent, without defaults, gives a shorter command with the same meaning.
+    // Use the raw arguments: without defaults, the command is shorter and equivalent.
     const reproduce = reproduceCommand(tool.name, args);
     const output = tool.output.parse({ ...(await runWithPage(tool, input, context)), reproduce }) as ToolAnswer;
     assertEvidence(output);
-    const shaped = isBrief(args, context.showPage !== undefined) ? briefAnswer(tool, input, output) : output;
-    const ignored = describeIgnored(args, (isGiven) => tool.ignored?.(input, isGiven) ?? []);
-    const answer = ignored.length === 0 ? shaped : withNotes({ ...shaped, summary: String(shaped.summary) }, ignored);
-    return { ok: true, value: await boundAnswer({ tool, input, reproduce }, answer, context.runs) };
+    const formatted = isBrief(args, context.showPage !== undefined) ? briefAnswer(tool, input, output) : output;
+    const ignored = describeIgnored(args, (isProvided) => tool.ignored?.(input, isProvided) ?? []);
+    const result =
+      ignored.length === 0 ? formatted : withNotes({ ...formatted, summary: String(formatted.summary) }, ignored);
+    return { ok: true, value: await limitResultSize({ tool, input, reproduce }, result, context.runs) };
   } catch (error) {
     if (error instanceof FailureError) return { ok: false, failure: error.failure };
     return { ok: false, failure: internalFailure(tool, args, seed, error) };
   }
 }
 
-/** The type of `run` demands the same, but a cast or a result from another thread can bypass it. */
+/** The type of `run` also enforces this, but a cast or a result from another thread can bypass the type. */
 function assertEvidence({ verdict, basis, exercised }: ToolAnswer): void {
   if (verdict === undefined) return;
   invariant(basis !== undefined, 'a verdict has a basis');
-  invariant(verdict !== 'holds' || isAnythingExercised((exercised ?? {}) as Exercised), 'holds exercised something');
+  invariant(
+    verdict !== 'holds' || isAnythingExercised((exercised ?? {}) as Exercised),
+    'a holds verdict has a nonzero exercised count',
+  );
 }
 
-/** The text of an answer or a failure, as a host without structured content shows it. */
+/** Renders a result or failure as text, for hosts that do not support structured content. */
 export function renderOutcome(outcome: Result<ToolAnswer>): string {
   return outcome.ok ? JSON.stringify(outcome.value) : renderFailure(outcome.failure);
 }
@@ -67,6 +73,6 @@ function inputFingerprint(args: unknown): string {
   try {
     return fingerprint(args);
   } catch {
-    return 'without a fingerprint';
+    return 'fingerprint unavailable';
   }
 }

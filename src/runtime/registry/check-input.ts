@@ -1,6 +1,6 @@
 /**
- * Arguments are checked before a tool sees them: size, depth, forbidden keys, then the tool's schema. Each failure
- * names the path, what was received and what was expected, and shows a call that works.
+ * Validates tool arguments: size, depth, forbidden keys, then the tool's schema. Each failure reports the path, the
+ * received and expected values, and an example of a valid call.
  */
 import type * as z from 'zod';
 import { closestName } from '../../kernel/closest-name.ts';
@@ -13,12 +13,12 @@ import type { AnyTool } from './tool-registry.ts';
 export const INPUT_DEPTH_MAX = 32;
 export const INPUT_VALUES_MAX = 200_000;
 
-/** Limits for messages about several faults. */
+/** Limits for messages that report several errors. */
 const OTHER_ISSUES_MAX = 8;
 const OTHER_EXPECTATION_LENGTH_MAX = 120;
-const KEYS_SHOWN_MAX = 5;
+const REPORTED_KEYS_MAX = 5;
 
-/** Keys that could reach a prototype if an object is copied carelessly. */
+/** Keys that enable prototype pollution if an object is copied carelessly. */
 const FORBIDDEN_KEYS = new Set(['__proto__', 'constructor', 'prototype']);
 
 /** Returns the parsed input, or fails with `input/…`. */
@@ -26,20 +26,20 @@ export function checkInput(tool: AnyTool, args: unknown): Record<string, unknown
   checkShape(tool, args);
   const parsed = tool.input.safeParse(args);
   if (parsed.success) return parsed.data as Record<string, unknown>;
-  return failOnIssues(tool, args, parsed.error.issues.flatMap(insideUnion));
+  return failOnIssues(tool, args, parsed.error.issues.flatMap(flattenUnionIssue));
 }
 
-/** If a value may have several forms, the faults are those of the closest form. */
-function insideUnion(issue: z.core.$ZodIssue): readonly z.core.$ZodIssue[] {
+/** For a union, reports the issues of the closest matching member. */
+function flattenUnionIssue(issue: z.core.$ZodIssue): readonly z.core.$ZodIssue[] {
   if (issue.code !== 'invalid_union') return [issue];
   const [first, ...others] = issue.errors;
   if (first === undefined) return [issue];
-  const nearest = others.reduce((best, each) => (faultCount(each) < faultCount(best) ? each : best), first);
-  return nearest.map((each) => ({ ...each, path: [...issue.path, ...each.path] })).flatMap(insideUnion);
+  const nearest = others.reduce((best, each) => (errorCount(each) < errorCount(best) ? each : best), first);
+  return nearest.map((each) => ({ ...each, path: [...issue.path, ...each.path] })).flatMap(flattenUnionIssue);
 }
 
-/** A form of a different type is farther away than one with any number of faults inside. */
-function faultCount(issues: readonly z.core.$ZodIssue[]): number {
+/** A union member of the wrong type is a worse match than a member with any number of nested errors. */
+function errorCount(issues: readonly z.core.$ZodIssue[]): number {
   if (issues.some(({ code, path }) => code === 'invalid_type' && path.length === 0)) return Number.POSITIVE_INFINITY;
   return issues.reduce((sum, issue) => sum + (issue.code === 'unrecognized_keys' ? issue.keys.length : 1), 0);
 }
@@ -48,15 +48,15 @@ function checkShape(tool: AnyTool, args: unknown): void {
   let values = 0;
   const visit = (value: unknown, path: string, depth: number): void => {
     values += 1;
-    // Refused before a list of the members is made, which would take longer than the rest.
-    const least = Array.isArray(value) ? values + value.length : values;
-    if (least > INPUT_VALUES_MAX) failOnLimit(tool, path, `at most ${INPUT_VALUES_MAX} values in total`);
+    // Check the length first: enumerating the entries of a huge array would dominate the cost.
+    const lowerBound = Array.isArray(value) ? values + value.length : values;
+    if (lowerBound > INPUT_VALUES_MAX) failOnLimit(tool, path, `at most ${INPUT_VALUES_MAX} values in total`);
     if (typeof value !== 'object' || value === null) return;
     if (depth > INPUT_DEPTH_MAX) failOnLimit(tool, path, `at most ${INPUT_DEPTH_MAX} levels of nesting`);
-    for (const [key, member] of Object.entries(value)) {
-      const memberPath = Array.isArray(value) ? `${path}[${key}]` : joinPath(path, key);
-      if (FORBIDDEN_KEYS.has(key)) failOnForbiddenKey(tool, memberPath);
-      visit(member, memberPath, depth + 1);
+    for (const [key, child] of Object.entries(value)) {
+      const childPath = Array.isArray(value) ? `${path}[${key}]` : joinPath(path, key);
+      if (FORBIDDEN_KEYS.has(key)) failOnForbiddenKey(tool, childPath);
+      visit(child, childPath, depth + 1);
     }
   };
   visit(args, '', 1);
@@ -67,7 +67,7 @@ function failOnLimit(tool: AnyTool, path: string, expected: string): never {
     message: 'the arguments are too large',
     path: path.slice(0, 200),
     expected,
-    nextStep: `Send less, for example ${exampleCall(tool)}`,
+    nextStep: `Send a smaller input, for example ${exampleCall(tool)}`,
   });
 }
 
@@ -76,36 +76,36 @@ function failOnForbiddenKey(tool: AnyTool, path: string): never {
     message: 'this key is not allowed',
     path: path.slice(0, 200),
     expected: 'only keys of the input schema',
-    nextStep: `Remove the key. A call that works: ${exampleCall(tool)}`,
+    nextStep: `Remove the key. Example of a valid call: ${exampleCall(tool)}`,
   });
 }
 
 function failOnIssues(tool: AnyTool, args: unknown, [issue, ...others]: readonly z.core.$ZodIssue[]): never {
-  invariant(issue !== undefined, 'a refused input has an issue');
+  invariant(issue !== undefined, 'a rejected input has at least one issue');
   const path = renderPath(issue.path);
   const received = valueAt(args, issue.path);
   const missing = received === undefined && (issue.code === 'invalid_type' || issue.code === 'invalid_value');
   const count = others.length > 0 ? ` (and ${others.length} more)` : '';
   const schema = inputSchemaOf(tool);
-  const hints = `${hintAtNames(schema, issue)}${listKnown(knownKeys(schema, issue.path), issue)}${hintAtQuotes(received, issue)}`;
+  const hints = `${suggestKeys(schema, issue)}${listValidKeys(knownKeys(schema, issue.path), issue)}${quotingHint(received, issue)}`;
   return fail(missing ? 'input/missing' : 'input/invalid', {
     message: missing ? `a required argument is missing${count}` : `an argument is not valid${count}`,
     ...defined({ path: path === '' ? undefined : path, received: missing ? undefined : renderReceived(received) }),
     expected: `${expectation(issue)}${hints}${describeOthers(tool, others)}`,
-    nextStep: `A call that works: ${exampleCall(tool)}`,
+    nextStep: `Example of a valid call: ${exampleCall(tool)}`,
   });
 }
 
-/** The other faults, so that all can be fixed at once. */
+/** Lists the remaining errors, so that the caller can fix them all in one attempt. */
 function describeOthers(tool: AnyTool, issues: readonly z.core.$ZodIssue[]): string {
   if (issues.length === 0) return '';
-  const shown = issues.slice(0, OTHER_ISSUES_MAX).map((issue) => {
-    const hint = hintAtNames(inputSchemaOf(tool), issue);
+  const descriptions = issues.slice(0, OTHER_ISSUES_MAX).map((issue) => {
+    const hint = suggestKeys(inputSchemaOf(tool), issue);
     const text = `${expectation(issue)}${hint}`.slice(0, OTHER_EXPECTATION_LENGTH_MAX);
     return issue.path.length === 0 ? text : `${renderPath(issue.path).slice(0, 200)}: ${text}`;
   });
-  const rest = issues.length > shown.length ? `; and ${issues.length - shown.length} more` : '';
-  return `; also ${shown.join('; ')}${rest}`;
+  const rest = issues.length > descriptions.length ? `; and ${issues.length - descriptions.length} more` : '';
+  return `; also ${descriptions.join('; ')}${rest}`;
 }
 
 const TYPE_NAMES: Readonly<Record<string, string>> = {
@@ -117,7 +117,7 @@ const TYPE_NAMES: Readonly<Record<string, string>> = {
   object: 'an object',
 };
 
-/** What would have been accepted, from the issue alone. */
+/** Describes the accepted values, based only on the issue. */
 function expectation(issue: z.core.$ZodIssue): string {
   switch (issue.code) {
     case 'invalid_type':
@@ -129,48 +129,50 @@ function expectation(issue: z.core.$ZodIssue): string {
     case 'invalid_value':
       return `one of ${issue.values.map((value) => JSON.stringify(value)).join(', ')}`;
     case 'unrecognized_keys':
-      return `no key ${issue.keys.slice(0, KEYS_SHOWN_MAX).map(shortened).join(', ')}`;
+      return `no key ${issue.keys.slice(0, REPORTED_KEYS_MAX).map(formatKey).join(', ')}`;
     default:
       return issue.message;
   }
 }
 
-/** An unknown key is often a misspelt one, or belongs into a neighbouring argument. */
-function hintAtNames(schema: JsonSchema, issue: z.core.$ZodIssue): string {
+/** An unknown key is often misspelled, or belongs inside a sibling argument. */
+function suggestKeys(schema: JsonSchema, issue: z.core.$ZodIssue): string {
   if (issue.code !== 'unrecognized_keys') return '';
-  const known = knownKeys(schema, issue.path);
-  const placeOf = (key: string): string | undefined => {
-    const parent = known.find((name) => knownKeys(schema, [...issue.path, name]).includes(key));
+  const validKeys = knownKeys(schema, issue.path);
+  const nestedPathOf = (key: string): string | undefined => {
+    const parent = validKeys.find((name) => knownKeys(schema, [...issue.path, name]).includes(key));
     return parent === undefined ? undefined : `${parent}.${key}`;
   };
-  const meant = issue.keys.slice(0, KEYS_SHOWN_MAX).flatMap((key) => placeOf(key) ?? closestName(key, known) ?? []);
-  return meant.length === 0 ? '' : ` (did you mean ${[...new Set(meant)].map(shortened).join(', ')}?)`;
+  const suggestions = issue.keys
+    .slice(0, REPORTED_KEYS_MAX)
+    .flatMap((key) => nestedPathOf(key) ?? closestName(key, validKeys) ?? []);
+  return suggestions.length === 0 ? '' : ` (did you mean ${[...new Set(suggestions)].map(formatKey).join(', ')}?)`;
 }
 
-function listKnown(known: readonly string[], issue: z.core.$ZodIssue): string {
-  return issue.code === 'unrecognized_keys' ? `; the keys are ${known.join(', ')}` : '';
+function listValidKeys(validKeys: readonly string[], issue: z.core.$ZodIssue): string {
+  return issue.code === 'unrecognized_keys' ? `; the keys are ${validKeys.join(', ')}` : '';
 }
 
-/** The properties of the object at `path`, in all of its forms. */
+/** The property names of the object at `path`, across all union members. */
 function knownKeys(root: JsonSchema, path: readonly PropertyKey[]): string[] {
   const schema = path.reduce<JsonSchema>((parent, key) => {
     const child = typeof key === 'number' ? parent.items : propertiesOf(parent)[String(key)];
     return (child ?? {}) as JsonSchema;
   }, root);
-  const forms = (schema.anyOf ?? [schema]) as readonly JsonSchema[];
-  return [...new Set(forms.flatMap((form) => Object.keys(propertiesOf(form))))];
+  const alternatives = (schema.anyOf ?? [schema]) as readonly JsonSchema[];
+  return [...new Set(alternatives.flatMap((alternative) => Object.keys(propertiesOf(alternative))))];
 }
 
 function propertiesOf(schema: JsonSchema): Readonly<Record<string, JsonSchema>> {
   return (schema.properties ?? {}) as Readonly<Record<string, JsonSchema>>;
 }
 
-function shortened(key: string): string {
+function formatKey(key: string): string {
   return JSON.stringify(key.slice(0, 60));
 }
 
-/** Weak clients send `"5"` for 5, and JSON text for an object: name this most common mistake. */
-function hintAtQuotes(received: unknown, issue: z.core.$ZodIssue): string {
+/** Some clients send `"5"` for 5, or a JSON string for an object. This is the most common error, so it gets a hint. */
+function quotingHint(received: unknown, issue: z.core.$ZodIssue): string {
   if (typeof received !== 'string' || issue.code !== 'invalid_type' || !isJson(received)) return '';
   return ', without quotes around it';
 }
@@ -201,8 +203,8 @@ function renderPath(path: readonly PropertyKey[]): string {
 }
 
 function joinPath(parent: string, key: string): string {
-  const shown = /^[A-Za-z_][\w-]{0,60}$/.test(key) ? key : JSON.stringify(key.slice(0, 60));
-  return parent === '' ? shown : `${parent}.${shown}`;
+  const segment = /^[A-Za-z_][\w-]{0,60}$/.test(key) ? key : JSON.stringify(key.slice(0, 60));
+  return parent === '' ? segment : `${parent}.${segment}`;
 }
 
 function valueAt(root: unknown, path: readonly PropertyKey[]): unknown {

@@ -1,7 +1,6 @@
 /**
- * The shape of a tool: everything that hosts, the command line, the reference and the tests need to know about it, in
- * one value. A tool is a pure description plus a short `run`; where it runs and how it is shown is the adapters'
- * business.
+ * The definition of a tool: a single value that hosts, the CLI, the reference and the tests all read. A tool is
+ * declarative metadata plus a short `run` function; adapters decide where it runs and how its result is displayed.
  */
 
 import type * as z from 'zod';
@@ -14,7 +13,7 @@ import type { Programs } from '../../kernel/programs.ts';
 import type { Seed } from '../../kernel/units.ts';
 import type { WithOptionalVerdict } from '../../kernel/verdict.ts';
 
-/** Stores results that are too large for an answer. */
+/** Stores data that is too large for a tool result. */
 export interface RunWriter {
   /** Stores named lists under an id derived from their content. Storing the same parts twice gives the same id. */
   save(run: RunContent): Promise<RunReference>;
@@ -23,12 +22,12 @@ export interface RunWriter {
 export interface RunReader {
   /** One page of one part. Fails with `run/not_found`, `run/unknown_part` or `run/invalid_cursor`. */
   readPage(request: RunPageRequest): Promise<RunPage>;
-  /** What a run holds, without its items. Fails with `run/not_found`. */
+  /** The metadata of a run, without its items. Fails with `run/not_found`. */
   describe(runId: string): Promise<RunDescription>;
 }
 
 export interface RunContent {
-  /** Name of the tool whose answer overflowed. */
+  /** Name of the tool whose result overflowed. */
   readonly tool: string;
   /** The command that reproduces the run. */
   readonly reproduce: string;
@@ -61,26 +60,26 @@ export interface RunDescription extends RunReference {
   readonly parts: readonly { readonly name: string; readonly items: number }[];
 }
 
-/** What a tool gets besides its input: its only access to time, randomness and storage. */
+/** A tool's only access to time, randomness and storage. */
 export interface ToolContext {
-  /** Seeds everything random; from the input's `seed`, else 0. */
+  /** Seed for all randomness: the input's `seed`, or 0. */
   readonly seed: Seed;
   readonly budget: Budget;
   /** Reports that `done` of `total` units of work are finished. Cheap enough to call often. */
   readonly progress: (done: number, total: number, message: string) => void;
   readonly signal: AbortSignal;
   /**
-   * Shows the person a page (HTML of `src/render/diagrams`) beside the answer; the model never sees it. Absent where nobody
-   * would: then there is nothing to draw.
+   * Displays an HTML page (from `src/render/diagrams`) to the user next to the result; the model never sees it. Absent
+   * if the client cannot display pages, in which case the tool should skip rendering.
    */
   readonly showPage?: ((html: string) => void) | undefined;
   readonly runs: RunWriter & RunReader;
   readonly checkpoints: CheckpointStore;
-  /** For arguments that are paths. */
+  /** File access for path arguments. */
   readonly files: TextFiles;
-  /** Refuses to start any unless the operator allowed it. */
+  /** Starts programs, if the operator has allowed it. */
   readonly programs: Programs;
-  /** Milliseconds since the call began: for progress messages, never for an answer. */
+  /** Milliseconds since the call started. Use it in progress messages only, never in a result. */
   readonly elapsedMs: () => number;
   readonly inParts: PartsRunner;
 }
@@ -88,7 +87,7 @@ export interface ToolContext {
 /** The context for one part of a call. */
 export type PartContext = Pick<ToolContext, 'budget'>;
 
-/** The four hints of the protocol, all explicit. */
+/** The four MCP tool hints, all required. */
 export interface ToolAnnotations {
   readonly readOnlyHint: boolean;
   readonly destructiveHint: boolean;
@@ -97,31 +96,31 @@ export interface ToolAnnotations {
 }
 
 export interface ToolExample<Input> {
-  /** One line that says what the arguments ask. */
+  /** A one-line description of the example. */
   readonly title: string;
   readonly input: Input;
-  /** The failure that this example shows, if any. */
+  /** The expected failure code, if the example demonstrates a failure. */
   readonly fails?: FailureCode;
 }
 
-/** The structured answer of a tool: a JSON object that satisfies its output schema. */
+/** The structured result of a tool: a JSON object that satisfies its output schema. */
 export type ToolAnswer = Readonly<Record<string, unknown>>;
 
-export interface DrawnField {
-  /** The field of the answer that holds the drawing. */
+export interface DiagramField {
+  /** The result field that contains the diagram. */
   readonly field: string;
-  /** The arguments with which the tool fills it. */
+  /** Returns the input modified to request the diagram. */
   readonly asked: (input: Readonly<Record<string, unknown>>) => Readonly<Record<string, unknown>>;
-  /** The drawing as a page: HTML of `src/render/diagrams`. */
-  readonly pageOf: (drawing: unknown) => string;
+  /** Renders the diagram as an HTML page (see `src/render/diagrams`). */
+  readonly pageOf: (diagram: unknown) => string;
 }
 
-/** A tool as it is written down. */
-interface ToolDraft<Input extends z.ZodObject, Output extends z.ZodObject> {
-  /** `verb_noun`; the file is `verb-noun.ts`. */
+/** The argument of {@link defineTool}. */
+interface ToolOptions<Input extends z.ZodObject, Output extends z.ZodObject> {
+  /** `verb_noun`; the tool is defined in `tools/verb-noun/tool.ts`. */
   readonly name: string;
   readonly title: string;
-  /** One sentence: what it decides, and what it costs or where it stops. */
+  /** One sentence: what the tool determines, and its cost or limits. */
   readonly description: string;
   /** Completes "Use when …". */
   readonly useWhen: string;
@@ -129,44 +128,46 @@ interface ToolDraft<Input extends z.ZodObject, Output extends z.ZodObject> {
   readonly notFor: string;
   readonly input: Input;
   readonly output: Output;
-  /** By default {@link READ_ONLY}. */
+  /** Defaults to {@link READ_ONLY}. */
   readonly annotations?: ToolAnnotations;
-  /** Served only where the operator allows programs to be started. */
+  /** The tool is served only if the operator allows starting programs. */
   readonly startsPrograms?: true;
-  /** A usual call computes for seconds: a server lets no quick call wait for it. */
+  /** A typical call takes seconds, so the server schedules it in the long lane. */
   readonly takesLong?: true;
-  /** The person may see a page beside its answer: what is `drawn`, or what `run` itself passes to `showPage`. */
+  /** The tool can display an HTML page: either its diagram field or a page that `run` passes to `showPage`. */
   readonly showsPage?: true;
-  readonly drawn?: DrawnField;
+  readonly drawn?: DiagramField;
   /** Executed by the contract test and printed in the reference; the first is quoted in messages about bad input. */
   readonly examples: readonly ToolExample<z.input<Input>>[];
   readonly run: (input: z.output<Input>, context: ToolContext) => Promise<AnswerBody<Output>> | AnswerBody<Output>;
-  /** The arguments that this input leaves without effect. The summary names those that the caller sent. */
-  readonly ignored?: (input: z.output<Input>, isGiven: IsGiven) => readonly IgnoredArgument[];
+  /** The arguments that have no effect for this input. The summary names any of them that the caller sent. */
+  readonly ignored?: (input: z.output<Input>, isProvided: IsGiven) => readonly IgnoredArgument[];
   /**
-   * The fields that a brief answer keeps besides summary, verdict, assumptions, ids of references and next steps, or in
-   * place of them. It may drop parts of fields but add nothing. By default, all of the tool's own fields.
+   * Selects the fields of a brief result, which add to or override the summary, verdict, assumptions, reference ids and
+   * next steps. It may omit nested fields but must not add any. Defaults to all tool-specific fields.
    */
-  readonly brief?: (answer: z.output<Output>, input: z.output<Input>) => BriefAnswer<z.output<Output>>;
-  /** Does one part of the work, for `context.inParts`: from JSON to JSON, with the same result in any thread. */
+  readonly brief?: (result: z.output<Output>, input: z.output<Input>) => BriefAnswer<z.output<Output>>;
+  /**
+   * Computes one part for `context.inParts`. Input and output are JSON, and the result must not depend on the thread.
+   */
   readonly part?: (part: unknown, context: PartContext) => unknown;
 }
 
 export interface ToolDefinition<Input extends z.ZodObject = z.ZodObject, Output extends z.ZodObject = z.ZodObject>
-  extends ToolDraft<Input, Output> {
+  extends ToolOptions<Input, Output> {
   readonly annotations: ToolAnnotations;
 }
 
-/** The tool's own answer; the command that repeats the call is added later. */
+/** The result that `run` returns; the `reproduce` command is added later. */
 export type AnswerBody<Output extends z.ZodObject> = WithKernelVerdict<Omit<z.input<Output>, 'reproduce'>>;
 
-/** An answer can only get its `verdict` from `src/kernel/verdict.ts`. */
+/** Ensures that a result's `verdict` was constructed by `src/kernel/verdict.ts`. */
 type WithKernelVerdict<Body> = 'verdict' extends keyof Body ? WithOptionalVerdict<Body> : Body;
 
 /**
- * For tools that only compute from their arguments, or read stored results of such computations: they change nothing
- * that a user could notice, and contact nothing. A repeated call gives the same answer, unless the time limit ended one
- * of them, which its answer then says.
+ * Annotations for tools that only compute from their arguments or read stored results: they have no visible side
+ * effects and use no network. Repeated calls return the same result, unless a call hits its time limit, which the
+ * result then reports.
  */
 export const READ_ONLY: ToolAnnotations = {
   readOnlyHint: true,
@@ -177,12 +178,12 @@ export const READ_ONLY: ToolAnnotations = {
 
 /** Infers the types of input and output. */
 export function defineTool<Input extends z.ZodObject, Output extends z.ZodObject>(
-  draft: ToolDraft<Input, Output>,
+  options: ToolOptions<Input, Output>,
 ): ToolDefinition<Input, Output> {
-  return { annotations: READ_ONLY, ...draft };
+  return { annotations: READ_ONLY, ...options };
 }
 
-/** The description that a model reads. */
+/** The tool description shown to the model. */
 export function describeTool(tool: ToolDefinition): string {
   return `${tool.description} Use when ${tool.useWhen}. Not for ${tool.notFor}.`;
 }

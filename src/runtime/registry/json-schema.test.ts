@@ -4,13 +4,13 @@ import { UNLISTED } from '../../kernel/unlisted.ts';
 import { defineTool, READ_ONLY } from './define-tool.ts';
 import { inputOutlineOf, inputSchemaOf } from './json-schema.ts';
 
-test('other names and forms are accepted and published, but not listed', () => {
+test('aliases and alternative forms are accepted and published, but omitted from the outline', () => {
   const unlisted = { $comment: UNLISTED };
   const tool = defineTool({
     name: 'place_key',
     title: 'Place a key',
     description: 'Places a key.',
-    useWhen: 'there is one',
+    useWhen: 'you have a key',
     notFor: 'values',
     input: z.strictObject({
       nodes: z.union([z.array(z.string()), z.int().min(1).max(9).meta(unlisted)]).describe('Names.'),

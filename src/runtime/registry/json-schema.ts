@@ -1,11 +1,11 @@
 /**
- * Tools' schemas as JSON Schema 2020-12.
+ * Converts tool schemas to JSON Schema 2020-12.
  *
- * Every conversation pays for the list of tools, so it carries outlines. Of the input it leaves out limits, long lists
- * of words and whatever is marked as unlisted; of inner objects it shows what is required, and names the rest in the
- * description. Of the output it names the fields. A call that breaks a rule is refused with the rule. Calls and answers
- * are checked against the whole schemas, which are published as the resource `quorate://schemas/{tool}` and in the
- * reference.
+ * The tool list costs tokens in every conversation, so it contains only outlines. The input outline omits limits, long
+ * enums and unlisted properties; for nested objects it shows the required fields and names the optional fields in the
+ * description. The output outline only names the fields. A call that violates an omitted constraint is rejected with a
+ * message that states it. Calls and results are validated against the full schemas, which are published as the resource
+ * `quorate://schemas/{tool}` and in the reference.
  */
 import * as z from 'zod';
 import { UNLISTED } from '../../kernel/unlisted.ts';
@@ -32,70 +32,73 @@ export function outputSchemaOf(tool: AnyTool): ObjectSchema {
   return withoutDialect(z.toJSONSchema(tool.output, { io: 'output' }));
 }
 
-/** The input schema without limits; inner objects show what they require, and only name the rest. */
+/** The input schema without limits. Nested objects show their required fields and only name the optional fields. */
 export function inputOutlineOf(tool: AnyTool): ObjectSchema {
   const { type, properties, required } = inputSchemaOf(tool);
-  const outlines = listedMembers(properties).map(([name, schema]) => {
+  const outlines = listedFields(properties).map(([name, schema]) => {
     const outline = innerOutline(schema);
     if (name === 'response_format') return [name, outline];
-    const optional = [...optionalMembers(schema)];
-    const members = optional.length === 0 ? '' : ` Members: ${optional.join(', ')}.`;
-    return [name, { description: `${schema.description ?? ''}${members}`, ...outline }];
+    const optional = [...optionalFields(schema)];
+    const fields = optional.length === 0 ? '' : ` Fields: ${optional.join(', ')}.`;
+    return [name, { description: `${schema.description ?? ''}${fields}`, ...outline }];
   });
   return { type, properties: Object.fromEntries(outlines), ...(required === undefined ? {} : { required }) };
 }
 
-/** Keywords of an inner schema that a caller needs; everything else is said when it is broken. */
-const KEPT: ReadonlySet<string> = new Set(['type', 'const']);
+/** Keywords kept in nested schemas. Other constraints are reported when a call violates them. */
+const KEPT_KEYWORDS: ReadonlySet<string> = new Set(['type', 'const']);
 
-/** Of a longer list of words only the type is shown: an unknown word is answered with the list. */
-const WORDS_SHOWN_MAX = 7;
+/** Longer enums show only their type; the error for an invalid value lists all values. */
+const ENUM_VALUES_MAX = 7;
 
 function innerOutline(schema: JsonSchema): JsonSchema {
-  const forms = ((schema.anyOf ?? []) as readonly JsonSchema[]).filter(isListed);
-  if (forms.length > 0)
-    return forms.length === 1 ? innerOutline(forms[0] as JsonSchema) : { anyOf: forms.map(innerOutline) };
+  const alternatives = ((schema.anyOf ?? []) as readonly JsonSchema[]).filter(isListed);
+  if (alternatives.length > 0)
+    return alternatives.length === 1
+      ? innerOutline(alternatives[0] as JsonSchema)
+      : { anyOf: alternatives.map(innerOutline) };
   const kept = Object.entries(schema).flatMap(([keyword, value]): [string, unknown][] => {
-    if (KEPT.has(keyword)) return [[keyword, value]];
-    if (keyword === 'enum') return (value as unknown[]).length > WORDS_SHOWN_MAX ? [] : [[keyword, value]];
+    if (KEPT_KEYWORDS.has(keyword)) return [[keyword, value]];
+    if (keyword === 'enum') return (value as unknown[]).length > ENUM_VALUES_MAX ? [] : [[keyword, value]];
     if (keyword === 'items') return [[keyword, innerOutline(value as JsonSchema)]];
-    if (keyword === 'additionalProperties' && !isOpen(value)) return [[keyword, innerOutline(value as JsonSchema)]];
+    if (keyword === 'additionalProperties' && !isTrivialSchema(value))
+      return [[keyword, innerOutline(value as JsonSchema)]];
     return [];
   });
-  return { ...Object.fromEntries(kept), ...requiredMembers(schema) };
+  return { ...Object.fromEntries(kept), ...requiredFields(schema) };
 }
 
-/** What `additionalProperties` says where any are taken, or none. */
-function isOpen(value: unknown): boolean {
+/** Whether `additionalProperties` allows either anything or nothing. */
+function isTrivialSchema(value: unknown): boolean {
   return typeof value === 'boolean' || Object.keys(value as object).length === 0;
 }
 
-function requiredMembers({ properties = {}, required = [] }: JsonSchema): JsonSchema {
-  const members = listedMembers(properties as Record<string, JsonSchema>).filter(([name]) =>
+function requiredFields({ properties = {}, required = [] }: JsonSchema): JsonSchema {
+  const fields = listedFields(properties as Record<string, JsonSchema>).filter(([name]) =>
     (required as readonly string[]).includes(name),
   );
-  if (members.length === 0) return {};
+  if (fields.length === 0) return {};
   return {
-    properties: Object.fromEntries(members.map(([name, member]) => [name, innerOutline(member)])),
-    required: members.map(([name]) => name),
+    properties: Object.fromEntries(fields.map(([name, field]) => [name, innerOutline(field)])),
+    required: fields.map(([name]) => name),
   };
 }
 
-/** Names of the optional members at any depth, with their possible values. */
-function optionalMembers(schema: JsonSchema): Set<string> {
+/** Names of the optional fields at any depth, with their enum values. */
+function optionalFields(schema: JsonSchema): Set<string> {
   const required = (schema.required ?? []) as readonly string[];
-  const members = listedMembers((schema.properties ?? {}) as Record<string, JsonSchema>);
+  const fields = listedFields((schema.properties ?? {}) as Record<string, JsonSchema>);
   const inner = [schema.items, ...((schema.anyOf ?? []) as JsonSchema[]).filter(isListed)].filter(
     (each) => each !== undefined,
   );
   return new Set([
-    ...members.filter(([name]) => !required.includes(name)).map(([name, member]) => name + wordsOf(member)),
-    ...inner.flatMap((each) => [...optionalMembers(each as JsonSchema)]),
-    ...members.flatMap(([, member]) => [...optionalMembers(member)]),
+    ...fields.filter(([name]) => !required.includes(name)).map(([name, field]) => name + formatEnumValues(field)),
+    ...inner.flatMap((each) => [...optionalFields(each as JsonSchema)]),
+    ...fields.flatMap(([, field]) => [...optionalFields(field)]),
   ]);
 }
 
-function listedMembers(properties: Readonly<Record<string, JsonSchema>>): [string, JsonSchema][] {
+function listedFields(properties: Readonly<Record<string, JsonSchema>>): [string, JsonSchema][] {
   return Object.entries(properties).filter(([, schema]) => isListed(schema));
 }
 
@@ -103,11 +106,11 @@ function isListed(schema: JsonSchema): boolean {
   return schema.$comment !== UNLISTED;
 }
 
-function wordsOf({ enum: words }: JsonSchema): string {
-  return words === undefined ? '' : ` (${(words as readonly string[]).join('|')})`;
+function formatEnumValues({ enum: values }: JsonSchema): string {
+  return values === undefined ? '' : ` (${(values as readonly string[]).join('|')})`;
 }
 
-/** Fields that every answer, or every verdict, has. The list of tools does not repeat them. */
+/** Fields common to all results or all verdicts, which the tool list omits. */
 const COMMON_FIELDS: ReadonlySet<string> = new Set([
   'evidence',
   'basis',
@@ -119,7 +122,10 @@ const COMMON_FIELDS: ReadonlySet<string> = new Set([
   'run',
 ]);
 
-/** The names of a tool's own answer fields. As a sentence they cost half of what they cost as properties. */
+/**
+ * The names of the tool-specific result fields. Listing them in the description costs half as many tokens as
+ * `properties`.
+ */
 export function outputOutlineOf(tool: AnyTool): JsonSchema {
   const names = Object.keys(outputSchemaOf(tool).properties).filter((name) => !COMMON_FIELDS.has(name));
   return { type: 'object', description: names.join(', ') };

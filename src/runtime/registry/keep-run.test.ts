@@ -1,4 +1,4 @@
-/** What was computed is answered, whether or not it can be stored. */
+/** A computed result is returned even if it cannot be stored. */
 import { writeFileSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -20,7 +20,7 @@ const manyKeys = Array.from({ length: 5_000 }, (_, index) => `user:${index}`);
 test.each([
   ['solve_problem', { problem_type: 'consensus', nodes: 5, failure_tolerance: 2 }],
   ['plan_partitions', { nodes: ['a', 'b', 'c'], keys: manyKeys, response_format: 'detailed' }],
-])('%s answers without a store, and says what is not stored', async (name, input) => {
+])('%s succeeds without a usable store and reports what was not stored', async (name, input) => {
   const runs = createFileRunStore({ directory: join(folder, 'a-file', 'runs'), nowMs: Date.now });
   const outcome = await createInProcessExecutor({ registry, runs, nowMs: Date.now }).call(name, input);
   expect(outcome).toMatchObject({ ok: true });

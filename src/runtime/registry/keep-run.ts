@@ -1,22 +1,20 @@
-/**
- * Stores the details of an answer, or says why they are lost: a full disk must not cost the caller what was computed.
- */
+/** Stores the details of a result, or explains why that failed. A full disk must not discard a computed result. */
 import { FailureError } from '../../kernel/failure.ts';
 import type { RunContent, RunReference, RunWriter } from './define-tool.ts';
 
-/** How the sentence in `next_steps` begins. */
-export const NOT_KEPT = 'Not stored:';
+/** Prefix of the notice in `next_steps`. */
+export const NOT_STORED_PREFIX = 'Not stored:';
 
-export type KeptRun = { readonly run: RunReference } | { readonly run: undefined; readonly notice: string };
+export type SaveRunResult = { readonly run: RunReference } | { readonly run: undefined; readonly notice: string };
 
-/** `what` completes "Not stored: …", e.g. `the whole lists`. */
-export async function keepRun(runs: RunWriter, content: RunContent, what: string): Promise<KeptRun> {
+/** `subject` completes "Not stored: …", e.g. `the full lists`. */
+export async function keepRun(runs: RunWriter, content: RunContent, subject: string): Promise<SaveRunResult> {
   try {
     return { run: await runs.save(content) };
   } catch (error) {
     if (!(error instanceof FailureError)) throw error;
     const { message, received, nextStep } = error.failure;
-    const where = received === undefined ? '' : ` (${received})`;
-    return { run: undefined, notice: `${NOT_KEPT} ${what}, because ${message}${where}. ${nextStep}` };
+    const detail = received === undefined ? '' : ` (${received})`;
+    return { run: undefined, notice: `${NOT_STORED_PREFIX} ${subject}, because ${message}${detail}. ${nextStep}` };
   }
 }

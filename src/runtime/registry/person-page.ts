@@ -1,27 +1,28 @@
 /**
- * A page for the person beside an answer. Many tools draw when their caller asks for it; where somebody looks on, such a
- * tool is asked for the drawing as well, and what the caller did not ask for is taken out of the answer again.
+ * Displays an HTML page to the user next to a result. Many tools render a diagram only on request. If the client can
+ * display pages, the diagram is requested on the caller's behalf and then removed from the result, unless the caller
+ * also requested it.
  */
-import type { DrawnField, ToolAnswer, ToolContext } from './define-tool.ts';
+import type { DiagramField, ToolAnswer, ToolContext } from './define-tool.ts';
 import type { AnyTool } from './tool-registry.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Of tools that draw a page with `"include":["page_html"]`. */
-export const DRAWN_PAGE: DrawnField = {
+/** The diagram field of tools that render a page for `"include":["page_html"]`. */
+export const DRAWN_PAGE: DiagramField = {
   field: 'page_html',
   asked: (input) => ({ ...input, include: [...new Set([...(input.include as readonly string[]), 'page_html'])] }),
   pageOf: String,
 };
 
-/** Runs the tool, and shows the person its page. */
+/** Runs the tool and displays its page, if any. */
 export async function runWithPage(tool: AnyTool, input: Fields, context: ToolContext): Promise<Fields> {
   const { drawn } = tool;
   if (drawn === undefined || context.showPage === undefined) return tool.run(input, context);
-  const asked = drawn.asked(input);
-  const answer: ToolAnswer = await tool.run(asked, context);
-  const { [drawn.field]: drawing, ...others } = answer;
-  if (drawing === undefined) return answer;
-  context.showPage(drawn.pageOf(drawing));
-  return JSON.stringify(asked) === JSON.stringify(input) ? answer : others;
+  const request = drawn.asked(input);
+  const result: ToolAnswer = await tool.run(request, context);
+  const { [drawn.field]: content, ...rest } = result;
+  if (content === undefined) return result;
+  context.showPage(drawn.pageOf(content));
+  return JSON.stringify(request) === JSON.stringify(input) ? result : rest;
 }

@@ -1,17 +1,15 @@
-/**
- * A JSON Schema as rows of a table: one row per property, nested ones by path (`nodes[].capacity`).
- */
+/** Flattens a JSON Schema into table rows: one per property, with paths for nested properties (`nodes[].capacity`). */
 import type { JsonSchema, ObjectSchema } from './json-schema.ts';
 
 export interface SchemaRow {
   readonly path: string;
-  /** Type and range in words, e.g. `integer, 1 to 1000`. */
+  /** Human-readable type and range, e.g. `integer, 1 to 1000`. */
   readonly type: string;
   readonly required: boolean;
   readonly description: string;
 }
 
-/** Rows in the order of the schema, parents before their members. */
+/** Returns rows in schema order, parents before their fields. */
 export function schemaRows(schema: ObjectSchema, prefix = ''): SchemaRow[] {
   const required = new Set(schema.required ?? []);
   return Object.entries(schema.properties).flatMap(([name, property]) => {
@@ -54,12 +52,12 @@ function describeRange(schema: JsonSchema): string {
   };
   const unit = schema.type === 'string' ? ' characters' : schema.type === 'array' ? ' items' : '';
   const above = limit('exclusiveMinimum');
-  const least = limit('minimum', 'minLength', 'minItems');
-  const most = limit('maximum', 'maxLength', 'maxItems');
-  const low = above === undefined ? least : above;
-  if (low === undefined) return most === undefined ? '' : `at most ${most}${unit}`;
+  const min = limit('minimum', 'minLength', 'minItems');
+  const max = limit('maximum', 'maxLength', 'maxItems');
+  const low = above === undefined ? min : above;
+  if (low === undefined) return max === undefined ? '' : `at most ${max}${unit}`;
   const from = above === undefined ? `${low}` : `above ${low}`;
-  return most === undefined ? `${above === undefined ? 'at least ' : ''}${from}${unit}` : `${from} to ${most}${unit}`;
+  return max === undefined ? `${above === undefined ? 'at least ' : ''}${from}${unit}` : `${from} to ${max}${unit}`;
 }
 
 function describeDefault(schema: JsonSchema): string {

@@ -5,22 +5,22 @@ import { inputFaults, outputFaults } from './schema-rules.ts';
 
 const described = z.string().describe('a name');
 const schemaOf = (schema: z.ZodType): JsonSchema => z.toJSONSchema(schema, { io: 'input' }) as JsonSchema;
-const faultsOf = (schema: z.ZodType): string[] =>
-  inputFaults(schemaOf(schema)).map(({ path, fault }) => `${path}: ${fault}`);
+const violationsOf = (schema: z.ZodType): string[] =>
+  inputFaults(schemaOf(schema)).map(({ path, message: fault }) => `${path}: ${fault}`);
 
-test('a plain object of described and bounded properties has no fault', () => {
+test('accepts a plain object with described and bounded properties', () => {
   const schema = z.strictObject({
     node_count: z.int().min(1).max(1000).describe('nodes'),
     seed: z.int().min(0).max(Number.MAX_SAFE_INTEGER).describe('seeds use the whole range'),
     kind: z.enum(['a', 'b']).optional().describe('kind'),
     nodes: z.array(z.strictObject({ id: described })).describe('nodes'),
-    evidence: z.array(z.object({ claim: described })).describe('quoted from an answer, which may have grown'),
+    evidence: z.array(z.object({ claim: described })).describe('copied from a result, which may have new fields'),
     either: z.union([z.string(), z.strictObject({ id: described })]).describe('unions are fine below the root'),
   });
-  expect(faultsOf(schema)).toEqual([]);
+  expect(violationsOf(schema)).toEqual([]);
 });
 
-describe('each rule fires', () => {
+describe('reports each rule violation', () => {
   test.each<[string, z.ZodType, string[]]>([
     [
       'a union at the root',
@@ -33,21 +33,17 @@ describe('each rule fires', () => {
       z.strictObject({ a: z.array(z.strictObject({ b: z.string() })).describe('x') }),
       ['a[].b: no description'],
     ],
-    ['an open integer', z.strictObject({ a: z.int().describe('x') }), ['a: an unbounded integer']],
-    [
-      'an integer without an upper end',
-      z.strictObject({ a: z.int().min(0).describe('x') }),
-      ['a: an unbounded integer'],
-    ],
-    ['a half-open integer', z.strictObject({ a: z.int().max(5).describe('x') }), ['a: an unbounded integer']],
+    ['an unbounded integer', z.strictObject({ a: z.int().describe('x') }), ['a: an unbounded integer']],
+    ['an integer without a maximum', z.strictObject({ a: z.int().min(0).describe('x') }), ['a: an unbounded integer']],
+    ['an integer without a minimum', z.strictObject({ a: z.int().max(5).describe('x') }), ['a: an unbounded integer']],
     ['any', z.strictObject({ a: z.any().describe('x') }), ['a: accepts anything']],
     ['unknown', z.strictObject({ a: z.unknown().describe('x') }), ['a: accepts anything']],
     ['a list of unknown', z.strictObject({ a: z.array(z.unknown()).describe('x') }), ['a[]: accepts anything']],
     ['a tuple', z.strictObject({ a: z.tuple([z.string()]).describe('x') }), ['a: a tuple']],
     ['unknown keys', z.object({ a: described }), [': unknown keys are accepted']],
-    ['a strange name', z.strictObject({ 'a b': described }), ['a b: a name that hosts drop']],
-  ])('%s', (_, schema, faults) => {
-    expect(faultsOf(schema)).toEqual(faults);
+    ['an invalid name', z.strictObject({ 'a b': described }), ['a b: a property name that hosts reject']],
+  ])('%s', (_, schema, violations) => {
+    expect(violationsOf(schema)).toEqual(violations);
   });
 
   test.each<[string, JsonSchema, string]>([
@@ -66,12 +62,12 @@ describe('each rule fires', () => {
       { type: 'object', additionalProperties: false, properties: { a: { $ref: '#/$defs/b', description: 'x' } } },
       'a reference',
     ],
-  ])('%s', (_, schema, fault) => {
-    expect(inputFaults(schema).map((each) => each.fault)).toContain(fault);
+  ])('%s', (_, schema, message) => {
+    expect(inputFaults(schema).map((each) => each.message)).toContain(message);
   });
 });
 
-test('answers may be extended and may share definitions', () => {
+test('output schemas may allow extra fields and share definitions', () => {
   const schema: JsonSchema = {
     type: 'object',
     properties: { a: { $ref: '#/$defs/b', description: 'x' } },

@@ -1,64 +1,61 @@
 /**
- * Rules for the JSON Schemas of tools, so that every host accepts them and every model can fill them in.
+ * Lint rules for tool JSON Schemas, so that every host accepts them and every model can fill them in.
  *
- * They follow from what hosts do: unions or references at the root make some drop the tool, or all tools of the server;
- * tuples, type lists and empty schemas are not portable; models guess the meaning of a property without a description;
- * an unbounded integer adds ±2^53 as noise.
+ * The rules follow from host behavior. Unions or references at the root make some hosts drop the tool, or all tools of
+ * the server. Tuples, type lists and empty schemas are not portable. Models guess the meaning of a property without a
+ * description. An unbounded integer adds ±2^53 as noise.
  */
 import type { JsonSchema } from './json-schema.ts';
 
-export interface SchemaFault {
+export interface SchemaViolation {
   readonly path: string;
-  readonly fault: string;
+  readonly message: string;
 }
 
 const UNIONS = ['anyOf', 'oneOf', 'allOf', 'not', 'if', 'enum', 'const', '$ref'];
-/** Parts of answers that a caller sends back: an older client may send what a newer server answered. */
-const QUOTED_BACK = /(?:^|\.)(?:evidence|references)\[\]$/;
+/** Parts of a result that callers send back. An older client may send fields that a newer server returned. */
+const ROUND_TRIPPED_PATH = /(?:^|\.)(?:evidence|references)\[\]$/;
 const PROPERTY_NAME = /^[a-zA-Z0-9_.-]{1,64}$/;
 
-/** The faults of a schema as the input of a tool, outermost first. */
-export function inputFaults(root: JsonSchema): SchemaFault[] {
-  return [...rootFaults(root), ...subschemaFaults(root, '', { input: true })];
+/** Checks an input schema and returns its violations, outermost first. */
+export function inputFaults(root: JsonSchema): SchemaViolation[] {
+  return [...rootViolations(root), ...subschemaViolations(root, '', { input: true })];
 }
 
-/**
- * The faults of a schema as the answer of a tool. Definitions may be shared here, since hosts do not show this schema
- * to models.
- */
-export function outputFaults(root: JsonSchema): SchemaFault[] {
-  return [...rootFaults(root), ...subschemaFaults(root, '', { input: false })];
+/** Checks an output schema. Shared definitions are allowed here, since hosts do not show this schema to models. */
+export function outputFaults(root: JsonSchema): SchemaViolation[] {
+  return [...rootViolations(root), ...subschemaViolations(root, '', { input: false })];
 }
 
-function rootFaults(root: JsonSchema): SchemaFault[] {
-  const faults = root.type === 'object' ? [] : ['the root is not a plain object'];
+function rootViolations(root: JsonSchema): SchemaViolation[] {
+  const violations = root.type === 'object' ? [] : ['the root is not a plain object'];
   const unions = UNIONS.filter((keyword) => keyword in root).map((keyword) => `${keyword} at the root`);
-  return [...faults, ...unions].map((fault) => ({ path: '', fault }));
+  return [...violations, ...unions].map((message) => ({ path: '', fault: message }));
 }
 
-interface Side {
+interface RuleOptions {
   readonly input: boolean;
 }
 
-function subschemaFaults(schema: unknown, path: string, side: Side): SchemaFault[] {
-  if (typeof schema !== 'object' || schema === null) return [{ path, fault: `${String(schema)} as a schema` }];
+function subschemaViolations(schema: unknown, path: string, options: RuleOptions): SchemaViolation[] {
+  if (typeof schema !== 'object' || schema === null) return [{ path, message: `${String(schema)} as a schema` }];
   const node = schema as Record<string, unknown>;
-  const own = nodeFaults(node, path, side).map((fault) => ({ path, fault }));
-  return [...own, ...propertyFaults(node, path, side), ...nestedFaults(node, path, side)];
+  const own = nodeViolations(node, path, options).map((message) => ({ path, fault: message }));
+  return [...own, ...propertyViolations(node, path, options), ...nestedViolations(node, path, options)];
 }
 
-function nodeFaults(node: Record<string, unknown>, path: string, { input }: Side): string[] {
-  const faults: string[] = [];
-  if (Array.isArray(node.type)) faults.push('a list of types');
-  if (isUntyped(node)) faults.push('accepts anything');
-  if ('prefixItems' in node) faults.push('a tuple');
-  if (input && '$ref' in node) faults.push('a reference');
-  if (input && node.type === 'array' && !('items' in node)) faults.push('a list without a type of items');
-  const wholeRange = !input || path.split('.').at(-1) === 'seed';
-  if (node.type === 'integer' && !isBounded(node, wholeRange)) faults.push('an unbounded integer');
+function nodeViolations(node: Record<string, unknown>, path: string, { input }: RuleOptions): string[] {
+  const violations: string[] = [];
+  if (Array.isArray(node.type)) violations.push('a list of types');
+  if (isUntyped(node)) violations.push('accepts anything');
+  if ('prefixItems' in node) violations.push('a tuple');
+  if (input && '$ref' in node) violations.push('a reference');
+  if (input && node.type === 'array' && !('items' in node)) violations.push('a list without an item type');
+  const allowsFullRange = !input || path.split('.').at(-1) === 'seed';
+  if (node.type === 'integer' && !isBounded(node, allowsFullRange)) violations.push('an unbounded integer');
   const open = node.type === 'object' && node.additionalProperties === undefined && node.anyOf === undefined;
-  if (input && open && !QUOTED_BACK.test(path)) faults.push('unknown keys are accepted');
-  return faults;
+  if (input && open && !ROUND_TRIPPED_PATH.test(path)) violations.push('unknown keys are accepted');
+  return violations;
 }
 
 function isUntyped(node: Record<string, unknown>): boolean {
@@ -66,34 +63,35 @@ function isUntyped(node: Record<string, unknown>): boolean {
 }
 
 /**
- * Whether the author gave both bounds: zod writes ±(2^53 − 1) for missing ones. Only seeds, and counts in answers, may
- * be that large.
+ * Whether both bounds are explicit: zod emits ±(2^53 − 1) for a missing bound. Only seeds and counts in results may be
+ * that large.
  */
-function isBounded(node: Record<string, unknown>, wholeRange: boolean): boolean {
+function isBounded(node: Record<string, unknown>, allowsFullRange: boolean): boolean {
   const low = node.minimum ?? node.exclusiveMinimum;
   const high = node.maximum ?? node.exclusiveMaximum;
   if (typeof low !== 'number' || typeof high !== 'number') return false;
-  return low > Number.MIN_SAFE_INTEGER && (high < Number.MAX_SAFE_INTEGER || wholeRange);
+  return low > Number.MIN_SAFE_INTEGER && (high < Number.MAX_SAFE_INTEGER || allowsFullRange);
 }
 
-function propertyFaults(node: Record<string, unknown>, path: string, side: Side): SchemaFault[] {
+function propertyViolations(node: Record<string, unknown>, path: string, options: RuleOptions): SchemaViolation[] {
   return Object.entries((node.properties ?? {}) as Record<string, unknown>).flatMap(([name, property]) => {
     const at = path === '' ? name : `${path}.${name}`;
-    const faults: SchemaFault[] = [];
-    if (!PROPERTY_NAME.test(name)) faults.push({ path: at, fault: 'a name that hosts drop' });
+    const violations: SchemaViolation[] = [];
+    if (!PROPERTY_NAME.test(name)) violations.push({ path: at, message: 'a property name that hosts reject' });
     const description = (property as JsonSchema | undefined)?.description;
-    if (description === undefined || description.trim() === '') faults.push({ path: at, fault: 'no description' });
-    return [...faults, ...subschemaFaults(property, at, side)];
+    if (description === undefined || description.trim() === '')
+      violations.push({ path: at, message: 'no description' });
+    return [...violations, ...subschemaViolations(property, at, options)];
   });
 }
 
-function nestedFaults(node: Record<string, unknown>, path: string, side: Side): SchemaFault[] {
+function nestedViolations(node: Record<string, unknown>, path: string, options: RuleOptions): SchemaViolation[] {
   const single = [node.items, node.additionalProperties].filter((value) => value !== undefined && value !== false);
   const listed = ['anyOf', 'oneOf', 'allOf'].flatMap((keyword) => (node[keyword] ?? []) as unknown[]);
   const defined = Object.values((node.$defs ?? {}) as Record<string, unknown>);
   return [
-    ...single.flatMap((value) => subschemaFaults(value, `${path}[]`, side)),
-    ...listed.flatMap((value) => subschemaFaults(value, path, side)),
-    ...defined.flatMap((value) => subschemaFaults(value, path, side)),
+    ...single.flatMap((value) => subschemaViolations(value, `${path}[]`, options)),
+    ...listed.flatMap((value) => subschemaViolations(value, path, options)),
+    ...defined.flatMap((value) => subschemaViolations(value, path, options)),
   ];
 }

@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { registry } from '../../../tools/index.ts';
 import { selectTools, TOOL_GROUPS } from './tool-groups.ts';
 
-const namesOf = (wanted: readonly string[]): string[] => selectTools(registry, wanted).tools.map(({ name }) => name);
+const namesOf = (selection: readonly string[]): string[] =>
+  selectTools(registry, selection).tools.map(({ name }) => name);
 
 test('every tool is in a group, and groups name only existing tools', () => {
   const grouped = new Set(Object.values(TOOL_GROUPS).flat());
@@ -24,14 +25,15 @@ test('groups and tools can be mixed, keep the order of the registry, and include
 });
 
 test('descriptions do not refer to tools that are not served', () => {
-  const notFor = (wanted: readonly string[], name: string): string => selectTools(registry, wanted).find(name).notFor;
+  const notFor = (selection: readonly string[], name: string): string =>
+    selectTools(registry, selection).find(name).notFor;
   expect(notFor(['check_history', 'check_model'], 'check_history')).toMatch(/\(check_model\)/);
   expect(notFor(['check_history'], 'check_history')).not.toMatch(/[()]|run_simulation|check_model/);
   expect(notFor(['plan_recovery'], 'plan_recovery')).not.toMatch(/interpret_logs/);
   expect(notFor(['operate'], 'plan_recovery')).toBe(registry.find('plan_recovery').notFor);
 });
 
-test.each(['desing', 'analyse_quorum', '', 'toString'])('%j is refused with all names', (name) => {
+test.each(['desing', 'analyse_quorum', '', 'toString'])('rejects %j and lists the valid names', (name) => {
   expect(() => selectTools(registry, [name])).toThrow(
     expect.objectContaining({
       failure: expect.objectContaining({

@@ -1,14 +1,12 @@
 /**
- * The tools that an operator chose, by name or by group: every tool in the list costs tokens in every conversation,
- * whether it is called or not. `read_run` is always there, since answers refer to it.
+ * Lets the operator select tools by name or by group, because every listed tool costs tokens in every conversation.
+ * `read_run` is always served, since results refer to it.
  */
 import { closestName } from '../../kernel/closest-name.ts';
 import { fail } from '../../kernel/failure.ts';
 import { type AnyTool, createRegistry, type ToolRegistry } from './tool-registry.ts';
 
-/**
- * Groups of tools that are used together, named after the work. Every tool belongs to at least one; a test checks that.
- */
+/** Tools that are used together, grouped by task. A test checks that every tool is in at least one group. */
 export const TOOL_GROUPS: Readonly<Record<string, readonly string[]>> = {
   design: [
     'solve_problem',
@@ -42,17 +40,17 @@ export function withoutPrograms(registry: ToolRegistry): ToolRegistry {
   return createRegistry(registry.tools.filter(({ startsPrograms }) => startsPrograms !== true));
 }
 
-/** `registry` with only the chosen tools, in their usual order. Fails when a name is neither a tool nor a group. */
-export function selectTools(registry: ToolRegistry, wanted: readonly string[]): ToolRegistry {
+/** `registry` restricted to the selected tools, in registry order. Fails if a name is neither a tool nor a group. */
+export function selectTools(registry: ToolRegistry, selection: readonly string[]): ToolRegistry {
   const all = registry.tools.map(({ name }) => name);
-  const chosen = new Set([ALWAYS_SERVED, ...wanted.flatMap((name) => membersOf(name, all))]);
+  const chosen = new Set([ALWAYS_SERVED, ...selection.flatMap((name) => expandName(name, all))]);
   const absent = new Set(all.filter((name) => !chosen.has(name)));
   return createRegistry(
     registry.tools.filter(({ name }) => chosen.has(name)).map((tool) => withoutMentions(tool, absent)),
   );
 }
 
-function membersOf(name: string, tools: readonly string[]): readonly string[] {
+function expandName(name: string, tools: readonly string[]): readonly string[] {
   if (Object.hasOwn(TOOL_GROUPS, name)) return TOOL_GROUPS[name] ?? [];
   if (tools.includes(name)) return [name];
   const groups = Object.keys(TOOL_GROUPS);
@@ -65,15 +63,17 @@ function membersOf(name: string, tools: readonly string[]): readonly string[] {
   });
 }
 
-/** Descriptions point to better tools in parentheses: "recorded histories (check_history)". */
+/**
+ * Removes references to tools that are not served, such as "(check_history)" in "recorded histories (check_history)".
+ */
 function withoutMentions(tool: AnyTool, absent: ReadonlySet<string>): AnyTool {
   const notFor = tool.notFor.replaceAll(
     / \((\w+(?:, \w+)*)\)|; see (\w+)/g,
     (mention, list?: string, single?: string) => {
       const names = (list ?? single ?? '').split(', ');
-      const left = names.filter((name) => !absent.has(name));
-      if (left.length === names.length) return mention;
-      return left.length === 0 ? '' : ` (${left.join(', ')})`;
+      const remaining = names.filter((name) => !absent.has(name));
+      if (remaining.length === names.length) return mention;
+      return remaining.length === 0 ? '' : ` (${remaining.join(', ')})`;
     },
   );
   return { ...tool, notFor };

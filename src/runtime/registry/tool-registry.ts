@@ -1,6 +1,4 @@
-/**
- * The registry: the tools in their one fixed order, by name. Adapters know tools only through it.
- */
+/** The registry of tools, in a fixed order and indexed by name. Adapters access tools only through it. */
 import { fail } from '../../kernel/failure.ts';
 import { invariant } from '../../kernel/invariant.ts';
 import type { ToolDefinition } from './define-tool.ts';
@@ -11,7 +9,7 @@ export type AnyTool = ToolDefinition<any, any>;
 
 export interface ToolRegistry {
   readonly tools: readonly AnyTool[];
-  /** Fails with `input/unknown_tool`, listing what is there. */
+  /** Fails with `input/unknown_tool`, listing the available tools. */
   find(name: string): AnyTool;
 }
 

@@ -8,14 +8,14 @@ const echo: ToolExecutor = {
 };
 
 test.each([
-  ['none', undefined, { response_format: 'brief' }],
-  ['others', { a: 1 }, { response_format: 'brief', a: 1 }],
-  ['a form of their own', { response_format: 'detailed' }, { response_format: 'detailed' }],
+  ['no arguments', undefined, { response_format: 'brief' }],
+  ['other arguments', { a: 1 }, { response_format: 'brief', a: 1 }],
+  ['an explicit format', { response_format: 'detailed' }, { response_format: 'detailed' }],
   ['a list', [1], [1]],
 ])('calls with %s', async (_, args, sent) => {
   expect(await answeringIn('brief', echo).call('t', args)).toEqual({ ok: true, value: { args: sent } });
 });
 
-test('concise is the default of the tools', () => {
+test('does not wrap the executor for concise, which is the tool default', () => {
   expect(answeringIn('concise', echo)).toBe(echo);
 });

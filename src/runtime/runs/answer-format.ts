@@ -1,15 +1,12 @@
-/**
- * How long answers are when a call does not say: `quorate serve --answers brief` is for models, which pay for every
- * token.
- */
+/** The server-wide default for `response_format`. `quorate serve --answers brief` saves tokens for models. */
 import type { ToolExecutor } from './tool-executor.ts';
 
-export const ANSWER_FORMATS = ['brief', 'concise', 'detailed'] as const;
-export type AnswerFormat = (typeof ANSWER_FORMATS)[number];
+export const RESPONSE_FORMATS = ['brief', 'concise', 'detailed'] as const;
+export type AnswerFormat = (typeof RESPONSE_FORMATS)[number];
 
-/** `executor`, except that calls without a `response_format` are answered in `format`. */
+/** Wraps `executor` so that calls without a `response_format` use `format`. */
 export function answeringIn(format: AnswerFormat, executor: ToolExecutor): ToolExecutor {
-  // This is the default of the tools; setting it would only lengthen the command that repeats the call.
+  // Concise is already the tool default; setting it would only lengthen the reproduce command.
   if (format === 'concise') return executor;
   return {
     call: (toolName, args, options) => executor.call(toolName, withFormat(args, format), options),
@@ -17,7 +14,7 @@ export function answeringIn(format: AnswerFormat, executor: ToolExecutor): ToolE
   };
 }
 
-/** Arguments that are not an object pass through, for the tool to refuse. */
+/** Non-object arguments pass through unchanged, so that validation rejects them. */
 function withFormat(args: unknown, format: AnswerFormat): unknown {
   if (args === undefined) return { response_format: format };
   return typeof args === 'object' && args !== null && !Array.isArray(args)

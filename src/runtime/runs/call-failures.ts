@@ -1,6 +1,4 @@
-/**
- * The failures that come from where a call runs, not from what it computes.
- */
+/** Failures caused by the executor (cancellation, timeout, queueing, crashes) rather than by the tool. */
 import type { Failure, Result } from '../../kernel/failure.ts';
 
 type FailedCall = Extract<Result<never>, { ok: false }>;
@@ -8,17 +6,17 @@ type FailedCall = Extract<Result<never>, { ok: false }>;
 export function cancelledCall(toolName: string): FailedCall {
   return failed({
     code: 'call/cancelled',
-    message: `the call to ${toolName} was cancelled before it finished`,
-    nextStep: 'Call again; if it took too long, set a smaller time_limit_ms or ask for less.',
+    message: `the call to ${toolName} was canceled before it finished`,
+    nextStep: 'Retry the call. If it took too long, set a smaller time_limit_ms or reduce the input.',
   });
 }
 
-export function overdueCall(toolName: string, limitMs: number): FailedCall {
+export function timedOutCall(toolName: string, limitMs: number): FailedCall {
   return failed({
     code: 'call/overdue',
-    message: `${toolName} was stopped because it did not answer within ${limitMs} ms`,
-    expected: `an answer within ${limitMs} ms, including time in the queue`,
-    nextStep: 'Ask for less, set a smaller time_limit_ms, or send fewer calls at once.',
+    message: `${toolName} timed out after ${limitMs} ms`,
+    expected: `a result within ${limitMs} ms, including time in the queue`,
+    nextStep: 'Reduce the input, set a smaller time_limit_ms, or send fewer concurrent calls.',
   });
 }
 
@@ -27,18 +25,18 @@ export function queueFullCall(toolName: string, waitingMax: number): FailedCall 
     code: 'call/queue_full',
     message: `${toolName} was not started: ${waitingMax} calls are already waiting`,
     expected: `at most ${waitingMax} waiting calls`,
-    nextStep: 'Wait for a call to finish, then send this one again.',
+    nextStep: 'Wait for a call to finish, then retry.',
   });
 }
 
-/** `waitMs` is how long the calls ahead may keep all threads. */
+/** `waitMs` is how long the calls ahead may occupy all threads. */
 export function longWaitCall(toolName: string, waitMs: number, callTimeMaxMs: number): FailedCall {
   const seconds = Math.ceil(waitMs / 1000);
   return failed({
     code: 'call/queue_full',
     message: `${toolName} was not started: the calls ahead may occupy all threads for another ${seconds} s`,
     expected: `a wait plus time_limit_ms of at most ${callTimeMaxMs} ms`,
-    nextStep: `Send this call again in ${seconds} s, or now with a smaller time_limit_ms.`,
+    nextStep: `Retry in ${seconds} s, or now with a smaller time_limit_ms.`,
   });
 }
 

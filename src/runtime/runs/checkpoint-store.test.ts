@@ -18,9 +18,9 @@ const fileStore = (options = {}): CheckpointStore =>
   createFileCheckpointStore({ directory, nowMs: () => now, ...options });
 
 describe.each([
-  ['files', () => fileStore({ bytesMax: 150, allBytesMax: 300 })],
+  ['files', () => fileStore({ bytesMax: 150, totalBytesMax: 300 })],
   ['memory', () => createMemoryCheckpointStore(150)],
-])('a store of checkpoints in %s', (_name, create) => {
+])('a checkpoint store in %s', (_name, create) => {
   it('returns what was saved, under an id derived from the bytes', async () => {
     const store = create();
     const id = await store.save(filled(1));
@@ -34,7 +34,7 @@ describe.each([
     expect(await create().load('../../secret')).toBeUndefined();
   });
 
-  it('removes the oldest if there is no room for all', async () => {
+  it('evicts the oldest checkpoint when full', async () => {
     const store = create();
     const ids: string[] = [];
     for (const value of [1, 2, 3, 4]) {
@@ -46,7 +46,7 @@ describe.each([
   });
 });
 
-test('a file that was cut short is removed', async () => {
+test('removes a truncated file', async () => {
   const store = fileStore();
   const id = await store.save(filled(7));
   await truncate(join(directory, `${id}.checkpoint`), 50);
@@ -54,17 +54,17 @@ test('a file that was cut short is removed', async () => {
   expect(await readdir(directory)).toEqual([]);
 });
 
-test('expired checkpoints are gone', async () => {
+test('does not load expired checkpoints', async () => {
   const store = fileStore({ ageMaxMs: 1000 });
   const id = await store.save(filled(7));
   now += 2000;
   expect(await store.load(id)).toBeUndefined();
 });
 
-test('runs and checkpoints in one directory do not push each other out', async () => {
+test('runs and checkpoints in the same directory do not evict each other', async () => {
   const runs = createFileRunStore({ directory, bytesMax: 500, nowMs: () => now });
   const { id } = await runs.save({ tool: 'a', reproduce: 'b', parts: { c: [1] } });
-  const checkpoints = fileStore({ allBytesMax: 150 });
+  const checkpoints = fileStore({ totalBytesMax: 150 });
   for (const value of [1, 2]) {
     now += 1000;
     await checkpoints.save(filled(value));
@@ -73,7 +73,7 @@ test('runs and checkpoints in one directory do not push each other out', async (
   expect((await readdir(directory)).length).toBe(2);
 });
 
-test('a directory that cannot be written is reported', async () => {
+test('reports an unwritable directory', async () => {
   await expect(
     createFileCheckpointStore({ directory: '/proc/none', nowMs: () => now }).save(filled(1)),
   ).rejects.toMatchObject({ failure: { code: 'run/store_unavailable' } });

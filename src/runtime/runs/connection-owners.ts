@@ -1,28 +1,28 @@
 /**
- * Tells which of the started programs opened a connection, by the port that it came from.
+ * Maps the source port of a connection to the started program that opened it.
  *
- * Linux lists sockets with their ports, and the open files of processes with their sockets. Reading both takes up to a
- * tenth of a second, so one look serves all connections that are asked about together. Elsewhere nobody can tell.
+ * On Linux, /proc lists sockets with their ports and each process's open sockets. A scan takes up to 100 ms, so its
+ * result is cached for concurrent lookups. On other platforms the owner is always unknown.
  */
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { performance } from 'node:perf_hooks';
 
-/** Later, a port may have another owner. */
-const VALID_MS = 100;
+/** Cache lifetime; ports are reused, so older entries may be wrong. */
+const CACHE_TTL_MS = 100;
 
-/** By port; undefined for a socket that none of the programs has open. */
+/** Process group by port; undefined for a socket that belongs to none of the programs. */
 type Owners = ReadonlyMap<number, number | undefined>;
 
 const TIME_WAIT = '06';
 
-/** `groups` are the numbers of the programs' process groups; the result is one of them. */
+/** `groups` returns the process group ids of the programs; the lookup returns one of these ids. */
 export function createConnectionOwners(groups: () => ReadonlySet<number>): (port: number) => number | undefined {
   let owners: Owners = new Map();
-  let lookedMs = -Infinity;
+  let scannedAtMs = -Infinity;
   return (port) => {
-    if (!owners.has(port) || performance.now() - lookedMs > VALID_MS) {
+    if (!owners.has(port) || performance.now() - scannedAtMs > CACHE_TTL_MS) {
       owners = attemptOr<Owners>(new Map(), () => groupsByPort(groups()));
-      lookedMs = performance.now();
+      scannedAtMs = performance.now();
     }
     return owners.get(port);
   };
@@ -40,7 +40,8 @@ function groupsByPort(groups: ReadonlySet<number>): Owners {
       );
     }
   }
-  // `0: 0100007F:8AE6 0100007F:0929 01 …`: local and remote address, both hexadecimal, and as the tenth field the socket.
+  // Row format `0: 0100007F:8AE6 0100007F:0929 01 …`: local and remote address in hex; the tenth field is the socket
+  // inode.
   const rows = readFileSync('/proc/net/tcp', 'utf8').split('\n').slice(1);
   const owners = new Map<number, number | undefined>();
   for (const row of rows) {
@@ -53,17 +54,17 @@ function groupsByPort(groups: ReadonlySet<number>): Owners {
   return owners;
 }
 
-/** After the name in parentheses come the state, the parent and the group. */
+/** In /proc/PID/stat, the parenthesized name is followed by the state, the parent pid and the process group. */
 function groupOf(process: string): number {
   const [, rest = ''] = readFileSync(`/proc/${process}/stat`, 'utf8').split(/\) /);
   return Number(rest.split(' ')[2]);
 }
 
-/** Processes end while their files are read. */
-function attemptOr<Value>(otherwise: Value, read: () => Value): Value {
+/** A process may exit while its /proc files are being read. */
+function attemptOr<Value>(fallback: Value, read: () => Value): Value {
   try {
     return read();
   } catch {
-    return otherwise;
+    return fallback;
   }
 }

@@ -10,7 +10,7 @@ beforeEach(async () => {
 });
 afterEach(() => rm(home, { recursive: true }));
 
-test('every missing level is made, for this user only; those that exist stay as they are', async () => {
+test('creates missing levels with mode 0700 and leaves existing levels unchanged', async () => {
   await mkdir(join(home, 'a'), { mode: 0o755 });
   await createDirectory(join(home, 'a/b/c'));
   const modes = await Promise.all(
@@ -21,24 +21,24 @@ test('every missing level is made, for this user only; those that exist stay as 
   await createDirectory(join(home, 'a/b/c'));
 });
 
-test('the same directory can be created many times at once', async () => {
+test('the same directory can be created concurrently', async () => {
   await Promise.all(Array.from({ length: 20 }, () => createDirectory(join(home, 'a/b/c/d'))));
   expect((await stat(join(home, 'a/b/c/d'))).isDirectory()).toBe(true);
 });
 
-test('a file in the way is named', async () => {
+test('reports a file that blocks the path', async () => {
   await writeFile(join(home, 'file'), '');
   await expect(createDirectory(join(home, 'file'))).rejects.toThrow(/EEXIST.*file/);
   await expect(createDirectory(join(home, 'file/a/b'))).rejects.toThrow(/ENOTDIR.*file/);
 });
 
-test('a link to nowhere is named', async () => {
+test('reports a dangling symlink', async () => {
   await symlink(join(home, 'nowhere'), join(home, 'link'));
   await expect(createDirectory(join(home, 'link/a'))).rejects.toThrow(/EEXIST.*link/);
 });
 
 test.runIf(process.platform === 'linux')(
-  'a file system that makes no directories is told from a missing parent',
+  'fails instead of looping on a file system that returns ENOENT for mkdir',
   async () => {
     await expect(createDirectory('/proc/quorate/runs')).rejects.toThrow(
       "ENOENT: no such file or directory, mkdir '/proc/quorate'",

@@ -1,14 +1,13 @@
 /**
- * Creates a directory level by level. With `recursive`, `mkdir` never returns on a file system whose root answers
- * ENOENT, such as /proc (Node 20): it takes that for a missing parent, again and again. Here each level is created
- * once.
+ * Creates a directory one level at a time. In Node 20, recursive `mkdir` loops forever on a file system such as /proc
+ * that returns ENOENT, because it assumes a missing parent. This version tries each level once.
  */
 import { mkdir, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 
 /**
- * Creates every missing level, for this user only unless `mode` says otherwise. Rejects with the error of the file
- * system, which names the level.
+ * Creates every missing level, by default accessible only to the current user. Rejects with the file system error,
+ * which names the failing level.
  */
 export async function createDirectory(path: string, mode = 0o700): Promise<void> {
   if (await isDirectory(path)) return;
@@ -17,7 +16,7 @@ export async function createDirectory(path: string, mode = 0o700): Promise<void>
   try {
     await mkdir(path, { mode });
   } catch (error) {
-    // Another process may have created it meanwhile.
+    // Another process may have created it concurrently.
     if (!(await isDirectory(path))) throw error;
   }
 }

@@ -1,46 +1,44 @@
-/**
- * Finds the file of a command, and says what is wrong with it before anything is started.
- */
+/** Resolves a command to an executable, and reports problems before anything is started. */
 import { accessSync, constants, realpathSync, statSync } from 'node:fs';
 import { delimiter, join, relative, resolve, sep } from 'node:path';
 import { fail } from '../../kernel/failure.ts';
 
-export interface ProgramPlace {
-  /** Where relative names and the programs themselves start. */
+export interface ProgramScope {
+  /** Base for relative paths, and the working directory of the programs. */
   readonly directory: string;
-  /** Only files in that folder may be started. */
+  /** Whether only files inside `directory` may be started. */
   readonly isConfined: boolean;
-  /** Folders with the system's commands, as in PATH. */
+  /** Search path for system commands, in PATH format. */
   readonly path: string;
-  /** The time after which the caller expects an answer; absent on the command line. */
+  /** The caller's timeout; absent on the command line. */
   readonly timeLimitMs?: number;
 }
 
-/** A server gives up on a call after 50 s. */
+/** The server times out a call after 50 s. */
 const SERVER_TIME_LIMIT_MS = 45_000;
 
-/** Only what is in the folder may be started. */
-export function confinedTo(directory: string): ProgramPlace {
+/** A scope that allows only programs inside `directory`. */
+export function confinedTo(directory: string): ProgramScope {
   return { directory, isConfined: true, path: '', timeLimitMs: SERVER_TIME_LIMIT_MS };
 }
 
-/** The command with the whole path of its file. */
-export function findProgram([name = '', ...args]: readonly string[], place: ProgramPlace): readonly string[] {
+/** Returns the command with its executable resolved to a full path. */
+export function findProgram([name = '', ...args]: readonly string[], scope: ProgramScope): readonly string[] {
   const withNul = [name, ...args].find((word) => word.includes('\0'));
   if (withNul !== undefined) failOnNul(withNul);
-  const own = resolve(place.directory, name);
-  if (isFile(own)) {
-    if (place.isConfined && !isInside(realpathSync(own), realpathSync(place.directory))) failOnPlace(name);
-    if (!isExecutable(own)) failOnMode(name);
-    return [own, ...args];
+  const localPath = resolve(scope.directory, name);
+  if (isFile(localPath)) {
+    if (scope.isConfined && !isInside(realpathSync(localPath), realpathSync(scope.directory))) failOutsideScope(name);
+    if (!isExecutable(localPath)) failNotExecutable(name);
+    return [localPath, ...args];
   }
-  if (place.isConfined) return failOnPlace(name);
-  const folders = name.includes(sep) ? [] : place.path.split(delimiter);
+  if (scope.isConfined) return failOutsideScope(name);
+  const folders = name.includes(sep) ? [] : scope.path.split(delimiter);
   const found = programIn(folders, name);
-  return found === undefined ? failOnName(name) : [found, ...args];
+  return found === undefined ? failNotFound(name) : [found, ...args];
 }
 
-/** The path of a program that lies in one of the folders. */
+/** Returns the path of the first executable with this name in `folders`. */
 export function programIn(folders: readonly string[], name: string): string | undefined {
   const files = folders.filter((folder) => folder !== '').map((folder) => join(folder, name));
   return files.find((file) => isFile(file) && isExecutable(file));
@@ -50,7 +48,7 @@ function isFile(path: string): boolean {
   try {
     return statSync(path).isFile();
   } catch {
-    // Besides a missing file: a path through a file, a name that is too long, a loop of links.
+    // Also covers ENOTDIR, ENAMETOOLONG and ELOOP.
     return false;
   }
 }
@@ -68,43 +66,43 @@ function isInside(path: string, folder: string): boolean {
   return !relative(folder, path).startsWith('..');
 }
 
-const NAME_SHOWN_MAX = 200;
+const REPORTED_NAME_LENGTH_MAX = 200;
 
 function received(name: string): string {
-  return JSON.stringify(name.slice(0, NAME_SHOWN_MAX));
+  return JSON.stringify(name.slice(0, REPORTED_NAME_LENGTH_MAX));
 }
 
 function failOnNul(word: string): never {
   return fail('input/invalid', {
-    message: 'a command cannot contain the character NUL',
+    message: 'a command cannot contain a NUL character',
     path: 'program',
     received: received(word),
-    expected: 'words without \\u0000',
+    expected: 'arguments without \\u0000',
     nextStep: 'Remove the character, e.g. ["./node.py","--verbose"].',
   });
 }
 
-function failOnPlace(name: string): never {
+function failOutsideScope(name: string): never {
   return fail('program/not_allowed', {
-    message: 'only programs in the folder that the operator named may be started',
+    message: 'only programs in the directory that the operator allowed may be started',
     path: 'program',
     received: received(name),
-    expected: 'a file in that folder that can be executed, e.g. "./node.py"',
-    nextStep: 'Put a start script into that folder, or name the file there.',
+    expected: 'an executable file in that directory, e.g. "./node.py"',
+    nextStep: 'Specify a file in that directory, or add a wrapper script there.',
   });
 }
 
-function failOnMode(name: string): never {
+function failNotExecutable(name: string): never {
   return fail('program/not_started', {
     message: 'the file is not executable',
     path: 'program',
     received: received(name),
-    nextStep: `chmod +x it, with a first line such as #!/usr/bin/env python3. Or name the interpreter: python3 ${name.slice(0, NAME_SHOWN_MAX)}`,
+    nextStep: `Run chmod +x and add a shebang such as #!/usr/bin/env python3, or specify the interpreter: python3 ${name.slice(0, REPORTED_NAME_LENGTH_MAX)}`,
   });
 }
 
-function failOnName(name: string): never {
-  const words = name.slice(0, NAME_SHOWN_MAX).trim().split(/\s+/);
+function failNotFound(name: string): never {
+  const words = name.slice(0, REPORTED_NAME_LENGTH_MAX).trim().split(/\s+/);
   return fail('program/not_started', {
     message: 'there is no such program',
     path: 'program',
@@ -112,7 +110,7 @@ function failOnName(name: string): never {
     expected: 'a file, or a command in PATH',
     nextStep:
       words.length > 1
-        ? `Its options are words of their own: ${JSON.stringify(words)}, or quorate test -- ${words.join(' ')}`
-        : 'Name the file from here, e.g. quorate test ./node.py',
+        ? `Pass each argument separately: ${JSON.stringify(words)}, or quorate test -- ${words.join(' ')}`
+        : 'Use a path relative to the current directory, e.g. quorate test ./node.py',
   });
 }

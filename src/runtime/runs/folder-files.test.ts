@@ -7,7 +7,7 @@ import { createTextFiles } from './text-files.ts';
 const root = mkdtempSync(join(tmpdir(), 'quorate-folder-'));
 afterAll(() => rmSync(root, { recursive: true }));
 
-test('links add no file twice, lead nowhere else, and make no folder unreadable', () => {
+test('links do not duplicate files, escape the allowed directory or break the listing', () => {
   const inside = join(root, 'logs');
   const outside = join(root, 'private');
   for (const folder of [inside, join(inside, 'old'), outside]) mkdirSync(folder);

@@ -1,26 +1,26 @@
 /**
- * The files in a folder and its subfolders, by name, each once. Hidden ones are left out.
+ * Lists a directory recursively, sorted by name, without duplicates or hidden files.
  *
- * Links to folders are not followed. A link to a file counts only if nothing else here names that file, and if the file
- * may be read: programs keep a `current.log` that is a link to their newest log.
+ * Symlinks to directories are not followed. A symlink to a file is included only if the target is allowed and not
+ * already listed, because programs often keep a `current.log` symlink to their newest log.
  */
 import { type Dirent, readdirSync, realpathSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** `isAllowed` gets the path that a link leads to; who types a command may read what the system lets them. */
-export function filesIn(folder: string, isAllowed: (path: string) => boolean = () => true): readonly string[] {
+/** `isAllowed` receives a symlink's target. The default allows everything, as is appropriate on the command line. */
+export function listFiles(folder: string, isAllowed: (path: string) => boolean = () => true): readonly string[] {
   const files = new Map<string, string>();
   const links: string[] = [];
-  const look = (inside: string): void => {
-    for (const entry of readdirSync(inside, { withFileTypes: true }).sort(byName)) {
-      const path = join(inside, entry.name);
+  const visit = (directory: string): void => {
+    for (const entry of readdirSync(directory, { withFileTypes: true }).sort(byName)) {
+      const path = join(directory, entry.name);
       if (entry.name.startsWith('.')) continue;
-      if (entry.isDirectory()) look(path);
+      if (entry.isDirectory()) visit(path);
       else if (entry.isSymbolicLink()) links.push(path);
       else if (entry.isFile()) addOnce(files, path);
     }
   };
-  look(folder);
+  visit(folder);
   for (const link of links) {
     const isFile = statSync(link, { throwIfNoEntry: false })?.isFile() === true;
     if (isFile && isAllowed(realpathSync(link))) addOnce(files, link);
@@ -28,11 +28,11 @@ export function filesIn(folder: string, isAllowed: (path: string) => boolean = (
   return [...files.values()].sort();
 }
 
-/** By the file itself, which may have several names. */
+/** Deduplicates by device and inode, since a file may have several names. */
 function addOnce(files: Map<string, string>, path: string): void {
-  const found = statSync(path, { throwIfNoEntry: false });
-  if (found === undefined) return;
-  const identity = `${found.dev} ${found.ino}`;
+  const stats = statSync(path, { throwIfNoEntry: false });
+  if (stats === undefined) return;
+  const identity = `${stats.dev} ${stats.ino}`;
   if (!files.has(identity)) files.set(identity, path);
 }
 

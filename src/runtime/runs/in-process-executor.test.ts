@@ -6,27 +6,27 @@ import { poolTools } from './testdata/pool-tools.ts';
 
 const codeOf = (outcome: Result<unknown>): string => (outcome.ok ? 'ok' : outcome.failure.code);
 
-/** Its clock advances by a millisecond at each reading. */
+/** An executor whose clock advances by 1 ms per read. */
 function executorWithClock() {
   let now = 0;
   return createInProcessExecutor({ registry: poolTools, runs: createMemoryRunStore(), nowMs: () => now++ });
 }
 
-test('a call that is cancelled before it starts does not start', async () => {
+test('does not start a call that is already canceled', async () => {
   const signal = AbortSignal.abort();
   const progress = (): never => expect.unreachable();
   const outcome = await executorWithClock().call('compute_slowly', { million_steps: 1 }, { signal, progress });
   expect(codeOf(outcome)).toBe('call/cancelled');
 });
 
-test('a tool that waits is cancelled by its signal', async () => {
+test('cancels a waiting tool through its signal', async () => {
   const controller = new AbortController();
   const progress = (): void => controller.abort();
   const call = executorWithClock().call('wait_for_abort', {}, { signal: controller.signal, progress });
   expect(codeOf(await call)).toBe('call/cancelled');
 });
 
-test('a tool that computes is cancelled by its own report of progress, through its budget', async () => {
+test('cancels a computing tool through its budget when a progress callback aborts', async () => {
   const controller = new AbortController();
   const progress = (): void => controller.abort();
   const options = { signal: controller.signal, progress };
@@ -34,12 +34,12 @@ test('a tool that computes is cancelled by its own report of progress, through i
   expect(codeOf(outcome)).toBe('call/cancelled');
 });
 
-test('the time limit is measured by the clock that was given', async () => {
+test('measures the time limit with the injected clock', async () => {
   const outcome = await executorWithClock().call('compute_slowly', { million_steps: 1000, time_limit_ms: 20 });
   expect(outcome).toMatchObject({ ok: true, value: { summary: 'stopped: time limit of 20 ms reached' } });
 });
 
-test('an executor with a longer limit ignores that of the call', async () => {
+test('the time limit of the executor overrides the limit of the call', async () => {
   let now = 0;
   const options = { registry: poolTools, runs: createMemoryRunStore(), nowMs: () => now++, timeLimitMs: 90 };
   const outcome = await createInProcessExecutor(options).call('compute_slowly', {
@@ -49,6 +49,6 @@ test('an executor with a longer limit ignores that of the call', async () => {
   expect(outcome).toMatchObject({ ok: true, value: { summary: 'stopped: time limit of 90 ms reached' } });
 });
 
-test('a tool that does not exist is a failure', async () => {
+test('returns a failure for an unknown tool', async () => {
   expect(codeOf(await executorWithClock().call('no_such_tool', {}))).toBe('input/unknown_tool');
 });

@@ -1,6 +1,6 @@
 /**
- * Calls tools in this thread: for the command line and for tests. A computing tool cannot be interrupted here; its
- * budget and its signal ask it to stop.
+ * Runs tools on the current thread, for the CLI and for tests. Cancellation is cooperative, through the budget and the
+ * signal.
  */
 import type { CheckpointStore, TextFiles } from '../../kernel/call-services.ts';
 import { attempt } from '../../kernel/failure.ts';
@@ -13,20 +13,20 @@ import { createTextFiles } from './text-files.ts';
 import { type CallEnvironment, createToolContext } from './tool-context.ts';
 import type { ToolExecutor } from './tool-executor.ts';
 
-type Given = Pick<CallEnvironment, 'runs' | 'nowMs' | 'runParts' | 'timeLimitMs'>;
+type EnvironmentOptions = Pick<CallEnvironment, 'runs' | 'nowMs' | 'runParts' | 'timeLimitMs'>;
 
-export interface InProcessExecutorOptions extends Given {
+export interface InProcessExecutorOptions extends EnvironmentOptions {
   readonly registry: ToolRegistry;
-  /** By default in memory. */
+  /** Defaults to an in-memory store. */
   readonly checkpoints?: CheckpointStore;
-  /** By default calls may read none. */
+  /** By default, calls cannot read files. */
   readonly files?: TextFiles;
-  /** By default calls may start none. What still runs is ended with the executor. */
+  /** By default, calls cannot start programs. Closing the executor kills any running programs. */
   readonly programs?: StartedPrograms | undefined;
 }
 
-export function createInProcessExecutor({ registry, ...given }: InProcessExecutorOptions): ToolExecutor {
-  const services = { checkpoints: createMemoryCheckpointStore(), files: createTextFiles([]), ...given };
+export function createInProcessExecutor({ registry, ...overrides }: InProcessExecutorOptions): ToolExecutor {
+  const services = { checkpoints: createMemoryCheckpointStore(), files: createTextFiles([]), ...overrides };
   return {
     call: async (toolName, args, options = {}) => {
       const { signal = new AbortController().signal, interruption, progress, showPage } = options;
@@ -38,6 +38,6 @@ export function createInProcessExecutor({ registry, ...given }: InProcessExecuto
       const outcome = await callTool(tool.value, args, (input) => createToolContext(tool.value, input, environment));
       return signal.aborted ? cancelledCall(toolName) : outcome;
     },
-    close: async () => given.programs?.close(),
+    close: async () => overrides.programs?.close(),
   };
 }

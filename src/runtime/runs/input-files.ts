@@ -1,9 +1,9 @@
 /**
- * Records the input files of a call by content, and checks later whether they still have that content.
+ * Records content digests of a call's input files, so that changes can be detected later.
  *
- * The recorder wraps the services through which a tool reaches the file system, so it needs no knowledge of arguments.
- * A lookup that failed is recorded too: a `.cfg` file that appears later changes the result as much as an edit does.
- * The files that a started program opens by itself cannot be observed; only those on its command line are recorded.
+ * The recorder wraps the services through which a tool reaches the file system, so it does not depend on argument
+ * names. Failed lookups are recorded too: a `.cfg` file that appears later changes the result just as an edit does.
+ * Files that a started program opens cannot be observed; only files on its command line are recorded.
  */
 import { createHash } from 'node:crypto';
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
@@ -12,12 +12,12 @@ import type { TextFiles } from '../../kernel/call-services.ts';
 import { attempt } from '../../kernel/failure.ts';
 import type { Programs } from '../../kernel/programs.ts';
 
-/** `file` and `folder` were read and listed by the tool; `program` and `argument` are words of a started command. */
+/** `file` was read and `folder` was listed by the tool; `program` and `argument` come from a started command. */
 export const INPUT_KINDS = ['file', 'folder', 'program', 'argument'] as const;
 
 export interface InputFile {
   readonly kind: (typeof INPUT_KINDS)[number];
-  /** As the call named it, so that another machine can resolve it against its own folder. */
+  /** The path as the call specified it, so that another machine can resolve it against its own directory. */
   readonly path: string;
   /** SHA-256 of the content, or the reason why there is no content. */
   readonly digest: string;
@@ -26,9 +26,9 @@ export interface InputFile {
 /** The digest of a path outside the allowed folders. */
 export const NOT_ALLOWED = 'not allowed';
 const NO_FILE = 'no file';
-/** Matches no content. */
+/** A digest that never matches any content. */
 const CHANGED = 'changed during the call';
-const PIECE_BYTES = 1_048_576;
+const CHUNK_BYTES = 1_048_576;
 
 export interface InputSources {
   readonly files: TextFiles;
@@ -92,7 +92,7 @@ function digestOfBytes(path: string): string {
   try {
     return statSync(path).isFile() ? sha256(bytesOf(path)) : NO_FILE;
   } catch {
-    // Most words of a command are not paths.
+    // Most command arguments are not paths.
     return NO_FILE;
   }
 }
@@ -100,7 +100,7 @@ function digestOfBytes(path: string): string {
 function* bytesOf(path: string): Generator<Uint8Array> {
   const file = openSync(path, 'r');
   try {
-    const buffer = Buffer.allocUnsafe(PIECE_BYTES);
+    const buffer = Buffer.allocUnsafe(CHUNK_BYTES);
     for (let length = readSync(file, buffer); length > 0; length = readSync(file, buffer))
       yield buffer.subarray(0, length);
   } finally {
@@ -108,8 +108,8 @@ function* bytesOf(path: string): Generator<Uint8Array> {
   }
 }
 
-function sha256(pieces: Iterable<string | Uint8Array>): string {
+function sha256(chunks: Iterable<string | Uint8Array>): string {
   const hash = createHash('sha256');
-  for (const piece of pieces) hash.update(piece);
+  for (const chunk of chunks) hash.update(chunk);
   return hash.digest('hex');
 }

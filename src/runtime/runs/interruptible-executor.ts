@@ -1,6 +1,6 @@
 /**
- * Runs interruptible calls on a worker thread. Node delivers a signal only to an idle main thread, so a search that ran
- * there could not notice Ctrl-C. The interrupt exhausts the call's budget, and the call answers with what it explored.
+ * Runs interruptible calls on a worker thread. Node delivers signals only to an idle main thread, so a search running
+ * there would not notice Ctrl-C. An interrupt exhausts the call's budget, and the call returns a partial result.
  */
 import { performance } from 'node:perf_hooks';
 import { getHeapStatistics } from 'node:v8';
@@ -11,7 +11,7 @@ import { startThreads } from './threads.ts';
 import type { ToolExecutor } from './tool-executor.ts';
 import type { WorkerStart } from './worker-data.ts';
 
-/** Calls without an `interruption` go to `inProcess`, which spares them the start of a thread. */
+/** Calls without an `interruption` go to `inProcess`, which avoids the cost of starting a thread. */
 export function createInterruptibleExecutor(start: WorkerStart, inProcess: ToolExecutor): ToolExecutor {
   let pool: Pool | undefined;
   return {
@@ -19,7 +19,7 @@ export function createInterruptibleExecutor(start: WorkerStart, inProcess: ToolE
       const { interruption, progress, showPage, signal = new AbortController().signal } = options;
       if (interruption === undefined) return inProcess.call(toolName, args, options);
       const heapMaxMb = Math.floor(getHeapStatistics().heap_size_limit / 1024 ** 2);
-      // The user's clock has been running since the command was entered.
+      // For the first call, the time limit counts from process start, which is when the user started waiting.
       const sinceEpochMs = pool === undefined ? performance.timeOrigin : undefined;
       pool ??= startThreads({ ...start, threads: 1, waitingMax: Number.POSITIVE_INFINITY, heapMaxMb });
       const argsText = JSON.stringify(args);

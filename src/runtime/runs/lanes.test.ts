@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from 'vitest';
-import { createLanes, type LaneCall, type LaneRules, type Place } from './lanes.ts';
+import { createLanes, type LaneCall, type LaneOptions, type Ticket } from './lanes.ts';
 
 let now: number;
 let started: string[];
@@ -9,21 +9,21 @@ beforeEach(() => {
 });
 
 /** Three threads, so two for long calls; a quick call takes at most 100 ms. */
-function lanesOf(rules: Partial<LaneRules> = {}) {
-  const usual = { threads: 3, waitingMax: 100, waitingPerClientMax: 100, quickMs: 100, nowMs: () => now };
-  const lanes = createLanes({ ...usual, ...rules });
-  return async (name: string, call: Partial<LaneCall> = {}): Promise<Place> => {
-    const place = lanes.enter({ client: name, toolName: name, limitMs: 20_000, isUsuallyLong: false, ...call });
-    if (place === undefined) throw new Error(`${name} is refused`);
-    void place.turn().then(() => started.push(name));
-    return place;
+function lanesOf(options: Partial<LaneOptions> = {}) {
+  const defaults = { threads: 3, waitingMax: 100, waitingPerClientMax: 100, quickMs: 100, nowMs: () => now };
+  const lanes = createLanes({ ...defaults, ...options });
+  return async (name: string, call: Partial<LaneCall> = {}): Promise<Ticket> => {
+    const ticket = lanes.enter({ client: name, toolName: name, limitMs: 20_000, isLongByDefault: false, ...call });
+    if (ticket === undefined) throw new Error(`${name} is rejected`);
+    void ticket.turn().then(() => started.push(name));
+    return ticket;
   };
 }
 
-const LONG = { isUsuallyLong: true };
+const LONG: Partial<LaneCall> = { isLongByDefault: true };
 const settled = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-test('long calls leave one thread to quick ones', async () => {
+test('long calls leave one thread for quick calls', async () => {
   const enter = lanesOf();
   const [first] = await Promise.all(['long 1', 'long 2', 'long 3'].map((name) => enter(name, LONG)));
   await enter('quick');
@@ -34,7 +34,7 @@ test('long calls leave one thread to quick ones', async () => {
   expect(started.at(-1)).toBe('long 3');
 });
 
-test('among quick calls without end, long ones get their threads', async () => {
+test('a steady stream of quick calls does not starve long calls', async () => {
   const enter = lanesOf();
   const quick = await Promise.all(['a', 'b', 'c', 'd', 'e'].map((name) => enter(name)));
   await enter('long', LONG);
@@ -43,28 +43,28 @@ test('among quick calls without end, long ones get their threads', async () => {
   expect(started).toEqual(['a', 'b', 'c', 'long']);
 });
 
-test('a call that proves long stays where it runs if there is room, else waits for its turn', async () => {
+test('a call that turns out to be long keeps its thread if the long lane has room, and is requeued otherwise', async () => {
   const enter = lanesOf();
   const [one, two, three] = await Promise.all(['one', 'two', 'three'].map((name) => enter(name)));
-  expect([one, two, three].map((place) => place?.provesLong())).toEqual([true, true, false]);
+  expect([one, two, three].map((ticket) => ticket?.markLong())).toEqual([true, true, false]);
   const quick = await enter('quick');
   expect(quick.expectedWaitMs()).toBe(0);
-  let isBack = false;
+  let isResumed = false;
   void three?.turn().then(() => {
-    isBack = true;
+    isResumed = true;
   });
   await settled();
-  expect([started, isBack]).toEqual([['one', 'two', 'three', 'quick'], false]);
+  expect([started, isResumed]).toEqual([['one', 'two', 'three', 'quick'], false]);
   one?.leave();
   await settled();
-  expect(isBack).toBe(true);
+  expect(isResumed).toBe(true);
 });
 
-test('the next call of a client is expected to be what its last one was', async () => {
+test('predicts the lane of a call from the previous call of the same client', async () => {
   const enter = lanesOf({ threads: 2 });
   const search = { client: 'a', toolName: 'search' };
   const first = await enter('first', search);
-  first.provesLong();
+  first.markLong();
   await enter('also long', LONG);
   await settled();
   expect(started).toEqual(['first']);
@@ -72,12 +72,12 @@ test('the next call of a client is expected to be what its last one was', async 
   first.leave();
   await settled();
   await enter('second', search);
-  await enter('of another client', { ...search, client: 'b' });
+  await enter('other client', { ...search, client: 'b' });
   await settled();
-  expect(started).toEqual(['first', 'also long', 'of another client']);
+  expect(started).toEqual(['first', 'also long', 'other client']);
 });
 
-test('who sends many calls waits for their own', async () => {
+test('a client that sends many calls delays only itself', async () => {
   const enter = lanesOf({ threads: 2 });
   const many = await Promise.all([1, 2, 3].map((index) => enter(`many ${index}`, { ...LONG, client: 'many' })));
   await enter('one', { ...LONG, client: 'one' });
@@ -86,11 +86,11 @@ test('who sends many calls waits for their own', async () => {
   expect(started).toEqual(['many 1', 'one']);
 });
 
-test('the expected wait is that of the own lane, by what calls took before', async () => {
+test('estimates the wait within a lane from earlier run times', async () => {
   const enter = lanesOf({ threads: 2 });
   const long = { ...LONG, client: 'a', toolName: 'search' };
   const first = await enter('first', long);
-  first.provesLong();
+  first.markLong();
   now = 3_000;
   first.leave();
   await enter('second', long);
@@ -102,10 +102,10 @@ test('the expected wait is that of the own lane, by what calls took before', asy
   expect(quick.expectedWaitMs()).toBe(100);
 });
 
-test('a full queue, and a client with a full share of it, are refused', async () => {
+test('rejects a call if the queue or the per-client quota is full', async () => {
   const enter = lanesOf({ threads: 1, waitingMax: 3, waitingPerClientMax: 2 });
   for (const name of ['runs', 'waits', 'waits too']) await enter(name, { client: 'a' });
-  await expect(enter('own share is full', { client: 'a' })).rejects.toThrow('refused');
-  await enter('of another client', { client: 'b' });
-  await expect(enter('all is full', { client: 'c' })).rejects.toThrow('refused');
+  await expect(enter('over client quota', { client: 'a' })).rejects.toThrow('rejected');
+  await enter('other client', { client: 'b' });
+  await expect(enter('over queue limit', { client: 'c' })).rejects.toThrow('rejected');
 });

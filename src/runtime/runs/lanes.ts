@@ -1,55 +1,56 @@
 /**
- * Decides which waiting call gets a thread next, so that quick calls never wait for long ones.
+ * Schedules queued calls onto threads so that quick calls never wait for long calls.
  *
- * There are two lanes. Calls that are expected to be quick may take any thread; long ones may take all but one. What is
- * expected of a client's next call of a tool is what its last one was, and of the first what the tool says. A call that proves long in the quick lane becomes a
- * long one where it runs, if the long lane has room; otherwise it has to stop and wait there (`provesLong`).
+ * There are two lanes: quick calls may use any thread, and long calls may use all but one. A call's lane is predicted
+ * from the same client's previous call to that tool, or from the tool definition if there is none. A quick call that
+ * turns out to be long keeps its thread if the long lane has room; otherwise it is preempted and requeued in the long
+ * lane (`markLong`).
  *
- * Within a lane, the next call is one of the client that has the fewest running, and among those of the client that was
- * served longest ago: someone who sends thirty calls waits for their own.
+ * Within a lane, the client with the fewest running calls goes first, and ties go to the least recently served client.
+ * A client that sends 30 calls therefore delays only itself.
  */
 
-export interface LaneRules {
+export interface LaneOptions {
   readonly threads: number;
-  /** Calls that wait, of everybody and of one client. */
+  /** Maximum number of queued calls, in total and per client. */
   readonly waitingMax: number;
   readonly waitingPerClientMax: number;
-  /** A call that computes longer is a long one. */
+  /** Run time above which a call counts as long. */
   readonly quickMs: number;
   readonly nowMs: () => number;
 }
 
 export interface LaneCall {
-  /** Who asks; calls of the same client share what it gets. */
+  /** Client identity, for fair scheduling. */
   readonly client: string;
   readonly toolName: string;
-  /** How long the call may take once it runs. */
+  /** Time limit of the call once it runs. */
   readonly limitMs: number;
-  /** What is expected of a client's first call. */
-  readonly isUsuallyLong: boolean;
+  /** The predicted lane for a client's first call to this tool. */
+  readonly isLongByDefault: boolean;
 }
 
 export interface Lanes {
-  /** Joins the queue; undefined if it is full. */
-  readonly enter: (call: LaneCall) => Place | undefined;
+  /** Enqueues a call; returns undefined if the queue is full. */
+  readonly enter: (call: LaneCall) => Ticket | undefined;
 }
 
-export interface Place {
+export interface Ticket {
   /** Resolves when a thread is free for this call. */
   readonly turn: () => Promise<void>;
-  /** How long this call is likely to wait until then; 0 once it runs. */
+  /** Estimated wait for a thread; 0 once the call is running. */
   readonly expectedWaitMs: () => number;
-  /** How long this call is likely to run. */
+  /** Estimated run time. */
   readonly expectedRunMs: () => number;
-  /** How long the lane has not moved: the wait of its next call. */
+  /** Time for which the oldest queued call in this lane has been waiting. */
   readonly stalledMs: () => number;
-  /** The running call is not quick. False if it has to stop: it waits for its turn again. */
-  readonly provesLong: () => boolean;
-  /** The call has ended, or will never start. */
+  /** Moves the running call to the long lane. Returns false if the call must stop and wait for `turn` again. */
+  readonly markLong: () => boolean;
+  /** Releases the ticket when the call has ended or will never start. */
   readonly leave: () => void;
 }
 
-/** The last call of one client to one tool. */
+/** The most recent call from one client to one tool. */
 interface LastRun {
   readonly ranMs: number;
   readonly wasLong: boolean;
@@ -57,99 +58,115 @@ interface LastRun {
 
 interface Call extends LaneCall {
   isLong: boolean;
-  /** Not only expected to be long. */
-  provedLong: boolean;
+  /** Whether the call was observed to be long, not just predicted. */
+  observedLong: boolean;
   enteredMs: number;
   startedMs: number | undefined;
   start: () => void;
   turn: Promise<void>;
 }
 
-/** Pairs of client and tool whose last call is remembered. */
-const REMEMBERED_MAX = 10_000;
+/** Maximum number of (client, tool) pairs in the run history. */
+const HISTORY_ENTRIES_MAX = 10_000;
 
-export function createLanes({ threads, waitingMax, waitingPerClientMax, quickMs, nowMs }: LaneRules): Lanes {
+export function createLanes({ threads, waitingMax, waitingPerClientMax, quickMs, nowMs }: LaneOptions): Lanes {
   const calls = new Set<Call>();
-  const memory = createMemory(quickMs);
+  const history = createRunHistory(quickMs);
   /** With a single thread there is one lane, the long one. */
   const longMax = Math.max(1, threads - 1);
   const running = (): Call[] => [...calls].filter(({ startedMs }) => startedMs !== undefined);
   const waiting = (isLong: boolean): Call[] =>
     [...calls].filter((call) => call.startedMs === undefined && call.isLong === isLong);
-  const turns = createTurns();
+  const scheduler = createFairScheduler();
   function startNext(): void {
     for (;;) {
       const busy = running();
       if (busy.length >= threads) return;
-      const long = busy.filter(({ isLong }) => isLong).length < longMax ? turns.next(waiting(true), busy) : undefined;
-      const quick = turns.next(waiting(false), busy);
-      // Among quick calls that never end, a long one still gets its threads; the last one is for quick calls.
+      const long =
+        busy.filter(({ isLong }) => isLong).length < longMax ? scheduler.next(waiting(true), busy) : undefined;
+      const quick = scheduler.next(waiting(false), busy);
+      // Long calls go first so that quick calls cannot starve them, unless a quick call is waiting and none is running.
       const isQuickServed = quick === undefined || busy.some(({ isLong }) => !isLong);
       const next = isQuickServed ? (long ?? quick) : quick;
       if (next === undefined) return;
       next.startedMs = nowMs();
-      turns.took(next);
+      scheduler.recordStart(next);
       next.start();
     }
   }
 
   const expectedWaitMs = (call: Call): number => {
     if (call.startedMs !== undefined) return 0;
-    const rivals = running().filter(({ isLong }) => !call.isLong || isLong);
+    const competing = running().filter(({ isLong }) => !call.isLong || isLong);
     const queue = waiting(call.isLong);
     const ahead = queue.slice(0, queue.indexOf(call));
-    return firstFreeMs({ rivals, ahead, threads: call.isLong ? longMax : threads, now: nowMs(), runMs: memory.runMs });
+    return firstFreeMs({
+      competing,
+      ahead,
+      threads: call.isLong ? longMax : threads,
+      now: nowMs(),
+      runMs: history.runMs,
+    });
   };
 
-  function provesLong(call: Call): boolean {
-    call.provedLong = true;
+  function markLong(call: Call): boolean {
+    call.observedLong = true;
     if (call.isLong) return true;
-    const isRoom = running().filter(({ isLong }) => isLong).length < longMax;
-    memory.keep(call, call.limitMs);
+    const hasRoom = running().filter(({ isLong }) => isLong).length < longMax;
+    history.record(call, call.limitMs);
     call.isLong = true;
-    if (!isRoom) Object.assign(call, { startedMs: undefined, enteredMs: nowMs(), ...nextTurn() });
+    if (!hasRoom) Object.assign(call, { startedMs: undefined, enteredMs: nowMs(), ...nextTurn() });
     startNext();
-    return isRoom;
+    return hasRoom;
   }
 
   function leave(call: Call): void {
     if (!calls.delete(call)) return;
-    if (call.startedMs !== undefined) memory.keep(call, nowMs() - call.startedMs);
-    turns.left(call, calls);
+    if (call.startedMs !== undefined) history.record(call, nowMs() - call.startedMs);
+    scheduler.recordEnd(call, calls);
     startNext();
   }
 
-  const enter = (asked: LaneCall): Place | undefined => {
+  const enter = (request: LaneCall): Ticket | undefined => {
     const queue = [...calls].filter(({ startedMs }) => startedMs === undefined);
-    const own = queue.filter(({ client }) => client === asked.client);
-    if (queue.length >= waitingMax || own.length >= waitingPerClientMax) return undefined;
-    const isLong = threads === 1 || memory.isLong(asked);
-    const call: Call = { ...asked, isLong, provedLong: false, enteredMs: nowMs(), startedMs: undefined, ...nextTurn() };
+    const fromClient = queue.filter(({ client }) => client === request.client);
+    if (queue.length >= waitingMax || fromClient.length >= waitingPerClientMax) return undefined;
+    const isLong = threads === 1 || history.isLong(request);
+    const call: Call = {
+      ...request,
+      isLong,
+      observedLong: false,
+      enteredMs: nowMs(),
+      startedMs: undefined,
+      ...nextTurn(),
+    };
     calls.add(call);
     startNext();
     return {
       turn: () => call.turn,
       expectedWaitMs: () => expectedWaitMs(call),
-      expectedRunMs: () => memory.runMs(call),
+      expectedRunMs: () => history.runMs(call),
       stalledMs: () => Math.max(0, ...waiting(call.isLong).map(({ enteredMs }) => nowMs() - enteredMs)),
-      provesLong: () => provesLong(call),
+      markLong: () => markLong(call),
       leave: () => leave(call),
     };
   };
   return { enter };
 }
 
-interface Traffic {
-  readonly rivals: readonly Call[];
+interface LaneLoad {
+  readonly competing: readonly Call[];
   readonly ahead: readonly Call[];
   readonly threads: number;
   readonly now: number;
-  readonly runMs: Memory['runMs'];
+  readonly runMs: RunHistory['runMs'];
 }
 
-/** The time until a thread is free if every call takes as long as expected, each on the first free thread. */
-function firstFreeMs({ rivals, ahead, threads, now, runMs }: Traffic): number {
-  const ends = rivals.map((rival) => Math.max(0, (rival.startedMs ?? now) + runMs(rival) - now));
+/**
+ * Estimates the time until a thread is free, assuming that each call takes its expected time on the first free thread.
+ */
+function firstFreeMs({ competing: rivals, ahead, threads, now, runMs }: LaneLoad): number {
+  const ends = rivals.map((call) => Math.max(0, (call.startedMs ?? now) + runMs(call) - now));
   const free = Array.from({ length: threads }, (_, thread) => ends[thread] ?? 0);
   for (const call of ahead) {
     const first = Math.min(...free);
@@ -166,58 +183,58 @@ function nextTurn(): Pick<Call, 'start' | 'turn'> {
   return { start, turn };
 }
 
-interface Turns {
+interface FairScheduler {
   readonly next: (waiting: readonly Call[], running: readonly Call[]) => Call | undefined;
-  readonly took: (call: Call) => void;
-  /** Forgets clients that have no calls any more. */
-  readonly left: (call: Call, others: Iterable<Call>) => void;
+  readonly recordStart: (call: Call) => void;
+  /** Removes the state of a client that has no calls left. */
+  readonly recordEnd: (call: Call, others: Iterable<Call>) => void;
 }
 
-/** Whose turn it is among clients. */
-function createTurns(): Turns {
+/** Selects the next client to serve. */
+function createFairScheduler(): FairScheduler {
   const lastTurns = new Map<string, number>();
   let turn = 0;
   return {
     next: (waiting, running) => {
-      const busyFor = (client: string): number => running.filter((each) => each.client === client).length;
-      const rank = ({ client }: Call): readonly [number, number] => [busyFor(client), lastTurns.get(client) ?? 0];
+      const runningCount = (client: string): number => running.filter((each) => each.client === client).length;
+      const rank = ({ client }: Call): readonly [number, number] => [runningCount(client), lastTurns.get(client) ?? 0];
       return waiting.reduce<Call | undefined>((best, call) => {
         if (best === undefined) return call;
-        const [fewer, earlier] = rank(call);
-        const [few, early] = rank(best);
-        return fewer < few || (fewer === few && earlier < early) ? call : best;
+        const [count, lastTurn] = rank(call);
+        const [bestCount, bestLastTurn] = rank(best);
+        return count < bestCount || (count === bestCount && lastTurn < bestLastTurn) ? call : best;
       }, undefined);
     },
-    took: ({ client }) => {
+    recordStart: ({ client }) => {
       turn += 1;
       lastTurns.set(client, turn);
     },
-    left: ({ client }, others) => {
+    recordEnd: ({ client }, others) => {
       for (const other of others) if (other.client === client) return;
       lastTurns.delete(client);
     },
   };
 }
 
-interface Memory {
+interface RunHistory {
   readonly isLong: (call: LaneCall) => boolean;
   readonly runMs: (call: Call) => number;
-  readonly keep: (call: Call, ranMs: number) => void;
+  readonly record: (call: Call, ranMs: number) => void;
 }
 
-/** What is expected of a call, from the last one of the same client to the same tool. */
-function createMemory(quickMs: number): Memory {
+/** Predicts a call's lane and run time from the same client's previous call to the same tool. */
+function createRunHistory(quickMs: number): RunHistory {
   const lastRuns = new Map<string, LastRun>();
   const keyOf = ({ client, toolName }: LaneCall): string => `${toolName} ${client}`;
   return {
-    isLong: (call) => call.limitMs > quickMs && (lastRuns.get(keyOf(call))?.wasLong ?? call.isUsuallyLong),
+    isLong: (call) => call.limitMs > quickMs && (lastRuns.get(keyOf(call))?.wasLong ?? call.isLongByDefault),
     runMs: (call) => Math.min(call.limitMs, lastRuns.get(keyOf(call))?.ranMs ?? (call.isLong ? call.limitMs : quickMs)),
-    keep: (call, ranMs) => {
-      // Deleted first, so that the map stays in the order of last use.
+    record: (call, ranMs) => {
+      // Delete first to keep the map in LRU order.
       lastRuns.delete(keyOf(call));
-      lastRuns.set(keyOf(call), { ranMs, wasLong: call.provedLong });
+      lastRuns.set(keyOf(call), { ranMs, wasLong: call.observedLong });
       const [oldest] = lastRuns.keys();
-      if (lastRuns.size > REMEMBERED_MAX && oldest !== undefined) lastRuns.delete(oldest);
+      if (lastRuns.size > HISTORY_ENTRIES_MAX && oldest !== undefined) lastRuns.delete(oldest);
     },
   };
 }

@@ -1,6 +1,4 @@
-/**
- * Runs kept in memory, for tests and for processes that answer one question. Nothing is ever removed.
- */
+/** An in-memory run store for tests and one-shot processes. It never evicts. */
 import { fingerprint } from '../../kernel/canonical-json.ts';
 import type { RunContent, RunReader, RunWriter } from '../registry/define-tool.ts';
 import { describeRun, failOnMissingRun, pageOf, runReference } from './run-pages.ts';

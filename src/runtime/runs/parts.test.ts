@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type Budget, stepBudget } from '../../kernel/budget.ts';
 import { createInProcessExecutor } from './in-process-executor.ts';
 import { createMemoryRunStore } from './memory-run-store.ts';
-import { createThreadedParts, type PartRunner, runPartsHere } from './parts.ts';
+import { createThreadedParts, type PartRunner, runPartsInline } from './parts.ts';
 import { bundle } from './testdata/bundle.ts';
 import { poolTools } from './testdata/pool-tools.ts';
 import type { ToolExecutor } from './tool-executor.ts';
@@ -29,12 +29,12 @@ function executorWith(runParts?: PartRunner): ToolExecutor {
 const threaded = (threads: number): PartRunner =>
   createThreadedParts({ script: new URL(`file:${script}`).href, runDirectory: directory, fileRoots: [] }, threads);
 
-test('parts give the same in one thread and in several, and in order', async () => {
-  const here = await executorWith().call('sum_in_parts', { parts: 7 });
-  expect(here).toMatchObject({ ok: true, value: { summary: SUMS, threads: 1 } });
+test('parts return the same ordered results on one thread and on several', async () => {
+  const inline = await executorWith().call('sum_in_parts', { parts: 7 });
+  expect(inline).toMatchObject({ ok: true, value: { summary: SUMS, threads: 1 } });
   for (const threads of [1, 2, 3]) {
-    const there = await executorWith(threaded(threads)).call('sum_in_parts', { parts: 7, million_steps: 3 });
-    expect(there).toMatchObject({ ok: true, value: { summary: SUMS } });
+    const parallel = await executorWith(threaded(threads)).call('sum_in_parts', { parts: 7, million_steps: 3 });
+    expect(parallel).toMatchObject({ ok: true, value: { summary: SUMS } });
   }
 });
 
@@ -51,7 +51,7 @@ test('a call in the pool spreads its parts over separate threads', async () => {
   expect(done.at(-1)).toBe(7);
 });
 
-test('parts keep the time limit of their call', async () => {
+test('parts respect the time limit of their call', async () => {
   const args = { parts: 2, million_steps: 1_000_000, time_limit_ms: 300 };
   const outcome = await executorWith(threaded(2)).call('sum_in_parts', args);
   expect(outcome).toMatchObject({
@@ -60,23 +60,23 @@ test('parts keep the time limit of their call', async () => {
   });
 });
 
-test('if time is shared evenly, a part leaves later ones their share', async () => {
-  let left = 900;
+test('with even sharing, each part leaves an equal share of the time for later parts', async () => {
+  let remainingMs = 900;
   const limits: number[] = [];
-  const taken = [100, 400, 200];
-  const tool = { ...poolTools.find('sum_in_parts'), part: (ms: unknown) => (left -= ms as number) };
+  const durationsMs = [100, 400, 200];
+  const tool = { ...poolTools.find('sum_in_parts'), part: (ms: unknown) => (remainingMs -= ms as number) };
   const budget = stepBudget(1);
   const budgetOf = (limitMs: number): Budget => {
     limits.push(limitMs);
     return budget;
   };
   const { signal } = new AbortController();
-  const request = { tool, parts: taken, onDone: () => {}, budget, budgetOf, leftMs: () => left, signal };
-  await runPartsHere({ ...request, sharing: 'evenly' });
+  const request = { tool, parts: durationsMs, onDone: () => {}, budget, budgetOf, leftMs: () => remainingMs, signal };
+  await runPartsInline({ ...request, sharing: 'evenly' });
   expect(limits).toEqual([300, 400, 400]);
 });
 
-test('parts are cancelled with their call', async () => {
+test('parts are canceled with their call', async () => {
   const controller = new AbortController();
   const call = executorWith(threaded(2)).call(
     'sum_in_parts',

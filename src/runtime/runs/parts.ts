@@ -1,6 +1,6 @@
 /**
- * Runs the parts of one call: here, one after the other, or in separate threads. Parts and answers are JSON, and the
- * answers come back in order, so the number of threads affects only the time.
+ * Runs the parts of a call, either sequentially on the current thread or in worker threads. Parts and results are JSON,
+ * and results are returned in order, so the thread count affects only the run time.
  */
 import { availableParallelism } from 'node:os';
 import type { Budget } from '../../kernel/budget.ts';
@@ -16,43 +16,53 @@ export interface PartsRequest {
   /** Called with the number of finished parts. */
   readonly onDone: (done: number) => void;
   readonly sharing: TimeSharing;
-  /** For parts that run here; threads have their own clocks. */
+  /** The budget for parts that run on the current thread; worker threads have their own clocks. */
   readonly budget: Budget;
   readonly budgetOf: (limitMs: number) => Budget;
   /** The time left for the call. */
-  readonly leftMs: () => number;
+  readonly remainingMs: () => number;
   readonly signal: AbortSignal;
 }
 
 export type PartRunner = (request: PartsRequest) => Promise<readonly unknown[]>;
 
-/** Starting a thread takes a moment, so fewer parts finish sooner here. */
+/** With fewer parts, thread startup costs more than it saves. */
 const PARTS_MIN = 2;
 const PART_HEAP_MAX_MB = 1_024;
 
-/** The time for a part that is followed by others; `rounds` includes its own. */
-function shareMs(leftMs: number, sharing: TimeSharing, rounds: number): number {
-  return sharing === 'freely' ? leftMs : Math.max(1, Math.round(leftMs / rounds));
+/** The time limit for one part; `rounds` is the number of remaining rounds, including this part's. */
+function shareMs(remainingMs: number, sharing: TimeSharing, rounds: number): number {
+  return sharing === 'freely' ? remainingMs : Math.max(1, Math.round(remainingMs / rounds));
 }
 
-export const runPartsHere: PartRunner = async ({ tool, parts, onDone, budget, budgetOf, leftMs, sharing }) =>
+export const runPartsInline: PartRunner = async ({
+  tool,
+  parts,
+  onDone,
+  budget,
+  budgetOf,
+  remainingMs: leftMs,
+  sharing,
+}) =>
   parts.map((part, index) => {
-    invariant(tool.part !== undefined, `${tool.name} can be done in parts`);
-    const own = sharing === 'freely' ? budget : budgetOf(shareMs(leftMs(), sharing, parts.length - index));
-    const answer = tool.part(part, { budget: own });
+    invariant(tool.part !== undefined, `${tool.name} defines a part function`);
+    const partBudget = sharing === 'freely' ? budget : budgetOf(shareMs(leftMs(), sharing, parts.length - index));
+    const result = tool.part(part, { budget: partBudget });
     onDone(index + 1);
-    return answer;
+    return result;
   });
 
-/** `callFlag` is the `cancelled` flag of the call, if that runs in a thread itself: its parts then stop with it. */
+/**
+ * `callFlag` is the call's `cancelled` flag if the call itself runs in a worker; its parts are then canceled with it.
+ */
 export function createThreadedParts(
   start: WorkerStart,
   threads = availableParallelism(),
   callFlag?: Int32Array,
 ): PartRunner {
   return async (request) => {
-    const { tool, parts, onDone, sharing, leftMs, signal } = request;
-    if (parts.length < PARTS_MIN || threads < 2) return runPartsHere(request);
+    const { tool, parts, onDone, sharing, remainingMs: leftMs, signal } = request;
+    if (parts.length < PARTS_MIN || threads < 2) return runPartsInline(request);
     const pool = startThreads({
       ...start,
       threads: Math.min(threads, parts.length),
@@ -62,23 +72,23 @@ export function createThreadedParts(
     const cancelled = callFlag ?? new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
     const cancel = (): void => void Atomics.store(cancelled, 0, 1);
     signal.addEventListener('abort', cancel, { once: true });
-    const answers = new Array<unknown>(parts.length);
-    let begun = 0;
+    const results = new Array<unknown>(parts.length);
+    let nextIndex = 0;
     let done = 0;
-    /** One at a time, so that each part learns at its start how long it may take. */
+    /** Submits one part at a time, so that each part's time limit is computed when it starts. */
     const work = async (): Promise<void> => {
-      for (let index = begun++; index < parts.length; index = begun++) {
+      for (let index = nextIndex++; index < parts.length; index = nextIndex++) {
         const rounds = Math.ceil((parts.length - index) / threads);
         const limitMs = shareMs(leftMs(), sharing, rounds);
         const part: WorkerPart = { toolName: tool.name, partText: JSON.stringify(parts[index]), limitMs, cancelled };
-        answers[index] = await pool.exec('part', [part]);
+        results[index] = await pool.exec('part', [part]);
         done += 1;
         onDone(done);
       }
     };
     try {
       await Promise.all(Array.from({ length: Math.min(threads, parts.length) }, work));
-      return answers;
+      return results;
     } finally {
       signal.removeEventListener('abort', cancel);
       await pool.terminate(true);

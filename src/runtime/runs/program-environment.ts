@@ -1,16 +1,16 @@
 /**
- * The environment of a program under test: ours without our own settings and credentials. The program's log goes back to
- * the caller, who must not learn the server's token from it.
+ * The environment of a program under test: the inherited environment without quorate's settings and credentials. The
+ * program's log is returned to the caller and must not leak the server's token.
  */
-import { environmentOfFasterClock } from './faster-clock.ts';
+import { faketimeEnvironment } from './faketime.ts';
 
-/** Whole prefixes, so that a variable that quorate or the Anthropic SDK reads in the future is covered too. */
+/** Matches by prefix, to also cover variables that quorate or the Anthropic SDK may read in the future. */
 const OWN_VARIABLE = /^(?:QUORATE|ANTHROPIC)_/;
 
 interface ProgramSettings {
   readonly temporaryFolder?: string | undefined;
   readonly clockSpeed?: number;
-  /** Folders with the system's commands, as in PATH. */
+  /** Search path for system commands, in PATH format. */
   readonly path?: string;
 }
 
@@ -21,6 +21,6 @@ export function programEnvironment(
   return {
     ...Object.fromEntries(Object.entries(inherited).filter(([name]) => !OWN_VARIABLE.test(name))),
     ...(temporaryFolder !== undefined && { TMPDIR: temporaryFolder }),
-    ...(clockSpeed !== 1 && environmentOfFasterClock(clockSpeed, path)),
+    ...(clockSpeed !== 1 && faketimeEnvironment(clockSpeed, path)),
   };
 }

@@ -1,4 +1,4 @@
-/** The guards around started programs and built-in clients. */
+/** Tests the restrictions on started programs and built-in clients. */
 import { createServer, type RequestListener } from 'node:http';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -7,7 +7,7 @@ import { createPrograms, type StartedPrograms } from './programs.ts';
 import { freePort } from './relay.ts';
 
 const directory = fileURLToPath(new URL('../../engines/harness/testdata', import.meta.url));
-const DEAF = { line: () => {}, log: () => {}, ended: () => {} };
+const NOOP_LISTENER = { line: () => {}, log: () => {}, ended: () => {} };
 
 function programsOn(platform: NodeJS.Platform = 'linux'): StartedPrograms {
   const programs = createPrograms({ directory, isConfined: false, path: process.env.PATH ?? '' }, 0, platform);
@@ -16,7 +16,7 @@ function programsOn(platform: NodeJS.Platform = 'linux'): StartedPrograms {
 }
 
 function failureOf(programs: StartedPrograms, command: readonly string[]) {
-  const started = attempt(() => programs.start(command, DEAF));
+  const started = attempt(() => programs.start(command, NOOP_LISTENER));
   return started.ok ? undefined : started.failure;
 }
 
@@ -29,7 +29,7 @@ async function serve(port: number, listener: RequestListener): Promise<void> {
 function readWith(programs: StartedPrograms, command: readonly string[]): Promise<unknown> {
   return new Promise((resolve) => {
     programs
-      .start(command, { ...DEAF, line: (text) => resolve(JSON.parse(text)) })
+      .start(command, { ...NOOP_LISTENER, line: (text) => resolve(JSON.parse(text)) })
       .write('{"id":1,"f":"read","key":1}');
   });
 }
@@ -39,7 +39,9 @@ test('a program inherits the environment without the credentials of quorate', as
   vi.stubEnv('NODE_SETTING', 'kept');
   onTestFinished(() => void vi.unstubAllEnvs());
   const lines: string[] = [];
-  await new Promise((ended) => programsOn().start(['env'], { ...DEAF, line: (text) => lines.push(text), ended }));
+  await new Promise((ended) =>
+    programsOn().start(['env'], { ...NOOP_LISTENER, line: (text) => lines.push(text), ended }),
+  );
   expect(lines.filter((line) => /made-up-secret|^NODE_SETTING/.test(line))).toEqual(['NODE_SETTING=kept']);
 });
 
@@ -49,31 +51,31 @@ test.each([
   [['@constructor'], 'program/not_started', 'no such built-in client'],
   [['./gossip\0.py'], 'input/invalid', 'NUL'],
   [['./gossip.py', 'a\0'], 'input/invalid', 'NUL'],
-])('a command that cannot be started is refused, case %#', (command, code, message) => {
+])('rejects a command that cannot be started, case %#', (command, code, message) => {
   expect(failureOf(programsOn(), command)).toMatchObject({ code, message: expect.stringContaining(message) });
 });
 
-test('native Windows is refused with the way to WSL', () => {
+test('rejects native Windows and suggests WSL', () => {
   expect(failureOf(programsOn('win32'), ['./gossip.py'])?.nextStep).toContain('WSL');
 });
 
-test.each(['@etcd', '@redis'])('%s is refused any address but that of a server of the run', async (client) => {
+test.each(['@etcd', '@redis'])('%s may connect only to servers of the current run', async (client) => {
   const programs = programsOn();
   const own = await programs.freePort();
-  const ofOtherRun = await programsOn().freePort();
-  const refused = [
-    [`127.0.0.1:${ofOtherRun}`],
+  const otherRunPort = await programsOn().freePort();
+  const rejected = [
+    [`127.0.0.1:${otherRunPort}`],
     [`127.0.0.1:${own}/path?x=`],
     [`user@127.0.0.1:${own}`],
     [`${own}`],
     [],
   ];
-  for (const args of refused) expect(failureOf(programs, [client, ...args])?.code).toBe('program/not_allowed');
+  for (const args of rejected) expect(failureOf(programs, [client, ...args])?.code).toBe('program/not_allowed');
   for (const host of ['127.0.0.1', 'localhost'])
     expect(failureOf(programs, [client, `${host}:${own}`])).toBeUndefined();
 });
 
-test('the etcd client reads from its server, and follows no redirect', async () => {
+test('the etcd client reads from its server and does not follow redirects', async () => {
   const programs = programsOn();
   const own = await programs.freePort();
   const other = await freePort();

@@ -1,8 +1,8 @@
 /**
- * Starts programs for `Programs`, each in a process group of its own.
+ * Implements `Programs`, starting each program in its own process group.
  *
- * No group outlives this process: a small shell waits on a pipe from here, and as soon as the pipe closes, which it also
- * does after SIGKILL, it kills the groups and removes their files.
+ * No group outlives this process. A watchdog shell reads from a pipe; when the pipe closes, even after SIGKILL, the
+ * watchdog kills the groups and removes their files.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -12,18 +12,19 @@ import { performance } from 'node:perf_hooks';
 import { fail } from '../../kernel/failure.ts';
 import type { ProgramListener, Programs, Relay, RunningProgram } from '../../kernel/programs.ts';
 import { createConnectionOwners } from './connection-owners.ts';
-import { findProgram, type ProgramPlace } from './find-program.ts';
+import { findProgram, type ProgramScope } from './find-program.ts';
 import { programEnvironment } from './program-environment.ts';
 import { freePort, openRelay } from './relay.ts';
 import { isStoreClient, startStoreClient } from './store-clients.ts';
 
 /**
- * Is told of each group that begins and ends, and kills those that are left. Some shells kill only one in a call.
+ * The watchdog script. It is notified when a group starts or ends, and finally kills the remaining groups one by one,
+ * since some shells accept only one group per `kill`.
  *
- * A program that goes into the background leaves its group, but on Linux it can be found: it works in our folder, or has it
- * as its folder for temporary files.
+ * A program that daemonizes leaves its group, but on Linux it can still be found: its working directory or TMPDIR is
+ * inside our temporary directory.
  */
-const GUARD = `
+const WATCHDOG_SCRIPT = `
 groups=
 folder=
 while read -r what value; do
@@ -41,10 +42,10 @@ for process in $(
 ); do kill -9 "$process"; done
 rm -rf "$folder"`;
 
-/** A longer line is no message of anybody. */
+/** Maximum message length. */
 const LINE_LENGTH_MAX = 8_000_000;
 
-/** For calls whose operator allowed none. */
+/** Used when the operator has not allowed starting programs. */
 export const NO_PROGRAMS: Programs = {
   nowMs: () => performance.now(),
   calledMs: 0,
@@ -52,10 +53,11 @@ export const NO_PROGRAMS: Programs = {
   after: () => () => {},
   start: ([name = '']) =>
     fail('program/not_allowed', {
-      message: 'programs may not be started here',
+      message: 'starting programs is not allowed on this server',
       path: 'program',
       received: JSON.stringify(name),
-      nextStep: 'The operator can allow it: quorate serve --run FOLDER. Or run it yourself: quorate test PROGRAM.',
+      nextStep:
+        'The operator can allow it with quorate serve --run FOLDER, or you can run quorate test PROGRAM yourself.',
     }),
   freePort,
   folder: () => '',
@@ -63,7 +65,7 @@ export const NO_PROGRAMS: Programs = {
 };
 
 export interface StartedPrograms extends Programs {
-  /** Kills all that still run. */
+  /** Kills all running programs. */
   close(): void;
 }
 
@@ -81,25 +83,25 @@ const WINDOWS_PROGRAMS: StartedPrograms = {
 };
 
 export function createPrograms(
-  place: ProgramPlace,
+  scope: ProgramScope,
   calledMs = performance.now(),
   platform: NodeJS.Platform = process.platform,
 ): StartedPrograms {
   if (platform === 'win32') return WINDOWS_PROGRAMS;
-  const guard = createGuard();
+  const watchdog = createWatchdog();
   const running = new Set<RunningProgram>();
   const timers = createTimers();
-  /** The ports of this call's servers and relays: the only ones that built-in clients may connect to. */
+  /** The ports of this call's servers and relays. Built-in clients may connect only to these ports. */
   const ports = new Set<number>();
   const relays = new Set<Relay>();
-  /** Programs by the number of their process group. */
+  /** Programs by process group id. */
   const groups = new Map<number, RunningProgram>();
   const ownerOf = createConnectionOwners(() => new Set(groups.keys()));
   let folder: string | undefined;
   return {
     nowMs: () => performance.now(),
     calledMs,
-    deadlineMs: place.timeLimitMs && calledMs + place.timeLimitMs,
+    deadlineMs: scope.timeLimitMs && calledMs + scope.timeLimitMs,
     clockSpeed: 1,
     after: timers.after,
     freePort: async () => {
@@ -110,7 +112,7 @@ export function createPrograms(
     folder: (name) => {
       if (folder === undefined) {
         folder = mkdtempSync(join(tmpdir(), 'quorate-test-'));
-        guard.tell('folder', folder);
+        watchdog.notify('folder', folder);
       }
       return mkdtempSync(join(folder, `${name}-`));
     },
@@ -123,11 +125,11 @@ export function createPrograms(
     start: (command, listener, temporaryFolder, clockSpeed = 1) => {
       if (isStoreClient(command)) return startStoreClient(command, ports, listener);
       const { program, group } = startProgram(
-        findProgram(command, place),
-        place.directory,
-        programEnvironment(process.env, { temporaryFolder, clockSpeed, path: place.path }),
+        findProgram(command, scope),
+        scope.directory,
+        programEnvironment(process.env, { temporaryFolder, clockSpeed, path: scope.path }),
         listener,
-        guard.tell,
+        watchdog.notify,
         () => {
           running.delete(program);
           if (group !== undefined) groups.delete(group);
@@ -141,26 +143,26 @@ export function createPrograms(
       timers.cancelAll();
       for (const program of running) program.kill();
       for (const relay of relays) relay.close();
-      guard.close();
+      watchdog.close();
       if (folder !== undefined) rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
     },
   };
 }
 
-interface Guard {
-  readonly tell: (what: 'began' | 'ended' | 'folder', value: number | string) => void;
+interface Watchdog {
+  readonly notify: (event: 'began' | 'ended' | 'folder', value: number | string) => void;
   readonly close: () => void;
 }
 
-/** The shell starts with the first message. */
-function createGuard(): Guard {
+/** The shell is started lazily, on the first notification. */
+function createWatchdog(): Watchdog {
   let shell: ChildProcess | undefined;
   return {
-    tell: (what, value) => {
+    notify: (event, value) => {
       const env = programEnvironment(process.env);
-      shell ??= spawn('sh', ['-c', GUARD], { detached: true, stdio: ['pipe', 'ignore', 'ignore'], env });
+      shell ??= spawn('sh', ['-c', WATCHDOG_SCRIPT], { detached: true, stdio: ['pipe', 'ignore', 'ignore'], env });
       // Once closed, the shell has killed all remaining programs.
-      if (shell.stdin?.writable === true) shell.stdin.write(`${what} ${value}\n`);
+      if (shell.stdin?.writable === true) shell.stdin.write(`${event} ${value}\n`);
     },
     close: () => shell?.stdin?.end(),
   };
@@ -169,10 +171,10 @@ function createGuard(): Guard {
 function createTimers(): Pick<Programs, 'after'> & { readonly cancelAll: () => void } {
   const timers = new Set<NodeJS.Timeout>();
   return {
-    after: (delayMs, act) => {
+    after: (delayMs, callback) => {
       const timer = setTimeout(() => {
         timers.delete(timer);
-        act();
+        callback();
       }, delayMs);
       timers.add(timer);
       return () => {
@@ -191,22 +193,22 @@ function startProgram(
   directory: string,
   env: NodeJS.ProcessEnv,
   listener: ProgramListener,
-  tellGuard: (what: 'began' | 'ended', group: number) => void,
+  notifyWatchdog: (event: 'began' | 'ended', group: number) => void,
   onEnd: () => void,
 ): { readonly program: RunningProgram; readonly group: number | undefined } {
   const child = spawn(file, args, { cwd: directory, detached: true, stdio: 'pipe', env });
   const { pid } = child;
-  if (pid !== undefined) tellGuard('began', pid);
+  if (pid !== undefined) notifyWatchdog('began', pid);
   let hasEnded = false;
-  const ended = (how: string): void => {
+  const ended = (reason: string): void => {
     if (hasEnded) return;
     hasEnded = true;
-    if (pid !== undefined) tellGuard('ended', pid);
+    if (pid !== undefined) notifyWatchdog('ended', pid);
     onEnd();
-    listener.ended(how);
+    listener.ended(reason);
   };
   child.on('error', ({ message }) => ended(`cannot be started: ${message}`));
-  // What it started itself would keep its output open.
+  // Kill any child processes, which would otherwise keep the output pipes open.
   child.on('exit', () => signalGroup(pid, 'SIGKILL'));
   child.on('close', (code, signal) => ended(signal === null ? `exit code ${code}` : `killed by ${signal}`));
   child.stdin.on('error', () => {});

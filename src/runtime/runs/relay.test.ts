@@ -17,7 +17,7 @@ afterEach(() => {
   echo.close();
 });
 
-test('passes pieces on late, and never out of order', async () => {
+test('delays chunks without reordering them', async () => {
   const latenciesMs = [40, 0, 20, 0, 10];
   const relay = await openRelay(
     port,
@@ -26,23 +26,23 @@ test('passes pieces on late, and never out of order', async () => {
   );
   const startMs = performance.now();
   const socket = connect({ port: relay.port, host: '127.0.0.1', noDelay: true });
-  let heard = '';
+  let received = '';
   socket.on('data', (chunk) => {
-    heard += chunk.toString();
+    received += chunk.toString();
   });
-  for (const piece of ['a', 'b', 'c', 'd']) {
-    socket.write(piece);
+  for (const chunk of ['a', 'b', 'c', 'd']) {
+    socket.write(chunk);
     await new Promise((resolve) => {
       setTimeout(resolve, 5);
     });
   }
-  await expect.poll(() => heard).toBe('abcd');
+  await expect.poll(() => received).toBe('abcd');
   expect(performance.now() - startMs).toBeGreaterThanOrEqual(39);
   socket.destroy();
   relay.close();
 });
 
-test('a cut link loses what is on its way', async () => {
+test('a partition drops data in flight', async () => {
   let isOpen = true;
   const relay = await openRelay(
     port,
@@ -50,9 +50,9 @@ test('a cut link loses what is on its way', async () => {
     () => 30,
   );
   const socket = connect({ port: relay.port, host: '127.0.0.1' });
-  let heard = '';
+  let received = '';
   socket.on('data', (chunk) => {
-    heard += chunk.toString();
+    received += chunk.toString();
   });
   const closed = new Promise((resolve) => {
     socket.on('close', resolve);
@@ -69,16 +69,18 @@ test('a cut link loses what is on its way', async () => {
   isOpen = true;
   relay.refresh();
   await closed;
-  expect(heard).toBe('');
+  expect(received).toBe('');
   expect(relay.silenced).toBe(1);
   relay.close();
 });
 
-/** Sends a request through a relay to a server of its own, and resolves with all that arrives before the close. */
+/**
+ * Sends a request through a relay to a fresh server, and resolves with all data received before the connection closes.
+ */
 async function exchange(
   latencyMs: number,
   serve: (socket: Socket) => void,
-  ask: (socket: Socket) => void,
+  send: (socket: Socket) => void,
 ): Promise<string> {
   const server = createServer({ allowHalfOpen: true }, (socket) => serve(socket.on('error', () => {})));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
@@ -88,39 +90,39 @@ async function exchange(
     () => latencyMs,
   );
   const socket = connect({ port: relay.port, host: '127.0.0.1' }).on('error', () => {});
-  let heard = '';
+  let received = '';
   socket.on('data', (chunk) => {
-    heard += chunk.toString();
+    received += chunk.toString();
   });
-  ask(socket);
+  send(socket);
   await new Promise((resolve) => socket.on('close', resolve));
   expect(relay.accepted).toBe(1);
   relay.close();
   server.close();
-  return heard;
+  return received;
 }
 
 describe.each([0, 20])('with a latency of %i ms', (latencyMs) => {
-  const ask = (socket: Socket): void => void socket.write('request');
+  const send = (socket: Socket): void => void socket.write('request');
 
-  test.each([10, 5_000_000])('an answer of %i bytes arrives before the close that follows it', async (bytes) => {
+  test.each([10, 5_000_000])('delivers a response of %i bytes before the close that follows it', async (bytes) => {
     const serve = (socket: Socket): void => void socket.once('data', () => socket.end('x'.repeat(bytes)));
-    expect((await exchange(latencyMs, serve, ask)).length).toBe(bytes);
+    expect((await exchange(latencyMs, serve, send)).length).toBe(bytes);
   });
 
-  test('a half-close arrives after the request, and leaves the way back open', async () => {
+  test('delivers a half-close after the request and keeps the reverse direction open', async () => {
     const serve = (socket: Socket): void => {
       let request = '';
       socket.on('data', (chunk) => {
         request += chunk.toString();
       });
-      socket.on('end', () => socket.end(`answer to ${request}`));
+      socket.on('end', () => socket.end(`response to ${request}`));
     };
-    expect(await exchange(latencyMs, serve, (socket) => socket.end('request'))).toBe('answer to request');
+    expect(await exchange(latencyMs, serve, (socket) => socket.end('request'))).toBe('response to request');
   });
 
   test('a reset ends the connection', async () => {
     const serve = (socket: Socket): void => void socket.once('data', () => socket.resetAndDestroy());
-    expect(await exchange(latencyMs, serve, ask)).toBe('');
+    expect(await exchange(latencyMs, serve, send)).toBe('');
   });
 });

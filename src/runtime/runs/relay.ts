@@ -1,8 +1,9 @@
 /**
- * A port that passes connections on to another one, unless the link between the two programs is cut.
+ * A TCP proxy that can simulate a network partition between two programs.
  *
- * A cut link is silent, as in a real network: nobody is told that it ends. When it heals, its connections end, because a
- * stream with a hole is no fault of any network. A close or half-close travels behind the data, as in TCP.
+ * A partition blackholes traffic, as in a real network: neither end is notified. When the partition heals, the affected
+ * connections are closed, because no real network delivers a TCP stream with a gap. A close or half-close is delivered
+ * after the preceding data, as in TCP.
  */
 import { randomInt } from 'node:crypto';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
@@ -14,7 +15,7 @@ const HOST = '127.0.0.1';
 interface Connection {
   readonly ends: readonly [Socket, Socket];
   readonly fromPort: number;
-  isSilent: boolean;
+  isBlackholed: boolean;
 }
 
 export async function openRelay(
@@ -24,11 +25,11 @@ export async function openRelay(
 ): Promise<Relay> {
   const connections = new Set<Connection>();
   let accepted = 0;
-  let silenced = 0;
-  const answers = new Answers();
-  const silence = (connection: Connection): void => {
-    silenced += 1;
-    connection.isSilent = true;
+  let blackholedCount = 0;
+  const responses = new ResponseBuffer();
+  const blackhole = (connection: Connection): void => {
+    blackholedCount += 1;
+    connection.isBlackholed = true;
     for (const end of connection.ends) end.pause();
   };
   const abort = (connection: Connection): void => {
@@ -38,12 +39,12 @@ export async function openRelay(
   const server = createServer({ allowHalfOpen: true }, (from) => {
     accepted += 1;
     const to = connect({ port: toPort, host: HOST, allowHalfOpen: true });
-    const connection: Connection = { ends: [from, to], fromPort: from.remotePort ?? 0, isSilent: false };
+    const connection: Connection = { ends: [from, to], fromPort: from.remotePort ?? 0, isBlackholed: false };
     connections.add(connection);
     const link = { connection, latencyMs, abort: () => abort(connection) };
-    forward(from, to, link, ({ passOn }) => passOn());
-    forward(to, from, link, (delivery) => answers.add(delivery));
-    if (!isOpen(connection.fromPort)) silence(connection);
+    forward(from, to, link, ({ send: passOn }) => passOn());
+    forward(to, from, link, (delivery) => responses.add(delivery));
+    if (!isOpen(connection.fromPort)) blackhole(connection);
   });
   await new Promise<void>((resolve) => {
     server.listen(0, HOST, resolve);
@@ -55,18 +56,18 @@ export async function openRelay(
       return accepted;
     },
     get silenced() {
-      return silenced;
+      return blackholedCount;
     },
-    keepAnswersAfter: (pieces) => answers.keepAfter(pieces),
+    keepAnswersAfter: (chunks) => responses.holdAfter(chunks),
     endConnections: () => {
-      answers.forget();
+      responses.reset();
       for (const connection of connections) abort(connection);
     },
     refresh: () => {
       for (const connection of connections) {
         const mayPass = isOpen(connection.fromPort);
-        if (mayPass && connection.isSilent) abort(connection);
-        else if (!mayPass && !connection.isSilent) silence(connection);
+        if (mayPass && connection.isBlackholed) abort(connection);
+        else if (!mayPass && !connection.isBlackholed) blackhole(connection);
       }
     },
     close: () => {
@@ -79,11 +80,11 @@ export async function openRelay(
 interface Link {
   readonly connection: Connection;
   readonly latencyMs: () => number;
-  /** Destroys both ends, with the data in flight. */
+  /** Destroys both sockets and drops the data in flight. */
   readonly abort: () => void;
 }
 
-/** Passes one direction of a connection to `deliver`: its data, and then its end. */
+/** Forwards one direction of a connection to `deliver`: first the data, then the close. */
 function forward(
   source: Socket,
   sink: Socket,
@@ -91,74 +92,74 @@ function forward(
   deliver: (delivery: Delivery) => void,
 ): void {
   const enqueue = delayedInOrder(latencyMs);
-  const send = (pieces: number, passOn: () => void): void => enqueue(() => deliver({ pieces, passOn }));
-  source.on('data', (chunk) => send(1, () => connection.isSilent || !sink.writable || sink.write(chunk)));
-  source.on('end', () => send(0, () => (connection.isSilent ? abort() : sink.end())));
+  const send = (chunks: number, passOn: () => void): void => enqueue(() => deliver({ chunks, send: passOn }));
+  source.on('data', (chunk) => send(1, () => connection.isBlackholed || !sink.writable || sink.write(chunk)));
+  source.on('end', () => send(0, () => (connection.isBlackholed ? abort() : sink.end())));
   // An error is followed by `close`.
   source.on('error', () => {});
   source.on('close', () => {
-    if (sink.destroyed || connection.isSilent) abort();
-    else send(0, () => (connection.isSilent ? abort() : sink.destroySoon()));
+    if (sink.destroyed || connection.isBlackholed) abort();
+    else send(0, () => (connection.isBlackholed ? abort() : sink.destroySoon()));
   });
 }
 
 interface Delivery {
   /** 1 for data, 0 for a close. */
-  readonly pieces: number;
-  readonly passOn: () => void;
+  readonly chunks: number;
+  readonly send: () => void;
 }
 
 /** The program's responses, which can be held back. */
-class Answers {
-  private piecesLeft = Number.POSITIVE_INFINITY;
-  private kept: Delivery[] = [];
+class ResponseBuffer {
+  private remainingChunks = Number.POSITIVE_INFINITY;
+  private held: Delivery[] = [];
 
   add(delivery: Delivery): void {
-    if (this.kept.length > 0 || this.piecesLeft < delivery.pieces) {
-      this.kept.push(delivery);
+    if (this.held.length > 0 || this.remainingChunks < delivery.chunks) {
+      this.held.push(delivery);
       return;
     }
-    this.piecesLeft -= delivery.pieces;
-    delivery.passOn();
+    this.remainingChunks -= delivery.chunks;
+    delivery.send();
   }
 
-  keepAfter(pieces: number): void {
-    const waiting = this.kept;
-    this.kept = [];
-    this.piecesLeft = pieces;
+  holdAfter(chunks: number): void {
+    const waiting = this.held;
+    this.held = [];
+    this.remainingChunks = chunks;
     for (const delivery of waiting) this.add(delivery);
   }
 
-  forget(): void {
-    this.kept = [];
-    this.piecesLeft = Number.POSITIVE_INFINITY;
+  reset(): void {
+    this.held = [];
+    this.remainingChunks = Number.POSITIVE_INFINITY;
   }
 }
 
-/** Runs each action after its latency, but none before an earlier one. */
-function delayedInOrder(latencyMs: () => number): (act: () => void) => void {
-  const waiting: { readonly act: () => void; readonly dueMs: number }[] = [];
+/** Runs each callback after its latency, preserving submission order. */
+function delayedInOrder(latencyMs: () => number): (callback: () => void) => void {
+  const waiting: { readonly callback: () => void; readonly dueMs: number }[] = [];
   const runDue = (): void => {
     for (let next = waiting[0]; next !== undefined; next = waiting[0]) {
-      const leftMs = next.dueMs - performance.now();
-      if (leftMs > 0) {
-        setTimeout(runDue, leftMs).unref();
+      const remainingMs = next.dueMs - performance.now();
+      if (remainingMs > 0) {
+        setTimeout(runDue, remainingMs).unref();
         return;
       }
       waiting.shift();
-      next.act();
+      next.callback();
     }
   };
-  return (act) => {
-    waiting.push({ act, dueMs: performance.now() + latencyMs() });
+  return (callback) => {
+    waiting.push({ callback, dueMs: performance.now() + latencyMs() });
     if (waiting.length === 1) runDue();
   };
 }
 
-/** Below the ports that systems give to outgoing connections: one of those could take the port of a killed server. */
+/** Below the ephemeral port range, so that an outgoing connection cannot take the port of a killed server. */
 const PORTS = { first: 10_000, count: 22_000 };
 
-/** A port on which nothing listens, at least now. */
+/** Finds a port that is currently unused. */
 export function freePort(): Promise<number> {
   const port = PORTS.first + randomInt(PORTS.count);
   return new Promise((resolve) => {

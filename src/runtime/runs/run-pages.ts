@@ -1,8 +1,8 @@
 /**
- * What readers see of a stored run: its description, its pages, and the cursors between them. Shared by all stores.
+ * Run descriptions, pages and cursors, shared by all run stores.
  *
- * A cursor is an offset with a hash of the run and the part, which distinguishes a cursor from elsewhere from one that
- * is merely at the end. It is not a secret: anyone who can read the run can read all of it.
+ * A cursor is an offset plus a checksum of the run id and part name, which distinguishes a cursor for another part from
+ * a cursor at the end. It is not a secret: anyone who can read the run can read all of it.
  */
 import { fail, renderReceived } from '../../kernel/failure.ts';
 import { murmurHash3 } from '../../kernel/fingerprint.ts';
@@ -17,7 +17,7 @@ export function describeRun(id: string, run: RunContent): RunDescription {
   return { ...runReference(id), tool: run.tool, reproduce: run.reproduce, parts };
 }
 
-/** The page that `request` asks of `run`. Fails with `run/unknown_part` or `run/invalid_cursor`. */
+/** Returns the requested page of `run`. Fails with `run/unknown_part` or `run/invalid_cursor`. */
 export function pageOf(run: RunContent, request: RunPageRequest): RunPage {
   const { runId, part, cursor, limit } = request;
   const items = Object.hasOwn(run.parts, part) ? run.parts[part] : undefined;
@@ -30,22 +30,22 @@ export function pageOf(run: RunContent, request: RunPageRequest): RunPage {
 
 export function failOnMissingRun(runId: string): never {
   return fail('run/not_found', {
-    message: 'no run with that id is stored: it never existed, or expired',
+    message: 'no run with that id is stored: it never existed, or has expired',
     path: 'run_id',
     received: renderReceived(runId),
-    expected: 'the run.id of a recent answer',
-    nextStep: 'Repeat the call that made the run (its `reproduce` line): the same call gives the same id.',
+    expected: 'the run.id of a recent result',
+    nextStep: 'Repeat the call that created the run (its `reproduce` command); the same call yields the same id.',
   });
 }
 
 function encodeCursor(runId: string, part: string, offset: number): string {
-  const seal = murmurHash3(new TextEncoder().encode(`${runId} ${offset} ${part}`)).slice(0, 8);
-  return `${offset.toString(36)}-${seal}`;
+  const checksum = murmurHash3(new TextEncoder().encode(`${runId} ${offset} ${part}`)).slice(0, 8);
+  return `${offset.toString(36)}-${checksum}`;
 }
 
 function decodeCursor(runId: string, part: string, cursor: string): number {
   const offset = Number.parseInt(cursor, 36);
-  // Also rejects text that parseInt would accept: only the exact cursor that we made has this hash.
+  // Re-encoding also rejects malformed strings that parseInt would accept.
   if (Number.isSafeInteger(offset) && encodeCursor(runId, part, offset) === cursor) return offset;
   return fail('run/invalid_cursor', {
     message: 'the cursor does not belong to this part of the run',

@@ -60,11 +60,11 @@ describe.each<[string, () => RunWriter & RunReader]>([
     ];
     const { parts: described, ...rest } = await store.describe(id);
     expect(rest).toEqual({ id, uri, tool: RUN.tool, reproduce: RUN.reproduce });
-    // Canonical JSON sorts the names, so files give them in another order.
+    // Canonical JSON sorts keys, so the file store returns the parts in a different order.
     expect([...described].sort((a, b) => b.items - a.items)).toEqual(parts);
   });
 
-  test('pages follow one another to the end, whatever their size', async () => {
+  test('paging returns every item for any page size', async () => {
     const store = createStore();
     const { id } = await store.save(RUN);
     for (const limit of [1, 10, 24, 25, 26]) {
@@ -82,7 +82,7 @@ describe.each<[string, () => RunWriter & RunReader]>([
     expect(await store.readPage({ runId: id, part: 'empty', limit: 5 })).toEqual({ items: [], total: 0 });
   });
 
-  test('a missing run or part is a failure that names it', async () => {
+  test('reports an unknown run, part or cursor with a specific failure code', async () => {
     const store = createStore();
     const { id } = await store.save(RUN);
     const { id: other } = await store.save(numbered(1));
@@ -113,17 +113,17 @@ describe.each<[string, () => RunWriter & RunReader]>([
 });
 
 describe('files', () => {
-  test('nothing is created before the first run; then only this user can read it', async () => {
-    const inside = join(directory, 'state', 'runs');
-    const store = createFileRunStore({ directory: inside, nowMs: Date.now });
+  test('creates nothing before the first save, and then uses owner-only permissions', async () => {
+    const nested = join(directory, 'state', 'runs');
+    const store = createFileRunStore({ directory: nested, nowMs: Date.now });
     expect(await codeOf(store.describe('0'.repeat(32)))).toBe('run/not_found');
     expect(await stored()).toEqual([]);
     const { id } = await store.save(RUN);
-    expect((await stat(inside)).mode & 0o777).toBe(0o700);
-    expect((await stat(join(inside, `${id}.json`))).mode & 0o777).toBe(0o600);
+    expect((await stat(nested)).mode & 0o777).toBe(0o700);
+    expect((await stat(join(nested, `${id}.json`))).mode & 0o777).toBe(0o600);
   });
 
-  test('a run outlives the process: another store reads it', async () => {
+  test('a run persists and can be read by another store', async () => {
     const { id } = await createFileRunStore({ directory, nowMs: Date.now }).save(RUN);
     expect((await createFileRunStore({ directory, nowMs: Date.now }).describe(id)).tool).toBe(RUN.tool);
   });
@@ -132,9 +132,9 @@ describe('files', () => {
     ['torn', (file) => truncate(file, 100)],
     ['empty', (file) => truncate(file, 0)],
     ['changed in one letter', async (file) => writeFile(file, (await readFile(file, 'utf8')).replace('n7', 'n8'))],
-    ['foreign', (file) => writeFile(file, '{"parts":{}}')],
+    ['unrelated JSON', (file) => writeFile(file, '{"parts":{}}')],
     ['binary', (file) => writeFile(file, Uint8Array.of(0xff, 0x00, 0xfe))],
-  ])('a file that is %s counts as absent and is removed; saving again mends it', async (_, damage) => {
+  ])('removes a file that is %s and treats it as missing; saving again restores it', async (_, damage) => {
     const store = createFileRunStore({ directory, nowMs: Date.now });
     const { id } = await store.save(RUN);
     await damage(join(directory, `${id}.json`));
@@ -144,13 +144,13 @@ describe('files', () => {
     expect((await store.describe(id)).parts.length).toBe(2);
   });
 
-  test('the next page of a run does not need its file to be read again, only to be there', async () => {
+  test('serves further pages from the cache as long as the file exists', async () => {
     const store = createFileRunStore({ directory, nowMs: Date.now });
     const { id } = await store.save(RUN);
     const file = join(directory, `${id}.json`);
     const page = { runId: id, part: 'read_quorums.minimal', limit: 10 };
     const first = await store.readPage(page);
-    await writeFile(file, 'no run any more');
+    await writeFile(file, 'corrupted');
     expect(await store.readPage(page)).toEqual(first);
     expect((await store.readPage({ ...page, cursor: first.nextCursor })).items[0]).toEqual(['n10']);
     expect(await codeOf(createFileRunStore({ directory, nowMs: Date.now }).readPage(page))).toBe('run/not_found');
@@ -159,7 +159,7 @@ describe('files', () => {
     expect(await store.readPage(page)).toEqual(first);
   });
 
-  test('a run past its age is gone for readers, unless their clock was wrong, and is removed by the next writer', async () => {
+  test('an expired run is hidden from readers but deleted only by the next write', async () => {
     let now = 1_000_000;
     const store = createFileRunStore({ directory, ageMaxMs: 1000, nowMs: () => now });
     const { id } = await store.save(numbered(1));
@@ -175,7 +175,7 @@ describe('files', () => {
     expect(await stored()).toEqual([`${third}.json`]);
   });
 
-  test('saving a run again renews its age', async () => {
+  test('saving a run again resets its age', async () => {
     let now = 1_000_000;
     const store = createFileRunStore({ directory, ageMaxMs: 1000, nowMs: () => now });
     const { id } = await store.save(RUN);
@@ -201,14 +201,14 @@ describe('files', () => {
     );
   });
 
-  test('a run larger than the whole store is refused and evicts nothing', async () => {
+  test('rejects a run larger than the whole store and evicts nothing', async () => {
     const store = createFileRunStore({ directory, bytesMax: 1500, nowMs: Date.now });
     await store.save(numbered(1));
     expect(await codeOf(store.save({ ...RUN, reproduce: 'x'.repeat(2000) }))).toBe('run/store_unavailable');
     expect((await stored()).length).toBe(1);
   });
 
-  test('temporary files of processes that died are removed after a while; other files are left alone', async () => {
+  test('removes stale temporary files and leaves other files alone', async () => {
     const store = createFileRunStore({ directory, nowMs: Date.now });
     const old = new Date(Date.now() - 60 * 60 * 1000);
     for (const name of ['dead.tmp', 'README']) {
@@ -227,19 +227,22 @@ describe('files', () => {
     expect(await codeOf(store.describe('0'.repeat(32)))).toBe('run/store_unavailable');
   });
 
-  test.runIf(process.platform === 'linux')('so is one where none can be made, such as under /proc', async () => {
-    const store = createFileRunStore({ directory: '/proc/quorate/runs', nowMs: Date.now });
-    await expect(store.save(RUN)).rejects.toMatchObject({
-      failure: {
-        code: 'run/store_unavailable',
-        received: '/proc/quorate/runs',
-        nextStep: expect.stringContaining('QUORATE_STATE_DIR'),
-      },
-    });
-    expect(await codeOf(store.describe('0'.repeat(32)))).toBe('run/not_found');
-  });
+  test.runIf(process.platform === 'a directory that cannot be created, such as under /proc, is a failure too')(
+    'so is one where none can be made, such as under /proc',
+    async () => {
+      const store = createFileRunStore({ directory: '/proc/quorate/runs', nowMs: Date.now });
+      await expect(store.save(RUN)).rejects.toMatchObject({
+        failure: {
+          code: 'run/store_unavailable',
+          received: '/proc/quorate/runs',
+          nextStep: expect.stringContaining('QUORATE_STATE_DIR'),
+        },
+      });
+      expect(await codeOf(store.describe('0'.repeat(32)))).toBe('run/not_found');
+    },
+  );
 
-  test('several processes write, read and evict in one directory, and nothing breaks', {
+  test('several processes can write, read and evict in one directory concurrently', {
     timeout: 60_000,
   }, async () => {
     const script = fileURLToPath(new URL('testdata/store-writer.ts', import.meta.url));
@@ -260,14 +263,14 @@ describe('files', () => {
     expect(results.flatMap((result) => result.problems)).toEqual([]);
     expect(new Set(results.flatMap((result) => result.ids)).size).toBe(80);
 
-    const left = await stored();
-    const sizes = await Promise.all(left.map(async (name) => (await stat(join(directory, name))).size));
+    const remaining = await stored();
+    const sizes = await Promise.all(remaining.map(async (name) => (await stat(join(directory, name))).size));
     const total = sizes.reduce((sum, size) => sum + size, 0);
-    expect(left.every((name) => name.endsWith('.json'))).toBe(true);
+    expect(remaining.every((name) => name.endsWith('.json'))).toBe(true);
     expect(total).toBeLessThanOrEqual(bytesMax);
     // Eviction stops at the limit instead of emptying the store.
     expect(total).toBeGreaterThan(bytesMax / 2);
     const store = createFileRunStore({ directory, nowMs: Date.now });
-    for (const name of left) expect((await store.describe(name.slice(0, 32))).tool).toBe('store_writer');
+    for (const name of remaining) expect((await store.describe(name.slice(0, 32))).tool).toBe('store_writer');
   });
 });

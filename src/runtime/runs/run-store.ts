@@ -1,14 +1,13 @@
 /**
- * Runs kept as files, one per run, in a directory that several server processes share without locks
- * (`stored-files.ts`).
+ * Stores runs as one file each, in a directory that several server processes share without locks (`stored-files.ts`).
  *
- * The id is the fingerprint of the canonical JSON, and the file holds exactly that text. So a file proves its own
- * integrity: one that does not hash to its name (cut off by a power failure, or edited) is removed and counts as
- * absent. Two processes that write the same run write the same bytes, so it does not matter which one wins. Files of
- * format 1 do not contain its number, which keeps the ids of released runs; later formats write it as `format`.
+ * Runs are content-addressed: the id is the fingerprint of the canonical JSON, and the file contains exactly that text.
+ * A file whose hash does not match its name (truncated by a power failure, or edited) is removed and treated as
+ * missing. Concurrent writers of the same run write the same bytes, so the race is harmless. Format 1 files omit the
+ * format number, which keeps the ids of released runs stable; later formats store it as `format`.
  *
- * A reader of one page usually wants the next, so the last run stays in memory as long as its file exists. Its content
- * cannot change, because the id is its hash.
+ * Readers usually page sequentially, so the most recently read run is cached while its file exists. The cache cannot go
+ * stale, because the id is the content hash.
  */
 import { readFile, rm } from 'node:fs/promises';
 import { canonicalJson } from '../../kernel/canonical-json.ts';
@@ -17,37 +16,37 @@ import { murmurHash3 } from '../../kernel/fingerprint.ts';
 import { isNewer, newerFormat } from '../../kernel/newer-format.ts';
 import type { RunContent, RunReader, RunWriter } from '../registry/define-tool.ts';
 import { describeRun, failOnMissingRun, pageOf, runReference } from './run-pages.ts';
-import { type FileKind, fileOf, freshSize, orAbsent, reportingStore, storeFile } from './stored-files.ts';
+import { type FileKind, fileOf, freshSize, ignoreNotFound, storeFile, withStoreErrors } from './stored-files.ts';
 
 const STORE_BYTES_MAX = 256 * 1024 * 1024;
 const FORMAT = 1;
 export const RUN_AGE_MAX_MS = 7 * 24 * 60 * 60 * 1000;
-/** A larger run is read again for every page. */
-const KEPT_BYTES_MAX = 32 * 1024 * 1024;
+/** Larger runs are not cached, and are re-read for every page. */
+const CACHE_BYTES_MAX = 32 * 1024 * 1024;
 
 export interface FileRunStoreOptions {
   readonly directory: string;
-  /** All runs together; the oldest are removed first. A single larger run is refused. */
+  /** Total size limit; the oldest runs are evicted first. A single run above the limit is rejected. */
   readonly bytesMax?: number;
   readonly ageMaxMs?: number;
   readonly nowMs: () => number;
 }
 
-/** The run that was read last. */
-interface Kept {
+/** Caches the most recently read run. */
+interface RunCache {
   run?: { readonly id: string; readonly content: RunContent };
 }
 
 /** Touches the disk only when the first run is saved. */
 export function createFileRunStore(options: FileRunStoreOptions): RunWriter & RunReader {
-  const kind: FileKind = { ending: '.json', bytesMax: STORE_BYTES_MAX, ageMaxMs: RUN_AGE_MAX_MS, ...options };
+  const kind: FileKind = { extension: '.json', bytesMax: STORE_BYTES_MAX, ageMaxMs: RUN_AGE_MAX_MS, ...options };
   const { directory } = kind;
-  const kept: Kept = {};
+  const cache: RunCache = {};
   return {
-    save: (run) => reportingStore(directory, () => saveRun(kind, run)),
-    describe: (runId) => reportingStore(directory, async () => describeRun(runId, await loadRun(kind, kept, runId))),
+    save: (run) => withStoreErrors(directory, () => saveRun(kind, run)),
+    describe: (runId) => withStoreErrors(directory, async () => describeRun(runId, await loadRun(kind, cache, runId))),
     readPage: (request) =>
-      reportingStore(directory, async () => pageOf(await loadRun(kind, kept, request.runId), request)),
+      withStoreErrors(directory, async () => pageOf(await loadRun(kind, cache, request.runId), request)),
   };
 }
 
@@ -59,20 +58,20 @@ async function saveRun(kind: FileKind, run: RunContent): Promise<{ id: string; u
   return runReference(id);
 }
 
-async function loadRun(kind: FileKind, kept: Kept, runId: string): Promise<RunContent> {
+async function loadRun(kind: FileKind, cache: RunCache, runId: string): Promise<RunContent> {
   // The id becomes a file name, so only valid ids are accepted.
   if (!/^[0-9a-f]{32}$/.test(runId)) return failOnMissingRun(runId);
   const file = fileOf(kind, runId);
   const size = await freshSize(kind, file);
   if (size === undefined) return failOnMissingRun(runId);
-  if (kept.run?.id === runId) return kept.run.content;
+  if (cache.run?.id === runId) return cache.run.content;
   const content = await readRun(file, runId);
-  if (size <= KEPT_BYTES_MAX) kept.run = { id: runId, content };
+  if (size <= CACHE_BYTES_MAX) cache.run = { id: runId, content };
   return content;
 }
 
 async function readRun(file: string, runId: string): Promise<RunContent> {
-  const bytes = await orAbsent(readFile(file));
+  const bytes = await ignoreNotFound(readFile(file));
   if (bytes === undefined) return failOnMissingRun(runId);
   if (murmurHash3(bytes) !== runId) {
     await rm(file, { force: true });
@@ -88,6 +87,6 @@ function failOnSize({ bytesMax }: FileKind, bytes: number): never {
     message: 'the result is larger than the whole run store',
     received: `${bytes} bytes`,
     expected: `at most ${bytesMax} bytes`,
-    nextStep: 'Ask for less, for example with "response_format":"concise".',
+    nextStep: 'Request less output, for example with "response_format":"concise".',
   });
 }

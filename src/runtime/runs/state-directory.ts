@@ -1,6 +1,6 @@
 /**
- * Where state that outlives a process is kept: the XDG base directory specification, with an override of our own.
- * The environment is an input.
+ * Locates the directory for persistent state, following the XDG Base Directory Specification with a quorate-specific
+ * override.
  */
 import { homedir } from 'node:os';
 import { isAbsolute, join, resolve } from 'node:path';
@@ -9,8 +9,8 @@ export type Environment = Readonly<Record<string, string | undefined>>;
 
 /** `QUORATE_STATE_DIR`, else `XDG_STATE_HOME/quorate`, else `~/.local/state/quorate`. Always absolute. */
 export function stateDirectory(environment: Environment): string {
-  const own = environment.QUORATE_STATE_DIR ?? '';
-  if (own !== '') return resolve(own);
+  const override = environment.QUORATE_STATE_DIR ?? '';
+  if (override !== '') return resolve(override);
   const xdg = environment.XDG_STATE_HOME ?? '';
   // The specification, under "Environment variables", says to ignore relative paths.
   if (isAbsolute(xdg)) return join(xdg, 'quorate');

@@ -1,8 +1,9 @@
 /**
- * Clients of known stores, which take one operation a line and answer one outcome a line, as clients that users write do.
+ * Built-in clients for common data stores. Like user-written clients, they read one operation per line and write one
+ * outcome per line.
  *
- * None repeats an operation by itself: a repeated write could be done twice. An error is certain only if the connection
- * was never made.
+ * They never retry, because a retried write could be applied twice. An error counts as a definite failure only if the
+ * connection was never established.
  */
 import { connect } from 'node:net';
 import { fail } from '../../kernel/failure.ts';
@@ -26,10 +27,10 @@ interface Outcome {
 type StoreClient = (address: string, operation: Operation, signal: AbortSignal) => Promise<Outcome>;
 
 const STORE_CLIENTS: ReadonlyMap<string, StoreClient> = new Map<string, StoreClient>([
-  ['@etcd', (address, operation, signal) => askEtcd(address, operation, false, signal)],
-  // Any member answers reads from its own copy.
-  ['@etcd-serializable-reads', (address, operation, signal) => askEtcd(address, operation, true, signal)],
-  ['@redis', askRedis],
+  ['@etcd', (address, operation, signal) => callEtcd(address, operation, false, signal)],
+  // Any member serves reads from its local replica.
+  ['@etcd-serializable-reads', (address, operation, signal) => callEtcd(address, operation, true, signal)],
+  ['@redis', callRedis],
 ]);
 
 /** Whether the command names a built-in client. A path, such as `./@name`, names a file. */
@@ -51,17 +52,17 @@ export function startStoreClient(
       expected: [...STORE_CLIENTS.keys()].join(', '),
       nextStep: 'For example: quorate test --store etcd. To start a file whose name begins with @, write ./@name.',
     });
-  const address = ownAddress(args, ports);
+  const address = requireAllowedAddress(args, ports);
   const abort = new AbortController();
-  const answer = async (line: string): Promise<void> => {
+  const handleLine = async (line: string): Promise<void> => {
     const operation = JSON.parse(line) as Operation;
     const outcome = await client(address, operation, abort.signal).catch(outcomeOfError);
     if (!abort.signal.aborted) listener.line(JSON.stringify({ id: operation.id, ...outcome }));
   };
-  return { write: (line) => void answer(line), pause: () => {}, resume: () => {}, kill: () => abort.abort() };
+  return { write: (line) => void handleLine(line), pause: () => {}, resume: () => {}, kill: () => abort.abort() };
 }
 
-function ownAddress(args: readonly string[], ports: ReadonlySet<number>): string {
+function requireAllowedAddress(args: readonly string[], ports: ReadonlySet<number>): string {
   const port = Number(/^(?:127\.0\.0\.1|localhost):(\d+)$/.exec(args.join(' '))?.[1]);
   if (ports.has(port)) return `127.0.0.1:${port}`;
   return fail('program/not_allowed', {
@@ -78,13 +79,13 @@ function outcomeOfError(error: unknown): Outcome {
   return { outcome: cause?.code === 'ECONNREFUSED' ? 'failed' : 'unknown', error: cause?.code ?? String(error) };
 }
 
-async function askEtcd(
+async function callEtcd(
   address: string,
   { f, key, value, from, to }: Operation,
   isSerializable: boolean,
   signal: AbortSignal,
 ): Promise<Outcome> {
-  const call = async (path: string, body: object): Promise<EtcdAnswer> => {
+  const call = async (path: string, body: object): Promise<EtcdResponse> => {
     const response = await fetch(`http://${address}/v3/kv/${path}`, {
       method: 'POST',
       body: JSON.stringify(body),
@@ -93,74 +94,74 @@ async function askEtcd(
       signal,
     });
     if (!response.ok) throw new Error(`status ${response.status}: ${(await response.text()).slice(0, 200)}`);
-    return (await response.json()) as EtcdAnswer;
+    return (await response.json()) as EtcdResponse;
   };
-  const name = inBase64(key);
+  const name = toBase64(key);
   if (f === 'read') {
     const { kvs } = await call('range', { key: name, serializable: isSerializable });
     const text = kvs?.[0]?.value;
     return { outcome: 'ok', value: text === undefined ? null : JSON.parse(Buffer.from(text, 'base64').toString()) };
   }
   if (f === 'write') {
-    await call('put', { key: name, value: inBase64(value) });
+    await call('put', { key: name, value: toBase64(value) });
     return { outcome: 'ok' };
   }
   const { succeeded } = await call('txn', {
-    compare: [{ key: name, target: 'VALUE', result: 'EQUAL', value: inBase64(from) }],
-    success: [{ requestPut: { key: name, value: inBase64(to) } }],
+    compare: [{ key: name, target: 'VALUE', result: 'EQUAL', value: toBase64(from) }],
+    success: [{ requestPut: { key: name, value: toBase64(to) } }],
   });
-  return succeeded === true ? { outcome: 'ok' } : { outcome: 'failed', error: 'another value' };
+  return succeeded === true ? { outcome: 'ok' } : { outcome: 'failed', error: 'value mismatch' };
 }
 
-interface EtcdAnswer {
+interface EtcdResponse {
   readonly kvs?: readonly { readonly value: string }[];
   readonly succeeded?: boolean;
 }
 
-function inBase64(value: unknown): string {
+function toBase64(value: unknown): string {
   return Buffer.from(JSON.stringify(value)).toString('base64');
 }
 
 const COMPARE_AND_SET =
   "if redis.call('get', KEYS[1]) == ARGV[1] then redis.call('set', KEYS[1], ARGV[2]) return 1 else return 0 end";
-/** The server says that it did nothing. */
-const REFUSED = /^(?:READONLY|MOVED|CLUSTERDOWN|LOADING|MASTERDOWN|NOREPLICAS)/;
+/** Errors which guarantee that the server did not execute the command. */
+const DEFINITE_FAILURE = /^(?:READONLY|MOVED|CLUSTERDOWN|LOADING|MASTERDOWN|NOREPLICAS)/;
 
-async function askRedis(address: string, operation: Operation): Promise<Outcome> {
+async function callRedis(address: string, operation: Operation): Promise<Outcome> {
   const { f, key, value, from, to } = operation;
   const name = JSON.stringify(key);
-  const words =
+  const command =
     f === 'read'
       ? ['GET', name]
       : f === 'write'
         ? ['SET', name, JSON.stringify(value)]
         : ['EVAL', COMPARE_AND_SET, '1', name, JSON.stringify(from), JSON.stringify(to)];
-  const reply = await redisReply(address, words);
+  const reply = await redisReply(address, command);
   if (reply.startsWith('-')) {
     const error = reply.slice(1).trim();
-    return { outcome: REFUSED.test(error) ? 'failed' : 'unknown', error };
+    return { outcome: DEFINITE_FAILURE.test(error) ? 'failed' : 'unknown', error };
   }
   if (f === 'read')
     return { outcome: 'ok', value: reply.startsWith('$-1') ? null : JSON.parse(reply.split('\r\n')[1] ?? '') };
-  return reply.startsWith(':0') ? { outcome: 'failed', error: 'another value' } : { outcome: 'ok' };
+  return reply.startsWith(':0') ? { outcome: 'failed', error: 'value mismatch' } : { outcome: 'ok' };
 }
 
-/** One connection for one command, so that no answer can be taken for another one's. */
-function redisReply(address: string, words: readonly string[]): Promise<string> {
+/** Uses one connection per command, so that replies cannot be mismatched. */
+function redisReply(address: string, command: readonly string[]): Promise<string> {
   const [host = '', port = ''] = address.split(':');
-  const lines = words.flatMap((word) => [`$${Buffer.byteLength(word)}`, word]);
+  const lines = command.flatMap((word) => [`$${Buffer.byteLength(word)}`, word]);
   return new Promise((resolve, reject) => {
     const socket = connect({ host, port: Number(port) });
-    // Nobody waits for a server that stands still at the end.
+    // A paused server must not keep this process alive.
     socket.unref();
     let text = '';
-    const giveUp = (cause: unknown): void => reject(new Error('no answer', { cause }));
-    socket.on('connect', () => socket.write(`*${words.length}\r\n${lines.join('\r\n')}\r\n`));
+    const giveUp = (cause: unknown): void => reject(new Error('no response', { cause }));
+    socket.on('connect', () => socket.write(`*${command.length}\r\n${lines.join('\r\n')}\r\n`));
     socket.on('data', (chunk) => {
       text += chunk.toString();
-      const isWhole =
+      const isComplete =
         text.startsWith('$') && !text.startsWith('$-1') ? text.split('\r\n').length > 2 : text.endsWith('\r\n');
-      if (!isWhole) return;
+      if (!isComplete) return;
       resolve(text);
       socket.destroy();
     });

@@ -1,9 +1,10 @@
 /**
- * Files of one kind in a directory that several processes share without locks: written whole or not at all, and evicted
- * by age and by size.
+ * Stores files of one kind in a directory that several processes share without locks, with atomic writes and eviction
+ * by age and size.
  *
- * Writes go to a temporary name and are renamed, so readers see a whole file or none. Every write removes expired
- * files, then the oldest until the rest fits. The last writer sees all files, so the limit holds once writing stops.
+ * Writes go to a temporary file that is then renamed, so readers never see a partial file. Every write evicts expired
+ * files, then the oldest files until the total fits. The last writer sees all files, so the limit holds once writes
+ * stop.
  */
 import { randomUUID } from 'node:crypto';
 import { readdir, rename, rm, stat, utimes, writeFile } from 'node:fs/promises';
@@ -11,61 +12,61 @@ import { join } from 'node:path';
 import { FailureError, fail } from '../../kernel/failure.ts';
 import { createDirectory } from './create-directory.ts';
 
-/** A temporary file this old belongs to a process that died. */
+/** A temporary file this old was left by a dead process. */
 const TEMPORARY_AGE_MAX_MS = 10 * 60 * 1000;
 
 export interface FileKind {
   readonly directory: string;
-  /** The ending of the names, e.g. `.json`: only such files are counted and removed. */
-  readonly ending: string;
-  /** All together; the oldest are removed first. */
+  /** File extension, e.g. `.json`. Only matching files are counted and evicted. */
+  readonly extension: string;
+  /** Total size limit; the oldest files are evicted first. */
   readonly bytesMax: number;
   readonly ageMaxMs: number;
   readonly nowMs: () => number;
 }
 
-/** Names are without the ending. */
+/** `name` excludes the extension. */
 export async function storeFile(kind: FileKind, name: string, bytes: Uint8Array): Promise<void> {
   await createDirectory(kind.directory);
   await writeAtomically(kind, fileOf(kind, name), bytes);
-  await evict(kind, `${name}${kind.ending}`);
+  await evict(kind, `${name}${kind.extension}`);
 }
 
-export function fileOf({ directory, ending }: FileKind, name: string): string {
+export function fileOf({ directory, extension: ending }: FileKind, name: string): string {
   return join(directory, `${name}${ending}`);
 }
 
 /**
- * The size of the file; undefined if it does not exist, or is too old or too large. Only writes remove files, so that a
- * clock that is wrong for a moment costs a reader nothing.
+ * The file size; undefined if the file is missing, expired or too large. Only writes delete files, so a briefly wrong
+ * clock in a reader loses no data.
  */
 export async function freshSize({ nowMs, ageMaxMs, bytesMax }: FileKind, file: string): Promise<number | undefined> {
-  const found = await orAbsent(stat(file));
-  if (found === undefined) return undefined;
-  return nowMs() - found.mtimeMs <= ageMaxMs && found.size <= bytesMax ? found.size : undefined;
+  const stats = await ignoreNotFound(stat(file));
+  if (stats === undefined) return undefined;
+  return nowMs() - stats.mtimeMs <= ageMaxMs && stats.size <= bytesMax ? stats.size : undefined;
 }
 
 /** Undefined if the file does not exist, or another process has just removed it. */
-export async function orAbsent<T>(action: Promise<T>): Promise<T | undefined> {
+export async function ignoreNotFound<T>(action: Promise<T>): Promise<T | undefined> {
   try {
     return await action;
   } catch (error) {
-    if (isAbsent(error)) return undefined;
+    if (isNotFound(error)) return undefined;
     throw error;
   }
 }
 
 const REASONS: Readonly<Record<string, string>> = {
   ENOSPC: 'the disk is full (ENOSPC)',
-  EDQUOT: 'the quota of this user is used up (EDQUOT)',
+  EDQUOT: 'the disk quota is exceeded (EDQUOT)',
   EROFS: 'the file system is read-only (EROFS)',
-  EACCES: 'this user may not write there (EACCES)',
-  ENOTDIR: 'a file is in the place of a directory (ENOTDIR)',
-  EEXIST: 'a file is in the place of a directory (EEXIST)',
+  EACCES: 'permission denied (EACCES)',
+  ENOTDIR: 'a path component is not a directory (ENOTDIR)',
+  EEXIST: 'a path component is not a directory (EEXIST)',
 };
 
-/** Turns errors of the file system into `run/store_unavailable`; failures and our own bugs pass through. */
-export async function reportingStore<T>(directory: string, action: () => Promise<T>): Promise<T> {
+/** Converts file system errors to `run/store_unavailable`; failures and internal errors pass through. */
+export async function withStoreErrors<T>(directory: string, action: () => Promise<T>): Promise<T> {
   try {
     return await action();
   } catch (error) {
@@ -75,9 +76,9 @@ export async function reportingStore<T>(directory: string, action: () => Promise
     return fail('run/store_unavailable', {
       message: `the run store cannot be used: ${REASONS[code] ?? code}`,
       received: directory,
-      expected: isFull ? 'room on its disk' : 'a directory that this process can create, read and write',
+      expected: isFull ? 'free disk space' : 'a directory that this process can create, read and write',
       nextStep: isFull
-        ? 'Make room, or set QUORATE_STATE_DIR to a directory on another disk.'
+        ? 'Free some space, or set QUORATE_STATE_DIR to a directory on another disk.'
         : 'Set QUORATE_STATE_DIR to a writable directory.',
     });
   }
@@ -102,41 +103,43 @@ interface StoredFile {
   readonly bytes: number;
 }
 
-/** Removes expired files, then the oldest until the rest fits; `kept` has just been written and stays. */
-async function evict(kind: FileKind, kept: string): Promise<void> {
+/** Removes expired files, then the oldest files until the total fits. The file just written is never removed. */
+async function evict(kind: FileKind, justWritten: string): Promise<void> {
   const files = await listFiles(kind);
   const remove = (file: StoredFile): Promise<void> => rm(join(kind.directory, file.name), { force: true });
   const expired = (file: StoredFile): boolean =>
     file.ageMs > (file.name.endsWith('.tmp') ? TEMPORARY_AGE_MAX_MS : kind.ageMaxMs);
-  await Promise.all(files.filter((file) => expired(file) && file.name !== kept).map(remove));
+  await Promise.all(files.filter((file) => expired(file) && file.name !== justWritten).map(remove));
 
-  const stored = files.filter((file) => file.name.endsWith(kind.ending) && !(expired(file) && file.name !== kept));
+  const stored = files.filter(
+    (file) => file.name.endsWith(kind.extension) && !(expired(file) && file.name !== justWritten),
+  );
   let bytes = stored.reduce((sum, file) => sum + file.bytes, 0);
   for (const file of stored.sort(byAgeThenName)) {
     if (bytes <= kind.bytesMax) return;
-    if (file.name === kept) continue;
+    if (file.name === justWritten) continue;
     await remove(file);
     bytes -= file.bytes;
   }
 }
 
-async function listFiles({ directory, ending, nowMs }: FileKind): Promise<StoredFile[]> {
+async function listFiles({ directory, extension: ending, nowMs }: FileKind): Promise<StoredFile[]> {
   const names = (await readdir(directory)).filter((name) => name.endsWith(ending) || name.endsWith('.tmp'));
   const now = nowMs();
   const files = await Promise.all(
     names.map(async (name) => {
-      const found = await orAbsent(stat(join(directory, name)));
-      return found === undefined ? [] : [{ name, ageMs: now - found.mtimeMs, bytes: found.size }];
+      const stats = await ignoreNotFound(stat(join(directory, name)));
+      return stats === undefined ? [] : [{ name, ageMs: now - stats.mtimeMs, bytes: stats.size }];
     }),
   );
   return files.flat();
 }
 
-/** Oldest first; files of the same time are sorted by name, so that all processes remove them in the same order. */
+/** Oldest first, with ties broken by name so that all processes evict in the same order. */
 function byAgeThenName(a: StoredFile, b: StoredFile): number {
   return b.ageMs - a.ageMs || (a.name < b.name ? -1 : 1);
 }
 
-function isAbsent(error: unknown): boolean {
+function isNotFound(error: unknown): boolean {
   return error instanceof Error && 'code' in error && error.code === 'ENOENT';
 }

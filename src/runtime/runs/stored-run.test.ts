@@ -1,5 +1,6 @@
 /**
- * Runs of other versions: those of 0.1.0 open in full, and those of a newer version are refused but not removed.
+ * Version compatibility: runs from 0.1.0 are fully readable, and runs from a newer version are rejected but not
+ * removed.
  */
 import { copyFile, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -17,7 +18,7 @@ beforeEach(async () => {
 });
 afterEach(() => rm(directory, { recursive: true }));
 
-test('a run stored by 0.1.0 opens in full: all parts, all pages, and an old cursor', async () => {
+test('reads a run stored by 0.1.0: all parts, all pages, and an old cursor', async () => {
   const file = fileURLToPath(new URL(`testdata/stored-0.1.0/${ID}.json`, import.meta.url));
   await copyFile(file, join(directory, `${ID}.json`));
   const store = createFileRunStore({ directory, nowMs: Date.now });
@@ -43,14 +44,14 @@ test('a run stored by 0.1.0 opens in full: all parts, all pages, and an old curs
   expect(page.items).toEqual([['n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7', 'n13', 'n19', 'n25', 'n36']]);
 });
 
-test('a run in a newer format is refused with its file and format, and is not removed', async () => {
+test('rejects a run in a newer format, reports its file and format, and keeps the file', async () => {
   const run = { format: 2, tool: 'analyze_quorum', reproduce: '', pages: [] };
   const name = `${fingerprint(run)}.json`;
   await writeFile(join(directory, name), canonicalJson(run));
   await expect(createFileRunStore({ directory, nowMs: Date.now }).describe(fingerprint(run))).rejects.toMatchObject({
     failure: {
       code: 'run/store_unavailable',
-      message: 'the run was made by a newer version of quorate',
+      message: 'the run was written by a newer version of quorate',
       path: join(directory, name),
       received: 'format 2',
       nextStep: expect.stringContaining('Update quorate'),

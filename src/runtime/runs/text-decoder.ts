@@ -1,6 +1,6 @@
 /**
- * Bytes of a file as text, whichever program saved it: UTF-8, or UTF-16 as Windows PowerShell writes it, with a byte
- * order mark or without, and lines that end as on old Macs. The first piece decides; invalid UTF-8 becomes U+FFFD.
+ * Decodes file bytes as UTF-8 or UTF-16 (as written by Windows PowerShell), with or without a byte order mark, and
+ * converts classic Mac (CR) line endings. The encoding is detected from the first chunk. Invalid UTF-8 becomes U+FFFD.
  */
 import { StringDecoder } from 'node:string_decoder';
 import { TextDecoder } from 'node:util';
@@ -8,15 +8,15 @@ import { TextDecoder } from 'node:util';
 export type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be';
 
 export class FileDecoder {
-  #decoder: { readonly write: (piece: Buffer) => string; readonly end: () => string } | undefined;
-  #hasOldLineEnds = false;
+  #decoder: { readonly write: (chunk: Buffer) => string; readonly end: () => string } | undefined;
+  #hasCrLineEndings = false;
 
-  write(piece: Buffer): string {
-    if (this.#decoder !== undefined) return this.#withLineFeeds(this.#decoder.write(piece));
-    if (piece.length === 0) return '';
-    this.#decoder = decoderOf(encodingOf(piece));
-    const text = this.#decoder.write(piece).replace(/^\uFEFF/, '');
-    this.#hasOldLineEnds = /\r./.test(text) && !text.includes('\n');
+  write(chunk: Buffer): string {
+    if (this.#decoder !== undefined) return this.#withLineFeeds(this.#decoder.write(chunk));
+    if (chunk.length === 0) return '';
+    this.#decoder = decoderOf(encodingOf(chunk));
+    const text = this.#decoder.write(chunk).replace(/^\uFEFF/, '');
+    this.#hasCrLineEndings = /\r./.test(text) && !text.includes('\n');
     return this.#withLineFeeds(text);
   }
 
@@ -25,24 +25,24 @@ export class FileDecoder {
   }
 
   #withLineFeeds(text: string): string {
-    return this.#hasOldLineEnds ? text.replaceAll('\r', '\n') : text;
+    return this.#hasCrLineEndings ? text.replaceAll('\r', '\n') : text;
   }
 }
 
-/** Node's own is several times faster for UTF-8 in pieces. */
+/** For streamed UTF-8, Node's StringDecoder is several times faster than TextDecoder. */
 function decoderOf(encoding: Encoding) {
   if (encoding === 'utf-8') return new StringDecoder('utf8');
   const decoder = new TextDecoder(encoding);
-  return { write: (piece: Buffer) => decoder.decode(piece, { stream: true }), end: () => decoder.decode() };
+  return { write: (chunk: Buffer) => decoder.decode(chunk, { stream: true }), end: () => decoder.decode() };
 }
 
-/** Enough to tell UTF-16 by its zeros. */
-const LOOKED_AT_BYTES = 64;
+/** Enough bytes to detect UTF-16 from its zero bytes. */
+const SNIFF_BYTES = 64;
 
-export function encodingOf(piece: Uint8Array): Encoding {
-  if (piece[0] === 0xff && piece[1] === 0xfe) return 'utf-16le';
-  if (piece[0] === 0xfe && piece[1] === 0xff) return 'utf-16be';
-  const start = piece.subarray(0, LOOKED_AT_BYTES);
+export function encodingOf(chunk: Uint8Array): Encoding {
+  if (chunk[0] === 0xff && chunk[1] === 0xfe) return 'utf-16le';
+  if (chunk[0] === 0xfe && chunk[1] === 0xff) return 'utf-16be';
+  const start = chunk.subarray(0, SNIFF_BYTES);
   const zerosAt = (parity: number): number => start.filter((byte, index) => byte === 0 && index % 2 === parity).length;
   const even = zerosAt(0);
   const odd = zerosAt(1);

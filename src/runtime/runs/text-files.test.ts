@@ -26,19 +26,19 @@ execFileSync('mkfifo', [join(allowed, 'pipe')]);
 const files = createTextFiles([allowed]);
 const textOf = (path: string): string => files.read(path, ({ chunks }) => [...chunks].join(''));
 
-function codeOf(path: string, of = files): string {
-  const read = attempt(() => of.read(path, ({ chunks }) => [...chunks].join('')));
+function codeOf(path: string, source = files): string {
+  const read = attempt(() => source.read(path, ({ chunks }) => [...chunks].join('')));
   return read.ok ? 'read' : `${read.failure.code}: ${read.failure.message}`;
 }
 
-describe('what lies under a root', () => {
-  test('is read in full, even if a character spans two pieces', () => {
+describe('a file under an allowed root', () => {
+  test('is read in full, even if a character spans two chunks', () => {
     expect(textOf('long.txt')).toBe(LONG);
     expect(textOf(join(allowed, 'inner', '..', 'inner', 'short.txt'))).toBe('inner');
     expect(textOf(join(folder, 'way-in'))).toBe(LONG);
   });
 
-  test('is unpacked if it is compressed, under any name', () => {
+  test('is decompressed if it is gzipped, regardless of its name', () => {
     expect(textOf('packed')).toBe(LONG);
     expect(codeOf('cut.gz')).toBe('file/unreadable: the file is compressed but incomplete');
   });
@@ -47,14 +47,14 @@ describe('what lies under a root', () => {
     ['UTF-8 with a byte order mark', Buffer.from('\uFEFFa ü\nb')],
     ['UTF-16', Buffer.from('\uFEFFa ü\nb', 'utf16le')],
     ['UTF-16 without a byte order mark', Buffer.from('a ü\nb', 'utf16le')],
-    ['UTF-16 with the high byte first', Buffer.from('\uFEFFa ü\nb', 'utf16le').swap16()],
-    ['line ends of old Macs', Buffer.from('a ü\rb')],
-  ])('is the same text in %s', (_, bytes) => {
+    ['big-endian UTF-16', Buffer.from('\uFEFFa ü\nb', 'utf16le').swap16()],
+    ['UTF-8 with CR line endings', Buffer.from('a ü\rb')],
+  ])('is decoded correctly from %s', (_, bytes) => {
     writeFileSync(join(allowed, 'saved.txt'), bytes);
     expect(textOf('saved.txt')).toBe('a ü\nb');
   });
 
-  test('says what an archive is', () => {
+  test('is rejected with its format if it is an archive', () => {
     writeFileSync(join(allowed, 'logs.zip'), Buffer.from('PK\u0003\u0004…'));
     expect(codeOf('logs.zip')).toBe('file/unreadable: the file is a zip archive');
   });
@@ -63,14 +63,14 @@ describe('what lies under a root', () => {
     expect(textOf('latin1.txt')).toBe('a\uFFFDb');
   });
 
-  test('is listed alone, a folder by its files', () => {
+  test('is listed as itself, while a directory lists its files', () => {
     expect(files.list('long.txt')).toEqual(['long.txt']);
     expect(files.list('missing.txt')).toEqual(['missing.txt']);
     expect(files.list(allowed)).toContain(join(allowed, 'long.txt'));
     expect(createTextFiles([]).list(allowed)).toEqual([allowed]);
   });
 
-  test('says how far it was read', () => {
+  test('reports how many bytes have been read', () => {
     files.read('long.txt', (file) => {
       expect(file.bytesRead).toBe(0);
       const [first = ''] = file.chunks;
@@ -79,7 +79,7 @@ describe('what lies under a root', () => {
     });
   });
 
-  test('is closed again, even if its reader fails', () => {
+  test('is closed even if the callback throws', () => {
     const open = (): number => readdirSync('/proc/self/fd').length;
     const before = open();
     for (let round = 0; round < 5; round++) {
@@ -93,15 +93,15 @@ describe('what lies under a root', () => {
     expect(open()).toBe(before);
   });
 
-  test('is refused if it is not a file', () => {
+  test('is rejected if it is missing or not a regular file', () => {
     expect(codeOf('missing.txt')).toBe('file/unreadable: the file does not exist');
     expect(codeOf('inner')).toBe('file/unreadable: the file is a directory');
     expect(codeOf('pipe')).toBe('file/unreadable: the file cannot be read (not a regular file)');
   });
 });
 
-describe('what lies outside', () => {
-  const outside = 'file/not_allowed: the file is outside the folders that this server may read';
+describe('a path outside the allowed roots', () => {
+  const outside = 'file/not_allowed: the file is outside the directories that this server may read';
 
   test.each([
     ['../secret.txt'],
@@ -110,17 +110,17 @@ describe('what lies outside', () => {
     ['way-out'],
     ['/etc/passwd'],
     ['../does-not-exist'],
-  ])('%s is refused, without revealing whether it exists', (path) => {
+  ])('rejects %s without revealing whether it exists', (path) => {
     expect(codeOf(path)).toBe(outside);
   });
 
-  test('is everything if there are no roots', () => {
+  test('every path is rejected if there are no roots', () => {
     expect(codeOf(join(allowed, 'long.txt'), createTextFiles([]))).toBe(
       'file/not_allowed: this server may not read files',
     );
   });
 
-  test('is everything for a server that was started in the root of the file system', () => {
+  test('a server started in the file system root has no allowed roots', () => {
     expect(rootsOfDirectory('/')).toEqual([]);
     expect(rootsOfDirectory(allowed)).toEqual([allowed]);
   });

@@ -1,6 +1,4 @@
-/**
- * One call on one thread of the pool.
- */
+/** Runs one call on a pool thread. */
 import { type Pool, TerminateError } from 'workerpool';
 import type { Result } from '../../kernel/failure.ts';
 import type { ToolAnswer } from '../registry/define-tool.ts';
@@ -16,26 +14,29 @@ export interface ThreadCall extends Omit<WorkerCall, 'wantsProgress' | 'wantsPag
   readonly interruption?: CallOptions['interruption'];
 }
 
-/** A thread may end just when a call is sent to it; several in a row cannot start at all. */
-const STARTS_MAX = 3;
-/** How workerpool 10.0.3 refuses a call for a thread that had ended before; it then forgets that thread. */
-const ENDED_BEFORE = 'Worker is terminated';
+/**
+ * A thread may exit just as a call is sent to it, so the call is retried. Repeated failures mean that threads cannot
+ * start.
+ */
+const START_ATTEMPTS_MAX = 3;
+/** The error from workerpool 10.0.3 when the chosen thread has already exited; the pool then discards that thread. */
+const WORKER_TERMINATED_MESSAGE = 'Worker is terminated';
 
-/** Undefined if `stopping` ended the call first. Rejects if the thread crashes. */
+/** Returns undefined if `stopSignal` aborts first. Rejects if the thread crashes. */
 export async function runOnThread(
   pool: Pool,
   { progress, showPage, onInputs, interruption, ...call }: ThreadCall,
-  onBegun: (thread: string | undefined) => void,
-  stopping: AbortSignal,
+  onStart: (thread: string | undefined) => void,
+  stopSignal: AbortSignal,
 ): Promise<Result<ToolAnswer> | undefined> {
-  for (let starts = 1; !stopping.aborted; ) {
+  for (let attempts = 1; !stopSignal.aborted; ) {
     const cancelled = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
-    let isBegun = false;
+    let hasStarted = false;
     const listen = (event: WorkerEvent): void => {
-      if (stopping.aborted) return;
+      if (stopSignal.aborted) return;
       if ('thread' in event) {
-        isBegun = true;
-        onBegun(event.thread);
+        hasStarted = true;
+        onStart(event.thread);
       } else if ('page' in event) showPage?.(event.page);
       else if ('inputs' in event) onInputs?.(event.inputs);
       else progress?.(event.done, event.total, event.message);
@@ -55,25 +56,28 @@ export async function runOnThread(
     };
     if (interruption?.aborted === true) exhaustBudget();
     interruption?.addEventListener('abort', exhaustBudget, { once: true });
-    stopping.addEventListener('abort', stop, { once: true });
+    stopSignal.addEventListener('abort', stop, { once: true });
     try {
       return (await task) as Result<ToolAnswer>;
     } catch (error) {
-      if (stopping.aborted) return undefined;
+      if (stopSignal.aborted) return undefined;
       wakeQueue(pool);
       if (!(error instanceof TerminateError)) throw error;
-      if (error.message === ENDED_BEFORE) continue;
-      if (isBegun || starts === STARTS_MAX) throw error;
-      starts += 1;
+      if (error.message === WORKER_TERMINATED_MESSAGE) continue;
+      if (hasStarted || attempts === START_ATTEMPTS_MAX) throw error;
+      attempts += 1;
     } finally {
-      stopping.removeEventListener('abort', stop);
+      stopSignal.removeEventListener('abort', stop);
       interruption?.removeEventListener('abort', exhaustBudget);
     }
   }
   return undefined;
 }
 
-/** workerpool 10.0.3 forgets waiting calls when a thread ends by itself; adding any call wakes it up. */
+/**
+ * workerpool 10.0.3 stops dispatching queued calls after a thread exits on its own; submitting any call resumes
+ * dispatch.
+ */
 function wakeQueue(pool: Pool): void {
   if (pool.stats().pendingTasks > 0) pool.exec('methods').catch(() => {});
 }

@@ -1,12 +1,12 @@
 /**
- * How long a thread has computed, as Linux counts it.
+ * Measures the CPU time of a thread on Linux.
  *
- * On a busy machine a call of ten milliseconds may last a second; that does not make it a long one.
+ * Wall-clock time is unsuitable for classifying calls: on a busy machine, 10 ms of work may take a second.
  */
 import { readFileSync, readlinkSync } from 'node:fs';
 
-/** The name of this thread for others, e.g. `4711/task/4713`; undefined where the system has none. */
-export function ownThread(): string | undefined {
+/** The /proc path of the current thread, e.g. `4711/task/4713`; undefined on systems without one. */
+export function currentThreadPath(): string | undefined {
   try {
     return readlinkSync('/proc/thread-self');
   } catch {
@@ -14,11 +14,11 @@ export function ownThread(): string | undefined {
   }
 }
 
-/** Undefined if the system does not say, or the thread has ended. */
-export function computedMs(thread: string | undefined): number | undefined {
+/** Returns undefined if the system does not report CPU time, or the thread has exited. */
+export function threadCpuMs(thread: string | undefined): number | undefined {
   if (thread === undefined) return undefined;
   try {
-    // proc(5): time spent on the processor, in nanoseconds, then time spent waiting for it.
+    // proc(5): the first field is the CPU time in nanoseconds.
     return Number(readFileSync(`/proc/${thread}/schedstat`, 'utf8').split(' ')[0]) / 1e6;
   } catch {
     return undefined;

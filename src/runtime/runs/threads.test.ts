@@ -7,7 +7,7 @@ import { bundle } from './testdata/bundle.ts';
 import { runOnThread } from './thread-call.ts';
 import { startThreads } from './threads.ts';
 
-test('a time limit for all calls leaves a call the limit it states itself', async () => {
+test('a per-call time limit overrides the pool default', async () => {
   const runDirectory = await mkdtemp(join(tmpdir(), 'quorate-threads-'));
   const script = pathToFileURL(await bundle(new URL('testdata/pool-worker.ts', import.meta.url))).href;
   const limits = { threads: 1, waitingMax: 9, heapMaxMb: 256, timeLimitMs: 40 };

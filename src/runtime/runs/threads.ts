@@ -1,12 +1,10 @@
-/**
- * Starts the threads of a pool: each runs the program's own file, which makes itself a worker.
- */
+/** Starts a worker pool. Each thread runs the program's own entry file, which then acts as a worker. */
 import { fileURLToPath } from 'node:url';
 import { pool as createPool, type Pool } from 'workerpool';
 import type { WorkerStart } from './worker-data.ts';
 
-/** How long a cancelled call may take to notice; its thread is terminated after at most twice this. */
-const STOPPING_TIME_MS = 250;
+/** Grace period for a canceled call; its thread is terminated after at most twice this time. */
+const CANCEL_GRACE_MS = 250;
 
 export interface ThreadOptions extends WorkerStart {
   readonly threads: number;
@@ -21,7 +19,7 @@ export function startThreads({ threads, waitingMax, heapMaxMb, ...start }: Threa
     workerType: 'thread',
     maxWorkers: threads,
     maxQueueSize: waitingMax,
-    workerTerminateTimeout: STOPPING_TIME_MS,
+    workerTerminateTimeout: CANCEL_GRACE_MS,
     workerThreadOpts: {
       workerData: start satisfies WorkerStart,
       // Output of a thread must not reach standard output, which carries JSON-RPC.

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { throttleProgress } from './throttle-progress.ts';
 
-test('one report per interval passes, and the last', () => {
+test('emits one report per interval, plus the final report', () => {
   let now = 0;
   const passed: number[] = [];
   const progress = throttleProgress(

@@ -1,9 +1,7 @@
-/**
- * Limits the rate of progress reports at their source, so that tools may report as often as they like.
- */
+/** Rate-limits progress reports at the source, so that tools may report as often as is convenient. */
 import type { ToolContext } from '../registry/define-tool.ts';
 
-/** Passes on the first report, then at most one per interval, and the last one. */
+/** Emits the first report, then at most one per interval, and the final report. */
 export function throttleProgress(
   report: ToolContext['progress'],
   nowMs: () => number,

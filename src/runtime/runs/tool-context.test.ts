@@ -29,9 +29,9 @@ function budgetAt(
 }
 
 test.each([
-  ['a call without a time limit gets the one that the schemas promise', {}, undefined, TIME_LIMIT_MS_DEFAULT],
-  ['a call that waited gets what is left of its time', { time_limit_ms: 5_000 }, 3_000, 3_000],
-  ['a call that asks for less than is left gets that', { time_limit_ms: 2_000 }, 3_000, 2_000],
+  ['a call without a time limit gets the documented default', {}, undefined, TIME_LIMIT_MS_DEFAULT],
+  ['a queued call gets only its remaining time', { time_limit_ms: 5_000 }, 3_000, 3_000],
+  ['a call keeps a limit that is shorter than its remaining time', { time_limit_ms: 2_000 }, 3_000, 2_000],
 ])('%s', (_, input, timeLeftMs, limitMs) => {
   let now = 0;
   const budget = budgetAt(() => now, input, timeLeftMs);
@@ -45,7 +45,7 @@ test.each([
 test.each([
   [600, 1_400],
   [5_000, 1_000],
-])('a start-up of %i ms leaves %i ms of a limit of 2000', (startUpMs, leftMs) => {
+])('a startup time of %i ms leaves %i ms of a 2000 ms limit', (startUpMs, leftMs) => {
   let now = 0;
   const budget = budgetAt(() => now, { time_limit_ms: 2_000 }, undefined, startUpMs);
   now = leftMs - 1;
@@ -55,6 +55,6 @@ test.each([
   expect(budget.exhausted).toBe('time limit of 2000 ms reached');
 });
 
-test('the longest time limit ends a search before the pool ends its call', () => {
+test('the maximum time limit is shorter than the pool timeout', () => {
   expect(TIME_LIMIT_MS_MAX).toBeLessThan(CALL_TIME_MAX_MS);
 });

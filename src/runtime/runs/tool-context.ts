@@ -1,6 +1,6 @@
 /**
- * The context of one call, wherever it runs: seed, budget, progress, cancellation, and the stores of runs and
- * checkpoints.
+ * Builds the context of a call for any executor: seed, budget, progress, cancellation, and the run and checkpoint
+ * stores.
  */
 import { type Budget, createBudget } from '../../kernel/budget.ts';
 import type { CheckpointStore, TextFiles } from '../../kernel/call-services.ts';
@@ -8,7 +8,7 @@ import { TIME_LIMIT_MS_DEFAULT } from '../../kernel/limits.ts';
 import type { Programs } from '../../kernel/programs.ts';
 import type { RunReader, RunWriter, ToolContext } from '../registry/define-tool.ts';
 import type { AnyTool } from '../registry/tool-registry.ts';
-import { type PartRunner, runPartsHere } from './parts.ts';
+import { type PartRunner, runPartsInline } from './parts.ts';
 import { NO_PROGRAMS } from './programs.ts';
 import { throttleProgress } from './throttle-progress.ts';
 
@@ -20,22 +20,22 @@ export interface CallEnvironment {
   readonly runs: RunWriter & RunReader;
   readonly checkpoints: CheckpointStore;
   readonly files: TextFiles;
-  /** By default none may be started. */
+  /** By default, no programs may be started. */
   readonly programs?: Programs | undefined;
-  /** A clock that never goes back. */
+  /** A monotonic clock. */
   readonly nowMs: () => number;
   readonly progress: ToolContext['progress'] | undefined;
   readonly showPage?: ToolContext['showPage'];
   readonly signal: AbortSignal;
   /** Whether the caller cancelled or interrupted the call. Unlike the signal, it can change while the tool computes. */
   readonly isCancelled: () => boolean;
-  /** Threads for the parts of a call; by default they run here, one after the other. */
+  /** Runs the parts of a call; by default sequentially on the current thread. */
   readonly runParts?: PartRunner | undefined;
-  /** Replaces the time limit of the call. */
+  /** Overrides the time limit of the call. */
   readonly timeLimitMs?: number | undefined;
-  /** Time that passed before the call could begin. It counts against the time limit, up to half of it. */
+  /** Time elapsed before the call started. It is deducted from the time limit, up to half of the limit. */
   readonly startUpMs?: number | undefined;
-  /** What is left for a call that had to wait: its own time limit may be shorter, but not longer. */
+  /** Time remaining after queueing; caps the call's time limit. */
   readonly timeLeftMs?: number | undefined;
 }
 
@@ -44,14 +44,18 @@ export function createToolContext(
   input: { readonly seed?: number; readonly time_limit_ms?: number },
   environment: CallEnvironment,
 ): ToolContext {
-  const { runs, checkpoints, files, showPage, signal, programs = NO_PROGRAMS, runParts = runPartsHere } = environment;
+  const { runs, checkpoints, files, showPage, signal, programs = NO_PROGRAMS, runParts = runPartsInline } = environment;
   const { nowMs, progress, isCancelled, timeLimitMs, timeLeftMs = Number.POSITIVE_INFINITY } = environment;
   const limitMs = Math.min(timeLeftMs, timeLimitMs ?? input.time_limit_ms ?? TIME_LIMIT_MS_DEFAULT);
   const startMs = nowMs();
   const availableMs = limitMs - Math.min(environment.startUpMs ?? 0, limitMs / 2);
-  const budgetOf = (forMs: number): Budget =>
-    createBudget({ steps: STEPS_MAX, deadline: { nowMs, atMs: nowMs() + forMs, limitMs }, isInterrupted: isCancelled });
-  const leftMs = (): number => Math.max(1, Math.round(startMs + availableMs - nowMs()));
+  const budgetOf = (durationMs: number): Budget =>
+    createBudget({
+      steps: STEPS_MAX,
+      deadline: { nowMs, atMs: nowMs() + durationMs, limitMs },
+      isInterrupted: isCancelled,
+    });
+  const remainingMs = (): number => Math.max(1, Math.round(startMs + availableMs - nowMs()));
   const budget = budgetOf(availableMs);
   return {
     seed: input.seed ?? 0,
@@ -65,6 +69,6 @@ export function createToolContext(
     programs,
     elapsedMs: () => nowMs() - startMs,
     inParts: (parts, onDone = () => {}, sharing = 'freely') =>
-      runParts({ tool, parts, onDone, sharing, budget, budgetOf, leftMs, signal }),
+      runParts({ tool, parts, onDone, sharing, budget, budgetOf, remainingMs, signal }),
   };
 }

@@ -1,9 +1,9 @@
 /**
- * The worker's side of the pool: one call at a time, with the stores opened in this thread.
+ * The worker side of the pool. It runs one call at a time, with stores opened in this thread.
  *
- * There are two ways to cancel a call, because a computing thread reads no messages: a shared flag, which the budget
- * checks together with the clock, and the tool's signal, for tools that wait. If neither helps, the pool terminates the
- * thread.
+ * A busy thread cannot receive messages, so there are two cancellation mechanisms: a shared flag, which the budget
+ * polls together with the clock, and the abort signal, for tools that wait. If neither stops the tool, the pool
+ * terminates the thread.
  */
 import { performance } from 'node:perf_hooks';
 import { workerData } from 'node:worker_threads';
@@ -21,18 +21,18 @@ import { createThreadedParts } from './parts.ts';
 import { createPrograms } from './programs.ts';
 import { createFileRunStore } from './run-store.ts';
 import { createTextFiles } from './text-files.ts';
-import { ownThread } from './thread-time.ts';
+import { currentThreadPath } from './thread-time.ts';
 import { createToolContext } from './tool-context.ts';
 import type { WorkerPart, WorkerStart } from './worker-data.ts';
 
-/** Data for a call. */
+/** The request sent to a worker for each call. */
 export interface WorkerCall {
   readonly toolName: string;
   /** The arguments as JSON; absent if the call has none. */
   readonly argsText: string | undefined;
-  /** The longest time limit that it may have now. */
+  /** Upper bound on the call's time limit. */
   readonly timeLeftMs: number;
-  /** The wall-clock time from which its time limit counts; by default, from when the tool begins. */
+  /** Wall-clock time from which the time limit counts; defaults to when the tool starts. */
   readonly sinceEpochMs?: number | undefined;
   readonly wantsProgress: boolean;
   /** See `ToolContext.showPage`. */
@@ -43,15 +43,15 @@ export interface WorkerCall {
   readonly cancelled: Int32Array;
 }
 
-/** What a thread says during a call: once that the tool begins, then how far it is, and the page for the person. */
-export type WorkerEvent = BegunEvent | ProgressEvent | PageEvent | InputsEvent;
+/** Events that a worker emits during a call: start, progress, the HTML page and the recorded inputs. */
+export type WorkerEvent = StartEvent | ProgressEvent | PageEvent | InputsEvent;
 
 interface InputsEvent {
   readonly inputs: readonly InputFile[];
 }
 
-interface BegunEvent {
-  /** See `ownThread`. */
+interface StartEvent {
+  /** See `currentThreadPath`. */
   readonly thread: string | undefined;
 }
 
@@ -66,29 +66,32 @@ interface ProgressEvent {
 }
 
 /**
- * A thread that holds more after a call ends when it is idle, and the next call gets a new one: memory that V8 has taken
- * seldom goes back otherwise.
+ * A thread that holds more memory than this after a call exits when idle, and the next call gets a new thread. V8
+ * rarely returns memory to the system otherwise.
  */
 const IDLE_BYTES_MAX = 96 * 1024 ** 2;
 const IDLE_MS = 1_000;
 
-/** Fails with `input/unknown_tool` if there is none of that name. */
+/** Fails with `input/unknown_tool` if no tool has that name. */
 export type FindTool = (name: string) => AnyTool | Promise<AnyTool>;
 
-/** Turns this thread into a worker that calls the tools it is given by name. For the thread's entry; returns at once. */
+/**
+ * Registers this thread as a worker that calls tools by name. Call it from the thread's entry point; it returns
+ * immediately.
+ */
 export function startToolWorker(findTool: FindTool): void {
   const start = workerData as WorkerStart;
   const { runDirectory, script, fileRoots, workingDirectory, programsFolder, threadsPerCall, timeLimitMs } = start;
   const files = createTextFiles(fileRoots, workingDirectory);
-  const thread = ownThread();
+  const thread = currentThreadPath();
   const runs = createFileRunStore({ directory: runDirectory, nowMs: Date.now });
   const checkpoints = createFileCheckpointStore({ directory: runDirectory, nowMs: Date.now });
 
   let abort = new AbortController();
   let listening = false;
-  let retirement: NodeJS.Timeout | undefined;
+  let idleExitTimer: NodeJS.Timeout | undefined;
 
-  /** The pool's library removes its listeners only after calling them, so there is at most one at a time. */
+  /** workerpool removes abort listeners only after calling them, so register at most one at a time. */
   function listenForAbort(this: PooledMethod): void {
     if (listening) return;
     listening = true;
@@ -99,21 +102,21 @@ export function startToolWorker(findTool: FindTool): void {
   }
 
   async function call(this: PooledMethod, request: WorkerCall): Promise<Result<ToolAnswer>> {
-    clearTimeout(retirement);
+    clearTimeout(idleExitTimer);
     const { toolName, argsText, timeLeftMs, wantsProgress, wantsPage, cancelled } = request;
     const args: unknown = argsText === undefined ? undefined : JSON.parse(argsText);
     abort = new AbortController();
     listenForAbort.call(this);
-    const isLimited = typeof args === 'object' && args !== null && 'time_limit_ms' in args;
-    const tool = await found(findTool, toolName);
+    const hasTimeLimit = typeof args === 'object' && args !== null && 'time_limit_ms' in args;
+    const tool = await tryFindTool(findTool, toolName);
     if (!tool.ok) return tool;
     workerEmit({ thread } satisfies WorkerEvent);
     const report = (done: number, total: number, message: string): void => workerEmit({ done, total, message });
     const showPage = wantsPage ? (page: string): void => workerEmit({ page } satisfies WorkerEvent) : undefined;
-    const place = start.programPlace ?? (programsFolder === undefined ? undefined : confinedTo(programsFolder));
-    const programs = place && createPrograms(place);
+    const scope = start.programScope ?? (programsFolder === undefined ? undefined : confinedTo(programsFolder));
+    const programs = scope && createPrograms(scope);
     const recorder = request.wantsInputs
-      ? createInputRecorder({ files, programsDirectory: place?.directory })
+      ? createInputRecorder({ files, programsDirectory: scope?.directory })
       : undefined;
     const environment = {
       programs: programs && (recorder?.watch(programs) ?? programs),
@@ -128,14 +131,14 @@ export function startToolWorker(findTool: FindTool): void {
       runParts: createThreadedParts({ script, runDirectory, fileRoots }, threadsPerCall, cancelled),
       timeLeftMs,
       startUpMs: request.sinceEpochMs && Date.now() - request.sinceEpochMs,
-      timeLimitMs: isLimited ? undefined : timeLimitMs,
+      timeLimitMs: hasTimeLimit ? undefined : timeLimitMs,
     };
     try {
       return await callTool(tool.value, args, (input) => createToolContext(tool.value, input, environment));
     } finally {
       programs?.close();
       if (recorder !== undefined) workerEmit({ inputs: recorder.inputs() } satisfies WorkerEvent);
-      if (ownBytes() > IDLE_BYTES_MAX) retirement = setTimeout(() => process.exit(), IDLE_MS);
+      if (threadMemoryBytes() > IDLE_BYTES_MAX) idleExitTimer = setTimeout(() => process.exit(), IDLE_MS);
     }
   }
 
@@ -144,20 +147,20 @@ export function startToolWorker(findTool: FindTool): void {
 
 async function runPart(findTool: FindTool, { toolName, partText, limitMs, cancelled }: WorkerPart): Promise<unknown> {
   const tool = await findTool(toolName);
-  invariant(tool.part !== undefined, `${toolName} can be done in parts`);
+  invariant(tool.part !== undefined, `${toolName} defines a part function`);
   const isInterrupted = (): boolean => Atomics.load(cancelled, 0) !== 0;
   const deadline = { nowMs: () => performance.now(), atMs: performance.now() + limitMs, limitMs };
   const budget = createBudget({ steps: Number.MAX_SAFE_INTEGER, deadline, isInterrupted });
   return tool.part(JSON.parse(partText), { budget });
 }
 
-/** What this thread holds, not the process. */
-function ownBytes(): number {
+/** Memory used by this thread rather than by the whole process. */
+function threadMemoryBytes(): number {
   const { heapTotal, external } = process.memoryUsage();
   return heapTotal + external;
 }
 
-async function found(findTool: FindTool, name: string): Promise<Result<AnyTool>> {
+async function tryFindTool(findTool: FindTool, name: string): Promise<Result<AnyTool>> {
   try {
     return { ok: true, value: await findTool(name) };
   } catch (error) {
@@ -166,7 +169,7 @@ async function found(findTool: FindTool, name: string): Promise<Result<AnyTool>>
   }
 }
 
-/** The library binds this to `this` of a registered method. */
+/** The `this` value that workerpool binds to a registered method. */
 interface PooledMethod {
   readonly worker: { addAbortListener(listener: () => Promise<void>): void };
 }

@@ -38,10 +38,10 @@ const threadOf = async (pool: ToolExecutor): Promise<unknown> => {
   return outcome.ok ? outcome.value.thread : outcome.failure;
 };
 
-test('a call in a worker gives the same as one in this thread', async () => {
+test('a call returns the same result in a worker as in process', async () => {
   const pool = startPool();
   const runs = createFileRunStore({ directory: join(directory, 'runs'), nowMs: Date.now });
-  const here = createInProcessExecutor({ registry: poolTools, runs, nowMs: Date.now });
+  const inProcess = createInProcessExecutor({ registry: poolTools, runs, nowMs: Date.now });
   for (const [name, args] of [
     ['compute_slowly', { million_steps: 1, seed: 7 }],
     ['compute_slowly', { million_steps: 1 }],
@@ -51,13 +51,13 @@ test('a call in a worker gives the same as one in this thread', async () => {
     ['no_such_tool', {}],
     ['misbehave', { how: 'throw' }],
   ] as const) {
-    expect(await pool.call(name, args)).toEqual(await here.call(name, args));
+    expect(await pool.call(name, args)).toEqual(await inProcess.call(name, args));
   }
 });
 
 test('a checkpoint saved by one process can be loaded by another', async () => {
-  const kept = await startPool().call('keep_text', { text: 'half done' });
-  const id = kept.ok ? kept.value.id : undefined;
+  const saved = await startPool().call('keep_text', { text: 'half done' });
+  const id = saved.ok ? saved.value.id : undefined;
   const other = createPooledExecutor({ workerScript, stateDirectory: directory, workersMax: 1 });
   expect(summaryOf(await other.call('keep_text', { text: id }))).toBe('half done');
   await other.close();
@@ -68,7 +68,7 @@ test('the worker may be TypeScript, as it is during development', async () => {
   expect(codeOf(await pool.call('misbehave', { how: 'print' }))).toBe('ok');
 });
 
-test.each([100, 100_000])('arguments nested %i deep are refused, and the next call works', async (depth) => {
+test.each([100, 100_000])('rejects arguments nested %i levels deep, and the next call works', async (depth) => {
   let nested: unknown = 1;
   for (let level = 0; level < depth; level++) nested = [nested];
   const pool = startPool();
@@ -76,7 +76,7 @@ test.each([100, 100_000])('arguments nested %i deep are refused, and the next ca
   expect(codeOf(await pool.call('compute_slowly', { million_steps: 1 }))).toBe('ok');
 });
 
-test('a run that a worker stored is read in this thread', async () => {
+test('a run stored by a worker can be read on the main thread', async () => {
   const outcome = await startPool().call('misbehave', { how: 'overflow' });
   const { id } = (outcome.ok ? outcome.value.run : {}) as { id: string };
   const runs = createFileRunStore({ directory: join(directory, 'runs'), nowMs: Date.now });
@@ -84,7 +84,7 @@ test('a run that a worker stored is read in this thread', async () => {
   expect([items, total]).toEqual([['item 0', 'item 1'], 10_000]);
 });
 
-test('progress arrives in order while the tool computes, until the end', async () => {
+test('progress arrives in order while the tool runs, including the final report', async () => {
   const reports: number[] = [];
   const progress = (done: number): void => void reports.push(done);
   const outcome = await startPool().call('compute_slowly', { million_steps: 60 }, { progress });
@@ -94,21 +94,21 @@ test('progress arrives in order while the tool computes, until the end', async (
   expect(reports.at(-1)).toBe(60);
 });
 
-test('the time limit of the input ends a search, and the tool answers', async () => {
+test('time_limit_ms stops a search, and the tool still returns a result', async () => {
   const outcome = await startPool().call('compute_slowly', { million_steps: 1_000_000, time_limit_ms: 50 });
   expect(summaryOf(outcome)).toBe('stopped: time limit of 50 ms reached');
 });
 
-describe('a cancelled call fails at once', () => {
+describe('a canceled call fails immediately', () => {
   test.each([
     [
-      'and a tool that computes stops by its budget: the thread lives on',
+      'a computing tool stops through its budget, and its thread survives',
       'compute_slowly',
       { million_steps: 1_000_000 },
       true,
     ],
-    ['and a tool that waits stops by its signal: the thread lives on', 'wait_for_abort', {}, true],
-    ['and a tool that ignores everything loses its thread', 'ignore_everything', { duration_ms: 20_000 }, false],
+    ['a waiting tool stops through its signal, and its thread survives', 'wait_for_abort', {}, true],
+    ['an unresponsive tool has its thread terminated', 'ignore_everything', { duration_ms: 20_000 }, false],
   ])('%s', async (_, name, args, survives) => {
     const pool = startPool();
     const thread = await threadOf(pool);
@@ -124,7 +124,7 @@ describe('a cancelled call fails at once', () => {
     expect((await threadOf(pool)) === thread).toBe(survives);
   });
 
-  test('before it starts, when it is still waiting, and when it was never sent', async () => {
+  test('whether it is running, queued or not yet submitted', async () => {
     const pool = startPool();
     const running = new AbortController();
     const waiting = new AbortController();
@@ -140,7 +140,7 @@ describe('a cancelled call fails at once', () => {
   });
 });
 
-test('a call that takes too long, including its time in the queue, is ended', async () => {
+test('times out a call that takes too long, including queue time', async () => {
   const pool = startPool({ callTimeMaxMs: 300 });
   const calls = [pool.call('ignore_everything', { duration_ms: 20_000 }), pool.call('wait_for_abort', {})];
   expect((await Promise.all(calls)).map(codeOf)).toEqual(['call/overdue', 'call/overdue']);
@@ -148,7 +148,7 @@ test('a call that takes too long, including its time in the queue, is ended', as
 
 describe('a crash', () => {
   test.each(['exit', 'throw_later', 'hoard'])(
-    'by %s fails its own call; the calls that wait and those after it go on',
+    'by %s fails only its own call, not queued or later calls',
     async (how) => {
       const pool = startPool({ threadHeapMaxMb: 32 });
       const crashing = pool.call('misbehave', { how });
@@ -163,20 +163,20 @@ describe('a crash', () => {
     },
   );
 
-  test('between two calls is not noticed', async () => {
+  test('between two calls affects neither', async () => {
     const pool = startPool();
     expect(codeOf(await pool.call('misbehave', { how: 'exit_later' }))).toBe('ok');
     await new Promise((resolve) => setTimeout(resolve, 300));
     expect(codeOf(await pool.call('misbehave', { how: 'print' }))).toBe('ok');
   });
 
-  test('of every thread at its start causes a failure, not a hang', async () => {
+  test('of every thread at startup causes a failure, not a hang', async () => {
     const outcome = await startPool({ workerScript: '/nonexistent/worker.mjs' }).call('misbehave', { how: 'print' });
     expect(codeOf(outcome)).toBe('internal/invariant');
   });
 });
 
-test('a thread that grew is replaced when it is idle, but not between two calls that follow each other', async () => {
+test('a thread with high memory use is replaced when idle, but not between consecutive calls', async () => {
   const pool = startPool();
   const thread = await threadOf(pool);
   expect(codeOf(await pool.call('misbehave', { how: 'grow' }))).toBe('ok');
@@ -185,7 +185,7 @@ test('a thread that grew is replaced when it is idle, but not between two calls 
   expect(await threadOf(pool)).not.toBe(thread);
 });
 
-test('any number of threads may have ended since the last call', async () => {
+test('a call succeeds after any number of threads have exited', async () => {
   const pool = startPool({ workersMax: 5 });
   const ending = Array.from({ length: 5 }, () => pool.call('misbehave', { how: 'exit_later' }));
   expect(new Set((await Promise.all(ending)).map(codeOf))).toEqual(new Set(['ok']));
@@ -193,7 +193,7 @@ test('any number of threads may have ended since the last call', async () => {
   expect(codeOf(await pool.call('misbehave', { how: 'print' }))).toBe('ok');
 });
 
-test('a full queue refuses calls, and accepts them again once it is empty', async () => {
+test('a full queue rejects calls, and accepts them again once it is empty', async () => {
   const pool = startPool({ waitingMax: 2 });
   const controller = new AbortController();
   const running = pool.call('wait_for_abort', {}, { signal: controller.signal });
@@ -205,8 +205,8 @@ test('a full queue refuses calls, and accepts them again once it is empty', asyn
   expect(codeOf(await pool.call('misbehave', { how: 'print' }))).toBe('ok');
 });
 
-test('calls that might not be answered in time are refused soon, and later ones at once', async () => {
-  const pool = startPool({ callTimeMaxMs: 5_500, patienceMs: 200 });
+test('rejects calls that would miss their deadline, immediately once the lane has stalled', async () => {
+  const pool = startPool({ callTimeMaxMs: 5_500, stallTimeoutMs: 200 });
   const settled: string[] = [];
   const search = async (name: string, timeLimitMs: number): Promise<Result<ToolAnswer>> => {
     const outcome = await pool.call('compute_slowly', { million_steps: 1_000_000, time_limit_ms: timeLimitMs });
@@ -218,7 +218,7 @@ test('calls that might not be answered in time are refused soon, and later ones 
     failure: {
       code: 'call/queue_full',
       message: expect.stringMatching(/^compute_slowly was not started: .* all threads for another [34] s$/),
-      nextStep: expect.stringMatching(/^Send this call again in [34] s,/),
+      nextStep: expect.stringMatching(/^Retry in [34] s,/),
     },
   });
   await search('fourth', 2_000);
@@ -226,13 +226,13 @@ test('calls that might not be answered in time are refused soon, and later ones 
   expect(settled).toEqual(['third: call/queue_full', 'fourth: call/queue_full', 'runs: ok', 'second: ok', 'short: ok']);
 });
 
-test('a moving queue refuses no call, whatever the time limits', async () => {
-  const pool = startPool({ callTimeMaxMs: 20_000, patienceMs: 10_000 });
+test('a moving queue rejects no call, regardless of time limits', async () => {
+  const pool = startPool({ callTimeMaxMs: 20_000, stallTimeoutMs: 10_000 });
   const calls = Array.from({ length: 60 }, () => pool.call('compute_slowly', { million_steps: 1 }));
   expect(new Set((await Promise.all(calls)).map(codeOf))).toEqual(new Set(['ok']));
 });
 
-test('a quick call does not wait for any number of long ones', async () => {
+test('a quick call does not wait for long calls, however many there are', async () => {
   const pool = startPool({ workersMax: 3, quickCallMs: 100 });
   const controller = new AbortController();
   const search = { million_steps: 1_000_000, time_limit_ms: 20_000 };
@@ -245,7 +245,7 @@ test('a quick call does not wait for any number of long ones', async () => {
   expect((await Promise.all(long)).map(codeOf)).toEqual(Array(4).fill('call/cancelled'));
 });
 
-test('long calls that had to give way are answered later', async () => {
+test('preempted long calls complete later', async () => {
   const pool = startPool({ workersMax: 2, quickCallMs: 50 });
   const search = { million_steps: 1_000_000, time_limit_ms: 600 };
   const long = [1, 2, 3].map(() => pool.call('compute_slowly', search));

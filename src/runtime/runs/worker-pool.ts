@@ -1,13 +1,13 @@
 /**
- * Calls tools in worker threads, so that this thread can report progress, answer pings and cancel while they compute.
+ * Runs tools in worker threads, so that the main thread can report progress, respond to pings and cancel calls.
  *
- * Threads start when they are needed and stay, unless they grew large (`tool-worker.ts`). A cancelled or overdue call
- * is answered at once; its thread gets a moment to stop by itself and is then terminated. A thread that crashes fails
- * only its own call. `lanes.ts` says which call comes next.
+ * Threads start on demand and are reused unless their memory has grown (`tool-worker.ts`). A canceled or timed-out call
+ * returns immediately; its thread gets a grace period and is then terminated. A crashing thread fails only its own
+ * call. `lanes.ts` decides the scheduling order.
  *
- * Waiting is bounded. When too many calls wait, new ones fail instead of piling up; a call that would probably wait so
- * long that it could not finish is refused once its lane has stood still for two seconds. A call that waited gets what
- * is left of its time, so that its answer still arrives.
+ * Queueing is bounded. When too many calls are queued, new calls are rejected. Once a lane has stalled for two seconds,
+ * calls that are predicted to miss their deadline are rejected too. A queued call gets only its remaining time, so that
+ * its result still arrives before the deadline.
  */
 
 import { setMaxListeners } from 'node:events';
@@ -19,52 +19,57 @@ import { attempt, fail, type Result } from '../../kernel/failure.ts';
 import { TIME_LIMIT_MS_DEFAULT } from '../../kernel/limits.ts';
 import { INPUT_DEPTH_MAX } from '../registry/check-input.ts';
 import type { ToolAnswer } from '../registry/define-tool.ts';
-import { cancelledCall, crashedCall, longWaitCall, overdueCall, queueFullCall } from './call-failures.ts';
-import { createLanes, type Lanes, type Place } from './lanes.ts';
+import { cancelledCall, crashedCall, longWaitCall, queueFullCall, timedOutCall } from './call-failures.ts';
+import { createLanes, type Lanes, type Ticket } from './lanes.ts';
 import { runDirectory } from './state-directory.ts';
 import { runOnThread, type ThreadCall } from './thread-call.ts';
-import { computedMs } from './thread-time.ts';
+import { threadCpuMs } from './thread-time.ts';
 import { startThreads } from './threads.ts';
 import type { CallOptions, ToolExecutor } from './tool-executor.ts';
 
-/** Under the 60 s that many clients wait. */
+/** Below the 60 s timeout of many clients. */
 export const CALL_TIME_MAX_MS = 50_000;
-/** An answer may come this much later than its time limit: it still has to be written, and checkpoints stored. */
+/** Factor by which a call may overrun its time limit, to serialize the result and store checkpoints. */
 const OVERRUN = 1.1;
 export const WAITING_CALLS_MAX = 256;
 /** So that one client cannot fill the queue. */
 export const WAITING_CALLS_PER_CLIENT_MAX = 64;
-/** Two long calls and a quick one, even on one core, which the system then shares among them. */
+/** Allows two long calls and one quick call, even on a single core. */
 const THREADS_MIN = 3;
-/** Most calls compute less; one that takes longer gives up its place among the quick ones. */
+/** CPU time above which a call moves to the long lane. Most calls need less. */
 const QUICK_CALL_MS = 100;
-/** A call that waits for something keeps its thread as well, so it has this many times as long at most. */
-const QUICK_CALL_LASTS = 20;
-/** A lane that moved within this time needs no forecast: its calls are quicker than they might be. */
-const PATIENCE_MS = 2_000;
-/** A thread that needs more is terminated with its call, so that the others keep their memory. */
+/**
+ * A blocked call also occupies its thread, so a quick call is limited to this multiple of `QUICK_CALL_MS` in wall-clock
+ * time.
+ */
+const QUICK_CALL_WALL_TIME_FACTOR = 20;
+/**
+ * Wait estimates are pessimistic, so calls are rejected on that basis only after their lane has stalled for this long.
+ */
+const STALL_TIMEOUT_MS = 2_000;
+/** A thread that exceeds this limit is terminated with its call, to protect the other threads. */
 export const THREAD_HEAP_MAX_MB = 2_048;
-const CLOSING_TIME_MAX_MS = 2_000;
+const CLOSE_TIMEOUT_MS = 2_000;
 
 export interface PooledExecutorOptions {
   /** The module a thread runs; it calls `startToolWorker`. A `.ts` file is run through tsx. */
   readonly workerScript: URL | string;
-  /** Where runs are stored, see `stateDirectory`. */
+  /** Directory for stored runs; see `stateDirectory`. */
   readonly stateDirectory: string;
-  /** Folders in which calls may read files; by default none. */
+  /** Directories in which calls may read files; by default none. */
   readonly fileRoots?: readonly string[];
-  /** Folder whose programs calls may start; by default none. */
+  /** Directory from which calls may start programs; by default none. */
   readonly programsFolder?: string | undefined;
-  /** Tools that usually take long, see `ToolDefinition.takesLong`. */
+  /** Names of the tools that are marked as long-running in their definition. */
   readonly longTools?: readonly string[];
-  /** All but one of them may run long calls. */
+  /** Maximum number of threads; all but one may run long calls. */
   readonly workersMax?: number | undefined;
   readonly waitingMax?: number | undefined;
   readonly waitingPerClientMax?: number | undefined;
   readonly callTimeMaxMs?: number;
   readonly quickCallMs?: number;
-  /** How long a lane may stand still before calls are refused by how long those ahead will probably take. */
-  readonly patienceMs?: number;
+  /** Time for which a lane may stall before calls are rejected based on their estimated wait. */
+  readonly stallTimeoutMs?: number;
   readonly threadHeapMaxMb?: number | undefined;
 }
 
@@ -73,21 +78,34 @@ export function defaultThreads(): number {
 }
 
 export function createPooledExecutor(options: PooledExecutorOptions): ToolExecutor {
-  const { callTimeMaxMs = CALL_TIME_MAX_MS, patienceMs = PATIENCE_MS, workersMax = defaultThreads() } = options;
+  const {
+    callTimeMaxMs = CALL_TIME_MAX_MS,
+    stallTimeoutMs = STALL_TIMEOUT_MS,
+    workersMax = defaultThreads(),
+  } = options;
   const { waitingMax = WAITING_CALLS_MAX, waitingPerClientMax = WAITING_CALLS_PER_CLIENT_MAX } = options;
   const quickMs = options.quickCallMs ?? QUICK_CALL_MS;
   const nowMs = (): number => performance.now();
   const lanes = createLanes({ threads: workersMax, waitingMax, waitingPerClientMax, quickMs, nowMs });
   const longTools = new Set(options.longTools);
   const closing = new AbortController();
-  // Every call listens.
+  // Every call adds a listener.
   setMaxListeners(0, closing.signal);
   let pool: Pool | undefined;
 
   const call: ToolExecutor['call'] = async (toolName, args, callOptions = {}) => {
     if (closing.signal.aborted) return cancelledCall(toolName);
     pool ??= startPool(options, workersMax);
-    const queue = { pool, lanes, longTools, waitingMax, callTimeMaxMs, patienceMs, quickMs, closing: closing.signal };
+    const queue = {
+      pool,
+      lanes,
+      longTools,
+      waitingMax,
+      callTimeMaxMs,
+      stallTimeoutMs,
+      quickMs,
+      closing: closing.signal,
+    };
     try {
       return await runInLane(queue, toolName, args, callOptions);
     } catch (error) {
@@ -97,7 +115,7 @@ export function createPooledExecutor(options: PooledExecutorOptions): ToolExecut
   const close = async (): Promise<void> => {
     closing.abort();
     // Does not wait for a thread that hangs: all threads end with this process at the latest.
-    await pool?.terminate(true, CLOSING_TIME_MAX_MS).catch(() => {});
+    await pool?.terminate(true, CLOSE_TIMEOUT_MS).catch(() => {});
   };
   return { call, close };
 }
@@ -109,7 +127,7 @@ function startPool(options: PooledExecutorOptions, threads: number): Pool {
     fileRoots: options.fileRoots ?? [],
     programsFolder: options.programsFolder,
     threads,
-    // The lanes send no more calls than there are threads, but one may still be stopping.
+    // The lanes never dispatch more calls than there are threads, but a canceled call may still occupy a thread.
     waitingMax: Number.POSITIVE_INFINITY,
     heapMaxMb: options.threadHeapMaxMb ?? THREAD_HEAP_MAX_MB,
   });
@@ -125,7 +143,7 @@ interface Queue {
   readonly longTools: ReadonlySet<string>;
   readonly waitingMax: number;
   readonly callTimeMaxMs: number;
-  readonly patienceMs: number;
+  readonly stallTimeoutMs: number;
   readonly quickMs: number;
   readonly closing: AbortSignal;
 }
@@ -136,101 +154,101 @@ async function runInLane(
   args: unknown,
   { client = '', signal, progress, showPage }: CallOptions,
 ): Promise<Result<ToolAnswer>> {
-  const { pool, lanes, longTools, waitingMax, callTimeMaxMs, patienceMs, quickMs, closing } = queue;
+  const { pool, lanes, longTools, waitingMax, callTimeMaxMs, stallTimeoutMs, quickMs, closing } = queue;
   if (signal?.aborted === true) return cancelledCall(toolName);
-  const argsText = attempt(() => toText(args));
+  const argsText = attempt(() => serializeArgs(args));
   if (!argsText.ok) return argsText;
   const limitMs = timeLimitOf(args, callTimeMaxMs);
-  const place = lanes.enter({ client, toolName, limitMs, isUsuallyLong: longTools.has(toolName) });
-  if (place === undefined) return queueFullCall(toolName, waitingMax);
+  const ticket = lanes.enter({ client, toolName, limitMs, isLongByDefault: longTools.has(toolName) });
+  if (ticket === undefined) return queueFullCall(toolName, waitingMax);
 
   const endMs = performance.now() + callTimeMaxMs;
-  const leftMs = (): number => endMs - performance.now();
-  const ending = createEnding();
-  const cancel = (): void => ending.end(cancelledCall(toolName));
-  const refuseIfLate = (): void => {
-    const waitMs = place.expectedWaitMs();
-    const isLate = waitMs > 0 && waitMs + place.expectedRunMs() > leftMs();
-    if (isLate) ending.end(longWaitCall(toolName, waitMs, callTimeMaxMs));
+  const remainingMs = (): number => endMs - performance.now();
+  const earlyExit = createEarlyExit();
+  const cancel = (): void => earlyExit.end(cancelledCall(toolName));
+  const rejectIfLate = (): void => {
+    const waitMs = ticket.expectedWaitMs();
+    const isLate = waitMs > 0 && waitMs + ticket.expectedRunMs() > remainingMs();
+    if (isLate) earlyExit.end(longWaitCall(toolName, waitMs, callTimeMaxMs));
   };
-  const patienceLeftMs = Math.max(0, patienceMs - place.stalledMs());
-  if (patienceLeftMs === 0) refuseIfLate();
+  const untilStallTimeoutMs = Math.max(0, stallTimeoutMs - ticket.stalledMs());
+  if (untilStallTimeoutMs === 0) rejectIfLate();
   const timers = [
-    setTimeout(() => ending.end(overdueCall(toolName, callTimeMaxMs)), callTimeMaxMs),
-    setTimeout(refuseIfLate, patienceLeftMs),
+    setTimeout(() => earlyExit.end(timedOutCall(toolName, callTimeMaxMs)), callTimeMaxMs),
+    setTimeout(rejectIfLate, untilStallTimeoutMs),
   ];
   for (const each of [signal, closing]) each?.addEventListener('abort', cancel, { once: true });
   try {
-    const wanted = { toolName, argsText: argsText.value, progress, showPage };
-    return await runInTurn(
-      place,
-      ending,
+    const request = { toolName, argsText: argsText.value, progress, showPage };
+    return await runWhenScheduled(
+      ticket,
+      earlyExit,
       quickMs,
-      () => ({ ...wanted, timeLeftMs: Math.floor(leftMs() / OVERRUN) }),
+      () => ({ ...request, timeLeftMs: Math.floor(remainingMs() / OVERRUN) }),
       pool,
     );
   } finally {
-    place.leave();
+    ticket.leave();
     for (const timer of timers) clearTimeout(timer);
     for (const each of [signal, closing]) each?.removeEventListener('abort', cancel);
   }
 }
 
-/** Runs the call when it has its turn, and again if it had to give way to quick ones. */
-async function runInTurn(
-  place: Place,
-  ending: Ending,
+/** Runs the call when it is scheduled, and reruns it if it is preempted by quick calls. */
+async function runWhenScheduled(
+  ticket: Ticket,
+  earlyExit: EarlyExit,
   quickMs: number,
-  callNow: () => ThreadCall,
+  createCall: () => ThreadCall,
   pool: Pool,
 ): Promise<Result<ToolAnswer>> {
   for (;;) {
-    await Promise.race([place.turn(), ending.ended]);
-    if (ending.outcome() !== undefined) return ending.ended;
-    const givingWay = new AbortController();
-    const watch = watchCall(quickMs, () => place.provesLong() || givingWay.abort());
-    const stopping = AbortSignal.any([ending.signal, givingWay.signal]);
+    await Promise.race([ticket.turn(), earlyExit.ended]);
+    if (earlyExit.outcome() !== undefined) return earlyExit.ended;
+    const preemption = new AbortController();
+    const monitor = monitorCall(quickMs, () => ticket.markLong() || preemption.abort());
+    const stopSignal = AbortSignal.any([earlyExit.signal, preemption.signal]);
     try {
-      const outcome = await runOnThread(pool, callNow(), watch.begun, stopping);
-      if (ending.outcome() !== undefined) return await ending.ended;
+      const outcome = await runOnThread(pool, createCall(), monitor.start, stopSignal);
+      if (earlyExit.outcome() !== undefined) return await earlyExit.ended;
       if (outcome !== undefined) return outcome;
     } finally {
-      watch.end();
+      monitor.end();
     }
   }
 }
 
-interface Watch {
-  readonly begun: (thread: string | undefined) => void;
+interface CallMonitor {
+  readonly start: (thread: string | undefined) => void;
   readonly end: () => void;
 }
 
-/** Calls `onLong` if the call computes for longer than `quickMs`, or lasts much longer. */
-function watchCall(quickMs: number, onLong: () => void): Watch {
+/** Calls `onLong` once the call has used `quickMs` of CPU time, or has run much longer in wall-clock time. */
+function monitorCall(quickMs: number, onLong: () => void): CallMonitor {
   let timer: NodeJS.Timeout | undefined;
-  const begun = (thread: string | undefined): void => {
-    const beforeMs = computedMs(thread) ?? Number.NEGATIVE_INFINITY;
-    let looks = 0;
+  const start = (thread: string | undefined): void => {
+    const beforeMs = threadCpuMs(thread) ?? Number.NEGATIVE_INFINITY;
+    let polls = 0;
     timer = setInterval(() => {
-      looks += 1;
-      const usedMs = (computedMs(thread) ?? Number.POSITIVE_INFINITY) - beforeMs;
-      if (looks < QUICK_CALL_LASTS && usedMs < quickMs) return;
+      polls += 1;
+      const usedMs = (threadCpuMs(thread) ?? Number.POSITIVE_INFINITY) - beforeMs;
+      if (polls < QUICK_CALL_WALL_TIME_FACTOR && usedMs < quickMs) return;
       clearInterval(timer);
       onLong();
     }, quickMs);
   };
-  return { begun, end: () => clearInterval(timer) };
+  return { start, end: () => clearInterval(timer) };
 }
 
-/** How a call ends before it has an answer. */
-interface Ending {
+/** Ends a call early, before the tool returns: on cancellation, timeout or rejection. */
+interface EarlyExit {
   readonly end: (outcome: Result<ToolAnswer>) => void;
   readonly outcome: () => Result<ToolAnswer> | undefined;
   readonly ended: Promise<Result<ToolAnswer>>;
   readonly signal: AbortSignal;
 }
 
-function createEnding(): Ending {
+function createEarlyExit(): EarlyExit {
   const controller = new AbortController();
   let outcome: Result<ToolAnswer> | undefined;
   let resolveEnded: (first: Result<ToolAnswer>) => void = () => {};
@@ -245,22 +263,26 @@ function createEnding(): Ending {
   return { end, outcome: () => outcome, ended, signal: controller.signal };
 }
 
-/** How long the call may take once it has started; its arguments are not checked yet. */
+/** The call's time limit once it starts, read from the unvalidated arguments. */
 function timeLimitOf(args: unknown, callTimeMaxMs: number): number {
-  const own = typeof args === 'object' && args !== null && 'time_limit_ms' in args ? args.time_limit_ms : undefined;
-  const limitMs = typeof own === 'number' && own > 0 ? own : TIME_LIMIT_MS_DEFAULT;
+  const requested =
+    typeof args === 'object' && args !== null && 'time_limit_ms' in args ? args.time_limit_ms : undefined;
+  const limitMs = typeof requested === 'number' && requested > 0 ? requested : TIME_LIMIT_MS_DEFAULT;
   return Math.min(limitMs, callTimeMaxMs);
 }
 
-/** As text, since a message that cannot be cloned, such as a deeply nested one, would block its thread forever. */
-function toText(args: unknown): string | undefined {
+/**
+ * Arguments are sent as JSON, because a message that cannot be cloned (e.g. deeply nested) would block its thread
+ * forever.
+ */
+function serializeArgs(args: unknown): string | undefined {
   try {
     return JSON.stringify(args);
   } catch (error) {
     return fail('input/too_large', {
-      message: `the arguments cannot be written as JSON: ${reasonOf(error)}`,
+      message: `the arguments cannot be serialized as JSON: ${reasonOf(error)}`,
       expected: `at most ${INPUT_DEPTH_MAX} levels of nesting`,
-      nextStep: 'Send the arguments as the input schema describes them; none is nested that deeply.',
+      nextStep: 'Follow the input schema; no argument needs nesting this deep.',
     });
   }
 }

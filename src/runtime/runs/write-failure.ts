@@ -5,14 +5,14 @@ import { fail, renderReceived } from '../../kernel/failure.ts';
 
 const REASONS: Readonly<Record<string, string>> = {
   ENOSPC: 'the disk is full',
-  EDQUOT: 'the disk quota is used up',
+  EDQUOT: 'the disk quota is exceeded',
   EROFS: 'the file system is read-only',
-  EACCES: 'this user has no permission',
-  EPERM: 'this user has no permission',
-  EEXIST: 'a file has the name of the folder',
-  ENOTDIR: 'a part of the path is a file',
-  EISDIR: 'a folder has the name of the file',
-  ENOENT: 'its folder does not exist',
+  EACCES: 'permission was denied',
+  EPERM: 'permission was denied',
+  EEXIST: 'a file exists where a directory is needed',
+  ENOTDIR: 'a path component is not a directory',
+  EISDIR: 'the path is a directory',
+  ENOENT: 'the parent directory does not exist',
 };
 
 /** Runs `write`, which writes to `path` or below it. */

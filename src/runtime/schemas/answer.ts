@@ -1,6 +1,4 @@
-/**
- * What every input and every answer has in common.
- */
+/** Schema fields common to all tool inputs and results. */
 import * as z from 'zod';
 import { TIME_LIMIT_MS_DEFAULT } from '../../kernel/limits.ts';
 import { BASES, VERDICT_STATUSES } from '../../kernel/verdict.ts';
@@ -12,7 +10,7 @@ export const seedField = unlisted(
   z.int().min(0).max(Number.MAX_SAFE_INTEGER).default(0).describe('Random seed, e.g. 42.'),
 );
 
-/** An answer that ran out of time says that this can be raised. */
+/** A result that hit the time limit suggests raising this argument. */
 export const timeLimitField = unlisted(
   z
     .int()
@@ -22,14 +20,11 @@ export const timeLimitField = unlisted(
     .describe('Time limit for the search, e.g. 10000.'),
 );
 
-/**
- * Engines know only `concise` and `detailed`; `brief` is cut from the concise answer, see
- * `src/runtime/registry/brief-answer.ts`.
- */
+/** Engines support only `concise` and `detailed`. The registry derives `brief` from the concise result. */
 export const responseFormatField = z
   .enum(['brief', 'concise', 'detailed'])
   .default('concise')
-  .describe('How long the answer is.')
+  .describe('Level of detail.')
   .transform((format) => (format === 'brief' ? 'concise' : format));
 
 export const evidenceSchema = z.object({
@@ -47,19 +42,19 @@ export const referenceSchema = z.object({
   title: z.string().describe('Title.'),
   authors: z.string().describe('Authors.'),
   year: z.int().min(1900).max(2100).describe('Year of publication.'),
-  venue: z.string().describe('Where it appeared.'),
+  venue: z.string().describe('Publication venue.'),
   doi: z.string().optional().describe('DOI.'),
-  url: z.string().optional().describe('Address.'),
+  url: z.string().optional().describe('URL.'),
 });
 
 export const runReferenceSchema = z.object({
   id: z.string().describe('Run id, for read_run.'),
-  uri: z.string().describe('Resource address, quorate://runs/{id}.'),
+  uri: z.string().describe('Resource URI, quorate://runs/{id}.'),
 });
 
 export const verdictSchema = z.enum(VERDICT_STATUSES);
 
-/** The fields that follow `verdict` in every answer that has one; `src/kernel/verdict.ts` fills them. */
+/** The fields that follow `verdict` in a result; `src/kernel/verdict.ts` fills them. */
 export const basisFields = {
   basis: z
     .enum(BASES)
@@ -69,20 +64,20 @@ export const basisFields = {
   exercised: z.record(z.string(), z.number()).describe('Counts of what the check exercised.'),
 };
 
-/** The first field of every answer. */
-export const summaryField = z.string().describe('The answer in one to three sentences.');
+/** The first field of every result. */
+export const summaryField = z.string().describe('The result in one to three sentences.');
 
-/** Repeats the call; the registry fills it in. */
-export const reproduceField = z.string().describe('Command that gives the same answer.');
+/** The command that reproduces the call; the registry fills it in. */
+export const reproduceField = z.string().describe('Command that reproduces this result.');
 
-/** The closing fields of every computed answer, for the end of an output schema. */
+/** The trailing fields of every computed result; spread them at the end of an output schema. */
 export const closingFields = {
   evidence: z.array(evidenceSchema).describe('Evidence for each claim.'),
-  assumptions: z.array(z.string()).describe('What was assumed; the answer holds only under these assumptions.'),
-  references: z.array(referenceSchema).describe('Literature that the answer relies on.'),
+  assumptions: z.array(z.string()).describe('Assumptions under which the result holds.'),
+  references: z.array(referenceSchema).describe('Literature that the result relies on.'),
   next_steps: z.array(z.string()).describe('Suggested next steps.'),
   reproduce: reproduceField,
-  run: runReferenceSchema.optional().describe('Stored run with the full lists and texts that were shortened.'),
+  run: runReferenceSchema.optional().describe('Stored run with the full content of truncated lists and strings.'),
 };
 
 export type Evidence = z.output<typeof evidenceSchema>;

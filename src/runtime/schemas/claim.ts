@@ -1,6 +1,6 @@
 /**
- * What a design claims, in fields: `{ kind: 'survives_failures', failures: 2 }`. Quorums, timeouts and retries are
- * settings and need no claim.
+ * Structured claims about a design, e.g. `{ kind: 'survives_failures', failures: 2 }`. Quorums, timeouts and retries
+ * are settings and need no claim.
  */
 import * as z from 'zod';
 import { SYSTEM_NODES_MAX } from '../../kernel/limits.ts';
@@ -36,11 +36,11 @@ const numbers = {
   share: z.number().min(0).max(1).optional().describe('For available and moves_keys, 0 to 1, e.g. 0.999.'),
 };
 
-export const claimSchema = z.object({ kind: z.enum(CLAIM_KINDS).describe('What is claimed.'), ...numbers });
+export const claimSchema = z.object({ kind: z.enum(CLAIM_KINDS).describe('Kind of claim.'), ...numbers });
 
 export const proposedClaimSchema = z.strictObject({
   ...claimSchema.shape,
-  text: z.string().max(20_000).optional().describe('The sentence that says so, which then counts as checked.'),
+  text: z.string().max(20_000).optional().describe('The sentence that states the claim, which then counts as checked.'),
 });
 
 export type Claim = z.output<typeof claimSchema>;

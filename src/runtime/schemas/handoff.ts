@@ -1,6 +1,4 @@
-/**
- * A hand-off: a question packed with what is known, so that the next agent need not ask again.
- */
+/** A handoff: a question bundled with its context, so that the next agent need not ask for it again. */
 import * as z from 'zod';
 import { problemSchema } from './problem.ts';
 import { startingSpecificationSchema } from './starting-specification.ts';
@@ -21,7 +19,7 @@ const partSchema = z.strictObject({
   kind: z
     .enum(['question', 'input', 'evidence', 'assumption'])
     .describe(
-      'question: what is asked; input: what is given; evidence: what is established; assumption: what is assumed.',
+      'question: the request; input: a given fact; evidence: an established result; assumption: an unverified premise.',
     ),
   text: text.describe('The text, e.g. "Raft, 5 nodes, quorum 3".'),
   run: unlisted(z.string().max(64).optional().describe('For evidence: id of the stored run.')),
@@ -40,7 +38,7 @@ export type ConversationPart = HandoffPart | z.output<typeof messageSchema>;
 
 export const handoffRequestSchema = z.strictObject({
   to: z.string().min(1).max(64).describe('E.g. "database-team".'),
-  reason: text.describe('Why they should answer.'),
+  reason: text.describe('Reason for the handoff.'),
   conversation: z
     .union([
       z
@@ -49,12 +47,14 @@ export const handoffRequestSchema = z.strictObject({
         .max(PARTS_MAX),
       unlisted(text),
     ])
-    .describe('The question, and what they need to know.'),
+    .describe('The question and its context.'),
   agents: z.array(agentName).max(AGENTS_MAX).default([]).describe('Names of agents you can reach.'),
-  visited: z.array(agentName).max(AGENTS_MAX).default([]).describe('From the hand-off you got, if any.'),
-  trace_id: z.string().min(1).max(64).optional().describe('Likewise.'),
+  visited: z.array(agentName).max(AGENTS_MAX).default([]).describe('From the incoming handoff, if any.'),
+  trace_id: z.string().min(1).max(64).optional().describe('Same source.'),
   problem: unlisted(
-    problemSchema.optional().describe('As for solve_problem: its design goes along as a specification in TLA+.'),
+    problemSchema
+      .optional()
+      .describe('A problem as for solve_problem; its design is attached as a TLA+ specification.'),
   ),
 });
 
@@ -91,11 +91,11 @@ export const handoffSchema = z.strictObject({
         )
         .describe('The fields by name.'),
     })
-    .describe('JSON Schema of the answer expected back.'),
+    .describe('JSON Schema of the expected answer.'),
   specification: startingSpecificationSchema.optional(),
-  depth: z.int().min(1).max(HANDOFF_DEPTH_MAX).describe('Number of hand-offs of this question, including this one.'),
-  visited: z.array(z.string()).describe('Agents that have had the question and must not get it again.'),
-  trace_id: z.string().describe('The same for all hand-offs of one question.'),
+  depth: z.int().min(1).max(HANDOFF_DEPTH_MAX).describe('Number of handoffs of this question, including this one.'),
+  visited: z.array(z.string()).describe('Agents that have already handled the question and must not receive it again.'),
+  trace_id: z.string().describe('Shared by all handoffs of one question.'),
 });
 
 export type HandoffRequest = z.output<typeof handoffRequestSchema>;

@@ -1,6 +1,4 @@
-/**
- * `distributed_problem`: the question a user asks. The names of its fields are fixed.
- */
+/** `distributed_problem`: the user's problem statement. Its field names are fixed. */
 import * as z from 'zod';
 import { SYSTEM_NODES_MAX } from '../../kernel/limits.ts';
 import { downField, sitesField, systemField, systemSettingsField } from './system.ts';
@@ -21,7 +19,7 @@ const networkAssumptions = z
       .min(0)
       .max(1)
       .optional()
-      .describe('Probability that a node is cut off at any given time, 0 to 1, e.g. 0.01.'),
+      .describe('Probability that a node is partitioned at any given time, 0 to 1, e.g. 0.01.'),
     byzantine_tolerance: z.boolean().optional().describe('True if nodes may lie or equivocate, not only crash.'),
   })
   .describe('The network.');

@@ -1,6 +1,4 @@
-/**
- * `distributed_solution`: the answer to a problem. The first four fields and their shapes are fixed.
- */
+/** `distributed_solution`: the solution to a problem. The first four fields and their shapes are fixed. */
 import * as z from 'zod';
 import { closingFields, evidenceSchema, referenceSchema, summaryField } from './answer.ts';
 import { claimSchema, proposedClaimSchema } from './claim.ts';
@@ -9,9 +7,9 @@ import { startingSpecificationSchema } from './starting-specification.ts';
 import { unlisted } from './unlisted.ts';
 
 const failureScenario = z.object({
-  scenario: z.string().describe('What fails, e.g. "2 of 5 nodes down".'),
-  behavior: z.string().describe('What the system does then.'),
-  recovery: z.string().describe('How it recovers, and who has to act.'),
+  scenario: z.string().describe('The failure, e.g. "2 of 5 nodes down".'),
+  behavior: z.string().describe('System behavior during the failure.'),
+  recovery: z.string().describe('Recovery procedure, and who must act.'),
 });
 
 const performanceCharacteristics = z.object({
@@ -25,7 +23,7 @@ const fixedFields = {
   correctness_proof: z
     .string()
     .describe('Theorem and argument in a few sentences, with the paper and what was machine-checked.'),
-  failure_scenarios: z.array(failureScenario).describe('What each failure does, and how the system recovers.'),
+  failure_scenarios: z.array(failureScenario).describe('Effect of each failure, and how the system recovers.'),
   performance_characteristics: performanceCharacteristics.describe('Expected performance.'),
 };
 
@@ -33,8 +31,8 @@ const milliseconds = z.int().min(1);
 
 const configurationSchema = z.object({
   nodes: z.int().min(1).describe('Number of nodes.'),
-  failure_tolerance: z.int().min(0).describe('Failures survived.'),
-  replicas: z.int().min(1).optional().describe('Copies of each piece of data, if fewer than the nodes.'),
+  failure_tolerance: z.int().min(0).describe('Number of failures tolerated.'),
+  replicas: z.int().min(1).optional().describe('Replication factor, if less than the node count.'),
   quorum_size: z.int().min(1).describe('Nodes that a write waits for.'),
   read_quorum: z.int().min(1).optional().describe('Nodes that a read waits for, if different.'),
   election_timeout_min_ms: milliseconds.optional().describe('Shortest election (view-change) timeout, milliseconds.'),
@@ -44,23 +42,23 @@ const configurationSchema = z.object({
   partitions: z.int().min(1).optional().describe('Number of partitions of the data.'),
   retry: z
     .object({
-      max_attempts: z.int().min(1).describe('Attempts in all, including the first.'),
-      initial_delay_ms: z.number().min(0).describe('Wait before the second attempt, milliseconds.'),
-      max_delay_ms: z.number().min(0).describe('Longest wait, milliseconds.'),
-      multiplier: z.number().min(1).describe('Factor by which each wait grows.'),
-      jitter: z.number().min(0).max(1).describe('Random share of each wait, 0 to 1.'),
+      max_attempts: z.int().min(1).describe('Total attempts, including the first.'),
+      initial_delay_ms: z.number().min(0).describe('Delay before the second attempt, milliseconds.'),
+      max_delay_ms: z.number().min(0).describe('Maximum delay, milliseconds.'),
+      multiplier: z.number().min(1).describe('Backoff multiplier.'),
+      jitter: z.number().min(0).max(1).describe('Randomized fraction of each delay, 0 to 1.'),
       attempt_timeout_ms: z.number().min(0).describe('Timeout of each attempt, milliseconds.'),
-      deadline_ms: z.number().min(0).describe('Limit for all attempts and waits together, milliseconds.'),
+      deadline_ms: z.number().min(0).describe('Overall deadline for all attempts and delays, milliseconds.'),
     })
-    .describe('How clients retry.'),
+    .describe('Client retry policy.'),
 });
 
-/** What `solve_problem` answers. */
+/** The result of `solve_problem`. */
 export const solutionSchema = z.object({
   summary: summaryField,
   ...fixedFields,
   configuration: configurationSchema.describe('Settings.'),
-  claims: z.array(claimSchema).describe('What the design claims, as review_solution judges it.'),
+  claims: z.array(claimSchema).describe('Claims of the design, in the form that review_solution checks.'),
   alternatives: z
     .array(
       z.object({
@@ -75,15 +73,15 @@ export const solutionSchema = z.object({
         item: z.string().describe('A question to settle before going to production.'),
         status: z
           .enum(['simulated', 'computed', 'argued', 'open'])
-          .describe('simulated or computed here, argued from the papers, or open: left to you.'),
+          .describe('simulated or computed by this tool, argued from the literature, or open (for you to decide).'),
         answer: z.string().describe('The answer, as far as it is known.'),
       }),
     )
-    .describe('The checklist for production.'),
+    .describe('Production readiness checklist.'),
   formal_proof: z.array(z.string()).describe('The proof in full: theorem, lemma, steps, conditions, sources.'),
   implementations: z.array(z.string()).describe('Proven implementations.'),
   diagram: z.string().describe('Mermaid diagram of one committed operation.'),
-  handoff: handoffSchema.optional().describe('A follow-up question for another agent, with what it needs to know.'),
+  handoff: handoffSchema.optional().describe('A follow-up question for another agent, with its context.'),
   specification: startingSpecificationSchema.optional(),
   ...closingFields,
 });
@@ -93,25 +91,25 @@ const claimedValue = z.union([z.number(), z.string().max(2_000), z.boolean()]);
 const sentence = z.string().max(20_000);
 const line = z.string().max(2_000);
 
-/** Accepted so that an answer of `solve_problem` can be sent unchanged; sentences are not read otherwise. */
-const besides = <Schema extends z.ZodType>(schema: Schema, description: string): z.ZodOptional<Schema> =>
+/** A field accepted only so that a `solve_problem` result can be submitted unchanged; prose is not analyzed. */
+const passthroughField = <Schema extends z.ZodType>(schema: Schema, description: string): z.ZodOptional<Schema> =>
   unlisted(schema.optional().describe(description));
 
-/** What `review_solution` accepts. */
+/** The input of `review_solution`. */
 export const proposedSolutionSchema = z.strictObject({
-  summary: besides(sentence, 'Summary, if any.'),
+  summary: passthroughField(sentence, 'Summary, if any.'),
   protocol: sentence.describe('Protocol, e.g. "Raft".'),
   claims: z
     .array(proposedClaimSchema)
     .max(200)
     .optional()
-    .describe('What it claims, e.g. [{"kind":"survives_failures","failures":2}]. Sentences are not read.'),
+    .describe('Its claims, e.g. [{"kind":"survives_failures","failures":2}]. Prose is ignored.'),
   correctness_proof: unlisted(z.string().max(100_000).default('').describe('The proof or argument offered.')),
   failure_scenarios: unlisted(
     z
       .array(
         z.strictObject({
-          scenario: sentence.default('').describe('What fails, e.g. "2 of 5 nodes down".'),
+          scenario: sentence.default('').describe('The failure, e.g. "2 of 5 nodes down".'),
           behavior: sentence.default('').describe('Claimed behavior.'),
           recovery: sentence.default('').describe('Claimed recovery.'),
         }),
@@ -134,7 +132,7 @@ export const proposedSolutionSchema = z.strictObject({
     .record(z.string().max(100), z.union([claimedValue, z.record(z.string().max(100), claimedValue)]))
     .optional()
     .describe('Claimed settings, e.g. {"nodes":5,"quorum_size":3}.'),
-  alternatives: besides(
+  alternatives: passthroughField(
     z
       .array(
         z.strictObject({
@@ -145,7 +143,7 @@ export const proposedSolutionSchema = z.strictObject({
       .max(100),
     'Alternatives.',
   ),
-  checklist: besides(
+  checklist: passthroughField(
     z
       .array(
         z.strictObject({
@@ -157,15 +155,15 @@ export const proposedSolutionSchema = z.strictObject({
       .max(100),
     'Checklist.',
   ),
-  implementations: besides(z.array(line).max(100), 'Implementations.'),
-  formal_proof: besides(z.array(sentence).max(200), 'The proof in full.'),
-  diagram: besides(z.string().max(100_000), 'Diagram; not reviewed.'),
-  evidence: besides(z.array(evidenceSchema).max(200), 'Evidence.'),
-  assumptions: besides(z.array(sentence).max(200), 'Assumptions.'),
-  references: besides(z.array(referenceSchema).max(200), 'References.'),
-  next_steps: besides(z.array(sentence).max(200), 'Next steps; not reviewed.'),
-  reproduce: besides(z.string().max(100_000), 'Command; not reviewed.'),
-  handoff: besides(handoffSchema, 'Hand-off; not reviewed.'),
+  implementations: passthroughField(z.array(line).max(100), 'Implementations.'),
+  formal_proof: passthroughField(z.array(sentence).max(200), 'The proof in full.'),
+  diagram: passthroughField(z.string().max(100_000), 'Diagram; not reviewed.'),
+  evidence: passthroughField(z.array(evidenceSchema).max(200), 'Evidence.'),
+  assumptions: passthroughField(z.array(sentence).max(200), 'Assumptions.'),
+  references: passthroughField(z.array(referenceSchema).max(200), 'References.'),
+  next_steps: passthroughField(z.array(sentence).max(200), 'Next steps; not reviewed.'),
+  reproduce: passthroughField(z.string().max(100_000), 'Command; not reviewed.'),
+  handoff: passthroughField(handoffSchema, 'Handoff; not reviewed.'),
   specification: unlisted(startingSpecificationSchema.optional()),
 });
 

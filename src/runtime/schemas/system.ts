@@ -1,6 +1,4 @@
-/**
- * Where a system runs and what is down: the same fields in every tool that reasons about replicas.
- */
+/** Fields that describe a deployment and its failed nodes, shared by all tools that reason about replicas. */
 import * as z from 'zod';
 import { SYSTEM_NODES_MAX } from '../../kernel/limits.ts';
 import { listedAs } from './unlisted.ts';
@@ -8,7 +6,7 @@ import { listedAs } from './unlisted.ts';
 const NAME_LENGTH_MAX = 64;
 const name = z.string().min(1).max(NAME_LENGTH_MAX);
 
-/** What people run, e.g. `{"system":"mongodb","settings":{"w":"majority"}}`. */
+/** The product in use, e.g. `{"system":"mongodb","settings":{"w":"majority"}}`. */
 export const systemField = name.optional().describe('Product, e.g. mongodb.');
 
 export const systemSettingsField = listedAs(
@@ -16,7 +14,7 @@ export const systemSettingsField = listedAs(
   z.record(z.string().max(100), z.union([z.string().max(200), z.number(), z.boolean()])),
 )
   .optional()
-  .describe("The product's own, e.g. {w: majority}.");
+  .describe('Product settings, e.g. {w: majority}.');
 
 export const sitesField = listedAs('object', z.record(name, z.int().min(1).max(SYSTEM_NODES_MAX)))
   .optional()

@@ -37,13 +37,13 @@ const outcomeSchema = z.object({
 
 export type JobOutcome = z.output<typeof outcomeSchema>;
 
-/** Numbers of an answer that add up over jobs. */
-const COUNTED = ['runs_done', 'runs_broken', 'states', 'claims_checked'] as const;
+/** Numeric result fields that are summed over jobs. */
+const SUMMED_FIELDS = ['runs_done', 'runs_broken', 'states', 'claims_checked'] as const;
 
 export function outcomeOf(result: Result<ToolAnswer>, inputs: readonly InputFile[] | undefined): JobOutcome {
   if (!result.ok) return { ...failedOutcome(result.failure), ...defined({ inputs }) };
   const { summary, verdict, basis, exercised, hash, reproduce } = result.value;
-  const counts = COUNTED.flatMap((name) => {
+  const counts = SUMMED_FIELDS.flatMap((name) => {
     const value = result.value[name];
     const count = typeof value === 'object' && value !== null ? (value as { distinct?: unknown }).distinct : value;
     return typeof count === 'number' ? [[name, count] as const] : [];
@@ -69,7 +69,7 @@ export function crashedOutcome(error: unknown): JobOutcome {
   });
 }
 
-/** Undefined if the stored value is damaged. */
+/** Undefined if the stored value is corrupt. */
 export function parseOutcome(stored: unknown): JobOutcome | undefined {
   return outcomeSchema.safeParse(stored).data;
 }
@@ -82,7 +82,7 @@ export function parseJsonOrUndefined(text: string): unknown {
   }
 }
 
-/** The word under which a sweep counts the outcome. */
+/** The status under which a sweep counts the outcome. */
 export function statusOf({ verdict, failure }: JobOutcome): string {
   return failure === undefined ? (verdict ?? 'answered') : 'failed';
 }

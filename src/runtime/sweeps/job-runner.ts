@@ -1,6 +1,4 @@
-/**
- * Does jobs on threads of this machine: one job a thread, and each with one core.
- */
+/** Runs jobs on local threads: one job per thread, each limited to one core. */
 import type { InputFile } from '../runs/input-files.ts';
 import { runOnThread } from '../runs/thread-call.ts';
 import { startThreads } from '../runs/threads.ts';
@@ -16,7 +14,7 @@ export interface JobRunner {
 }
 
 const HEAP_MAX_MB = 2_048;
-/** Practically none: a result must not depend on how fast the machine is. */
+/** Effectively unlimited, so that results do not depend on machine speed. */
 const TIME_LIMIT_MS = 24 * 3_600_000;
 
 export function createJobRunner(start: WorkerStart, threads: number): JobRunner {

@@ -1,5 +1,5 @@
 /**
- * Outcomes of a sweep on disk, one a line, so that a stopped sweep can resume. A truncated or damaged line is skipped,
+ * Persists sweep outcomes, one per line, so that a stopped sweep can resume. Truncated or corrupt lines are skipped,
  * and the last line for a job wins.
  */
 import { appendFile, readFile, rm } from 'node:fs/promises';
@@ -11,8 +11,8 @@ import type { Sweep } from './plan-sweep.ts';
 
 export interface OutcomeFile {
   readonly read: () => Promise<Map<number, JobOutcome>>;
-  readonly keep: (index: number, outcome: JobOutcome) => Promise<void>;
-  /** For a sweep that is complete. */
+  readonly append: (index: number, outcome: JobOutcome) => Promise<void>;
+  /** Deletes the file once the sweep is complete. */
   readonly remove: () => Promise<void>;
 }
 
@@ -25,7 +25,7 @@ export function createOutcomeFile(stateDirectory: string, sweep: Sweep, warn: (t
     if (!hasWarned) {
       warn(
         `Warning: outcomes cannot be stored in ${dirname(path)} because ${reason}. If this sweep is stopped, it starts ` +
-          'over. Set QUORATE_STATE_DIR to a writable folder.',
+          'over. Set QUORATE_STATE_DIR to a writable directory.',
       );
     }
     hasWarned = true;
@@ -42,9 +42,9 @@ export function createOutcomeFile(stateDirectory: string, sweep: Sweep, warn: (t
       }
       return outcomes;
     },
-    keep: (index, outcome) =>
+    append: (index, outcome) =>
       createDirectory(dirname(path))
-        // The newline comes first: it ends a line that was truncated before.
+        // The leading newline terminates any previously truncated line.
         .then(() => appendFile(path, `\n${JSON.stringify({ index, outcome })}`))
         .catch(onError),
     remove: () => rm(path, { force: true }).catch(onError),

@@ -1,7 +1,7 @@
 /**
- * A sweep as a list of jobs: one call of a tool for each combination of values, and for each stretch of seeds.
+ * Expands a sweep into jobs: one tool call per combination of values and range of seeds.
  *
- * Jobs depend on the question alone, never on who does them: that is why any number of workers gives the same result.
+ * Jobs depend only on the request, not on the workers, so any number of workers yields the same result.
  */
 import { fingerprint, type Json } from '../../kernel/canonical-json.ts';
 import { fail, renderReceived } from '../../kernel/failure.ts';
@@ -10,7 +10,7 @@ export type Arguments = Readonly<Record<string, Json>>;
 
 export interface SweepRequest {
   readonly tool: string;
-  /** What all calls have in common. */
+  /** Arguments shared by all calls. */
   readonly common: Arguments;
   /** Arguments that vary, with their values: every combination is tried. */
   readonly axes: readonly Axis[];
@@ -18,7 +18,7 @@ export interface SweepRequest {
 }
 
 export interface Axis {
-  /** Member of the input, or a path: `settings.pre_vote`. */
+  /** An input field or a dotted path, e.g. `settings.pre_vote`. */
   readonly name: string;
   readonly values: readonly Json[];
 }
@@ -26,7 +26,7 @@ export interface Axis {
 export interface Seeds {
   readonly first: number;
   readonly count: number;
-  /** Seeds of one job. */
+  /** Number of seeds per job. */
   readonly perJob: number;
 }
 
@@ -34,31 +34,31 @@ export interface SweepJob {
   readonly index: number;
   /** Equal for jobs that differ only in their seeds. */
   readonly configuration: number;
-  /** What differs from other jobs: `{ nodes: 5, seed: 2001, runs: 1000 }`. */
+  /** The arguments specific to this job, e.g. `{ nodes: 5, seed: 2001, runs: 1000 }`. */
   readonly varied: Arguments;
   readonly input: Arguments;
 }
 
 export interface Sweep {
   readonly tool: string;
-  /** Equal for equal questions. */
+  /** Identifies the request: equal requests have equal fingerprints. */
   readonly fingerprint: string;
   readonly jobs: readonly SweepJob[];
 }
 
 const SWEEP_JOBS_MAX = 100_000;
 
-/** `version` is that of the program: another one may compute something else. */
+/** The quorate `version` is part of the fingerprint, because another version may compute different results. */
 export function planSweep({ tool, common, axes, seeds }: SweepRequest, version: string): Sweep {
   const jobsPerConfiguration = seeds === undefined ? 1 : Math.ceil(seeds.count / seeds.perJob);
   const count = axes.reduce((product, { values }) => product * values.length, jobsPerConfiguration);
   if (count > SWEEP_JOBS_MAX) return failOnCount(count, seeds === undefined ? '--each' : '--seeds');
-  const stretches = seeds === undefined ? [{}] : stretchesOf(seeds);
+  const seedRanges = seeds === undefined ? [{}] : seedRangesOf(seeds);
   const combinations = axes.reduce<readonly Arguments[]>(
     (all, { name, values }) => all.flatMap((each) => values.map((value) => ({ ...each, [name]: value }))),
     [{}],
   );
-  const jobs = combinations.flatMap((combination) => stretches.map((stretch) => ({ ...combination, ...stretch })));
+  const jobs = combinations.flatMap((combination) => seedRanges.map((range) => ({ ...combination, ...range })));
   return {
     tool,
     fingerprint: fingerprint({ version, tool, common, jobs }),
@@ -71,9 +71,9 @@ export function planSweep({ tool, common, axes, seeds }: SweepRequest, version: 
   };
 }
 
-function stretchesOf({ first, count, perJob }: Seeds): Arguments[] {
-  return Array.from({ length: Math.ceil(count / perJob) }, (_, stretch) => {
-    const done = stretch * perJob;
+function seedRangesOf({ first, count, perJob }: Seeds): Arguments[] {
+  return Array.from({ length: Math.ceil(count / perJob) }, (_, index) => {
+    const done = index * perJob;
     return { seed: first + done, runs: Math.min(perJob, count - done) };
   });
 }
@@ -83,7 +83,7 @@ export function keysOfPath(path: string): string[] {
   return path.replaceAll(/\[(\d*)\]/g, '.$1').split('.');
 }
 
-/** `{ 'settings.pre_vote': true }` goes into `settings`. */
+/** Merges dotted keys such as `{ 'settings.pre_vote': true }` into the nested input. */
 function withPaths(common: Arguments, varied: Arguments): Arguments {
   return Object.entries(varied).reduce<Json>(
     (input, [path, value]) => withValue(input, keysOfPath(path), value),
@@ -110,6 +110,6 @@ function failOnCount(count: number, path: string): never {
     path,
     received: renderReceived(count),
     expected: `at most ${SWEEP_JOBS_MAX}`,
-    nextStep: 'Give more seeds to each job with --per-job, or fewer values.',
+    nextStep: 'Increase --per-job, or sweep over fewer values.',
   });
 }

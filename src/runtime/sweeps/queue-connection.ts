@@ -14,7 +14,9 @@ export interface QueueOptions {
 
 const CONNECT_TIMEOUT_MS = 5_000;
 
-/** Fails with `queue/unreachable`. After that, the client reconnects by itself and commands wait for it. */
+/**
+ * Fails with `queue/unreachable`. Once connected, the client reconnects automatically and buffers commands meanwhile.
+ */
 export async function connect(url: string): Promise<Redis> {
   const redis = createClient(await loadClient(), url);
   let error: Error | undefined;
@@ -34,7 +36,7 @@ export async function connect(url: string): Promise<Redis> {
   return failOnConnection(url, error);
 }
 
-/** The name contains the version of the program, because another version may compute something else. */
+/** The name includes the quorate version, because another version may compute different results. */
 export function queueName(version: string): string {
   return `quorate-${version}`;
 }
@@ -61,17 +63,19 @@ export function unlessAborted<T>(work: Promise<T>, signal: AbortSignal): Promise
 const HEARTBEAT_MS = 500;
 const MISSED_HEARTBEATS_MAX = 4;
 
-/** Reports when the server stops and resumes answering, whether it closed the connection or hangs. Returns a stop function. */
+/** Reports when the server stops or resumes responding, whether it disconnected or hung. Returns a stop function. */
 export function watchServer(redis: Redis, { url, onNotice }: QueueOptions): () => void {
   let missed = 0;
   const onReply = (): void => {
-    if (missed > MISSED_HEARTBEATS_MAX) onNotice('The queue server is answering again.');
+    if (missed > MISSED_HEARTBEATS_MAX) onNotice('The queue server is responding again.');
     missed = 0;
   };
   const timer = setInterval(() => {
     if (missed === 0) redis.ping().then(onReply, () => redis.status !== 'end' && onReply());
     if (missed === MISSED_HEARTBEATS_MAX)
-      onNotice(`Waiting for the queue server at ${withoutPassword(url)}, which is not answering. Ctrl-C stops.`);
+      onNotice(
+        `Waiting for the queue server at ${withoutPassword(url)}, which is not responding. Press Ctrl-C to stop.`,
+      );
     missed += 1;
   }, HEARTBEAT_MS);
   return () => {
@@ -81,7 +85,7 @@ export function watchServer(redis: Redis, { url, onNotice }: QueueOptions): () =
 }
 
 function createClient(Client: typeof Redis, url: string): Redis {
-  // The client would take an empty address for localhost, and a part of an unescaped password for the host.
+  // The client would treat an empty address as localhost, and part of an unescaped password as the host.
   if (url.trim() === '' || /^(?:\w+:\/\/|(?!\w+:\/\/))[^/?#]*(?:[/#][^?]*|\?[^=]*)@/.test(url))
     return failOnAddress(url);
   try {
@@ -98,17 +102,17 @@ async function loadClient(): Promise<typeof Redis> {
   } catch (error) {
     if ((error as { readonly code?: unknown }).code !== 'ERR_MODULE_NOT_FOUND') throw error;
     return fail('library/not_installed', {
-      message: 'a queue takes two libraries that are not part of quorate',
+      message: 'a queue requires two libraries that are not bundled with quorate',
       path: '--queue',
-      expected: 'bullmq and ioredis, installed beside quorate',
-      nextStep: 'Run npm install bullmq ioredis, or leave --queue out to use this machine alone.',
+      expected: 'bullmq and ioredis, installed next to quorate',
+      nextStep: 'Run npm install bullmq ioredis, or omit --queue to run on this machine only.',
     });
   }
 }
 
 function failOnAddress(url: string): never {
   return fail('input/invalid', {
-    message: 'this is not the address of a queue',
+    message: 'the queue address is not valid',
     path: '--queue',
     received: renderReceived(withoutPassword(url)),
     expected: 'redis://[USER:PASSWORD@]HOST[:PORT][/DATABASE], with /, ? and # in the password percent-encoded',
@@ -117,10 +121,10 @@ function failOnAddress(url: string): never {
 }
 
 function failOnConnection(url: string, error: NodeJS.ErrnoException | undefined): never {
-  // A server that does not know a command quotes its arguments, and those of AUTH are secret.
+  // An unknown-command error echoes the arguments, which for AUTH are credentials.
   const reason = error?.code ?? error?.message.replace(/, with args.*/s, '');
   return fail('queue/unreachable', {
-    message: `no queue answers there${reason === undefined ? '' : `: ${reason}`}`,
+    message: `cannot connect to the queue server${reason === undefined ? '' : `: ${reason}`}`,
     path: '--queue',
     received: renderReceived(withoutPassword(url)),
     expected: 'the address of a running Redis or Valkey server, with its password if it has one',

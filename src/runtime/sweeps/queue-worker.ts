@@ -1,5 +1,5 @@
 /**
- * The worker's side of the queue. Jobs come from anyone who can write to the server, so they are validated, and an
+ * The worker side of the queue. Jobs come from anyone who can write to the server, so they are validated, and an
  * outcome is written only to the hash that the job's own sweep has registered.
  */
 import { setTimeout as pause } from 'node:timers/promises';
@@ -8,10 +8,10 @@ import type { Redis } from 'ioredis';
 import * as z from 'zod';
 import { crashedOutcome } from './job-outcome.ts';
 import type { JobRunner } from './job-runner.ts';
-import { doneKey, FINGERPRINT_FIELD, HANDED_ON_MAX, KEY_PREFIX, type QueuedJob } from './queue.ts';
+import { doneKey, FINGERPRINT_FIELD, KEY_PREFIX, type QueuedJob, REDELIVERIES_MAX } from './queue.ts';
 import { connect, type QueueOptions, queueName, unlessAborted, watchServer } from './queue-connection.ts';
 
-/** A worker that does not renew its lock on a job for this long is taken for dead. */
+/** A worker that does not renew its job lock within this time is presumed dead. */
 const LOCK_MS = 10_000;
 /** How long a stopping worker waits for the server once its jobs have finished. */
 const CLOSE_TIMEOUT_MS = 2_000;
@@ -31,7 +31,7 @@ export interface WorkerOptions extends QueueOptions {
 }
 
 /** Runs jobs of any sweep until `signal` aborts; jobs that have started are finished first. */
-export async function workForQueue(runner: JobRunner, options: WorkerOptions): Promise<void> {
+export async function runQueueWorker(runner: JobRunner, options: WorkerOptions): Promise<void> {
   const { url, version, signal, onConnected, onDone, onNotice } = options;
   const redis = await connect(url);
   const { Worker } = await import('bullmq');
@@ -39,7 +39,7 @@ export async function workForQueue(runner: JobRunner, options: WorkerOptions): P
   let done = 0;
   const processJob = async (job: Job): Promise<void> => {
     const data = queuedJobSchema.safeParse(job.data).data;
-    if (data === undefined) return onNotice('Dropped a job that is not a job of quorate sweep.');
+    if (data === undefined) return onNotice('Dropped a job that was not submitted by quorate sweep.');
     if (!(await isRegistered(redis, data.sweep, job.id))) return;
     if ((await redis.hexists(data.sweep, String(data.index))) === 0) {
       const work = runner.run(data.tool, data.input).catch(crashedOutcome);
@@ -58,9 +58,9 @@ export async function workForQueue(runner: JobRunner, options: WorkerOptions): P
     concurrency: runner.threads,
     lockDuration: LOCK_MS,
     stalledInterval: LOCK_MS / 2,
-    maxStalledCount: HANDED_ON_MAX,
+    maxStalledCount: REDELIVERIES_MAX,
   });
-  // The client reconnects by itself.
+  // The client reconnects automatically.
   worker.on('error', () => {});
   let active = 0;
   worker.on('active', () => active++);

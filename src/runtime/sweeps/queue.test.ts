@@ -36,7 +36,7 @@ async function startQueue(options: readonly string[] = []) {
     /** The worker runs in a folder with these files. */
     startWorker: async (files: Files = {}, ...args: string[]) => {
       const worker = startCommand(program, createProject(files), ['worker', '-q', url, '-t', '1', ...args]);
-      await worker.says('Working for');
+      await worker.waitForStderr('Processing jobs from');
       return worker;
     },
     connect: () => {
@@ -48,7 +48,7 @@ async function startQueue(options: readonly string[] = []) {
 }
 
 describe.runIf(isRequired)('a sweep through redis-server', { timeout: 120_000 }, () => {
-  test('gives the result of a local sweep, and leaves no outcomes behind', async () => {
+  test('matches a local sweep and leaves no outcomes on the server', async () => {
     const { sweep, startWorker, connect } = await startQueue();
     const folder = createProject(counterFiles(2));
     const worker = await startWorker(counterFiles(2), '--files', '.');
@@ -60,7 +60,7 @@ describe.runIf(isRequired)('a sweep through redis-server', { timeout: 120_000 },
     expect((await worker.ended).code).toBe(0);
   });
 
-  test('takes no verdict from a worker whose files differ', async () => {
+  test('rejects verdicts from a worker whose files differ', async () => {
     const { sweep, startWorker } = await startQueue();
     await startWorker(counterFiles(9), '--files', '.');
     const { code, out } = await sweep(createProject(counterFiles(1)), ...COUNTER).ended;
@@ -71,11 +71,11 @@ describe.runIf(isRequired)('a sweep through redis-server', { timeout: 120_000 },
     });
   });
 
-  test('redoes the outcomes that the server kept from before an edit', async () => {
+  test('reruns jobs whose stored outcomes predate a file edit', async () => {
     const { url, sweep, connect } = await startQueue();
     const folder = createProject(counterFiles(9));
     const stopped = sweep(folder, ...COUNTER, '--name', 'counter');
-    await stopped.says('Waiting for a worker');
+    await stopped.waitForStderr('Waiting for a worker');
     stopped.kill('SIGINT');
     expect((await stopped.ended).code).toBe(3);
     startCommand(program, folder, ['worker', '-q', url, '-t', '1', '--files', folder]);
@@ -84,10 +84,10 @@ describe.runIf(isRequired)('a sweep through redis-server', { timeout: 120_000 },
     expect((await sweep(folder, ...QUORUM, '--name', 'counter').ended).err).toContain('queue/name_taken');
     writeFiles(folder, counterFiles(1));
     const { out, err } = await sweep(folder, ...COUNTER, '--name', 'counter').ended;
-    expect([JSON.parse(out).verdicts, err]).toEqual([{ violated: 2 }, expect.stringContaining('Redoing 2 jobs')]);
+    expect([JSON.parse(out).verdicts, err]).toEqual([{ violated: 2 }, expect.stringContaining('Rerunning 2 jobs')]);
   });
 
-  test('has a worker that reads no files and starts no programs by default', async () => {
+  test('a worker reads no files and starts no programs by default', async () => {
     const { sweep, startWorker } = await startQueue();
     const files = { 'keys.txt': 'only-on-the-worker\n', 'node.sh': '#!/bin/sh\n' };
     await startWorker(files);
@@ -98,7 +98,7 @@ describe.runIf(isRequired)('a sweep through redis-server', { timeout: 120_000 },
     expect(JSON.parse(started.out).failure.code).toBe('program/not_allowed');
   });
 
-  test('has a worker that writes only to the keys of the sweep of a job', async () => {
+  test('a worker writes only to the keys of the sweep that owns the job', async () => {
     const { startWorker, connect } = await startQueue();
     const redis = connect();
     await redis.hset('application', 'sweep', 'abc');
@@ -117,25 +117,25 @@ describe.runIf(isRequired)('a sweep through redis-server', { timeout: 120_000 },
     expect(await redis.keys('*:done')).toEqual(['quorate:sweep:own:done']);
   });
 
-  test('says what it waits for, and finishes after the server restarted without its data', async () => {
+  test('reports what it is waiting for, and finishes after the server restarts without its data', async () => {
     const { server, start, sweep, startWorker } = await startQueue();
     const running = sweep(createProject(), ...QUORUM);
-    await running.says('Waiting for a worker');
+    await running.waitForStderr('Waiting for a worker');
     server.kill('SIGKILL');
-    await running.says('Waiting for the queue server');
+    await running.waitForStderr('Waiting for the queue server');
     await start();
-    await running.says('answering again');
+    await running.waitForStderr('responding again');
     await startWorker();
     const { code, out } = await running.ended;
     expect([code, JSON.parse(out).verdicts]).toEqual([0, { holds: 3 }]);
   });
 
   test.each(['SIGKILL', 'SIGSTOP'] as const)(
-    'ends on Ctrl-C, like a worker, after %s of the server',
+    'the sweep and the worker exit on Ctrl-C after the server receives %s',
     async (signal) => {
       const { server, sweep, startWorker } = await startQueue();
       const running = sweep(createProject(), ...QUORUM);
-      await running.says('Waiting for a worker');
+      await running.waitForStderr('Waiting for a worker');
       running.kill('SIGSTOP');
       const worker = await startWorker();
       server.kill(signal);
@@ -144,7 +144,7 @@ describe.runIf(isRequired)('a sweep through redis-server', { timeout: 120_000 },
         [running, 3],
         [worker, 0],
       ] as const) {
-        await command.says('Waiting for the queue server');
+        await command.waitForStderr('Waiting for the queue server');
         command.kill('SIGINT');
         expect((await command.ended).code).toBe(code);
       }
@@ -161,7 +161,7 @@ describe.runIf(isRequired)('a sweep through redis-server', { timeout: 120_000 },
     expect([wrong.code, wrong.err]).toEqual([2, expect.stringContaining('WRONGPASS')]);
     const address = url.replace('//', '//ada:right-secret@');
     const running = startCommand(program, createProject(), ['sweep', ...QUORUM, '-q', address]);
-    await running.says('Waiting for a worker');
+    await running.waitForStderr('Waiting for a worker');
     const worker = startCommand(program, createProject(), ['worker', '-q', address]);
     const ended = await running.ended;
     worker.kill('SIGINT');
@@ -171,7 +171,7 @@ describe.runIf(isRequired)('a sweep through redis-server', { timeout: 120_000 },
 
   test.each([
     ['a database that does not exist', [], '/99', 'DB index is out of range'],
-    ['a server without memory', ['--maxmemory', '1'], '', 'queue/full'],
+    ['a server that is out of memory', ['--maxmemory', '1'], '', 'queue/full'],
   ])('reports %s', async (_, options, database, message) => {
     const { url } = await startQueue(options);
     const { code, err } = await startCommand(program, createProject(), ['sweep', ...QUORUM, '-q', url + database])

@@ -1,6 +1,6 @@
 /**
- * The submitter's side of the queue: jobs and outcomes of sweeps in Redis or Valkey, for workers on any number of
- * machines. BullMQ hands out the jobs, and again if a worker dies. Outcomes are stored in one hash for each sweep, by
+ * The submitter side of the queue. Jobs and outcomes live in Redis or Valkey, for workers on any number of machines.
+ * BullMQ distributes the jobs and redelivers them if a worker dies. Outcomes are stored in one hash per sweep, keyed by
  * job index, so a job that ran twice counts once.
  */
 import { setTimeout as pause } from 'node:timers/promises';
@@ -29,11 +29,11 @@ export interface QueuedJob {
 export const KEY_PREFIX = 'quorate:sweep:';
 /** The field of the hash that registers a sweep under its name. */
 export const FINGERPRINT_FIELD = 'sweep';
-export const HANDED_ON_MAX = 1_000;
+export const REDELIVERIES_MAX = 1_000;
 
 const BATCH = 1_000;
 const POLL_MS = 250;
-/** After so many polls without an outcome, the submitter checks for workers and for jobs that the server has lost. */
+/** After this many polls without an outcome, the submitter checks for workers and for jobs that the server has lost. */
 const IDLE_POLLS = 8;
 
 export interface SweepQueue {
@@ -89,7 +89,7 @@ export async function openQueue(options: QueueOptions, sweep: Sweep, name: strin
   };
 }
 
-/** Returns whether the server did not know the sweep. */
+/** Returns true if the sweep was not yet registered on the server. */
 async function register({ redis, key, sweep }: OpenQueue): Promise<boolean> {
   if ((await redis.hsetnx(key, FINGERPRINT_FIELD, sweep.fingerprint)) === 1) return true;
   if ((await redis.hget(key, FINGERPRINT_FIELD)) !== sweep.fingerprint) failOnName(key.slice(KEY_PREFIX.length));
@@ -116,7 +116,7 @@ async function runQueued(
     for (const [at, text] of (indexes.length === 0 ? [] : await redis.hmget(key, ...indexes)).entries()) {
       const index = Number(indexes[at]);
       if (text === null || signal.aborted || !missing.delete(index)) continue;
-      await onOutcome(index, parseOutcome(parseJsonOrUndefined(text)) ?? DAMAGED);
+      await onOutcome(index, parseOutcome(parseJsonOrUndefined(text)) ?? CORRUPT_OUTCOME);
     }
     idle = indexes.length === 0 ? idle + 1 : 0;
     if (idle >= IDLE_POLLS) {
@@ -131,17 +131,17 @@ async function runQueued(
   }
 }
 
-const DAMAGED: JobOutcome = failedOutcome({
+const CORRUPT_OUTCOME: JobOutcome = failedOutcome({
   code: 'queue/worker_mismatch',
   message: 'the queue holds an outcome that cannot be read',
   nextStep: 'Check that every worker runs this version of quorate, and run the same command again.',
 });
 
-/** Reports once each time that the last worker is gone. */
+/** Returns a check that reports once each time the last worker disappears. */
 function createWorkerCheck({ queue, url, version, onNotice }: OpenQueue): () => Promise<void> {
   let hadWorkers = true;
   return async () => {
-    // Some servers do not allow CLIENT LIST; an active job then stands for a worker.
+    // Some servers disallow CLIENT LIST; an active job then implies a worker.
     const hasWorkers = (await queue.getWorkersCount().catch(() => queue.getActiveCount())) > 0;
     if (hadWorkers && !hasWorkers)
       onNotice(
@@ -163,11 +163,11 @@ async function enqueue({ queue, key, sweep }: OpenQueue, jobs: readonly SweepJob
         name: sweep.tool,
         data: { sweep: key, index, tool: sweep.tool, input } satisfies QueuedJob,
         opts: {
-          // BullMQ drops a job whose id is still in the queue, as that of the previous pass may be.
+          // BullMQ drops a job whose id is still queued, which may be the case for the previous pass.
           jobId: `${sweep.fingerprint}-${index}-${pass}`,
           removeOnComplete: true,
           removeOnFail: true,
-          attempts: HANDED_ON_MAX,
+          attempts: REDELIVERIES_MAX,
         },
       })),
     );
@@ -183,27 +183,27 @@ function failOnName(name: string): never {
     message: 'another sweep has this name',
     path: '--name',
     received: renderReceived(name),
-    expected: 'a name of its own, or the same arguments to go on with that sweep',
-    nextStep: 'Leave --name out: each sweep then has a name made from its arguments.',
+    expected: 'an unused name, or the same arguments to resume that sweep',
+    nextStep: 'Omit --name to derive the name from the arguments.',
   });
 }
 
 function failOnServerError(error: Error): never {
   if (/OOM|maxmemory/.test(error.message)) {
     return fail('queue/full', {
-      message: 'the server of the queue has no memory left',
+      message: 'the queue server is out of memory',
       path: '--queue',
       received: renderReceived(error.message),
       expected: 'memory for all jobs',
-      nextStep: 'Raise maxmemory of the server, or give more seeds to each job with --per-job.',
+      nextStep: "Raise the server's maxmemory, or increase --per-job.",
     });
   }
   if (error.name !== 'ReplyError') throw error;
   return fail('queue/unreachable', {
-    message: 'the server of the queue rejected a command',
+    message: 'the queue server rejected a command',
     path: '--queue',
     received: renderReceived(error.message),
     expected: 'a primary server on which this user may write and run scripts',
-    nextStep: 'Correct what the server reports, and run the same command again.',
+    nextStep: 'Fix the reported server error, and run the same command again.',
   });
 }

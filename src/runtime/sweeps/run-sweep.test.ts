@@ -1,6 +1,4 @@
-/**
- * Resumed sweeps, and files that change under a sweep. The oracle is a fresh sweep over the files as they are at the end.
- */
+/** Tests resumed sweeps and files that change during a sweep. The oracle is a fresh sweep over the final files. */
 import { readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -78,25 +76,25 @@ describe('a resumed sweep', () => {
     ['Limit.tla', COUNTER, counterFiles(9), counterFiles(1)],
     ['Counter.cfg', COUNTER, counterFiles(9), zero],
     ['Counter.cfg', withArguments, modules, zero],
-  ])('redoes the jobs after %s was edited or created', async (name, sweep, before, after) => {
+  ])('reruns the jobs after %s was edited or created', async (name, sweep, before, after) => {
     const folder = createProject(before);
     expect((await sweepIn(folder, sweep, afterTwo)).report.verdicts).toEqual({ holds: 2 });
     writeFiles(folder, after);
     const { report, notices } = await sweepIn(folder, sweep);
     expect(report.verdicts).toEqual({ violated: 3 });
     expect(report.hash).toBe((await sweepIn(folder, sweep)).report.hash);
-    expect(notices).toEqual([`Redoing 2 jobs of an earlier run: "${name}" has changed.`]);
+    expect(notices).toEqual([`Rerunning 2 jobs of an earlier run: "${name}" has changed.`]);
     expect(report.summary).toContain(`"${name}" has changed`);
   });
 
-  test('redoes the jobs after a file was deleted', async () => {
+  test('reruns the jobs after a file was deleted', async () => {
     const folder = createProject(counterFiles(9));
     await sweepIn(folder, COUNTER, afterTwo);
     rmSync(join(folder, 'Counter.tla'));
     expect((await sweepIn(folder, COUNTER)).report.verdicts).toEqual({ failed: 3 });
   });
 
-  test('redoes the jobs after a log was added to a folder, but only those that read the folder', async () => {
+  test('reruns only the jobs that read a directory after a log was added to it', async () => {
     const line = '2024-05-01T08:00:00Z [INFO] raft_election: Node 1 became leader for term 2\n';
     const folder = createProject({ 'a/n1.log': line, 'b/n1.log': line, 'c/n1.log': line });
     const sweep = plan({
@@ -107,10 +105,10 @@ describe('a resumed sweep', () => {
     expect((await sweepIn(folder, sweep, afterTwo)).report.done).toBe(2);
     writeFiles(folder, { 'b/n2.log': line.replace('Node 1', 'Node 2') });
     const { notices, ran } = await sweepIn(folder, sweep);
-    expect([notices, ran]).toEqual([['Redoing 1 job of an earlier run: "b" has changed.'], 2]);
+    expect([notices, ran]).toEqual([['Rerunning 1 job of an earlier run: "b" has changed.'], 2]);
   });
 
-  test('skips damaged lines of the outcome file', async () => {
+  test('skips corrupt lines of the outcome file', async () => {
     const holds = { summary: '', counts: {}, verdict: 'holds', inputs: [] };
     const lines = [
       'null',
@@ -125,13 +123,13 @@ describe('a resumed sweep', () => {
 });
 
 describe('a file that changes while the sweep runs', () => {
-  test('has the earlier jobs redone', async () => {
+  test('causes the earlier jobs to be rerun', async () => {
     const folder = createProject(counterFiles(9));
     const { report, ran } = await sweepIn(folder, COUNTER, (ran) => ran === 2 && writeFiles(folder, counterFiles(1)));
     expect([report.verdicts, ran]).toEqual([{ violated: 3 }, 5]);
   });
 
-  test('gives unknown if it never stops changing', async () => {
+  test('yields unknown if it never stops changing', async () => {
     const folder = createProject(counterFiles(9));
     const { report } = await sweepIn(folder, COUNTER, (ran) => writeFiles(folder, counterFiles(9 + ran)));
     expect(report).toMatchObject({ verdict: 'unknown', verdicts: { failed: 3 }, failure: { code: 'file/changed' } });
@@ -169,15 +167,15 @@ describe('outcomes that an earlier version stored without evidence', () => {
     expect(report.summary).toContain('2 jobs come from an earlier version');
   });
 
-  test('are redone if it does not', async () => {
+  test('are rerun if that job does not reproduce', async () => {
     const folder = createProject();
-    await storeLegacy(folder, simulation, { hash: 'of another simulator' });
+    await storeLegacy(folder, simulation, { hash: 'different hash' });
     const { report, ran, notices } = await sweepIn(folder, simulation);
     expect([ran, notices]).toEqual([4, [expect.stringContaining('an earlier version')]]);
     expect(report.hash).toBe((await sweepIn(folder, simulation)).report.hash);
   });
 
-  test('are redone if they read files', async () => {
+  test('are rerun if they read files', async () => {
     const folder = createProject(counterFiles(9));
     await storeLegacy(folder, COUNTER);
     writeFiles(folder, counterFiles(1));

@@ -1,8 +1,9 @@
 /**
- * Runs a sweep to its end, or until it is interrupted, and stores every outcome at once, so that the same command resumes.
+ * Runs a sweep until it completes or is interrupted. Each outcome is stored immediately, so the same command resumes
+ * the sweep.
  *
  * An outcome counts only if the files that its job read have the same content on this machine when the sweep ends. That
- * one check covers files edited before a resume, files edited during the sweep, and workers with other files.
+ * single check covers files edited before a resume, files edited during the sweep, and workers with different files.
  */
 import { plural } from '../../kernel/format.ts';
 import { groupBy } from '../../kernel/group-by.ts';
@@ -31,7 +32,7 @@ export interface SweepOptions {
   readonly signal: AbortSignal;
   /** Receives the counts so far, including reused outcomes. */
   readonly onProgress: (report: Pick<SweepReport, 'done' | 'jobs' | 'verdicts'>) => void;
-  /** Receives warnings, and the reasons why jobs are redone. */
+  /** Receives warnings, and the reasons why jobs are rerun. */
   readonly onNotice: (text: string) => void;
   readonly workers: JobRunner | SweepQueue;
 }
@@ -45,7 +46,10 @@ interface SweepRun extends SweepOptions {
   readonly notes: string[];
 }
 
-/** A further pass follows only if the last one reduced the stale jobs, as it does when only some workers have other files. */
+/**
+ * Another pass runs only if the previous pass reduced the number of stale jobs, as happens when only some workers have
+ * different files.
+ */
 const PASSES_MAX = 10;
 
 export async function runSweep(sweep: Sweep, options: SweepOptions): Promise<SweepReport> {
@@ -59,7 +63,7 @@ export async function runSweep(sweep: Sweep, options: SweepOptions): Promise<Swe
   await runVerified(run, sweep.jobs);
   const report = reportOnSweep(sweep, run.outcomes);
   if (report.done === report.jobs) {
-    // Once the user has corrected a file or a worker, the same command redoes only the jobs that failed.
+    // Once the user has corrected a file or a worker, the same command reruns only the jobs that failed.
     const isRetryable = /^(?:file|queue)\//.test(report.failure?.code ?? '') && report.verdicts.failed !== report.jobs;
     if (!isRetryable) await file.remove();
     if (!('threads' in workers)) await workers.remove(signal);
@@ -114,11 +118,11 @@ async function reuseLegacy(run: SweepRun, legacy: ReadonlyMap<number, JobOutcome
 /** `reasons` has one entry for each stored outcome that is not reused. */
 function discardStored({ onNotice, notes }: SweepRun, reasons: readonly string[]): void {
   if (reasons.length === 0) return;
-  onNotice(`Redoing ${plural(reasons.length, 'job')} of an earlier run: ${summarize(reasons)}.`);
+  onNotice(`Rerunning ${plural(reasons.length, 'job')} of an earlier run: ${summarize(reasons)}.`);
   notes.push(`The stored outcomes of ${plural(reasons.length, 'job')} were discarded: ${summarize(reasons)}.`);
 }
 
-/** Runs those of `jobs` that have no outcome, and redoes stale ones. Afterwards no stale outcome is left. */
+/** Runs the jobs that have no outcome and reruns stale jobs, until no stale outcome remains. */
 async function runVerified(run: SweepRun, jobs: readonly SweepJob[]): Promise<void> {
   const { outcomes, signal, isQueued } = run;
   let staleBefore = Number.POSITIVE_INFINITY;
@@ -130,24 +134,24 @@ async function runVerified(run: SweepRun, jobs: readonly SweepJob[]): Promise<vo
     );
     const stale = findMismatches(outcomes, run.sources);
     if (!signal.aborted && (stale.size === 0 || stale.size >= staleBefore || pass === PASSES_MAX))
-      return giveUp(run, stale);
+      return failStaleOutcomes(run, stale);
     for (const index of stale.keys()) outcomes.delete(index);
     if (signal.aborted) return;
     const reasons = [...stale.values()].map((mismatch) => describeMismatch(mismatch, isQueued));
-    run.onNotice(`Redoing ${plural(stale.size, 'job')}: ${summarize(reasons)}.`);
+    run.onNotice(`Rerunning ${plural(stale.size, 'job')}: ${summarize(reasons)}.`);
     staleBefore = stale.size;
   }
 }
 
 /** Replaces outcomes that stayed stale with failures. */
-function giveUp({ outcomes, notes, isQueued }: SweepRun, stale: ReadonlyMap<number, Mismatch>): void {
+function failStaleOutcomes({ outcomes, notes, isQueued }: SweepRun, stale: ReadonlyMap<number, Mismatch>): void {
   const outputs = new Set<string>();
   for (const [index, mismatch] of stale) {
     if (mismatch.input?.kind === 'argument' && !isQueued) outputs.add(mismatch.input.path);
     else outcomes.set(index, failedOutcome(mismatchFailure(mismatch, isQueued)));
   }
   for (const path of outputs)
-    notes.push(`${path} changed again when the jobs were redone, so it was taken for an output of the program.`);
+    notes.push(`${path} changed again when the jobs were rerun, so it was treated as an output of the program.`);
 }
 
 async function runPass(run: SweepRun, jobs: readonly SweepJob[], pass: number): Promise<void> {
@@ -161,11 +165,11 @@ async function runPass(run: SweepRun, jobs: readonly SweepJob[], pass: number): 
     const outcome = withSweepRemedy(received, run.isQueued);
     outcomes.set(index, outcome);
     count(outcome);
-    await file.keep(index, outcome);
+    await file.append(index, outcome);
     onProgress({ done: outcomes.size, jobs: sweep.jobs.length, verdicts });
   };
   if (jobs.length === 0 || signal.aborted) return;
-  if ('threads' in workers) await runHere(sweep.tool, jobs, workers, onOutcome, signal);
+  if ('threads' in workers) await runLocally(sweep.tool, jobs, workers, onOutcome, signal);
   else await workers.run(jobs, pass, onOutcome, signal);
 }
 
@@ -178,12 +182,12 @@ function withSweepRemedy(outcome: JobOutcome, isQueued: boolean): JobOutcome {
   return failedOutcome({
     code: 'program/not_allowed',
     message: 'queue workers do not start programs',
-    nextStep: 'Leave --queue out to run the jobs on this machine.',
+    nextStep: 'Omit --queue to run the jobs on this machine.',
   });
 }
 
 /** Each thread takes the next job when it is free. */
-async function runHere(
+async function runLocally(
   tool: string,
   jobs: readonly SweepJob[],
   runner: JobRunner,
@@ -204,10 +208,10 @@ async function runHere(
   signal.removeEventListener('abort', stop);
 }
 
-const REASONS_SHOWN_MAX = 3;
+const REPORTED_REASONS_MAX = 3;
 
 function summarize(reasons: readonly string[]): string {
   const distinct = [...new Set(reasons)];
-  const more = distinct.length - REASONS_SHOWN_MAX;
-  return [...distinct.slice(0, REASONS_SHOWN_MAX), ...(more > 0 ? [`and ${more} more`] : [])].join('; ');
+  const more = distinct.length - REPORTED_REASONS_MAX;
+  return [...distinct.slice(0, REPORTED_REASONS_MAX), ...(more > 0 ? [`and ${more} more`] : [])].join('; ');
 }

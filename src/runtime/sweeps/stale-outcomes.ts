@@ -1,6 +1,4 @@
-/**
- * Decides whether an outcome is about the files as they are on this machine now, and explains it if not.
- */
+/** Checks whether an outcome still matches the local input files, and explains any mismatch. */
 import { canonicalJson } from '../../kernel/canonical-json.ts';
 import { type Failure, renderReceived } from '../../kernel/failure.ts';
 import { currentDigest, type InputFile, type InputSources, NOT_ALLOWED } from '../runs/input-files.ts';
@@ -9,7 +7,7 @@ import type { JobOutcome } from './job-outcome.ts';
 export interface Mismatch {
   /** The first input that differs, as the job recorded it. Absent if the outcome has no record of its inputs. */
   readonly input?: InputFile;
-  /** Its digest on this machine. */
+  /** The input's current digest on this machine. */
   readonly current?: string;
 }
 
@@ -28,10 +26,10 @@ export function findMismatches(
   const mismatches = new Map<number, Mismatch>();
   for (const [index, { inputs, failure }] of outcomes) {
     const changed = inputs?.filter((each) => digestOf(each) !== each.digest) ?? [];
-    // An argument of a program may turn out to be its output, and must not hide another change.
+    // A program argument may turn out to be an output file, so it must not mask another change.
     const input = changed.find(({ kind }) => kind !== 'argument') ?? changed[0];
     if (input !== undefined) mismatches.set(index, { input, current: digestOf(input) });
-    // A crash has no inputs, and claims nothing about them.
+    // A crash records no inputs, so it cannot be stale.
     else if (inputs === undefined && failure === undefined) mismatches.set(index, {});
   }
   return mismatches;
@@ -54,12 +52,12 @@ export function reasonAgainstReuse({ failure, inputs = [] }: JobOutcome): string
 
 /** Whether rerunning a job gave the outcome that an earlier version stored for it, without reading any file. */
 export function reproduces(rerun: JobOutcome | undefined, stored: JobOutcome | undefined): boolean {
-  const essence = ({ verdict, counts, hash, summary }: JobOutcome): string =>
+  const comparisonKey = ({ verdict, counts, hash, summary }: JobOutcome): string =>
     canonicalJson({ verdict, counts, result: hash ?? summary });
-  return rerun?.inputs?.length === 0 && stored !== undefined && essence(rerun) === essence(stored);
+  return rerun?.inputs?.length === 0 && stored !== undefined && comparisonKey(rerun) === comparisonKey(stored);
 }
 
-/** The failure of a job whose outcome was still stale after it was redone. */
+/** The failure of a job whose outcome was still stale after it was rerun. */
 export function mismatchFailure({ input, current }: Mismatch, isQueued: boolean): Failure {
   if (input === undefined) {
     return {
@@ -73,9 +71,9 @@ export function mismatchFailure({ input, current }: Mismatch, isQueued: boolean)
   if (isQueued) {
     return {
       code: 'queue/worker_mismatch',
-      message: `the file ${input.path} is not the same on a worker as on this machine`,
+      message: `the file ${input.path} differs between a worker and this machine`,
       expected: 'the same content on both machines, or the file on neither',
-      nextStep: "Copy this machine's files into the --files folder of every worker, and run the same command again.",
+      nextStep: "Copy this machine's files into the --files directory of every worker, and run the same command again.",
     };
   }
   return {
@@ -91,10 +89,10 @@ export function notAllowedFailure(path: string, isOnWorker: boolean): Failure {
     code: 'file/not_allowed',
     message: `${isOnWorker ? 'the queue worker' : 'the sweep'} may not read ${path}`,
     expected: isOnWorker
-      ? 'a path in a folder that the worker allows'
+      ? 'a path in a directory that the worker allows'
       : 'a path under the working directory or --files',
     nextStep: isOnWorker
-      ? 'Start the worker with --files FOLDER, a folder that holds the same files as on this machine.'
-      : 'Allow its folder with quorate sweep --files FOLDER.',
+      ? 'Start the worker with --files FOLDER, where FOLDER contains the same files as on this machine.'
+      : 'Allow its directory with quorate sweep --files FOLDER.',
   };
 }

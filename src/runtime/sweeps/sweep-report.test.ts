@@ -27,7 +27,7 @@ const FAILED = failedOutcome({
 
 const reportOn = (...outcomes: JobOutcome[]) => reportOnSweep(SWEEP, new Map(outcomes.entries()));
 
-test('a sweep that holds has the weakest basis and the summed counts, and says what holds', () => {
+test('a sweep that holds reports the weakest basis, the summed counts and the property that holds', () => {
   expect(reportOn(EXHAUSTIVE, SAMPLED)).toMatchObject({
     summary: 'All 2 jobs are done: 2 holds. The first job: Agreement holds.',
     verdict: 'holds',
@@ -41,12 +41,12 @@ test.each<[JobOutcome[], string]>([
   [[EXHAUSTIVE], '1 of 2 jobs have not run'],
   [[EXHAUSTIVE, FAILED], '1 of 2 jobs failed, the first (nodes=5) with "too many nodes" at nodes: use fewer.'],
   [[EXHAUSTIVE, UNKNOWN], '1 of 2 jobs ended with the verdict unknown'],
-])('an unmet requirement gives unknown, and comes first in the summary (%#)', (outcomes, start) => {
+])('an unmet requirement yields unknown, and comes first in the summary (%#)', (outcomes, start) => {
   const { verdict, summary } = reportOn(...outcomes);
   expect([verdict, summary.slice(0, start.length)]).toEqual(['unknown', start]);
 });
 
-test('a violation decides the sweep, whatever became of the other jobs', () => {
+test('one violation decides the verdict, regardless of the other jobs', () => {
   for (const others of [[], [FAILED], [UNKNOWN]]) expect(reportOn(...others, VIOLATED).verdict).toBe('violated');
 });
 

@@ -1,6 +1,6 @@
 /**
- * Combines the outcomes of a sweep into one verdict. They are taken in the order of the jobs, so it does not matter
- * which worker ran a job, or when.
+ * Combines the outcomes of a sweep into one verdict. Outcomes are processed in job order, so the result does not depend
+ * on which worker ran a job, or when.
  */
 import { fingerprint } from '../../kernel/canonical-json.ts';
 import { defined } from '../../kernel/defined.ts';
@@ -28,7 +28,7 @@ export type SweepReport = Verdict & {
   readonly violation?: { readonly arguments: Arguments; readonly summary: string; readonly reproduce?: string };
   /** The first job that failed. */
   readonly failure?: { readonly arguments: Arguments } & NonNullable<JobOutcome['failure']>;
-  /** One for each finished job, unless the sweep has too many. */
+  /** One row per finished job; omitted if the sweep has too many jobs. */
   readonly rows?: readonly {
     readonly arguments: Arguments;
     readonly verdict?: VerdictStatus;
@@ -103,7 +103,7 @@ function verdictOf({ tool, jobs }: Sweep, done: readonly FinishedJob[]): Verdict
     return violated({ ...evidence, summary: `${progress} The first violation: ${violation.outcome.summary}` });
   const claim = hasVerdicts
     ? `The first job: ${firstWith('holds', done)?.outcome.summary}`
-    : `No property was checked: ${tool} gave no verdicts, so the verdict of the sweep only says that every job was answered.`;
+    : `No property was checked: ${tool} returns no verdicts, so the verdict of the sweep only means that every job completed.`;
   const verdict = holdsIfExercised({
     ...evidence,
     summary: `${progress} ${claim}`,
@@ -135,7 +135,7 @@ function requirementsOf(jobs: number, done: readonly FinishedJob[]): [Requiremen
     {
       isMet: unknown === 0,
       missing: `${unknown} of ${jobs} jobs ended with the verdict unknown`,
-      remedy: 'supply what they were missing',
+      remedy: 'supply the input that those jobs were missing',
     },
   ];
 }

@@ -5,7 +5,7 @@
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import { fail } from '../../../kernel/failure.ts';
-import { ANSWER_FORMATS, answeringIn } from '../../../runtime/runs/answer-format.ts';
+import { answeringIn, RESPONSE_FORMATS } from '../../../runtime/runs/answer-format.ts';
 import { createDirectory } from '../../../runtime/runs/create-directory.ts';
 import { writeErrorReason } from '../../../runtime/runs/write-failure.ts';
 import { registryTools } from '../../agent/agent-tools.ts';
@@ -60,7 +60,7 @@ export function addAskCommand(program: Command, commandLine: Session): void {
     .option('--effort <level>', EFFORT_HELP)
     .option(
       '--answers <form>',
-      `length of the tools' answers to the model: ${ANSWER_FORMATS.join(', ')}; default brief`,
+      `length of the tools' answers to the model: ${RESPONSE_FORMATS.join(', ')}; default brief`,
     )
     .option('--resume <file>', 'resume the conversation in a transcript')
     .option('--transcript <file>', 'where to write the transcript; default a new file in the state directory')

@@ -8,7 +8,7 @@ import { defined } from '../../../kernel/defined.ts';
 import { attempt, fail } from '../../../kernel/failure.ts';
 import { selectTools } from '../../../runtime/registry/tool-groups.ts';
 import type { ToolRegistry } from '../../../runtime/registry/tool-registry.ts';
-import { ANSWER_FORMATS, type AnswerFormat } from '../../../runtime/runs/answer-format.ts';
+import { type AnswerFormat, RESPONSE_FORMATS } from '../../../runtime/runs/answer-format.ts';
 import { existingFolder } from '../../setup/existing-folder.ts';
 
 export interface ServeOptions {
@@ -97,14 +97,14 @@ export function commonOptions({ files, run, answers, tools }: CommonFlags, regis
 
 /** Also used by `quorate ask`, which has the same flag. */
 export function answerFormat(text: string): AnswerFormat {
-  const format = ANSWER_FORMATS.find((each) => each === text);
+  const format = RESPONSE_FORMATS.find((each) => each === text);
   if (format !== undefined) return format;
   return fail('input/invalid', {
     message: 'there is no such form of answers',
     path: '--answers',
     received: JSON.stringify(text.slice(0, 80)),
-    expected: `one of ${ANSWER_FORMATS.join(', ')}`,
-    nextStep: `For example: --answers ${closestName(text, ANSWER_FORMATS) ?? 'brief'}`,
+    expected: `one of ${RESPONSE_FORMATS.join(', ')}`,
+    nextStep: `For example: --answers ${closestName(text, RESPONSE_FORMATS) ?? 'brief'}`,
   });
 }
 

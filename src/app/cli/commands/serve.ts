@@ -6,7 +6,7 @@ import type { Command } from 'commander';
 import { defined } from '../../../kernel/defined.ts';
 import { fail } from '../../../kernel/failure.ts';
 import { TOOL_GROUPS } from '../../../runtime/registry/tool-groups.ts';
-import { ANSWER_FORMATS } from '../../../runtime/runs/answer-format.ts';
+import { RESPONSE_FORMATS } from '../../../runtime/runs/answer-format.ts';
 import type { CommandLine } from '../context.ts';
 import { addCommand } from '../help.ts';
 import { type CommonFlags, commonOptions, type ServeOptions } from './serve-options.ts';
@@ -67,7 +67,7 @@ export function addServeCommand(program: Command, commandLine: CommandLine): voi
   })
     .option(
       '--answers <form>',
-      `length of answers: ${ANSWER_FORMATS.join(', ')}; default concise; a call can ask for another`,
+      `length of answers: ${RESPONSE_FORMATS.join(', ')}; default concise; a call can ask for another`,
     )
     .option(
       '--tools <names>',

@@ -84,7 +84,7 @@ async function runSweepCommand(
   const programPlace = { directory, isConfined: false, path: terminal.environment.PATH ?? '' };
   const workers =
     flags.queue === undefined
-      ? await createJobRunner(threads, { fileRoots, programPlace })
+      ? await createJobRunner(threads, { fileRoots, programScope: programPlace })
       : await openQueue({ url: flags.queue, version, onNotice }, sweep, flags.name ?? sweep.fingerprint);
   const running = runSweep(sweep, {
     stateDirectory,
@@ -142,7 +142,7 @@ export function addWorkerCommand(program: Command, commandLine: CommandLine): vo
     .action(async ({ queue: url, threads, files }: WorkerFlags) => {
       const { terminal, version, createJobRunner, interruption } = commandLine;
       const fileRoots = files.map((folder) => existingFolder(folder));
-      const [{ workForQueue }, { withoutPassword }] = await Promise.all([
+      const [{ runQueueWorker: workForQueue }, { withoutPassword }] = await Promise.all([
         import('../../../runtime/sweeps/queue-worker.ts'),
         import('../../../runtime/sweeps/queue-connection.ts'),
       ]);

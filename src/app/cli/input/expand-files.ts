@@ -3,7 +3,7 @@
  */
 import { readdirSync, statSync } from 'node:fs';
 import { fail } from '../../../kernel/failure.ts';
-import { filesIn } from '../../../runtime/runs/folder-files.ts';
+import { listFiles } from '../../../runtime/runs/folder-files.ts';
 import { STANDARD_INPUT } from './read-input.ts';
 import { shippedPath } from './shipped-path.ts';
 
@@ -18,7 +18,7 @@ function filesOf(given: string, what: string): readonly string[] {
   const stats = statSync(source, { throwIfNoEntry: false });
   if (stats === undefined && isPattern(source)) return matching(source, what);
   if (stats?.isDirectory() !== true) return [source];
-  const files = filesIn(source);
+  const files = listFiles(source);
   return files.length > 0 ? files : failOnNothing('the folder contains no files', source, what);
 }
 

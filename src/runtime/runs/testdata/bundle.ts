@@ -1,6 +1,6 @@
 /**
- * Puts a TypeScript entry and all it imports into one file, as the product is shipped: a test that starts many
- * processes or threads then does not pay for the compiler each time, and shows that one file is enough.
+ * Bundles a TypeScript entry point into one file, as in the released package. Tests that start many processes or
+ * threads then avoid recompiling each time, and verify that the single file is self-contained.
  */
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -8,7 +8,7 @@ import { build } from 'esbuild';
 import { BUNDLING } from '../../../../scripts/build/bundle-program.ts';
 import { oncePerRun } from '../../../../scripts/testdata/once-per-run.ts';
 
-/** The path of the bundle of `entry`, which no other has the name of. */
+/** Returns the path of the bundle. The base name of `entry` must be unique. */
 export async function bundle(entry: URL): Promise<string> {
   const name = basename(entry.pathname, '.ts');
   const folder = await oncePerRun(name, (directory) =>

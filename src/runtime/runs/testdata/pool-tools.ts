@@ -1,6 +1,4 @@
-/**
- * Tools that misbehave on purpose, for the tests of the pool and of the server. They are registered nowhere else.
- */
+/** Deliberately misbehaving tools, used only by the pool and server tests. */
 import { threadId } from 'node:worker_threads';
 import * as z from 'zod';
 import { defineTool, READ_ONLY } from '../../registry/define-tool.ts';
@@ -12,7 +10,9 @@ const common = {
   annotations: READ_ONLY,
 };
 
-/** Computes without a pause until its budget ends, or for `steps` million steps, and reports each million. */
+/**
+ * Spins for `million_steps` million steps or until its budget is exhausted, and reports progress after each million.
+ */
 export const computeSlowly = defineTool({
   ...common,
   name: 'compute_slowly',
@@ -24,7 +24,7 @@ export const computeSlowly = defineTool({
     time_limit_ms: z.int().min(1).max(45_000).optional().describe('Time limit in milliseconds.'),
   }),
   output: z.object({
-    summary: z.string().describe('What happened.'),
+    summary: z.string().describe('Summary.'),
     seed: z.int().min(0).max(1000).describe('The seed.'),
   }),
   examples: [{ title: 'A million steps', input: { million_steps: 1 } }],
@@ -39,15 +39,15 @@ export const computeSlowly = defineTool({
   },
 });
 
-/** Computes for `duration_ms` and looks at nothing meanwhile. */
+/** Spins for `duration_ms` without checking the budget or the signal. */
 export const ignoreEverything = defineTool({
   ...common,
   name: 'ignore_everything',
   title: 'Ignore everything',
-  description: 'Neither budget nor signal stops it.',
+  description: 'Ignores both the budget and the signal.',
   input: z.strictObject({ duration_ms: z.int().min(1).max(60_000).describe('Duration in milliseconds.') }),
-  output: z.object({ summary: z.string().describe('What happened.') }),
-  examples: [{ title: 'A moment', input: { duration_ms: 1 } }],
+  output: z.object({ summary: z.string().describe('Summary.') }),
+  examples: [{ title: 'One millisecond', input: { duration_ms: 1 } }],
   run: ({ duration_ms }) => {
     const end = performance.now() + duration_ms;
     while (performance.now() < end);
@@ -60,35 +60,35 @@ export const waitForAbort = defineTool({
   ...common,
   name: 'wait_for_abort',
   title: 'Wait for abort',
-  description: 'Ends when it is told to.',
+  description: 'Returns when its signal aborts.',
   input: z.strictObject({}),
-  output: z.object({ summary: z.string().describe('What happened.') }),
+  output: z.object({ summary: z.string().describe('Summary.') }),
   examples: [],
   run: (_input, { signal, progress }) =>
     new Promise((resolve) => {
-      signal.addEventListener('abort', () => resolve({ summary: 'told to stop' }), { once: true });
+      signal.addEventListener('abort', () => resolve({ summary: 'aborted' }), { once: true });
       progress(0, 1, 'waiting');
     }),
 });
 
-/** What `misbehave` does not give back. */
-let kept: Uint8Array | undefined;
+/** Memory that `misbehave` leaks. */
+let leaked: Uint8Array | undefined;
 
-/** Takes its thread down, throws, prints, fills the memory, or answers with something huge. */
+/** Exits its thread, throws, prints, exhausts memory or returns an oversized result. */
 export const misbehave = defineTool({
   ...common,
   name: 'misbehave',
   title: 'Misbehave',
-  description: 'Does what a tool must not do.',
+  description: 'Misbehaves in the selected way.',
   input: z.strictObject({
-    how: z.enum(['exit', 'throw', 'throw_later', 'print', 'overflow', 'exit_later', 'hoard', 'grow']).describe('What to do.'),
+    how: z.enum(['exit', 'throw', 'throw_later', 'print', 'overflow', 'exit_later', 'hoard', 'grow']).describe('The misbehavior.'),
   }),
   output: z.object({
-    summary: z.string().describe('What happened.'),
+    summary: z.string().describe('Summary.'),
     thread: z.int().min(0).max(1_000_000).describe('Id of the thread.'),
     list: z.array(z.string()).describe('A list.'),
-    next_steps: z.array(z.string()).optional().describe('What to do next.'),
-    run: z.object({ id: z.string(), uri: z.string() }).optional().describe('Where the whole list is.'),
+    next_steps: z.array(z.string()).optional().describe('Next steps.'),
+    run: z.object({ id: z.string(), uri: z.string() }).optional().describe('The run with the full list.'),
   }),
   examples: [],
   run: async ({ how }) => {
@@ -102,29 +102,29 @@ export const misbehave = defineTool({
       });
       await new Promise(() => {});
     }
-    if (how === 'grow') kept = new Uint8Array(200 * 1024 ** 2);
+    if (how === 'grow') leaked = new Uint8Array(200 * 1024 ** 2);
     const hoard: number[][] = [];
     while (how === 'hoard') hoard.push(Array.from({ length: 10_000 }, Math.random));
     if (how === 'print') process.stdout.write('printed by a tool\n');
     const list = how === 'overflow' ? Array.from({ length: 10_000 }, (_, index) => `item ${index}`) : [];
-    return { summary: how, thread: threadId, list, ...(kept === undefined ? {} : { next_steps: [`holds ${kept.length}`] }) };
+    return { summary: how, thread: threadId, list, ...(leaked === undefined ? {} : { next_steps: [`holds ${leaked.length}`] }) };
   },
 });
 
-/** Sums numbers in parts, and says how many threads did them. */
+/** Sums numbers in parts and reports how many threads were used. */
 export const sumInParts = defineTool({
   ...common,
   name: 'sum_in_parts',
   title: 'Sum in parts',
-  description: 'Sums the numbers from 1 on, each part in any thread.',
+  description: 'Sums the integers from 1, with each part on any thread.',
   input: z.strictObject({
-    parts: z.int().min(1).max(100).describe('How many parts.'),
+    parts: z.int().min(1).max(100).describe('Number of parts.'),
     million_steps: z.int().min(0).max(1_000_000).default(0).describe('Steps that each part spends, in millions.'),
     time_limit_ms: z.int().min(1).max(45_000).optional().describe('Time limit in milliseconds.'),
   }),
   output: z.object({
     summary: z.string().describe('The sums.'),
-    threads: z.int().min(1).max(100).describe('Threads that took part.'),
+    threads: z.int().min(1).max(100).describe('Number of threads used.'),
   }),
   examples: [],
   part: (part, { budget }) => {
@@ -136,31 +136,31 @@ export const sumInParts = defineTool({
   },
   run: async ({ parts, million_steps }, { inParts, progress }) => {
     const work = Array.from({ length: parts }, (_, index) => ({ upTo: index + 1, millionSteps: million_steps }));
-    const answers = (await inParts(work, (done) => progress(done, parts, 'summed'))) as { sum: number; threadId: number; exhausted?: string }[];
-    const stopped = answers.find(({ exhausted }) => exhausted !== undefined)?.exhausted;
+    const results = (await inParts(work, (done) => progress(done, parts, 'summed'))) as { sum: number; threadId: number; exhausted?: string }[];
+    const stopped = results.find(({ exhausted }) => exhausted !== undefined)?.exhausted;
     return {
-      summary: `${answers.map(({ sum }) => sum).join(' ')}${stopped === undefined ? '' : `; ${stopped}`}`,
-      threads: new Set(answers.map(({ threadId: thread }) => thread)).size,
+      summary: `${results.map(({ sum }) => sum).join(' ')}${stopped === undefined ? '' : `; ${stopped}`}`,
+      threads: new Set(results.map(({ threadId: thread }) => thread)).size,
     };
   },
 });
 
-/** Keeps a text as a checkpoint, and gives back what was kept under the id that the text may be. */
+/** Saves `text` as a checkpoint and, if `text` is a checkpoint id, returns that checkpoint's content. */
 export const keepText = defineTool({
   ...common,
   name: 'keep_text',
   title: 'Keep text',
-  description: 'Keeps a text, or gives one back.',
-  input: z.strictObject({ text: z.string().max(100).describe('A text to keep or the id of one, e.g. "a".') }),
+  description: 'Saves or loads a string.',
+  input: z.strictObject({ text: z.string().max(100).describe('A string to save, or the id of a saved string, e.g. "a".') }),
   output: z.object({
-    summary: z.string().describe('What is kept under the id that was given.'),
-    id: z.string().describe('The id of what was given.'),
+    summary: z.string().describe('The string stored under the given id.'),
+    id: z.string().describe('The id under which the input was saved.'),
   }),
-  examples: [{ title: 'One text', input: { text: 'a' } }],
+  examples: [{ title: 'One string', input: { text: 'a' } }],
   run: async ({ text }, { checkpoints }) => {
-    const kept = await checkpoints.load(text);
+    const loaded = await checkpoints.load(text);
     const id = await checkpoints.save(new TextEncoder().encode(text));
-    return { summary: kept === undefined ? 'nothing' : new TextDecoder().decode(kept), id };
+    return { summary: loaded === undefined ? 'nothing' : new TextDecoder().decode(loaded), id };
   },
 });
 

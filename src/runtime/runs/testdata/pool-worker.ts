@@ -1,4 +1,4 @@
-/** Entry of the threads in the pool's tests. */
+/** Worker entry point for the pool tests. */
 import { startToolWorker } from '../tool-worker.ts';
 import { poolTools } from './pool-tools.ts';
 

@@ -1,6 +1,6 @@
 /**
  * One of several processes that write, read and evict in one directory: `store-writer.ts DIRECTORY BYTES_MAX FIRST
- * LAST`. Prints what went wrong, one JSON line; the ids it saved otherwise.
+ * LAST`. Prints one JSON line with the saved ids and any problems.
  */
 import { createFileRunStore } from '../run-store.ts';
 
@@ -15,7 +15,7 @@ for (let index = Number(first); index < Number(last); index++) {
   ids.push(id);
   try {
     const page = await store.readPage({ runId: id, part: 'items', limit: 50 });
-    // A run may be gone already, evicted by another process, but it is never half there.
+    // Another process may already have evicted the run, but a run is never partially readable.
     if (JSON.stringify(page.items) !== JSON.stringify(items)) problems.push(`${id} was read back differently`);
   } catch (error) {
     if (!String(error).includes('run/not_found')) problems.push(String(error));

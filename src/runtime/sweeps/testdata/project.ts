@@ -45,7 +45,7 @@ export function writeFiles(folder: string, files: Files): void {
 export interface RunningCommand {
   readonly ended: Promise<{ readonly code: number | null; readonly out: string; readonly err: string }>;
   /** Resolves when standard error contains the text. */
-  readonly says: (text: string) => Promise<void>;
+  readonly waitForStderr: (text: string) => Promise<void>;
   readonly kill: (signal: NodeJS.Signals) => void;
 }
 
@@ -63,7 +63,7 @@ export function startCommand(program: string, folder: string, args: readonly str
   });
   return {
     ended: new Promise((resolve) => child.on('close', (code) => resolve({ code, ...written }))),
-    says: (text) => expect.poll(() => written.err, { timeout: 40_000 }).toContain(text),
+    waitForStderr: (text) => expect.poll(() => written.err, { timeout: 40_000 }).toContain(text),
     kill: (signal) => void child.kill(signal),
   };
 }
