@@ -1,6 +1,6 @@
 /**
- * Tools as the agent's loop uses them: those of the registry, called through the same executor as other commands, or
- * others that an evaluation compares them with.
+ * Tools for the agent loop: either registry tools, called through the same executor as other commands, or baseline
+ * tools that an evaluation compares against.
  */
 import { fail, type Result } from '../../kernel/failure.ts';
 import type { ToolAnswer } from '../../runtime/registry/define-tool.ts';
@@ -31,7 +31,7 @@ export function findTool(tools: readonly AgentTool[], name: string): AgentTool {
     fail('input/unknown_tool', {
       message: `there is no tool ${JSON.stringify(name.slice(0, 80))}`,
       expected: tools.length === 0 ? 'no call' : `one of ${tools.map((tool) => tool.name).join(', ')}`,
-      nextStep: 'Call one of these tools, or answer.',
+      nextStep: 'Call one of these tools, or give your final answer.',
     })
   );
 }

@@ -1,6 +1,6 @@
 /**
- * The exact requests to the API, and the handling of its responses: every stop reason and every kind of error, without
- * a network and without waiting.
+ * Tests the exact API requests and the response handling for every stop reason and error type, without external network
+ * access or real delays.
  */
 import { describe, expect, test } from 'vitest';
 import type { FailureError } from '../../kernel/failure.ts';
@@ -41,7 +41,7 @@ function streamed(...events: readonly Event[]): Reply {
   return () => new Response(text, { headers: { 'content-type': 'text/event-stream' } });
 }
 
-function refused(status: number, message: string, headers: Readonly<Record<string, string>> = {}): Reply {
+function errorReply(status: number, message: string, headers: Readonly<Record<string, string>> = {}): Reply {
   const body = JSON.stringify({ type: 'error', error: { type: 'some_error', message } });
   return () => new Response(body, { status, headers: { 'content-type': 'application/json', ...headers } });
 }
@@ -56,7 +56,7 @@ interface Exchange {
 }
 
 /**
- * Asks once. The API sends `replies` in order and then repeats the last one; `info` is its description of the model.
+ * Requests one turn. The fake API sends `replies` in order and then repeats the last; `info` is its model description.
  */
 async function exchange(
   replies: readonly Reply[],
@@ -74,7 +74,7 @@ async function exchange(
     log: (text) => void remarks.push(text),
     fetch: async (url, init) => {
       const request = new Request(url, init);
-      if (request.url.includes('/models/')) return info === undefined ? refused(404, 'no')() : Response.json(info);
+      if (request.url.includes('/models/')) return info === undefined ? errorReply(404, 'no')() : Response.json(info);
       bodies.push((await request.json()) as Record<string, unknown>);
       return (replies[bodies.length - 1] ?? replies.at(-1))?.() ?? Response.error();
     },
@@ -105,7 +105,7 @@ async function exchange(
 }
 
 describe('a request', () => {
-  test('has the whole conversation, no thread, and marks what to cache', async () => {
+  test('contains the whole conversation and cache breakpoints, and no thread', async () => {
     const { bodies } = await exchange([streamed(START, ...TEXT, ...end('end_turn'))]);
     const cache_control = { type: 'ephemeral' };
     const input_schema = { type: 'object', properties: {} };
@@ -125,7 +125,7 @@ describe('a request', () => {
     ]);
   });
 
-  test('respects the limits that the API gives for the model', async () => {
+  test('respects the model limits that the API reports', async () => {
     const info = { max_tokens: 8_000, capabilities: { thinking: { types: { adaptive: { supported: true } } } } };
     const { bodies } = await exchange([streamed(START, ...TEXT, ...end('end_turn'))], info, { effort: 'low' });
     expect(bodies[0]).toMatchObject({
@@ -153,7 +153,7 @@ describe('a turn', () => {
     expect(written).toBe('A quorum.');
   });
 
-  test('says why the model refuses', async () => {
+  test('reports why the model refused', async () => {
     const details = { type: 'refusal', category: 'cyber', explanation: 'Harmful.' };
     const { turn } = await exchange([streamed(START, ...end('refusal', details))]);
     expect(turn).toMatchObject({ blocks: [], refusalCategory: 'cyber', explanation: 'Harmful.' });
@@ -184,38 +184,38 @@ describe('a turn', () => {
   });
 });
 
-describe('trouble', () => {
-  const answered = streamed(START, ...TEXT, ...end('end_turn'));
+describe('error handling', () => {
+  const success = streamed(START, ...TEXT, ...end('end_turn'));
 
-  test('that is temporary is waited out, for as long as the API asks', async () => {
-    const storm = [
-      refused(429, 'slow down', { 'retry-after': '7' }),
-      refused(529, 'busy'),
-      refused(500, 'oops'),
-      answered,
+  test('retries transient errors and honors retry-after', async () => {
+    const replies = [
+      errorReply(429, 'slow down', { 'retry-after': '7' }),
+      errorReply(529, 'busy'),
+      errorReply(500, 'oops'),
+      success,
     ];
-    const { turn, waitsMs, remarks } = await exchange(storm);
+    const { turn, waitsMs, remarks } = await exchange(replies);
     expect(turn?.stopReason).toBe('end_turn');
     expect(waitsMs).toEqual([7_000, 2_000, 4_000]);
     expect(remarks[1]).toBe('the API is overloaded (529); attempt 3 of 6 in 2 s');
   });
 
   test.each<[string, Reply]>([
-    ['a stream that ends in the middle', streamed(START, ...TEXT)],
+    ['a truncated stream', streamed(START, ...TEXT)],
     [
-      'an error in the middle',
+      'an error in the middle of the stream',
       streamed(START, { type: 'error', error: { type: 'overloaded_error', message: 'busy' } }),
     ],
-    ['half an event', () => new Response('data: {"type"', { headers: { 'content-type': 'text/event-stream' } })],
+    ['a truncated event', () => new Response('data: {"type"', { headers: { 'content-type': 'text/event-stream' } })],
     ['no connection', () => Response.error()],
   ])('%s: the turn is requested again', async (_, reply) => {
-    const { turn, bodies } = await exchange([reply, answered]);
+    const { turn, bodies } = await exchange([reply, success]);
     expect(turn?.blocks).toEqual([{ type: 'text', text: 'A quorum.' }]);
     expect(bodies[1]).toEqual(bodies[0]);
   });
 
-  test('that persists ends after six attempts', async () => {
-    const { failure, bodies } = await exchange([refused(529, 'busy')]);
+  test('gives up after six attempts', async () => {
+    const { failure, bodies } = await exchange([errorReply(529, 'busy')]);
     expect(failure).toMatchObject({
       code: 'agent/unavailable',
       message: 'the API is overloaded (529), 6 times in a row',
@@ -229,8 +229,8 @@ describe('trouble', () => {
     [403, 'agent/key_refused'],
     [404, 'agent/request_refused'],
     [413, 'agent/request_refused'],
-  ])('with status %i is not retried: %s', async (status, code) => {
-    const { failure, bodies } = await exchange([refused(status, 'because')]);
+  ])('does not retry status %i and fails with %s', async (status, code) => {
+    const { failure, bodies } = await exchange([errorReply(status, 'because')]);
     expect(failure).toMatchObject({ code, received: expect.stringContaining('because') });
     expect(bodies).toHaveLength(1);
   });

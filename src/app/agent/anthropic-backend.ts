@@ -1,24 +1,25 @@
 /**
- * The model behind the Messages API.
+ * The model backend for the Anthropic Messages API.
  *
- * Each request holds the whole conversation instead of a `thread`, so that gateways and recorders see what the model
- * sees. Retries happen here and not in the SDK, which does not retry a broken stream and does not say why it waits.
+ * Each request contains the whole conversation instead of a `thread`, so that gateways and recorders see the same
+ * context as the model. Retries are implemented here because the SDK does not retry an interrupted stream and does not
+ * report why it is waiting.
  */
 import { setTimeout } from 'node:timers/promises';
 import type { MessageCreateParamsNonStreaming, ModelInfo } from '@anthropic-ai/sdk/resources';
 import { defined } from '../../kernel/defined.ts';
 import { FailureError, fail } from '../../kernel/failure.ts';
-import { type ApiProblem, delayOf, failureOf, isDroppedConnection, mayPass, reasonOf } from './api-problem.ts';
+import { type ApiError, delayOf, failureOf, isDroppedConnection, reasonOf, shouldRetry } from './api-error.ts';
 import type { ModelBackend, ModelRequest, TurnListener } from './backend.ts';
-import { createBatchedTurns, UnansweredTurn } from './batched-turns.ts';
+import { BatchRequestError, createBatchedTurns } from './batched-turns.ts';
 import type { ModelTurn } from './conversation.ts';
 import type { MessagesClient } from './messages-client.ts';
 import type { Effort, Price } from './models.ts';
-import { streamedTurn } from './streamed-turn.ts';
+import { assembleTurn } from './streamed-turn.ts';
 
 export interface AnthropicOptions {
   readonly model: string;
-  /** The model's own default unless given. */
+  /** Defaults to the model's default effort. */
   readonly effort?: Effort | undefined;
   readonly apiKey?: string | undefined;
   readonly authToken?: string | undefined;
@@ -27,26 +28,26 @@ export interface AnthropicOptions {
   readonly assumedPrice?: Price | undefined;
   /** Receives the SDK's log, which would otherwise go to standard output. */
   readonly log: (text: string) => void;
-  /** If given, turns are answered in batches, and this file records the unfinished ones. */
+  /** If set, turns use the Message Batches API, and this file records pending requests. */
   readonly batchLedger?: string | undefined;
   /** Replaces the network in tests. */
   readonly fetch?: typeof fetch;
   readonly sleep?: (ms: number, signal: AbortSignal) => Promise<void>;
-  /** Spreads the attempts of many clients; from 0 up to 1. */
+  /** Random source for retry jitter, in [0, 1). */
   readonly random?: () => number;
-  /** The time of day, for waits that end at a date. */
+  /** Wall clock, for `retry-after` headers that contain a date. */
   readonly nowMs?: () => number;
 }
 
 const ATTEMPTS_MAX = 6;
 /** Node fires longer timers immediately. */
 const TIMER_MS_MAX = 2 ** 31 - 1;
-/** For a whole turn: long thinking takes minutes. */
+/** Timeout for a whole turn; extended thinking can take minutes. */
 const TURN_MS_MAX = 10 * 60 * 1000;
 /** Room for thinking and an answer, unless the model allows less. */
 const OUTPUT_TOKENS_MAX = 32_000;
 
-/** Fails with `agent/no_key`. Loads the SDK, so that other commands start without it. */
+/** Fails with `agent/no_key`. Loads the SDK lazily, so that other commands start without it. */
 export async function createAnthropicBackend(options: AnthropicOptions): Promise<ModelBackend> {
   const { apiKey, assumedPrice, authToken, baseUrl, batchLedger, log, model, fetch, sleep } = options;
   if ((apiKey ?? '') === '' && (authToken ?? '') === '') failOnMissingKey();
@@ -62,8 +63,9 @@ export async function createAnthropicBackend(options: AnthropicOptions): Promise
     logger: { error: log, warn: log, info: log, debug: log },
     ...defined({ fetch }),
   });
-  const isOfApi = (error: unknown): boolean =>
-    isDroppedConnection(error) || [AnthropicError, SyntaxError, UnansweredTurn].some((kind) => error instanceof kind);
+  const isApiError = (error: unknown): boolean =>
+    isDroppedConnection(error) ||
+    [AnthropicError, SyntaxError, BatchRequestError].some((kind) => error instanceof kind);
   const takeTurn = batchLedger === undefined ? streamedTurns(client) : createBatchedTurns(client, batchLedger, sleep);
   let info: Promise<ModelInfo | undefined> | undefined;
   return {
@@ -72,7 +74,7 @@ export async function createAnthropicBackend(options: AnthropicOptions): Promise
     respond: async (request, listener) => {
       info ??= modelInfo(client, model, listener.signal);
       const params = paramsOf(request, options, await info);
-      return persistently(() => takeTurn(params, listener), isOfApi, options, listener);
+      return withRetries(() => takeTurn(params, listener), isApiError, options, listener);
     },
   };
 }
@@ -103,10 +105,10 @@ function paramsOf(
       ...(index === tools.length - 1 ? cached : {}),
     })),
     messages,
-    // Also caches everything up to the last message, since the next request begins the same way.
+    // Also cache everything up to the last message, since the next request has the same prefix.
     ...cached,
     ...(effort === undefined ? {} : { output_config: { effort } }),
-    // By default newer models show no text between their calls.
+    // By default, newer models emit no text between tool calls.
     ...(info?.capabilities?.thinking.types.adaptive.supported === true
       ? { thinking: { type: 'adaptive', display: 'summarized' } }
       : {}),
@@ -119,16 +121,16 @@ type TakeTurn = (params: MessageCreateParamsNonStreaming, listener: TurnListener
 function streamedTurns(client: MessagesClient): TakeTurn {
   return async (params, { signal, onText }) => {
     const events = await client.messages.create({ ...params, stream: true }, { signal });
-    const turn = await streamedTurn(events, onText);
+    const turn = await assembleTurn(events, onText);
     if (turn === undefined) throw new SyntaxError('the stream ended in the middle of a turn');
     return turn;
   };
 }
 
-/** Retries requests that failed for a temporary reason. The wait is announced and can be interrupted. */
-async function persistently(
+/** Retries transient failures. Each delay is reported to the listener and can be interrupted. */
+async function withRetries(
   action: () => Promise<ModelTurn>,
-  isOfApi: (error: unknown) => boolean,
+  isApiError: (error: unknown) => boolean,
   options: AnthropicOptions,
   { signal, onRemark }: TurnListener,
 ): Promise<ModelTurn> {
@@ -137,11 +139,12 @@ async function persistently(
     try {
       return await action();
     } catch (error) {
-      if (signal.aborted || !isOfApi(error)) throw error;
-      const problem = error as ApiProblem;
-      if (!mayPass(problem) || attempt === ATTEMPTS_MAX) throw new FailureError(failureOf(problem, model, attempt));
-      const delayMs = delayOf(problem, attempt, random(), nowMs());
-      onRemark(`${reasonOf(problem)}; attempt ${attempt + 1} of ${ATTEMPTS_MAX} in ${Math.ceil(delayMs / 1000)} s`);
+      if (signal.aborted || !isApiError(error)) throw error;
+      const apiError = error as ApiError;
+      if (!shouldRetry(apiError) || attempt === ATTEMPTS_MAX)
+        throw new FailureError(failureOf(apiError, model, attempt));
+      const delayMs = delayOf(apiError, attempt, random(), nowMs());
+      onRemark(`${reasonOf(apiError)}; attempt ${attempt + 1} of ${ATTEMPTS_MAX} in ${Math.ceil(delayMs / 1000)} s`);
       await sleep(delayMs, signal);
     }
   }
@@ -155,7 +158,7 @@ function failOnMissingKey(): never {
   return fail('agent/no_key', {
     message: 'no API key is set',
     path: 'ANTHROPIC_API_KEY',
-    expected: 'a key of the Anthropic API, in the environment',
-    nextStep: 'Set it, or work without a model: quorate solve consensus --nodes 5 --failures 2',
+    expected: 'an Anthropic API key in the environment',
+    nextStep: 'Set the variable, or work without a model: quorate solve consensus --nodes 5 --failures 2',
   });
 }

@@ -1,10 +1,10 @@
 /**
- * One question to a model that has tools, until there is an answer to show, or a reason why there is none.
+ * The agent loop: sends a question to a model with tools, and runs until there is an answer or a reason to stop.
  *
- * The conversation is a list of entries, and the last one decides what comes next: after a turn of the model its calls
- * are made, after anything else the model has its turn. Each entry is recorded before the next begins, so an
- * interrupted conversation can be resumed from its entries. Every way to stop is an {@link Ending}: the loop never
- * gives up silently.
+ * The conversation is a list of entries, and the last entry determines the next step: a model turn is followed by its
+ * tool calls, and any other entry by a model turn. Each entry is recorded before the next step starts, so an
+ * interrupted conversation can be resumed. Every exit is reported as an {@link Ending}; the loop never gives up
+ * silently.
  */
 import { canonicalJson } from '../../kernel/canonical-json.ts';
 import { defined } from '../../kernel/defined.ts';
@@ -13,7 +13,7 @@ import { invariant } from '../../kernel/invariant.ts';
 import type { RunReader, RunWriter, ToolAnswer } from '../../runtime/registry/define-tool.ts';
 import { type AgentTool, findTool } from './agent-tools.ts';
 import type { ModelBackend } from './backend.ts';
-import { messagesWithin, tokensIn } from './context.ts';
+import { estimateTokens, messagesWithin } from './context.ts';
 import {
   callsOf,
   type Entry,
@@ -26,16 +26,22 @@ import {
   turnsOf,
 } from './conversation.ts';
 import { costUsd, totalUsage } from './cost.ts';
-import { type AnswerForm, answerForm, FINAL_ANSWER, finalAnswerTool, judgeAnswer } from './final-answer.ts';
+import {
+  type AnswerSchema,
+  defaultAnswerSchema,
+  FINAL_ANSWER,
+  finalAnswerTool,
+  validateAnswer,
+} from './final-answer.ts';
 
 export interface AskLimits {
-  /** Turns of the model. */
+  /** Maximum number of model turns. */
   readonly turns: number;
   /** Rejected answers and turns without a call that are allowed before giving up. */
   readonly repairs: number;
-  /** Times that the same call with the same arguments is made. */
+  /** Maximum number of identical calls (same tool and arguments). */
   readonly sameCalls: number;
-  /** Tokens of the conversation that are sent, besides system prompt and tools. */
+  /** Token budget for the conversation, excluding the system prompt and tool definitions. */
   readonly contextTokens: number;
 }
 
@@ -45,21 +51,21 @@ export interface AskOptions {
   readonly backend: ModelBackend;
   readonly system: string;
   readonly tools: readonly AgentTool[];
-  /** Stores what does not fit into the context, and finds the runs that an answer cites. */
+  /** Stores results that do not fit in the context, and resolves the runs that an answer cites. */
   readonly runs: RunWriter & RunReader;
-  /** The form of the answer; by default that of answers to people. */
-  readonly form?: AnswerForm;
+  /** The answer schema; defaults to the user-facing schema. */
+  readonly form?: AnswerSchema;
   readonly limits?: Partial<AskLimits>;
   /** A conversation to continue. */
   readonly history?: readonly Entry[];
   readonly signal?: AbortSignal;
-  /** Gets each entry as soon as there is one. */
+  /** Called with each new entry. */
   readonly record?: (entry: Entry) => void;
   readonly watch?: (event: AgentEvent) => void;
   readonly nowMs?: () => number;
 }
 
-/** What a waiting user may want to see. */
+/** Progress events for display. */
 export type AgentEvent =
   | { readonly kind: 'text' | 'thinking' | 'remark'; readonly text: string }
   | { readonly kind: 'call'; readonly use: ToolUse }
@@ -70,32 +76,32 @@ export type Ending =
   | 'answered'
   /** The model declined. */
   | 'refused'
-  /** Every answer was rejected, or its turns ended without one. */
+  /** Every answer was rejected, or the model's turns contained no answer. */
   | 'not_accepted'
   | 'turn_limit'
-  /** It made the same call again and again. */
+  /** The model kept repeating the same call. */
   | 'going_round'
   | 'context_full'
   | 'interrupted'
   | 'timed_out'
-  /** The backend failed; `failure` says how. */
+  /** The backend failed; see `failure`. */
   | 'failed';
 
 export interface Asked {
   readonly ending: Ending;
-  /** In the requested form; only if it was accepted. */
+  /** The accepted answer, which matches the requested schema. */
   readonly answer?: ToolAnswer;
   /** Why there is no answer, if the reason is known. */
   readonly failure?: Failure;
   /** Why the model refused, according to the API. */
   readonly refusal?: Refusal;
-  /** With arguments and results, in order; without those of `final_answer`. */
+  /** The tool calls in order, with arguments and results, excluding `final_answer`. */
   readonly calls: readonly ToolCall[];
   readonly turns: number;
-  /** Of the last turn. */
+  /** Stop reason of the last turn. */
   readonly stopReason?: StopReason;
   readonly usage: TokenUsage;
-  /** Where the prices of all models that took part are known. */
+  /** Present only if the prices of all models involved are known. */
   readonly costUsd?: number;
 }
 
@@ -105,7 +111,7 @@ export interface Refusal {
   readonly explanation?: string;
 }
 
-/** To follow "refused": the policy and the explanation, where the API gives them. */
+/** Formats the policy category and explanation, if any, as a suffix for "refused". */
 export function refusalText({ category, explanation }: Refusal = {}): string {
   return `${category === undefined ? '' : ` (${category})`}${explanation === undefined ? '' : `: ${explanation}`}`;
 }
@@ -115,28 +121,28 @@ interface End {
   readonly failure?: Failure;
 }
 
-interface Talk extends Required<Omit<AskOptions, 'history' | 'limits'>> {
+interface AgentState extends Required<Omit<AskOptions, 'history' | 'limits'>> {
   readonly limits: AskLimits;
   readonly entries: Entry[];
-  /** Entries of `history`; limits count from there. */
+  /** Number of entries restored from `history`; limits apply only to later entries. */
   readonly resumedEntries: number;
 }
 
-/** Asks `question`; without one, continues `history`. Rejects only on a bug of ours. */
+/** Asks `question`, or continues `history` if there is none. Rejects only on an internal error. */
 export async function ask(question: string | undefined, options: AskOptions): Promise<Asked> {
-  const talk = begin(options);
+  const state = createState(options);
   if (question !== undefined) {
-    abandonCalls(talk);
-    add(talk, { kind: 'question', text: question });
+    abandonCalls(state);
+    add(state, { kind: 'question', text: question });
   }
   let end: End | undefined;
-  while (end === undefined) end = await step(talk).catch((error: unknown) => endOf(talk, error));
-  return describe(talk, end);
+  while (end === undefined) end = await step(state).catch((error: unknown) => endOf(state, error));
+  return buildResult(state, end);
 }
 
-function begin({ history = [], limits, ...options }: AskOptions): Talk {
+function createState({ history = [], limits, ...options }: AskOptions): AgentState {
   return {
-    form: answerForm,
+    form: defaultAnswerSchema,
     signal: new AbortController().signal,
     record: () => {},
     watch: () => {},
@@ -148,17 +154,17 @@ function begin({ history = [], limits, ...options }: AskOptions): Talk {
   };
 }
 
-function add({ entries, record }: Talk, entry: Entry): void {
+function add({ entries, record }: AgentState, entry: Entry): void {
   entries.push(entry);
   record(entry);
 }
 
-/** A new question cancels interrupted calls, but the API still wants a result for each. */
-function abandonCalls(talk: Talk): void {
-  const last = talk.entries.at(-1);
+/** A new question cancels interrupted calls, but the API still requires a result for each. */
+function abandonCalls(state: AgentState): void {
+  const last = state.entries.at(-1);
   if (last?.kind !== 'turn') return;
   const calls = toolUsesOf(last.turn).map(({ id, name, input }) => ({ id, name, input, outcome: ABANDONED, ms: 0 }));
-  if (calls.length > 0) add(talk, { kind: 'results', calls });
+  if (calls.length > 0) add(state, { kind: 'results', calls });
 }
 
 const ABANDONED: Result<ToolAnswer> = {
@@ -166,19 +172,19 @@ const ABANDONED: Result<ToolAnswer> = {
   failure: { code: 'call/cancelled', message: 'the user interrupted the call', nextStep: 'Answer the new question.' },
 };
 
-/** Adds an entry, or says why that was the last. */
-async function step(talk: Talk): Promise<End | undefined> {
-  const last = talk.entries.at(-1);
+/** Appends the next entry, or returns the reason why the conversation ends. */
+async function step(state: AgentState): Promise<End | undefined> {
+  const last = state.entries.at(-1);
   invariant(last !== undefined, 'a conversation begins with a question');
-  if (talk.signal.aborted) return interruption(talk.signal);
-  if (last.kind === 'turn') return followTurn(talk, last.turn);
-  const end = acceptedAnswer(last) === undefined ? reachedLimit(talk) : { ending: 'answered' as const };
-  if (end === undefined) add(talk, { kind: 'turn', turn: await haveTurn(talk) });
+  if (state.signal.aborted) return interruption(state.signal);
+  if (last.kind === 'turn') return handleTurn(state, last.turn);
+  const end = acceptedAnswer(last) === undefined ? reachedLimit(state) : { ending: 'answered' as const };
+  if (end === undefined) add(state, { kind: 'turn', turn: await requestTurn(state) });
   return end;
 }
 
-async function haveTurn(talk: Talk): Promise<ModelTurn> {
-  const { backend, system, tools, form, entries, resumedEntries, limits, signal, watch } = talk;
+async function requestTurn(state: AgentState): Promise<ModelTurn> {
+  const { backend, system, tools, form, entries, resumedEntries, limits, signal, watch } = state;
   checkQuestions(entries, limits.contextTokens);
   const request = {
     system,
@@ -193,56 +199,56 @@ async function haveTurn(talk: Talk): Promise<ModelTurn> {
   });
 }
 
-/** Questions are never shortened, so they must leave room for the work. */
+/** Questions are never truncated, so they must leave enough context for tool calls. */
 function checkQuestions(entries: readonly Entry[], contextTokens: number): void {
-  const tokens = tokensIn(entries.filter(({ kind }) => kind === 'question'));
+  const tokens = estimateTokens(entries.filter(({ kind }) => kind === 'question'));
   if (tokens <= contextTokens / 2) return;
   fail('input/too_large', {
     message: 'the question takes up more than half of the context',
     received: `about ${tokens} tokens`,
     expected: `at most ${contextTokens / 2}`,
-    nextStep: 'Put logs and histories into files and name their paths: the tools read whole files.',
+    nextStep: 'Save logs and histories to files and pass their paths; the tools read entire files.',
   });
 }
 
-async function followTurn(talk: Talk, turn: ModelTurn): Promise<End | undefined> {
+async function handleTurn(state: AgentState, turn: ModelTurn): Promise<End | undefined> {
   if (turn.stopReason === 'refusal') return { ending: 'refused' };
   if (turn.stopReason === 'model_context_window_exceeded') return { ending: 'context_full' };
   const uses = toolUsesOf(turn);
   if (uses.length === 0) {
-    add(talk, { kind: 'remark', text: REMARKS[turn.stopReason] ?? NO_ANSWER });
+    add(state, { kind: 'remark', text: TRUNCATION_FEEDBACK[turn.stopReason] ?? NO_ANSWER });
     return undefined;
   }
-  const calls = await Promise.all(uses.map((use) => makeCall(talk, use)));
+  const calls = await Promise.all(uses.map((use) => makeCall(state, use)));
   // Interrupted calls are made again when the conversation resumes.
-  if (talk.signal.aborted) return interruption(talk.signal);
-  add(talk, { kind: 'results', calls });
+  if (state.signal.aborted) return interruption(state.signal);
+  add(state, { kind: 'results', calls });
   return undefined;
 }
 
 const NO_ANSWER = `The user does not see this. Call ${FINAL_ANSWER} to answer, or call another tool.`;
-/** For turns that broke off. */
-const REMARKS: Readonly<Partial<Record<StopReason, string>>> = {
+/** Feedback for truncated turns. */
+const TRUNCATION_FEEDBACK: Readonly<Partial<Record<StopReason, string>>> = {
   max_tokens: `Your turn reached its token limit. Continue in smaller steps, and keep ${FINAL_ANSWER} short.`,
   schema_enforcement_failed:
     'Your call did not match the schema of its tool, and was dropped. Correct it and call again.',
 };
 
-async function makeCall(talk: Talk, use: ToolUse): Promise<ToolCall> {
-  const { watch, nowMs } = talk;
+async function makeCall(state: AgentState, use: ToolUse): Promise<ToolCall> {
+  const { watch, nowMs } = state;
   const startMs = nowMs();
   watch({ kind: 'call', use });
-  const outcome = await outcomeOf(talk, use);
-  const run = outcome.ok && use.name !== FINAL_ANSWER ? await keepWhole(talk, use.name, outcome.value) : undefined;
+  const outcome = await outcomeOf(state, use);
+  const run = outcome.ok && use.name !== FINAL_ANSWER ? await storeResult(state, use.name, outcome.value) : undefined;
   const { id, name, input } = use;
   const call = { id, name, input, outcome, ms: Math.round(nowMs() - startMs), ...defined({ run }) };
   watch({ kind: 'answer', call });
   return call;
 }
 
-async function outcomeOf(talk: Talk, { name, input }: ToolUse): Promise<Result<ToolAnswer>> {
-  const { tools, entries, signal, watch } = talk;
-  if (name === FINAL_ANSWER) return judgeAnswer(input, callsOf(entries), talk);
+async function outcomeOf(state: AgentState, { name, input }: ToolUse): Promise<Result<ToolAnswer>> {
+  const { tools, entries, signal, watch } = state;
+  if (name === FINAL_ANSWER) return validateAnswer(input, callsOf(entries), state);
   const tool = attempt(() => findTool(tools, name));
   if (!tool.ok) return tool;
   const progress = (done: number, total: number, message: string): void =>
@@ -250,18 +256,19 @@ async function outcomeOf(talk: Talk, { name, input }: ToolUse): Promise<Result<T
   return tool.value.call(input, { signal, progress });
 }
 
-/** Shorter answers are never shortened. */
-const KEPT_CHARACTERS_MIN = 600;
+/** Shorter results are never truncated, so they need not be stored. */
+const STORED_CHARACTERS_MIN = 600;
 
 /**
- * The id of the run that holds the answer, field by field. Without a store, repeating the call gives the answer again.
+ * Stores a result as a run, one part per field, and returns the run id. If the store fails, the model can repeat the
+ * call instead.
  */
-async function keepWhole({ runs }: Talk, tool: string, answer: ToolAnswer): Promise<string | undefined> {
-  if (JSON.stringify(answer).length < KEPT_CHARACTERS_MIN) return undefined;
+async function storeResult({ runs }: AgentState, tool: string, result: ToolAnswer): Promise<string | undefined> {
+  if (JSON.stringify(result).length < STORED_CHARACTERS_MIN) return undefined;
   const parts = Object.fromEntries(
-    Object.entries(answer).map(([field, value]) => [field, Array.isArray(value) ? value : [value]]),
+    Object.entries(result).map(([field, value]) => [field, Array.isArray(value) ? value : [value]]),
   );
-  const reproduce = typeof answer.reproduce === 'string' ? answer.reproduce : '';
+  const reproduce = typeof result.reproduce === 'string' ? result.reproduce : '';
   try {
     return (await runs.save({ tool, reproduce, parts })).id;
   } catch (error) {
@@ -270,21 +277,21 @@ async function keepWhole({ runs }: Talk, tool: string, answer: ToolAnswer): Prom
   }
 }
 
-/** Why the model gets no further turn. */
-function reachedLimit({ entries, resumedEntries, limits }: Talk): End | undefined {
-  const since = entries.slice(resumedEntries);
-  const refused = callsOf(since).flatMap(({ name, outcome }) =>
+/** Returns the ending if a limit prevents another model turn. */
+function reachedLimit({ entries, resumedEntries, limits }: AgentState): End | undefined {
+  const newEntries = entries.slice(resumedEntries);
+  const rejections = callsOf(newEntries).flatMap(({ name, outcome }) =>
     name === FINAL_ANSWER && !outcome.ok ? [outcome.failure] : [],
   );
-  const idle = since.filter(({ kind }) => kind === 'remark').length;
-  if (refused.length + idle > limits.repairs) {
-    return { ending: 'not_accepted', ...defined({ failure: refused.at(-1) }) };
+  const idle = newEntries.filter(({ kind }) => kind === 'remark').length;
+  if (rejections.length + idle > limits.repairs) {
+    return { ending: 'not_accepted', ...defined({ failure: rejections.at(-1) }) };
   }
-  if (mostOfSame(callsOf(since)) > limits.sameCalls) return { ending: 'going_round' };
-  return turnsOf(since).length >= limits.turns ? { ending: 'turn_limit' } : undefined;
+  if (maxRepetitions(callsOf(newEntries)) > limits.sameCalls) return { ending: 'going_round' };
+  return turnsOf(newEntries).length >= limits.turns ? { ending: 'turn_limit' } : undefined;
 }
 
-function mostOfSame(calls: readonly ToolCall[]): number {
+function maxRepetitions(calls: readonly ToolCall[]): number {
   const counts = new Map<string, number>();
   for (const { name, input } of calls) {
     const call = `${name} ${canonicalJson(input)}`;
@@ -297,7 +304,7 @@ function interruption({ reason }: AbortSignal): End {
   return { ending: reason instanceof Error && reason.name === 'TimeoutError' ? 'timed_out' : 'interrupted' };
 }
 
-function endOf({ signal }: Talk, error: unknown): End {
+function endOf({ signal }: AgentState, error: unknown): End {
   if (signal.aborted) return interruption(signal);
   if (error instanceof FailureError) return { ending: 'failed', failure: error.failure };
   throw error;
@@ -309,7 +316,7 @@ function acceptedAnswer(entry: Entry | undefined): ToolAnswer | undefined {
   return outcomes.flatMap((outcome) => (outcome.ok ? [outcome.value] : [])).at(-1);
 }
 
-function describe({ entries, backend }: Talk, { ending, failure }: End): Asked {
+function buildResult({ entries, backend }: AgentState, { ending, failure }: End): Asked {
   const turns = turnsOf(entries);
   const last = turns.at(-1);
   const refusal = defined({ category: last?.refusalCategory, explanation: last?.explanation });

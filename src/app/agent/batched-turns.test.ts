@@ -1,6 +1,6 @@
 /**
- * Runs against a substitute for the Message Batches API that gives each request its own number, to show that answers
- * are not mixed up.
+ * Uses a fake Message Batches API that numbers its responses, to verify that responses are matched to the right
+ * requests.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -25,44 +25,41 @@ const succeeded: Result = (text) => ({
     usage: { input_tokens: 1000, output_tokens: 100 },
   },
 });
-const refused =
+const errored =
   (type: string): Result =>
   (message) => ({ type: 'errored', error: { type: 'error', error: { type, message } } });
 
-/**
- * `results` are those of the requests in the order in which they come; looks at a batch show it `looks` times under
- * way.
- */
-function api(results: readonly Result[] = [], looks = 1) {
+/** `results` are returned in request order. A batch is reported as in progress for the first `pendingPolls` polls. */
+function api(results: readonly Result[] = [], pendingPolls = 1) {
   const batches: { custom_id: string; result: object }[][] = [];
   let count = 0;
-  let looked = 0;
-  const answer = async (url: string | URL | Request, init?: RequestInit): Promise<Response> => {
+  let polls = 0;
+  const handle = async (url: string | URL | Request, init?: RequestInit): Promise<Response> => {
     const request = new Request(url, init);
-    const [, , , what, id, isResults] = new URL(request.url).pathname.split('/');
-    if (what !== 'batches') return Response.json({}, { status: 404 });
+    const [, , , resource, id, isResults] = new URL(request.url).pathname.split('/');
+    if (resource !== 'batches') return Response.json({}, { status: 404 });
     if (request.method === 'POST') {
       const { requests } = (await request.json()) as { requests: { custom_id: string }[] };
-      const answers = requests.map(({ custom_id }) => {
+      const responses = requests.map(({ custom_id }) => {
         const result = (results[count] ?? succeeded)(`answer ${count}`);
         count += 1;
         return { custom_id, result };
       });
-      batches.push(answers.reverse());
+      batches.push(responses.reverse());
       return Response.json({ id: `batch${batches.length - 1}`, processing_status: 'in_progress' });
     }
     const batch = batches[Number(id?.slice('batch'.length))] ?? [];
     if (isResults !== undefined) return new Response(batch.map((line) => `${JSON.stringify(line)}\n`).join(''));
-    looked += 1;
-    const processing_status = looked > looks ? 'ended' : 'in_progress';
+    polls += 1;
+    const processing_status = polls > pendingPolls ? 'ended' : 'in_progress';
     return Response.json({ id, processing_status, results_url: `http://api.test/v1/messages/batches/${id}/results` });
   };
-  return { batches, answer };
+  return { batches, handle };
 }
 
 async function ask(
   questions: readonly string[],
-  { answer }: ReturnType<typeof api>,
+  { handle }: ReturnType<typeof api>,
   ledger: string,
   signal = new AbortController().signal,
 ): Promise<(ModelTurn | string)[]> {
@@ -72,7 +69,7 @@ async function ask(
     baseUrl: 'http://api.test',
     batchLedger: join(folder, ledger),
     log: () => {},
-    fetch: answer,
+    fetch: handle,
     random: () => 0,
     sleep: async () => signal.throwIfAborted(),
   });
@@ -97,7 +94,7 @@ async function ask(
 const textOf = (turn: ModelTurn | string | undefined): unknown =>
   typeof turn === 'object' ? turn.blocks.map((block) => 'text' in block && block.text).join() : turn;
 
-test('requests made at once share a batch, each gets its own answer, and the price is half', async () => {
+test('concurrent requests share a batch, each gets its own response, and the price is halved', async () => {
   const server = api();
   const turns = await ask(['Why?', 'How?', 'Why?'], server, 'once');
   expect(server.batches).toHaveLength(1);
@@ -106,13 +103,13 @@ test('requests made at once share a batch, each gets its own answer, and the pri
   expect(costUsd(turns as ModelTurn[])).toBeCloseTo(3 * 0.5 * (0.004 + 0.002), 10);
 });
 
-test('a batch that was running when the process ended is collected, not paid for again', async () => {
+test('a batch that was pending when the process exited is collected, not resubmitted', async () => {
   const controller = new AbortController();
   const server = api();
   const interrupting = {
     ...server,
-    answer: async (...call: Parameters<typeof server.answer>) => {
-      const response = await server.answer(...call);
+    handle: async (...call: Parameters<typeof server.handle>) => {
+      const response = await server.handle(...call);
       if (new Request(...call).url.endsWith('/batch0')) controller.abort();
       return response;
     },
@@ -123,8 +120,8 @@ test('a batch that was running when the process ended is collected, not paid for
   expect(server.batches.map((batch) => batch.length)).toEqual([2, 1]);
 });
 
-test('a request without an answer in the batch is sent again, unless it was rejected', async () => {
-  const server = api([refused('overloaded_error'), refused('invalid_request_error'), () => ({ type: 'expired' })]);
+test('a request that failed in a batch is resubmitted, unless it was rejected', async () => {
+  const server = api([errored('overloaded_error'), errored('invalid_request_error'), () => ({ type: 'expired' })]);
   const turns = await ask(['one', 'two', 'three'], server, 'unanswered');
   expect(turns.map(textOf)).toEqual(['answer 3', expect.stringContaining('agent/request_refused'), 'answer 4']);
 });

@@ -1,20 +1,20 @@
 /**
- * Turns of the model through the Message Batches API: half the price, but an answer takes minutes, at worst a day.
- * Requests made within a second share a batch.
+ * Requests model turns through the Message Batches API, which halves the price but takes from minutes up to a day.
+ * Requests made within one second share a batch.
  *
- * A file records which requests were sent and which answers were used. If the process ends while a batch is running,
- * the next one collects the answers and pays for nothing twice.
+ * A ledger file records which requests were submitted and which responses were consumed. If the process exits while a
+ * batch is pending, the next run collects the responses instead of paying again.
  */
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import type { MessageCreateParamsNonStreaming } from '@anthropic-ai/sdk/resources';
 import type { MessageBatchIndividualResponse } from '@anthropic-ai/sdk/resources/messages';
 import { fingerprint } from '../../kernel/canonical-json.ts';
-import { STATUS_OF_TYPE } from './api-problem.ts';
+import { STATUS_OF_TYPE } from './api-error.ts';
 import type { TurnListener } from './backend.ts';
 import type { ModelTurn } from './conversation.ts';
 import type { MessagesClient } from './messages-client.ts';
-import { wholeTurn } from './streamed-turn.ts';
+import { turnFromMessage } from './streamed-turn.ts';
 
 type Sleep = (ms: number, signal: AbortSignal) => Promise<void>;
 type Result = MessageBatchIndividualResponse['result'];
@@ -25,14 +25,17 @@ interface BatchedRequest {
   readonly params: MessageCreateParamsNonStreaming;
 }
 
-const GATHERING_MS = 1_000;
+const BATCH_WINDOW_MS = 1_000;
 const POLL_MS_MIN = 5_000;
 const POLL_MS_MAX = 60_000;
-/** For each poll: one lost connection should not end hours of waiting. */
-const LOOK_ATTEMPTS = 5;
+/** Retries per poll, so that one dropped connection does not abort hours of waiting. */
+const POLL_RETRIES = 5;
 
-/** A batched request without an answer. It has a status like the API's other errors; without one it may be retried. */
-export class UnansweredTurn extends Error {
+/**
+ * A batched request that produced no response. Like other API errors it may have a status; without one, it is
+ * retryable.
+ */
+export class BatchRequestError extends Error {
   readonly status: number | undefined;
 
   constructor(message: string, status: number | undefined) {
@@ -41,7 +44,7 @@ export class UnansweredTurn extends Error {
   }
 }
 
-/** `path` is the file that records the requests. */
+/** `path` is the ledger file. */
 export function createBatchedTurns(
   client: MessagesClient,
   path: string,
@@ -49,14 +52,14 @@ export function createBatchedTurns(
 ): TakeTurn {
   const ledger = openLedger(path);
   const batches = new Map<string, Promise<ReadonlyMap<string, Result>>>();
-  let gathered: Promise<string> | undefined;
+  let pendingBatch: Promise<string> | undefined;
   let requests: BatchedRequest[] = [];
 
   const send = async (signal: AbortSignal): Promise<string> => {
-    await sleep(GATHERING_MS, signal);
+    await sleep(BATCH_WINDOW_MS, signal);
     const sent = requests;
     requests = [];
-    gathered = undefined;
+    pendingBatch = undefined;
     const { id } = await client.messages.batches.create({ requests: sent }, { signal });
     ledger.addBatch(
       id,
@@ -67,11 +70,11 @@ export function createBatchedTurns(
 
   const enqueue = (request: BatchedRequest, signal: AbortSignal): Promise<string> => {
     requests.push(request);
-    gathered ??= send(signal);
-    return gathered;
+    pendingBatch ??= send(signal);
+    return pendingBatch;
   };
 
-  const lookAt = (batch: string, signal: AbortSignal): Promise<ReadonlyMap<string, Result>> => {
+  const awaitBatch = (batch: string, signal: AbortSignal): Promise<ReadonlyMap<string, Result>> => {
     const results = batches.get(batch) ?? resultsOf(client, batch, sleep, signal);
     batches.set(batch, results);
     results.catch(() => batches.delete(batch));
@@ -79,14 +82,14 @@ export function createBatchedTurns(
   };
 
   return async (params, { signal, onRemark }) => {
-    const words = fingerprint(params);
-    const earlier = ledger.claim(words);
-    const id = earlier?.id ?? ledger.newId(words);
+    const hash = fingerprint(params);
+    const earlier = ledger.claim(hash);
+    const id = earlier?.id ?? ledger.newId(hash);
     let result: Result | undefined;
     try {
       const batch = earlier?.batch ?? (await enqueue({ custom_id: id, params }, signal));
-      onRemark(`waiting for ${batch}, which may take an hour; if interrupted, the next run collects the answer`);
-      result = (await lookAt(batch, signal)).get(id);
+      onRemark(`waiting for ${batch}, which may take an hour; if interrupted, the next run collects the response`);
+      result = (await awaitBatch(batch, signal)).get(id);
     } catch (error) {
       // The next run can still collect it.
       ledger.release(id);
@@ -103,7 +106,7 @@ async function resultsOf(
   sleep: Sleep,
   signal: AbortSignal,
 ): Promise<ReadonlyMap<string, Result>> {
-  const options = { signal, maxRetries: LOOK_ATTEMPTS };
+  const options = { signal, maxRetries: POLL_RETRIES };
   let waitMs = POLL_MS_MIN;
   while ((await batches.retrieve(id, {}, options)).processing_status !== 'ended') {
     await sleep(waitMs, signal);
@@ -115,10 +118,11 @@ async function resultsOf(
 }
 
 function turnOf(result: Result | undefined): ModelTurn {
-  if (result?.type === 'succeeded') return { ...wholeTurn(result.message), isBatched: true };
-  if (result?.type !== 'errored') throw new UnansweredTurn(`the batch ended without it (${result?.type})`, undefined);
+  if (result?.type === 'succeeded') return { ...turnFromMessage(result.message), isBatched: true };
+  if (result?.type !== 'errored')
+    throw new BatchRequestError(`the batch ended without a result for this request (${result?.type})`, undefined);
   const { type, message } = result.error.error;
-  throw new UnansweredTurn(message, STATUS_OF_TYPE[type]);
+  throw new BatchRequestError(message, STATUS_OF_TYPE[type]);
 }
 
 interface Claim {
@@ -126,12 +130,12 @@ interface Claim {
   readonly batch: string;
 }
 
-/** A request is identified by its fingerprint and a number, since the same one may be sent several times. */
+/** A request id is its fingerprint plus a sequence number, since identical requests may be sent several times. */
 interface Ledger {
-  /** An identical request that was sent and whose answer is still unused. */
-  readonly claim: (words: string) => Claim | undefined;
+  /** Claims an identical earlier request whose response has not been consumed. */
+  readonly claim: (hash: string) => Claim | undefined;
   readonly release: (id: string) => void;
-  readonly newId: (words: string) => string;
+  readonly newId: (hash: string) => string;
   readonly addBatch: (batch: string, ids: readonly string[]) => void;
   readonly addAnswered: (id: string) => void;
 }
@@ -140,33 +144,33 @@ function openLedger(path: string): Ledger {
   const batchOf = new Map<string, string>();
   const taken = new Set<string>();
   const counts = new Map<string, number>();
-  const note = (line: string): void => {
-    const [word = '', ...ids] = line.split(' ');
+  const replay = (line: string): void => {
+    const [tag = '', ...ids] = line.split(' ');
     for (const id of ids) {
-      if (word === 'answered') taken.add(id);
-      else batchOf.set(id, word);
-      const [words = '', count] = id.split('-');
-      counts.set(words, Math.max(counts.get(words) ?? 0, Number(count)));
+      if (tag === 'answered') taken.add(id);
+      else batchOf.set(id, tag);
+      const [hash = '', count] = id.split('-');
+      counts.set(hash, Math.max(counts.get(hash) ?? 0, Number(count)));
     }
   };
   const add = (line: string): void => {
     appendFileSync(path, `${line}\n`);
-    note(line);
+    replay(line);
   };
-  // The last line end is followed by nothing, or by a line cut off when the process ended.
-  if (existsSync(path)) for (const line of readFileSync(path, 'utf8').split('\n').slice(0, -1)) note(line);
+  // The text after the last newline is either empty or a line truncated by a crash.
+  if (existsSync(path)) for (const line of readFileSync(path, 'utf8').split('\n').slice(0, -1)) replay(line);
   return {
-    claim: (words) => {
-      const found = [...batchOf].find(([id]) => id.startsWith(`${words}-`) && !taken.has(id));
+    claim: (hash) => {
+      const found = [...batchOf].find(([id]) => id.startsWith(`${hash}-`) && !taken.has(id));
       if (found === undefined) return undefined;
       taken.add(found[0]);
       return { id: found[0], batch: found[1] };
     },
     release: (id) => void taken.delete(id),
-    newId: (words) => {
-      const count = (counts.get(words) ?? 0) + 1;
-      counts.set(words, count);
-      const id = `${words}-${count}`;
+    newId: (hash) => {
+      const count = (counts.get(hash) ?? 0) + 1;
+      counts.set(hash, count);
+      const id = `${hash}-${count}`;
       taken.add(id);
       return id;
     },

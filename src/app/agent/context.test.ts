@@ -1,32 +1,32 @@
 /**
- * The messages to the model as the conversation grows: within the limit by a tokenizer's count, with everything that
- * must stay, and changed as rarely as possible.
+ * Tests context compaction as the conversation grows: it must stay within the token limit, keep the required content,
+ * and change the prefix as rarely as possible.
  */
 import { countTokens } from 'gpt-tokenizer';
 import { describe, expect, test } from 'vitest';
-import { messagesWithin, tokensIn } from './context.ts';
+import { estimateTokens, messagesWithin } from './context.ts';
 import type { Entry, Message } from './conversation.ts';
 
 const USAGE = { input: 0, output: 0, cacheRead: 0, cacheWrite: 0 };
 const QUESTION: Entry = { kind: 'question', text: 'Which protocol for 5 nodes?' };
 const SCENARIOS = [{ scenario: '3 of 5 nodes down', behavior: 'Stops accepting writes.', recovery: 'Restart one.' }];
 
-/** A turn that thinks and calls a tool, which answers with `length` characters of working. */
-function round(index: number, length: number, more: object = {}): Entry[] {
+/** A turn that thinks and calls a tool, whose result has `length` characters of detail. */
+function round(index: number, length: number, extraFields: object = {}): Entry[] {
   const id = `call${index}`;
   const call = { id, name: 'analyze_quorum', input: { node_count: index } };
   const blocks = [
     { type: 'thinking', thinking: 'Hm.', signature: `s${index}` } as const,
     { type: 'tool_use', ...call } as const,
   ];
-  const value = { summary: `Summary ${index}.`, ...more, working: 'quorum of nodes '.repeat(length / 16) };
+  const value = { summary: `Summary ${index}.`, ...extraFields, details: 'quorum of nodes '.repeat(length / 16) };
   return [
     { kind: 'turn', turn: { blocks, stopReason: 'tool_use', model: 'm', usage: USAGE } },
     { kind: 'results', calls: [{ ...call, outcome: { ok: true, value }, run: `${index}`.padStart(32, '0'), ms: 0 }] },
   ];
 }
 
-function grown(rounds: number, length: number): Entry[] {
+function conversation(rounds: number, length: number): Entry[] {
   const proposal = round(0, length, { protocol: 'Raft', failure_scenarios: SCENARIOS });
   return [QUESTION, ...proposal, ...Array.from({ length: rounds }, (_, index) => round(index + 1, length)).flat()];
 }
@@ -37,25 +37,25 @@ function send(entries: readonly Entry[], tokensMax = 2_000, resumedEntries = 0):
 
 describe('the context', () => {
   test('is the whole conversation while that fits', () => {
-    const messages = send(grown(2, 160));
+    const messages = send(conversation(2, 160));
     expect(messages.map(({ role }) => role)).toEqual(['user', ...Array(3).fill(['assistant', 'user']).flat()]);
     expect(JSON.stringify(messages)).not.toContain('left_out');
   });
 
   test.each([1, 3, 10, 24])(
-    'stays within its limit after %i rounds, with question, protocol and failure scenarios',
+    'stays within its limit after %i rounds and keeps the question, protocol and failure scenarios',
     (rounds) => {
-      const text = JSON.stringify(send(grown(rounds, 3_200)));
+      const text = JSON.stringify(send(conversation(rounds, 3_200)));
       expect(countTokens(text)).toBeLessThanOrEqual(2_000);
       expect(text).toContain(QUESTION.text);
       expect(text).toContain('Raft');
       expect(text).toContain('Stops accepting writes.');
-      expect(text).toMatch(/working: read_run .*run_id/);
+      expect(text).toMatch(/details: read_run .*run_id/);
     },
   );
 
   test('has a result for each call, and alternating roles', () => {
-    const messages = send(grown(20, 1_600));
+    const messages = send(conversation(20, 1_600));
     const blocks = messages.flatMap(({ content }) => [...content]);
     const made = blocks.flatMap((block) => (block.type === 'tool_use' ? [block.id] : []));
     const answered = blocks.flatMap((block) => (block.type === 'tool_result' ? [block.tool_use_id] : []));
@@ -63,31 +63,31 @@ describe('the context', () => {
     for (const [index, { role }] of messages.entries()) expect(role).toBe(index % 2 === 0 ? 'user' : 'assistant');
   });
 
-  test('only grows between two foldings, and thinking is sent only with an unchanged history', () => {
+  test('is append-only between compactions, and includes thinking only if the prefix is unchanged', () => {
     let before: Message[] = [];
-    let foldings = 0;
+    let compactions = 0;
     for (let rounds = 0; rounds < 20; rounds++) {
-      const messages = send(grown(rounds, 1_600));
-      const isGrown = JSON.stringify(messages.slice(0, before.length)) === JSON.stringify(before);
-      if (!isGrown) {
-        foldings += 1;
+      const messages = send(conversation(rounds, 1_600));
+      const isAppendOnly = JSON.stringify(messages.slice(0, before.length)) === JSON.stringify(before);
+      if (!isAppendOnly) {
+        compactions += 1;
         expect(JSON.stringify(messages)).not.toContain('signature');
       }
       before = messages;
     }
-    expect(foldings).toBeGreaterThan(1);
-    expect(foldings).toBeLessThan(10);
+    expect(compactions).toBeGreaterThan(1);
+    expect(compactions).toBeLessThan(10);
   });
 
-  test('omits the thinking of another process', () => {
-    const entries = grown(1, 160);
+  test('omits thinking from before a resume', () => {
+    const entries = conversation(1, 160);
     expect(JSON.stringify(send(entries)).match(/signature/g)).toHaveLength(2);
     expect(JSON.stringify(send(entries, 2_000, 3)).match(/signature/g)).toHaveLength(1);
   });
 });
 
-test('the tokens of tool answers are not underestimated', () => {
-  const answer = {
+test('does not underestimate the tokens in tool results', () => {
+  const result = {
     quorum_size: 3,
     load: 0.6666666667,
     minimal: [
@@ -96,5 +96,5 @@ test('the tokens of tool answers are not underestimated', () => {
     ],
     summary: 'Any two majorities share a node.',
   };
-  expect(tokensIn(answer)).toBeGreaterThanOrEqual(countTokens(JSON.stringify(answer)) * 0.9);
+  expect(estimateTokens(result)).toBeGreaterThanOrEqual(countTokens(JSON.stringify(result)) * 0.9);
 });

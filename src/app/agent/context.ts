@@ -1,13 +1,13 @@
 /**
- * The messages that the model is sent: the whole conversation while it fits, then less and less of the working.
+ * Builds the messages for the model: the whole conversation while it fits, and a compacted version after that.
  *
- * Questions always stay, as do the summary, protocol and failure scenarios of every answer; the rest becomes a link to
- * the run that holds it. Older rounds are shortened first, then dropped, except the last one that proposed a
- * protocol. System prompt and tools are not counted: they are the same in every request and cached.
+ * Questions are always kept, as are the summary, protocol and failure scenarios of each tool result; other fields are
+ * replaced by a link to the stored run. Older rounds are first shortened and then dropped, except for the last round
+ * that proposed a protocol. The system prompt and tools are not counted, because they are constant and cached.
  *
- * Between two foldings messages are only added. That keeps the cache valid, and the model's thinking too: the API
- * rejects a thinking block if anything before it has changed. So folding drops all earlier thinking, and frees enough
- * room to be rare.
+ * Between compactions, messages are append-only. That keeps both the prompt cache and the thinking blocks valid: the
+ * API rejects a thinking block if anything before it has changed. Compaction therefore drops all earlier thinking, and
+ * frees enough space to happen rarely.
  */
 import { renderFailure } from '../../kernel/failure.ts';
 import type { ToolAnswer } from '../../runtime/registry/define-tool.ts';
@@ -21,59 +21,60 @@ import {
   turnsOf,
 } from './conversation.ts';
 
-/** JSON has fewer characters a token than prose; a test compares with a tokenizer. */
+/** JSON has fewer characters per token than prose; a test checks this estimate against a tokenizer. */
 const CHARACTERS_PER_TOKEN = 3;
-/** Share of the limit that folding leaves in use. */
-const FOLDED_SHARE = 0.6;
-/** Share of the limit for all answers of one round. */
+/** Target fraction of the limit after compaction. */
+const COMPACTED_SHARE = 0.6;
+/** Fraction of the limit available to all tool results of one round. */
 const ROUND_SHARE = 0.4;
-/** For an answer, or the arguments of a call, in a shortened round. */
+/** Size limit for a tool result, or a call's arguments, in a shortened round. */
 const BRIEF_CHARACTERS = 600;
 
 export interface ContextLimits {
   readonly tokensMax: number;
-  /** Entries from an earlier process, whose thinking is not sent again. */
+  /** Number of entries restored from an earlier process; their thinking is not resent. */
   readonly resumedEntries: number;
 }
 
-/** How much of a round is sent: a turn of the model and the replies to it. */
-type Form = 'whole' | 'brief' | 'gone';
+/** The level of detail for a round, which is a model turn and the replies to it. */
+type DetailLevel = 'full' | 'brief' | 'dropped';
 
-interface Folding {
-  /** By round. */
-  readonly forms: readonly Form[];
-  /** The first round of which thinking is sent. */
+interface Compaction {
+  /** Indexed by round. */
+  readonly levels: readonly DetailLevel[];
+  /** The first round whose thinking is sent. */
   readonly thinkingFrom: number;
 }
 
 export function messagesWithin(entries: readonly Entry[], { tokensMax, resumedEntries }: ContextLimits): Message[] {
-  let folding: Folding = { forms: [], thinkingFrom: turnsOf(entries.slice(0, resumedEntries)).length };
-  // Whatever an earlier request folded stays folded, so all requests are replayed.
+  let compaction: Compaction = { levels: [], thinkingFrom: turnsOf(entries.slice(0, resumedEntries)).length };
+  // Replay all earlier requests, so that content compacted by an earlier request stays compacted.
   for (const [index, entry] of [...entries, undefined].entries()) {
     if (entry !== undefined && entry.kind !== 'turn') continue;
-    folding = foldIfNeeded(entries.slice(0, index), folding, tokensMax);
+    compaction = compactIfNeeded(entries.slice(0, index), compaction, tokensMax);
   }
-  return render(entries, folding, tokensMax);
+  return render(entries, compaction, tokensMax);
 }
 
-export function tokensIn(value: unknown): number {
+export function estimateTokens(value: unknown): number {
   return Math.ceil(JSON.stringify(value).length / CHARACTERS_PER_TOKEN);
 }
 
-function foldIfNeeded(entries: readonly Entry[], before: Folding, tokensMax: number): Folding {
+function compactIfNeeded(entries: readonly Entry[], before: Compaction, tokensMax: number): Compaction {
   const rounds = turnsOf(entries).length;
-  const forms: Form[] = Array.from({ length: rounds }, (_, round) => before.forms[round] ?? 'whole');
-  const tokens = (folding: Folding): number => tokensIn(render(entries, folding, tokensMax));
-  if (tokens({ ...before, forms }) <= tokensMax) return { ...before, forms };
+  const forms: DetailLevel[] = Array.from({ length: rounds }, (_, round) => before.levels[round] ?? 'full');
+  const tokens = (compaction: Compaction): number => estimateTokens(render(entries, compaction, tokensMax));
+  if (tokens({ ...before, levels: forms }) <= tokensMax) return { ...before, levels: forms };
   const kept = roundOfProposal(entries);
-  for (const form of ['brief', 'gone'] as const) {
+  for (const level of ['brief', 'dropped'] as const) {
     for (let round = 0; round < rounds - 1; round++) {
-      if (form === 'gone' && round === kept) continue;
-      forms[round] = form;
-      if (tokens({ forms, thinkingFrom: rounds }) <= tokensMax * FOLDED_SHARE) return { forms, thinkingFrom: rounds };
+      if (level === 'dropped' && round === kept) continue;
+      forms[round] = level;
+      if (tokens({ levels: forms, thinkingFrom: rounds }) <= tokensMax * COMPACTED_SHARE)
+        return { levels: forms, thinkingFrom: rounds };
     }
   }
-  return { forms, thinkingFrom: rounds };
+  return { levels: forms, thinkingFrom: rounds };
 }
 
 /** The last round in which a tool proposed a protocol. */
@@ -84,25 +85,25 @@ function roundOfProposal(entries: readonly Entry[]): number {
   return turnsOf(entries.slice(0, index + 1)).length - 1;
 }
 
-function render(entries: readonly Entry[], { forms, thinkingFrom }: Folding, tokensMax: number): Message[] {
+function render(entries: readonly Entry[], { levels: forms, thinkingFrom }: Compaction, tokensMax: number): Message[] {
   const messages: Message[] = [];
   let round = -1;
   for (const entry of entries) {
     if (entry.kind === 'turn') round += 1;
-    const form = forms[round] ?? 'whole';
-    if (form === 'gone' && entry.kind !== 'question') continue;
-    append(messages, messageOf(entry, form, round >= thinkingFrom, tokensMax));
+    const level = forms[round] ?? 'full';
+    if (level === 'dropped' && entry.kind !== 'question') continue;
+    append(messages, messageOf(entry, level, round >= thinkingFrom, tokensMax));
   }
   return messages;
 }
 
-function messageOf(entry: Entry, form: Form, withThinking: boolean, tokensMax: number): Message {
+function messageOf(entry: Entry, level: DetailLevel, withThinking: boolean, tokensMax: number): Message {
   switch (entry.kind) {
     case 'turn':
-      return { role: 'assistant', content: blocksOf(entry.turn, form, withThinking) };
+      return { role: 'assistant', content: blocksOf(entry.turn, level, withThinking) };
     case 'results': {
       const share = (tokensMax * CHARACTERS_PER_TOKEN * ROUND_SHARE) / entry.calls.length;
-      const charactersMax = form === 'whole' ? share : BRIEF_CHARACTERS;
+      const charactersMax = level === 'full' ? share : BRIEF_CHARACTERS;
       return { role: 'user', content: entry.calls.map((call) => resultOf(call, charactersMax)) };
     }
     default:
@@ -110,7 +111,7 @@ function messageOf(entry: Entry, form: Form, withThinking: boolean, tokensMax: n
   }
 }
 
-/** Merges neighbours of one role; a turn with nothing left in it is dropped. */
+/** Merges adjacent messages with the same role, and drops empty messages. */
 function append(messages: Message[], message: Message): void {
   if (message.content.length === 0) return;
   const last = messages.at(-1);
@@ -118,14 +119,14 @@ function append(messages: Message[], message: Message): void {
   else messages[messages.length - 1] = { ...last, content: [...last.content, ...message.content] } as Message;
 }
 
-function blocksOf(turn: ModelTurn, form: Form, withThinking: boolean): readonly ModelBlock[] {
+function blocksOf(turn: ModelTurn, level: DetailLevel, withThinking: boolean): readonly ModelBlock[] {
   if (turn.stopReason === 'refusal' || turn.stopReason === 'schema_enforcement_failed') return [];
   const calls = new Set<unknown>(toolUsesOf(turn));
   const blocks = turn.blocks.flatMap((block): ModelBlock[] => {
-    if (block.type === 'text') return block.text.trim() === '' || form === 'brief' ? [] : [block];
+    if (block.type === 'text') return block.text.trim() === '' || level === 'brief' ? [] : [block];
     if (block.type !== 'tool_use') return withThinking && turn.stopReason !== 'max_tokens' ? [block] : [];
     if (!calls.has(block)) return [];
-    return [form === 'brief' ? { ...block, input: shortened(block.input) } : block];
+    return [level === 'brief' ? { ...block, input: truncateInput(block.input) } : block];
   });
   return blocks.some(({ type }) => type === 'text' || type === 'tool_use') ? blocks : [];
 }
@@ -135,35 +136,35 @@ function resultOf(call: ToolCall, charactersMax: number): Extract<Message, { rol
   if (!outcome.ok) {
     return { type: 'tool_result', tool_use_id: id, content: renderFailure(outcome.failure), is_error: true };
   }
-  const whole = JSON.stringify(outcome.value);
-  const content = whole.length <= charactersMax ? whole : JSON.stringify(excerpt(outcome.value, call, charactersMax));
+  const full = JSON.stringify(outcome.value);
+  const content = full.length <= charactersMax ? full : JSON.stringify(excerpt(outcome.value, call, charactersMax));
   return { type: 'tool_result', tool_use_id: id, content };
 }
 
-/** Fields that an answer always keeps. */
+/** Result fields that are never dropped. */
 const PRESERVED = ['summary', 'verdict', 'protocol', 'failure_scenarios'];
 
-/** The preserved fields, then others in order while there is room, then where to find the rest. */
-function excerpt(answer: ToolAnswer, { name, run }: ToolCall, charactersMax: number): object {
-  const fields = Object.entries(answer);
+/** Keeps the preserved fields, then other fields in order while they fit, and adds a pointer to the rest. */
+function excerpt(result: ToolAnswer, { name, run }: ToolCall, charactersMax: number): object {
+  const fields = Object.entries(result);
   const kept = new Map(fields.filter(([field]) => PRESERVED.includes(field)));
   let characters = JSON.stringify(Object.fromEntries(kept)).length;
   for (const [field, value] of fields) {
-    const more = kept.has(field) ? 0 : JSON.stringify({ [field]: value }).length;
-    if (more === 0 || characters + more > charactersMax) continue;
+    const size = kept.has(field) ? 0 : JSON.stringify({ [field]: value }).length;
+    if (size === 0 || characters + size > charactersMax) continue;
     kept.set(field, value);
-    characters += more;
+    characters += size;
   }
   const rest = fields.flatMap(([field]) => (kept.has(field) ? [] : [field])).join(', ');
-  const where = run === undefined ? `call ${name} again` : `read_run ${JSON.stringify({ run_id: run, part: '…' })}`;
-  return { ...Object.fromEntries(kept), left_out: `${rest}: ${where}` };
+  const pointer = run === undefined ? `call ${name} again` : `read_run ${JSON.stringify({ run_id: run, part: '…' })}`;
+  return { ...Object.fromEntries(kept), left_out: `${rest}: ${pointer}` };
 }
 
-/** Arguments with the ends of long texts and lists cut off. */
-function shortened(input: unknown): unknown {
+/** Truncates long strings and lists in call arguments. */
+function truncateInput(input: unknown): unknown {
   if (JSON.stringify(input).length <= BRIEF_CHARACTERS) return input;
   if (typeof input === 'string') return `${input.slice(0, 100)}…`;
-  if (Array.isArray(input)) return input.slice(0, 2).map(shortened);
+  if (Array.isArray(input)) return input.slice(0, 2).map(truncateInput);
   if (typeof input !== 'object' || input === null) return input;
-  return Object.fromEntries(Object.entries(input).map(([key, value]) => [key, shortened(value)]));
+  return Object.fromEntries(Object.entries(input).map(([key, value]) => [key, truncateInput(value)]));
 }

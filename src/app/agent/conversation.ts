@@ -1,6 +1,4 @@
-/**
- * A conversation as an append-only list: enough to resume it from any point, and to see afterwards what was done.
- */
+/** A conversation as an append-only log, with enough information to resume it from any point and to audit it. */
 import type { Result } from '../../kernel/failure.ts';
 import type { ToolAnswer } from '../../runtime/registry/define-tool.ts';
 
@@ -17,16 +15,16 @@ export interface ToolUse {
   readonly input: unknown;
 }
 
-export interface ToolResult {
+export interface ToolResultBlock {
   readonly type: 'tool_result';
   readonly tool_use_id: string;
   readonly content: string;
   readonly is_error?: boolean;
 }
 
-/** As the Messages API takes them. */
+/** A message in the Messages API format. */
 export type Message =
-  | { readonly role: 'user'; readonly content: readonly (Extract<ModelBlock, { type: 'text' }> | ToolResult)[] }
+  | { readonly role: 'user'; readonly content: readonly (Extract<ModelBlock, { type: 'text' }> | ToolResultBlock)[] }
   | { readonly role: 'assistant'; readonly content: readonly ModelBlock[] };
 
 export type StopReason =
@@ -41,7 +39,7 @@ export type StopReason =
   | 'schema_enforcement_failed';
 
 export interface TokenUsage {
-  /** Without tokens read from the cache or written to it. */
+  /** Input tokens, excluding cache reads and writes. */
   readonly input: number;
   readonly output: number;
   readonly cacheRead: number;
@@ -51,12 +49,12 @@ export interface TokenUsage {
 export interface ModelTurn {
   readonly blocks: readonly ModelBlock[];
   readonly stopReason: StopReason;
-  /** Why the model refused: the policy that applied, and a sentence; either may be missing. */
+  /** The policy category and explanation of a refusal; either may be missing. */
   readonly refusalCategory?: string;
   readonly explanation?: string;
   readonly model: string;
   readonly usage: TokenUsage;
-  /** Answered in a batch, which costs less. */
+  /** The turn used the Message Batches API, which costs less. */
   readonly isBatched?: true;
 }
 
@@ -65,7 +63,7 @@ export interface ToolCall {
   readonly name: string;
   readonly input: unknown;
   readonly outcome: Result<ToolAnswer>;
-  /** Id of the run that holds the whole answer, where it is long. */
+  /** Id of the run that stores the full result, if the result is long. */
   readonly run?: string;
   readonly ms: number;
 }
@@ -77,10 +75,10 @@ export type Entry =
   /** A message to the model after a turn without a call. */
   | { readonly kind: 'remark'; readonly text: string };
 
-/** The complete calls of a turn: one that was cut off may hold half a call. */
+/** The tool calls of a turn. A truncated turn has none, because its last call may be incomplete. */
 export function toolUsesOf({ blocks, stopReason }: ModelTurn): ToolUse[] {
-  const isBrokenOff = stopReason === 'max_tokens' || stopReason === 'schema_enforcement_failed';
-  return isBrokenOff ? [] : blocks.filter((block) => block.type === 'tool_use');
+  const isTruncated = stopReason === 'max_tokens' || stopReason === 'schema_enforcement_failed';
+  return isTruncated ? [] : blocks.filter((block) => block.type === 'tool_use');
 }
 
 export function turnsOf(entries: readonly Entry[]): ModelTurn[] {

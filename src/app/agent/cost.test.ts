@@ -11,7 +11,7 @@ const turn = (model: string, input: number, isBatched?: true): ModelTurn => ({
   ...(isBatched && { isBatched }),
 });
 
-test('tokens by their kind, at the price of the model or of its dated snapshot', () => {
+test('prices each token type by model, including dated snapshots', () => {
   const usd = (3_000 * 4 + 1_000 * 20 + 10_000 * 0.2 + 2_000 * 5) / 1e6;
   expect(costUsd([turn('claude-opus-5-6', 3_000)])).toBeCloseTo(usd, 12);
   expect(costUsd([turn('claude-opus-5-6-20261221', 3_000)])).toBeCloseTo(usd, 12);
@@ -24,7 +24,7 @@ test('long prompts may cost more', () => {
   expect(long / short).toBeCloseTo(5, 3);
 });
 
-test('an unknown price is unknown, unless one is assumed', () => {
+test('the cost of an unknown model is undefined unless a price is assumed', () => {
   const turns = [turn('claude-opus-5-6', 0), turn('a-model-of-tomorrow', 0)];
   expect(costUsd(turns)).toBeUndefined();
   const assumed = { input: 1, output: 1, cacheRead: 1, cacheWrite: 1 };

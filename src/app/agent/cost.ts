@@ -1,6 +1,4 @@
-/**
- * What a conversation cost: tokens as the API counted them, and dollars if the price of the model is known.
- */
+/** Computes the cost of a conversation: tokens as reported by the API, and dollars if the model's price is known. */
 import type { ModelTurn, TokenUsage } from './conversation.ts';
 import { BATCH_SHARE, type Price, priceOf } from './models.ts';
 
@@ -9,7 +7,7 @@ export function totalUsage(turns: readonly ModelTurn[]): TokenUsage {
   return { input: sum('input'), output: sum('output'), cacheRead: sum('cacheRead'), cacheWrite: sum('cacheWrite') };
 }
 
-/** `assumed` is the price of unknown models. Without it, the cost is undefined as soon as one of them took part. */
+/** `assumed` is the price for unknown models. Without it, any unknown model makes the cost undefined. */
 export function costUsd(turns: readonly ModelTurn[], assumed?: Price): number | undefined {
   let micros = 0;
   for (const { model, usage, isBatched } of turns) {

@@ -1,7 +1,7 @@
 /**
- * The model answers by calling `final_answer`, which gives the answer a fixed form. It is accepted if it has that form,
- * the runs that it cites exist, and `review_solution` finds no false claim in its design. Otherwise the model is told
- * why, and tries again.
+ * The model answers by calling `final_answer`, which enforces a schema. The answer is accepted if it matches the
+ * schema, its cited runs exist, and `review_solution` finds no false claim in its design. Otherwise the model gets the
+ * reason and tries again.
  */
 import * as z from 'zod';
 import { type Failure, FailureError, fail, type Result } from '../../kernel/failure.ts';
@@ -26,18 +26,18 @@ const designSchema = z.strictObject({
       performance_characteristics: true,
       configuration: true,
     })
-    .describe('Your proposal. Put what it claims into claims: sentences are not checked.'),
+    .describe('Your proposal. State its claims in claims; prose is not checked.'),
 });
 
-/** The form of answers to people. An evaluation may ask for another, with fields that it can compare. */
-export const answerForm = z.strictObject({
+/** The schema of user-facing answers. An evaluation may use another schema, with fields that it can compare. */
+export const defaultAnswerSchema = z.strictObject({
   answer: z.string().min(1).max(100_000).describe('The whole answer in Markdown, as the user reads it.'),
   design: designSchema.optional().describe('Required if you propose a design for a replicated system.'),
 });
 
-export type AnswerForm = z.ZodObject;
+export type AnswerSchema = z.ZodObject;
 
-export function finalAnswerTool(form: AnswerForm): ToolSpecification {
+export function finalAnswerTool(form: AnswerSchema): ToolSpecification {
   const { $schema: _dialect, ...inputSchema } = z.toJSONSchema(form, { io: 'input' });
   return {
     name: FINAL_ANSWER,
@@ -46,23 +46,23 @@ export function finalAnswerTool(form: AnswerForm): ToolSpecification {
   };
 }
 
-export interface Judges {
-  readonly form: AnswerForm;
+export interface ValidationContext {
+  readonly form: AnswerSchema;
   readonly tools: readonly AgentTool[];
   readonly runs: RunReader;
   readonly signal: AbortSignal;
 }
 
-/** The answer, or why it was rejected. `earlier` are the calls before it. */
-export async function judgeAnswer(
+/** Returns the answer, or the reason why it was rejected. `earlier` contains the preceding tool calls. */
+export async function validateAnswer(
   input: unknown,
   earlier: readonly ToolCall[],
-  judges: Judges,
+  context: ValidationContext,
 ): Promise<Result<ToolAnswer>> {
   try {
-    const answer = checkForm(input, judges.form);
-    await checkCitedRuns(JSON.stringify(answer), judges.runs);
-    await checkDesign(answer, earlier, judges);
+    const answer = checkSchema(input, context.form);
+    await checkCitedRuns(JSON.stringify(answer), context.runs);
+    await checkDesign(answer, earlier, context);
     return { ok: true, value: answer };
   } catch (error) {
     if (error instanceof FailureError) return { ok: false, failure: error.failure };
@@ -70,17 +70,17 @@ export async function judgeAnswer(
   }
 }
 
-function checkForm(input: unknown, form: AnswerForm): ToolAnswer {
+function checkSchema(input: unknown, form: AnswerSchema): ToolAnswer {
   const parsed = form.safeParse(input);
   if (parsed.success) return parsed.data;
-  return refuse({
-    message: 'the answer does not have the required form',
+  return rejectAnswer({
+    message: 'the answer does not match the required schema',
     received: z.prettifyError(parsed.error).slice(0, 2_000),
-    nextStep: `Fix these faults and call ${FINAL_ANSWER} again with the whole answer.`,
+    nextStep: `Fix these errors and call ${FINAL_ANSWER} again with the whole answer.`,
   });
 }
 
-/** A run id is 32 hexadecimal digits soon after the word `run`, as in `run_id`, `quorate://runs/` and prose. */
+/** Matches 32 hexadecimal digits shortly after the word `run`, as in `run_id`, `quorate://runs/` and prose. */
 const CITED_RUN = /\brun.{0,12}?\b([0-9a-f]{32})\b/gi;
 
 async function checkCitedRuns(text: string, runs: RunReader): Promise<void> {
@@ -90,14 +90,14 @@ async function checkCitedRuns(text: string, runs: RunReader): Promise<void> {
 async function checkDesign(
   { design }: ToolAnswer,
   earlier: readonly ToolCall[],
-  { form, tools, signal }: Judges,
+  { form, tools, signal }: ValidationContext,
 ): Promise<void> {
   const review = tools.find(({ name }) => name === 'review_solution');
   if (review === undefined || !('design' in form.shape)) return;
   if (design === undefined) {
     const isSolved = earlier.some(({ name, outcome }) => name === 'solve_problem' && outcome.ok);
     if (!isSolved) return;
-    refuse({
+    rejectAnswer({
       message: 'the answer relies on a solution, but has no design to review',
       path: 'design',
       nextStep: `Call ${FINAL_ANSWER} again with your design: problem and solution.`,
@@ -109,15 +109,15 @@ async function checkDesign(
 }
 
 function failOnClaims({ violations }: ToolAnswer): never {
-  const found = violations as readonly Readonly<Record<'path' | 'claim' | 'computed', string>>[];
-  const lines = found.map(({ path, claim, computed }) => `design.solution.${path}: ${claim} → ${computed}`);
-  return refuse({
-    message: `the review found ${found.length === 1 ? 'a false claim' : `${found.length} false claims`}`,
+  const claims = violations as readonly Readonly<Record<'path' | 'claim' | 'computed', string>>[];
+  const lines = claims.map(({ path, claim, computed }) => `design.solution.${path}: ${claim} → ${computed}`);
+  return rejectAnswer({
+    message: `the review found ${claims.length === 1 ? 'a false claim' : `${claims.length} false claims`}`,
     received: lines.join('\n').slice(0, 4_000),
     nextStep: `Correct them in the design and in the text, and call ${FINAL_ANSWER} again.`,
   });
 }
 
-function refuse(details: Omit<Failure, 'code'>): never {
+function rejectAnswer(details: Omit<Failure, 'code'>): never {
   return fail('agent/answer_refused', details);
 }

@@ -1,6 +1,6 @@
 /**
- * The part of Anthropic's SDK that we use: messages, batches and model information. The SDK's own client pulls in every
- * other endpoint, a third of the whole program, which Node would load whenever a host starts the server.
+ * A minimal Anthropic client with only messages, batches and model information. The SDK's full client pulls in every
+ * other endpoint, a third of the bundle, which Node would load on every server start.
  */
 import { BaseAnthropic, type ClientOptions } from '@anthropic-ai/sdk/client';
 import { Messages } from '@anthropic-ai/sdk/resources/messages/messages';

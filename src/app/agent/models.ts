@@ -1,5 +1,5 @@
 /**
- * All facts about models, with the default and the aliases. A new model is one entry here.
+ * Model metadata, with the default model and the aliases. Adding a model takes one entry here.
  *
  * Prices are US dollars per million tokens, from the overview page of each model at https://platform.claude.com/docs.
  * Any other id works too, but its price is unknown and never guessed.
@@ -7,10 +7,10 @@
 
 export const PRICES_AS_OF = '2026-12-23';
 
-/** Price of a batched answer, as a share of the full price. */
+/** Price of a batched request as a fraction of the full price. */
 export const BATCH_SHARE = 0.5;
 
-/** The API's levels. */
+/** The effort levels that the API accepts. */
 export const EFFORTS = ['low', 'medium', 'high', 'xhigh', 'max'] as const;
 export type Effort = (typeof EFFORTS)[number];
 
@@ -25,20 +25,22 @@ interface KnownModel {
   readonly price: Price;
   /** Requests with more tokens than `above` cost `factor` times as much. */
   readonly longPrompts?: { readonly above: number; readonly factor: number };
-  /** Set for models that require 30 days of data retention, or an exemption: names one that does not. */
-  readonly insteadOfRetention?: string;
+  /**
+   * For models that require 30 days of data retention (or an exemption): an alternative model without that requirement.
+   */
+  readonly noRetentionAlternative?: string;
 }
 
 /**
- * Anthropic's recommendation for most work. It rejects organizations without data retention, and the failure then names
- * a model that accepts them.
+ * Anthropic's recommendation for most work. It is unavailable to organizations without data retention; the failure then
+ * suggests an alternative.
  */
 export const MODEL_DEFAULT = 'claude-opus-5-6';
 
 const MODELS: Readonly<Record<string, KnownModel>> = {
   'claude-opus-5-6': {
     price: { input: 4, output: 20, cacheWrite: 5, cacheRead: 0.2 },
-    insteadOfRetention: 'claude-opus-5-5',
+    noRetentionAlternative: 'claude-opus-5-5',
   },
   // The price of cache reads is Sonnet 5's, the highest of the family, so that a spending limit holds.
   'claude-sonnet-5-6': { price: { input: 2, output: 10, cacheWrite: 2.5, cacheRead: 0.2 } },
@@ -64,7 +66,7 @@ const ALIASES: Readonly<Record<string, string>> = {
 
 export const MODEL_ALIASES: readonly string[] = Object.keys(ALIASES);
 
-/** The id that the API takes. */
+/** Resolves an alias to an API model id. */
 export function modelId(name: string): string {
   return (Object.hasOwn(ALIASES, name) ? ALIASES[name] : undefined) ?? name;
 }
@@ -83,10 +85,10 @@ export function priceOf(model: string, promptTokens = 0): Price | undefined {
 }
 
 export function modelWithoutRetention(model: string): string | undefined {
-  return knownModel(model)?.insteadOfRetention;
+  return knownModel(model)?.noRetentionAlternative;
 }
 
-/** The API may answer with the dated id of a snapshot, such as claude-opus-5-6-20261221. */
+/** The API may respond with the dated id of a snapshot, such as claude-opus-5-6-20261221. */
 function knownModel(model: string): KnownModel | undefined {
   const name = model.replace(/-\d{8}$/, '');
   return Object.hasOwn(MODELS, name) ? MODELS[name] : undefined;

@@ -1,6 +1,6 @@
 /**
- * Plays a scenario of prewritten turns in place of a model. The tools that it calls are real, but it does not show how
- * a model would answer.
+ * Replays a scenario of scripted turns instead of calling a model. The tool calls are real, but the scenario says
+ * nothing about how a model would behave.
  */
 import { parse } from 'yaml';
 import * as z from 'zod';
@@ -16,7 +16,7 @@ const scenarioSchema = z.strictObject({
       z.strictObject({
         text: z.string().optional(),
         calls: z.array(z.strictObject({ tool: z.string(), input: z.record(z.string(), z.unknown()) })).optional(),
-        /** Short for a call of `final_answer`. */
+        /** Shorthand for a call to `final_answer`. */
         answer: z.record(z.string(), z.unknown()).optional(),
         stop_reason: z.enum(['end_turn', 'max_tokens', 'tool_use', 'refusal', 'schema_enforcement_failed']).optional(),
       }),
@@ -26,7 +26,7 @@ const scenarioSchema = z.strictObject({
 
 type Scenario = z.output<typeof scenarioSchema>;
 
-/** Plays the scenario in `text`, YAML or JSON, which messages call `source`. */
+/** Replays the YAML or JSON scenario in `text`. `source` identifies it in messages. */
 export function createScriptedBackend(text: string, source: string): ModelBackend {
   const { turns } = readScenario(text, source);
   return {
@@ -78,6 +78,6 @@ function failOnScript(source: string, message: string): never {
     path: source,
     received: message.slice(0, 1_000),
     expected: '{turns: [{text?, calls?: [{tool, input}], answer?: {answer}}]}',
-    nextStep: 'Correct the file; docs/examples/ask-quorum.yaml shows one that works.',
+    nextStep: 'Correct the file; docs/examples/ask-quorum.yaml is a working example.',
   });
 }

@@ -1,22 +1,22 @@
 /**
- * Assembles a turn of the model from its stream of events.
+ * Assembles a model turn from its event stream.
  *
- * The SDK's own stream rejects the whole turn if the arguments of one call are not JSON. Here the model gets to see
- * what it wrote and correct it.
+ * The SDK's stream helper rejects the whole turn if one call's arguments are not valid JSON. Here the model instead
+ * gets an error with its own text, and can correct it.
  */
 import type { Message, MessageDeltaUsage, RawMessageStreamEvent } from '@anthropic-ai/sdk/resources/messages';
 import { defined } from '../../kernel/defined.ts';
 import type { TurnListener } from './backend.ts';
 import type { ModelBlock, ModelTurn, TokenUsage } from './conversation.ts';
 
-/** A block while it grows: arguments of calls are text until they are complete. */
+/** A partially received block. Call arguments accumulate as a string until they are complete. */
 interface Draft {
   block: ModelBlock;
   json: string;
 }
 
 /** Undefined if the stream ended before the turn did. */
-export async function streamedTurn(
+export async function assembleTurn(
   events: AsyncIterable<RawMessageStreamEvent>,
   onText: TurnListener['onText'],
 ): Promise<ModelTurn | undefined> {
@@ -27,28 +27,28 @@ export async function streamedTurn(
   for await (const event of events) {
     if (event.type === 'message_start') {
       model = event.message.model;
-      usage = counted(usage, event.message.usage);
+      usage = mergeUsage(usage, event.message.usage);
     } else if (event.type === 'content_block_start') {
       drafts[event.index] = { block: event.content_block as ModelBlock, json: '' };
     } else if (event.type === 'content_block_delta') {
       const draft = drafts[event.index];
       if (draft !== undefined) extend(draft, event.delta, onText);
     } else if (event.type === 'message_delta') {
-      usage = counted(usage, event.usage);
+      usage = mergeUsage(usage, event.usage);
       const { stop_reason, stop_details } = event.delta;
       if (stop_reason === null) continue;
       end = { stopReason: stop_reason, ...refusalOf(stop_details) };
     }
   }
-  return end === undefined ? undefined : { blocks: drafts.map(finished), model, usage, ...end };
+  return end === undefined ? undefined : { blocks: drafts.map(finalizeBlock), model, usage, ...end };
 }
 
-/** A turn that came in one piece. */
-export function wholeTurn({ content, model, usage, stop_reason, stop_details }: Message): ModelTurn {
+/** Converts a non-streamed message to a turn. */
+export function turnFromMessage({ content, model, usage, stop_reason, stop_details }: Message): ModelTurn {
   return {
-    blocks: content.map((block) => finished({ block: block as ModelBlock, json: '' })),
+    blocks: content.map((block) => finalizeBlock({ block: block as ModelBlock, json: '' })),
     model,
-    usage: counted({ input: 0, output: 0, cacheRead: 0, cacheWrite: 0 }, usage),
+    usage: mergeUsage({ input: 0, output: 0, cacheRead: 0, cacheWrite: 0 }, usage),
     stopReason: stop_reason ?? 'end_turn',
     ...refusalOf(stop_details),
   };
@@ -75,18 +75,18 @@ function extend(draft: Draft, delta: Delta, onText: TurnListener['onText']): voi
   }
 }
 
-function finished({ block, json }: Draft): ModelBlock {
+function finalizeBlock({ block, json }: Draft): ModelBlock {
   if (block.type === 'text') return { type: 'text', text: block.text };
   if (block.type !== 'tool_use') return block;
   const { type, id, name, input } = block;
-  return { type, id, name, input: json === '' ? input : parsedInput(json) };
+  return { type, id, name, input: json === '' ? input : parseInput(json) };
 }
 
 /**
- * The API takes back only objects. Anything else is wrapped in one that no tool accepts, so that the model sees the
- * failure with its own text.
+ * The API accepts only objects as tool input in the history. Anything else is wrapped in an object that no tool
+ * accepts, so that the model sees an error with its own text.
  */
-function parsedInput(json: string): object {
+function parseInput(json: string): object {
   try {
     const value: unknown = JSON.parse(json);
     if (typeof value === 'object' && value !== null && !Array.isArray(value)) return value;
@@ -97,7 +97,7 @@ function parsedInput(json: string): object {
 }
 
 /** The counts are totals of the turn so far; absent ones are unchanged. */
-function counted(before: TokenUsage, usage: Partial<MessageDeltaUsage>): TokenUsage {
+function mergeUsage(before: TokenUsage, usage: Partial<MessageDeltaUsage>): TokenUsage {
   return {
     input: usage.input_tokens ?? before.input,
     output: usage.output_tokens ?? before.output,

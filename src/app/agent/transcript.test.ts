@@ -1,6 +1,5 @@
 /**
- * Transcripts of other versions and of this one. `testdata/transcript-0.1.0.jsonl` was written by `quorate ask` of
- * version 0.1.0.
+ * Tests transcript compatibility across versions. `testdata/transcript-0.1.0.jsonl` was written by `quorate ask` 0.1.0.
  */
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -22,7 +21,7 @@ test('a conversation stored by 0.1.0 continues with another question, and can be
   const history = reopenTranscript(path);
   expect(history.map(({ kind }) => kind)).toEqual(['question', 'turn', 'results', 'turn', 'results']);
   const answer = { answer: 'Seven nodes survive three failures.' };
-  const asked = await ask('And with 7 nodes?', {
+  const result = await ask('And with 7 nodes?', {
     backend: createScriptedBackend(JSON.stringify({ turns: [{}, {}, { answer }] }), 'test'),
     system: '',
     tools: [],
@@ -30,8 +29,8 @@ test('a conversation stored by 0.1.0 continues with another question, and can be
     history,
     record: (entry) => writeEntry(path, entry),
   });
-  expect(asked).toMatchObject({ ending: 'answered', answer, turns: 3 });
-  expect(asked.calls.map(({ name }) => name)).toEqual(['analyze_quorum', 'analyze_quorum']);
+  expect(result).toMatchObject({ ending: 'answered', answer, turns: 3 });
+  expect(result.calls.map(({ name }) => name)).toEqual(['analyze_quorum', 'analyze_quorum']);
   expect(reopenTranscript(path).map(({ kind }) => kind)).toEqual([
     ...history.map(({ kind }) => kind),
     'question',
@@ -40,17 +39,17 @@ test('a conversation stored by 0.1.0 continues with another question, and can be
   ]);
 });
 
-test('an entry comes back as it was written', () => {
+test('an entry round-trips through the file', () => {
   const path = join(directory, 'own.jsonl');
   const entry: Entry = { kind: 'question', text: 'Do 5 nodes survive 2 failures?' };
   writeEntry(path, entry);
   expect(reopenTranscript(path)).toEqual([entry]);
 });
 
-test('a transcript in a newer format is refused and left unchanged', () => {
+test('a transcript in a newer format is rejected and left unchanged', () => {
   const path = join(directory, 'newer.jsonl');
   const text = '{"kind":"summary","format":2}\n{"kind":"que';
   writeFileSync(path, text);
-  expect(() => reopenTranscript(path)).toThrow('the transcript was made by a newer version of quorate');
+  expect(() => reopenTranscript(path)).toThrow('the transcript was written by a newer version of quorate');
   expect(readFileSync(path, 'utf8')).toBe(text);
 });

@@ -1,6 +1,6 @@
 /**
- * A conversation as JSON lines, one entry each, written before the next step begins. However the process ends, the
- * conversation can be resumed from the file; a half-written last line is dropped.
+ * Stores a conversation as JSON lines, one entry per line, each written before the next step starts. The conversation
+ * can be resumed after any kind of exit; a partially written last line is dropped.
  */
 import { appendFileSync, readFileSync, truncateSync } from 'node:fs';
 import * as z from 'zod';
@@ -13,7 +13,7 @@ const outcomeSchema = z.union([
   z.looseObject({ ok: z.literal(false), failure: z.looseObject({ code: z.string() }) }),
 ]);
 
-/** The parts of an entry that resuming relies on; the API judges the blocks. */
+/** Validates only the fields that resuming relies on; the API validates the blocks. */
 const entrySchema = z.discriminatedUnion('kind', [
   z.looseObject({ kind: z.enum(['question', 'remark']), text: z.string() }),
   z.looseObject({
@@ -39,14 +39,14 @@ export function writeEntry(path: string, entry: Entry): void {
   appendFileSync(path, `${JSON.stringify({ ...entry, format: FORMAT })}\n`, { mode: 0o600 });
 }
 
-/** The entries of a file that will be appended to. Fails with `agent/unreadable_transcript`. */
+/** Reads a transcript and prepares it for appending. Fails with `agent/unreadable_transcript`. */
 export function reopenTranscript(path: string): Entry[] {
   const text = readText(path);
   const lines = text.split('\n');
   const entries = lines
     .slice(0, -1)
     .flatMap((line, index) => (line.trim() === '' ? [] : readEntry(line, `${path}:${index + 1}`)));
-  // The last line end is followed by nothing, or by a line cut off when the process ended.
+  // The text after the last newline is either empty or a line truncated by a crash.
   if (lines.at(-1) !== '') truncateSync(path, Buffer.byteLength(text.slice(0, text.lastIndexOf('\n') + 1)));
   return entries.length > 0 ? entries : failOnTranscript(path, 'an empty file');
 }
@@ -59,21 +59,21 @@ function readText(path: string): string {
   }
 }
 
-function readEntry(line: string, place: string): Entry {
+function readEntry(line: string, location: string): Entry {
   let value: unknown;
   try {
     value = JSON.parse(line);
   } catch {
-    return failOnTranscript(place, line.slice(0, 80));
+    return failOnTranscript(location, line.slice(0, 80));
   }
   const { format, ...entry } = Object(value) as Record<string, unknown>;
   if (isNewer(format, FORMAT)) {
-    return fail('agent/unreadable_transcript', newerFormat('the transcript', place, format, FORMAT));
+    return fail('agent/unreadable_transcript', newerFormat('the transcript', location, format, FORMAT));
   }
   const parsed = entrySchema.safeParse(entry);
   return parsed.success
     ? (entry as unknown as Entry)
-    : failOnTranscript(place, z.prettifyError(parsed.error).slice(0, 500));
+    : failOnTranscript(location, z.prettifyError(parsed.error).slice(0, 500));
 }
 
 function failOnTranscript(path: string, received: string): never {
@@ -82,6 +82,6 @@ function failOnTranscript(path: string, received: string): never {
     path,
     received,
     expected: 'a file that `quorate ask` wrote',
-    nextStep: 'Use the file that was named when the conversation ended, or start a new conversation.',
+    nextStep: 'Use the transcript path that was printed when the conversation ended, or start a new conversation.',
   });
 }

@@ -1,6 +1,6 @@
 /**
- * The tool that a call in a thread asks for. In the bundle it is loaded alone, since loading all of them takes longer
- * than most calls; see `scripts/build/ready-tools.ts`.
+ * Resolves a tool by name in a worker thread. The bundle loads each tool separately, since loading all tools takes
+ * longer than most calls; see `scripts/build/ready-tools.ts`.
  */
 import { registry } from '../../../tools/index.ts';
 import type { FindTool } from '../../runtime/runs/tool-worker.ts';

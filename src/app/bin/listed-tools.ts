@@ -1,5 +1,5 @@
 /**
- * The tools for a server that only lists them: calls load them in threads of their own. In the built program this
- * module holds their names and descriptions alone, with nothing that could be called.
+ * Tool metadata for the server's main thread, which only lists tools; worker threads load the implementations. In the
+ * bundle, this module contains only names and descriptions, with no executable tool code.
  */
 export { registry as listedTools } from '../../../tools/index.ts';

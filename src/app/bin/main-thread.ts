@@ -1,14 +1,12 @@
-/**
- * Runs the command in this process's arguments.
- */
+/** Runs the command given in the process arguments. */
 import { quickServeOptions } from '../cli/commands/serve-options.ts';
 import { EXIT, type ExitCode } from '../cli/exit-code.ts';
 import { listedTools } from './listed-tools.ts';
 
-/** Threads are started from the file `program`. */
+/** `program` is the entry file for worker threads. */
 export async function runInMainThread(program: string): Promise<void> {
   const args = process.argv.slice(2);
-  endQuietlyWithReader(args);
+  handleClosedPipe(args);
   try {
     process.exitCode = await run(args, program);
   } catch (error) {
@@ -19,30 +17,32 @@ export async function runInMainThread(program: string): Promise<void> {
 }
 
 /**
- * Hosts start `quorate serve` for every session and wait for it, so it loads neither the command line nor the tools.
+ * Hosts start `quorate serve` for every session and wait for it, so it takes a fast path that loads neither the CLI nor
+ * the tools.
  */
 async function run(args: readonly string[], program: string): Promise<ExitCode> {
-  const served = quickServeOptions(args, listedTools);
-  if (served !== undefined) {
+  const serveOptions = quickServeOptions(args, listedTools);
+  if (serveOptions !== undefined) {
     const { serveInProcess } = await import('./serve.ts');
-    await serveInProcess(served, program);
+    await serveInProcess(serveOptions, program);
     return EXIT.done;
   }
-  const [{ runCommandLine }, { commandLineOfProcess }] = await Promise.all([
+  const [{ runCommandLine }, { createProcessContext: commandLineOfProcess }] = await Promise.all([
     import('../cli/command-line.ts'),
-    import('./command-line-of-process.ts'),
+    import('./process-context.ts'),
   ]);
   return runCommandLine(args, commandLineOfProcess(program));
 }
 
-/** Time for a command that has printed its answer to clean up and set the exit code. */
+/** Grace period for a command that has printed its result to clean up and set the exit code. */
 const EXIT_GRACE_MS = 1_000;
 
 /**
- * In `quorate … | head`, a closed pipe is not an error, and it must not turn a violation into exit code 0 either. A
- * command that was cut off before its verdict exits as `unknown`; a stream of calls has no last answer to wait for.
+ * In `quorate … | head`, a closed pipe is not an error, but it must not turn a violation into exit code 0 either. A
+ * command that has no verdict yet exits as `unknown`. Streaming commands have no final result, so they exit
+ * immediately.
  */
-function endQuietlyWithReader(args: readonly string[]): void {
+function handleClosedPipe(args: readonly string[]): void {
   const isStream = args[0] === 'serve' || args.includes('--jsonl');
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code !== 'EPIPE') throw error;

@@ -1,6 +1,6 @@
 /**
- * The program as a shell starts it: streams, exit codes, signals. The arguments of the commands are tested in
- * `src/app/cli`. Run from the bundle, which starts ten times as fast as the source; `npm start` runs the source.
+ * Tests the program as a subprocess: streams, exit codes and signals. Command arguments are tested in `src/app/cli`.
+ * The tests run the bundle, which starts ten times faster than the source; `npm start` runs the source.
  */
 import { type ChildProcessWithoutNullStreams, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -32,7 +32,7 @@ function start(
   return spawn(process.execPath, [program, ...args], { env: { ...ENVIRONMENT, ...environment } });
 }
 
-interface Ended {
+interface ExitResult {
   readonly code: number | null;
   readonly signal: string | null;
   readonly out: string;
@@ -40,12 +40,12 @@ interface Ended {
 }
 
 /** A search prints nothing to a pipe until it ends, but an idle process never uses this much memory. */
-async function searchHasBegun({ pid }: ChildProcessWithoutNullStreams): Promise<void> {
+async function waitForSearchStart({ pid }: ChildProcessWithoutNullStreams): Promise<void> {
   const residentKb = (): number => Number(execFileSync('ps', ['-o', 'rss=', '-p', String(pid)], { encoding: 'utf8' }));
   await vi.waitUntil(() => residentKb() > 160_000, { timeout: 50_000, interval: 100 });
 }
 
-async function end(child: ChildProcessWithoutNullStreams): Promise<Ended> {
+async function waitForExit(child: ChildProcessWithoutNullStreams): Promise<ExitResult> {
   let out = '';
   let err = '';
   child.stdout.setEncoding('utf8').on('data', (text: string) => {
@@ -58,17 +58,17 @@ async function end(child: ChildProcessWithoutNullStreams): Promise<Ended> {
   return { code, signal, out, err };
 }
 
-function run(args: readonly string[], input = ''): Promise<Ended> {
+function run(args: readonly string[], input = ''): Promise<ExitResult> {
   const child = start(args);
   child.stdin.end(input);
-  return end(child);
+  return waitForExit(child);
 }
 
 describe('commands', () => {
-  test('solve prints the answer for people, even into a pipe', async () => {
+  test('solve prints human-readable output, even to a pipe', async () => {
     const problem = ['consensus', '--nodes', '5', '--failures', '2'];
     const command = ['start', '--silent', '--', 'solve', ...problem];
-    const { code, out, err } = await end(spawn('npm', command, { cwd: ROOT, env: ENVIRONMENT }));
+    const { code, out, err } = await waitForExit(spawn('npm', command, { cwd: ROOT, env: ENVIRONMENT }));
     expect({ code, err }).toEqual({ code: 0, err: '' });
     for (const fact of [
       /^protocol +Raft$/m,
@@ -97,24 +97,24 @@ describe('commands', () => {
     expect(err).toMatch(/^quorum\/unknown_node: .*\n.*\nNext: /);
   });
 
-  test('one call per line: answers in order, failures in their place, the worst exit code', async () => {
+  test('--jsonl prints one result or failure per input line, in order, and exits with the worst code', async () => {
     const input = '{"node_count":3}\nnot json\n{"node_count":5}\n';
     const { code, out, err } = await run(['call', 'analyze_quorum', '--jsonl'], input);
     expect({ code, err }).toEqual({ code: 2, err: '' });
-    const answers = out
+    const results = out
       .trimEnd()
       .split('\n')
       .map((line) => JSON.parse(line));
-    expect(answers).toMatchObject([
+    expect(results).toMatchObject([
       { quorum_size: 2 },
       { failure: { code: 'input/unparsable', line: 2 } },
       { quorum_size: 3 },
     ]);
   });
 
-  test('it ends quietly if the reader closes the pipe', async () => {
+  test('exits quietly if the reader closes the pipe', async () => {
     const child = start(['call', 'analyze_quorum', '--jsonl']);
-    const ended = end(child);
+    const ended = waitForExit(child);
     child.stdin.on('error', () => {});
     const lines = createInterface({ input: child.stdout });
     lines.once('line', () => child.stdout.destroy());
@@ -125,14 +125,14 @@ describe('commands', () => {
   test('a closed pipe does not hide a violation', async () => {
     const child = start(['check-model', 'raft', '--variant', 'forgets-vote']);
     child.stdout.destroy();
-    expect(await end(child)).toMatchObject({ code: 1, err: '' });
+    expect(await waitForExit(child)).toMatchObject({ code: 1, err: '' });
   });
 
-  test('an interrupt ends a search with what it explored, and a checkpoint that continues it', async () => {
+  test('an interrupt stops a search with a partial result and a checkpoint for resuming', async () => {
     const child = start(['check-model', 'raft', '--nodes', '5', '--max-term', '5', '--json']);
     onTestFinished(() => void child.kill('SIGKILL'));
-    const ended = end(child);
-    await searchHasBegun(child);
+    const ended = waitForExit(child);
+    await waitForSearchStart(child);
     child.kill('SIGINT');
     const { code, out, err } = await ended;
     const stopped = JSON.parse(out);
@@ -140,7 +140,7 @@ describe('commands', () => {
     expect(err).toContain(stopped.checkpoint);
 
     const limit = String(stopped.states.unique + 1);
-    const resumed = await end(
+    const resumed = await waitForExit(
       start(['check-model', '--continue', stopped.checkpoint, '--max-states', limit, '--json']),
     );
     expect(JSON.parse(resumed.out).states.generated).toBeGreaterThan(stopped.states.generated);
@@ -153,12 +153,11 @@ describe('commands', () => {
       latency_ms: index,
     }));
     const child = start(['call', 'analyze_quorum', '--input', '-']);
-    const ended = end(child);
+    const ended = waitForExit(child);
     child.stdin.end(
       JSON.stringify({ nodes, search: true, optimize: 'latency', read_fraction: 0.5, time_limit_ms: 45_000 }),
     );
-    // The search of nine different nodes takes all the time it gets, so any moment after the start is in the middle of
-    // it.
+    // A search over nine distinct nodes uses its whole time limit, so it is still running after this delay.
     await new Promise((resolve) => setTimeout(resolve, 1_500));
     child.kill('SIGINT');
     expect(await ended).toMatchObject({ signal: 'SIGINT', out: '' });
@@ -166,7 +165,7 @@ describe('commands', () => {
 });
 
 describe('servers', () => {
-  test('standard input and output: answers JSON, and ends with its client', async () => {
+  test('stdio: responds with JSON and exits when the client disconnects', async () => {
     const child = start(['serve']);
     const lines = createInterface({ input: child.stdout });
     const params = { protocolVersion: '2025-11-25', capabilities: {}, clientInfo: { name: 'test', version: '1' } };
@@ -177,7 +176,7 @@ describe('servers', () => {
     expect(await once(child, 'close')).toEqual([0, null]);
   });
 
-  test('HTTP: the doctor finds it, and it finishes on SIGTERM', async () => {
+  test('HTTP: doctor reaches the server, which exits on SIGTERM', async () => {
     const child = start(['serve', '--http', '0']);
     const [line] = (await once(createInterface({ input: child.stderr }), 'line')) as [string];
     const { url } = JSON.parse(line) as { url: string };
@@ -187,40 +186,40 @@ describe('servers', () => {
     expect(doctor).toMatchObject({ code: 0, err: '' });
     const { results } = JSON.parse(doctor.out) as { results: { status: string; subject: string }[] };
     expect(results.map(({ status }) => status)).not.toContain('problem');
-    const answering = registry.tools.filter(({ examples }) => examples.some(({ fails }) => fails === undefined));
-    expect(doctor.out).toContain(`"${answering.length} calls answered"`);
+    const succeeding = registry.tools.filter(({ examples }) => examples.some(({ fails }) => fails === undefined));
+    expect(doctor.out).toContain(`"${succeeding.length} calls succeeded"`);
     expect(results.at(-1)).toMatchObject({ status: 'ok', subject: `Server ${url}` });
 
     const port = new URL(url).port;
     const second = await run(['serve', '--http', port]);
     expect(second).toMatchObject({ code: 2, out: '' });
-    expect(second.err).toContain('another program is already listening there');
+    expect(second.err).toContain('the address is already in use');
 
     child.kill('SIGTERM');
     expect(await once(child, 'close')).toEqual([0, null]);
   });
 
-  test('HTTP for others without a token is refused', async () => {
+  test('rejects HTTP on a non-loopback address without a token', async () => {
     const { code, out, err } = await run(['serve', '--http', '0.0.0.0:0']);
     expect({ code, out }).toEqual({ code: 2, out: '' });
     expect(err).toMatch(/^http\/unprotected: /m);
   });
 });
 
-test('a state directory that cannot be used is a problem with a next step', async () => {
+test('doctor reports an unusable state directory with a next step', async () => {
   const file = join(folder, 'file');
   writeFileSync(file, '');
   const child = start(['doctor'], { QUORATE_STATE_DIR: join(file, 'below') });
-  const { code, out } = await end(child);
+  const { code, out } = await waitForExit(child);
   expect(code).toBe(2);
   expect(out).toMatch(/^problem +State directory .*\n(?: .*\n)* +Next: Set QUORATE_STATE_DIR/m);
 });
 
 test.each(
   registry.tools.flatMap(({ name, examples }) => examples.map(({ title, input }) => [name, title, input] as const)),
-)('the command that is shown for an example of %s, "%s", gives its input', (name, _title, input) => {
+)('the command shown for the %s example "%s" parses back to its input', (name, _title, input) => {
   const command = callCommand(name, input);
-  // As a shell does: a quote within quotes is written '\''.
+  // Splits like a shell, where a quote inside single quotes is written '\''.
   const words = [...command.matchAll(/(?:[^\s'\\]|\\.|'[^']*')+/g)].map(([word]) =>
     word.replaceAll(/'([^']*)'|\\(.)/g, '$1$2'),
   );

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /**
- * The program `quorate`, and the only place that touches the process: it passes streams, environment and signals to the
- * code that needs them. Worker threads run the same file.
+ * The `quorate` entry point. Only this directory accesses the process directly; streams, environment and signals are
+ * injected into the rest of the code. Worker threads run the same file.
  */
 import { isMainThread } from 'node:worker_threads';
 

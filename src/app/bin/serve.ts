@@ -21,54 +21,54 @@ import { createServerFactory } from '../mcp/server.ts';
 import type { ServerDependencies } from '../mcp/server-dependencies.ts';
 import { SIGNALS, serveOverStdio } from '../mcp/stdio.ts';
 import { listedTools } from './listed-tools.ts';
-import { type GivenLimits, serverLimits } from './server-limits.ts';
+import { type LimitOverrides, parseServerLimits } from './server-limits.ts';
 
-type Given = Pick<ServerDependencies, 'registry' | 'executor' | 'runs' | 'version'>;
+type BaseDependencies = Pick<ServerDependencies, 'registry' | 'executor' | 'runs' | 'version'>;
 
-/** Resolves when the server has ended. Calls run in threads that are started from the file `program`. */
+/** Resolves when the server has stopped. Calls run in worker threads whose entry file is `program`. */
 export async function serveInProcess(
   { http, tools, fileRoots, programsFolder, answers, limits = [], warnings = [] }: ServeOptions,
   program: string,
 ): Promise<void> {
   const state = stateDirectory(process.env);
-  const given = serverLimits(limits, http !== undefined);
+  const overrides = parseServerLimits(limits, http !== undefined);
   const executor = createPooledExecutor({
-    ...given.pool,
+    ...overrides.pool,
     workerScript: program,
     stateDirectory: state,
-    // Callers over HTTP may be anywhere, so the working directory is not open to them by default.
+    // HTTP callers may be remote, so the working directory is not exposed to them by default.
     fileRoots: fileRoots ?? (http === undefined ? rootsOfDirectory(process.cwd()) : []),
     programsFolder,
     longTools: listedTools.tools.filter(({ takesLong }) => takesLong === true).map(({ name }) => name),
   });
-  const parts: Given = {
+  const base: BaseDependencies = {
     registry: programsFolder === undefined ? withoutPrograms(listedTools) : listedTools,
     executor: answeringIn(answers ?? 'concise', executor),
     runs: createFileRunStore({ directory: runDirectory(state), nowMs: Date.now }),
     version: packageJson.version,
   };
-  // Only the operator sees the HTTP log, so it includes requests unless the environment says otherwise.
+  // Only the operator sees the HTTP log, so requests are logged by default.
   const environment = http === undefined ? process.env : { QUORATE_LOG: 'info', ...process.env };
-  const dependencies = dependenciesOf(parts, environment, tools);
+  const dependencies = dependenciesOf(base, environment, tools);
   for (const warning of warnings) dependencies.logger.warn(warning);
   if (http === undefined) return serveOverStdio(dependencies, process);
-  return serveHttpUntilSignal({ ...http, limits: given.http }, dependencies);
+  return serveHttpUntilSignal({ ...http, limits: overrides.http }, dependencies);
 }
 
-/** All that is served, or what is left of it with `tools` alone. */
-export function dependenciesOf(given: Given, environment: NodeJS.ProcessEnv = {}, tools?: readonly string[]) {
+/** Builds the server dependencies, restricted to `tools` if given. */
+export function dependenciesOf(base: BaseDependencies, environment: NodeJS.ProcessEnv = {}, tools?: readonly string[]) {
   return {
-    ...given,
-    ...narrowOffer({ registry: given.registry, prompts: PROMPTS, agentCard: AGENT_TEXT }, tools),
+    ...base,
+    ...narrowOffer({ registry: base.registry, prompts: PROMPTS, agentCard: AGENT_TEXT }, tools),
     instructions: INSTRUCTIONS,
     knowledge: { bibliography: bibliography(), glossary: GLOSSARY },
     logger: createLogger(environment),
   };
 }
 
-/** The first signal lets running calls finish, the second ends the process at once. */
+/** The first signal drains running calls; a second signal exits immediately. */
 async function serveHttpUntilSignal(
-  options: HttpOptions & { readonly limits: GivenLimits['http'] },
+  options: HttpOptions & { readonly limits: LimitOverrides['http'] },
   dependencies: ServerDependencies & { readonly logger: ReturnType<typeof createLogger> },
 ): Promise<void> {
   const { serveOverHttp } = await import('../mcp/http/serve-over-http.ts');
@@ -78,7 +78,7 @@ async function serveHttpUntilSignal(
     cancelCalls: () => executor.close(),
     logger,
   }).catch((error: unknown) => failOnAddress(options, error));
-  if (process.stderr.isTTY) process.stderr.write(`quorate serves MCP at ${service.url}\n`);
+  if (process.stderr.isTTY) process.stderr.write(`quorate is serving MCP at ${service.url}\n`);
   await nextSignal();
   void nextSignal().then((second) => process.exit(128 + SIGNALS[second]));
   await service.drain();
@@ -95,9 +95,9 @@ function nextSignal(): Promise<keyof typeof SIGNALS> {
 }
 
 const REASONS: Readonly<Record<string, string>> = {
-  EADDRINUSE: 'another program is already listening there',
-  EACCES: 'this user is not allowed to listen there',
-  EADDRNOTAVAIL: 'this machine does not have that address',
+  EADDRINUSE: 'the address is already in use',
+  EACCES: 'permission denied',
+  EADDRNOTAVAIL: 'the address is not available on this machine',
   ENOTFOUND: 'the host name is unknown',
 };
 

@@ -18,107 +18,108 @@ interface ServerLimit {
   readonly means: string;
   readonly range: readonly [from: number, to: number];
   readonly usual: number;
-  /** What it sets: a limit of the threads, or of the HTTP server, where one is so many of its units. */
-  readonly sets: { readonly pool: PoolLimit } | { readonly http: keyof HttpLimits; readonly unit?: number };
+  /** The pool or HTTP option that this limit sets; `unit` is the multiplier to the option's unit. */
+  readonly target: { readonly pool: PoolLimit } | { readonly http: keyof HttpLimits; readonly unit?: number };
 }
 
 const MEBIBYTE = 1024 ** 2;
 
 export const SERVER_LIMITS: Readonly<Record<string, ServerLimit>> = {
   threads: {
-    means: 'Threads that answer calls; all but one may run long ones. By default as many as cores, and at least 3',
+    means: 'Worker threads; all but one may run long calls. Defaults to the number of cores, and at least 3',
     range: [1, 256],
     usual: defaultThreads(),
-    sets: { pool: 'workersMax' },
+    target: { pool: 'workersMax' },
   },
   thread_memory_mb: {
-    means: 'Memory of one thread; a call that needs more fails alone',
+    means: 'Heap limit per thread; a call that exceeds it fails without affecting others',
     range: [256, 65_536],
     usual: THREAD_HEAP_MAX_MB,
-    sets: { pool: 'threadHeapMaxMb' },
+    target: { pool: 'threadHeapMaxMb' },
   },
   waiting_calls: {
-    means: 'Calls that wait for a thread',
+    means: 'Calls queued for a thread',
     range: [1, 10_000],
     usual: WAITING_CALLS_MAX,
-    sets: { pool: 'waitingMax' },
+    target: { pool: 'waitingMax' },
   },
   waiting_calls_per_client: {
-    means: 'The same for one client',
+    means: 'Queued calls per client',
     range: [1, 10_000],
     usual: WAITING_CALLS_PER_CLIENT_MAX,
-    sets: { pool: 'waitingPerClientMax' },
+    target: { pool: 'waitingPerClientMax' },
   },
   calls: {
-    means: 'HTTP: requests that run or wait',
+    means: 'HTTP: running or queued requests',
     range: [1, 10_000],
     usual: HTTP_LIMITS.callsMax,
-    sets: { http: 'callsMax' },
+    target: { http: 'callsMax' },
   },
   calls_per_client: {
-    means: 'HTTP: the same for one client, which is an address or one session of it',
+    means: 'HTTP: running or queued requests per client (an address, or one session from that address)',
     range: [1, 10_000],
     usual: HTTP_LIMITS.callsPerClientMax,
-    sets: { http: 'callsPerClientMax' },
+    target: { http: 'callsPerClientMax' },
   },
   requests_per_second: {
-    means: 'HTTP: requests per second that one address may keep up; raise it behind a proxy, whose clients share one',
+    means: 'HTTP: sustained request rate per address; raise it behind a proxy, where all clients share one address',
     range: [1, 100_000],
     usual: HTTP_LIMITS.requestsPerSecond,
-    sets: { http: 'requestsPerSecond' },
+    target: { http: 'requestsPerSecond' },
   },
   burst_requests: {
-    means: 'HTTP: requests that one address may send at once after a pause',
+    means: 'HTTP: burst size per address',
     range: [1, 100_000],
     usual: HTTP_LIMITS.burstRequests,
-    sets: { http: 'burstRequests' },
+    target: { http: 'burstRequests' },
   },
   connections: {
     means: 'HTTP: open connections',
     range: [1, 100_000],
     usual: HTTP_LIMITS.connectionsMax,
-    sets: { http: 'connectionsMax' },
+    target: { http: 'connectionsMax' },
   },
   body_mb: {
-    means: 'HTTP: size of a request',
+    means: 'HTTP: request body size',
     range: [1, 64],
     usual: HTTP_LIMITS.bodyBytesMax / MEBIBYTE,
-    sets: { http: 'bodyBytesMax', unit: MEBIBYTE },
+    target: { http: 'bodyBytesMax', unit: MEBIBYTE },
   },
   drain_seconds: {
-    means: 'HTTP: how long running calls may still take after SIGTERM; then they are answered as cancelled',
+    means: 'HTTP: grace period for running calls after SIGTERM; remaining calls are then canceled',
     range: [0, 3_600],
     usual: HTTP_LIMITS.drainTimeoutMs / 1000,
-    sets: { http: 'drainTimeoutMs', unit: 1000 },
+    target: { http: 'drainTimeoutMs', unit: 1000 },
   },
 };
 
-export interface GivenLimits {
+export interface LimitOverrides {
   readonly pool: Partial<Pick<PooledExecutorOptions, PoolLimit>>;
   readonly http: Partial<HttpLimits>;
 }
 
-/** From texts such as `threads=4`. */
-export function serverLimits(given: readonly string[], isHttp: boolean): GivenLimits {
+/** Parses assignments such as `threads=4`. */
+export function parseServerLimits(assignments: readonly string[], isHttp: boolean): LimitOverrides {
   const pool: Record<string, number> = {};
   const http: Record<string, number> = {};
-  for (const text of given) {
+  for (const text of assignments) {
     const [, name = '', digits = ''] = /^(\w+)=(\d{1,9})$/.exec(text) ?? [];
     const limit = Object.hasOwn(SERVER_LIMITS, name) ? SERVER_LIMITS[name] : undefined;
     const value = Number(digits);
-    if (limit === undefined) failOnLimit(text, 'there is no such limit', `NAME=NUMBER with ${names(isHttp)}`);
-    const { sets } = limit;
+    if (limit === undefined)
+      failOnLimit(text, 'there is no such limit', `NAME=NUMBER with ${describeValidNames(isHttp)}`);
+    const { target: sets } = limit;
     const [from, to] = limit.range;
     if (value < from || value > to) failOnLimit(text, 'the limit is out of range', `${name} from ${from} to ${to}`);
     if ('pool' in sets) pool[sets.pool] = value;
     else if (isHttp) http[sets.http] = value * (sets.unit ?? 1);
-    else failOnLimit(text, `${name} has no effect without --http`, names(false));
+    else failOnLimit(text, `${name} has no effect without --http`, describeValidNames(false));
   }
   return { pool, http };
 }
 
-function names(isHttp: boolean): string {
-  const all = Object.entries(SERVER_LIMITS).filter(([, { sets }]) => isHttp || 'pool' in sets);
+function describeValidNames(isHttp: boolean): string {
+  const all = Object.entries(SERVER_LIMITS).filter(([, { target: sets }]) => isHttp || 'pool' in sets);
   return `one of ${all.map(([name]) => name).join(', ')}`;
 }
 

@@ -1,6 +1,4 @@
-/**
- * `quorate sweep` as a process: threads that record their input files, programs under test, signals and the exit.
- */
+/** Tests `quorate sweep` as a subprocess: input file recording, programs under test, signals and exit codes. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -20,14 +18,14 @@ async function interrupt(folder: string, ...args: string[]): Promise<void> {
   expect(await running.ended).toMatchObject({ code: 3, err: expect.stringContaining('Stopped') });
 }
 
-test('after Ctrl-C and an edit, the same command gives the verdict about the edited specification', async () => {
+test('after Ctrl-C and an edit, the same command checks the edited specification', async () => {
   const folder = createProject(counterFiles(10_000_000));
   const args = ['check_specification', 'path=Counter.tla', '-e', 'constants.N=2,9000000', '-t', '1'];
   await interrupt(folder, ...args);
   writeFiles(folder, counterFiles(1));
   const { code, out, err } = await sweep(folder, ...args).ended;
   expect([code, JSON.parse(out).verdicts]).toEqual([1, { violated: 2 }]);
-  expect(err).toBe('Redoing 1 job of an earlier run: "Limit.tla" has changed.\n');
+  expect(err).toBe('Rerunning 1 job of an earlier run: "Limit.tla" has changed.\n');
 });
 
 test('files outside the working directory need --files', async () => {
@@ -38,7 +36,7 @@ test('files outside the working directory need --files', async () => {
   expect((await sweep(createProject(), ...args, '--files', elsewhere).ended).code).toBe(0);
 });
 
-test('with a state directory that is a file, the sweep answers, warns and ends', async () => {
+test('if the state directory is a file, the sweep warns but completes', async () => {
   const folder = createProject({ '.state': '' });
   const { code, out, err } = await sweep(folder, 'analyze_quorum', '-e', 'node_count=3,4').ended;
   expect([code, JSON.parse(out).done, err]).toEqual([0, 2, expect.stringMatching(/^Warning: [^\n]*\n$/)]);
@@ -57,7 +55,7 @@ require('node:readline').createInterface({ input: process.stdin }).on('line', (l
 const ECHO_FILES = { 'echo.cjs': ECHO_NODE, 'reply.cjs': 'module.exports = (echo) => echo;' };
 const ECHO_TEST = ['test_implementation', 'workload=echo', 'seconds=1', 'nodes=1', 'faults=[]'];
 
-test('a program is tested with one seed a job, and again after a module of it was edited', async () => {
+test('a program is tested with one seed per job, and retested after one of its modules is edited', async () => {
   const folder = createProject(ECHO_FILES);
   const args = [...ECHO_TEST, 'program=./echo.cjs', '--seeds', '3', '-t', '1'];
   await interrupt(folder, ...args);
@@ -70,5 +68,5 @@ test('a program is tested with one seed a job, and again after a module of it wa
 test('a program that appends to a file on its command line still holds', async () => {
   const folder = createProject({ ...ECHO_FILES, 'node.log': '' });
   const { code, out } = await sweep(folder, ...ECHO_TEST, 'program=["./echo.cjs","node.log"]').ended;
-  expect([code, JSON.parse(out).summary]).toEqual([0, expect.stringContaining('taken for an output')]);
+  expect([code, JSON.parse(out).summary]).toEqual([0, expect.stringContaining('treated as an output')]);
 });

@@ -25,7 +25,7 @@ export interface CommandLine {
   /** Runs the jobs of sweeps, each on a thread. `access` says which files they may read and where programs start. */
   readonly createJobRunner: (
     threads: number,
-    access?: Pick<WorkerStart, 'fileRoots' | 'programPlace'>,
+    access?: Pick<WorkerStart, 'fileRoots' | 'programScope'>,
   ) => Promise<JobRunner>;
   /** Stores what is too long for an answer. */
   readonly runs: RunWriter & RunReader;

@@ -6,11 +6,11 @@ import { existingFolder } from './existing-folder.ts';
 const FILE = fileURLToPath(import.meta.url);
 
 test.each([
-  [`${FILE}.missing`, 'the folder does not exist', 'Create the folder'],
-  [`${FILE}/below`, 'the folder does not exist', 'Create the folder'],
-  [FILE, 'this is not a folder', 'leave out --files'],
-  ['~/logs', 'the folder does not exist', 'absolute path'],
-  ['x'.repeat(5_000), 'the folder cannot be read (ENAMETOOLONG)', 'leave out --files'],
+  [`${FILE}.missing`, 'the directory does not exist', 'Create the directory'],
+  [`${FILE}/below`, 'the directory does not exist', 'Create the directory'],
+  [FILE, 'the path is not a directory', 'omit --files'],
+  ['~/logs', 'the directory does not exist', 'absolute path'],
+  ['x'.repeat(5_000), 'the directory cannot be read (ENAMETOOLONG)', 'omit --files'],
 ])('case %# is rejected with its reason', (path, message, nextStep) => {
   expect(attempt(() => existingFolder(path))).toMatchObject({
     failure: { code: 'input/invalid', message, nextStep: expect.stringContaining(nextStep) },

@@ -1,6 +1,4 @@
-/**
- * The folders of `--files` and `--run`, which `quorate serve` reads and `quorate setup` writes down.
- */
+/** Validates the directories of `--files` and `--run`, for both `quorate serve` and `quorate setup`. */
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fail } from '../../kernel/failure.ts';
@@ -13,20 +11,20 @@ export function existingFolder(path: string, flag = '--files'): string {
     message: problem,
     path: flag,
     received: JSON.stringify(path.slice(0, 200)),
-    expected: `an existing folder with ${contents}`,
+    expected: `an existing directory with ${contents}`,
     nextStep: path.startsWith('~')
-      ? 'Only a shell expands "~": give the absolute path.'
-      : `Create the folder, name another one (e.g. ${flag} .), or leave out ${flag}.`,
+      ? 'Only a shell expands "~"; use an absolute path.'
+      : `Create the directory, specify another (e.g. ${flag} .), or omit ${flag}.`,
   });
 }
 
 function problemWith(path: string): string | undefined {
   try {
-    return statSync(path).isDirectory() ? undefined : 'this is not a folder';
+    return statSync(path).isDirectory() ? undefined : 'the path is not a directory';
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     return code === 'ENOENT' || code === 'ENOTDIR'
-      ? 'the folder does not exist'
-      : `the folder cannot be read (${code})`;
+      ? 'the directory does not exist'
+      : `the directory cannot be read (${code})`;
   }
 }

@@ -39,7 +39,7 @@ const FILES: Readonly<Record<string, readonly [linux: string, mac: string, windo
   ],
 };
 
-test.each(Object.keys(HOSTS))('the file of %s on Linux, macOS and Windows', (name) => {
+test.each(Object.keys(HOSTS))('locates the settings file of %s on Linux, macOS and Windows', (name) => {
   const host = findHost(name);
   expect([LINUX, MAC, WINDOWS].map((machine) => hostFile(host, machine))).toEqual(FILES[name]);
 });
@@ -53,24 +53,24 @@ test.each([
   ['codex', LINUX, { CODEX_HOME: '/srv/codex' }, '/srv/codex/config.toml'],
   ['claude-code', MAC, { CLAUDE_CONFIG_DIR: '/srv/claude' }, '/srv/claude/.claude.json'],
   ['gemini-cli', LINUX, { GEMINI_CLI_HOME: '/srv/gemini' }, '/srv/gemini/.gemini/settings.json'],
-])('%s follows the environment: %#', (name, machine, environment, expected) => {
+])('%s respects environment overrides: %#', (name, machine, environment, expected) => {
   expect(hostFile(findHost(name), { ...machine, environment })).toBe(expected);
 });
 
-describe('a packaged Claude Desktop sees a folder of its own for %APPDATA%', () => {
+describe('a packaged Claude Desktop uses a virtualized %APPDATA%', () => {
   const machine = { ...WINDOWS, environment: { LOCALAPPDATA: 'C:\\local' } };
   const fileWith = (packages: Readonly<Record<string, readonly string[]>>): string =>
     findHost('claude-desktop')
       .file(foldersOf(machine, (folder) => packages[folder] ?? []))
       .join('\\');
 
-  test('if there is a package', () => {
+  test('if the package is installed', () => {
     expect(fileWith({ 'C:\\local\\Packages': ['Other_1', 'Claude_pzs8sxrjxfjjc'] })).toBe(
       'C:\\local\\Packages\\Claude_pzs8sxrjxfjjc\\LocalCache\\Roaming\\Claude\\claude_desktop_config.json',
     );
   });
 
-  test('if there is none', () => {
+  test('unless no package is installed', () => {
     expect(fileWith({ 'C:\\local\\Packages': ['Other_1'] })).toBe(
       'C:\\Users\\ada\\AppData\\Roaming\\Claude\\claude_desktop_config.json',
     );
@@ -80,9 +80,9 @@ describe('a packaged Claude Desktop sees a folder of its own for %APPDATA%', () 
 test.each([
   ['Cursr', 'Did you mean cursor?'],
   ['claude', 'Did you mean claude-code or claude-desktop?'],
-  ['emacs', 'most hosts read that form'],
-  ['toString', 'most hosts read that form'],
-])('%s is no host', (name, nextStep) => {
+  ['emacs', 'most hosts use that format'],
+  ['toString', 'most hosts use that format'],
+])('rejects the unknown host %s', (name, nextStep) => {
   const outcome = attempt(() => findHost(name));
   expect(outcome).toMatchObject({
     ok: false,

@@ -1,6 +1,4 @@
-/**
- * A host by its name, and the file in which it looks for servers on this machine.
- */
+/** Looks up a host by name, and locates its server settings file on this machine. */
 import { closestName } from '../../kernel/closest-name.ts';
 import { fail } from '../../kernel/failure.ts';
 import { foldersOf, type Machine, pathsOf } from './folders.ts';
@@ -10,23 +8,23 @@ export function findHost(name: string): Host {
   const host = Object.hasOwn(HOSTS, name) ? HOSTS[name] : undefined;
   if (host !== undefined) return host;
   const names = Object.keys(HOSTS);
-  const meant = meantNames(name.toLowerCase(), names);
+  const suggestions = suggestNames(name.toLowerCase(), names);
   return fail('input/invalid', {
     message: 'there is no host with this name',
     path: 'host',
     received: JSON.stringify(name.slice(0, 80)),
     expected: `one of ${names.join(', ')}`,
     nextStep:
-      meant.length === 0
-        ? 'For another host, paste what `quorate setup cursor` prints: most hosts read that form.'
-        : `Did you mean ${meant.join(' or ')}?`,
+      suggestions.length === 0
+        ? 'For another host, paste the output of `quorate setup cursor`; most hosts use that format.'
+        : `Did you mean ${suggestions.join(' or ')}?`,
   });
 }
 
-/** `claude` matches two hosts. */
-function meantNames(given: string, names: readonly string[]): readonly string[] {
-  const longer = names.filter((name) => name.startsWith(given));
-  return longer.length > 0 ? longer : [closestName(given, names)].filter((name) => name !== undefined);
+/** Prefers prefix matches: `claude` matches two hosts. */
+function suggestNames(input: string, names: readonly string[]): readonly string[] {
+  const longer = names.filter((name) => name.startsWith(input));
+  return longer.length > 0 ? longer : [closestName(input, names)].filter((name) => name !== undefined);
 }
 
 export function hostFile(host: Host, machine: Machine): string {

@@ -1,6 +1,6 @@
 /**
- * Where each operating system keeps a user's settings. The machine is an input, so that the paths of one system can be
- * computed on another.
+ * Per-user settings directories for each operating system. The machine description is injected, so that paths for one
+ * system can be computed on another.
  */
 import { readdirSync } from 'node:fs';
 import { posix, win32 } from 'node:path';
@@ -16,12 +16,9 @@ export interface Folders {
   readonly home: string;
   /** `%APPDATA%`, `~/Library/Application Support`, or `$XDG_CONFIG_HOME`, which is `~/.config` by default. */
   readonly applicationData: string;
-  /**
-   * The folder that a program from the Windows Store or an MSIX installer sees instead of `%APPDATA%`, if a package
-   * with this prefix is installed.
-   */
+  /** The virtualized `%APPDATA%` of a Windows Store or MSIX application, if a package with this prefix is installed. */
   readonly packagedData: (prefix: string) => string | undefined;
-  /** An environment variable that holds an absolute path. */
+  /** Returns an environment variable if it contains an absolute path. */
   readonly variable: (name: string) => string | undefined;
 }
 

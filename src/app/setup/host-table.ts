@@ -1,27 +1,26 @@
-/**
- * The programs that quorate can be added to, with all facts about each. A new host is one entry here.
- */
+/** The MCP hosts that quorate can be added to. Adding a host takes one entry here. */
 import type { Folders } from './folders.ts';
 
 /**
- * `commented-json` has comments but no trailing commas; `jsonc` has both. A file that its host cannot read is refused.
+ * `commented-json` allows comments but no trailing commas; `jsonc` allows both. A file that its host cannot parse is
+ * rejected.
  */
 export type SettingsLanguage = 'json' | 'commented-json' | 'jsonc' | 'toml';
 
 export interface Host {
   readonly title: string;
-  /** The settings file with this user's servers: a folder, and the path below it. */
+  /** The per-user server settings file, as a base directory and path segments. */
   readonly file: (folders: Folders) => readonly [folder: string, ...names: string[]];
   readonly language: SettingsLanguage;
-  /** The member of the file that holds the servers by name. */
+  /** The top-level key that contains the servers by name. */
   readonly section: string;
-  /** Members that a server needs besides `command` and `args`. */
-  readonly members?: Readonly<Record<string, string>>;
+  /** Fields that a server entry needs in addition to `command` and `args`. */
+  readonly extraFields?: Readonly<Record<string, string>>;
   /** The host's own command that adds a server. */
   readonly addCommand?:
     | ((name: string, command: readonly [program: string, ...args: string[]]) => readonly string[])
     | undefined;
-  /** What is left to do once the server is in the file. */
+  /** The step that the user must take after the server is added. */
   readonly followUp: string;
 }
 
@@ -43,7 +42,7 @@ export const HOSTS: Readonly<Record<string, Host>> = {
     ],
     language: 'json',
     section: 'mcpServers',
-    followUp: 'Quit Claude Desktop, not only its window, and start it again.',
+    followUp: 'Quit Claude Desktop completely (closing the window is not enough) and restart it.',
   },
   cursor: {
     title: 'Cursor',
@@ -57,7 +56,7 @@ export const HOSTS: Readonly<Record<string, Host>> = {
     file: ({ applicationData }) => [applicationData, 'Code', 'User', 'mcp.json'],
     language: 'jsonc',
     section: 'servers',
-    members: { type: 'stdio' },
+    extraFields: { type: 'stdio' },
     addCommand: (name, [command, ...args]) => ['code', '--add-mcp', JSON.stringify({ name, command, args })],
     followUp: 'Run "MCP: List Servers" from the Command Palette of VS Code, and start the server there.',
   },
@@ -76,13 +75,13 @@ export const HOSTS: Readonly<Record<string, Host>> = {
     },
     language: 'jsonc',
     section: 'context_servers',
-    followUp: 'Zed starts the server at once; the settings of its Agent Panel show a green dot beside it.',
+    followUp: 'Zed starts the server immediately; the settings of its Agent Panel show a green dot beside it.',
   },
   codex: {
     title: 'Codex',
     file: ({ home, variable }) => {
-      const own = variable('CODEX_HOME');
-      return own === undefined ? [home, '.codex', 'config.toml'] : [own, 'config.toml'];
+      const codexHome = variable('CODEX_HOME');
+      return codexHome === undefined ? [home, '.codex', 'config.toml'] : [codexHome, 'config.toml'];
     },
     language: 'toml',
     section: 'mcp_servers',
@@ -95,6 +94,6 @@ export const HOSTS: Readonly<Record<string, Host>> = {
     language: 'commented-json',
     section: 'mcpServers',
     addCommand: (name, command) => ['gemini', 'mcp', 'add', '--scope', 'user', name, ...command],
-    followUp: 'Start Gemini CLI again, in a folder that it trusts; /mcp shows the server.',
+    followUp: 'Restart Gemini CLI in a trusted folder; /mcp shows the server.',
   },
 };

@@ -1,8 +1,8 @@
 /**
- * Instructions for people: how to add the server by hand, or what was changed in the host's file. Text to paste has its
- * own lines, which are never wrapped.
+ * User-facing setup output: how to add the server manually, or what changed in the host's file. Text meant for pasting
+ * is on separate lines and never wrapped.
  */
-import { type Change, type Placement, settingsBlock } from './set-up.ts';
+import { type Change, type Placement, settingsBlock } from './add-server.ts';
 import { shellCommand } from './shell-command.ts';
 
 export function instructions(placement: Placement, platform: NodeJS.Platform): string {
@@ -17,16 +17,19 @@ export function instructions(placement: Placement, platform: NodeJS.Platform): s
   );
 }
 
-export function report({ host, file, name }: Placement, { kind, copy, kept = [], dropped = [] }: Change): string {
-  if (kind === 'none') return `${host.title} already starts it: ${name} in ${file}\n`;
+export function report(
+  { host, file, name }: Placement,
+  { kind, backup: copy, kept = [], dropped = [] }: Change,
+): string {
+  if (kind === 'none') return `${host.title} is already configured: ${name} in ${file}\n`;
   return [
     kind === 'added' ? `Added ${name} to ${file}` : `Replaced ${name} in ${file}`,
     ...(kept.length === 0 ? [] : [`Kept from the old entry: ${kept.join(', ')}`]),
     ...(dropped.length === 0 ? [] : [`Dropped from the old entry: ${dropped.join(', ')}`]),
     ...(dropped.some((each) => each.startsWith('--'))
-      ? ['To keep a folder, repeat this command with its option.']
+      ? ['To keep access to a directory, rerun this command with the corresponding option.']
       : []),
-    ...(copy === undefined ? [] : [`The file as it was: ${copy}`]),
+    ...(copy === undefined ? [] : [`Backup of the original file: ${copy}`]),
     `Next: ${host.followUp}`,
     '',
   ].join('\n');

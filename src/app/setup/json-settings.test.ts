@@ -14,13 +14,13 @@ const added = (text: string): string => LENIENT.withServer(text, 'servers', 'quo
 describe('a server is added in the style of the file', () => {
   test.each([
     ['an empty file', '', '{\n  "servers": {\n    "quorate": {\n      "command": "node",\n      "args": ['],
-    ['nothing but a comment', '// mine', '// mine\n{\n  "servers": {'],
+    ['only a comment', '// mine', '// mine\n{\n  "servers": {'],
     ['an empty object', '{}', '{\n  "servers": {\n    "quorate": {'],
     ['one line', '{"a":1}', '{"a":1,"servers":{"quorate":{"command":"node","args":["quorate.mjs"]}}}'],
     ['tabs', '{\n\t"a": 1\n}\n', '{\n\t"a": 1,\n\t"servers": {\n\t\t"quorate": {\n\t\t\t"command": "node",'],
     ['CRLF', '{\r\n  "a": 1\r\n}\r\n', '{\r\n  "a": 1,\r\n  "servers": {\r\n    "quorate": {\r\n'],
     [
-      'comments behind the last server',
+      'comments after the last server',
       '{\n  "servers": {\n    "b": {} // mine\n    // "c": {}\n  }\n}',
       '{\n  "servers": {\n    "b": {}, // mine\n    // "c": {}\n    "quorate": {\n',
     ],
@@ -36,7 +36,7 @@ describe('a server is added in the style of the file', () => {
     expect(parse(added(text), [], { allowTrailingComma: true })).toMatchObject({ servers: { quorate: SERVER } });
   });
 
-  test('a server with that name is replaced, and nothing around it', () => {
+  test('replaces an existing server with that name and leaves its surroundings unchanged', () => {
     const text = '{\n  "servers": {\n    "quorate": {"url": "x"}, // old\n    "b": {}\n  }\n}';
     expect(added(text)).toBe(
       '{\n  "servers": {\n    "quorate": {\n      "command": "node",\n      "args": [\n        "quorate.mjs"\n      ]\n    }, // old\n' +
@@ -45,7 +45,7 @@ describe('a server is added in the style of the file', () => {
   });
 });
 
-describe('a file that the host cannot read is refused with the position', () => {
+describe('rejects a file that the host cannot parse, and reports the position', () => {
   test.each([
     [STRICT, '{\n  // mine\n}', 'f, line 2, column 3', 'invalid comment token'],
     [STRICT, '{"a": 1,}', 'f, line 1, column 9', 'property name expected'],
@@ -59,40 +59,40 @@ describe('a file that the host cannot read is refused with the position', () => 
     });
   });
 
-  test('what it can read is not', () => {
+  test('accepts the syntax that the host supports', () => {
     expect(LENIENT.read('{"a": 1, /* b */}', 'f')).toEqual({ a: 1 });
     expect(COMMENTED.read('{"a": 1 /* b */}', 'f')).toEqual({ a: 1 });
     expect(STRICT.read(' ', 'f')).toEqual({});
   });
 });
 
-/** A value as people write it: its tokens with anything between them that JSON with comments allows there. */
-function written(value: unknown, gaps: readonly string[], trailingComma: boolean): string {
+/** Serializes a value with arbitrary whitespace and comments between its tokens. */
+function serialize(value: unknown, gaps: readonly string[], trailingComma: boolean): string {
   let position = 0;
   const gap = (): string => gaps[position++ % gaps.length] ?? '';
   const write = (part: unknown): string => {
     if (typeof part !== 'object' || part === null) return JSON.stringify(part);
-    const members = Array.isArray(part)
-      ? part.map((member) => gap() + write(member))
-      : Object.entries(part).map(([key, member]) => `${gap()}${JSON.stringify(key)}${gap()}:${gap()}${write(member)}`);
-    const last = trailingComma && members.length > 0 ? `${gap()},` : '';
+    const entries = Array.isArray(part)
+      ? part.map((child) => gap() + write(child))
+      : Object.entries(part).map(([key, child]) => `${gap()}${JSON.stringify(key)}${gap()}:${gap()}${write(child)}`);
+    const last = trailingComma && entries.length > 0 ? `${gap()},` : '';
     const [open, close] = Array.isArray(part) ? '[]' : '{}';
-    return `${open}${members.join(`${gap()},`)}${last}${gap()}${close}`;
+    return `${open}${entries.join(`${gap()},`)}${last}${gap()}${close}`;
   };
   return `${gap()}${write(value)}${gap()}`;
 }
 
 test('everything else in the file is kept, character by character', () => {
   const gap = fc.constantFrom('', ' ', '\n  ', '\r\n\t', ' // a, {"b": 1}\n', '/* "c": [ */', '\n// d\r\n    ');
-  const members = fc.dictionary(fc.string(), fc.jsonValue());
+  const entries = fc.dictionary(fc.string(), fc.jsonValue());
   fc.assert(
     fc.property(
-      members,
-      fc.option(members),
+      entries,
+      fc.option(entries),
       fc.array(gap, { minLength: 1 }),
       fc.boolean(),
       (others, servers, gaps, comma) => {
-        const text = written(servers === null ? others : { ...others, servers }, gaps, comma);
+        const text = serialize(servers === null ? others : { ...others, servers }, gaps, comma);
         const before = parse(text, [], { allowTrailingComma: true }) as { servers?: object };
         const after = added(text);
         expect(parse(after, [], { allowTrailingComma: true })).toEqual({

@@ -1,8 +1,8 @@
 /**
- * Adds a server to settings in JSON, with or without comments, and leaves every other character where it is.
+ * Adds a server to JSON or JSONC settings, preserving every other character.
  *
- * The library only finds the places: its own `modify` reformats whole lines, and puts new members before the comment at
- * the end of a line.
+ * The parser library is used only to find offsets: its `modify` reformats whole lines and inserts new properties before
+ * a trailing comment.
  */
 import {
   type Node,
@@ -14,11 +14,11 @@ import {
   stripComments,
 } from 'jsonc-parser';
 import type { Server, SettingsFormat } from './settings-format.ts';
-import { failOnFault } from './text-fault.ts';
+import { failOnSyntaxError } from './syntax-error.ts';
 
 const INDENT = '  ';
 
-/** `allowed` is what a host accepts besides JSON. */
+/** `allowed` lists the JSON extensions that the host accepts. */
 export function jsonSettings(allowed: { comments: boolean; trailingCommas: boolean }): SettingsFormat {
   const options: ParseOptions = {
     disallowComments: !allowed.comments,
@@ -30,15 +30,16 @@ export function jsonSettings(allowed: { comments: boolean; trailingCommas: boole
       const errors: ParseError[] = [];
       const value: unknown = parse(text, errors, options);
       const [first] = errors;
-      if (first !== undefined) failOnFault(file, 'JSON', text, first.offset, inWords(printParseErrorCode(first.error)));
+      if (first !== undefined)
+        failOnSyntaxError(file, 'JSON', text, first.offset, humanizeErrorCode(printParseErrorCode(first.error)));
       return value ?? {};
     },
     withServer,
   };
 }
 
-/** `CommaExpected` is "comma expected". */
-function inWords(code: string): string {
+/** Converts `CommaExpected` to "comma expected". */
+function humanizeErrorCode(code: string): string {
   return code.replaceAll(/\B[A-Z]/g, ' $&').toLowerCase();
 }
 
@@ -47,40 +48,42 @@ function withServer(text: string, section: string, name: string, server: Server)
   if (root === undefined) {
     const end = lineEnd(text);
     const start = text === '' || text.endsWith('\n') ? text : text + end;
-    return `${start}${laidOut({ [section]: { [name]: server } }, INDENT, end)}${end}`;
+    return `${start}${formatJson({ [section]: { [name]: server } }, INDENT, end)}${end}`;
   }
-  const servers = memberOf(root, section);
-  if (servers === undefined) return withMember(text, root, section, { [name]: server });
-  const present = memberOf(servers, name);
-  if (present === undefined) return withMember(text, servers, name, server);
-  const value = isOneLine(text) ? JSON.stringify(server) : laidOut(server, indentUnit(text), newLine(text, present));
-  return text.slice(0, present.offset) + value + text.slice(endOf(present));
+  const servers = findProperty(root, section);
+  if (servers === undefined) return insertProperty(text, root, section, { [name]: server });
+  const existing = findProperty(servers, name);
+  if (existing === undefined) return insertProperty(text, servers, name, server);
+  const value = isOneLine(text)
+    ? JSON.stringify(server)
+    : formatJson(server, indentUnit(text), newLine(text, existing));
+  return text.slice(0, existing.offset) + value + text.slice(endOf(existing));
 }
 
-/** The value of a member; if there are several with that name, the last one counts, as in every parser. */
-function memberOf({ children = [] }: Node, name: string): Node | undefined {
+/** The value of a property. For duplicate keys the last one wins, as in every parser. */
+function findProperty({ children = [] }: Node, name: string): Node | undefined {
   return children.findLast(({ children: [key] = [] }) => key?.value === name)?.children?.[1];
 }
 
-/** Puts the member after the last one and the comments that follow it. */
-function withMember(text: string, object: Node, key: string, value: object): string {
-  const members = object.children ?? [];
-  const first = members[0];
-  const last = members.at(-1);
+/** Inserts a property after the last existing property and its trailing comments. */
+function insertProperty(text: string, object: Node, key: string, value: object): string {
+  const properties = object.children ?? [];
+  const first = properties[0];
+  const last = properties.at(-1);
   const close = endOf(object) - 1;
   const lastEnd = last === undefined ? object.offset + 1 : endOf(last);
-  const place = text.slice(0, close).trimEnd().length;
+  const insertAt = text.slice(0, close).trimEnd().length;
   const hasComma = stripComments(text.slice(lastEnd, close)).includes(',');
-  const before = text.slice(0, lastEnd) + (last === undefined || hasComma ? '' : ',') + text.slice(lastEnd, place);
+  const before = text.slice(0, lastEnd) + (last === undefined || hasComma ? '' : ',') + text.slice(lastEnd, insertAt);
   if (isOneLine(first === undefined ? text.trim() : text.slice(object.offset, close))) {
-    return `${before}${JSON.stringify(key)}:${JSON.stringify(value)}${text.slice(place)}`;
+    return `${before}${JSON.stringify(key)}:${JSON.stringify(value)}${text.slice(insertAt)}`;
   }
   const unit = indentUnit(text);
   const outer = newLine(text, object);
   const inner = first !== undefined && startsItsLine(text, first) ? newLine(text, first) : outer + unit;
-  const member = `${inner}${JSON.stringify(key)}: ${laidOut(value, unit, inner)}${hasComma ? ',' : ''}`;
-  const rest = text.slice(place);
-  return before + member + (/^\s*\n/.test(rest) ? rest : outer + rest.trimStart());
+  const property = `${inner}${JSON.stringify(key)}: ${formatJson(value, unit, inner)}${hasComma ? ',' : ''}`;
+  const rest = text.slice(insertAt);
+  return before + property + (/^\s*\n/.test(rest) ? rest : outer + rest.trimStart());
 }
 
 /** An empty file has no style to keep. */
@@ -88,7 +91,7 @@ function isOneLine(text: string): boolean {
   return !text.includes('\n') && !/^\{\s*\}?$/.test(text);
 }
 
-function laidOut(value: object, unit: string, newLineText: string): string {
+function formatJson(value: object, unit: string, newLineText: string): string {
   return JSON.stringify(value, null, unit).replaceAll('\n', newLineText);
 }
 

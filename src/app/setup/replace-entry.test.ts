@@ -20,8 +20,8 @@ test.each([
   ['--files /a --run /c', '--files /a --run /d', '--files /a --run /d', [], ['--run /c']],
   ['--files', '--answers brief', '--answers brief --files', ['--files'], []],
   ['--files', '--files /a', '--files /a', [], ['--files']],
-])('"%s" replaced with "%s" gives "%s"', (old, given, merged, kept, dropped) => {
-  expect(replaceEntry(entry('/old/quorate.mjs', old), entry('/new/quorate.mjs', given))).toEqual({
+])('"%s" replaced with "%s" gives "%s"', (old, requested, merged, kept, dropped) => {
+  expect(replaceEntry(entry('/old/quorate.mjs', old), entry('/new/quorate.mjs', requested))).toEqual({
     server: entry('/new/quorate.mjs', merged),
     kept,
     dropped,
@@ -33,7 +33,7 @@ test.each<[unknown, string[]]>([
   [{ url: 'https://quorate.example.com/mcp', headers: {} }, ['url', 'headers']],
   ['text', []],
   [null, []],
-])('nothing is inherited from a different server: %j', (present, dropped) => {
+])('nothing is inherited from a different server: %j', (existing, dropped) => {
   const server = entry('/new/quorate.mjs', '--answers brief');
-  expect(replaceEntry(present, server)).toEqual({ server, kept: [], dropped });
+  expect(replaceEntry(existing, server)).toEqual({ server, kept: [], dropped });
 });

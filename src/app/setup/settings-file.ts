@@ -1,6 +1,6 @@
 /**
- * A settings file of another program: copied before its first change, and replaced atomically, so that the program
- * never finds half of it.
+ * Reads and writes another program's settings file. The file is backed up before its first change and replaced
+ * atomically, so that the program never sees a partial file.
  */
 import { randomUUID } from 'node:crypto';
 import {
@@ -21,12 +21,12 @@ import { dirname, resolve } from 'node:path';
 import { fail } from '../../kernel/failure.ts';
 
 const BYTE_ORDER_MARK = '\ufeff';
-/** Settings can contain keys of other services. */
+/** Settings can contain credentials for other services. */
 const NEW_FILE_MODE = 0o600;
 const WRITABLE = 0o222;
 
 export interface SettingsFile {
-  /** The file itself, where the given path is a symbolic link. */
+  /** The path with symbolic links resolved. */
   readonly path: string;
   /** Empty if there is no file yet; without a byte order mark. */
   readonly text: string;
@@ -35,8 +35,8 @@ export interface SettingsFile {
   readonly hasByteOrderMark: boolean;
 }
 
-export function readSettingsFile(given: string): SettingsFile {
-  const path = targetOf(given);
+export function readSettingsFile(inputPath: string): SettingsFile {
+  const path = targetOf(inputPath);
   try {
     const stats = statSync(path, { throwIfNoEntry: false });
     if (stats === undefined) return { path, text: '', mode: undefined, hasByteOrderMark: false };
@@ -47,23 +47,23 @@ export function readSettingsFile(given: string): SettingsFile {
     const [message, nextStep] =
       error instanceof TypeError
         ? ['the file is not UTF-8 text', 'Save it as UTF-8 and run the command again.']
-        : ['the file cannot be read', 'Let this user read it, or name another file with --file.'];
-    return fail('file/unreadable', { message, path: given, received: reasonOf(error), nextStep });
+        : ['the file cannot be read', 'Grant read permission, or specify another file with --file.'];
+    return fail('file/unreadable', { message, path: inputPath, received: reasonOf(error), nextStep });
   }
 }
 
-/** Replaces the text that was read. Returns the path of the copy, if this was the first change. */
+/** Replaces the file's content. Returns the backup path if this was the first change. */
 export function replaceSettingsFile(file: SettingsFile, text: string): string | undefined {
   const { path, mode, hasByteOrderMark } = file;
-  if (mode !== undefined && (mode & WRITABLE) === 0) return failOnWriting(path, 'it is read-only');
+  if (mode !== undefined && (mode & WRITABLE) === 0) return failOnWriting(path, 'the file is read-only');
   const temporary = `${path}.${randomUUID()}.tmp`;
   try {
-    const copy = mode === undefined ? undefined : copyOnce(path);
+    const backup = mode === undefined ? undefined : backUpOnce(path);
     writeFileSync(temporary, (hasByteOrderMark ? BYTE_ORDER_MARK : '') + text, { mode: NEW_FILE_MODE, flush: true });
-    keepOwner(mode === undefined ? dirname(path) : path, copy === undefined ? [temporary] : [temporary, copy]);
+    keepOwner(mode === undefined ? dirname(path) : path, backup === undefined ? [temporary] : [temporary, backup]);
     if (mode !== undefined) chmodSync(temporary, mode);
     renameSync(temporary, path);
-    return copy;
+    return backup;
   } catch (error) {
     rmSync(temporary, { force: true });
     return failOnWriting(path, reasonOf(error));
@@ -77,12 +77,12 @@ function keepOwner(original: string, files: readonly string[]): void {
   for (const file of files) lchownSync(file, uid, gid);
 }
 
-/** The first copy is the one without our changes, so it is never overwritten. */
-function copyOnce(path: string): string | undefined {
-  const copy = `${path}.before-quorate`;
+/** The first backup is the only one without quorate's changes, so it is never overwritten. */
+function backUpOnce(path: string): string | undefined {
+  const backup = `${path}.before-quorate`;
   try {
-    copyFileSync(path, copy, constants.COPYFILE_EXCL);
-    return copy;
+    copyFileSync(path, backup, constants.COPYFILE_EXCL);
+    return backup;
   } catch (error) {
     if (error instanceof Error && 'code' in error && error.code === 'EEXIST') return undefined;
     throw error;
@@ -104,7 +104,7 @@ function failOnWriting(path: string, reason: string): never {
     message: 'the file cannot be changed',
     path,
     received: reason,
-    nextStep: 'Make it writable, or run the command without --write and add what it prints by hand.',
+    nextStep: 'Make the file writable, or run the command without --write and add the printed entry manually.',
   });
 }
 

@@ -1,15 +1,13 @@
-/**
- * A format of settings files, with the operations that adding a server needs.
- */
+/** A settings file format, with the operations needed to add a server. */
 export interface Server {
   readonly command: string;
   readonly args: readonly string[];
-  readonly [member: string]: unknown;
+  readonly [field: string]: unknown;
 }
 
 export interface SettingsFormat {
-  /** Parses the text; an empty one gives an empty object. Fails with line and column, and names `file`. */
+  /** Parses the text; empty text yields an empty object. Failures report `file`, line and column. */
   readonly read: (text: string, file: string) => unknown;
-  /** The text with the server under that name, in place of an existing one. */
+  /** Returns the text with the named server added or replaced. */
   readonly withServer: (text: string, section: string, name: string, server: Server) => string;
 }

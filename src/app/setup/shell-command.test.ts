@@ -1,23 +1,22 @@
 /**
- * Pasted words arrive unchanged: checked with a real shell, and for Windows with the rules by which programs parse
- * their arguments.
+ * Tests that quoted arguments survive parsing: with a real POSIX shell, and against the Windows argument parsing rules.
  */
 import { execFileSync } from 'node:child_process';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { shellCommand } from './shell-command.ts';
 
-test('a POSIX shell gets the words back', () => {
+test('arguments round-trip through a POSIX shell', () => {
   const words = fc.array(
     fc.string({ minLength: 1 }).filter((word) => !word.includes('\0')),
     { minLength: 1, maxLength: 5 },
   );
   fc.assert(
-    fc.property(words, (given) => {
-      const printed = execFileSync('sh', ['-c', `printf '%s\\0' ${shellCommand(given, 'linux')}`], {
+    fc.property(words, (args) => {
+      const printed = execFileSync('sh', ['-c', `printf '%s\\0' ${shellCommand(args, 'linux')}`], {
         encoding: 'utf8',
       });
-      expect(printed.split('\0').slice(0, -1)).toEqual(given);
+      expect(printed.split('\0').slice(0, -1)).toEqual(args);
     }),
     { seed: 1, numRuns: 30 },
   );

@@ -1,20 +1,18 @@
-/**
- * Words quoted for the shell of the operating system.
- */
+/** Quotes command arguments for the platform's shell. */
 const PLAIN = /^[\w@%+:,./=-]+$/;
 /** In a Windows path, only the backslash is special. */
 const PLAIN_ON_WINDOWS = /^[\w@+:,./=\\-]+$/;
 
 export function shellCommand(words: readonly string[], platform: NodeJS.Platform): string {
-  return words.map(platform === 'win32' ? quotedForWindows : quoted).join(' ');
+  return words.map(platform === 'win32' ? quoteWindows : quotePosix).join(' ');
 }
 
-function quoted(word: string): string {
+function quotePosix(word: string): string {
   return PLAIN.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }
 
 /** Programs on Windows parse their own arguments: a backslash is literal unless a quotation mark follows. */
-function quotedForWindows(word: string): string {
+function quoteWindows(word: string): string {
   if (PLAIN_ON_WINDOWS.test(word)) return word;
   return `"${word.replaceAll(/(\\*)"/g, '$1$1\\"').replace(/\\+$/, '$&$&')}"`;
 }

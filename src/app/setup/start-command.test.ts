@@ -8,7 +8,7 @@ import { startCommand } from './start-command.ts';
 const folder = mkdtempSync(join(tmpdir(), 'quorate-start-'));
 const INSTALLED = { node: '/usr/bin/node', program: '/opt/quorate/quorate.mjs' };
 
-test('absolute paths, brief answers, and the folders that may be read', () => {
+test('uses absolute paths, brief results and the allowed directories', () => {
   expect(startCommand(INSTALLED, [])).toEqual({
     command: '/usr/bin/node',
     args: ['/opt/quorate/quorate.mjs', 'serve', '--answers', 'brief'],
@@ -16,7 +16,7 @@ test('absolute paths, brief answers, and the folders that may be read', () => {
   expect(startCommand(INSTALLED, [folder, '.']).args.slice(4)).toEqual(['--files', folder, '--files', process.cwd()]);
 });
 
-test('a version of Homebrew is named by the link that outlives it', () => {
+test('replaces a versioned Homebrew path with its stable symlink', () => {
   const version = join(folder, 'Cellar/node@22/22.1.0/bin');
   mkdirSync(version, { recursive: true });
   mkdirSync(join(folder, 'opt'));
@@ -33,14 +33,14 @@ test.each([
   ['/home/ada/.cache/pnpm/dlx/1f/node_modules/quorate/dist/quorate.mjs', 'package runner'],
   ['/tmp/bunx-0-quorate@latest/node_modules/quorate/dist/quorate.mjs', 'package runner'],
   ['/home/ada/quorate/src/bin/quorate.ts', 'not its source'],
-])('%s is not for a host', (program, reason) => {
+])('rejects %s as the program for a host', (program, reason) => {
   expect(attempt(() => startCommand({ ...INSTALLED, program }, []))).toMatchObject({
     ok: false,
     failure: { code: 'host/unfit_program', path: program, message: expect.stringContaining(reason) },
   });
 });
 
-test('a folder that does not exist', () => {
+test('rejects a directory that does not exist', () => {
   expect(attempt(() => startCommand(INSTALLED, [join(folder, 'none')]))).toMatchObject({
     ok: false,
     failure: { code: 'input/invalid', path: '--files' },

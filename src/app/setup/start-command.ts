@@ -1,6 +1,6 @@
 /**
- * How a host starts this copy of quorate: by absolute paths, since hosts start programs in any folder and with a short
- * PATH.
+ * Builds the command with which a host starts this installation of quorate. It uses absolute paths, since hosts start
+ * programs in arbitrary directories and with a minimal PATH.
  */
 import { existsSync } from 'node:fs';
 import { fail } from '../../kernel/failure.ts';
@@ -19,7 +19,7 @@ export interface Installation {
 
 /** Caches of `npx`, `pnpm dlx`, `yarn dlx` and `bunx`, which get emptied. */
 const RUNNER_CACHE = /[\\/](?:_npx|dlx|dlx-\d+|bunx-[^\\/]+)[\\/]/;
-/** Homebrew deletes the folder of a version when it upgrades, and keeps a link to the current one. */
+/** Homebrew deletes a version's directory on upgrade, but keeps a stable symlink to the current version. */
 const HOMEBREW_VERSION = /^(.*)\/Cellar\/([^/]+)\/[^/]+\//;
 
 /** The server may read files in `folders`, and start the programs in `programsFolder`. */
@@ -44,10 +44,10 @@ export function startCommand(
   }
   const files = folders.flatMap((folder) => ['--files', existingFolder(folder)]);
   const run = programsFolder === undefined ? [] : ['--run', existingFolder(programsFolder, '--run')];
-  return { command: lastingPath(node), args: [program, 'serve', '--answers', 'brief', ...files, ...run] };
+  return { command: stablePath(node), args: [program, 'serve', '--answers', 'brief', ...files, ...run] };
 }
 
-function lastingPath(node: string): string {
+function stablePath(node: string): string {
   const link = node.replace(HOMEBREW_VERSION, '$1/opt/$2/');
   return existsSync(link) ? link : node;
 }

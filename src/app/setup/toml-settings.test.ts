@@ -11,11 +11,11 @@ const added = (text: string): string => TOML_SETTINGS.withServer(text, 'mcp_serv
 
 test.each([
   ['an empty file', '', TABLE],
-  ['a last line without an end', 'model = "a" # mine', `model = "a" # mine\n\n${TABLE}`],
+  ['no trailing newline', 'model = "a" # mine', `model = "a" # mine\n\n${TABLE}`],
   ['CRLF', 'a = 1\r\n', `a = 1\r\n\r\n${TABLE.replaceAll('\n', '\r\n')}`],
   ['another server', '[mcp_servers.b] # mine\ncommand = "b"\n', `[mcp_servers.b] # mine\ncommand = "b"\n\n${TABLE}`],
   [
-    'the same server, with tables of its own',
+    'the same server, with subtables',
     '[a]\n\n[mcp_servers."quorate"]\nurl = "x"\n[mcp_servers.quorate.env]\nA = """\n[b]\n"""\n\n# about c\n[c]\nd = [\n["e"],\n]\n',
     `[a]\n\n${TABLE}\n# about c\n[c]\nd = [\n["e"],\n]\n`,
   ],
@@ -24,7 +24,7 @@ test.each([
   expect(added(text)).toBe(expected);
 });
 
-test('invalid TOML is refused with its position', () => {
+test('rejects invalid TOML and reports the position', () => {
   expect(attempt(() => TOML_SETTINGS.read('a = 1\r\nb = [1, 2\r\nc = 3', 'f'))).toMatchObject({
     ok: false,
     failure: { code: 'file/unreadable', message: 'the file is not valid TOML', path: 'f, line 3, column 1' },
@@ -38,16 +38,16 @@ test('everything in the file is kept, including comments', () => {
   const tables = fc.dictionary(fc.stringMatching(/^[a-z]{1,5}$/), table, { noNullPrototype: true });
   const gaps = fc.array(fc.constantFrom('', '\n', '# [mcp_servers.quorate]\n', '  # "\n'), { minLength: 1 });
   fc.assert(
-    fc.property(tables, tables, fc.boolean(), gaps, (others, servers, isThere, between) => {
-      const own = isThere ? { quorate: { url: 'x', env: { A: '[b]' } } } : {};
-      const text = stringify({ ...others, mcp_servers: { ...servers, ...own } })
+    fc.property(tables, tables, fc.boolean(), gaps, (others, servers, hasEntry, between) => {
+      const entry = hasEntry ? { quorate: { url: 'x', env: { A: '[b]' } } } : {};
+      const text = stringify({ ...others, mcp_servers: { ...servers, ...entry } })
         .split('\n')
         .map((line, index) => (between[index % between.length] ?? '') + line)
         .join('\n');
       const before = parse(text) as { mcp_servers?: object };
       const after = added(text);
       expect(parse(after)).toEqual({ ...before, mcp_servers: { ...before.mcp_servers, quorate: SERVER } });
-      if (!isThere) expect(after.startsWith(text)).toBe(true);
+      if (!hasEntry) expect(after.startsWith(text)).toBe(true);
     }),
     { seed: 1, numRuns: 200 },
   );

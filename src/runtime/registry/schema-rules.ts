@@ -30,7 +30,7 @@ export function outputFaults(root: JsonSchema): SchemaViolation[] {
 function rootViolations(root: JsonSchema): SchemaViolation[] {
   const violations = root.type === 'object' ? [] : ['the root is not a plain object'];
   const unions = UNIONS.filter((keyword) => keyword in root).map((keyword) => `${keyword} at the root`);
-  return [...violations, ...unions].map((message) => ({ path: '', fault: message }));
+  return [...violations, ...unions].map((message) => ({ path: '', message }));
 }
 
 interface RuleOptions {
@@ -40,7 +40,7 @@ interface RuleOptions {
 function subschemaViolations(schema: unknown, path: string, options: RuleOptions): SchemaViolation[] {
   if (typeof schema !== 'object' || schema === null) return [{ path, message: `${String(schema)} as a schema` }];
   const node = schema as Record<string, unknown>;
-  const own = nodeViolations(node, path, options).map((message) => ({ path, fault: message }));
+  const own = nodeViolations(node, path, options).map((message) => ({ path, message }));
   return [...own, ...propertyViolations(node, path, options), ...nestedViolations(node, path, options)];
 }
 

@@ -227,8 +227,8 @@ describe('files', () => {
     expect(await codeOf(store.describe('0'.repeat(32)))).toBe('run/store_unavailable');
   });
 
-  test.runIf(process.platform === 'a directory that cannot be created, such as under /proc, is a failure too')(
-    'so is one where none can be made, such as under /proc',
+  test.runIf(process.platform === 'linux')(
+    'a directory that cannot be created, such as under /proc, is a failure too',
     async () => {
       const store = createFileRunStore({ directory: '/proc/quorate/runs', nowMs: Date.now });
       await expect(store.save(RUN)).rejects.toMatchObject({

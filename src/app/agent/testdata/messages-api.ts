@@ -1,7 +1,4 @@
-/**
- * A server on loopback that stands in for the Messages API. It sends the replies of a test in order and then repeats
- * the last one.
- */
+/** A fake Messages API on loopback. It sends the given replies in order and then repeats the last. */
 import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { onTestFinished } from 'vitest';
@@ -10,7 +7,7 @@ export type Reply = (response: ServerResponse) => void;
 
 export interface MessagesApi {
   readonly url: string;
-  /** How many turns were asked for. */
+  /** Number of turns requested. */
   readonly requests: () => number;
 }
 
@@ -18,8 +15,8 @@ export async function startMessagesApi(...replies: readonly Reply[]): Promise<Me
   let requests = 0;
   const server = createServer((request, response) => {
     request.resume();
-    // The description of a model, which is optional.
-    if (request.url?.includes('/models/') === true) return refused(404, 'not_found_error', 'no model')(response);
+    // The model info endpoint is optional.
+    if (request.url?.includes('/models/') === true) return errorReply(404, 'not_found_error', 'no model')(response);
     const reply = replies[Math.min(requests, replies.length - 1)];
     requests += 1;
     return reply?.(response);
@@ -32,7 +29,7 @@ export async function startMessagesApi(...replies: readonly Reply[]): Promise<Me
   return { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, requests: () => requests };
 }
 
-export function refused(status: number, type: string, message: string, headers: Record<string, string> = {}): Reply {
+export function errorReply(status: number, type: string, message: string, headers: Record<string, string> = {}): Reply {
   return (response) => {
     response.writeHead(status, { 'content-type': 'application/json', ...headers });
     response.end(JSON.stringify({ type: 'error', error: { type, message } }));
@@ -45,7 +42,7 @@ export const dropped: Reply = (response) => {
   response.write('event: ping\ndata: {"type":"ping"}\n\n', () => response.socket?.end());
 };
 
-/** An empty turn that ends with these fields, or one that an error interrupts. */
+/** An empty turn that ends with the given stop fields or with an error event. */
 export function streamed(end: { readonly stop_reason: string; readonly stop_details?: object } | { error: object }): Reply {
   const usage = { input_tokens: 10, output_tokens: 1 };
   const events = [

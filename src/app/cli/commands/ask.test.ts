@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { LLMock } from '@copilotkit/aimock';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { refused, startMessagesApi, streamed } from '../../agent/testdata/messages-api.ts';
+import { errorReply, startMessagesApi, streamed } from '../../agent/testdata/messages-api.ts';
 import { runQuorate } from './testdata/run-quorate.ts';
 
 const api = new LLMock({ port: 0, strict: true });
@@ -138,7 +138,7 @@ describe('quorate ask', () => {
 
   test('exits with the code that its help gives for an API that stays overloaded', async () => {
     const { url, requests } = await startMessagesApi(
-      refused(529, 'overloaded_error', 'busy', { 'retry-after-ms': '1' }),
+      errorReply(529, 'overloaded_error', 'busy', { 'retry-after-ms': '1' }),
     );
     const environment = { ANTHROPIC_API_KEY: 'dummy', ANTHROPIC_BASE_URL: url };
     const { exitCode } = await runQuorate(['ask', 'How?'], '', 80, { environment });

@@ -14,7 +14,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { LLMock } from '@copilotkit/aimock';
 import { afterAll, expect, test } from 'vitest';
-import { refused, startMessagesApi } from '../../agent/testdata/messages-api.ts';
+import { errorReply, startMessagesApi } from '../../agent/testdata/messages-api.ts';
 import { runQuorate } from './testdata/run-quorate.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-eval-command-'));
@@ -74,7 +74,7 @@ test('a model is measured: its cost, the stored results, and a rejected key', as
 });
 
 test('a spending limit needs a price: a model without one is refused before anything is sent', async () => {
-  const api = await startMessagesApi(refused(401, 'authentication_error', 'no'));
+  const api = await startMessagesApi(errorReply(401, 'authentication_error', 'no'));
   const environment = { ANTHROPIC_API_KEY: 'dummy', ANTHROPIC_BASE_URL: api.url };
   const asked = ['eval', 'quorum-two-nodes', ...CASES, '--arm', 'model', '--model', 'new-model', '--spend-usd', '1'];
   const { exitCode, err } = await runQuorate(asked, '', 100, { environment });

@@ -5,10 +5,10 @@
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { fail } from '../../../kernel/failure.ts';
+import { writeSettings } from '../../setup/add-server.ts';
 import { findHost, hostFile } from '../../setup/find-host.ts';
 import { HOSTS } from '../../setup/host-table.ts';
 import { instructions, report } from '../../setup/instructions.ts';
-import { writeSettings } from '../../setup/set-up.ts';
 import { startCommand } from '../../setup/start-command.ts';
 import type { CommandLine } from '../context.ts';
 import { checkNode } from '../doctor/checks.ts';
@@ -57,7 +57,7 @@ export function addSetupCommand(program: Command, { terminal, installation, node
       // The host's own command would write to its default file.
       const host = flags.file === undefined ? found : { ...found, addCommand: undefined };
       refuseOldNode(nodeVersion);
-      const server = { ...host.members, ...startCommand(installation, flags.files ?? [], flags.run) };
+      const server = { ...host.extraFields, ...startCommand(installation, flags.files ?? [], flags.run) };
       const file =
         flags.file === undefined
           ? hostFile(host, { ...installation, environment: terminal.environment })

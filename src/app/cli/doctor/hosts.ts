@@ -5,17 +5,17 @@
 import { existsSync } from 'node:fs';
 import { isAbsolute } from 'node:path';
 import { attempt } from '../../../kernel/failure.ts';
+import { readExistingServer } from '../../setup/add-server.ts';
 import { hostFile } from '../../setup/find-host.ts';
 import type { Machine } from '../../setup/folders.ts';
 import { HOSTS } from '../../setup/host-table.ts';
-import { presentServer } from '../../setup/set-up.ts';
 import type { CheckResult } from './checks.ts';
 
 /** Skips hosts without a server called quorate, or with unreadable settings. */
 export function checkHosts(machine: Machine): readonly CheckResult[] {
   return Object.entries(HOSTS).flatMap(([name, host]): CheckResult[] => {
     const file = hostFile(host, machine);
-    const present = attempt(() => presentServer(host, file, 'quorate'));
+    const present = attempt(() => readExistingServer(host, file, 'quorate'));
     const { command, args } = (present.ok ? (present.value ?? {}) : {}) as Partial<Readonly<Record<string, unknown>>>;
     if (typeof command !== 'string') return [];
     const paths = [command, ...(Array.isArray(args) ? args.slice(0, 1) : [])];

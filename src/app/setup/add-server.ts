@@ -1,7 +1,7 @@
 /**
- * Adds a server to a host: gives the text to paste into its settings, or changes the file itself.
+ * Adds a server to a host, either by producing text to paste or by editing the settings file.
  *
- * A change is written only if the new text, parsed again, differs from the old one in nothing but the server.
+ * An edit is written only if the new text, when parsed again, differs from the old text only in the server entry.
  */
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -21,7 +21,7 @@ const FORMATS: Readonly<Record<SettingsLanguage, SettingsFormat>> = {
   toml: TOML_SETTINGS,
 };
 
-/** A server under a name, and the file in which the host looks for it. */
+/** A named server entry and the host settings file that it belongs in. */
 export interface Placement {
   readonly host: Host;
   readonly file: string;
@@ -31,37 +31,41 @@ export interface Placement {
 
 export interface Change extends Partial<Omit<Replacement, 'server'>> {
   readonly kind: 'added' | 'replaced' | 'none';
-  /** The file as it was before the first change, if this was the first. */
-  readonly copy?: string | undefined;
+  /** Path of the backup, if this was the first change to the file. */
+  readonly backup?: string | undefined;
 }
 
 type Settings = Readonly<Record<string, unknown>>;
 
-/** The whole content of a file without other servers. */
+/** The content of a settings file that contains only this server. */
 export function settingsBlock({ host, name, server }: Placement): string {
   return FORMATS[host.language].withServer('', host.section, name, server);
 }
 
-/** The entry with that name in the host's file, in any form. */
-export function presentServer({ language, section }: Host, file: string, name: string): unknown {
+/** The existing entry with that name in the host's file, unvalidated. */
+export function readExistingServer({ language, section }: Host, file: string, name: string): unknown {
   const settings = objectOf(FORMATS[language].read(readSettingsFile(file).text, file), file);
   return serversIn(settings, section, file)[name];
 }
 
-export function writeSettings(placement: Placement, replaces: boolean): Change {
+export function writeSettings(placement: Placement, force: boolean): Change {
   const { host, file, name } = placement;
   if (!existsSync(dirname(file))) failOnFolder(placement);
   const format = FORMATS[host.language];
   const settings = readSettingsFile(file);
   const before = objectOf(format.read(settings.text, file), file);
-  const present = serversIn(before, host.section, file)[name];
+  const existing = serversIn(before, host.section, file)[name];
   const { server, ...replaced } =
-    present === undefined ? { server: placement.server } : replaceEntry(present, placement.server);
-  if (present !== undefined && startsAlike(present, server)) return { kind: 'none' };
-  if (present !== undefined && !replaces) failOnPresent(placement, present);
+    existing === undefined ? { server: placement.server } : replaceEntry(existing, placement.server);
+  if (existing !== undefined && hasSameCommand(existing, server)) return { kind: 'none' };
+  if (existing !== undefined && !force) failOnNameTaken(placement, existing);
   const text = format.withServer(settings.text, host.section, name, server);
-  if (!addsOnlyServer(before, text, { ...placement, server })) failOnForm(placement);
-  return { kind: present === undefined ? 'added' : 'replaced', copy: replaceSettingsFile(settings, text), ...replaced };
+  if (!addsOnlyServer(before, text, { ...placement, server })) failOnInlineTable(placement);
+  return {
+    kind: existing === undefined ? 'added' : 'replaced',
+    backup: replaceSettingsFile(settings, text),
+    ...replaced,
+  };
 }
 
 function serversIn(settings: Settings, section: string, file: string): Settings {
@@ -71,18 +75,18 @@ function serversIn(settings: Settings, section: string, file: string): Settings 
 function objectOf(value: unknown, path: string): Settings {
   if (typeof value === 'object' && value !== null && !Array.isArray(value)) return value as Settings;
   return fail('file/unreadable', {
-    message: 'this is not an object',
+    message: 'the value is not an object',
     path,
     received: JSON.stringify(value).slice(0, 80),
-    expected: 'settings by their names',
-    nextStep: 'Fix it there and run the command again; nothing was changed.',
+    expected: 'an object of settings',
+    nextStep: 'Fix the file and run the command again; nothing was changed.',
   });
 }
 
-/** Hosts and people add members such as `env` or `disabled`, which do not change what is started. */
-function startsAlike(present: unknown, server: Server): boolean {
+/** Ignores extra fields such as `env` or `disabled`, which hosts and users add but which do not change the command. */
+function hasSameCommand(existing: unknown, server: Server): boolean {
   return Object.entries(server).every(([name, value]) =>
-    isDeepStrictEqual((present as Settings | null)?.[name], value),
+    isDeepStrictEqual((existing as Settings | null)?.[name], value),
   );
 }
 
@@ -101,35 +105,35 @@ function addsOnlyServer(before: Settings, text: string, { host, file, name, serv
 
 function failOnFolder({ host, file }: Placement): never {
   return fail('host/not_installed', {
-    message: `the folder for the settings of ${host.title} does not exist`,
+    message: `the settings directory of ${host.title} does not exist`,
     path: dirname(file),
     nextStep: `Start ${host.title} once, which creates it, or create it yourself.`,
   });
 }
 
-function failOnPresent({ host, file, name, server }: Placement, present: unknown): never {
+function failOnNameTaken({ host, file, name, server }: Placement, existing: unknown): never {
   return fail('host/name_taken', {
     message: `${host.title} already has a different server called ${name}`,
     path: file,
-    received: inWords(present),
-    expected: inWords(server),
+    received: describeServer(existing),
+    expected: describeServer(server),
     nextStep: `Replace it with --force, or keep both with --name ${name}-2.`,
   });
 }
 
-/** Without the environment, which may hold keys. */
-function inWords(server: unknown): string {
+/** Omits the environment, which may contain secrets. */
+function describeServer(server: unknown): string {
   const { command, args, url, httpUrl, serverUrl } = (server ?? {}) as Settings;
   const words = [command ?? url ?? httpUrl ?? serverUrl, ...(Array.isArray(args) ? args : [])];
-  return words.every((word) => typeof word === 'string') ? words.join(' ') : 'an entry in another form';
+  return words.every((word) => typeof word === 'string') ? words.join(' ') : 'an entry in an unrecognized format';
 }
 
-/** An inline table of TOML cannot be extended from outside. */
-function failOnForm({ file, host }: Placement): never {
+/** A TOML inline table cannot be extended by a later table header. */
+function failOnInlineTable({ file, host }: Placement): never {
   return fail('file/unreadable', {
-    message: `${host.section} is written in a way that leaves no room for another server`,
+    message: `${host.section} uses a syntax that cannot be extended with another server`,
     path: file,
     expected: 'a table or object for each server',
-    nextStep: 'Run the command without --write, and add what it prints by hand.',
+    nextStep: 'Run the command without --write, and add the printed entry manually.',
   });
 }

@@ -1,11 +1,9 @@
-/**
- * The API's advice about its errors is followed and passed on. Over real connections to a local server.
- */
+/** Tests that the API's retry hints are followed and reported, over real connections to a local server. */
 import { describe, expect, test } from 'vitest';
 import type { Failure, FailureError } from '../../kernel/failure.ts';
 import { createAnthropicBackend } from './anthropic-backend.ts';
 import type { ModelTurn } from './conversation.ts';
-import { type Reply, refused, startMessagesApi, streamed } from './testdata/messages-api.ts';
+import { errorReply, type Reply, startMessagesApi, streamed } from './testdata/messages-api.ts';
 
 const NOW_MS = Date.parse('2026-12-23T12:00:00Z');
 
@@ -44,9 +42,9 @@ async function askOnce(replies: readonly Reply[], model = 'claude-opus-5-6'): Pr
 }
 
 const DONE = streamed({ stop_reason: 'end_turn' });
-const busy = (headers: Record<string, string>): Reply => refused(429, 'rate_limit_error', 'slow down', headers);
+const busy = (headers: Record<string, string>): Reply => errorReply(429, 'rate_limit_error', 'slow down', headers);
 
-describe('the wait before the next attempt', () => {
+describe('the retry delay', () => {
   test.each<[Record<string, string>, number]>([
     [{ 'retry-after': '300' }, 300_000],
     [{ 'retry-after-ms': '1500', 'retry-after': '7' }, 1_500],
@@ -58,7 +56,9 @@ describe('the wait before the next attempt', () => {
     const { turn, waitsMs, remarks } = await askOnce([busy(headers), DONE]);
     expect(turn?.stopReason).toBe('end_turn');
     expect(waitsMs).toEqual([waitMs]);
-    expect(remarks).toEqual([`the API is limiting requests (429); attempt 2 of 6 in ${Math.ceil(waitMs / 1000)} s`]);
+    expect(remarks).toEqual([
+      `the API is rate limiting requests (429); attempt 2 of 6 in ${Math.ceil(waitMs / 1000)} s`,
+    ]);
   });
 
   test('ends when the user interrupts it', async () => {
@@ -72,12 +72,12 @@ describe('the wait before the next attempt', () => {
   });
 });
 
-describe('whether there is another attempt', () => {
-  test('is decided by the API if it gives advice', async () => {
+describe('the decision to retry', () => {
+  test('follows x-should-retry if the header is present', async () => {
     const limit = await askOnce([busy({ 'x-should-retry': 'false' })]);
     expect(limit).toMatchObject({ requests: 1, failure: { code: 'agent/unavailable', received: /slow down/ } });
-    const odd = refused(400, 'invalid_request_error', 'in a moment', { 'x-should-retry': 'true' });
-    expect(await askOnce([odd, DONE])).toMatchObject({ requests: 2, turn: { stopReason: 'end_turn' } });
+    const retryable = errorReply(400, 'invalid_request_error', 'in a moment', { 'x-should-retry': 'true' });
+    expect(await askOnce([retryable, DONE])).toMatchObject({ requests: 2, turn: { stopReason: 'end_turn' } });
   });
 
   test('depends on the type of an error inside a stream', async () => {
@@ -94,9 +94,9 @@ describe('whether there is another attempt', () => {
   });
 });
 
-test('if a model needs data retention, the failure names one that does not', async () => {
-  const refusal = refused(400, 'invalid_request_error', 'this model is not available to your organization');
+test('if a model requires data retention, the failure suggests a model that does not', async () => {
+  const refusal = errorReply(400, 'invalid_request_error', 'this model is not available to your organization');
   const { failure } = await askOnce([refusal]);
-  expect(failure?.nextStep).toMatch(/claude-opus-5-6 needs 30 days.*--model claude-opus-5-5/);
-  expect((await askOnce([refusal], 'claude-opus-5-5')).failure?.nextStep).toBe('Fix what the API reports.');
+  expect(failure?.nextStep).toMatch(/claude-opus-5-6 requires 30 days.*--model claude-opus-5-5/);
+  expect((await askOnce([refusal], 'claude-opus-5-5')).failure?.nextStep).toBe('Fix the error that the API reported.');
 });

@@ -1,6 +1,4 @@
-/**
- * What the command line needs of this process: its streams, its interrupts, and where it keeps and reads files.
- */
+/** Wires the CLI to the current process: standard streams, signals, the state directory and file access. */
 import { homedir } from 'node:os';
 import { performance } from 'node:perf_hooks';
 import { isatty } from 'node:tty';
@@ -21,14 +19,14 @@ import type { CommandLine } from '../cli/context.ts';
 import type { Output, Terminal } from '../cli/terminal.ts';
 
 /**
- * So much of a function's bytecode runs before V8 compiles it to fast code, six times its default. Most commands end
- * within a second, and would spend a quarter of it on code that they hardly use.
+ * Bytecode budget before V8 optimizes a function, six times the default. Most commands finish within a second, and
+ * would otherwise spend a quarter of it optimizing code that they barely use.
  */
-const BYTES_BEFORE_COMPILING = 800_000;
+const V8_INTERRUPT_BUDGET = 800_000;
 
-export function commandLineOfProcess(program: string): CommandLine {
-  // V8 prints an error for a flag that it does not know, and this one was removed after Node 20.
-  if (process.versions.node.startsWith('20.')) setFlagsFromString(`--interrupt-budget=${BYTES_BEFORE_COMPILING}`);
+export function createProcessContext(program: string): CommandLine {
+  // V8 prints an error for unknown flags, and this flag was removed after Node 20.
+  if (process.versions.node.startsWith('20.')) setFlagsFromString(`--interrupt-budget=${V8_INTERRUPT_BUDGET}`);
   const state = stateDirectory(process.env);
   const nowMs = (): number => performance.now();
   const runs = createFileRunStore({ directory: runDirectory(state), nowMs: Date.now });
@@ -45,17 +43,17 @@ export function commandLineOfProcess(program: string): CommandLine {
       home: homedir(),
     },
     registry,
-    terminal: terminalOfProcess(nowMs),
+    terminal: createTerminal(nowMs),
     stateDirectory: state,
     runs,
-    interruption: interruptionOfProcess,
+    interruption: createInterruptSignal,
     createExecutor: (namedRoots = [], timeLimitMs) => {
       const fileRoots = [...workingRoots, ...namedRoots];
       const files = createTextFiles(fileRoots, process.cwd());
-      // Who can type a command can start programs anyway.
-      const place = { directory: process.cwd(), isConfined: false, path: process.env.PATH ?? '' };
-      // The command began when the process did, at 0.
-      const programs = createPrograms(place, 0);
+      // A user with shell access can start any program anyway, so programs are not confined.
+      const scope = { directory: process.cwd(), isConfined: false, path: process.env.PATH ?? '' };
+      // The command started with the process, at time 0.
+      const programs = createPrograms(scope, 0);
       return createInterruptibleExecutor(
         { script: program, runDirectory: runDirectory(state), fileRoots, workingDirectory: process.cwd(), timeLimitMs },
         createInProcessExecutor({ registry, runs, checkpoints, files, programs, nowMs, runParts, timeLimitMs }),
@@ -82,14 +80,14 @@ export function commandLineOfProcess(program: string): CommandLine {
   };
 }
 
-/** The second interrupt ends the process as usual. */
-function interruptionOfProcess(): AbortSignal {
+/** Aborts on the first SIGINT; a second SIGINT terminates the process as usual. */
+function createInterruptSignal(): AbortSignal {
   const controller = new AbortController();
   process.once('SIGINT', () => controller.abort());
   return controller.signal;
 }
 
-function terminalOfProcess(nowMs: () => number): Terminal {
+function createTerminal(nowMs: () => number): Terminal {
   return {
     out: outputOf(process.stdout),
     err: outputOf(process.stderr),
