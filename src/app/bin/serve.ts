@@ -15,8 +15,8 @@ import { AGENT_TEXT } from '../agent/persona.generated.ts';
 import type { HttpOptions, ServeOptions } from '../cli/commands/serve-options.ts';
 import { INSTRUCTIONS } from '../mcp/instructions.ts';
 import { createLogger } from '../mcp/logger.ts';
-import { narrowOffer } from '../mcp/offer.ts';
 import { PROMPTS } from '../mcp/prompts.generated.ts';
+import { restrictToTools } from '../mcp/served-content.ts';
 import { createServerFactory } from '../mcp/server.ts';
 import type { ServerDependencies } from '../mcp/server-dependencies.ts';
 import { SIGNALS, serveOverStdio } from '../mcp/stdio.ts';
@@ -59,7 +59,7 @@ export async function serveInProcess(
 export function dependenciesOf(base: BaseDependencies, environment: NodeJS.ProcessEnv = {}, tools?: readonly string[]) {
   return {
     ...base,
-    ...narrowOffer({ registry: base.registry, prompts: PROMPTS, agentCard: AGENT_TEXT }, tools),
+    ...restrictToTools({ registry: base.registry, prompts: PROMPTS, agentCard: AGENT_TEXT }, tools),
     instructions: INSTRUCTIONS,
     knowledge: { bibliography: bibliography(), glossary: GLOSSARY },
     logger: createLogger(environment),

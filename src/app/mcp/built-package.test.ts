@@ -1,6 +1,7 @@
 /**
- * The contract of the built package: every example of every tool, over each transport, protocol generation and answer
- * format, through the official clients. The expected verdict of an example is that of the source, called in process.
+ * Contract tests for the built package: every example of every tool, over each transport, protocol version and response
+ * format, through the official clients. The expected verdict of each example comes from an in-process call to the
+ * source.
  */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -18,10 +19,10 @@ import { type AnswerFormat, RESPONSE_FORMATS } from '../../runtime/runs/answer-f
 import { createInProcessExecutor } from '../../runtime/runs/in-process-executor.ts';
 import { createMemoryRunStore } from '../../runtime/runs/memory-run-store.ts';
 import { startCommand } from '../setup/start-command.ts';
-import { currentClient, earlierClient, until } from './http/testdata/test-clients.ts';
+import { currentClient, legacyClient, until } from './http/testdata/test-clients.ts';
 import { connectToChild, startChild } from './testdata/child-server.ts';
 import { type Capabilities, type ContractClient, GENERATIONS, type Generation } from './testdata/contract-client.ts';
-import { expectAnswer, expectFailure } from './testdata/contract-suite.ts';
+import { expectFailure, expectSuccess } from './testdata/contract-suite.ts';
 
 const TRANSPORTS = ['stdio', 'HTTP'] as const;
 const PROGRAMS = fileURLToPath(new URL('../../../e2e/released/c8bd43fd/testdata', import.meta.url));
@@ -39,18 +40,18 @@ interface Call {
   readonly title: string;
   readonly input: Record<string, unknown>;
   readonly fails?: string;
-  /** For a call that the in-process executor cannot answer. */
+  /** The expected result, for a call that the in-process executor cannot run. */
   readonly expected?: Record<string, unknown>;
 }
 
-/** The documented example of test_implementation names a program of the user, so these calls replace it. */
+/** The documented example of test_implementation refers to a user's program, so these calls replace it. */
 const PROGRAM_CALLS: readonly Omit<Call, 'tool'>[] = [
   {
     title: 'a correct program',
     input: { program: ['./unreplicated.mjs'], workload: 'echo', nodes: 1, faults: [], seconds: 1 },
     expected: { verdict: 'holds' },
   },
-  { title: 'a program outside the folder', input: { program: ['/bin/cat'] }, fails: 'program/not_allowed' },
+  { title: 'a program outside the allowed directory', input: { program: ['/bin/cat'] }, fails: 'program/not_allowed' },
 ];
 
 const CALLS: readonly Call[] = registry.tools.flatMap((tool: AnyTool) =>
@@ -60,14 +61,14 @@ const CALLS: readonly Call[] = registry.tools.flatMap((tool: AnyTool) =>
 const state = mkdtempSync(join(tmpdir(), 'quorate-package-'));
 afterAll(() => rmSync(state, { recursive: true }));
 
-test.each(['.claude-plugin/plugin.json', '.mcp.json'])('%s starts the server with the flags of setup', (path) => {
+test.each(['.claude-plugin/plugin.json', '.mcp.json'])('%s starts the server with the same flags as setup', (path) => {
   const { mcpServers } = JSON.parse(readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8'));
   expect([...mcpServers.quorate.args.slice(1), '--run', PROGRAMS]).toEqual(SETUP_ARGS);
 });
 
 describe.each(TRANSPORTS)('%s', (transport) => {
   describe.each(GENERATIONS)('protocol %s', (generation) => {
-    describe.each(RESPONSE_FORMATS)('%s answers', (format) => {
+    describe.each(RESPONSE_FORMATS)('%s results', (format) => {
       const client = useClient(transport, generation, format);
 
       test('all tools are listed, without the viewer', async () => {
@@ -79,17 +80,17 @@ describe.each(TRANSPORTS)('%s', (transport) => {
 
       test.each(CALLS)('$tool.name: $title', async (call) => {
         const result = await client().callTool(call.tool.name, call.input);
-        if (call.fails === undefined) await checkAnswer(call, format, expectAnswer(result));
+        if (call.fails === undefined) await checkResult(call, format, expectSuccess(result));
         else expectFailure(result, call.fails);
       });
 
-      test('read_run pages through a stored answer', async () => {
+      test('read_run pages through a stored result', async () => {
         const large = { construction: 'grid', shape: [5, 5], list_limit: 500, response_format: 'concise' };
-        const { id } = expectAnswer(await client().callTool('analyze_quorum', large)).run as { id: string };
+        const { id } = expectSuccess(await client().callTool('analyze_quorum', large)).run as { id: string };
         const page = { run_id: id, part: 'write_quorums.minimal', limit: 2 };
-        const answer = expectAnswer(await client().callTool('read_run', page));
-        expectValid(registry.find('read_run'), format, answer);
-        expect(answer.items).toHaveLength(2);
+        const output = expectSuccess(await client().callTool('read_run', page));
+        expectValid(registry.find('read_run'), format, output);
+        expect(output.items).toHaveLength(2);
       });
     });
 
@@ -99,8 +100,8 @@ describe.each(TRANSPORTS)('%s', (transport) => {
       test('gets the viewer and a page', async () => {
         const uri = 'ui://quorate/viewer';
         const withViewer = (await client().listTools()).filter((tool) => JSON.stringify(tool).includes(uri));
-        const drawing = registry.tools.filter(({ showsPage }) => showsPage === true);
-        expect(withViewer.map(({ name }) => name)).toEqual(drawing.map(({ name }) => name));
+        const withPage = registry.tools.filter(({ showsPage }) => showsPage === true);
+        expect(withViewer.map(({ name }) => name)).toEqual(withPage.map(({ name }) => name));
         expect((await client().listResources()).map((resource) => resource.uri)).toContain(uri);
         const { _meta: meta } = await client().callTool('check_model', { model: 'die_hard' });
         expect(meta?.[PAGE_KEY]).toContain('<!DOCTYPE html>');
@@ -109,21 +110,21 @@ describe.each(TRANSPORTS)('%s', (transport) => {
   });
 });
 
-async function checkAnswer(call: Call, format: AnswerFormat, answer: Record<string, unknown>): Promise<void> {
-  expectValid(call.tool, format, answer);
-  expect(answer).toMatchObject(await expectedOf(call));
-  // Only a brief answer omits the command that repeats it, so this shows that the server's flag took effect.
+async function checkResult(call: Call, format: AnswerFormat, result: Record<string, unknown>): Promise<void> {
+  expectValid(call.tool, format, result);
+  expect(result).toMatchObject(await expectedOf(call));
+  // Only a brief result omits the reproduce command, so this verifies that the server's flag took effect.
   const isBrief = (call.input.response_format ?? format) === 'brief';
-  expect('reproduce' in answer).toBe(!isBrief);
-  if (answer.verdict !== undefined) expect(BASES).toContain(answer.basis);
+  expect('reproduce' in result).toBe(!isBrief);
+  if (result.verdict !== undefined) expect(BASES).toContain(result.basis);
 }
 
 const executor = createInProcessExecutor({ registry, runs: createMemoryRunStore(), nowMs: () => 0 });
 const references = new Map<Call, Record<string, unknown>>();
 
 async function expectedOf(call: Call): Promise<Record<string, unknown>> {
-  const known = call.expected ?? references.get(call);
-  if (known !== undefined) return known;
+  const cached = call.expected ?? references.get(call);
+  if (cached !== undefined) return cached;
   const outcome = await executor.call(call.tool.name, call.input);
   if (!outcome.ok) throw new Error(outcome.failure.message);
   const { verdict, basis } = outcome.value;
@@ -134,8 +135,8 @@ async function expectedOf(call: Call): Promise<Record<string, unknown>> {
 
 const ajv = new Ajv2020({ strict: false, validateFormats: false });
 
-/** The outline is the schema in `tools/list`. A brief answer may omit any field of the full schema. */
-function expectValid(tool: AnyTool, format: AnswerFormat, answer: unknown): void {
+/** The outline is the schema in `tools/list`. A brief result may omit any field of the full schema. */
+function expectValid(tool: AnyTool, format: AnswerFormat, result: unknown): void {
   const key = `${tool.name}/${format}`;
   if (ajv.getSchema(key) === undefined) {
     const full = JSON.stringify(outputSchemaOf(tool), (name, value) =>
@@ -143,7 +144,7 @@ function expectValid(tool: AnyTool, format: AnswerFormat, answer: unknown): void
     );
     ajv.addSchema({ ...JSON.parse(full), allOf: [outputOutlineOf(tool)] }, key);
   }
-  ajv.validate(key, answer);
+  ajv.validate(key, result);
   expect(ajv.errors ?? []).toEqual([]);
 }
 
@@ -162,7 +163,7 @@ function useClient(
     if (transport === 'HTTP') {
       const url = (): string | undefined => /"url":"([^"]+)"/.exec(server.stderr())?.[1];
       await until(() => url() !== undefined || server.child.exitCode !== null);
-      client = await (generation === '2025-11-25' ? earlierClient : currentClient)(url() ?? '', {}, capabilities);
+      client = await (generation === '2025-11-25' ? legacyClient : currentClient)(url() ?? '', {}, capabilities);
     } else client = await connectToChild(server, generation, capabilities);
     return async () => {
       await client.close();

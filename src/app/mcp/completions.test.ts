@@ -8,6 +8,6 @@ test.each<[string, string[]]>([
   ['work', ['network']],
   ['.*', []],
   ['loads', []],
-])('%j is completed to %j', (typed, values) => {
+])('completes %j to %j', (typed, values) => {
   expect(completionsOf(['load', 'network', 'latency', 'overload'], typed)).toEqual(values);
 });

@@ -1,36 +1,30 @@
-/**
- * `completion/complete`: values of prompt arguments that have a list of them, and ids in resource templates.
- */
+/** Handles `completion/complete` for enumerated prompt arguments and for ids in resource templates. */
 import { ProtocolError, ProtocolErrorCode, type Server } from '@modelcontextprotocol/server';
 import type { PromptDefinition } from './prompt.ts';
 import { findPrompt } from './prompt-requests.ts';
-import type { ResourceCatalogue } from './resource-catalogue.ts';
+import type { ResourceCatalog } from './resource-catalogue.ts';
 
-/** The protocol's own limit. */
+/** The limit set by the MCP specification. */
 const VALUES_MAX = 100;
 
-export function serveCompletions(
-  server: Server,
-  prompts: readonly PromptDefinition[],
-  catalogue: ResourceCatalogue,
-): void {
+export function serveCompletions(server: Server, prompts: readonly PromptDefinition[], catalog: ResourceCatalog): void {
   server.setRequestHandler('completion/complete', ({ params: { ref, argument } }) => {
     const candidates =
       ref.type === 'ref/prompt'
         ? argumentValues(findPrompt(prompts, ref.name), argument.name)
-        : templateValues(catalogue, ref.uri);
+        : templateValues(catalog, ref.uri);
     const values = completionsOf(candidates, argument.value);
-    const shown = values.slice(0, VALUES_MAX);
-    return { completion: { values: shown, total: values.length, hasMore: shown.length < values.length } };
+    const page = values.slice(0, VALUES_MAX);
+    return { completion: { values: page, total: values.length, hasMore: page.length < values.length } };
   });
 }
 
-/** Values that begin with the typed text, then values that contain it, each in the order of the list. */
+/** Returns prefix matches first, then substring matches, each in their original order. */
 export function completionsOf(candidates: readonly string[], typed: string): string[] {
-  const wanted = typed.toLowerCase();
-  const places = candidates.map((candidate) => candidate.toLowerCase().indexOf(wanted));
-  const beginning = candidates.filter((_, index) => places[index] === 0);
-  const containing = candidates.filter((_, index) => (places[index] ?? -1) > 0);
+  const query = typed.toLowerCase();
+  const matchOffsets = candidates.map((candidate) => candidate.toLowerCase().indexOf(query));
+  const beginning = candidates.filter((_, index) => matchOffsets[index] === 0);
+  const containing = candidates.filter((_, index) => (matchOffsets[index] ?? -1) > 0);
   return [...beginning, ...containing];
 }
 
@@ -40,8 +34,8 @@ function argumentValues(prompt: PromptDefinition, name: string): readonly string
   throw new ProtocolError(ProtocolErrorCode.InvalidParams, `prompt ${prompt.name} has no such argument`);
 }
 
-function templateValues(catalogue: ResourceCatalogue, uriTemplate: string): readonly string[] {
-  const values = catalogue.variableValues(uriTemplate);
+function templateValues(catalog: ResourceCatalog, uriTemplate: string): readonly string[] {
+  const values = catalog.variableValues(uriTemplate);
   if (values !== undefined) return values;
   throw new ProtocolError(
     ProtocolErrorCode.InvalidParams,

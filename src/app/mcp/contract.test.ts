@@ -1,7 +1,4 @@
-/**
- * The contract over standard input and output, through real child processes: the program itself, bundled as it is
- * shipped, and a server with tools that misbehave.
- */
+/** Contract tests over stdio with real child processes: the bundled program, and a server with misbehaving tools. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -46,7 +43,7 @@ function childServer(programOf: () => Promise<string>, ...args: readonly string[
   };
 }
 
-/** The server may log warnings about wrong input. */
+/** The server may log warnings about invalid input. */
 function isUnexpected(line: string): boolean {
   return line !== '' && !line.startsWith('{"level":40,');
 }

@@ -12,7 +12,7 @@ test('leaving twice counts once', () => {
   expect(calls.count()).toBe(1);
 });
 
-test('idle is at once when nothing is in flight', async () => {
+test('idle resolves immediately when nothing is in flight', async () => {
   expect(await inFlight().idle(60_000)).toBe(0);
 });
 
@@ -20,7 +20,9 @@ test('idle resolves when the last call ends, including calls that started meanwh
   const calls = inFlight();
   const first = calls.enter();
   const seen: number[] = [];
-  const waiting = [calls.idle(60_000), calls.idle(60_000)].map((idle) => idle.then((left) => seen.push(left)));
+  const waiting = [calls.idle(60_000), calls.idle(60_000)].map((idle) =>
+    idle.then((remaining) => seen.push(remaining)),
+  );
   const second = calls.enter();
   first();
   await vi.advanceTimersByTimeAsync(1_000);
@@ -31,7 +33,7 @@ test('idle resolves when the last call ends, including calls that started meanwh
   expect(vi.getTimerCount()).toBe(0);
 });
 
-test('idle ends after its limit, and says how many are left', async () => {
+test('idle times out and returns the number of remaining calls', async () => {
   const calls = inFlight();
   const leave = calls.enter();
   calls.enter();

@@ -3,10 +3,10 @@
  */
 
 export interface InFlight {
-  /** Counts a call; the returned function ends it, and may be called twice. */
+  /** Registers a call. The returned function unregisters it and is idempotent. */
   readonly enter: () => () => void;
   readonly count: () => number;
-  /** Resolves as soon as no call is running, or after `limitMs`, to the number of calls that still are. */
+  /** Resolves when no call is running, or after `limitMs`, to the number of calls still running. */
   readonly idle: (limitMs: number) => Promise<number>;
 }
 

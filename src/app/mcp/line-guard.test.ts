@@ -11,12 +11,12 @@ function guarded(chunks: readonly Buffer[], bytesMax: number): { passed: string[
   return { passed, dropped };
 }
 
-test('whole lines pass, however the input is split; longer ones are dropped', () => {
+test('passes complete lines regardless of chunking, and drops lines that are too long', () => {
   const line = fc.string({ maxLength: 12 }).map((text) => `${text.replaceAll('\n', ' ')}\n`);
   fc.assert(
-    fc.property(fc.array(line, { maxLength: 20 }), fc.array(fc.nat(100), { maxLength: 20 }), (lines, cuts) => {
+    fc.property(fc.array(line, { maxLength: 20 }), fc.array(fc.nat(100), { maxLength: 20 }), (lines, offsets) => {
       const bytes = Buffer.from(lines.join(''));
-      const ends = [...new Set([...cuts.map((cut) => Math.min(cut, bytes.length)), bytes.length])].sort(
+      const ends = [...new Set([...offsets.map((offset) => Math.min(offset, bytes.length)), bytes.length])].sort(
         (a, b) => a - b,
       );
       const chunks = ends.map((end, index) => bytes.subarray(ends[index - 1] ?? 0, end));

@@ -1,27 +1,27 @@
 /**
- * Splits standard input into lines and drops those that are too long, which would end the connection in the SDK's
- * transport. A dropped request gets an answer if its id can be read from either end of the line.
+ * Splits standard input into lines and drops overlong lines, which would make the SDK's transport close the connection.
+ * A dropped request gets an error response if its id can be read from either end of the line.
  */
 import { Transform } from 'node:stream';
 
 /** The same limit as for a request body over HTTP. */
 export const LINE_BYTES_MAX = 4 * 1024 * 1024;
 
-/** How much of either end of a dropped line is searched for the id. */
+/** Number of bytes at each end of a dropped line that are searched for the id. */
 const END_BYTES = 256;
 export const NEWLINE = 0x0a;
 
 export interface DroppedLine {
   readonly bytes: number;
-  /** The id of the request, if it was one. */
+  /** The request id, if the line was a request. */
   readonly requestId: string | number | undefined;
 }
 
-/** `mayGoOn` calls back when more may be read. */
+/** `whenReady` applies backpressure: it calls back when more input may be read. */
 export function createLineGuard(
   bytesMax: number,
   onDropped: (line: DroppedLine) => void,
-  mayGoOn: (goOn: () => void) => void = (goOn) => goOn(),
+  whenReady: (resume: () => void) => void = (resume) => resume(),
 ): Transform {
   let pieces: Buffer[] = [];
   let bytes = 0;
@@ -53,14 +53,15 @@ export function createLineGuard(
         if (newline !== -1) endLine(this);
         start = end;
       }
-      mayGoOn(done);
+      whenReady(done);
     },
   });
 }
 
 /**
- * In JSON text, `"id":1` right after the opening brace or right before the closing one is a member of the outermost
- * object: inside a string its quotes would be escaped. Clients of both generations write it at one of the two places.
+ * In JSON, an `"id":1` directly after the opening brace or before the closing brace must belong to the outermost
+ * object, since inside a string its quotes would be escaped. Clients of both generations put the id in one of these two
+ * positions.
  */
 function requestIdIn(head: string, tail: string): string | number | undefined {
   const value = String.raw`("(?:[^"\\]|\\.){1,100}"|\d{1,15})`;

@@ -5,11 +5,11 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { createLogFile } from './log-file.ts';
 
-test.runIf(process.platform === 'linux')('a pipe that nobody reads stops no one, and its lines stay whole', () => {
+test.runIf(process.platform === 'linux')('a full pipe does not block, and lines stay intact', () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-log-'));
   const path = join(folder, 'pipe');
   execFileSync('mkfifo', [path]);
-  // Opened for both, so that it opens without a reader; writing to it would wait.
+  // Opened read-write so that it opens without a reader; a plain write to it would block.
   const pipe = openSync(path, constants.O_RDWR);
   const log = createLogFile(pipe);
   const lineOf = (index: number): string => `${JSON.stringify({ index, text: 'x'.repeat(1_000) })}\n`;
@@ -21,11 +21,11 @@ test.runIf(process.platform === 'linux')('a pipe that nobody reads stops no one,
     log.write(lineOf(500));
     const lines = (first + read()).trimEnd().split('\n');
     const entries = lines.map((line) => JSON.parse(line) as { index?: number; dropped?: number });
-    const taken = entries.flatMap(({ index }) => (index === undefined ? [] : [index]));
+    const written = entries.flatMap(({ index }) => (index === undefined ? [] : [index]));
     const dropped = entries.reduce((sum, entry) => sum + (entry.dropped ?? 0), 0);
-    expect(taken.length).toBeGreaterThan(10);
-    expect(taken.at(-1)).toBe(500);
-    expect(taken.length + dropped).toBe(501);
+    expect(written.length).toBeGreaterThan(10);
+    expect(written.at(-1)).toBe(500);
+    expect(written.length + dropped).toBe(501);
   } finally {
     closeSync(pipe);
     rmSync(folder, { recursive: true });

@@ -1,6 +1,6 @@
 /**
- * Where the log goes: standard error, which nobody may read. A pipe that is full would stop the server in the middle of a
- * line, so lines that it does not take are dropped, and counted in the log once it takes lines again.
+ * The log destination: standard error, which the host may never read. A full pipe would block the server mid-line, so
+ * lines that do not fit are dropped, and their count is logged once the pipe accepts data again.
  */
 import { fstatSync, writeSync } from 'node:fs';
 import { Socket } from 'node:net';
@@ -11,17 +11,17 @@ export interface LogFile {
 
 /** Synchronous, so that the last lines before the process ends are not lost. */
 export function createLogFile(descriptor: number): LogFile {
-  withoutWaiting(descriptor);
+  setNonBlocking(descriptor);
   let dropped = 0;
   let rest: Uint8Array = new Uint8Array();
 
-  /** Whether all of it was taken; a long line may be taken in part. */
+  /** Returns whether all bytes were written; a long line may be written partially. */
   const put = (bytes: Uint8Array): boolean => {
     try {
       rest = bytes.subarray(writeSync(descriptor, bytes));
       return rest.length === 0;
     } catch {
-      // Full, or its reader is gone: the server goes on either way.
+      // The pipe is full or its reader has exited; the server continues either way.
       return false;
     }
   };
@@ -38,8 +38,8 @@ export function createLogFile(descriptor: number): LogFile {
   return { write };
 }
 
-/** Makes a pipe or a socket refuse what it cannot take, as Node does with those that it opens. */
-function withoutWaiting(descriptor: number): void {
+/** Makes a pipe or socket non-blocking, as Node does for the descriptors that it opens. */
+function setNonBlocking(descriptor: number): void {
   const stats = fstatSync(descriptor);
   if (stats.isFIFO() || stats.isSocket()) new Socket({ fd: descriptor, readable: false, writable: true }).unref();
 }

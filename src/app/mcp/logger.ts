@@ -1,6 +1,4 @@
-/**
- * The server's log: JSON lines on standard error, since standard output speaks JSON-RPC.
- */
+/** The server log: JSON lines on standard error, since standard output carries JSON-RPC. */
 import { type Logger, pino } from 'pino';
 import { createLogFile } from './log-file.ts';
 
@@ -8,11 +6,14 @@ const LEVELS = ['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent'];
 const LEVEL_DEFAULT = 'warn';
 const STANDARD_ERROR = 2;
 
-/** A logger of the level in `QUORATE_LOG`, `warn` by default. Hosts show what a server logs, so calls are `info`. */
+/**
+ * Creates a logger at the level in `QUORATE_LOG`, `warn` by default. Hosts display server logs, so calls are logged
+ * only at `info`.
+ */
 export function createLogger(environment: Readonly<Record<string, string | undefined>>): Logger {
-  const wanted = environment.QUORATE_LOG ?? LEVEL_DEFAULT;
-  const level = LEVELS.includes(wanted) ? wanted : LEVEL_DEFAULT;
+  const requested = environment.QUORATE_LOG ?? LEVEL_DEFAULT;
+  const level = LEVELS.includes(requested) ? requested : LEVEL_DEFAULT;
   const logger = pino({ level, timestamp: pino.stdTimeFunctions.isoTime }, createLogFile(STANDARD_ERROR));
-  if (level !== wanted) logger.warn({ QUORATE_LOG: wanted.slice(0, 40), levels: LEVELS }, 'unknown log level');
+  if (level !== requested) logger.warn({ QUORATE_LOG: requested.slice(0, 40), levels: LEVELS }, 'unknown log level');
   return logger;
 }

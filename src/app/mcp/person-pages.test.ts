@@ -1,6 +1,4 @@
-/**
- * What a host with MCP Apps gets besides what all hosts get.
- */
+/** Tests the additional content for hosts that support MCP Apps. */
 import { Client } from '@modelcontextprotocol/client';
 import { InMemoryTransport } from '@modelcontextprotocol/server';
 import { pino } from 'pino';
@@ -8,7 +6,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { registry } from '../../../tools/index.ts';
 import { createInProcessExecutor } from '../../runtime/runs/in-process-executor.ts';
 import { createMemoryRunStore } from '../../runtime/runs/memory-run-store.ts';
-import { sessionMark } from './person-pages.ts';
+import { sessionSuffix } from './person-pages.ts';
 import { createServerFactory } from './server.ts';
 
 const APPS = { 'io.modelcontextprotocol/ui': { mimeTypes: ['text/html;profile=mcp-app'] } };
@@ -16,7 +14,7 @@ const PAGE = 'io.github.quorate/page';
 const DIE_HARD = { name: 'check_model', arguments: { model: 'die_hard' } };
 
 async function connect(extensions: Record<string, Record<string, unknown>>): Promise<Client> {
-  const [here, there] = InMemoryTransport.createLinkedPair();
+  const [clientTransport, serverTransport] = InMemoryTransport.createLinkedPair();
   const runs = createMemoryRunStore();
   const server = await createServerFactory({
     registry,
@@ -29,14 +27,14 @@ async function connect(extensions: Record<string, Record<string, unknown>>): Pro
     knowledge: { bibliography: [], glossary: [] },
     logger: pino({ level: 'silent' }),
   })({ era: 'legacy' });
-  await server.connect(there);
+  await server.connect(serverTransport);
   const client = new Client({ name: 'host', version: '1' }, { capabilities: { extensions } } as never);
-  await client.connect(here);
+  await client.connect(clientTransport);
   onTestFinished(() => client.close());
   return client;
 }
 
-test('a host that announces MCP Apps gets the page, and its model the brief answer', async () => {
+test('a host that supports MCP Apps gets the page, and its model gets the brief result', async () => {
   const client = await connect(APPS);
   const { tools } = await client.listTools();
   const uri = 'ui://quorate/viewer';
@@ -48,11 +46,11 @@ test('a host that announces MCP Apps gets the page, and its model the brief answ
   expect(meta?.[PAGE]).toContain('pour jug 2 of 5 into jug 1 of 3');
   expect(JSON.stringify([content, structuredContent])).not.toContain('<html');
   expect(structuredContent).not.toHaveProperty('reproduce');
-  const asked = { ...DIE_HARD, arguments: { ...DIE_HARD.arguments, response_format: 'concise' } };
-  expect((await client.callTool(asked)).structuredContent).toHaveProperty('reproduce');
+  const request = { ...DIE_HARD, arguments: { ...DIE_HARD.arguments, response_format: 'concise' } };
+  expect((await client.callTool(request)).structuredContent).toHaveProperty('reproduce');
 });
 
-test('any other host gets what it always got', async () => {
+test('other hosts get no page and the concise result', async () => {
   const client = await connect({});
   expect(JSON.stringify(await client.listTools())).not.toContain('ui://');
   expect(JSON.stringify(await client.listResources())).not.toContain('ui://');
@@ -61,12 +59,12 @@ test('any other host gets what it always got', async () => {
   expect(result.structuredContent).toHaveProperty('reproduce');
 });
 
-test('what is drawn for the person stands in the answer only if the call asks for it', async () => {
+test('the diagram is included in the result only if the call requests it', async () => {
   const client = await connect(APPS);
   const call = async (include: readonly string[]) => {
-    const answer = await client.callTool({ name: 'check_history', arguments: { history: 'w(x,1)|r(x,1)', include } });
-    expect(answer._meta?.[PAGE]).toContain('<!DOCTYPE html>');
-    return answer.structuredContent;
+    const result = await client.callTool({ name: 'check_history', arguments: { history: 'w(x,1)|r(x,1)', include } });
+    expect(result._meta?.[PAGE]).toContain('<!DOCTYPE html>');
+    return result.structuredContent;
   };
   expect(await call([])).not.toHaveProperty('page_html');
   expect(await call(['page_html'])).toHaveProperty('page_html');
@@ -78,9 +76,9 @@ test('what is drawn for the person stands in the answer only if the call asks fo
   expect(structuredContent).not.toHaveProperty('charts');
 });
 
-test('over HTTP the session id tells what a client of the 2025 protocols has announced', () => {
+test('over HTTP, the session id records whether a 2025 client supports MCP Apps', () => {
   const initialize = (capabilities: unknown) => ({ method: 'initialize', params: { capabilities } });
-  expect(sessionMark(initialize({ extensions: APPS }))).toBe('-apps');
-  expect(['', null, {}, { extensions: null }].map((each) => sessionMark(initialize(each)))).toEqual(['', '', '', '']);
-  expect(sessionMark({ method: 'initialize', params: null })).toBe('');
+  expect(sessionSuffix(initialize({ extensions: APPS }))).toBe('-apps');
+  expect(['', null, {}, { extensions: null }].map((each) => sessionSuffix(initialize(each)))).toEqual(['', '', '', '']);
+  expect(sessionSuffix({ method: 'initialize', params: null })).toBe('');
 });

@@ -1,7 +1,7 @@
 /**
- * Pages for the person, in hosts that announce MCP Apps (`io.modelcontextprotocol/ui`): the tools that draw one name the
- * viewer, which the host shows beside the answer, and the page goes to the viewer in the `_meta` of the result. All other
- * hosts see nothing of this.
+ * HTML pages for the user, in hosts that support MCP Apps (`io.modelcontextprotocol/ui`). Tools that render a page
+ * reference the viewer, which the host displays next to the result, and the page reaches the viewer in the result's
+ * `_meta`. Other hosts see none of this.
  */
 import {
   type CallToolResult,
@@ -19,15 +19,15 @@ import { SESSION_HEADER } from './http/cancellations.ts';
 
 const EXTENSION = 'io.modelcontextprotocol/ui';
 const VIEWER_TYPE = 'text/html;profile=mcp-app';
-/** Hosts keep the results of a conversation, and pass them on as one message. */
+/** Hosts store a conversation's results and forward them as a single message. */
 const PAGE_LENGTH_MAX = 10_000_000;
-const TOO_LARGE = '<p>The picture is too large for a conversation. A shorter run has a smaller one.</p>';
+const TOO_LARGE = '<p>The diagram is too large to display in a conversation. Try a shorter run.</p>';
 
 export const VIEWER: Resource = {
   uri: 'ui://quorate/viewer',
   name: 'viewer',
-  title: 'Pictures',
-  description: 'Shows what a tool drew, for the person.',
+  title: 'Diagrams',
+  description: 'Displays the diagram that a tool rendered for the user.',
   mimeType: VIEWER_TYPE,
   _meta: { ui: { prefersBorder: true, availableDisplayModes: ['inline', 'fullscreen'] } },
 };
@@ -36,36 +36,38 @@ export const VIEWER: Resource = {
 export function showsPages(server: Server, { http, mcpReq }: ServerContext): boolean {
   const envelope: Readonly<Record<string, unknown>> = mcpReq.envelope ?? {};
   const perRequest = envelope[CLIENT_CAPABILITIES_META_KEY] as ClientCapabilities | undefined;
-  if (perRequest !== undefined) return announcesPages(perRequest);
+  if (perRequest !== undefined) return supportsPages(perRequest);
   const session = http?.req?.headers.get(SESSION_HEADER);
-  return session?.endsWith(PAGES_MARK) === true || announcesPages(server.getClientCapabilities());
+  return session?.endsWith(PAGES_SUFFIX) === true || supportsPages(server.getClientCapabilities());
 }
 
 /**
- * Over HTTP a client of the 2025 protocols says only once what it can show, and the server keeps nothing between
- * requests: the session id, which such clients repeat, ends in this.
+ * Over HTTP, a 2025 client sends its capabilities only once, and the server is stateless. Page support is therefore
+ * encoded as this suffix of the session id, which such clients send with every request.
  */
-const PAGES_MARK = '-apps';
+const PAGES_SUFFIX = '-apps';
 
-/** What to append to the session id that answers this message. */
-export function sessionMark(initialize: unknown): string {
+/** The suffix for the session id in the response to this `initialize` message. */
+export function sessionSuffix(initialize: unknown): string {
   const { params } = initialize as { readonly params?: { readonly capabilities?: ClientCapabilities } };
-  return announcesPages(params?.capabilities) ? PAGES_MARK : '';
+  return supportsPages(params?.capabilities) ? PAGES_SUFFIX : '';
 }
 
-function announcesPages(capabilities: ClientCapabilities | undefined): boolean {
+function supportsPages(capabilities: ClientCapabilities | undefined): boolean {
   const types = capabilities?.extensions?.[EXTENSION]?.mimeTypes;
   return Array.isArray(types) && types.includes(VIEWER_TYPE);
 }
 
 export function withViews(tools: readonly Tool[], { tools: all }: ToolRegistry): Tool[] {
-  const drawing = new Set(all.filter(({ showsPage }) => showsPage === true).map(({ name }) => name));
-  return tools.map((tool) => (drawing.has(tool.name) ? { ...tool, _meta: { ui: { resourceUri: VIEWER.uri } } } : tool));
+  const withPage = new Set(all.filter(({ showsPage }) => showsPage === true).map(({ name }) => name));
+  return tools.map((tool) =>
+    withPage.has(tool.name) ? { ...tool, _meta: { ui: { resourceUri: VIEWER.uri } } } : tool,
+  );
 }
 
 interface PageReceiver {
   readonly showPage: NonNullable<CallOptions['showPage']>;
-  /** What to add to the result. */
+  /** The fields to add to the result. */
   readonly meta: () => Pick<CallToolResult, '_meta'>;
 }
 

@@ -29,30 +29,32 @@ export function servePrompts(server: Server, prompts: readonly PromptDefinition[
 export function findPrompt(prompts: readonly PromptDefinition[], name: string): PromptDefinition {
   const prompt = prompts.find((candidate) => candidate.name === name);
   if (prompt !== undefined) return prompt;
-  const known = prompts.map((candidate) => candidate.name).join(', ');
-  return refuse(`there is no prompt ${JSON.stringify(name.slice(0, 80))}; there are ${known}`);
+  const available = prompts.map((candidate) => candidate.name).join(', ');
+  return failInvalidParams(`there is no prompt ${JSON.stringify(name.slice(0, 80))}; available prompts: ${available}`);
 }
 
 function describeArgument(description: string, values: readonly string[] | undefined): string {
   return values === undefined ? description : `${description} For example ${values.join(', ')}.`;
 }
 
-function checkArguments(prompt: PromptDefinition, given: Readonly<Record<string, string>>): Map<string, string> {
-  const values = new Map(Object.entries(given));
+function checkArguments(prompt: PromptDefinition, args: Readonly<Record<string, string>>): Map<string, string> {
+  const values = new Map(Object.entries(args));
   for (const [name, value] of values) {
     if (!prompt.arguments.some((argument) => argument.name === name)) {
-      const known = prompt.arguments.map((argument) => argument.name).join(', ');
-      return refuse(`prompt ${prompt.name} has no argument ${JSON.stringify(name.slice(0, 80))}; it has ${known}`);
+      const available = prompt.arguments.map((argument) => argument.name).join(', ');
+      return failInvalidParams(
+        `prompt ${prompt.name} has no argument ${JSON.stringify(name.slice(0, 80))}; its arguments are ${available}`,
+      );
     }
     if (value.length > ARGUMENT_LENGTH_MAX) {
-      return refuse(`argument ${name} has ${value.length} characters; the limit is ${ARGUMENT_LENGTH_MAX}`);
+      return failInvalidParams(`argument ${name} has ${value.length} characters; the limit is ${ARGUMENT_LENGTH_MAX}`);
     }
   }
   const missing = prompt.arguments.find(({ name, required }) => required && (values.get(name) ?? '').trim() === '');
   if (missing === undefined) return values;
-  return refuse(`prompt ${prompt.name} needs the argument ${missing.name}: ${missing.description}`);
+  return failInvalidParams(`prompt ${prompt.name} requires the argument ${missing.name}: ${missing.description}`);
 }
 
-function refuse(message: string): never {
+function failInvalidParams(message: string): never {
   throw new ProtocolError(ProtocolErrorCode.InvalidParams, message);
 }

@@ -1,13 +1,10 @@
-/**
- * A prompt that hosts offer to people: a text with placeholders for arguments. The texts are the Markdown files in
- * `prompts/`.
- */
+/** An MCP prompt: a template with placeholders for arguments. The templates are the Markdown files in `prompts/`. */
 
 export interface PromptArgument {
   readonly name: string;
   readonly description: string;
   readonly required: boolean;
-  /** Values that hosts complete; others are accepted too, since the reader is a model. */
+  /** Suggested values for completion. Other values are accepted too, since a model interprets them. */
   readonly values?: readonly string[];
 }
 

@@ -1,6 +1,4 @@
-/**
- * The resources: the persona, the glossary, the literature, the whole schemas of the tools, and stored runs.
- */
+/** The MCP resources: the persona, the glossary, the bibliography, the full tool schemas and stored runs. */
 import type { Resource, ResourceTemplateType } from '@modelcontextprotocol/server';
 import type { BibliographyEntry, GlossaryEntry } from '../../catalog/knowledge/entries.ts';
 import type { RunDescription } from '../../runtime/registry/define-tool.ts';
@@ -17,7 +15,7 @@ export interface ResourceText {
   readonly text: string;
 }
 
-export interface ResourceCatalogue {
+export interface ResourceCatalog {
   /** In a fixed order. */
   readonly listed: Resource[];
   readonly templates: ResourceTemplateType[];
@@ -27,7 +25,7 @@ export interface ResourceCatalogue {
   read(uri: string): Promise<ResourceText | undefined>;
 }
 
-export function createResourceCatalogue(dependencies: ServerDependencies): ResourceCatalogue {
+export function createResourceCatalogue(dependencies: ServerDependencies): ResourceCatalog {
   const { registry, runs, agentCard, knowledge } = dependencies;
   const { bibliography, glossary } = knowledge;
   const fixed = new Map<string, Resource & { readonly render: () => string }>(
@@ -36,7 +34,7 @@ export function createResourceCatalogue(dependencies: ServerDependencies): Resou
         uri: 'quorate://agent',
         name: 'agent',
         title: 'The persona',
-        description: 'How quorate works: scope, tools, method, form of its answers.',
+        description: 'How quorate works: scope, tools, method and answer format.',
         mimeType: MARKDOWN,
         render: () => agentCard,
       },
@@ -44,7 +42,7 @@ export function createResourceCatalogue(dependencies: ServerDependencies): Resou
         uri: 'quorate://glossary',
         name: 'glossary',
         title: 'Glossary',
-        description: "The field's terms as answers use them.",
+        description: 'Distributed-systems terms as used in results.',
         mimeType: MARKDOWN,
         render: () => renderGlossary(glossary),
       },
@@ -52,7 +50,7 @@ export function createResourceCatalogue(dependencies: ServerDependencies): Resou
         uri: 'quorate://references',
         name: 'references',
         title: 'Literature',
-        description: 'Every paper and document that answers cite, listed by id.',
+        description: 'Every paper and document that results cite, listed by id.',
         mimeType: MARKDOWN,
         render: () => renderBibliography(bibliography),
       },
@@ -94,7 +92,7 @@ const TEMPLATES: ResourceTemplateType[] = [
     uriTemplate: 'quorate://references/{id}',
     name: 'reference',
     title: 'A reference',
-    description: 'One paper or document, by the id in references[].id of an answer.',
+    description: 'One paper or document, by the id in references[].id of a result.',
     mimeType: JSON_TYPE,
   },
   {
@@ -108,7 +106,7 @@ const TEMPLATES: ResourceTemplateType[] = [
     uriTemplate: 'quorate://runs/{id}',
     name: 'run',
     title: 'A stored result',
-    description: 'What a stored run contains, by the run.id of an answer, and how to page through it.',
+    description: 'The contents of a stored run, by the run.id of a result, and how to page through it.',
     mimeType: JSON_TYPE,
   },
 ];
@@ -132,7 +130,7 @@ function renderBibliography(entries: readonly BibliographyEntry[]): string {
 function renderRun(run: RunDescription): string {
   const part = run.parts[0]?.name;
   const call = `read_run ${JSON.stringify({ run_id: run.id, part })}`;
-  return renderJson({ ...run, how_to_page: `${call}; repeat with the next_cursor of each answer as cursor.` });
+  return renderJson({ ...run, how_to_page: `${call}; repeat with the next_cursor of each page as cursor.` });
 }
 
 function renderJson(value: unknown): string {

@@ -4,16 +4,16 @@
 import { ProtocolError, ProtocolErrorCode, ResourceNotFoundError, type Server } from '@modelcontextprotocol/server';
 import { FailureError, renderFailure } from '../../kernel/failure.ts';
 import { showsPages, VIEWER } from './person-pages.ts';
-import type { ResourceCatalogue, ResourceText } from './resource-catalogue.ts';
+import type { ResourceCatalog, ResourceText } from './resource-catalogue.ts';
 
-export function serveResources(server: Server, catalogue: ResourceCatalogue): void {
+export function serveResources(server: Server, catalog: ResourceCatalog): void {
   server.setRequestHandler('resources/list', (_, context) => ({
-    resources: showsPages(server, context) ? [...catalogue.listed, VIEWER] : catalogue.listed,
+    resources: showsPages(server, context) ? [...catalog.listed, VIEWER] : catalog.listed,
   }));
-  server.setRequestHandler('resources/templates/list', () => ({ resourceTemplates: catalogue.templates }));
+  server.setRequestHandler('resources/templates/list', () => ({ resourceTemplates: catalog.templates }));
   server.setRequestHandler('resources/read', async ({ params: { uri } }) => {
     if (uri === VIEWER.uri) return { contents: [await readViewer()] };
-    const resource = await readResource(catalogue, uri);
+    const resource = await readResource(catalog, uri);
     if (resource === undefined) throw new ResourceNotFoundError(uri, `there is no resource ${uri.slice(0, 200)}`);
     return { contents: [{ uri, ...resource }] };
   });
@@ -26,12 +26,12 @@ async function readViewer() {
   return { uri, mimeType, text: renderViewer(), _meta };
 }
 
-async function readResource(catalogue: ResourceCatalogue, uri: string): Promise<ResourceText | undefined> {
+async function readResource(catalog: ResourceCatalog, uri: string): Promise<ResourceText | undefined> {
   try {
-    return await catalogue.read(uri);
+    return await catalog.read(uri);
   } catch (error) {
     if (!(error instanceof FailureError)) throw error;
-    // A run that is not stored is a missing resource; anything else is an error of the server.
+    // A missing run is a missing resource; any other failure is a server error.
     if (error.failure.code === 'run/not_found') throw new ResourceNotFoundError(uri, renderFailure(error.failure));
     throw new ProtocolError(ProtocolErrorCode.InternalError, renderFailure(error.failure));
   }

@@ -1,6 +1,4 @@
-/**
- * The parts of the server. They are passed in, so that standard input, HTTP and tests serve the same thing.
- */
+/** The server's dependencies. They are injected so that stdio, HTTP and tests serve the same content. */
 import type { Logger } from 'pino';
 import type { BibliographyEntry, GlossaryEntry } from '../../catalog/knowledge/entries.ts';
 import type { RunReader } from '../../runtime/registry/define-tool.ts';
@@ -8,7 +6,7 @@ import type { ToolRegistry } from '../../runtime/registry/tool-registry.ts';
 import type { ToolExecutor } from '../../runtime/runs/tool-executor.ts';
 import type { PromptDefinition } from './prompt.ts';
 
-/** Claude Code cuts off longer instructions. */
+/** Claude Code truncates longer instructions. */
 export const INSTRUCTIONS_LENGTH_MAX = 4_096;
 
 export interface ServerDependencies {

@@ -1,6 +1,4 @@
-/**
- * How the server handles rare behaviour of executors and stores, in memory.
- */
+/** Tests in memory how the server handles edge cases of executors and stores. */
 import { InMemoryTransport } from '@modelcontextprotocol/server';
 import { pino } from 'pino';
 import { expect, onTestFinished, test } from 'vitest';
@@ -37,10 +35,10 @@ const DEPENDENCIES: ServerDependencies = {
 };
 
 async function connect(changes: Partial<ServerDependencies>): Promise<ContractClient> {
-  const [here, there] = InMemoryTransport.createLinkedPair();
+  const [clientTransport, serverTransport] = InMemoryTransport.createLinkedPair();
   const server = await createServerFactory({ ...DEPENDENCIES, ...changes })({ era: 'legacy' });
-  await server.connect(there);
-  const client = await connectLegacy(here);
+  await server.connect(serverTransport);
+  const client = await connectLegacy(clientTransport);
   onTestFinished(() => client.close());
   return client;
 }
@@ -60,9 +58,9 @@ test('glossary and literature are readable lists', async () => {
   expect(await textOf(client, 'quorate://agent')).toBe('the card');
 });
 
-test('a store that cannot be read is an error of the server, not a resource that is missing', async () => {
+test('an unreadable store is a server error, not a missing resource', async () => {
   const describe = async (): Promise<never> =>
-    fail('run/store_unavailable', { message: 'no disk', nextStep: 'Mend it.' });
+    fail('run/store_unavailable', { message: 'no disk', nextStep: 'Fix it.' });
   const client = await connect({ runs: { ...createMemoryRunStore(), describe } });
   const reading = client.readResource(`quorate://runs/${'0'.repeat(32)}`);
   await expect(reading).rejects.toMatchObject({
@@ -71,7 +69,7 @@ test('a store that cannot be read is an error of the server, not a resource that
   });
 });
 
-test('progress that does not grow is not passed on', async () => {
+test('does not forward progress that does not increase', async () => {
   const executor = executorOf(async (_name, _args, { progress } = {}) => {
     for (const done of [1, 3, 2, 3, 4]) progress?.(done, 4, `step ${done}`);
     return { ok: true, value: { summary: 'done' } };
@@ -96,6 +94,6 @@ test('if the executor rejects, the client gets a protocol error, and the connect
   await client.roundTrip();
 });
 
-test('instructions that hosts would cut are refused at the start', () => {
+test('rejects instructions that hosts would truncate, at startup', () => {
   expect(() => createServerFactory({ ...DEPENDENCIES, instructions: 'x'.repeat(4_097) })).toThrow(InvariantError);
 });

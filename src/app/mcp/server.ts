@@ -1,9 +1,9 @@
 /**
- * The MCP server: one factory from which both transports make one instance per connection (or, over HTTP, per request),
- * and which serves both generations of the protocol, 2026-07-28 and the handshake before it.
+ * The MCP server factory. Both transports use it to create one instance per connection (per request over HTTP). It
+ * serves both protocol generations: 2026-07-28 and the earlier handshake-based versions.
  *
- * It is built on the SDK's low-level server. The high-level one would check arguments and answers itself, with its own
- * messages; here the registry does that, so that every caller gets the same ones.
+ * It uses the SDK's low-level server. The high-level server would validate arguments and results with its own messages;
+ * here the registry validates them, so that every caller gets the same messages.
  */
 import { type McpServerFactory, Server } from '@modelcontextprotocol/server';
 import { invariant } from '../../kernel/invariant.ts';
@@ -16,7 +16,7 @@ import { describeTools, serveTools } from './tool-requests.ts';
 
 /** Lists change only with the version, and are the same for every client. */
 const LIST_CACHE = { ttlMs: 5 * 60 * 1000, cacheScope: 'public' } as const;
-/** Tools and resources name the viewer only to hosts that can show it. */
+/** The tool and resource lists vary by host, because they mention the viewer only to hosts that support it. */
 const HOST_LIST_CACHE = { ...LIST_CACHE, cacheScope: 'private' } as const;
 
 export function createServerFactory(dependencies: ServerDependencies): McpServerFactory {
@@ -24,7 +24,7 @@ export function createServerFactory(dependencies: ServerDependencies): McpServer
   invariant(instructions.length <= INSTRUCTIONS_LENGTH_MAX, 'instructions are short enough to be shown in full');
   // Created once, since an instance lives for only one request over HTTP.
   const listedTools = describeTools(registry);
-  const catalogue = createResourceCatalogue(dependencies);
+  const catalog = createResourceCatalogue(dependencies);
 
   return () => {
     const server = new Server(
@@ -44,8 +44,8 @@ export function createServerFactory(dependencies: ServerDependencies): McpServer
     server.onerror = (error) => logger.warn({ error: error.message.slice(0, 500) }, 'protocol error');
     serveTools(server, listedTools, dependencies);
     servePrompts(server, dependencies.prompts);
-    serveResources(server, catalogue);
-    serveCompletions(server, dependencies.prompts, catalogue);
+    serveResources(server, catalog);
+    serveCompletions(server, dependencies.prompts, catalog);
     return server;
   };
 }

@@ -1,6 +1,4 @@
-/**
- * Bad input and the end of connections over standard input and output, with raw lines to a real child process.
- */
+/** Tests invalid input and shutdown over stdio, by sending raw lines to a real child process. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -29,7 +27,7 @@ const end = async (): Promise<void> => {
   await server.exit;
 };
 
-/** An open connection, and the answers to its requests by id. */
+/** Opens a connection and matches responses to requests by id. */
 async function open(env: Record<string, string> = {}) {
   server = startChild([script], { QUORATE_STATE_DIR: state, ...env });
   const waiting = new Map<unknown, (message: Message) => void>();
@@ -38,15 +36,15 @@ async function open(env: Record<string, string> = {}) {
     if (message.id === undefined) notifications.push(message);
     else waiting.get(message.id)?.(message);
   };
-  const answerTo = (id: unknown): Promise<Message> =>
+  const responseTo = (id: unknown): Promise<Message> =>
     new Promise((resolve, reject) => {
       waiting.set(id, resolve);
       void server.exit.then((code) => reject(new Error(`the server ended with ${code}: ${server.stderr()}`)));
     });
   const request = (id: unknown, method: string, params: object = {}): Promise<Message> => {
-    const answer = answerTo(id);
+    const response = responseTo(id);
     server.send({ jsonrpc: '2.0', id, method, params });
-    return answer;
+    return response;
   };
   const clientInfo = { name: 'raw', version: '1' };
   await request(0, 'initialize', { protocolVersion: '2025-11-25', capabilities: {}, clientInfo });
@@ -56,7 +54,7 @@ async function open(env: Record<string, string> = {}) {
   const until = async (condition: () => boolean): Promise<void> => {
     while (!condition()) await new Promise((resolve) => setTimeout(resolve, 5));
   };
-  return { request, answerTo, call, until, notifications };
+  return { request, responseTo, call, until, notifications };
 }
 
 describe('a bad line does not end the connection', () => {
@@ -69,16 +67,16 @@ describe('a bad line does not end the connection', () => {
 
   test.each([
     ['not JSON', 'this is not JSON\n'],
-    ['half of JSON', '{"jsonrpc":"2.0","id":1,\n'],
+    ['truncated JSON', '{"jsonrpc":"2.0","id":1,\n'],
     ['JSON that is not JSON-RPC', '{"hello":"world"}\n'],
     ['a list', '[1,2,3]\n'],
     ['a batch', '[{"jsonrpc":"2.0","id":5,"method":"ping"}]\n'],
     ['an empty line', '\n\r\n'],
     ['bytes that are not text', '\xff\xfe\0\n'],
-    ['an answer that nobody asked for', '{"jsonrpc":"2.0","id":99,"result":{}}\n'],
-    ['a notification that nobody knows', '{"jsonrpc":"2.0","method":"notifications/nothing"}\n'],
+    ['an unsolicited response', '{"jsonrpc":"2.0","id":99,"result":{}}\n'],
+    ['an unknown notification', '{"jsonrpc":"2.0","method":"notifications/nothing"}\n'],
     [
-      'nesting without end',
+      'extremely deep nesting',
       `{"jsonrpc":"2.0","id":"deep","method":"ping","params":${'['.repeat(200_000)}${']'.repeat(200_000)}}\n`,
     ],
   ])('%s', async (_, line) => {
@@ -88,15 +86,15 @@ describe('a bad line does not end the connection', () => {
     expect(server.strayLines).toEqual([]);
   });
 
-  test('a line that is too long is answered with its id, at either end', async () => {
-    const { request, answerTo } = connection;
+  test('an overlong line gets an error response with its id, whether the id comes first or last', async () => {
+    const { request, responseTo } = connection;
     const huge = `"method":"tools/call","params":{"name":"${'x'.repeat(LINE_BYTES_MAX)}"}`;
-    const answers = [answerTo(7), answerTo('eight')];
+    const responses = [responseTo(7), responseTo('eight')];
     server.send(`{"jsonrpc":"2.0","id":7,${huge}}\n`);
     server.send(`{${huge},"jsonrpc":"2.0","id":"eight"}\n`);
     server.send(`{"jsonrpc":"2.0",${huge}}\n`);
-    for (const answer of await Promise.all(answers)) {
-      expect(answer.error).toMatchObject({
+    for (const response of await Promise.all(responses)) {
+      expect(response.error).toMatchObject({
         code: -32_600,
         message: expect.stringContaining(`the limit is ${LINE_BYTES_MAX}`),
       });
@@ -104,14 +102,14 @@ describe('a bad line does not end the connection', () => {
     expect(await request(9, 'ping')).toMatchObject({ result: {} });
   });
 
-  test('a request nested without end, with keys that could reach a prototype, is refused', async () => {
-    const { request, answerTo } = connection;
-    const answers = ['deep', 'proto'].map(answerTo);
+  test('rejects extremely deep nesting, and strips prototype pollution keys', async () => {
+    const { request, responseTo } = connection;
+    const responses = ['deep', 'proto'].map(responseTo);
     const call = (id: string, args: string): string =>
       `{"jsonrpc":"2.0","id":"${id}","method":"tools/call","params":{"name":"compute_slowly","arguments":${args}}}\n`;
     server.send(call('deep', `{"million_steps":${'['.repeat(100_000)}${']'.repeat(100_000)}}`));
     server.send(call('proto', '{"million_steps":1,"__proto__":{"seed":7}}'));
-    const [deep, proto] = await Promise.all(answers);
+    const [deep, proto] = await Promise.all(responses);
     expect(deep).toMatchObject({ result: { isError: true } });
     // The SDK removes such a key first.
     expect(proto).toMatchObject({ result: { structuredContent: { seed: 0 } } });
@@ -119,10 +117,10 @@ describe('a bad line does not end the connection', () => {
   });
 });
 
-describe('the end', () => {
+describe('shutdown', () => {
   afterEach(end);
 
-  test('of standard input ends the process', async () => {
+  test('happens when standard input closes', async () => {
     const { call } = await open();
     await call(1, 'misbehave', { how: 'print' });
     server.child.stdin.end();
@@ -130,10 +128,10 @@ describe('the end', () => {
     expect([server.strayLines, server.stderr()]).toEqual([[], '']);
   });
 
-  test('of standard input comes after the last answer, as for printf in a pipe', async () => {
+  test('on end of input waits for the last response, as with printf in a pipe', async () => {
     server = startChild([script], { QUORATE_STATE_DIR: state });
-    const answers: Record<string, unknown>[] = [];
-    server.onMessage = (message) => answers.push(message);
+    const responses: Record<string, unknown>[] = [];
+    server.onMessage = (message) => responses.push(message);
     const call = { name: 'compute_slowly', arguments: { million_steps: 60 } };
     const initialize = {
       protocolVersion: '2025-11-25',
@@ -143,35 +141,35 @@ describe('the end', () => {
     server.send({ jsonrpc: '2.0', id: 1, method: 'initialize', params: initialize });
     server.child.stdin.end(JSON.stringify({ jsonrpc: '2.0', id: 2, method: 'tools/call', params: call }));
     expect(await server.exit).toBe(0);
-    expect(answers.find(({ id }) => id === 2)).toMatchObject({
+    expect(responses.find(({ id }) => id === 2)).toMatchObject({
       result: { structuredContent: { summary: 'finished' } },
     });
     expect(server.stderr()).toBe('');
   });
 
-  test.each(['SIGTERM', 'SIGINT'] as const)('by %s: the call in flight is answered first', async (signal) => {
+  test.each(['SIGTERM', 'SIGINT'] as const)('on %s lets the call in flight finish first', async (signal) => {
     const { call, until, notifications } = await open();
-    const answer = call(1, 'compute_slowly', { million_steps: 20 });
+    const response = call(1, 'compute_slowly', { million_steps: 20 });
     await until(() => notifications.length > 0);
     server.child.kill(signal);
-    expect(await answer).toMatchObject({ result: { structuredContent: { summary: 'finished' } } });
+    expect(await response).toMatchObject({ result: { structuredContent: { summary: 'finished' } } });
     expect(await server.exit).toBe(0);
     expect([server.strayLines, server.stderr()]).toEqual([[], '']);
   });
 
-  test('by SIGTERM comes within seconds; a call that takes longer is answered, and named in the log', {
+  test('on SIGTERM takes only seconds; a longer call is canceled and logged', {
     timeout: 20_000,
   }, async () => {
     const { call, until, notifications } = await open();
-    const answer = call(1, 'wait_for_abort');
+    const response = call(1, 'wait_for_abort');
     await until(() => notifications.length > 0);
     server.child.kill('SIGTERM');
-    expect(JSON.stringify(await answer)).toContain('call/cancelled');
+    expect(JSON.stringify(await response)).toContain('call/cancelled');
     expect(await server.exit).toBe(0);
     expect(server.stderr()).toContain('"cutOff":1');
   });
 
-  test('by a second signal comes at once', async () => {
+  test('on a second signal is immediate', async () => {
     const { call, until, notifications } = await open({ QUORATE_LOG: 'info' });
     call(1, 'wait_for_abort').catch(() => {});
     await until(() => notifications.length > 0);
@@ -181,7 +179,7 @@ describe('the end', () => {
     expect(await server.exit).toBe(143);
   });
 
-  test('a client that no longer reads ends the server quietly', async () => {
+  test('is silent if the client closes its read end', async () => {
     const { until } = await open();
     server.child.stdout.destroy();
     let exited = false;
@@ -202,21 +200,21 @@ describe('the end', () => {
     ).toEqual([]);
   });
 
-  test('a host that writes and does not read yet costs bounded memory, and gets all its answers later', async () => {
+  test('loses no responses, and memory stays bounded, if the host writes before it reads', async () => {
     await open();
     server.child.stdout.pause();
     const ids = Array.from({ length: 3_000 }, (_, index) => index + 1);
-    const answered = new Set<unknown>();
-    server.onMessage = ({ id }) => answered.add(id);
+    const responded = new Set<unknown>();
+    server.onMessage = ({ id }) => responded.add(id);
     for (const id of ids) server.send({ jsonrpc: '2.0', id, method: 'tools/list', params: {} });
     await new Promise((resolve) => setTimeout(resolve, 500));
     server.child.stdout.resume();
     server.child.stdin.end();
     expect(await server.exit).toBe(0);
-    expect([answered.size, server.stderr()]).toEqual([ids.length, '']);
+    expect([responded.size, server.stderr()]).toEqual([ids.length, '']);
   });
 
-  test('a closed log does not end the server', async () => {
+  test('is not triggered by a closed log stream', async () => {
     const { request, call } = await open({ QUORATE_LOG: 'debug' });
     server.child.stderr.destroy();
     for (let id = 1; id < 5; id++) await call(id, 'misbehave', { how: 'print' });

@@ -1,23 +1,26 @@
 /**
- * Serves over standard input and output, until the client closes its end.
+ * Serves over standard input and output until the client closes its end.
  *
- * Then it answers what was asked and ends: `printf … | quorate serve` works. SIGTERM and SIGINT end it too, but whoever
- * sends them soon kills: calls get a few seconds, and are then answered as cancelled, which the log says. A second signal
- * ends the process at once. A broken pipe (the client is gone) ends it quietly; a line that is too long or not JSON is
- * dropped.
+ * The server then finishes pending requests and exits, so `printf … | quorate serve` works. SIGTERM and SIGINT also
+ * stop it, but SIGKILL usually follows soon, so calls get only a few seconds before they are canceled and logged. A
+ * second signal exits immediately. A broken pipe (the client is gone) stops the server silently. Overlong or non-JSON
+ * lines are dropped.
  */
 import { StdioServerTransport, serveStdio } from '@modelcontextprotocol/server/stdio';
 import { CALL_TIME_MAX_MS } from '../../runtime/runs/worker-pool.ts';
 import { createLineGuard, type DroppedLine, LINE_BYTES_MAX, NEWLINE } from './line-guard.ts';
+import { trackPendingRequests } from './pending-requests.ts';
 import { createServerFactory } from './server.ts';
 import type { ServerDependencies } from './server-dependencies.ts';
-import { countUnanswered } from './unanswered.ts';
 
 /** Hosts kill a server that takes longer than a few seconds. */
 const DRAIN_MS = 5_000;
-/** A host that writes and does not read is read no further. Much, because some write all their requests first. */
+/**
+ * Backpressure threshold: input is paused while this much output is unread. It is high because some hosts write all
+ * their requests first.
+ */
 const UNREAD_BYTES_MAX = 16 * 1024 * 1024;
-/** Time to send the last answers. */
+/** Time allowed for sending the last responses. */
 const FLUSH_MS = 250;
 const INVALID_REQUEST = -32_600;
 /** The signals that end a server, with their numbers: a shell reports 128 + the number as the exit code. */
@@ -29,15 +32,15 @@ export type StdioHost = Pick<NodeJS.Process, 'stdin' | 'stdout' | 'on' | 'off' |
 /** Resolves when the connection is over and the executor is closed. */
 export async function serveOverStdio(dependencies: ServerDependencies, host: StdioHost): Promise<void> {
   const { logger } = dependencies;
-  const refuse = (line: DroppedLine): void => {
+  const onDroppedLine = (line: DroppedLine): void => {
     logger.warn({ bytes: line.bytes }, 'dropped a line that is too long');
-    if (line.requestId !== undefined) host.stdout.write(refusalOf(line));
+    if (line.requestId !== undefined) host.stdout.write(errorResponseFor(line));
   };
-  const guard = createLineGuard(LINE_BYTES_MAX, refuse, (goOn) => {
-    if (host.stdout.writableLength < UNREAD_BYTES_MAX) goOn();
-    else host.stdout.once('drain', goOn);
+  const guard = createLineGuard(LINE_BYTES_MAX, onDroppedLine, (resume) => {
+    if (host.stdout.writableLength < UNREAD_BYTES_MAX) resume();
+    else host.stdout.once('drain', resume);
   });
-  // Every answer that is not read yet listens.
+  // Every unread response adds a listener.
   host.stdout.setMaxListeners(0);
   // Room for a whole line and the start of the next; the guard sets the real limit.
   const transport = new StdioServerTransport(guard, host.stdout, { maxBufferSize: 2 * LINE_BYTES_MAX });
@@ -45,19 +48,19 @@ export async function serveOverStdio(dependencies: ServerDependencies, host: Std
     transport,
     onerror: (error) => logger.warn({ error: error.message.slice(0, 500) }, 'connection error'),
   });
-  const over = whenClosed(transport);
-  const unanswered = countUnanswered(transport);
+  const disconnected = whenClosed(transport);
+  const pending = trackPendingRequests(transport);
   host.stdin.pipe(guard, { end: false });
   const finish = async (limitMs: number): Promise<void> => {
     host.stdin.unpipe(guard);
-    // What was read is still on its way to the connection.
+    // Wait until buffered input has reached the connection.
     do await new Promise((resolve) => setImmediate(resolve));
     while (guard.readableLength + guard.writableLength > 0);
-    const cutOff = await unanswered.idle(limitMs);
+    const cutOff = await pending.idle(limitMs);
     if (cutOff > 0) {
-      logger.warn({ cutOff, afterMs: limitMs }, 'requests cut off');
+      logger.warn({ cutOff, afterMs: limitMs }, 'requests aborted');
       await dependencies.executor.close();
-      await unanswered.idle(FLUSH_MS);
+      await pending.idle(FLUSH_MS);
     }
     await connection.close();
   };
@@ -79,7 +82,7 @@ export async function serveOverStdio(dependencies: ServerDependencies, host: Std
   host.stdin.once('end', onEnd);
   for (const signal of Object.keys(SIGNALS)) host.on(signal, stop);
 
-  await over;
+  await disconnected;
   host.stdin.off('end', onEnd);
   host.stdin.unpipe(guard);
   // An unread stream does not keep the process alive.
@@ -99,7 +102,7 @@ function whenClosed(transport: StdioServerTransport): Promise<void> {
   });
 }
 
-function refusalOf({ bytes, requestId }: DroppedLine): string {
+function errorResponseFor({ bytes, requestId }: DroppedLine): string {
   const message = `the request has ${bytes} bytes; the limit is ${LINE_BYTES_MAX}`;
   return `${JSON.stringify({ jsonrpc: '2.0', id: requestId, error: { code: INVALID_REQUEST, message } })}\n`;
 }

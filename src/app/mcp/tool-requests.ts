@@ -1,8 +1,8 @@
 /**
- * `tools/list` and `tools/call`.
+ * Handles `tools/list` and `tools/call`.
  *
- * An answer is structured content, repeated as text for hosts that ignore the former. A failure is only text, marked as
- * an error, which hosts show. Only an unknown tool is a protocol error.
+ * A result is returned as structured content, and repeated as text for hosts that ignore structured content. A failure
+ * is returned as text with `isError`, which hosts display. Only an unknown tool is a protocol error.
  */
 import { performance } from 'node:perf_hooks';
 import {
@@ -24,10 +24,13 @@ import type { CallOptions } from '../../runtime/runs/tool-executor.ts';
 import { pageReceiver, showsPages, withViews } from './person-pages.ts';
 import type { ServerDependencies, ServerLogger } from './server-dependencies.ts';
 
-/** Who asks, over HTTP: set by the server on the request that it passes on, whatever the client sent. */
+/**
+ * Carries the client identity over HTTP. The server overwrites it on every forwarded request, so clients cannot spoof
+ * it.
+ */
 export const CLIENT_HEADER = 'x-quorate-client';
 
-/** The tools as they are listed, in the order of the registry. */
+/** The `tools/list` entries, in registry order. */
 export function describeTools(registry: ToolRegistry): Tool[] {
   return registry.tools.map((tool: AnyTool) => ({
     name: tool.name,
@@ -53,22 +56,22 @@ export function serveTools(server: Server, tools: Tool[], { registry, executor, 
     const outcome = await executor.call(params.name, params.arguments ?? {}, options);
     const code = outcome.ok ? 'ok' : outcome.failure.code;
     logger.info({ tool: params.name, outcome: code, ms: Math.round(performance.now() - startMs) }, 'tool call');
-    if (outcome.ok) warnOfLoss(outcome.value, params.name, logger);
+    if (outcome.ok) warnIfNotStored(outcome.value, params.name, logger);
     const content: CallToolResult['content'] = [{ type: 'text', text: renderOutcome(outcome) }];
     if (!outcome.ok) return { content, isError: true };
     return { content, structuredContent: { ...outcome.value }, ...view?.meta() };
   });
 }
 
-/** The caller reads it in the answer; the operator, who can mend it, reads the log. */
-function warnOfLoss({ next_steps: steps }: ToolAnswer, tool: string, logger: ServerLogger): void {
+/** The caller sees the notice in the result, but only the operator can fix the store, so it is also logged. */
+function warnIfNotStored({ next_steps: steps }: ToolAnswer, tool: string, logger: ServerLogger): void {
   const notices = Array.isArray(steps) ? steps.filter((step) => String(step).includes(NOT_STORED_PREFIX)) : [];
   for (const notice of notices) logger.warn({ tool, notice: String(notice).slice(0, 500) }, 'details not stored');
 }
 
 /**
- * Notifies the client of progress if it asked for that. The protocol requires the progress to increase with each
- * report.
+ * Sends progress notifications if the client requested them. The protocol requires progress to increase with each
+ * notification.
  */
 function progressOf({ mcpReq }: ServerContext, logger: ServerLogger): Pick<CallOptions, 'progress'> {
   const progressToken = mcpReq._meta?.progressToken;

@@ -1,6 +1,4 @@
-/**
- * Access tokens of a local issuer: its metadata, its keys, and what it may not do.
- */
+/** Tests access token verification against a local issuer, including metadata discovery and key fetching. */
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { exportJWK, generateKeyPair, type JWTPayload, SignJWT } from 'jose';
@@ -8,13 +6,13 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } fr
 import { FailureError } from '../../../kernel/failure.ts';
 import type { HttpOptions } from './http-service.ts';
 import { type Probe, startProbe } from './testdata/probe-server.ts';
-import { type Answer, answerOf, post } from './testdata/test-clients.ts';
+import { post, readResponse, type TestResponse } from './testdata/test-clients.ts';
 
 const AUDIENCE = 'https://quorate.example.com/mcp';
 const METADATA_URL = 'https://quorate.example.com/.well-known/oauth-protected-resource/mcp';
 
 const signer = await generateKeyPair('ES256', { extractable: true });
-const stranger = await generateKeyPair('ES256', { extractable: true });
+const untrustedSigner = await generateKeyPair('ES256', { extractable: true });
 
 /** Documents by path; anything else is 404. */
 const documents = new Map<string, unknown>();
@@ -77,10 +75,10 @@ async function token({
   return new SignJWT(kept).setProtectedHeader({ alg: 'ES256', kid, ...(typ !== undefined && { typ }) }).sign(key);
 }
 
-const call = ({ service }: Probe, bearer: string): Promise<Answer> =>
+const call = ({ service }: Probe, bearer: string): Promise<TestResponse> =>
   post(service.url, undefined, { authorization: `Bearer ${bearer}` });
 
-test('a token of the issuer is accepted; its keys are found through its metadata and fetched once', async () => {
+test('accepts a token from the issuer, discovering its keys through metadata and fetching them once', async () => {
   const probe = await start();
   for (const claims of [{}, { aud: ['other', AUDIENCE] }]) {
     expect((await call(probe, await token({ claims }))).status).toBe(200);
@@ -98,17 +96,17 @@ test.each<[string, () => Promise<string> | string]>([
   ['expired', () => token({ claims: { exp: PAST_S } })],
   ['without expiry', () => token({ without: 'exp' })],
   ['not valid yet', () => token({ claims: { nbf: PAST_S * 2 } })],
-  ['of another issuer', () => token({ claims: { iss: 'https://evil.example' } })],
+  ['from another issuer', () => token({ claims: { iss: 'https://evil.example' } })],
   ['without issuer', () => token({ without: 'iss' })],
   ['for another audience', () => token({ claims: { aud: 'https://other.example.com/mcp' } })],
-  ['for an audience that begins like this one', () => token({ claims: { aud: `${AUDIENCE}/more` } })],
+  ['for an audience that has this audience as a prefix', () => token({ claims: { aud: `${AUDIENCE}/more` } })],
   ['without audience', () => token({ without: 'aud' })],
-  ['that ends a session', () => token({ typ: 'logout+jwt' })],
-  ['of a type that only resembles', () => token({ typ: 'dpop+jwt' })],
+  ['of type logout+jwt', () => token({ typ: 'logout+jwt' })],
+  ['of type dpop+jwt', () => token({ typ: 'dpop+jwt' })],
   ['whose type is a number', () => token({ typ: 5 as never })],
   ['whose type is a list', () => token({ typ: ['JWT'] as never })],
-  ['signed by a stranger', () => token({ key: stranger.privateKey })],
-  ['of an unknown key', () => token({ kid: 'two' })],
+  ['signed with an untrusted key', () => token({ key: untrustedSigner.privateKey })],
+  ['with an unknown key id', () => token({ kid: 'two' })],
   [
     'with a changed payload',
     async () => {
@@ -134,20 +132,20 @@ test.each<[string, () => Promise<string> | string]>([
     },
   ],
   ['that is not a JWT', () => 'opaque-token-of-some-length'],
-])('a token %s is refused', async (_, make) => {
-  const answer = await call(await start(), await make());
-  expect([answer.status, answer.data.code]).toEqual([401, 'http/unauthorized']);
-  expect(answer.headers.get('www-authenticate')).toBe(
+])('rejects a token %s', async (_, make) => {
+  const response = await call(await start(), await make());
+  expect([response.status, response.data.code]).toEqual([401, 'http/unauthorized']);
+  expect(response.headers.get('www-authenticate')).toBe(
     `Bearer error="invalid_token", resource_metadata="${METADATA_URL}"`,
   );
 });
 
-test('without a token the answer says where to find the issuer', async () => {
+test('a request without a token gets a challenge that points to the issuer', async () => {
   const { service } = await start();
-  const answer = await post(service.url);
-  expect(answer.headers.get('www-authenticate')).toBe(`Bearer resource_metadata="${METADATA_URL}"`);
+  const response = await post(service.url);
+  expect(response.headers.get('www-authenticate')).toBe(`Bearer resource_metadata="${METADATA_URL}"`);
   for (const path of ['/.well-known/oauth-protected-resource', '/.well-known/oauth-protected-resource/mcp']) {
-    const metadata = await answerOf(await fetch(new URL(path, service.url)));
+    const metadata = await readResponse(await fetch(new URL(path, service.url)));
     expect(JSON.parse(metadata.text)).toEqual({
       resource: AUDIENCE,
       authorization_servers: [issuer],
@@ -172,7 +170,7 @@ describe('the keys', () => {
 
   test.each<[string, () => void]>([
     [
-      'that the metadata of another issuer names',
+      'listed in the metadata of another issuer',
       () =>
         documents.set('/.well-known/oauth-authorization-server', {
           issuer: 'https://evil.example',
@@ -180,21 +178,21 @@ describe('the keys', () => {
         }),
     ],
     [
-      'over plain HTTP from elsewhere',
+      'served over plain HTTP from a remote host',
       () => documents.set('/.well-known/oauth-authorization-server', { issuer, jwks_uri: 'http://192.0.2.1/keys' }),
     ],
-    ['that are not there', () => documents.delete('/keys')],
+    ['that are missing', () => documents.delete('/keys')],
     ['that are not a key set', () => documents.set('/keys', '<html>')],
-  ])('%s are not used, and the token cannot be checked', async (_, spoil) => {
-    spoil();
+  ])('%s are not used, and the token cannot be checked', async (_, misconfigure) => {
+    misconfigure();
     const probe = await start();
-    const answer = await call(probe, await token());
-    expect([answer.status, answer.data.code, answer.headers.get('retry-after')]).toEqual([
+    const response = await call(probe, await token());
+    expect([response.status, response.data.code, response.headers.get('retry-after')]).toEqual([
       503,
       'http/issuer_unreachable',
       '5',
     ]);
-    // And once they can be had, it works without a restart.
+    // Once the keys are available again, verification succeeds without a restart.
     documents.set('/.well-known/oauth-authorization-server', { issuer, jwks_uri: `${issuer}/keys` });
     documents.set('/keys', { keys: [{ ...(await exportJWK(signer.publicKey)), kid: 'one', alg: 'ES256' }] });
     expect((await call(probe, await token())).status).toBe(200);
@@ -216,7 +214,7 @@ test.each<[Partial<HttpOptions>, string, string]>([
   [{ oauth: { issuer: 'login.example.com' }, publicUrl: AUDIENCE }, 'input/invalid', '--issuer'],
   [{ publicUrl: 'quorate.example.com' }, 'input/invalid', '--public-url'],
   [{ publicUrl: 'ftp://quorate.example.com/' }, 'input/invalid', '--public-url'],
-])('%j is refused at the start', async (options, code, path) => {
+])('rejects %j at startup', async (options, code, path) => {
   const failure = await startProbe(options).then(
     () => 'it started',
     (error: unknown) => (error instanceof FailureError ? error.failure : error),

@@ -1,31 +1,31 @@
 /**
- * Verifies access tokens of an OAuth 2 issuer: JWTs that it signed for this resource and that have not expired.
+ * Verifies OAuth 2 access tokens: unexpired JWTs that the issuer signed for this resource.
  *
- * Checked by `jose`: the signature with a key of the issuer's key set, an asymmetric algorithm, `iss`, `aud`, and
- * `exp`, which must be there. Checked here: the header's `typ`, more generously than RFC 9068 does, see {@link
- * isAccessToken}. The key set is fetched with the first token, kept for ten minutes, and fetched again for an unknown
- * key at most every thirty seconds. Its address is configured or found in the issuer's metadata (RFC 8414, or OpenID
- * Connect Discovery). Scopes are ignored: a valid token gives access to every tool. Opaque tokens (RFC 7662) are not
+ * `jose` checks the signature against the issuer's key set, that the algorithm is asymmetric, and the `iss`, `aud` and
+ * (required) `exp` claims. This module checks the `typ` header, more leniently than RFC 9068; see {@link
+ * isAccessToken}. The key set is fetched with the first token, cached for ten minutes, and refetched for an unknown key
+ * at most every thirty seconds. Its URL is configured or discovered from the issuer's metadata (RFC 8414, or OpenID
+ * Connect Discovery). Scopes are ignored: a valid token grants access to every tool. Opaque tokens (RFC 7662) are not
  * supported.
  */
 import { createRemoteJWKSet, errors, jwtVerify, type RemoteJWKSet } from 'jose';
 import { fail } from '../../../kernel/failure.ts';
 import { isLoopback } from './host-guard.ts';
-import { refuse } from './refusal.ts';
+import { rejectRequest } from './rejection.ts';
 
 export interface IssuerOptions {
   /** Exactly as in the tokens' `iss`. HTTPS, except on loopback. */
   readonly issuer: string;
-  /** Where the issuer's keys are; found through its metadata when absent. */
+  /** URL of the issuer's key set; discovered from its metadata if absent. */
   readonly jwksUrl?: string;
-  /** What the tokens' `aud` must be or contain; the server's public URL when absent. */
+  /** The value that the `aud` claim must equal or contain; defaults to the server's public URL. */
   readonly audience?: string;
 }
 
-/** Whether the token is valid here; refuses the request if that cannot be determined. */
+/** Whether the token is valid for this server; rejects the request if that cannot be determined. */
 export type AccessTokenVerifier = (token: string) => Promise<boolean>;
 
-/** No symmetric algorithms: the server would have to know the key. */
+/** Symmetric algorithms are excluded, since the server would need the signing key. */
 const ALGORITHMS = [
   'RS256',
   'RS384',
@@ -62,7 +62,7 @@ export function accessTokenVerifier({ issuer, jwksUrl, audience }: IssuerOptions
       });
       return isAccessToken(protectedHeader.typ);
     } catch (error) {
-      return judge(error);
+      return handleVerificationError(error);
     }
   };
 }
@@ -75,17 +75,16 @@ function isAccessToken(type: unknown): boolean {
   return type === undefined || (typeof type === 'string' && /^(?:application\/)?(?:at\+)?jwt$/i.test(type));
 }
 
-/** A token that fails a check is invalid; without the issuer's keys it cannot be checked. */
-function judge(error: unknown): boolean {
+/** Returns false for an invalid token, and rejects the request with 503 if the issuer's keys are unavailable. */
+function handleVerificationError(error: unknown): boolean {
   const unreachable = error instanceof errors.JWKSTimeout || error instanceof errors.JWKSInvalid;
   if (error instanceof errors.JOSEError && !unreachable && error.code !== 'ERR_JOSE_GENERIC') return false;
-  return refuse(
+  return rejectRequest(
     503,
     {
       code: 'http/issuer_unreachable',
       message: 'the keys of the token issuer cannot be fetched, so the access token cannot be verified',
-      nextStep:
-        "Send the request again in a few seconds; if this persists, check the server's --issuer and --jwks-url.",
+      nextStep: "Retry in a few seconds; if this persists, check the server's --issuer and --jwks-url.",
     },
     { 'retry-after': '5' },
   );
@@ -99,21 +98,21 @@ function trustedUrl(text: string, path: string): URL {
     path,
     received: JSON.stringify(text),
     expected: 'an https: URL, or http: on loopback',
-    nextStep: 'Give --issuer exactly as it appears in the "iss" of its tokens, e.g. https://login.example.com.',
+    nextStep: 'Specify --issuer exactly as it appears in the "iss" of its tokens, e.g. https://login.example.com.',
   });
 }
 
-/** RFC 8414 section 3.1 puts the well-known path before the issuer's own; OpenID Connect Discovery puts it behind. */
+/** RFC 8414 section 3.1 inserts the well-known path before the issuer's path; OpenID Connect Discovery appends it. */
 async function discoverKeys(issuer: string, issuerUrl: URL): Promise<URL> {
   const path = issuerUrl.pathname.replace(/\/$/, '');
-  const places = [`/.well-known/oauth-authorization-server${path}`, `${path}/.well-known/openid-configuration`];
-  for (const place of places) {
-    const metadata = await fetchMetadata(new URL(place, issuerUrl));
+  const metadataPaths = [`/.well-known/oauth-authorization-server${path}`, `${path}/.well-known/openid-configuration`];
+  for (const metadataPath of metadataPaths) {
+    const metadata = await fetchMetadata(new URL(metadataPath, issuerUrl));
     // RFC 8414 section 3.3: metadata that names another issuer must not be used.
     if (metadata?.issuer === issuer && typeof metadata.jwks_uri === 'string')
       return trustedUrl(metadata.jwks_uri, 'jwks_uri');
   }
-  throw new Error('no metadata of the issuer names its keys');
+  throw new Error('the issuer metadata does not contain a jwks_uri');
 }
 
 interface IssuerMetadata {

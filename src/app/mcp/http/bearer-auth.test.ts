@@ -1,6 +1,4 @@
-/**
- * Who may call, and when the server refuses to start; requests go over real sockets.
- */
+/** Tests authentication and the startup safety checks, over real sockets. */
 import { afterEach, describe, expect, test } from 'vitest';
 import { FailureError } from '../../../kernel/failure.ts';
 import type { HttpOptions } from './http-service.ts';
@@ -40,32 +38,35 @@ describe('on loopback', () => {
     ['two tokens', `Bearer ${TOKEN} ${TOKEN}`, 'invalid_request'],
     ['another token', `Bearer ${TOKEN}x`, 'invalid_token'],
     ['a prefix of the token', `Bearer ${TOKEN.slice(0, -1)}`, 'invalid_token'],
-    ['the token in other case', `Bearer ${TOKEN.toUpperCase()}`, 'invalid_token'],
+    ['the token in a different case', `Bearer ${TOKEN.toUpperCase()}`, 'invalid_token'],
   ])('a configured token is required: %s', async (_, authorization, error) => {
     const { service } = await start({ bearerToken: TOKEN });
-    const answer = await post(service.url, undefined, authorization === undefined ? {} : { authorization });
-    expect([answer.status, answer.data.code]).toEqual([401, 'http/unauthorized']);
-    expect(answer.headers.get('www-authenticate')).toBe(
+    const response = await post(service.url, undefined, authorization === undefined ? {} : { authorization });
+    expect([response.status, response.data.code]).toEqual([401, 'http/unauthorized']);
+    expect(response.headers.get('www-authenticate')).toBe(
       error === undefined ? 'Bearer realm="quorate"' : `Bearer error="${error}", realm="quorate"`,
     );
-    expect(answer.text).not.toContain(TOKEN.slice(2, -2));
+    expect(response.text).not.toContain(TOKEN.slice(2, -2));
   });
 
-  test.each(['Bearer', 'bearer', 'BEARER'])('the scheme %s is as good as any other case', async (scheme) => {
-    const { service } = await start({ bearerToken: TOKEN });
-    expect((await post(service.url, undefined, { authorization: `${scheme} ${TOKEN}` })).status).toBe(200);
-  });
+  test.each(['the scheme is case-insensitive: %s', 'bearer', 'BEARER'])(
+    'the scheme %s is as good as any other case',
+    async (scheme) => {
+      const { service } = await start({ bearerToken: TOKEN });
+      expect((await post(service.url, undefined, { authorization: `${scheme} ${TOKEN}` })).status).toBe(200);
+    },
+  );
 });
 
 describe('off loopback', () => {
   test.each(['0.0.0.0', '::', '192.0.2.1', 'example.com', '', '127.evil.example'])(
-    'it refuses to start on %j without a token',
+    'fails to start on %j without a token',
     async (host) => {
       expect(await failureOf({ host })).toMatchObject({ code: 'http/unprotected', path: '--http' });
     },
   );
 
-  test('it starts with a token, and requires it', async () => {
+  test('starts with a token, and requires it', async () => {
     const probe = await start({ host: '0.0.0.0', bearerToken: TOKEN });
     const url = probe.service.url.replace('0.0.0.0', '127.0.0.1');
     expect((await post(url)).status).toBe(401);
@@ -74,7 +75,7 @@ describe('off loopback', () => {
   });
 });
 
-describe('a useless token', () => {
+describe('an invalid token is rejected at startup', () => {
   test.each([
     ['', 'empty'],
     ['short', 'guessed'],
@@ -89,7 +90,7 @@ describe('a useless token', () => {
   });
 });
 
-test('a port that is taken is an error of the start', async () => {
+test('startup fails if the port is in use', async () => {
   const { service } = await start();
   const port = Number(new URL(service.url).port);
   expect(await failureOf({ port })).toMatchObject({ code: 'EADDRINUSE' });

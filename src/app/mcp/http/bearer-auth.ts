@@ -1,34 +1,34 @@
 /**
- * Authorizes requests: each needs a bearer token (RFC 6750), either the configured one or an access token of the
+ * Authenticates requests with a bearer token (RFC 6750): either the configured static token or an access token from the
  * configured issuer.
  *
- * The configured token is compared in constant time, by hashes, so that timing reveals neither its bytes nor its
- * length. Off loopback one of the two must be configured; the server refuses to start otherwise. Responses say no more
- * about a failed check than RFC 6750 asks for, and tokens never appear in messages or logs.
+ * The static token is compared by hash in constant time, so timing reveals neither its content nor its length. On a
+ * non-loopback address, the server does not start unless a token or an issuer is configured. Error responses reveal no
+ * more than RFC 6750 requires, and tokens never appear in messages or logs.
  */
 import { createHash, timingSafeEqual } from 'node:crypto';
 import { fail } from '../../../kernel/failure.ts';
 import type { AccessTokenVerifier } from './access-token.ts';
 import { isLoopback } from './host-guard.ts';
-import { refuse } from './refusal.ts';
+import { rejectRequest } from './rejection.ts';
 
-/** Resolves if the `Authorization` header is valid; refuses the request otherwise. */
+/** Resolves if the `Authorization` header is valid; rejects the request otherwise. */
 export type Authenticate = (authorization: string | undefined) => Promise<void>;
 
 export interface BearerAuthOptions {
   readonly host: string;
   readonly bearerToken?: string | undefined;
   readonly verifyAccessToken?: AccessTokenVerifier | undefined;
-  /** Where the resource metadata is (RFC 9728), when an issuer is configured. */
+  /** URL of the resource metadata (RFC 9728), if an issuer is configured. */
   readonly metadataUrl?: string | undefined;
 }
 
-/** 128 bits are 32 hexadecimal characters, or 22 in base64; a shorter token can be guessed, or was made up by hand. */
+/** 128 bits take 32 hexadecimal or 22 base64 characters. A shorter token is guessable or was chosen by hand. */
 export const BEARER_TOKEN_LENGTH_MIN = 22;
 
-/** Where the command line looks for the token, unless --token-env names another variable. */
+/** The environment variable that holds the token, unless --token-env specifies another. */
 const TOKEN_VARIABLE = 'QUORATE_TOKEN';
-const MAKE_TOKEN = `Make one: export ${TOKEN_VARIABLE}=$(openssl rand -hex 32)`;
+const GENERATE_TOKEN_HINT = `Generate a token: export ${TOKEN_VARIABLE}=$(openssl rand -hex 32)`;
 
 export function bearerAuth({ host, bearerToken, verifyAccessToken, metadataUrl }: BearerAuthOptions): Authenticate {
   checkProtection(host, bearerToken, verifyAccessToken !== undefined);
@@ -37,9 +37,9 @@ export function bearerAuth({ host, bearerToken, verifyAccessToken, metadataUrl }
   return async (authorization) => {
     const token = /^Bearer +([\w.~+/=-]+)$/i.exec(authorization ?? '')?.[1];
     if (token === undefined)
-      return refuseToken(metadataUrl, authorization === undefined ? undefined : 'invalid_request');
+      return rejectUnauthorized(metadataUrl, authorization === undefined ? undefined : 'invalid_request');
     if (expected !== undefined && timingSafeEqual(digest(token), expected)) return;
-    if ((await verifyAccessToken?.(token)) !== true) refuseToken(metadataUrl, 'invalid_token');
+    if ((await verifyAccessToken?.(token)) !== true) rejectUnauthorized(metadataUrl, 'invalid_token');
   };
 }
 
@@ -50,7 +50,7 @@ function checkProtection(host: string, bearerToken: string | undefined, hasIssue
       path: '--http',
       received: JSON.stringify(host),
       expected: `127.0.0.1, ::1 or localhost, or a bearer token in ${TOKEN_VARIABLE}, or an issuer of access tokens (--issuer)`,
-      nextStep: `Bind to 127.0.0.1, or require a token. ${MAKE_TOKEN}`,
+      nextStep: `Bind to 127.0.0.1, or require a token. ${GENERATE_TOKEN_HINT}`,
     });
   }
   if (bearerToken !== undefined && !/^[\w.~+/=-]+$/.test(bearerToken)) {
@@ -58,7 +58,7 @@ function checkProtection(host: string, bearerToken: string | undefined, hasIssue
       message: 'the bearer token is empty, or has characters that an Authorization header cannot carry',
       path: TOKEN_VARIABLE,
       expected: 'letters, digits and - . _ ~ + / =',
-      nextStep: MAKE_TOKEN,
+      nextStep: GENERATE_TOKEN_HINT,
     });
   }
   if (bearerToken !== undefined && bearerToken.length < BEARER_TOKEN_LENGTH_MIN) {
@@ -67,7 +67,7 @@ function checkProtection(host: string, bearerToken: string | undefined, hasIssue
       path: TOKEN_VARIABLE,
       received: `${bearerToken.length} characters`,
       expected: `at least ${BEARER_TOKEN_LENGTH_MIN} characters`,
-      nextStep: MAKE_TOKEN,
+      nextStep: GENERATE_TOKEN_HINT,
     });
   }
 }
@@ -77,16 +77,19 @@ function digest(text: string): Buffer {
 }
 
 /** RFC 6750 section 3: the error code is left out when the request carried no credentials at all. */
-function refuseToken(metadataUrl: string | undefined, error: 'invalid_request' | 'invalid_token' | undefined): never {
+function rejectUnauthorized(
+  metadataUrl: string | undefined,
+  error: 'invalid_request' | 'invalid_token' | undefined,
+): never {
   const challenge = [
     ...(error === undefined ? [] : [`error="${error}"`]),
     ...(metadataUrl === undefined ? ['realm="quorate"'] : [`resource_metadata="${metadataUrl}"`]),
   ];
-  refuse(
+  rejectRequest(
     401,
     {
       code: 'http/unauthorized',
-      message: error === undefined ? 'a bearer token is required' : 'the bearer token is not valid here',
+      message: error === undefined ? 'a bearer token is required' : 'the bearer token is not valid for this server',
       expected: 'Authorization: Bearer TOKEN',
       nextStep:
         metadataUrl === undefined

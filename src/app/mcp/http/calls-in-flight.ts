@@ -1,13 +1,13 @@
 /**
- * Limits the requests in progress: calls, for which a drain waits, and streams, which have their own limit. One client
- * can take only a part of the calls, so that the others find room.
+ * Limits concurrent requests. Calls, which a drain waits for, and streams have separate limits. A per-client limit
+ * keeps one client from taking all call slots.
  */
 import { type InFlight, inFlight } from '../in-flight.ts';
 import type { HttpLimits } from './http-limits.ts';
-import { refuse } from './refusal.ts';
+import { rejectRequest } from './rejection.ts';
 
 export interface CallsInFlight extends Pick<InFlight, 'count' | 'idle'> {
-  /** Takes a slot, or refuses the request; the returned function frees the slot, and may be called twice. */
+  /** Acquires a slot or rejects the request. The returned function releases the slot and is idempotent. */
   enter(kind: 'call' | 'stream', client: string): () => void;
 }
 
@@ -17,34 +17,34 @@ export function callsInFlight({ callsMax, callsPerClientMax, streamsMax }: HttpL
   const byClient = new Map<string, InFlight>();
 
   function enterCall(client: string): () => void {
-    const own = byClient.get(client) ?? inFlight();
-    if (calls.count() >= callsMax) refuseBusy(`${callsMax} calls`, '1');
-    if (own.count() >= callsPerClientMax) refuseBusy(`${callsPerClientMax} calls of one client`, '1');
-    byClient.set(client, own);
+    const clientCalls = byClient.get(client) ?? inFlight();
+    if (calls.count() >= callsMax) rejectBusy(`${callsMax} calls`, '1');
+    if (clientCalls.count() >= callsPerClientMax) rejectBusy(`${callsPerClientMax} calls per client`, '1');
+    byClient.set(client, clientCalls);
     const leaveAll = calls.enter();
-    const leaveOwn = own.enter();
+    const leaveClient = clientCalls.enter();
     return () => {
       leaveAll();
-      leaveOwn();
-      if (own.count() === 0 && byClient.get(client) === own) byClient.delete(client);
+      leaveClient();
+      if (clientCalls.count() === 0 && byClient.get(client) === clientCalls) byClient.delete(client);
     };
   }
 
   const enter = (kind: 'call' | 'stream', client: string): (() => void) => {
     if (kind === 'call') return enterCall(client);
-    if (streams.count() >= streamsMax) refuseBusy(`${streamsMax} streams`, '30');
+    if (streams.count() >= streamsMax) rejectBusy(`${streamsMax} streams`, '30');
     return streams.enter();
   };
   return { enter, count: calls.count, idle: calls.idle };
 }
 
-function refuseBusy(limit: string, retryAfterSeconds: string): never {
-  refuse(
+function rejectBusy(limit: string, retryAfterSeconds: string): never {
+  rejectRequest(
     503,
     {
       code: 'http/busy',
       message: `the server is at its limit of ${limit} at a time`,
-      nextStep: `Send the request again after ${retryAfterSeconds} s.`,
+      nextStep: `Retry after ${retryAfterSeconds} s.`,
     },
     { 'retry-after': retryAfterSeconds },
   );

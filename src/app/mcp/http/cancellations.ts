@@ -9,18 +9,18 @@
 import { randomUUID } from 'node:crypto';
 
 export const SESSION_HEADER = 'mcp-session-id';
-/** Of a UUID. */
+/** Length of a UUID. */
 export const SESSION_LENGTH = 36;
 
 export interface Cancellations {
-  /** Registers a new call, or carries out a cancellation. */
+  /** Registers a new call, or applies a cancellation. */
   begin(session: string | undefined, message: unknown): Cancellable;
 }
 
 export interface Cancellable {
   /** Aborted when the client cancels the call. */
   readonly signal: AbortSignal | undefined;
-  /** To be called once the message is answered. */
+  /** Must be called once the response has been sent. */
   end(): void;
 }
 

@@ -20,7 +20,7 @@ import { PROMPTS } from '../prompts.generated.ts';
 import { createServerFactory } from '../server.ts';
 import { type ContractServer, describeContract, describeLongCalls } from '../testdata/contract-suite.ts';
 import { type HttpService, serveOverHttp } from './serve-over-http.ts';
-import { currentClient, earlierClient } from './testdata/test-clients.ts';
+import { currentClient, legacyClient } from './testdata/test-clients.ts';
 
 const stateDirectory = mkdtempSync(join(tmpdir(), 'quorate-contract-'));
 const closing: (() => Promise<void>)[] = [];
@@ -29,7 +29,7 @@ afterAll(async () => {
   rmSync(stateDirectory, { recursive: true });
 });
 
-/** One server in this process for all clients; its threads run the tools of the program. */
+/** One in-process server shared by all clients; its worker threads run the tools of the given program. */
 function httpServer(tools: ToolRegistry, programOf: () => Promise<string>): ContractServer {
   const errors: string[] = [];
   const logger = pino({ level: 'error' }, { write: (line: string) => void errors.push(line) });
@@ -43,13 +43,13 @@ function httpServer(tools: ToolRegistry, programOf: () => Promise<string>): Cont
       executor,
       runs: createFileRunStore({ directory: runDirectory(stateDirectory), nowMs: Date.now }),
       prompts: PROMPTS,
-      agentCard: 'Who the test server is. '.repeat(10),
-      instructions: 'What the test server is for. '.repeat(10),
+      agentCard: 'Agent card of the test server. '.repeat(10),
+      instructions: 'Instructions of the test server. '.repeat(10),
       knowledge: { bibliography: bibliography(), glossary: GLOSSARY },
       version: '0.0.0',
       logger,
     });
-    // The suite asks more than any client should.
+    // The suite sends requests faster than the default rate limit allows.
     const limits = { burstRequests: 10_000 };
     const started = await serveOverHttp(factory, { port: 0, logger, limits });
     closing.push(async () => {
@@ -63,7 +63,7 @@ function httpServer(tools: ToolRegistry, programOf: () => Promise<string>): Cont
     connect: async (generation) => {
       service ??= start();
       const { url } = await service;
-      return generation === '2025-11-25' ? earlierClient(url) : currentClient(url);
+      return generation === '2025-11-25' ? legacyClient(url) : currentClient(url);
     },
     problems: () => errors,
   };

@@ -1,6 +1,4 @@
-/**
- * The requests of a browser, and the responses it gets, when a page of another origin calls the server.
- */
+/** Tests the CORS requests that a browser sends for a cross-origin page, and the responses. */
 import { afterEach, expect, test } from 'vitest';
 import type { HttpOptions } from './http-service.ts';
 import { type Probe, startProbe } from './testdata/probe-server.ts';
@@ -29,32 +27,32 @@ const preflight = (url: string, origin: string): Promise<Response> =>
     },
   });
 
-test('an allowed page may send a preflight without a token, then call and read the answer', async () => {
+test('an allowed origin may send a preflight without a token, then call and read the response', async () => {
   const bearerToken = 'a-token-of-at-least-22-characters';
   const url = await start({ bearerToken });
-  const asked = await preflight(url, PAGE);
-  expect(asked.status).toBe(204);
-  expect(Object.fromEntries(asked.headers)).toMatchObject({
+  const preflightResponse = await preflight(url, PAGE);
+  expect(preflightResponse.status).toBe(204);
+  expect(Object.fromEntries(preflightResponse.headers)).toMatchObject({
     'access-control-allow-origin': PAGE,
     'access-control-allow-methods': 'GET, POST',
     'access-control-allow-headers': 'authorization,content-type,mcp-protocol-version',
     vary: 'Origin',
   });
-  const called = await post(url, undefined, { origin: PAGE, authorization: `Bearer ${bearerToken}` });
-  expect([called.status, called.headers.get('access-control-allow-origin')]).toEqual([200, PAGE]);
+  const callResponse = await post(url, undefined, { origin: PAGE, authorization: `Bearer ${bearerToken}` });
+  expect([callResponse.status, callResponse.headers.get('access-control-allow-origin')]).toEqual([200, PAGE]);
 });
 
-test('an allowed page can read a refusal', async () => {
-  const refused = await post(await start({ bearerToken: 'a-token-of-at-least-22-characters' }), undefined, {
+test('an allowed origin can read an error response', async () => {
+  const response = await post(await start({ bearerToken: 'a-token-of-at-least-22-characters' }), undefined, {
     origin: PAGE,
   });
-  expect(refused.status).toBe(401);
-  expect(refused.headers.get('access-control-allow-origin')).toBe(PAGE);
-  expect(refused.headers.get('access-control-expose-headers')).toContain('www-authenticate');
+  expect(response.status).toBe(401);
+  expect(response.headers.get('access-control-allow-origin')).toBe(PAGE);
+  expect(response.headers.get('access-control-expose-headers')).toContain('www-authenticate');
 });
 
 test.each(['https://evil.example', 'https://app.example.com.evil.example', 'http://localhost:6274', 'null', 'file://'])(
-  'a page of %s may neither ask nor read',
+  'origin %s gets no CORS headers, and its preflight fails',
   async (origin) => {
     const url = await start();
     for (const response of [await preflight(url, origin), await post(url, undefined, { origin })]) {
@@ -70,6 +68,6 @@ test.each([
   ['localhost:3000', 'http://localhost:3000', true],
   ['localhost:3000', 'http://localhost:3001', false],
   ['App.Example.com', 'https://app.example.com:1', true],
-])('--allowed-origin %s and a page of %s: %s', async (allowed, origin, isAllowed) => {
+])('--allowed-origin %s with origin %s: %s', async (allowed, origin, isAllowed) => {
   expect((await preflight(await start({ allowedOrigins: [allowed] }), origin)).ok).toBe(isAllowed);
 });

@@ -1,5 +1,6 @@
 /**
- * DNS rebinding: the accepted Host and Origin headers. Hosts are sent over plain sockets, since fetch sets its own.
+ * Tests DNS rebinding protection through the Host and Origin headers. Host tests use raw sockets, since fetch overrides
+ * that header.
  */
 import { afterEach, describe, expect, test } from 'vitest';
 import { isLoopback } from './host-guard.ts';
@@ -36,7 +37,7 @@ afterEach(async () => {
 });
 
 describe('the Host header', () => {
-  test.each(['localhost', 'LOCALHOST', 'localhost:9999', '127.0.0.1', '[::1]:80'])('%s is answered', async (host) => {
+  test.each(['localhost', 'LOCALHOST', 'localhost:9999', '127.0.0.1', '[::1]:80'])('%s is accepted', async (host) => {
     const { service } = await start();
     expect(await statusFor(service.url, host)).toBe('200');
   });
@@ -50,12 +51,12 @@ describe('the Host header', () => {
     '[',
     '',
     'a@127.0.0.1.evil',
-  ])('%j is not', async (host) => {
+  ])('%j is rejected', async (host) => {
     const { service } = await start();
     expect(await statusFor(service.url, host)).toBe('http/forbidden_host');
   });
 
-  test('of an allowed host or of the public URL is answered', async () => {
+  test('is accepted for an allowed host or the host of the public URL', async () => {
     const { service } = await start({
       allowedHosts: ['Quorate.Internal'],
       publicUrl: 'https://quorate.example.com/mcp',
@@ -67,10 +68,13 @@ describe('the Host header', () => {
 });
 
 describe('the Origin header', () => {
-  test.each(['http://localhost:6274', 'http://127.0.0.1', 'https://app.example.com'])('%s may call', async (origin) => {
-    const { service } = await start({ allowedOrigins: ['app.example.com'] });
-    expect((await post(service.url, undefined, { origin })).status).toBe(200);
-  });
+  test.each(['http://localhost:6274', 'http://127.0.0.1', 'https://app.example.com'])(
+    '%s is accepted',
+    async (origin) => {
+      const { service } = await start({ allowedOrigins: ['app.example.com'] });
+      expect((await post(service.url, undefined, { origin })).status).toBe(200);
+    },
+  );
 
   test.each([
     'http://evil.example',
@@ -78,20 +82,20 @@ describe('the Origin header', () => {
     'null',
     'file://',
     'http://localhost.evil.example',
-  ])('%s may not', async (origin) => {
+  ])('%s is rejected', async (origin) => {
     const { service } = await start({ allowedOrigins: ['app.example.com'] });
-    const answer = await post(service.url, undefined, { origin });
-    expect([answer.status, answer.data.code]).toEqual([403, 'http/forbidden_origin']);
+    const response = await post(service.url, undefined, { origin });
+    expect([response.status, response.data.code]).toEqual([403, 'http/forbidden_origin']);
   });
 
-  test('without a page gets no headers for reading answers', async () => {
+  test('gets no CORS headers unless it is explicitly allowed', async () => {
     const { service } = await start();
-    const answer = await post(service.url, undefined, { origin: 'http://localhost:6274' });
-    expect(answer.headers.get('access-control-allow-origin')).toBeNull();
+    const response = await post(service.url, undefined, { origin: 'http://localhost:6274' });
+    expect(response.headers.get('access-control-allow-origin')).toBeNull();
   });
 });
 
-test('loopback means that only this machine can connect', () => {
+test('isLoopback accepts only addresses that are local to this machine', () => {
   expect(
     ['localhost', '127.0.0.1', '127.8.9.10', '::1', '[::1]', 'LocalHost'].filter((host) => !isLoopback(host)),
   ).toEqual([]);

@@ -1,18 +1,16 @@
-/**
- * Real clients reach every limit, and the server still answers afterwards.
- */
+/** Drives real clients into every limit, and checks that the server still responds afterward. */
 import { afterEach, describe, expect, test } from 'vitest';
 import { HTTP_LIMITS, type HttpLimits } from './http-limits.ts';
 import { type Probe, startProbe } from './testdata/probe-server.ts';
 import {
-  type Answer,
-  answerOf,
   currentClient,
   HEADERS,
   head,
   openStream,
   post,
   rawClient,
+  readResponse,
+  type TestResponse,
   toolCall,
   until,
 } from './testdata/test-clients.ts';
@@ -38,34 +36,34 @@ describe('the body', () => {
     const probe = await start({ bodyBytesMax: 1000 });
     const call = toolCall('echo', { text: 'hello' });
     expect((await post(probe.service.url, call.padEnd(1000))).status).toBe(200);
-    const answer = await post(probe.service.url, call.padEnd(1001));
-    expect([answer.status, answer.data.code]).toEqual([413, 'http/body_too_large']);
-    expect(answer.text).toContain('exceeds 1000 bytes');
+    const response = await post(probe.service.url, call.padEnd(1001));
+    expect([response.status, response.data.code]).toEqual([413, 'http/body_too_large']);
+    expect(response.text).toContain('exceeds 1000 bytes');
     await expectAlive(probe);
   });
 
-  test('is refused while it is being sent if its length was not declared', async () => {
+  test('without a declared length is rejected as soon as it exceeds the limit', async () => {
     const probe = await start({ bodyBytesMax: 1000 });
     const client = await rawClient(probe.service.url);
     client.send(head(probe.service.url, { 'content-type': 'application/json', 'transfer-encoding': 'chunked' }));
     for (let chunk = 0; chunk < 20; chunk++) client.send(`64\r\n${'x'.repeat(100)}\r\n`);
-    // The sender never ends its body; the server answers, and closes after a moment.
+    // The client never ends the body; the server responds and closes shortly afterward.
     expect(await client.received).toMatch(/^HTTP\/1.1 413 .*http\/body_too_large/s);
     await expectAlive(probe);
   });
 
-  test('of many requests together may take bodiesInFlightBytesMax', async () => {
+  test('is limited across concurrent requests by bodiesInFlightBytesMax', async () => {
     const probe = await start({ bodiesInFlightBytesMax: 1000 });
     const { url } = probe.service;
     const first = await rawClient(url);
     first.send(head(url, { 'content-type': 'application/json', 'content-length': '900' }) + ' '.repeat(800));
-    const refused = async (): Promise<Answer> => post(url, toolCall('echo', { text: 'x'.repeat(300) }));
-    await until(async () => (await refused()).status === 503);
-    const answer = await refused();
-    expect([answer.data.code, answer.headers.get('retry-after')]).toEqual(['http/busy', '2']);
+    const sendSecond = async (): Promise<TestResponse> => post(url, toolCall('echo', { text: 'x'.repeat(300) }));
+    await until(async () => (await sendSecond()).status === 503);
+    const response = await sendSecond();
+    expect([response.data.code, response.headers.get('retry-after')]).toEqual(['http/busy', '2']);
     first.socket.destroy();
     await until(() => probe.log.some(({ msg }) => msg === 'connection lost'));
-    // The bytes of the lost request are free again.
+    // The bytes of the aborted request have been released.
     expect((await post(url, toolCall('echo', { text: 'x'.repeat(800) }))).status).toBe(200);
   });
 
@@ -73,13 +71,13 @@ describe('the body', () => {
     ['is not JSON', '{"jsonrpc":', 'not valid JSON'],
     ['is empty', '', 'not valid JSON'],
     ['nests too deeply', `${'['.repeat(1_000_000)}${']'.repeat(1_000_000)}`, 'more than 3500 levels deep'],
-    ['never ends a string', `"${'\\"'.repeat(1_000_000)}`, 'not valid JSON'],
+    ['has an unterminated string', `"${'\\"'.repeat(1_000_000)}`, 'not valid JSON'],
   ])('%s', async (_, body, message) => {
     const probe = await start({});
-    const answer = await post(probe.service.url, body);
-    expect([answer.status, answer.data.code]).toEqual([400, 'input/unparsable']);
-    expect(answer.text).toContain(message);
-    expect(JSON.parse(answer.text).error.code).toBe(-32_700);
+    const response = await post(probe.service.url, body);
+    expect([response.status, response.data.code]).toEqual([400, 'input/unparsable']);
+    expect(response.text).toContain(message);
+    expect(JSON.parse(response.text).error.code).toBe(-32_700);
     await expectAlive(probe);
   });
 
@@ -89,7 +87,7 @@ describe('the body', () => {
     expect((await post(probe.service.url, toolCall('echo', { text: [['deep']] }))).status).toBe(400);
   });
 
-  test('with as many levels as are allowed is answered', async () => {
+  test('at the maximum depth reaches the tool', async () => {
     const probe = await start({});
     const levels = HTTP_LIMITS.bodyDepthMax - 3;
     const call = toolCall('echo', { text: 'TEXT' }).replace('"TEXT"', '['.repeat(levels) + ']'.repeat(levels));
@@ -100,21 +98,21 @@ describe('the body', () => {
     [{ 'content-type': 'text/plain' }],
     [{ 'content-type': 'application/x-www-form-urlencoded' }],
     [{ 'content-encoding': 'gzip' }],
-  ])('is not taken with %j', async (headers: Record<string, string>) => {
+  ])('is rejected with %j', async (headers: Record<string, string>) => {
     const probe = await start({});
-    const answer = await post(probe.service.url, toolCall('echo'), headers);
-    expect([answer.status, answer.data.code]).toEqual([415, 'http/unsupported_media_type']);
+    const response = await post(probe.service.url, toolCall('echo'), headers);
+    expect([response.status, response.data.code]).toEqual([415, 'http/unsupported_media_type']);
   });
 });
 
 describe('calls and streams', () => {
-  test('callsMax calls run at once; the next one learns when to retry', async () => {
+  test('runs callsMax calls concurrently and rejects the next with retry-after', async () => {
     const probe = await start({ callsMax: 2 });
     const running = [1, 2].map(() => post(probe.service.url, toolCall('wait')));
     await until(() => probe.waiting() === 2);
-    const answer = await post(probe.service.url);
-    expect([answer.status, answer.data.code, answer.headers.get('retry-after')]).toEqual([503, 'http/busy', '1']);
-    expect(answer.text).toContain('limit of 2 calls');
+    const response = await post(probe.service.url);
+    expect([response.status, response.data.code, response.headers.get('retry-after')]).toEqual([503, 'http/busy', '1']);
+    expect(response.text).toContain('limit of 2 calls');
     expect(probe.log).toContainEqual(expect.objectContaining({ code: 'http/busy', status: 503 }));
     probe.release();
     expect((await Promise.all(running)).map(({ status }) => status)).toEqual([200, 200]);
@@ -139,7 +137,7 @@ describe('calls and streams', () => {
     const abort = new AbortController();
     const stream = await openStream(url, abort.signal);
     await expectAlive(probe);
-    const second = await answerOf(await openStream(url));
+    const second = await readResponse(await openStream(url));
     expect([second.status, second.data.code]).toEqual([503, 'http/busy']);
     abort.abort();
     await expect(stream.text()).rejects.toThrow();
@@ -147,15 +145,15 @@ describe('calls and streams', () => {
   });
 });
 
-describe('the rate of one address', () => {
-  test('after the burst, a request learns when to retry, and then passes', async () => {
+describe('the per-address rate limit', () => {
+  test('rejects a request after the burst with retry-after, and accepts it later', async () => {
     const probe = await start({ burstRequests: 3, requestsPerSecond: 0.5 });
-    const answers = [];
-    for (let request = 0; request < 4; request++) answers.push(await post(probe.service.url));
-    expect(answers.map(({ status }) => status)).toEqual([200, 200, 200, 429]);
-    expect(answers[3]!.data.code).toBe('http/rate_limited');
-    expect(answers[3]!.headers.get('retry-after')).toBe('2');
-    expect(answers[3]!.text).toContain('more than 3 requests at once, or 0.5 per second, from this address');
+    const responses = [];
+    for (let request = 0; request < 4; request++) responses.push(await post(probe.service.url));
+    expect(responses.map(({ status }) => status)).toEqual([200, 200, 200, 429]);
+    expect(responses[3]!.data.code).toBe('http/rate_limited');
+    expect(responses[3]!.headers.get('retry-after')).toBe('2');
+    expect(responses[3]!.text).toContain('this address exceeded the rate limit of 0.5 requests per second (burst 3)');
     await until(async () => (await post(probe.service.url)).status === 200);
   });
 
@@ -166,8 +164,8 @@ describe('the rate of one address', () => {
   });
 });
 
-describe('slow and broken clients', () => {
-  test('headers that trickle in are cut off after headersTimeoutMs', async () => {
+describe('slow and misbehaving clients', () => {
+  test('headers that trickle in time out after headersTimeoutMs', async () => {
     const probe = await start({ headersTimeoutMs: 200, requestTimeoutMs: 400 });
     const client = await rawClient(probe.service.url);
     client.send('POST /mcp HTTP/1.1\r\n');
@@ -179,28 +177,28 @@ describe('slow and broken clients', () => {
     await expectAlive(probe);
   });
 
-  test('half a body is cut off after requestTimeoutMs', async () => {
+  test('an incomplete body times out after requestTimeoutMs', async () => {
     const probe = await start({ headersTimeoutMs: 200, requestTimeoutMs: 400 });
     const { url } = probe.service;
     const client = await rawClient(url);
     client.send(`${head(url, { 'content-type': 'application/json', 'content-length': '100' })}{"half":`);
-    expect(await client.received).toMatch(/^HTTP\/1.1 408 .*400 ms for all of it/s);
+    expect(await client.received).toMatch(/^HTTP\/1.1 408 .*400 ms for the whole request/s);
     await expectAlive(probe);
   });
 
-  test('silent clients are cut off too', async () => {
+  test('a client that sends nothing times out', async () => {
     const probe = await start({ headersTimeoutMs: 200, requestTimeoutMs: 400 });
     const client = await rawClient(probe.service.url);
     expect(await client.received).toMatch(/^HTTP\/1.1 408 /s);
   });
 
-  test('half a body, then a closed connection', async () => {
+  test('the server survives a connection that closes in the middle of the body', async () => {
     const probe = await start({});
     const { url } = probe.service;
     const client = await rawClient(url);
-    const begun = new Promise((resolve) => client.socket.once('data', resolve));
+    const continued = new Promise((resolve) => client.socket.once('data', resolve));
     client.send(head(url, { 'content-type': 'application/json', 'content-length': '100', expect: '100-continue' }));
-    await begun;
+    await continued;
     client.send('{"half":');
     client.socket.destroy();
     await until(() => probe.log.some(({ msg }) => msg === 'connection lost'));
@@ -209,13 +207,17 @@ describe('slow and broken clients', () => {
 
   test.each([
     ['bytes that are not HTTP', '\u0016\u0003\u0001 hello\r\n\r\n', 400],
-    ['two lengths', 'POST /mcp HTTP/1.1\r\nhost: x\r\ncontent-length: 1\r\ncontent-length: 2\r\n\r\n', 400],
+    [
+      'two content-length headers',
+      'POST /mcp HTTP/1.1\r\nhost: x\r\ncontent-length: 1\r\ncontent-length: 2\r\n\r\n',
+      400,
+    ],
     [
       'length and chunks (request smuggling)',
       'POST /mcp HTTP/1.1\r\nhost: x\r\ncontent-length: 4\r\ntransfer-encoding: chunked\r\n\r\n0\r\n\r\n',
       400,
     ],
-    ['headers without end', `GET /mcp HTTP/1.1\r\nx: ${'y'.repeat(20_000)}\r\n\r\n`, 431],
+    ['oversized headers', `GET /mcp HTTP/1.1\r\nx: ${'y'.repeat(20_000)}\r\n\r\n`, 431],
     ['no Host header', 'POST /mcp HTTP/1.1\r\nconnection: close\r\n\r\n', 400],
   ])('%s', async (_, bytes, status) => {
     const probe = await start({});
@@ -237,7 +239,7 @@ describe('slow and broken clients', () => {
   });
 });
 
-test('a refused client succeeds as soon as a slot is free', async () => {
+test('a rejected client succeeds as soon as a slot is free', async () => {
   const probe = await start({ callsMax: 1 });
   const client = await currentClient(probe.service.url);
   const running = client.callTool('wait', {});

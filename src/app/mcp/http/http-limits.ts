@@ -1,44 +1,41 @@
 /**
- * The limits of the HTTP server. When one is reached, the answer and the log give its value.
+ * HTTP server limits. When a limit is reached, the response and the log report its value.
  *
- * They bound memory: bodies in flight take at most `bodiesInFlightBytesMax`, and connections and streams are counted.
- * They bound time: headers, bodies and idle sockets have deadlines, so a client that sends slowly occupies a socket for a
- * while but never a call slot, and one that does not read its answers only those of its own share. The executor limits
- * the calls themselves.
+ * Memory is bounded: bodies in flight use at most `bodiesInFlightBytesMax`, and connections and streams are counted.
+ * Time is bounded: headers, bodies and idle sockets have timeouts. A slow sender therefore holds a socket for a while
+ * but never a call slot, and a client that does not read its responses holds only its own share of the slots. The
+ * executor limits the calls themselves.
  */
 
 export interface HttpLimits {
   /** Largest request body. Generous, because solutions to review are sent inline. */
   readonly bodyBytesMax: number;
-  /** Bytes of all request bodies that are being read or answered. */
+  /** Total size of all request bodies that are being read or processed. */
   readonly bodiesInFlightBytesMax: number;
-  /** Deepest nesting of arrays and objects in a body. Below the 4,000 levels that recursion in JSON.stringify bears. */
+  /** Maximum nesting depth of a body. JSON.stringify overflows the stack at about 4,000 levels. */
   readonly bodyDepthMax: number;
-  /**
-   * Requests that run or wait at the same time, over all clients. A batch counts once; the executor bounds what is in
-   * it.
-   */
+  /** Maximum running or queued requests across all clients. A batch counts once; the executor limits its contents. */
   readonly callsMax: number;
-  /** Of one address, or one session of it. */
+  /** The same limit per client (an address, or one session from that address). */
   readonly callsPerClientMax: number;
   /** Open `subscriptions/listen` streams; they are idle nearly always and do not count as calls. */
   readonly streamsMax: number;
   readonly connectionsMax: number;
-  /** Requests that one address may send at once after a pause. */
+  /** Burst size per address. */
   readonly burstRequests: number;
-  /** Requests per second that one address may keep up. */
+  /** Sustained request rate per address. */
   readonly requestsPerSecond: number;
-  /** Addresses whose rate is remembered. */
+  /** Maximum number of addresses that the rate limiter tracks. */
   readonly clientsTrackedMax: number;
-  /** From the connection to the end of the headers. */
+  /** Time from connecting to the end of the headers. */
   readonly headersTimeoutMs: number;
-  /** From the first byte to the end of the body. */
+  /** Time from the first byte to the end of the body. */
   readonly requestTimeoutMs: number;
-  /** A socket without traffic in either direction; longer than any call may take. */
+  /** Timeout for a socket with no traffic in either direction; longer than the call timeout. */
   readonly idleTimeoutMs: number;
-  /** An idle connection between two requests. */
+  /** Timeout for an idle connection between requests. */
   readonly keepAliveTimeoutMs: number;
-  /** How long running calls may still take once the server drains: by default as long as any call may. */
+  /** Grace period for running calls during a drain; by default long enough for any call to finish. */
   readonly drainTimeoutMs: number;
 }
 

@@ -1,6 +1,5 @@
 /**
- * What all requests of one HTTP server share, made from its options. Bad configuration fails here, before any socket
- * opens.
+ * The state shared by all requests to one HTTP server. Invalid configuration fails here, before any socket is opened.
  */
 import type { McpServerFactory } from '@modelcontextprotocol/server';
 import type { Logger } from 'pino';
@@ -9,30 +8,30 @@ import { accessTokenVerifier, type IssuerOptions } from './access-token.ts';
 import { type Authenticate, bearerAuth } from './bearer-auth.ts';
 import { type CallsInFlight, callsInFlight } from './calls-in-flight.ts';
 import { type Cancellations, cancellations } from './cancellations.ts';
-import { type ClientRate, clientRate } from './client-rate.ts';
 import { type HostGuard, hostGuard } from './host-guard.ts';
 import { HTTP_LIMITS, type HttpLimits } from './http-limits.ts';
 import { type McpHandler, mcpHandler } from './mcp-handler.ts';
+import { createRateLimiter, type RateLimiter } from './rate-limiter.ts';
 import type { BodiesInFlight } from './request-body.ts';
 import { type ResourceMetadata, resourceMetadata } from './resource-metadata.ts';
 
 export interface HttpOptions {
-  /** Address to listen on; 127.0.0.1 when absent. Off loopback a token or an issuer must be configured. */
+  /** Address to listen on; defaults to 127.0.0.1. A non-loopback address requires a token or an issuer. */
   readonly host?: string;
-  /** 0 takes any free port. */
+  /** 0 selects any free port. */
   readonly port: number;
-  /** The endpoint's URL as clients see it, when a proxy stands in front. */
+  /** The endpoint URL as seen by clients, if the server is behind a proxy. */
   readonly publicUrl?: string;
-  /** Host names to answer for, besides loopback, the bound address and the public URL's. */
+  /** Host names to accept in addition to loopback, the bound address and the host of the public URL. */
   readonly allowedHosts?: readonly string[];
-  /** Web pages that may call and read answers: by host, by host and port, or by whole origin. */
+  /** Origins allowed by CORS, each as a host, a host and port, or a full origin. */
   readonly allowedOrigins?: readonly string[];
   /** At least {@link BEARER_TOKEN_LENGTH_MIN} characters. */
   readonly bearerToken?: string;
   /** Issuer of access tokens; needs `publicUrl`. */
   readonly oauth?: IssuerOptions;
   readonly limits?: Partial<HttpLimits>;
-  /** Answers running calls as cancelled, when the server has to end before they do. */
+  /** Cancels running calls when the server must stop before they finish. */
   readonly cancelCalls?: () => Promise<void>;
   /** Requests and reached limits are logged; tokens, arguments and results are not. */
   readonly logger: Logger;
@@ -44,7 +43,7 @@ export interface Service {
   readonly guard: HostGuard;
   readonly authenticate: Authenticate;
   readonly metadata: ResourceMetadata | undefined;
-  readonly rate: ClientRate;
+  readonly rate: RateLimiter;
   readonly calls: CallsInFlight;
   readonly bodies: BodiesInFlight;
   readonly cancellations: Cancellations;
@@ -65,7 +64,7 @@ export function openService(factory: McpServerFactory, host: string, options: Ht
     guard: hostGuard(host, publicUrl, allowedHosts, allowedOrigins),
     authenticate: bearerAuth({ host, bearerToken, verifyAccessToken, metadataUrl: metadata?.url }),
     metadata,
-    rate: clientRate(limits.burstRequests, limits.requestsPerSecond, limits.clientsTrackedMax),
+    rate: createRateLimiter(limits.burstRequests, limits.requestsPerSecond, limits.clientsTrackedMax),
     calls: callsInFlight(limits),
     bodies: { bytes: 0 },
     cancellations: cancellations(),
@@ -90,7 +89,7 @@ function parsePublicUrl({ publicUrl }: HttpOptions): URL | undefined {
 
 function missingPublicUrl(): never {
   return fail('input/missing', {
-    message: 'access tokens are issued for a resource, so the server must know its own public URL',
+    message: 'access tokens are issued for a resource, so the public URL of the server is required',
     path: '--public-url',
     expected: 'the URL of the endpoint as clients see it',
     nextStep: 'For example: --public-url https://quorate.example.com/mcp',

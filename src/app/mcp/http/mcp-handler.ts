@@ -1,6 +1,6 @@
 /**
- * Connects the SDK's handler of MCP over HTTP to Node's requests and responses. Unlike the SDK's own adapter, it can
- * end a call by a signal even if the client stays, sends the head of a stream at once, and leaves keep-alive to Node.
+ * Adapts the SDK's MCP handler to Node's HTTP requests and responses. Unlike the SDK's adapter, it can cancel a call by
+ * signal while the client stays connected, flushes the headers of a stream immediately, and leaves keep-alive to Node.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { type NodeIncomingMessageLike, toNodeHandler } from '@modelcontextprotocol/node';
@@ -10,10 +10,7 @@ import { CLIENT_HEADER } from '../tool-requests.ts';
 import type { HttpLimits } from './http-limits.ts';
 
 export interface McpHandler {
-  /**
-   * Answers one message, in its own generation of the protocol. The call is cancelled if the client disconnects, or by
-   * `signal`.
-   */
+  /** Handles one message in its protocol version. The call is canceled if the client disconnects or `signal` aborts. */
   serve(
     request: IncomingMessage,
     response: ServerResponse,
@@ -46,11 +43,11 @@ export function mcpHandler(factory: McpServerFactory, limits: HttpLimits, logger
       const ended = signal === undefined ? webRequest.signal : AbortSignal.any([webRequest.signal, signal]);
       const headers = new Headers(webRequest.headers);
       headers.set(CLIENT_HEADER, client);
-      const answer = await handler.fetch(new Request(webRequest, { headers, signal: ended }), options);
-      // The SDK asks for `keep-alive` on streams, but Node has to decide, since it knows the request and the drain.
-      answer.headers.delete('connection');
-      flushHeadSoon(response);
-      return answer;
+      const webResponse = await handler.fetch(new Request(webRequest, { headers, signal: ended }), options);
+      // The SDK sets `keep-alive` on streams, but that must be left to Node, which has the request and drain state.
+      webResponse.headers.delete('connection');
+      flushHeadersSoon(response);
+      return webResponse;
     };
     // The adapter's type omits `undefined` where Node's own has it.
     await toNodeHandler({ fetch }, { onerror })(request as NodeIncomingMessageLike, response, message);
@@ -59,8 +56,8 @@ export function mcpHandler(factory: McpServerFactory, limits: HttpLimits, logger
   return { serve, close: () => handler.close() };
 }
 
-/** Node sends the head only with the first byte of the body, which a stream may not have until the call ends. */
-function flushHeadSoon(response: ServerResponse): void {
+/** Node sends headers only with the first body byte, which a stream may not produce until the call ends. */
+function flushHeadersSoon(response: ServerResponse): void {
   setImmediate(() => {
     if (response.headersSent && !response.writableEnded) response.flushHeaders();
   });

@@ -1,23 +1,23 @@
 /**
- * Reads a request body as JSON, with limits on its size, the size of all bodies together, and nesting.
+ * Reads a request body as JSON, with limits on its size, its nesting depth and the total size of all bodies.
  *
- * Time is bounded by the server's `requestTimeout`. Compressed bodies are not taken: a small one may unpack to any
- * size.
+ * The server's `requestTimeout` bounds the time. Compressed bodies are rejected, because a small body can decompress to
+ * any size.
  */
 import type { IncomingMessage } from 'node:http';
 import { isJsonContentType } from '@modelcontextprotocol/server';
 import { renderReceived } from '../../../kernel/failure.ts';
 import type { HttpLimits } from './http-limits.ts';
-import { refuse } from './refusal.ts';
+import { rejectRequest } from './rejection.ts';
 
-/** Total size of the bodies that are being read or answered. */
+/** Total size of the bodies that are being read or processed. */
 export interface BodiesInFlight {
   bytes: number;
 }
 
 export interface RequestBody {
   readonly json: unknown;
-  /** Call it once the request is answered. */
+  /** Must be called once the response has been sent. */
   release(): void;
 }
 
@@ -27,7 +27,7 @@ export async function readJsonBody(
   inFlight: BodiesInFlight,
 ): Promise<RequestBody> {
   checkMediaType(request);
-  if (Number(request.headers['content-length'] ?? 0) > limits.bodyBytesMax) refuseLargeBody(limits);
+  if (Number(request.headers['content-length'] ?? 0) > limits.bodyBytesMax) rejectLargeBody(limits);
   let held = 0;
   const release = (): void => {
     inFlight.bytes -= held;
@@ -35,12 +35,12 @@ export async function readJsonBody(
   };
   const chunks: Buffer[] = [];
   try {
-    // The request is not destroyed at a limit, because the refusal still has to be sent on this socket.
+    // The request is not destroyed at a limit, because the error response still has to be sent on this socket.
     for await (const chunk of request.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
       held += chunk.length;
       inFlight.bytes += chunk.length;
-      if (held > limits.bodyBytesMax) refuseLargeBody(limits);
-      if (inFlight.bytes > limits.bodiesInFlightBytesMax) refuseManyBytes(limits);
+      if (held > limits.bodyBytesMax) rejectLargeBody(limits);
+      if (inFlight.bytes > limits.bodiesInFlightBytesMax) rejectTooManyBytes(limits);
       chunks.push(chunk);
     }
     return { json: parseJson(Buffer.concat(chunks).toString('utf8'), limits.bodyDepthMax), release };
@@ -53,7 +53,7 @@ export async function readJsonBody(
 function checkMediaType({ headers }: IncomingMessage): void {
   const encoding = headers['content-encoding'] ?? 'identity';
   if (isJsonContentType(headers['content-type'] ?? null) && encoding === 'identity') return;
-  refuse(415, {
+  rejectRequest(415, {
     code: 'http/unsupported_media_type',
     message: 'the request body must be uncompressed JSON',
     received: renderReceived({
@@ -65,22 +65,22 @@ function checkMediaType({ headers }: IncomingMessage): void {
   });
 }
 
-function refuseLargeBody({ bodyBytesMax }: HttpLimits): never {
-  refuse(413, {
+function rejectLargeBody({ bodyBytesMax }: HttpLimits): never {
+  rejectRequest(413, {
     code: 'http/body_too_large',
     message: `the request body exceeds ${bodyBytesMax} bytes`,
     expected: `at most ${bodyBytesMax} bytes`,
-    nextStep: 'Send less in one call.',
+    nextStep: 'Send a smaller request.',
   });
 }
 
-function refuseManyBytes({ bodiesInFlightBytesMax }: HttpLimits): never {
-  refuse(
+function rejectTooManyBytes({ bodiesInFlightBytesMax }: HttpLimits): never {
+  rejectRequest(
     503,
     {
       code: 'http/busy',
       message: `the request bodies in flight exceed ${bodiesInFlightBytesMax} bytes in total`,
-      nextStep: 'Send the request again in a few seconds.',
+      nextStep: 'Retry in a few seconds.',
     },
     { 'retry-after': '2' },
   );
@@ -88,7 +88,7 @@ function refuseManyBytes({ bodiesInFlightBytesMax }: HttpLimits): never {
 
 function parseJson(text: string, depthMax: number): unknown {
   if (nestingOf(text, depthMax) > depthMax) {
-    refuse(400, {
+    rejectRequest(400, {
       code: 'input/unparsable',
       message: `the request body is nested more than ${depthMax} levels deep`,
       expected: `at most ${depthMax} levels of arrays and objects`,
@@ -98,7 +98,7 @@ function parseJson(text: string, depthMax: number): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    return refuse(400, {
+    return rejectRequest(400, {
       code: 'input/unparsable',
       message: 'the request body is not valid JSON',
       received: `${Buffer.byteLength(text)} bytes`,
@@ -112,7 +112,7 @@ const BACKSLASH = 0x5c;
 const OPENING = new Set([0x5b, 0x7b]);
 const CLOSING = new Set([0x5d, 0x7d]);
 
-/** Deepest nesting of brackets outside strings, counted up to one more than `depthMax`; before parsing, in one pass. */
+/** Maximum bracket depth outside strings, capped at `depthMax + 1`. Computed in one pass, before parsing. */
 function nestingOf(text: string, depthMax: number): number {
   let depth = 0;
   let deepest = 0;

@@ -1,16 +1,15 @@
 /**
- * OAuth 2 protected resource metadata (RFC 9728): tells a client which issuer to ask for an access token of this
- * server.
+ * OAuth 2 protected resource metadata (RFC 9728), which names the issuer of access tokens for this server.
  *
- * Served below `/.well-known/oauth-protected-resource`, with and without the path of the endpoint (section 3.1), to
- * anybody.
+ * It is served without authentication at `/.well-known/oauth-protected-resource`, with and without the endpoint path
+ * (section 3.1).
  */
 import { getOAuthProtectedResourceMetadataUrl } from '@modelcontextprotocol/server';
 
 export const METADATA_PATH = '/.well-known/oauth-protected-resource';
 
 export interface ResourceMetadata {
-  /** Goes into the `WWW-Authenticate` challenge. */
+  /** Used in the `WWW-Authenticate` challenge. */
   readonly url: string;
   readonly document: string;
 }

@@ -1,18 +1,19 @@
 /**
- * The whole server over real sockets: both protocol generations, cancellation, health, drain, and what is logged.
+ * Tests the whole server over real sockets: both protocol generations, cancellation, health checks, draining and
+ * logging.
  */
 import { afterEach, describe, expect, test } from 'vitest';
 import type { HttpOptions } from './http-service.ts';
 import { type Probe, startProbe } from './testdata/probe-server.ts';
 import {
-  answerOf,
   currentClient,
-  earlierClient,
   HEADERS,
   head,
+  legacyClient,
   openStream,
   post,
   rawClient,
+  readResponse,
   toolCall,
   until,
 } from './testdata/test-clients.ts';
@@ -31,7 +32,7 @@ afterEach(async () => {
 
 describe.each([
   ['the 2026-07-28 protocol', currentClient],
-  ['the 2025 protocols', earlierClient],
+  ['the 2025 protocols', legacyClient],
 ])('a client of %s', (_, connect) => {
   test('calls a tool', async () => {
     const { service } = await start();
@@ -42,7 +43,7 @@ describe.each([
     await client.close();
   });
 
-  test('cancels its call by cancelling the request', async () => {
+  test('cancels its call by canceling the request', async () => {
     const probe = await start();
     const client = await connect(probe.service.url);
     const abort = new AbortController();
@@ -66,7 +67,7 @@ describe.each([
     expect((await post(probe.service.url)).status).toBe(200);
   });
 
-  test('carries the bearer token', async () => {
+  test('sends the bearer token', async () => {
     const bearerToken = 'a-token-of-at-least-22-characters';
     const { service } = await start({ bearerToken });
     await expect(connect(service.url)).rejects.toThrow();
@@ -78,7 +79,7 @@ describe.each([
 
 test('one client of the 2025 protocols cannot cancel the calls of another', async () => {
   const probe = await start();
-  const victim = await earlierClient(probe.service.url);
+  const victim = await legacyClient(probe.service.url);
   const running = victim.callTool('wait', {});
   await until(() => probe.waiting() === 1);
   const cancel = (requestId: unknown): string =>
@@ -94,7 +95,7 @@ test('one client of the 2025 protocols cannot cancel the calls of another', asyn
   await victim.close();
 });
 
-test('a connection ends with its answer if the client asks for that, streamed or not', async () => {
+test('closes the connection after the response if the client requests it, streamed or not', async () => {
   const { service } = await start({ limits: { keepAliveTimeoutMs: 60_000 } });
   const client = await rawClient(service.url);
   const body = toolCall('echo', { text: 'hello' });
@@ -102,7 +103,7 @@ test('a connection ends with its answer if the client asks for that, streamed or
   expect(await client.received).toContain('hello');
 });
 
-test('the head of a streamed answer is sent at once', async () => {
+test('flushes the headers of a streamed response immediately', async () => {
   const probe = await start();
   const response = await fetch(probe.service.url, { method: 'POST', headers: HEADERS, body: toolCall('wait') });
   expect([response.status, response.headers.get('content-type')]).toEqual([200, 'text/event-stream']);
@@ -110,20 +111,20 @@ test('the head of a streamed answer is sent at once', async () => {
   expect(await response.text()).toContain('released');
 });
 
-test('a connection stays open after a refused request', async () => {
+test('a connection stays open after a rejected request', async () => {
   const { service } = await start();
   const client = await rawClient(service.url);
-  const refused = `${head(service.url, { ...HEADERS, 'content-length': '2' }, 'POST', '/elsewhere')}{}`;
+  const rejected = `${head(service.url, { ...HEADERS, 'content-length': '2' }, 'POST', '/elsewhere')}{}`;
   const health = (more = '') => `GET /healthz HTTP/1.1\r\nhost: x\r\n${more}\r\n`;
-  client.send(refused);
-  // Longer than the wait for the rest of a refused body, shorter than the life of idle connections.
+  client.send(rejected);
+  // Longer than the linger time for a rejected body, but shorter than the keep-alive timeout.
   await new Promise((resolve) => setTimeout(resolve, 1_200));
   client.send(health() + health('connection: close\r\n'));
   expect((await client.received).match(/HTTP\/1.1 \d+/g)).toEqual(['HTTP/1.1 404', 'HTTP/1.1 200', 'HTTP/1.1 200']);
 });
 
 describe('paths and methods', () => {
-  test('/healthz answers for any host, without a token', async () => {
+  test('/healthz responds for any host, without a token', async () => {
     const { service } = await start({ bearerToken: 'a-token-of-at-least-22-characters' });
     const client = await rawClient(service.url);
     client.send('GET /healthz HTTP/1.1\r\nhost: 10.0.0.7:8080\r\nconnection: close\r\n\r\n');
@@ -134,26 +135,26 @@ describe('paths and methods', () => {
 
   test.each(['GET', 'DELETE', 'PUT', 'OPTIONS'])('%s /mcp is not served', async (method) => {
     const { service } = await start();
-    const answer = await answerOf(await fetch(service.url, { method }));
-    expect([answer.status, answer.data.code]).toEqual([405, 'http/method_not_allowed']);
-    expect(answer.headers.get('allow')).toBe('POST');
+    const response = await readResponse(await fetch(service.url, { method }));
+    expect([response.status, response.data.code]).toEqual([405, 'http/method_not_allowed']);
+    expect(response.headers.get('allow')).toBe('POST');
   });
 
   test.each(['/', '/sse', '/mcp/', '/.well-known/oauth-protected-resource', '/healthz/x'])(
-    '%s is not there',
+    '%s is not found',
     async (path) => {
       const { service } = await start();
-      const answer = await answerOf(await fetch(new URL(path, service.url)));
-      expect([answer.status, answer.data.code]).toEqual([404, 'http/not_found']);
-      expect(answer.data.next_step).toContain('/mcp');
+      const response = await readResponse(await fetch(new URL(path, service.url)));
+      expect([response.status, response.data.code]).toEqual([404, 'http/not_found']);
+      expect(response.data.next_step).toContain('/mcp');
     },
   );
 });
 
-test('clients that look for an A2A agent learn where the tools are', async () => {
+test('points A2A clients to the MCP endpoint', async () => {
   const { service } = await start();
-  const answer = await answerOf(await fetch(new URL('/.well-known/agent-card.json', service.url)));
-  expect([answer.status, answer.data.code, answer.data.next_step]).toEqual([
+  const response = await readResponse(await fetch(new URL('/.well-known/agent-card.json', service.url)));
+  expect([response.status, response.data.code, response.data.next_step]).toEqual([
     410,
     'http/not_found',
     'Connect an MCP client to /mcp on this server.',
@@ -161,7 +162,7 @@ test('clients that look for an A2A agent learn where the tools are', async () =>
 });
 
 describe('a drain', () => {
-  test('lets running calls finish, refuses new ones and then stops', async () => {
+  test('lets running calls finish, rejects new calls and then stops', async () => {
     const probe = await start();
     const { url } = probe.service;
     const idle = await rawClient(url);
@@ -178,8 +179,8 @@ describe('a drain', () => {
     busy.send(`${late} `);
 
     probe.release();
-    const answer = await running;
-    expect([answer.status, answer.text]).toEqual([200, expect.stringContaining('released')]);
+    const response = await running;
+    expect([response.status, response.text]).toEqual([200, expect.stringContaining('released')]);
     expect(await drained).toEqual({ abandoned: 0 });
     expect(await busy.received).toMatch(/^HTTP\/1.1 503 .*http\/draining/s);
     expect(await idle.received).toBe('');
@@ -192,7 +193,7 @@ describe('a drain', () => {
     expect(await stream.text()).toMatch(/subscriptions\/acknowledged.*"result"/s);
   });
 
-  test('cuts off calls that take too long', async () => {
+  test('aborts calls that exceed the drain timeout', async () => {
     const probe = await start({ limits: { drainTimeoutMs: 50 } });
     const running = [1, 2].map(() => post(probe.service.url, toolCall('wait')).catch((error: unknown) => error));
     await until(() => probe.waiting() === 2);
@@ -201,7 +202,7 @@ describe('a drain', () => {
     await until(() => probe.cancelled() === 2);
   });
 
-  test('shows in health checks and on open connections', async () => {
+  test('is reported to health checks and on open connections', async () => {
     const probe = await start();
     const { url } = probe.service;
     const running = post(url, toolCall('wait'));
@@ -232,7 +233,7 @@ describe('the log', () => {
     await post(probe.service.url, '{"method":"x\\n{}","a secret argument"', { authorization });
     await until(() => probe.log.filter(({ status }) => status !== undefined).length === 3);
     expect(probe.log).toContainEqual(
-      expect.objectContaining({ msg: 'answered', rpcMethod: 'tools/call', status: 200, client: '127.0.0.1' }),
+      expect.objectContaining({ msg: 'request completed', rpcMethod: 'tools/call', status: 200, client: '127.0.0.1' }),
     );
     expect(probe.log).toContainEqual(expect.objectContaining({ status: 401, code: 'http/unauthorized' }));
     const text = JSON.stringify(probe.log);

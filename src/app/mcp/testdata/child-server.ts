@@ -1,6 +1,6 @@
 /**
- * A server in a child process, for both generations of client. The transport stands between the client and the process,
- * so that every line of standard output is looked at: the clients' own transports skip what is not JSON.
+ * Runs a server in a child process, for both client generations. A custom transport inspects every line of standard
+ * output, because the clients' own transports silently skip non-JSON lines.
  */
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';

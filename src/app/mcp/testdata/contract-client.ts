@@ -1,6 +1,6 @@
 /**
- * Both generations of client behind one interface, for the contract suite: `@modelcontextprotocol/sdk` 1.x, which opens
- * with the handshake of 2025-11-25, and `@modelcontextprotocol/client` 2.x, which speaks 2026-07-28.
+ * A common interface to both client generations, for the contract suite: `@modelcontextprotocol/sdk` 1.x, which uses
+ * the 2025-11-25 handshake, and `@modelcontextprotocol/client` 2.x, which implements 2026-07-28.
  */
 import { Client as ModernClient, type Transport as ModernTransport } from '@modelcontextprotocol/client';
 import { Client as LegacyClient } from '@modelcontextprotocol/sdk/client/index.js';
@@ -65,11 +65,11 @@ const CLIENT_INFO = { name: 'contract', version: '1.0.0' };
 export async function connectLegacy(transport: LegacyTransport, capabilities: Capabilities = {}): Promise<ContractClient> {
   let protocolVersion: string | undefined;
   const client = new LegacyClient(CLIENT_INFO, { capabilities });
-  // The client tells the agreed version only to its transport.
-  const told = transport.setProtocolVersion?.bind(transport);
+  // The client reports the negotiated version only to its transport.
+  const original = transport.setProtocolVersion?.bind(transport);
   transport.setProtocolVersion = (version) => {
     protocolVersion = version;
-    told?.(version);
+    original?.(version);
   };
   await client.connect(transport);
   return { ...methodsOf(client), ...legacyParts(client), protocolVersion };

@@ -1,7 +1,7 @@
 /**
- * What every transport must do, for both generations of client. A transport's test calls `describeContract` with real
- * tools, and `describeLongCalls` with tools that are slow or misbehave (`src/runtime/runs/testdata/pool-tools.ts`).
- * `built-package.test.ts` calls the examples of the tools.
+ * The contract that every transport must satisfy, for both client generations. A transport's test calls
+ * `describeContract` with the real tools, and `describeLongCalls` with slow or misbehaving tools
+ * (`src/runtime/runs/testdata/pool-tools.ts`). `built-package.test.ts` runs the tool examples.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { inputSchemaOf, type JsonSchema } from '../../../runtime/registry/json-schema.ts';
@@ -14,7 +14,7 @@ import { type ContractClient, GENERATIONS, type Generation, type ToolResult } fr
 export interface ContractServer {
   /** A new connection to a server with the tools and prompts under test. */
   connect(generation: Generation): Promise<ContractClient>;
-  /** Faults below the clients, e.g. lines on standard output that are not JSON-RPC; checked last. */
+  /** Problems that the clients do not see, e.g. non-JSON-RPC lines on standard output; checked last. */
   problems(): readonly string[];
 }
 
@@ -28,7 +28,7 @@ type GetClient = () => ContractClient;
 
 export function describeContract(name: string, subject: ContractSubject, server: ContractServer): void {
   describeGenerations(name, server, (client, generation) => {
-    checkOpening(client, generation);
+    checkHandshake(client, generation);
     describe('tools', () => checkTools(client, subject.registry));
     describe('bad input', () => checkBadInput(client, subject.registry));
     describe('prompts', () => checkPrompts(client, subject.prompts));
@@ -37,12 +37,12 @@ export function describeContract(name: string, subject: ContractSubject, server:
   });
 }
 
-/** For a server whose tools are those of `src/runtime/runs/testdata/pool-tools.ts`. */
+/** For a server that serves the tools in `src/runtime/runs/testdata/pool-tools.ts`. */
 export function describeLongCalls(name: string, server: ContractServer): void {
   describeGenerations(name, server, (client) => {
     checkProgress(client);
     checkCancellation(client);
-    checkMisbehaviour(client);
+    checkMisbehavior(client);
   });
 }
 
@@ -67,8 +67,8 @@ function describeGenerations(
   });
 }
 
-function checkOpening(client: GetClient, generation: Generation): void {
-  test('the generation is agreed, the server says who it is and what it is for', () => {
+function checkHandshake(client: GetClient, generation: Generation): void {
+  test('negotiates the protocol version and returns the server name and instructions', () => {
     expect(client().protocolVersion).toBe(generation);
     expect(client().serverName).toBe('quorate');
     expect(client().instructions?.length).toBeGreaterThan(100);
@@ -77,27 +77,27 @@ function checkOpening(client: GetClient, generation: Generation): void {
 }
 
 function checkTools(client: GetClient, registry: ToolRegistry): void {
-  test('are listed as the registry has them, in its order', async () => {
+  test('are listed in registry order', async () => {
     const expected = JSON.parse(JSON.stringify(describeTools(registry)));
     expect(await client().listTools()).toEqual(expected);
   });
 }
 
-/** With one tool: `tools/contract.test.ts` asks all of them, without a transport. */
+/** Uses one tool; `tools/contract.test.ts` covers all tools without a transport. */
 function checkBadInput(client: GetClient, registry: ToolRegistry): void {
   const [tool] = registry.tools as readonly [AnyTool];
   const example: Record<string, unknown> = tool.examples[0]?.input ?? {};
   const cases: [string, Record<string, unknown>, RegExp][] = [
     ['an unknown key', { no_such_key: 1 }, /^input\/invalid.*\n.*the keys are/],
-    ['a key that could reach a prototype', { constructor: [] }, /^input\/invalid.*constructor/],
+    ['a prototype pollution key', { constructor: [] }, /^input\/invalid.*constructor/],
     ['deep nesting', { deep: nested(40) }, /^input\/too_large.*\n.*32 levels/],
     ['very deep nesting', { deep: nested(3_000) }, /^input\/too_large/],
     ['a huge string', { huge: 'x'.repeat(1_000_000) }, /^input\/invalid/],
     ['many values', { many: Array(250_000).fill(0) }, /^input\/too_large.*\n.*200000 values/],
-    ['a number in words', { [numberArgument(tool)]: 'three' }, /^input\/invalid.*\ngot "three"; expected /],
+    ['a spelled-out number', { [numberArgument(tool)]: 'three' }, /^input\/invalid.*\ngot "three"; expected /],
   ];
-  test.each(cases)('%s is refused with a call that works', async (_, more, text) => {
-    const failure = expectFailure(await client().callTool(tool.name, { ...example, ...more }), 'input/');
+  test.each(cases)('rejects %s with an example of a valid call', async (_, extra, text) => {
+    const failure = expectFailure(await client().callTool(tool.name, { ...example, ...extra }), 'input/');
     expect(failure).toMatch(text);
     expect(failure).toContain(`${tool.name} {`);
     expect(failure.length).toBeLessThan(3_000);
@@ -113,7 +113,7 @@ function checkBadInput(client: GetClient, registry: ToolRegistry): void {
     },
   );
 
-  test('and the server lives on', async () => {
+  test('does not stop the server', async () => {
     expect((await client().listTools()).length).toBe(registry.tools.length);
     await client().roundTrip();
   });
@@ -131,11 +131,11 @@ function checkPrompts(client: GetClient, prompts: readonly PromptDefinition[]): 
   });
 
   test.each(prompts.map((prompt) => [prompt.name, prompt] as const))('%s is filled in', async (name, prompt) => {
-    const given = prompt.arguments.map((argument) => [argument.name, `$& {{${argument.name}}} <${argument.name}>`]);
-    const { messages } = await client().getPrompt(name, Object.fromEntries(given));
+    const args = prompt.arguments.map((argument) => [argument.name, `$& {{${argument.name}}} <${argument.name}>`]);
+    const { messages } = await client().getPrompt(name, Object.fromEntries(args));
     const text = textOf(messages[0]?.content);
-    for (const [, value] of given) expect(text).toContain(value);
-    const required = given.filter((_, index) => prompt.arguments[index]?.required);
+    for (const [, value] of args) expect(text).toContain(value);
+    const required = args.filter((_, index) => prompt.arguments[index]?.required);
     expect(textOf((await client().getPrompt(name, Object.fromEntries(required))).messages[0]?.content)).not.toMatch(
       new RegExp(
         prompt.arguments
@@ -146,13 +146,13 @@ function checkPrompts(client: GetClient, prompts: readonly PromptDefinition[]): 
     );
   });
 
-  test('what is wrong is said: the prompt, a missing argument, an argument too many', async () => {
+  test('reports an unknown prompt, a missing argument and an unknown argument', async () => {
     expect(await rejectionOf(client().getPrompt('no_such_prompt', {}))).toMatch(/-32602.*there is no prompt/);
-    const demanding = prompts.find((prompt) => prompt.arguments.some((argument) => argument.required));
-    if (demanding === undefined) throw new Error('no prompt demands an argument');
-    expect(await rejectionOf(client().getPrompt(demanding.name, {}))).toMatch(/-32602.*needs the argument/);
-    const values = Object.fromEntries(demanding.arguments.map(({ name }) => [name, 'x']));
-    const tooMany = client().getPrompt(demanding.name, { ...values, toString: 'x' });
+    const withRequired = prompts.find((prompt) => prompt.arguments.some((argument) => argument.required));
+    if (withRequired === undefined) throw new Error('no prompt has a required argument');
+    expect(await rejectionOf(client().getPrompt(withRequired.name, {}))).toMatch(/-32602.*requires the argument/);
+    const values = Object.fromEntries(withRequired.arguments.map(({ name }) => [name, 'x']));
+    const tooMany = client().getPrompt(withRequired.name, { ...values, toString: 'x' });
     expect(await rejectionOf(tooMany)).toMatch(/-32602.*has no argument "toString"/);
   });
 }
@@ -173,7 +173,7 @@ function checkResources(client: GetClient, { registry, referenceIds }: ContractS
     }
   });
 
-  test('templates lead to references, schemas and runs', async () => {
+  test('templates cover references, schemas and runs', async () => {
     const templates = (await client().listResourceTemplates()).map((template) => template.uriTemplate);
     expect(templates).toEqual(['quorate://references/{id}', 'quorate://schemas/{tool}', 'quorate://runs/{id}']);
     for (const id of referenceIds) {
@@ -217,7 +217,7 @@ function checkCompletions(client: GetClient, { registry, prompts, referenceIds }
     expect(await complete('quorate://runs/{id}', 'id', '')).toEqual([]);
   });
 
-  test('what does not exist cannot be completed', async () => {
+  test('rejects an unknown prompt or template', async () => {
     const argument = { name: 'x', value: '' };
     expect(await rejectionOf(client().complete({ type: 'ref/prompt', name: 'nothing' }, argument))).toMatch(/-32602/);
     expect(await rejectionOf(client().complete({ type: 'ref/resource', uri: 'x://{y}' }, argument))).toMatch(/-32602/);
@@ -225,7 +225,7 @@ function checkCompletions(client: GetClient, { registry, prompts, referenceIds }
 }
 
 function checkProgress(client: GetClient): void {
-  test('progress arrives while a tool computes, and other requests are answered meanwhile', async () => {
+  test('progress arrives while a tool runs, and other requests are served meanwhile', async () => {
     const reports: number[] = [];
     let finished = false;
     const onprogress = ({ progress }: { progress: number }): void => void reports.push(progress);
@@ -236,7 +236,7 @@ function checkProgress(client: GetClient): void {
     await until(() => reports.length > 0);
     await client().roundTrip();
     expect(finished).toBe(false);
-    expect(expectAnswer(await done)).toMatchObject({ summary: 'finished' });
+    expect(expectSuccess(await done)).toMatchObject({ summary: 'finished' });
     expect(reports.length).toBeGreaterThan(1);
     expect(reports).toEqual([...new Set(reports)].sort((a, b) => a - b));
   });
@@ -246,7 +246,7 @@ function checkCancellation(client: GetClient): void {
   test.each([
     ['compute_slowly', { million_steps: 1_000_000, time_limit_ms: 45_000 }],
     ['wait_for_abort', {}],
-  ])('%s is cancelled, and the next call does not wait for it', async (name, args) => {
+  ])('%s is canceled, and the next call does not wait for it', async (name, args) => {
     let reported = false;
     const controller = new AbortController();
     const onprogress = (): void => {
@@ -256,23 +256,23 @@ function checkCancellation(client: GetClient): void {
     await until(() => reported);
     controller.abort();
     expect(await call).toMatch(/abort/i);
-    // The pool has one thread: an answer means that the cancelled call has left it.
-    expectAnswer(await client().callTool('misbehave', { how: 'print' }));
+    // The pool has one thread, so a result proves that the canceled call has released it.
+    expectSuccess(await client().callTool('misbehave', { how: 'print' }));
   });
 }
 
-function checkMisbehaviour(client: GetClient): void {
+function checkMisbehavior(client: GetClient): void {
   test.each(['throw', 'throw_later', 'exit'])(
-    'a tool that does %s is reported, and the next call works',
+    'a tool crash by %s is reported, and the next call works',
     async (how) => {
       expectFailure(await client().callTool('misbehave', { how }), 'internal/invariant');
-      expectAnswer(await client().callTool('misbehave', { how: 'print' }));
+      expectSuccess(await client().callTool('misbehave', { how: 'print' }));
     },
   );
 
-  test('an answer that is too large is shortened, and the whole is a resource', async () => {
-    const answer = expectAnswer(await client().callTool('misbehave', { how: 'overflow' }));
-    const { uri } = answer.run as { uri: string };
+  test('an oversized result is truncated, and the full data is available as a resource', async () => {
+    const result = expectSuccess(await client().callTool('misbehave', { how: 'overflow' }));
+    const { uri } = result.run as { uri: string };
     const { contents } = await client().readResource(uri);
     expect(JSON.parse(textOf(contents[0]))).toMatchObject({
       uri,
@@ -288,7 +288,7 @@ function numberArgument(tool: AnyTool): string {
   return Object.entries(inputSchemaOf(tool).properties).find(([, property]) => isNumber(property))?.[0] ?? '';
 }
 
-export function expectAnswer(result: ToolResult): Record<string, unknown> {
+export function expectSuccess(result: ToolResult): Record<string, unknown> {
   expect(result).not.toHaveProperty('isError', true);
   expect(result.content).toEqual([{ type: 'text', text: JSON.stringify(result.structuredContent) }]);
   return result.structuredContent as Record<string, unknown>;

@@ -1,7 +1,4 @@
-/**
- * A server over standard input and output like the real one, but with tools that are slow or misbehave, and one worker
- * thread.
- */
+/** A stdio server like the real server, but with slow or misbehaving tools and a single worker thread. */
 import { isMainThread } from 'node:worker_threads';
 import { bibliography } from '../../../catalog/knowledge/bibliography.ts';
 import { GLOSSARY } from '../../../catalog/knowledge/knowledge.generated.ts';

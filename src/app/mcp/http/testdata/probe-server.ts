@@ -1,6 +1,4 @@
-/**
- * A tiny MCP server for the tests of the HTTP stack: tools that answer, wait, flood and break, and what they saw.
- */
+/** A minimal MCP server for testing the HTTP stack, with tools that echo, wait and flood, and hooks to observe them. */
 import { McpServer } from '@modelcontextprotocol/server';
 import { pino } from 'pino';
 import * as z from 'zod';
@@ -9,7 +7,7 @@ import { type HttpService, serveOverHttp } from '../serve-over-http.ts';
 
 export interface Probe {
   readonly service: HttpService;
-  /** What was logged, one object per line. */
+  /** The parsed log lines. */
   readonly log: readonly Record<string, unknown>[];
   readonly waiting: () => number;
   readonly cancelled: () => number;
@@ -25,7 +23,7 @@ export async function startProbe(options: Partial<HttpOptions> = {}): Promise<Pr
 
   function factory(): McpServer {
     const server = new McpServer({ name: 'probe', version: '1.0.0' });
-    server.registerTool('echo', { description: 'Says it back', inputSchema: z.object({ text: z.string() }) }, ({ text }) => ({
+    server.registerTool('echo', { description: 'Echoes the text', inputSchema: z.object({ text: z.string() }) }, ({ text }) => ({
       content: [{ type: 'text', text }],
     }));
     server.registerTool('wait', { description: 'Waits to be released or cancelled' }, async (context) => {
@@ -39,7 +37,7 @@ export async function startProbe(options: Partial<HttpOptions> = {}): Promise<Pr
       });
       return { content: [{ type: 'text', text: 'released' }] };
     });
-    server.registerTool('flood', { description: 'Answers at length', inputSchema: z.object({ bytes: z.int() }) }, ({ bytes }) => ({
+    server.registerTool('flood', { description: 'Returns a large result', inputSchema: z.object({ bytes: z.int() }) }, ({ bytes }) => ({
       content: [{ type: 'text', text: 'x'.repeat(bytes) }],
     }));
     return server;

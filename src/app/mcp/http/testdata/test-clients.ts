@@ -1,6 +1,4 @@
-/**
- * Clients for the tests: requests as JSON, whole MCP clients of both generations, and a bare socket that misbehaves.
- */
+/** Test clients: raw JSON requests, full MCP clients of both generations, and a raw socket for malformed requests. */
 import { connect, type Socket } from 'node:net';
 import { StreamableHTTPClientTransport } from '@modelcontextprotocol/client';
 import { StreamableHTTPClientTransport as LegacyTransport } from '@modelcontextprotocol/sdk/client/streamableHttp.js';
@@ -11,21 +9,21 @@ export const currentClient = (url: string, headers: Record<string, string> = {},
   connectModern(new StreamableHTTPClientTransport(new URL(url), { requestInit: { headers } }), capabilities);
 
 /** A client of the 2025 protocols. */
-export const earlierClient = (url: string, headers: Record<string, string> = {}, capabilities: Capabilities = {}): Promise<ContractClient> =>
+export const legacyClient = (url: string, headers: Record<string, string> = {}, capabilities: Capabilities = {}): Promise<ContractClient> =>
   connectLegacy(new LegacyTransport(new URL(url), { requestInit: { headers } }), capabilities);
 
-export interface Answer {
+export interface TestResponse {
   readonly status: number;
   readonly headers: Headers;
   readonly text: string;
-  /** `error.data` of a refusal. */
+  /** The `error.data` of a rejection. */
   readonly data: { readonly code?: string; readonly next_step?: string };
 }
 
 export const toolCall = (name: string, input: Record<string, unknown> = {}): string =>
   JSON.stringify({ jsonrpc: '2.0', id: 1, method: 'tools/call', params: { name, arguments: input } });
 
-/** What the transport asks of every request. */
+/** Headers that the transport requires on every request. */
 export const HEADERS = { 'content-type': 'application/json', accept: 'application/json, text/event-stream' };
 
 /** Posts `body`, by default a call of the 2025 protocol, which needs no handshake on a stateless server. */
@@ -33,11 +31,11 @@ export async function post(
   url: string,
   body: string = toolCall('echo', { text: 'hello' }),
   headers: Record<string, string> = {},
-): Promise<Answer> {
-  return answerOf(await fetch(url, { method: 'POST', body, headers: { ...HEADERS, ...headers } }));
+): Promise<TestResponse> {
+  return readResponse(await fetch(url, { method: 'POST', body, headers: { ...HEADERS, ...headers } }));
 }
 
-/** Opens a stream of list changes, which the server never has; resolves once it is open. */
+/** Subscribes to list changes, which the server never sends. Resolves once the stream is open. */
 export function openStream(url: string, signal: AbortSignal | null = null): Promise<Response> {
   const meta = 'io.modelcontextprotocol';
   const _meta = {
@@ -51,7 +49,7 @@ export function openStream(url: string, signal: AbortSignal | null = null): Prom
   return fetch(url, { method: 'POST', body, headers, signal });
 }
 
-export async function answerOf(response: Response): Promise<Answer> {
+export async function readResponse(response: Response): Promise<TestResponse> {
   const text = await response.text();
   const json = response.headers.get('content-type')?.startsWith('application/json') ? JSON.parse(text) : {};
   return { status: response.status, headers: response.headers, text, data: json.error?.data ?? {} };
@@ -60,11 +58,11 @@ export async function answerOf(response: Response): Promise<Answer> {
 export interface RawClient {
   readonly socket: Socket;
   readonly send: (text: string) => void;
-  /** All that the server sent, once it closed the connection. */
+  /** Resolves to everything that the server sent, once it has closed the connection. */
   readonly received: Promise<string>;
 }
 
-/** A socket to the server that sends only what it is told to. */
+/** A raw TCP connection to the server. */
 export async function rawClient(url: string): Promise<RawClient> {
   const { hostname, port } = new URL(url);
   const socket = connect(Number(port), hostname);
@@ -73,7 +71,7 @@ export async function rawClient(url: string): Promise<RawClient> {
   socket.on('data', (chunk: string) => {
     text += chunk;
   });
-  // A reset is one way in which a server closes.
+  // The server may close the connection with a reset.
   socket.on('error', () => undefined);
   const received = new Promise<string>((resolve) => socket.on('close', () => resolve(text)));
   await new Promise<void>((resolve) => socket.once('connect', resolve));
@@ -89,7 +87,7 @@ export const head = (url: string, headers: Record<string, string>, method = 'POS
     '',
   ].join('\r\n');
 
-/** Waits until `condition` holds; the test's own time limit ends it otherwise. */
+/** Polls until `condition` holds; the test timeout bounds the wait. */
 export async function until(condition: () => boolean | Promise<boolean>): Promise<void> {
   while (!(await condition())) await new Promise((resolve) => setTimeout(resolve, 5));
 }

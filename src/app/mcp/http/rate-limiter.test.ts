@@ -1,22 +1,20 @@
-/**
- * Compares the token buckets with a simulation in small steps.
- */
+/** Compares the token buckets with a step-by-step reference simulation. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { clientRate } from './client-rate.ts';
+import { createRateLimiter } from './rate-limiter.ts';
 
-test('after the burst one request passes in each interval', () => {
-  const rate = clientRate(2, 10, 100);
+test('allows one request per interval after the burst', () => {
+  const rate = createRateLimiter(2, 10, 100);
   expect([0, 0, 0, 50, 100, 100].map((nowMs) => rate.take('a', nowMs))).toEqual([0, 0, 100, 50, 0, 100]);
 });
 
 test('each address has its own bucket', () => {
-  const rate = clientRate(1, 1, 100);
+  const rate = createRateLimiter(1, 1, 100);
   expect([rate.take('a', 0), rate.take('b', 0), rate.take('a', 0)]).toEqual([0, 0, 1000]);
 });
 
-test('the longest unseen address is forgotten, and full buckets first', () => {
-  const rate = clientRate(1, 0.001, 2);
+test('evicts full buckets first, then the least recently seen address', () => {
+  const rate = createRateLimiter(1, 0.001, 2);
   rate.take('a', 0);
   rate.take('b', 1);
   expect(rate.take('a', 2)).toBeGreaterThan(0);
@@ -25,13 +23,13 @@ test('the longest unseen address is forgotten, and full buckets first', () => {
   expect(rate.take('b', 5)).toBe(0);
 });
 
-test('decides like the simple simulation', () => {
+test('matches the reference simulation', () => {
   const BURST = 4;
   const STEP_MS = 125;
   fc.assert(
     fc.property(fc.array(fc.nat(6), { maxLength: 60 }), (pauses) => {
       // 8 a second: exactly one token each step.
-      const rate = clientRate(BURST, 8, 10);
+      const rate = createRateLimiter(BURST, 8, 10);
       let tokens = BURST;
       let nowMs = 0;
       for (const pause of pauses) {

@@ -1,11 +1,9 @@
-/**
- * Counts the requests of a connection that have no answer yet, so that it can be closed after the last one.
- */
+/** Counts a connection's pending requests, so that it can be closed after the last response. */
 import type { JSONRPCMessage, Transport } from '@modelcontextprotocol/server';
 import { type InFlight, inFlight } from './in-flight.ts';
 
-/** For a transport that is being served: it looks at what passes. */
-export function countUnanswered(transport: Transport): Pick<InFlight, 'count' | 'idle'> {
+/** Intercepts the messages of a transport that is already connected. */
+export function trackPendingRequests(transport: Transport): Pick<InFlight, 'count' | 'idle'> {
   const requests = inFlight();
   const open = new Map<unknown, () => void>();
   const end = (id: unknown): void => {
@@ -14,7 +12,7 @@ export function countUnanswered(transport: Transport): Pick<InFlight, 'count' | 
   };
   const { onmessage } = transport;
   transport.onmessage = (message: JSONRPCMessage, extra): void => {
-    // A subscription has no answer until somebody ends it.
+    // A subscription gets no response until it is ended.
     if ('method' in message && 'id' in message && message.method !== 'subscriptions/listen') {
       end(message.id);
       open.set(message.id, requests.enter());
