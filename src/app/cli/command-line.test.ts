@@ -1,5 +1,5 @@
 /**
- * Whole commands on a test terminal. The transcripts in `testdata/` show what a person sees: the command, standard
+ * Runs whole commands on a fake terminal. The snapshots in `testdata/` show what the user sees: the command, standard
  * output, standard error marked with `!`, and the exit code.
  */
 
@@ -19,7 +19,7 @@ import { basisFields, closingFields, summaryField, verdictSchema } from '../../r
 import { problemFields } from '../../runtime/schemas/problem.ts';
 import { runCommandLine } from './command-line.ts';
 import type { ServeOptions } from './commands/serve-options.ts';
-import { jobRunnerHere } from './commands/testdata/job-runner-here.ts';
+import { inProcessJobRunner } from './commands/testdata/in-process-job-runner.ts';
 import type { ExitCode } from './exit-code.ts';
 import { INPUT_BYTES_MAX } from './input/read-input.ts';
 
@@ -30,7 +30,7 @@ const common = {
   next_steps: [],
 };
 
-/** Returns its input, so that a test sees how the command line read the arguments. */
+/** Echoes its input, so that tests can check how the arguments were parsed. */
 const solveProblem = defineTool({
   name: 'solve_problem',
   title: 'Solve a problem',
@@ -47,13 +47,13 @@ const solveProblem = defineTool({
 const showVotes = defineTool({
   name: 'show_votes',
   title: 'Show votes',
-  description: 'Answers with one field of every shape that answers have.',
-  useWhen: 'the layout of answers is tested',
+  description: 'Returns one field of every shape that a result can have.',
+  useWhen: 'the layout of results is tested',
   notFor: 'counting votes',
   input: z.strictObject({
     node_count: z.int().min(1).max(99).describe('Number of nodes, e.g. 5.'),
-    verdict: verdictSchema.default('holds').describe('What to answer, default holds.'),
-    note: z.string().max(100).default('none').describe('A text that comes back, e.g. "hello".'),
+    verdict: verdictSchema.default('holds').describe('The verdict to return, default holds.'),
+    note: z.string().max(100).default('none').describe('A string to echo, e.g. "hello".'),
     zones: z
       .array(z.strictObject({ id: z.string().max(9).describe('Name, e.g. "z1".') }))
       .max(9)
@@ -67,7 +67,7 @@ const showVotes = defineTool({
     ...basisFields,
     quorum_size: z.int().describe('Nodes in a quorum.'),
     availability: z.number().describe('Availability.'),
-    feasible: z.boolean().describe('Whether.'),
+    feasible: z.boolean().describe('Whether it is feasible.'),
     note: z.string().describe('The note.'),
     time_limit_ms: z.int().describe('The limit.'),
     minimal: z.array(z.array(z.string())).describe('Minimal quorums.'),
@@ -78,7 +78,7 @@ const showVotes = defineTool({
       .object({
         value: z.number().describe('Optimum.'),
         exact: z.string().describe('As a fraction.'),
-        downtime: z.object({ read: z.number(), write: z.number() }).describe('Seconds a year.'),
+        downtime: z.object({ read: z.number(), write: z.number() }).describe('Seconds per year.'),
         node_load: z.array(z.object({ node: z.string(), load: z.number() })).describe('Load.'),
       })
       .describe('A nested object.'),
@@ -96,8 +96,8 @@ const showVotes = defineTool({
   ],
   run: ({ node_count: nodes, verdict, note, time_limit_ms }, { progress }) => {
     invariant(nodes !== 66, 'no bug at 66');
-    if (nodes === 13) fail('quorum/infeasible', { message: 'not with 13 nodes', nextStep: 'Take 5.' });
-    if (nodes === 14) fail('time/exceeded', { message: 'not in time', nextStep: 'Take 5.' });
+    if (nodes === 13) fail('quorum/infeasible', { message: '13 nodes are not supported', nextStep: 'Use 5.' });
+    if (nodes === 14) fail('time/exceeded', { message: 'timed out', nextStep: 'Use 5.' });
     progress(1, 2, 'halfway');
     const summary = `A majority of ${nodes} nodes is ${Math.floor(nodes / 2) + 1}; any two majorities share a node, so a read sees the latest write.`;
     const evidence = { summary, basis: 'proof', exercised: { nodes } } as const;
@@ -179,7 +179,7 @@ interface Run {
   readonly served: readonly ServeOptions[];
 }
 
-interface Surroundings {
+interface RunOptions {
   readonly stdin?: string;
   readonly columns?: number;
   readonly outIsTerminal?: boolean;
@@ -187,8 +187,8 @@ interface Surroundings {
   readonly environment?: Readonly<Record<string, string>>;
 }
 
-async function quorate(args: readonly string[], surroundings: Surroundings = {}): Promise<Run> {
-  const { stdin = '', columns = 80, outIsTerminal = false, errIsTerminal = false, environment = {} } = surroundings;
+async function quorate(args: readonly string[], options: RunOptions = {}): Promise<Run> {
+  const { stdin = '', columns = 80, outIsTerminal = false, errIsTerminal = false, environment = {} } = options;
   const written = { out: [] as string[], err: [] as string[] };
   const served: ServeOptions[] = [];
   let timeMs = 0;
@@ -211,7 +211,7 @@ async function quorate(args: readonly string[], surroundings: Surroundings = {})
     },
     createExecutor,
     createPooledExecutor: createExecutor,
-    createJobRunner: async () => jobRunnerHere(createExecutor()),
+    createJobRunner: async () => inProcessJobRunner(createExecutor()),
     runs: createMemoryRunStore(),
     interruption: () => new AbortController().signal,
     stateDirectory: mkdtempSync(join(tmpdir(), 'quorate-cli-')),
@@ -220,7 +220,7 @@ async function quorate(args: readonly string[], surroundings: Surroundings = {})
   return { exitCode, out: written.out.join(''), err: written.err.join(''), served };
 }
 
-/** Single bytes, to cut the input at every possible place. */
+/** Yields single bytes, to split the input at every possible position. */
 async function* chunksOf(text: string): AsyncGenerator<Uint8Array> {
   for (const byte of new TextEncoder().encode(text)) yield Uint8Array.of(byte);
 }
@@ -241,16 +241,16 @@ function fileWith(text: string): string {
   return path;
 }
 
-describe('what a person sees', () => {
+describe('human-readable output', () => {
   test.each<[string, string[][]]>([
-    ['answer', [['call', 'show_votes', 'node_count=5']]],
+    ['result', [['call', 'show_votes', 'node_count=5']]],
     [
       'help',
       [['--help'], ['help', 'call'], ['solve', '--help'], ['serve', '--help'], ['doctor', '--help'], ['tools', '-h']],
     ],
     ['tools', [['tools'], ['tools', 'show_votes'], ['call', 'show_votes', '--help']]],
     [
-      'mistakes',
+      'errors',
       [
         ['slove', 'consensus'],
         ['solve', 'consensus', '--nods', '5'],
@@ -275,7 +275,7 @@ describe('what a person sees', () => {
 
   test('on a narrow page, tables that do not fit become lists', async () => {
     const { out } = await quorate(['call', 'show_votes', 'node_count=5'], { columns: 44 });
-    await expect(out).toMatchFileSnapshot('testdata/answer-narrow.txt');
+    await expect(out).toMatchFileSnapshot('testdata/result-narrow.txt');
   });
 
   test('lines fit the width of the page, except for text to copy', async () => {
@@ -293,7 +293,7 @@ describe('what a person sees', () => {
     expect([longest > 90, longest <= 100]).toEqual([true, true]);
   });
 
-  test('colours only on a terminal that wants them', async () => {
+  test('uses color only on a terminal, and respects NO_COLOR and FORCE_COLOR', async () => {
     const call = ['call', 'show_votes', 'node_count=5'];
     const sequence = '\u001b[';
     expect((await quorate(call)).out).not.toContain(sequence);
@@ -307,7 +307,7 @@ describe('what a person sees', () => {
     expect(out).toContain('a\ufffd[2Jb\ufffdc\ufffdd');
   });
 
-  test('long work shows a progress bar on a terminal, which disappears at the end', async () => {
+  test('a long call shows a progress bar on a terminal, and clears it at the end', async () => {
     const call = ['call', 'show_votes', 'node_count=5'];
     expect((await quorate(call)).err).toBe('');
     const { err } = await quorate(call, { errIsTerminal: true });
@@ -316,8 +316,8 @@ describe('what a person sees', () => {
   });
 });
 
-describe('what a program sees', () => {
-  test('--json prints the bytes that an agent gets', async () => {
+describe('machine-readable output', () => {
+  test('--json prints exactly what an agent receives', async () => {
     const { out, exitCode } = await quorate(['call', 'solve_problem', 'problem_type=consensus', '--json']);
     expect(out).toBe('{"summary":"Understood.","understood":"{\\"problem_type\\":\\"consensus\\"}"}\n');
     expect(exitCode).toBe(0);
@@ -348,20 +348,20 @@ describe('what a program sees', () => {
     expect(err).not.toBe('');
   });
 
-  test('the version', async () => {
+  test('--version prints the version', async () => {
     expect(await quorate(['--version'])).toMatchObject({ out: '1.2.3\n', err: '', exitCode: 0 });
   });
 });
 
 describe('inputs', () => {
-  const understood = async (args: string[], stdin = ''): Promise<unknown> => {
+  const parsedInput = async (args: string[], stdin = ''): Promise<unknown> => {
     const { out, err } = await quorate([...args, '--json'], { stdin });
     expect(err).toBe('');
     return JSON.parse((JSON.parse(out) as { understood: string }).understood);
   };
 
   test('solve passes only the options that were given', async () => {
-    expect(await understood(['solve', 'consensus'])).toEqual({ problem_type: 'consensus' });
+    expect(await parsedInput(['solve', 'consensus'])).toEqual({ problem_type: 'consensus' });
     const all = [
       '--nodes',
       '7',
@@ -374,7 +374,7 @@ describe('inputs', () => {
       '--partition-probability',
       '0.5',
     ];
-    expect(await understood(['solve', 'consensus', ...all, '--byzantine'])).toEqual({
+    expect(await parsedInput(['solve', 'consensus', ...all, '--byzantine'])).toEqual({
       problem_type: 'consensus',
       nodes: 7,
       failure_tolerance: 2,
@@ -383,15 +383,15 @@ describe('inputs', () => {
     });
   });
 
-  test('key=value over standard input or a file', async () => {
+  test('key=value overrides input from standard input or a file', async () => {
     const call = ['call', 'solve_problem', 'nodes=5', 'network_assumptions.latency_ms=5', '--input'];
     const text = '{"problem_type":"consensus","nodes":3}';
     const expected = { problem_type: 'consensus', nodes: 5, network_assumptions: { latency_ms: 5 } };
-    expect(await understood([...call, '-'], text)).toEqual(expected);
-    expect(await understood([...call, fileWith(text)])).toEqual(expected);
+    expect(await parsedInput([...call, '-'], text)).toEqual(expected);
+    expect(await parsedInput([...call, fileWith(text)])).toEqual(expected);
   });
 
-  test('a byte order mark and characters cut by chunks are read', async () => {
+  test('handles a byte order mark and characters split across chunks', async () => {
     const { out } = await quorate(['call', 'show_votes', '--input', '-'], {
       stdin: '\ufeff{"node_count":5,"note":"Zürich ∩ 🗳"}',
     });
@@ -401,16 +401,16 @@ describe('inputs', () => {
   test.each([
     ['{"problem_type": consensus}', 'line 1, column 18', 'got {"problem_type":  ⟶ consensus}; expected a value'],
     ['{\n  "nodes": 5,\n}', 'line 3, column 1', 'expected a property name in double quotes'],
-    ['', 'line 1, column 1', 'got the end of the text; expected a value'],
-    ['[1, 2', 'line 1, column 6', 'got the end of the text'],
-  ])('%j is refused with its place', async (stdin, place, detail) => {
+    ['', 'line 1, column 1', 'got the end of the input; expected a value'],
+    ['[1, 2', 'line 1, column 6', 'got the end of the input'],
+  ])('rejects %j and reports the position', async (stdin, position, detail) => {
     const { err, out, exitCode } = await quorate(['call', 'solve_problem', '--input', '-'], { stdin });
-    expect(err).toContain(`input/unparsable: standard input is not JSON: ${place}`);
+    expect(err).toContain(`input/unparsable: standard input is not valid JSON: ${position}`);
     expect(err).toContain(detail);
     expect({ out, exitCode }).toEqual({ out: '', exitCode: 2 });
   });
 
-  test('a directory, bytes that are no text, and too much of it are refused', async () => {
+  test('rejects a directory, invalid UTF-8 and oversized input', async () => {
     const call = ['call', 'solve_problem', '--input'];
     expect((await quorate([...call, tmpdir()])).err).toContain('the input file is a directory');
     const broken = fileWith('');
@@ -424,16 +424,16 @@ describe('inputs', () => {
   });
 });
 
-describe('one call a line', () => {
+describe('--jsonl', () => {
   const lines = (...texts: string[]): string => texts.join('\n');
   const call = async (
     stdin: string,
     ...more: string[]
-  ): Promise<{ answers: Record<string, unknown>[]; exitCode: number }> => {
+  ): Promise<{ results: Record<string, unknown>[]; exitCode: number }> => {
     const { out, err, exitCode } = await quorate(['call', 'show_votes', '--jsonl', ...more], { stdin });
     expect(err).toBe('');
     return {
-      answers: out
+      results: out
         .split('\n')
         .filter(Boolean)
         .map((line) => JSON.parse(line) as Record<string, unknown>),
@@ -441,22 +441,22 @@ describe('one call a line', () => {
     };
   };
 
-  test('answers come in order; blank lines and a missing last newline do not matter', async () => {
-    const { answers, exitCode } = await call('{"node_count":1}\r\n\n{"node_count":5}\n   \n{"node_count":9}');
-    expect(answers.map(({ quorum_size }) => quorum_size)).toEqual([1, 3, 5]);
+  test('prints results in order, and ignores blank lines and a missing final newline', async () => {
+    const { results, exitCode } = await call('{"node_count":1}\r\n\n{"node_count":5}\n   \n{"node_count":9}');
+    expect(results.map(({ quorum_size }) => quorum_size)).toEqual([1, 3, 5]);
     expect(exitCode).toBe(0);
   });
 
-  test('a bad line gets its failure, and the others continue', async () => {
-    const { answers, exitCode } = await call(
+  test('an invalid line yields a failure, and the other lines are still processed', async () => {
+    const { results, exitCode } = await call(
       lines('{"node_count":1}', '{"node_count":', '{"node_count":"x"}', '{"node_count":3}'),
     );
-    expect(answers).toMatchObject([
+    expect(results).toMatchObject([
       { quorum_size: 1 },
       {
         failure: {
           code: 'input/unparsable',
-          message: 'standard input is not JSON: line 2, column 15',
+          message: 'standard input is not valid JSON: line 2, column 15',
           line: 2,
         },
       },
@@ -475,10 +475,10 @@ describe('one call a line', () => {
     expect(exitCode).toBe(expected);
   });
 
-  test('a bug is the worst, and key=value applies to every line', async () => {
-    const { answers, exitCode } = await call('{"node_count":66}\n{"node_count":13}\n{"node_count":1}', 'note=x');
+  test('an internal error has the highest severity, and key=value applies to every line', async () => {
+    const { results, exitCode } = await call('{"node_count":66}\n{"node_count":13}\n{"node_count":1}', 'note=x');
     expect(exitCode).toBe(70);
-    expect(answers).toMatchObject([
+    expect(results).toMatchObject([
       { failure: { code: 'internal/invariant' } },
       { failure: { code: 'quorum/infeasible' } },
       { note: 'x' },
@@ -490,7 +490,7 @@ describe('serve', () => {
   const served = async (args: string[], environment = {}): Promise<ServeOptions | undefined> =>
     (await quorate(['serve', ...args], { environment })).served[0];
 
-  test('over standard input and output without options', async () => {
+  test('uses stdio by default', async () => {
     expect(await served([])).toEqual({});
   });
 
@@ -505,7 +505,7 @@ describe('serve', () => {
   });
 
   test.each(['', 'x', '::1:80', '1:2:3', '-1', '65536', 'a b:80', 'localhost:'])(
-    '--http %j is refused',
+    'rejects --http %j',
     async (address) => {
       expect(await quorate(['serve', '--http', address])).toMatchObject({ exitCode: 2, served: [] });
     },
@@ -527,7 +527,7 @@ describe('serve', () => {
     '--audience',
     '--allowed-host',
     '--allowed-origin',
-  ])('%s means nothing over standard input and output', async (option) => {
+  ])('rejects %s without --http', async (option) => {
     const { exitCode, err, served: started } = await quorate(['serve', option, 'x']);
     expect({ exitCode, started }).toEqual({ exitCode: 2, started: [] });
     expect(err).toContain(`input/conflict: ${option} has no effect without --http (at ${option})`);
@@ -539,7 +539,7 @@ describe('serve', () => {
     expect(err).toContain(`input/conflict: ${option} has no effect without --issuer (at ${option})`);
   });
 
-  test('hosts, origins and an issuer', async () => {
+  test('passes on allowed hosts, allowed origins and the issuer', async () => {
     const hosts = ['--allowed-host', 'a', '--allowed-host', 'b', '--allowed-origin', 'c'];
     const issuer = ['--issuer', 'https://i', '--audience', 'me', '--public-url', 'https://q/mcp'];
     expect(await served(['--http', '1', ...hosts, ...issuer])).toEqual({

@@ -1,8 +1,8 @@
 /**
- * The command line: its commands, and how failures reach the user.
+ * The CLI: registers the commands and reports failures to the user.
  *
- * Standard output gets only answers; failures go to standard error, in the same three lines that an agent gets, and set
- * the exit code. Anything else that is thrown is an internal error and crashes with its stack.
+ * Standard output carries only results. Failures go to standard error, in the same three-line format that an agent
+ * receives, and set the exit code. Any other exception is an internal error and crashes with a stack trace.
  */
 import { Command, CommanderError, type Option } from 'commander';
 import { FailureError, renderFailure } from '../../kernel/failure.ts';
@@ -28,31 +28,34 @@ import { examples } from './help.ts';
 import { pageFor } from './render/page.ts';
 import { withoutControls } from './render/wrap.ts';
 
-/** Names the default as the other descriptions do; that of repeatable options is an empty list, which says nothing. */
+/**
+ * Appends string defaults in the style of the other descriptions. The empty-list default of repeatable options is
+ * omitted.
+ */
 function optionDescription({ description, defaultValue }: Option): string {
   return typeof defaultValue === 'string' ? `${description}; default ${defaultValue}` : description;
 }
 
 /** Runs the command in `args`, and returns the exit code. Rejects only on an internal error. */
-export async function runCommandLine(args: readonly string[], commandLine: CommandLine): Promise<ExitCode> {
-  const { terminal } = commandLine;
+export async function runCommandLine(args: readonly string[], cli: CommandLine): Promise<ExitCode> {
+  const { terminal } = cli;
   let exitCode: ExitCode = EXIT.done;
-  const program = createProgram(commandLine, (code) => {
+  const program = createProgram(cli, (code) => {
     exitCode = code;
   });
   try {
     await program.parseAsync(args, { from: 'user' });
     return exitCode;
   } catch (error) {
-    if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.done : EXIT.refused;
+    if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.done : EXIT.badInput;
     if (!(error instanceof FailureError)) throw error;
     terminal.err.write(`${withoutControls(renderFailure(error.failure))}\n`);
     return exitCodeOfFailure(error.failure);
   }
 }
 
-export function createProgram(commandLine: CommandLine, setExitCode: (code: ExitCode) => void): Command {
-  const { terminal, version } = commandLine;
+export function createProgram(cli: CommandLine, setExitCode: (code: ExitCode) => void): Command {
+  const { terminal, version } = cli;
   const program = new Command('quorate')
     .description('A distributed-systems engineer: quorums, protocols and designs, computed with evidence.')
     .version(version, '-V, --version', 'print the version')
@@ -68,10 +71,10 @@ export function createProgram(commandLine: CommandLine, setExitCode: (code: Exit
       getErrHelpWidth: () => pageFor(terminal.err, terminal.environment).columns,
       outputError: (text, write) => write(`${withoutControls(text)}Next: quorate --help lists commands and options.\n`),
     });
-  const session = { ...commandLine, setExitCode };
-  addServeCommand(program, commandLine);
-  addSetupCommand(program, commandLine);
-  addToolsCommand(program, commandLine);
+  const session = { ...cli, setExitCode };
+  addServeCommand(program, cli);
+  addSetupCommand(program, cli);
+  addToolsCommand(program, cli);
   addCallCommand(program, session);
   addSolveCommand(program, session);
   addAskCommand(program, session);
@@ -84,22 +87,22 @@ export function createProgram(commandLine: CommandLine, setExitCode: (code: Exit
   addLogsCommand(program, session);
   addEvalCommand(program, session);
   addSweepCommand(program, session);
-  addWorkerCommand(program, commandLine);
+  addWorkerCommand(program, cli);
   addDoctorCommand(program, session);
   return program.addHelpText(
     'after',
     examples([
-      ['quorate solve consensus --nodes 5 --failures 2', 'a protocol, its settings and what failures do'],
-      ['quorate ask "Do 4 Raft nodes survive 2 failures?"', 'a model that has these tools'],
-      ['quorate call analyze_quorum node_count=5 node_availability=0.99', 'one quorum system'],
-      ['quorate simulate raft --nodes 5 --runs 100', 'a protocol under random faults'],
-      ['quorate check-model raft --nodes 3 --max-term 1', 'a protocol under every schedule within bounds'],
-      ['quorate check history.edn', 'a history recorded by the clients of a real store'],
-      ['quorate test ./raft.py', 'your own program under faults'],
-      ['quorate logs node1.log node2.log node3.log', 'what happened in a cluster, and what to do'],
-      ['quorate tools analyze_quorum', 'the parameters and the answer of a tool'],
-      ['quorate serve', 'the MCP server, over standard input and output'],
-      ['quorate setup claude-code', 'how an MCP host starts that server'],
+      ['quorate solve consensus --nodes 5 --failures 2', 'recommend a protocol and settings, with failure scenarios'],
+      ['quorate ask "Do 4 Raft nodes survive 2 failures?"', 'ask a model that can call these tools'],
+      ['quorate call analyze_quorum node_count=5 node_availability=0.99', 'analyze a quorum system'],
+      ['quorate simulate raft --nodes 5 --runs 100', 'simulate a protocol under random faults'],
+      ['quorate check-model raft --nodes 3 --max-term 1', 'model-check a protocol within bounds'],
+      ['quorate check history.edn', 'check a recorded history for linearizability'],
+      ['quorate test ./raft.py', 'test your own program with fault injection'],
+      ['quorate logs node1.log node2.log node3.log', 'diagnose a cluster incident from its logs'],
+      ['quorate tools analyze_quorum', 'show the parameters and result fields of a tool'],
+      ['quorate serve', 'run the MCP server over stdio'],
+      ['quorate setup claude-code', 'configure an MCP host to start that server'],
     ]),
   );
 }

@@ -9,36 +9,38 @@ import type { ServeOptions } from './commands/serve-options.ts';
 import type { ExitCode } from './exit-code.ts';
 import type { Terminal } from './terminal.ts';
 
-/** What a command needs; tests pass their own terminal. */
 export interface CommandLine {
   readonly version: string;
   readonly registry: ToolRegistry;
   readonly terminal: Terminal;
   /**
-   * Calls tools in this thread, or in a worker if the call has an `interruption`. Calls may read files in the
-   * working directory and in `fileRoots`, which the user named. They may take `timeLimitMs`, even if a host would not
-   * wait that long.
+   * Creates an executor that runs tools on this thread, or in a worker if the call has an `interruption`. Calls may
+   * read files in the working directory and in the user-specified `fileRoots`. `timeLimitMs` may exceed a host's
+   * timeout.
    */
   readonly createExecutor: (fileRoots?: readonly string[], timeLimitMs?: number) => ToolExecutor;
-  /** Calls tools as the server does, in threads. */
+  /** Creates an executor that runs tools in a worker pool, as the server does. */
   readonly createPooledExecutor: (fileRoots?: readonly string[], programsFolder?: string) => ToolExecutor;
-  /** Runs the jobs of sweeps, each on a thread. `access` says which files they may read and where programs start. */
+  /**
+   * Creates a runner for sweep jobs, one per thread. `access` limits the files that jobs may read and the programs that
+   * they may start.
+   */
   readonly createJobRunner: (
     threads: number,
     access?: Pick<WorkerStart, 'fileRoots' | 'programScope'>,
   ) => Promise<JobRunner>;
-  /** Stores what is too long for an answer. */
+  /** Stores data that is too long for a result. */
   readonly runs: RunWriter & RunReader;
-  /** Aborted when the user interrupts; after this call, the first interrupt no longer ends the process. */
+  /** Returns a signal that aborts on Ctrl-C. After this call, the first interrupt no longer terminates the process. */
   readonly interruption: () => AbortSignal;
   readonly stateDirectory: string;
   readonly nodeVersion: string;
   readonly installation: Installation;
-  /** Serves MCP until the client leaves or the process is told to end. */
+  /** Serves MCP until the client disconnects or the process receives a termination signal. */
   readonly serve: (options: ServeOptions) => Promise<void>;
 }
 
-/** For the commands: the command line, and how one says with which code the process ends. */
-export interface Session extends CommandLine {
+/** The CLI context plus a way for a command to set the exit code. */
+export interface CommandContext extends CommandLine {
   readonly setExitCode: (code: ExitCode) => void;
 }

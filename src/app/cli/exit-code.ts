@@ -7,20 +7,20 @@ import type { ToolAnswer } from '../../runtime/registry/define-tool.ts';
 export const EXIT = {
   /** Done; the verdict, if there is one, is `holds`. */
   done: 0,
-  /** The verdict is `violated`: an answer with a witness, not an error. */
+  /** The verdict is `violated`: a result with a counterexample, not an error. */
   violated: 1,
   /** The input or the command line is not valid, or this machine lacks what the call needs. */
-  refused: 2,
+  badInput: 2,
   /** The verdict is `unknown`, or the time limit ended the call before there was a verdict. */
   unknown: 3,
-  /** A broken invariant of ours; EX_SOFTWARE of sysexits.h. */
+  /** An internal invariant was violated; EX_SOFTWARE in sysexits.h. */
   internal: 70,
 } as const;
 
 export type ExitCode = (typeof EXIT)[keyof typeof EXIT];
 
 /** From best to worst. */
-const SEVERITY: readonly ExitCode[] = [EXIT.done, EXIT.unknown, EXIT.violated, EXIT.refused, EXIT.internal];
+const SEVERITY: readonly ExitCode[] = [EXIT.done, EXIT.unknown, EXIT.violated, EXIT.badInput, EXIT.internal];
 
 export function exitCodeOf(outcome: Result<ToolAnswer>): ExitCode {
   if (!outcome.ok) return exitCodeOfFailure(outcome.failure);
@@ -30,7 +30,7 @@ export function exitCodeOf(outcome: Result<ToolAnswer>): ExitCode {
 
 export function exitCodeOfFailure({ code }: Failure): ExitCode {
   if (code.startsWith('internal/')) return EXIT.internal;
-  return code.startsWith('time/') ? EXIT.unknown : EXIT.refused;
+  return code.startsWith('time/') ? EXIT.unknown : EXIT.badInput;
 }
 
 export function worstOf(a: ExitCode, b: ExitCode): ExitCode {

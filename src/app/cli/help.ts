@@ -1,20 +1,18 @@
-/**
- * What the help tells of a command, besides its arguments and options.
- */
+/** Help text for a command, in addition to its arguments and options. */
 import type { Command } from 'commander';
 
 export type Examples = readonly (readonly [command: string, meaning: string])[];
 
 export interface CommandHelp {
-  /** In the list of commands. */
+  /** Shown in the list of commands. */
   readonly summary?: string;
   readonly description?: string;
   readonly examples?: Examples;
-  /** Runs where no command is named. */
+  /** Whether this subcommand runs when none is specified. */
   readonly isDefault?: boolean;
 }
 
-/** A new command, which then gets its arguments, its options and its action. */
+/** Creates a subcommand, to which the caller adds arguments, options and an action. */
 export function addCommand(
   parent: Command,
   name: string,

@@ -3,7 +3,7 @@ import { createProgressBar } from './progress-bar.ts';
 
 const LONG = '12345678 states, 512345 states/s, depth 31, 1234567 to explore, 1234 MB';
 
-function shownOn(columns: number, message: string): string {
+function renderAt(columns: number, message: string): string {
   let written = '';
   let nowMs = 0;
   const err = { isTerminal: true, columns, write: (text: string) => (written += text) };
@@ -13,17 +13,17 @@ function shownOn(columns: number, message: string): string {
   return written.slice(1);
 }
 
-describe('the line of progress', () => {
-  test('has the whole message where the terminal is as wide, and the bar what is left', () => {
+describe('the progress line', () => {
+  test('shows the full message if it fits, and gives the bar the remaining width', () => {
     for (const columns of [80, 100, 120]) {
-      const line = shownOn(columns, LONG);
+      const line = renderAt(columns, LONG);
       expect(line).toContain(LONG);
       expect(line).toHaveLength(columns - 1);
       expect(line.includes('█')).toBe(columns >= 100);
     }
   });
 
-  test('is cut where even the message is too long', () => {
-    expect(shownOn(40, LONG)).toBe(`50 %  ${LONG}`.slice(0, 39));
+  test('is truncated if the message alone is too long', () => {
+    expect(renderAt(40, LONG)).toBe(`50 %  ${LONG}`.slice(0, 39));
   });
 });

@@ -1,12 +1,10 @@
-/**
- * A progress bar on standard error: only on a terminal, and only for long work.
- */
+/** A progress bar on standard error, shown only on a terminal and only for long-running work. */
 import type { CallOptions } from '../../runtime/runs/tool-executor.ts';
 import { padEnd, widthOf, withoutControls } from './render/wrap.ts';
 import type { Output, Terminal } from './terminal.ts';
 
-/** Shorter work shows no bar. */
-const PATIENCE_MS = 400;
+/** Delay before the bar appears. */
+const SHOW_DELAY_MS = 400;
 const BAR_COLUMNS = 24;
 /** A shorter bar would be useless. */
 const BAR_COLUMNS_MIN = 4;
@@ -22,16 +20,16 @@ export interface ProgressBar {
 export function createProgressBar({ err, nowMs }: Pick<Terminal, 'err' | 'nowMs'>): ProgressBar {
   if (!err.isTerminal) return { report: undefined, clear: () => {} };
   const startMs = nowMs();
-  let shown = false;
+  let isVisible = false;
   return {
     report: (done, total, message) => {
-      if (nowMs() - startMs < PATIENCE_MS) return;
-      shown = true;
+      if (nowMs() - startMs < SHOW_DELAY_MS) return;
+      isVisible = true;
       err.write(`\r${barLine(done, total, message, err)}`);
     },
     clear: () => {
-      if (shown) err.write('\r\u001b[2K');
-      shown = false;
+      if (isVisible) err.write('\r\u001b[2K');
+      isVisible = false;
     },
   };
 }
@@ -40,8 +38,8 @@ export function createProgressBar({ err, nowMs }: Pick<Terminal, 'err' | 'nowMs'
 function barLine(done: number, total: number, message: string, { columns = COLUMNS_DEFAULT }: Output): string {
   const fraction = total > 0 ? Math.min(1, Math.max(0, done / total)) : 0;
   const text = `${String(Math.floor(fraction * 100)).padStart(3)} %  ${withoutControls(message).split('\n')[0]}`;
-  const left = columns - 2 - widthOf(text);
-  const barColumns = left < BAR_COLUMNS_MIN ? 0 : Math.min(left, BAR_COLUMNS);
+  const available = columns - 2 - widthOf(text);
+  const barColumns = available < BAR_COLUMNS_MIN ? 0 : Math.min(available, BAR_COLUMNS);
   const filled = Math.round(fraction * barColumns);
   const bar = '█'.repeat(filled) + '░'.repeat(barColumns - filled);
   const line = barColumns === 0 ? text.trimStart() : `${bar} ${text}`;

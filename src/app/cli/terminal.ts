@@ -1,14 +1,12 @@
-/**
- * The command line's only view of its process, so that a test can be a terminal too.
- */
+/** The CLI's only interface to its process, so that tests can supply a fake terminal. */
 export interface Terminal {
-  /** Standard output: answers, and nothing else. */
+  /** Standard output: results only. */
   readonly out: Output;
-  /** Standard error: failures, progress and remarks. */
+  /** Standard error: failures, progress and notices. */
   readonly err: Output;
   readonly stdin: Input;
   readonly environment: Readonly<Record<string, string | undefined>>;
-  /** A clock that never goes back. */
+  /** A monotonic clock. */
   readonly nowMs: () => number;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Shows a conversation on standard error: the calls, the cost, and the reason if there is no answer. On a terminal,
- * also the text of the model as it is written.
+ * Displays a conversation on standard error: the tool calls, the cost, and the reason if there is no answer. On a
+ * terminal, it also streams the model's text.
  */
 
 import { renderFailure } from '../../../kernel/failure.ts';
@@ -32,8 +32,8 @@ export function createAskView(terminal: Terminal): AskView {
   };
   const line = (text: string): void => {
     end();
-    const shown = withoutControls(text).replaceAll('\n', ' ');
-    err.write(`${shown.length <= page.columns ? shown : `${shown.slice(0, page.columns - 1)}…`}\n`);
+    const sanitized = withoutControls(text).replaceAll('\n', ' ');
+    err.write(`${sanitized.length <= page.columns ? sanitized : `${sanitized.slice(0, page.columns - 1)}…`}\n`);
   };
   return {
     end,
@@ -52,7 +52,9 @@ export function createAskView(terminal: Terminal): AskView {
 }
 
 function callText({ name, input }: ToolUse): string {
-  return name === FINAL_ANSWER ? 'an answer, for review' : callCommand(name, input).replace('quorate call ', '');
+  return name === FINAL_ANSWER
+    ? 'submitting the answer for review'
+    : callCommand(name, input).replace('quorate call ', '');
 }
 
 function resultText({ name, outcome }: ToolCall): string {
@@ -62,20 +64,20 @@ function resultText({ name, outcome }: ToolCall): string {
 }
 
 /** Why there is no answer; undefined if there is one. */
-export function endingText(asked: Asked, limits: Pick<AskLimits, 'turns'>): string | undefined {
-  const { ending, failure, refusal, stopReason } = asked;
+export function endingText(result: Asked, limits: Pick<AskLimits, 'turns'>): string | undefined {
+  const { ending, failure, refusal, stopReason } = result;
   const reasons: Readonly<Record<Ending, string | undefined>> = {
     answered: undefined,
     refused: `the model refused to answer${refusalText(refusal)}`,
     not_accepted:
       failure === undefined
         ? `the model kept ending its turns without an answer (${stopReason})`
-        : 'the review rejected every answer of the model, and it has no attempts left',
-    turn_limit: `the model did not finish within ${limits.turns} turns; --max-turns allows more`,
-    going_round: 'the model made the same call again and again',
+        : 'the review rejected every answer, and the model has no attempts left',
+    turn_limit: `the model did not finish within ${limits.turns} turns; raise --max-turns to allow more`,
+    going_round: 'the model kept repeating the same call',
     context_full: "the conversation is longer than the model's context",
     interrupted: 'interrupted',
-    timed_out: 'the time limit was reached; --time-limit-ms allows more',
+    timed_out: 'the time limit was reached; raise --time-limit-ms to allow more time',
     failed: 'the request to the model failed',
   };
   const reason = reasons[ending];
@@ -91,6 +93,6 @@ export function reportText({ turns, calls, usage, costUsd }: Asked, backend: str
   const read = usage.input + usage.cacheRead + usage.cacheWrite;
   if (read === 0) return steps;
   const tokens = `${read} tokens read (${usage.cacheRead} from the cache), ${usage.output} written`;
-  const cost = costUsd === undefined ? 'price not known' : `$${costUsd.toFixed(4)} at the prices of ${PRICES_AS_OF}`;
+  const cost = costUsd === undefined ? 'price unknown' : `$${costUsd.toFixed(4)} at the prices of ${PRICES_AS_OF}`;
   return `${steps}; ${tokens}; ${cost}`;
 }

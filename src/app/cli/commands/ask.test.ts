@@ -1,6 +1,6 @@
 /**
- * The whole command against a local server with the Messages API: requests, tool calls, output, the transcript, and how
- * it is resumed.
+ * Tests the whole command against a local Messages API server: requests, tool calls, output, the transcript and
+ * resuming.
  */
 import { mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -35,7 +35,7 @@ function quorate(args: readonly string[], signal?: AbortSignal) {
   return runQuorate(['ask', ...args], '', 80, { environment, ...(signal === undefined ? {} : { signal }) });
 }
 
-/** The roles and texts of the last request, as the server understood them. */
+/** The body of the last request, as parsed by the server. */
 function lastRequest(): string {
   return JSON.stringify(api.getRequests().at(-1)?.body);
 }
@@ -102,24 +102,24 @@ describe('quorate ask', () => {
     );
   });
 
-  test('gives the model brief answers, unless told otherwise', async () => {
+  test('gives the model brief results by default', async () => {
     const first: Calls = [['analyze_quorum', { node_count: 5 }]];
-    const whole: Calls = [['analyze_quorum', { node_count: 5, response_format: 'concise' }]];
-    for (const [calls, args, isWhole] of [
+    const concise: Calls = [['analyze_quorum', { node_count: 5, response_format: 'concise' }]];
+    for (const [calls, args, isConcise] of [
       [first, [], false],
       [first, ['--answers', 'concise'], true],
-      [whole, [], true],
+      [concise, [], true],
     ] as const) {
       api.clearFixtures();
       model(calls, [['final_answer', { answer: 'Three.' }]]);
       expect(await quorate(['How many?', ...args])).toMatchObject({ exitCode: 0, out: 'Three.\n' });
       expect(lastRequest()).toContain('quorum_size');
-      // Only whole answers have the command that repeats the call.
-      expect(lastRequest().includes('quorate call analyze_quorum')).toBe(isWhole);
+      // Only non-brief results contain the reproduce command.
+      expect(lastRequest().includes('quorate call analyze_quorum')).toBe(isConcise);
     }
   });
 
-  test('says why the model refuses', async () => {
+  test('reports why the model refused', async () => {
     const stop_details = { type: 'refusal', category: 'cyber', explanation: 'This could help an attack.' };
     const { url } = await startMessagesApi(streamed({ stop_reason: 'refusal', stop_details }));
     const environment = { ANTHROPIC_API_KEY: 'dummy', ANTHROPIC_BASE_URL: url };
@@ -128,7 +128,7 @@ describe('quorate ask', () => {
     expect(err).toContain('No answer: the model refused to answer (cyber): This could help an attack.\n');
   });
 
-  test('says how the turns of the model ended if none had an answer', async () => {
+  test('reports the stop reason if no turn contained an answer', async () => {
     const { url } = await startMessagesApi(streamed({ stop_reason: 'max_tokens' }));
     const environment = { ANTHROPIC_API_KEY: 'dummy', ANTHROPIC_BASE_URL: url };
     const { exitCode, err } = await runQuorate(['ask', 'How?'], '', 80, { environment });
@@ -136,7 +136,7 @@ describe('quorate ask', () => {
     expect(err).toContain('No answer: the model kept ending its turns without an answer (max_tokens).\n');
   });
 
-  test('exits with the code that its help gives for an API that stays overloaded', async () => {
+  test('exits with the documented code if the API stays overloaded', async () => {
     const { url, requests } = await startMessagesApi(
       errorReply(529, 'overloaded_error', 'busy', { 'retry-after-ms': '1' }),
     );
@@ -151,11 +151,11 @@ describe('quorate ask', () => {
     model([['final_answer', { answer: 'Three.' }]]);
     const { exitCode, out, err } = await quorate(['How many?', '--transcript', join(folder, 'missing', 't.jsonl')]);
     expect({ exitCode, out }).toEqual({ exitCode: 0, out: 'Three.\n' });
-    expect(err).toContain('could not be written because its folder does not exist');
+    expect(err).toContain('could not be written because the parent directory does not exist');
     expect(err).not.toContain('--resume');
   });
 
-  test('says what to do about a key that is refused', async () => {
+  test('explains how to fix a rejected key', async () => {
     api.on({}, { error: { message: 'invalid x-api-key', type: 'authentication_error' }, status: 401 });
     const { exitCode, err } = await quorate(['Why?']);
     expect(err).toMatch(
@@ -169,11 +169,11 @@ test.each<[string, string[], string]>([
   ['no key', ['Why?'], 'agent/no_key'],
   ['no question', [], 'input/missing'],
   ['a transcript that does not exist', ['--resume', join(folder, 'none.jsonl')], 'agent/unreadable_transcript'],
-  ['a script that is none', ['Why?', '--backend', 'scripted:package.json'], 'agent/unreadable_script'],
-  ['another backend', ['Why?', '--backend', 'gpt'], 'input/invalid'],
-  ['a limit that is no number', ['Why?', '--max-turns', 'many'], 'input/invalid'],
-  ['a form of answers that there is not', ['Why?', '--answers', 'short'], 'input/invalid'],
-])('%s is refused', async (_, args, code) => {
+  ['an invalid script', ['Why?', '--backend', 'scripted:package.json'], 'agent/unreadable_script'],
+  ['an unknown backend', ['Why?', '--backend', 'gpt'], 'input/invalid'],
+  ['a non-numeric limit', ['Why?', '--max-turns', 'many'], 'input/invalid'],
+  ['an unknown response format', ['Why?', '--answers', 'short'], 'input/invalid'],
+])('rejects %s', async (_, args, code) => {
   const { exitCode, out, err } = await runQuorate(['ask', ...args]);
   expect({ exitCode, out }).toEqual({ exitCode: 2, out: '' });
   expect(err).toMatch(new RegExp(`^${code}: .*\nNext: `, 's'));

@@ -1,6 +1,6 @@
 /**
- * `quorate ask`: puts a question to a model that has the tools. Progress goes to standard error, the answer to standard
- * output, and every step into a transcript, from which the conversation can be resumed.
+ * `quorate ask`: sends a question to a model that can call the tools. Progress goes to standard error, the answer to
+ * standard output, and every step to a transcript, from which the conversation can be resumed.
  */
 import { join } from 'node:path';
 import type { Command } from 'commander';
@@ -14,14 +14,14 @@ import type { ModelBackend } from '../../agent/backend.ts';
 import type { Entry } from '../../agent/conversation.ts';
 import { AGENT_TEXT } from '../../agent/persona.generated.ts';
 import { reopenTranscript, writeEntry } from '../../agent/transcript.ts';
-import type { CommandLine, Session } from '../context.ts';
+import type { CommandContext, CommandLine } from '../context.ts';
 import { EXIT, type ExitCode, exitCodeOfFailure } from '../exit-code.ts';
 import { addCommand } from '../help.ts';
 import { readText, STANDARD_INPUT } from '../input/read-input.ts';
 import { withoutControls } from '../render/wrap.ts';
 import { createAskView, endingText, reportText } from './ask-view.ts';
 import { createModelBackend, EFFORT_HELP, MODEL_HELP, type ModelFlags } from './model-backend.ts';
-import { answerFormat } from './serve-options.ts';
+import { parseResponseFormat } from './serve-options.ts';
 
 interface AskFlags extends ModelFlags {
   readonly answers?: string;
@@ -37,60 +37,63 @@ interface AskFlags extends ModelFlags {
 const SCRIPTED = 'scripted:';
 const TIME_LIMIT_MS_DEFAULT = 30 * 60 * 1000;
 
-export function addAskCommand(program: Command, commandLine: Session): void {
+export function addAskCommand(program: Command, cli: CommandContext): void {
   addCommand(program, 'ask', {
-    summary: 'ask a model that has these tools',
+    summary: 'ask a model that can call these tools',
     description:
-      'Asks a model that has the tools. If it proposes a design, the tools review the design before you see the answer. ' +
-      'Needs ANTHROPIC_API_KEY; `quorate solve` works without a model.\n\n' +
+      'Asks a model that can call the tools. If the model proposes a design, the tools review it before you see the answer. ' +
+      'Requires ANTHROPIC_API_KEY; `quorate solve` works without a model.\n\n' +
       'Exit codes: 0 answered, 2 bad input, or the API rejected the request or stayed unavailable, 3 the model gave no answer; ' +
       '--resume continues from the transcript.',
     examples: [
-      ['quorate ask "Do 4 Raft nodes survive 2 failures?"', 'a question'],
+      ['quorate ask "Do 4 Raft nodes survive 2 failures?"', 'ask a question'],
       [
         'quorate ask "Why did the cluster in logs/ lose its leader?"',
         'the tools may read files below the working directory',
       ],
-      ['quorate ask --resume FILE "And with 7 nodes?"', 'a follow-up question'],
-      ['quorate ask --backend scripted:docs/examples/ask-quorum.yaml "Is it enough?"', 'without a key or a model'],
+      ['quorate ask --resume FILE "And with 7 nodes?"', 'ask a follow-up question'],
+      [
+        'quorate ask --backend scripted:docs/examples/ask-quorum.yaml "Is it enough?"',
+        'replay a script, without an API key or a model',
+      ],
     ],
   })
     .argument('[question]', 'the question, or - for standard input')
     .option('-m, --model <name>', MODEL_HELP)
     .option('--effort <level>', EFFORT_HELP)
     .option(
-      '--answers <form>',
-      `length of the tools' answers to the model: ${RESPONSE_FORMATS.join(', ')}; default brief`,
+      '--answers <format>',
+      `format of the tool results that the model receives: ${RESPONSE_FORMATS.join(', ')}; default brief`,
     )
     .option('--resume <file>', 'resume the conversation in a transcript')
-    .option('--transcript <file>', 'where to write the transcript; default a new file in the state directory')
-    .option('--max-turns <count>', `how many turns the model may take; default ${ASK_LIMITS.turns}`)
+    .option('--transcript <file>', 'transcript path; default a new file in the state directory')
+    .option('--max-turns <count>', `maximum number of model turns; default ${ASK_LIMITS.turns}`)
     .option(
       '--context-tokens <count>',
-      `how much of the conversation to send the model; default ${ASK_LIMITS.contextTokens}`,
+      `token budget for the conversation context; default ${ASK_LIMITS.contextTokens}`,
     )
-    .option('--time-limit-ms <ms>', `time for the whole conversation; default ${TIME_LIMIT_MS_DEFAULT}`)
-    .option('--backend <backend>', 'scripted:FILE plays a scenario instead of asking a model')
+    .option('--time-limit-ms <ms>', `time limit for the whole conversation; default ${TIME_LIMIT_MS_DEFAULT}`)
+    .option('--backend <backend>', 'scripted:FILE replays a scenario instead of calling a model')
     .option('--json', 'print the answer with all calls, tokens and cost as JSON')
     .action(async (question: string | undefined, flags: AskFlags) => {
-      commandLine.setExitCode(await runAsk(commandLine, question, flags));
+      cli.setExitCode(await runAsk(cli, question, flags));
     });
 }
 
-async function runAsk(commandLine: CommandLine, asked: string | undefined, flags: AskFlags): Promise<ExitCode> {
-  const { terminal, registry, runs, createPooledExecutor, interruption } = commandLine;
+async function runAsk(cli: CommandLine, argument: string | undefined, flags: AskFlags): Promise<ExitCode> {
+  const { terminal, registry, runs, createPooledExecutor, interruption } = cli;
   const { resume, json } = flags;
-  const question = asked === STANDARD_INPUT ? await readText(asked, terminal.stdin.chunks) : asked;
+  const question = argument === STANDARD_INPUT ? await readText(argument, terminal.stdin.chunks) : argument;
   if ((question ?? '').trim() === '' && resume === undefined) failOnQuestion();
   const limits = {
-    turns: countOf(flags.maxTurns, '--max-turns', ASK_LIMITS.turns),
-    contextTokens: countOf(flags.contextTokens, '--context-tokens', ASK_LIMITS.contextTokens),
+    turns: parseLimit(flags.maxTurns, '--max-turns', ASK_LIMITS.turns),
+    contextTokens: parseLimit(flags.contextTokens, '--context-tokens', ASK_LIMITS.contextTokens),
   };
-  const answers = answerFormat(flags.answers ?? 'brief');
-  const timeLimitMs = countOf(flags.timeLimitMs, '--time-limit-ms', TIME_LIMIT_MS_DEFAULT);
+  const answers = parseResponseFormat(flags.answers ?? 'brief');
+  const timeLimitMs = parseLimit(flags.timeLimitMs, '--time-limit-ms', TIME_LIMIT_MS_DEFAULT);
   const history = resume === undefined ? [] : reopenTranscript(resume);
-  const backend = await createBackend(commandLine, flags);
-  const path = flags.transcript ?? resume ?? (await newTranscript(commandLine));
+  const backend = await createBackend(cli, flags);
+  const path = flags.transcript ?? resume ?? (await newTranscript(cli));
   const transcript = transcriptWriter(path);
   const executor = answeringIn(answers, createPooledExecutor());
   const view = createAskView(terminal);
@@ -108,7 +111,7 @@ async function runAsk(commandLine: CommandLine, asked: string | undefined, flags
   });
   await executor.close();
   view.end();
-  writeAnswer(commandLine, outcome, backend, json === true);
+  writeAnswer(cli, outcome, backend, json === true);
   const ending = endingText(outcome, limits);
   if (ending !== undefined) terminal.err.write(`${withoutControls(ending)}\n`);
   terminal.err.write(`${reportText(outcome, backend.name)}\n${transcript.closingLine()}\n`);
@@ -127,7 +130,7 @@ async function createBackend({ terminal }: CommandLine, flags: AskFlags): Promis
 
 async function newTranscript({ stateDirectory }: CommandLine): Promise<string> {
   const directory = join(stateDirectory, 'conversations');
-  // If this fails, so does the first write, which reports it.
+  // If this fails, the first write fails too and reports the error.
   await createDirectory(directory).catch(() => {});
   return join(directory, `${new Date().toISOString().replaceAll(/[:.]/g, '-')}.jsonl`);
 }
@@ -138,7 +141,10 @@ interface TranscriptWriter {
   readonly closingLine: () => string;
 }
 
-/** A write error does not end the conversation, which has been paid for. Writing stops, so that the file has no gap. */
+/**
+ * A write error does not abort the conversation, which has already cost money. Writing stops, so that the file has no
+ * gaps.
+ */
 function transcriptWriter(path: string): TranscriptWriter {
   let reason: string | undefined;
   return {
@@ -170,15 +176,15 @@ function exitCodeOf({ ending, failure }: Asked): ExitCode {
   return ending === 'failed' && failure !== undefined ? exitCodeOfFailure(failure) : EXIT.unknown;
 }
 
-function countOf(text: string | undefined, path: string, unlessGiven: number): number {
-  const count = text === undefined ? unlessGiven : Number(text);
+function parseLimit(text: string | undefined, path: string, defaultValue: number): number {
+  const count = text === undefined ? defaultValue : Number(text);
   if (Number.isSafeInteger(count) && count > 0) return count;
   return fail('input/invalid', {
-    message: 'the limit is not a whole number',
+    message: 'the limit is not a positive integer',
     path,
     received: JSON.stringify(text),
-    expected: 'a whole number, 1 or more',
-    nextStep: `The default is ${path} ${unlessGiven}.`,
+    expected: 'an integer of at least 1',
+    nextStep: `The default is ${path} ${defaultValue}.`,
   });
 }
 

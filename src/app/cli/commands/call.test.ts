@@ -7,7 +7,7 @@ import { RETRY_TARGETS } from '../../../engines/retry/targets/catalogue.ts';
 import { createInProcessExecutor } from '../../../runtime/runs/in-process-executor.ts';
 import { createMemoryRunStore } from '../../../runtime/runs/memory-run-store.ts';
 import { runCommandLine } from '../command-line.ts';
-import { jobRunnerHere } from './testdata/job-runner-here.ts';
+import { inProcessJobRunner } from './testdata/in-process-job-runner.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-call-'));
 
@@ -29,7 +29,7 @@ async function call(...args: readonly string[]) {
     },
     createExecutor,
     createPooledExecutor: createExecutor,
-    createJobRunner: async () => jobRunnerHere(createExecutor()),
+    createJobRunner: async () => inProcessJobRunner(createExecutor()),
     runs: runs,
     interruption: () => new AbortController().signal,
     stateDirectory: folder,
@@ -38,23 +38,23 @@ async function call(...args: readonly string[]) {
   return { exitCode, out: written.out.join(''), err: written.err.join('') };
 }
 
-test('settings and charts go to files, complete even if the answer was shortened, and the answer names them', async () => {
+test('--out writes settings and charts in full even if the result was truncated, and the result names the files', async () => {
   const out = join(folder, 'settings');
   const names = RETRY_TARGETS.map(({ name }) => name);
   const input = ['generate_retry_config', `targets=${JSON.stringify(names)}`, 'charts=true', '--json'];
   expect(JSON.parse((await call(...input)).out).configs.length).toBeLessThan(names.length);
 
-  const answer = JSON.parse((await call(...input, '--out', out)).out);
-  expect(answer).not.toHaveProperty('run');
-  expect(answer.configs.map(({ target }: { target: string }) => target)).toEqual(names);
-  expect(answer.configs[0].content).toBe(join(out, 'grpc.json'));
-  expect(answer.charts).toContainEqual({ name: 'herd', svg: join(out, 'herd.svg') });
+  const result = JSON.parse((await call(...input, '--out', out)).out);
+  expect(result).not.toHaveProperty('run');
+  expect(result.configs.map(({ target }: { target: string }) => target)).toEqual(names);
+  expect(result.configs[0].content).toBe(join(out, 'grpc.json'));
+  expect(result.charts).toContainEqual({ name: 'herd', svg: join(out, 'herd.svg') });
   expect(readdirSync(out)).toHaveLength(names.length + 3);
   expect(JSON.parse(readFileSync(join(out, 'grpc.json'), 'utf8'))).toHaveProperty('methodConfig');
   expect(readFileSync(join(out, 'herd.svg'), 'utf8')).toMatch(/^<svg .*<\/svg>\s*$/s);
 });
 
-test('charts are drawn by default, and replaced files are reported', async () => {
+test('--out renders charts by default, and reports replaced files', async () => {
   writeFileSync(join(folder, 'etcd.conf.yml'), 'old');
   const { err } = await call('tune_timeouts', 'system=etcd', 'rtt_ms=130', '--out', folder);
   expect(err.split('\n')).toEqual([
@@ -66,7 +66,7 @@ test('charts are drawn by default, and replaced files are reported', async () =>
   expect(readFileSync(join(folder, 'etcd.conf.yml'), 'utf8')).toMatch(/^heartbeat-interval: 130$/m);
 });
 
-test('an impossible folder is refused before the call, and so is one folder for many answers', async () => {
+test('rejects an unusable --out folder before the call, and rejects --out with --jsonl', async () => {
   const file = join(folder, 'file');
   writeFileSync(file, '');
   for (const bad of [file, join(file, 'inside'), '/proc/none']) {

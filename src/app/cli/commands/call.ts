@@ -1,12 +1,10 @@
-/**
- * `quorate call`: calls any tool, with input from a file, a pipe or the command line; or makes one call per line.
- */
+/** `quorate call`: calls any tool with input from a file, a pipe or the arguments, or makes one call per input line. */
 import type { Command } from 'commander';
 import { attempt, type Failure, fail, type Result } from '../../../kernel/failure.ts';
 import { renderOutcome } from '../../../runtime/registry/call-tool.ts';
 import { inputSchemaOf, type ObjectSchema } from '../../../runtime/registry/json-schema.ts';
 import type { AnyTool } from '../../../runtime/registry/tool-registry.ts';
-import type { CommandLine, Session } from '../context.ts';
+import type { CommandContext, CommandLine } from '../context.ts';
 import { EXIT, type ExitCode, exitCodeOf, worstOf } from '../exit-code.ts';
 import { addCommand, type Examples, examples } from '../help.ts';
 import { applyAssignments } from '../input/assignments.ts';
@@ -14,8 +12,8 @@ import { parseDocument } from '../input/parse-document.ts';
 import { parseJson } from '../input/parse-json.ts';
 import { nameOf, readLines, readText, STANDARD_INPUT } from '../input/read-input.ts';
 import { pageFor } from '../render/page.ts';
-import { answerCall } from './answer-call.ts';
-import { askForDrawings, createOutFolder, writeToFolder } from './out-folder.ts';
+import { createOutFolder, requestDiagrams, writeToFolder } from './out-folder.ts';
+import { runCall } from './run-call.ts';
 import { renderTool } from './tools.ts';
 
 interface CallFlags {
@@ -26,51 +24,54 @@ interface CallFlags {
 }
 
 const EXAMPLES: Examples = [
-  ['quorate call analyze_quorum node_count=5 node_availability=0.99', 'fields of the input as arguments'],
+  ['quorate call analyze_quorum node_count=5 node_availability=0.99', 'input fields as arguments'],
   ["quorate call analyze_quorum reads='a*b + c*d' nodes[0].id=a nodes[0].capacity=2000", 'paths and lists'],
-  ['quorate call solve_problem --input problem.json --json', 'input from a file, answer as JSON'],
+  ['quorate call solve_problem --input problem.json --json', 'input from a file, result as JSON'],
   [
     'quorate call generate_retry_config \'targets=["grpc","envoy"]\' --out settings',
-    'settings/grpc.json, settings/envoy.yaml and the charts',
+    'write settings/grpc.json, settings/envoy.yaml and the charts',
   ],
-  ["quorate call analyze_quorum --jsonl --input systems.jsonl | jq '.quorum_size // .failure.code'", 'many calls'],
+  [
+    "quorate call analyze_quorum --jsonl --input systems.jsonl | jq '.quorum_size // .failure.code'",
+    'one call per input line',
+  ],
 ];
 
-export function addCallCommand(program: Command, commandLine: Session): void {
+export function addCallCommand(program: Command, cli: CommandContext): void {
   const call = addCommand(program, 'call', {
     summary: 'call a tool',
     description:
-      'Calls a tool. The input is the JSON or YAML from --input, changed by each key=value. ' +
-      'Values are read as JSON unless the tool expects a string; keys may be paths. The page has the conclusion; ' +
-      'response_format=concise adds the working.\n\n' +
+      'Calls a tool. The input is the JSON or YAML from --input, overridden by each key=value. ' +
+      'Values are parsed as JSON unless the tool expects a string; keys may be paths. By default only the conclusion is printed; ' +
+      'response_format=concise adds the details.\n\n' +
       'Exit codes: 0 holds or done, 1 violated, 2 bad input, 3 unknown, 70 internal error.',
   })
-    .argument('<tool>', 'name of a tool; `quorate tools` lists them, and --help behind a name describes it')
-    .argument('[key=value...]', 'fields of the input, e.g. nodes=5 network_assumptions.latency_ms=5')
+    .argument('<tool>', 'tool name; `quorate tools` lists the tools, and --help after a name describes that tool')
+    .argument('[key=value...]', 'input fields, e.g. nodes=5 network_assumptions.latency_ms=5')
     .option('-i, --input <file>', 'read the input from a file, or from standard input with -')
     .option('-o, --out <folder>', 'write charts, pages and settings to files in this folder')
-    .option('--json', 'print the answer as an agent gets it')
-    .option('--jsonl', 'read one input per line and print one answer per line; a failed call prints {"failure":…}')
+    .option('--json', 'print the result as JSON, as an agent receives it')
+    .option('--jsonl', 'read one input per line and print one result per line; a failed call prints {"failure":…}')
     .action(async (name: string, assignments: string[], flags: CallFlags) => {
-      const tool = commandLine.registry.find(name);
+      const tool = cli.registry.find(name);
       if (flags.jsonl === true && flags.out !== undefined) failOnFolder();
-      const outcome = flags.jsonl === true ? callEachLine : callOnce;
-      commandLine.setExitCode(await outcome(commandLine, tool, assignments, flags));
+      const run = flags.jsonl === true ? callEachLine : callOnce;
+      cli.setExitCode(await run(cli, tool, assignments, flags));
     });
-  helpWithTool(call, commandLine);
+  helpWithTool(call, cli);
 }
 
 /** `quorate call plan_recovery --help` describes the tool. */
 function helpWithTool(call: Command, { registry, terminal }: CommandLine): void {
   const named = (): AnyTool | undefined => registry.tools.find(({ name }) => name === call.args[0]);
-  const usual = call.createHelp();
+  const defaultHelp = call.createHelp();
   call
     .configureHelp({
       ...call.configureHelp(),
       formatHelp: (command, helper) => {
         const tool = named();
-        // The helper knows the width of the page.
-        if (tool === undefined) return usual.formatHelp(command, helper);
+        // Pass the helper on, because it carries the terminal width.
+        if (tool === undefined) return defaultHelp.formatHelp(command, helper);
         return renderTool(tool, 'none', pageFor(terminal.out, terminal.environment));
       },
     })
@@ -80,12 +81,12 @@ function helpWithTool(call: Command, { registry, terminal }: CommandLine): void 
 }
 
 async function callOnce(
-  commandLine: CommandLine,
+  cli: CommandLine,
   tool: AnyTool,
   assignments: readonly string[],
   flags: CallFlags,
 ): Promise<ExitCode> {
-  const { terminal } = commandLine;
+  const { terminal } = cli;
   const { stdin, err } = terminal;
   const { out } = flags;
   let input: unknown = {};
@@ -94,18 +95,18 @@ async function callOnce(
     input = await parseDocument(await readText(flags.input, stdin.chunks), nameOf(flags.input));
   }
   const schema = inputSchemaOf(tool);
-  const changed = applyAssignments(input, assignments, schema);
+  const request = applyAssignments(input, assignments, schema);
   const json = flags.json === true;
-  if (out === undefined) return answerCall(commandLine, tool, json ? changed : inBrief(changed, schema), { json });
+  if (out === undefined) return runCall(cli, tool, json ? request : withBriefDefault(request, schema), { json });
   await createOutFolder(out);
-  return answerCall(commandLine, tool, askForDrawings(changed, schema), {
+  return runCall(cli, tool, requestDiagrams(request, schema), {
     json,
-    shown: (answer, executor) => writeToFolder(out, answer, executor, terminal),
+    postProcess: (result, executor) => writeToFolder(out, result, executor, terminal),
   });
 }
 
-/** Who reads a page wants the conclusion first; `response_format=concise` adds the working. */
-function inBrief(input: unknown, { properties }: ObjectSchema): unknown {
+/** Human-readable output defaults to brief; `response_format=concise` adds the details. */
+function withBriefDefault(input: unknown, { properties }: ObjectSchema): unknown {
   const takesFormat = properties !== undefined && 'response_format' in properties;
   return takesFormat && isObject(input) ? { response_format: 'brief', ...input } : input;
 }
@@ -116,7 +117,7 @@ function isObject(value: unknown): value is object {
 
 function failOnFolder(): never {
   return fail('input/conflict', {
-    message: 'several answers would write files with the same names',
+    message: 'several results would write files with the same names',
     path: '--out',
     received: '--jsonl with --out',
     expected: 'one of the two',

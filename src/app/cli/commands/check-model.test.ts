@@ -6,9 +6,9 @@ import { registry } from '../../../../tools/index.ts';
 import { createInProcessExecutor } from '../../../runtime/runs/in-process-executor.ts';
 import { createMemoryRunStore } from '../../../runtime/runs/memory-run-store.ts';
 import { runCommandLine } from '../command-line.ts';
-import { jobRunnerHere } from './testdata/job-runner-here.ts';
+import { inProcessJobRunner } from './testdata/in-process-job-runner.ts';
 
-/** A clock that advances by `stepMs` at every reading, so that calls run out of time at a fixed place. */
+/** Uses a clock that advances by `stepMs` per read, so that calls time out deterministically. */
 async function quorate(args: readonly string[], stepMs: number, isTerminal = false) {
   const written = { out: [] as string[], err: [] as string[] };
   let now = 0;
@@ -31,7 +31,7 @@ async function quorate(args: readonly string[], stepMs: number, isTerminal = fal
     },
     createExecutor,
     createPooledExecutor: createExecutor,
-    createJobRunner: async () => jobRunnerHere(createExecutor()),
+    createJobRunner: async () => inProcessJobRunner(createExecutor()),
     runs: createMemoryRunStore(),
     interruption: () => new AbortController().signal,
     stateDirectory: mkdtempSync(join(tmpdir(), 'quorate-check-')),
@@ -44,7 +44,7 @@ async function* nothing(): AsyncGenerator<Uint8Array> {}
 
 const CHECK = ['check-model', '--model', 'two_phase_commit', '--set', 'rms=5', '--json'];
 
-test('a check runs to its end, although a single call may take only 45 seconds', async () => {
+test('a check runs to completion although each call is limited to 45 seconds', async () => {
   const { exitCode, out, err } = await quorate(CHECK, 3000);
   expect({ exitCode, err }).toEqual({ exitCode: 0, err: '' });
   expect(JSON.parse(out)).toMatchObject({
@@ -54,18 +54,18 @@ test('a check runs to its end, although a single call may take only 45 seconds',
   });
 });
 
-test('the terminal shows the speed', async () => {
+test('the progress bar shows the exploration rate', async () => {
   const { err } = await quorate(CHECK, 1000, true);
   expect(err).toMatch(/states\/s, depth \d+, \d+ to explore, \d+ MB/);
 });
 
-test('an explicit time limit ends it', async () => {
+test('an explicit time limit stops the check', async () => {
   const { exitCode, out } = await quorate([...CHECK, '--time-limit-ms', '20000'], 1000);
   expect(exitCode).toBe(3);
   expect(JSON.parse(out)).toMatchObject({ verdict: 'unknown', checkpoint: expect.any(String) });
 });
 
-test('a limit of states ends it too', async () => {
+test('a state limit stops the check', async () => {
   const { exitCode, out } = await quorate([...CHECK, '--max-states', '1000'], 1);
   expect(exitCode).toBe(3);
   expect(JSON.parse(out)).toMatchObject({ stopped_by: 'the limit of 1000 states was reached' });

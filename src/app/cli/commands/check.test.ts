@@ -8,7 +8,7 @@ import { runQuorate } from './testdata/run-quorate.ts';
 const RECORDED = fileURLToPath(new URL('../../../engines/histories/linearizability/testdata/', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'quorate-check-'));
 
-test('a single file gets the full answer, and complete drawings', async () => {
+test('a single file gets the full result and complete diagrams', async () => {
   const svg = join(folder, 'history.svg');
   const html = join(folder, 'history.html');
   const { exitCode, out, err } = await runQuorate(['check', `${RECORDED}etcd_000.log`, '--svg', svg, '--html', html]);
@@ -26,7 +26,7 @@ const WRITE = event('invoke', 'write', '1') + event('ok', 'write', '1');
 const READ = WRITE + event('invoke', 'read', 'nil') + event('ok', 'read', '1');
 const STALE = WRITE + event('invoke', 'read', 'nil') + event('ok', 'read', 'nil');
 
-test('each file of a folder gets a line; unreadable ones are reported, and the others are checked', async () => {
+test('prints one line per file, reports unreadable files and checks the rest', async () => {
   writeFileSync(join(folder, 'a.edn'), READ);
   writeFileSync(join(folder, 'b.edn'), '{:process 0, :type :invoke');
   const { exitCode, out, err } = await runQuorate([
@@ -49,7 +49,7 @@ describe('a folder', () => {
 
   test.each<[string, Record<string, string>, string[], number, RegExp]>([
     ['with correct histories', { 'a.edn': READ, 'b.edn': READ }, ['holds', 'holds'], 0, /^$/],
-    ['with a README', { 'a.edn': READ, 'README.md': 'Notes' }, ['holds'], 0, /README\.md: left out/],
+    ['with a README', { 'a.edn': READ, 'README.md': 'Notes' }, ['holds'], 0, /README\.md: skipped/],
     ['with an unexercised history', { 'a.edn': READ, 'b.edn': WRITE }, ['holds', 'unknown'], 3, /^$/],
     ['with a violation', { 'a.edn': WRITE, 'b.edn': STALE }, ['unknown', 'violated'], 1, /^$/],
     ['with an empty history', { 'a.edn': READ, 'b.edn': '' }, ['holds'], 2, /1 of 2 histories could not be checked/],
@@ -68,20 +68,20 @@ describe('a folder', () => {
     expect(text.err).toMatch(err);
   });
 
-  test("of Jepsen's store names the files that it does not read", async () => {
+  test("in Jepsen's store layout lists the files that were skipped", async () => {
     const { exitCode, err } = await runQuorate(['check', folderOf({ 'history.edn': READ, 'results.edn': '{}' })]);
-    expect([exitCode, err]).toEqual([0, expect.stringMatching(/^left out 1 file beside .*results\.edn\n$/)]);
+    expect([exitCode, err]).toEqual([0, expect.stringMatching(/^skipped 1 file next to .*results\.edn\n$/)]);
   });
 });
 
-test('standard input is a history too', async () => {
+test('reads a history from standard input', async () => {
   const text = readFileSync(`${RECORDED}c01-ok.txt`, 'utf8');
   const { exitCode, out } = await runQuorate(['check', '-', '--json'], text);
   expect(exitCode).toBe(0);
   expect(JSON.parse(out)).toMatchObject({ verdict: 'holds', model: 'kv' });
 });
 
-test('a large file may take longer than a host would wait, and the user can set the limit', async () => {
+test('the time limit grows with the file size, and the user can override it', async () => {
   const large = join(folder, 'large.edn');
   writeFileSync(large, `${READ}${' '.repeat(2_000_000)}`);
   expect(await runQuorate(['check', large])).toMatchObject({ exitCode: 0, limits: [47_001] });

@@ -1,9 +1,9 @@
 /**
- * `quorate doctor`: does this machine have what quorate needs? Each check tries the real thing instead of looking for
- * signs.
+ * `quorate doctor`: checks that this machine has what quorate needs. Each check performs the real operation instead of
+ * inferring from the environment.
  */
 import type { Command } from 'commander';
-import type { CommandLine, Session } from '../context.ts';
+import type { CommandContext, CommandLine } from '../context.ts';
 import {
   type CheckResult,
   checkNode,
@@ -16,7 +16,7 @@ import { checkHosts } from '../doctor/hosts.ts';
 import { EXIT } from '../exit-code.ts';
 import { addCommand } from '../help.ts';
 import { hanging } from '../render/layout.ts';
-import { type Ink, type Page, pageFor } from '../render/page.ts';
+import { type Page, pageFor, type TextStyle } from '../render/page.ts';
 import { padEnd, withoutControls } from '../render/wrap.ts';
 
 interface DoctorFlags {
@@ -24,32 +24,32 @@ interface DoctorFlags {
   readonly json?: true;
 }
 
-export function addDoctorCommand(program: Command, commandLine: Session): void {
-  const { terminal } = commandLine;
+export function addDoctorCommand(program: Command, cli: CommandContext): void {
+  const { terminal } = cli;
   addCommand(program, 'doctor', {
-    summary: 'check what quorate needs on this machine',
+    summary: 'check that this machine can run quorate',
     description:
       'Checks Node, the state directory, the worker threads (with real calls), optional programs, ' +
-      'the MCP hosts that `quorate setup` added it to, and with --server a running HTTP server.\n\n' +
+      'the MCP hosts configured by `quorate setup`, and with --server a running HTTP server.\n\n' +
       'Exit code 0 if nothing is wrong, else 2.',
     examples: [
-      ['quorate doctor', 'this machine'],
-      ['quorate doctor --server http://127.0.0.1:8765', 'this machine, and a running server'],
+      ['quorate doctor', 'check this machine'],
+      ['quorate doctor --server http://127.0.0.1:8765', 'check this machine and a running server'],
     ],
   })
     .option('--server <url>', 'also check a running server, e.g. http://127.0.0.1:8765')
     .option('--json', 'print the results as JSON')
     .action(async (flags: DoctorFlags) => {
-      const results = await examine(commandLine, flags);
+      const results = await runChecks(cli, flags);
       const page = pageFor(terminal.out, terminal.environment);
-      const text = results.map((result) => renderResult(result, page)).join('\n');
+      const text = results.map((result) => renderCheck(result, page)).join('\n');
       terminal.out.write(flags.json === true ? `${JSON.stringify({ results })}\n` : `${text}\n`);
-      commandLine.setExitCode(results.some(({ status }) => status === 'problem') ? EXIT.refused : EXIT.done);
+      cli.setExitCode(results.some(({ status }) => status === 'problem') ? EXIT.badInput : EXIT.done);
     });
 }
 
-async function examine(commandLine: CommandLine, { server }: DoctorFlags): Promise<CheckResult[]> {
-  const { nodeVersion, stateDirectory, registry, createPooledExecutor, terminal, installation } = commandLine;
+async function runChecks(cli: CommandLine, { server }: DoctorFlags): Promise<CheckResult[]> {
+  const { nodeVersion, stateDirectory, registry, createPooledExecutor, terminal, installation } = cli;
   return [
     checkNode(nodeVersion),
     await checkStateDirectory(stateDirectory),
@@ -60,10 +60,14 @@ async function examine(commandLine: CommandLine, { server }: DoctorFlags): Promi
   ];
 }
 
-const INKS: Readonly<Record<CheckResult['status'], Ink>> = { ok: 'good', problem: 'bad', absent: 'faint' };
+const STATUS_STYLES: Readonly<Record<CheckResult['status'], TextStyle>> = {
+  ok: 'good',
+  problem: 'bad',
+  absent: 'faint',
+};
 
-function renderResult({ status, subject, detail, nextStep }: CheckResult, page: Page): string {
-  const head = `${page.paint(INKS[status], padEnd(status, 8))} `;
+function renderCheck({ status, subject, detail, nextStep }: CheckResult, page: Page): string {
+  const head = `${page.paint(STATUS_STYLES[status], padEnd(status, 8))} `;
   const lines = hanging(head, 9, withoutControls(`${subject}: ${detail}`), page);
   const next = nextStep === undefined ? [] : hanging(' '.repeat(9), 9, withoutControls(`Next: ${nextStep}`), page);
   return [...lines, ...next].join('\n');

@@ -12,7 +12,7 @@ import { pageFor } from '../render/page.ts';
 
 export function addCompareCommand(command: Command, { terminal }: CommandLine): void {
   addCommand(command, 'compare', {
-    summary: 'compare two files of results, or two arms, question by question',
+    summary: 'compare two result files, or two arms, question by question',
     examples: [
       ['quorate eval compare before.jsonl after.jsonl', 'did a change help?'],
       ["quorate eval compare 'all.jsonl#model' 'all.jsonl#model+tools'", 'do the tools help?'],
@@ -21,9 +21,9 @@ export function addCompareCommand(command: Command, { terminal }: CommandLine): 
     .argument('<a>', 'a file written by --results; file#arm selects one arm')
     .argument('<b>', 'the file to compare it with')
     .action((a: string, b: string) => {
-      const sides = [a, b].map((name) => ({ name, results: resultsOf(name) }));
-      const comparison = compareResults(sides[0]?.results ?? [], sides[1]?.results ?? []);
-      terminal.out.write(renderComparison(sides, comparison, pageFor(terminal.out, terminal.environment)));
+      const resultSets = [a, b].map((name) => ({ name, results: resultsOf(name) }));
+      const comparison = compareResults(resultSets[0]?.results ?? [], resultSets[1]?.results ?? []);
+      terminal.out.write(renderComparison(resultSets, comparison, pageFor(terminal.out, terminal.environment)));
     });
 }
 
@@ -34,7 +34,7 @@ function resultsOf(name: string): EvalResult[] {
   const chosen = arm === undefined ? results : results.filter((result) => result.arm === arm);
   if (chosen.length > 0 && (arm !== undefined || arms.length === 1)) return chosen;
   return fail('input/invalid', {
-    message: chosen.length === 0 ? 'these results do not exist' : 'the file has results of several arms',
+    message: chosen.length === 0 ? 'there are no such results' : 'the file has results of several arms',
     received: JSON.stringify(name),
     expected: arms.length === 0 ? 'a file with results' : `one of ${arms.map((each) => `${path}#${each}`).join(', ')}`,
     nextStep: 'Select one arm with #, or write results with quorate eval --results FILE.',

@@ -1,5 +1,6 @@
 /**
- * `quorate eval export` and `quorate eval grade`: questions for any agent, and its answers graded without a model.
+ * `quorate eval export` and `quorate eval grade`: export questions for any agent, and grade its answers without a
+ * model.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -14,7 +15,7 @@ import { casesOf, type HandedIn, handedInArm, handOut, readHandedIn, strangersIn
 import { readNotedEffort } from '../../evals/noted-effort.ts';
 import { openResultStore } from '../../evals/result-store.ts';
 import { runEvals } from '../../evals/run-evals.ts';
-import type { CommandLine, Session } from '../context.ts';
+import type { CommandContext, CommandLine } from '../context.ts';
 import { addCommand } from '../help.ts';
 import { shippedPath } from '../input/shipped-path.ts';
 import { renderEvalOutcome } from '../render/eval-outcome.ts';
@@ -28,12 +29,12 @@ export function addExportCommand(command: Command, { terminal }: CommandLine): v
     summary: 'write questions and their files, without the answers',
     description:
       'Writes questions for any agent, person or script to a folder. Fill in its answers.json, and grade it with `quorate eval grade`.',
-    examples: [['quorate eval export questions headline', 'what no model answers from memory']],
+    examples: [['quorate eval export questions headline', 'questions that no model can answer from memory']],
   })
     .argument('<folder>')
-    .argument('[name...]', 'topics, ids of cases, or headline; default all')
-    .option('--large', 'include slow questions, and generated ones at their large size')
-    .option('--cases <folder>', 'YAML files of cases', CASES)
+    .argument('[name...]', 'topics, case ids, or headline; default all')
+    .option('--large', 'include slow questions, and use the large size for generated questions')
+    .option('--cases <folder>', 'folder of YAML case files', CASES)
     .action(
       async (folder: string, names: string[], { large, cases }: { readonly large?: true; readonly cases: string }) => {
         const isLarge = large === true;
@@ -51,22 +52,22 @@ interface GradeFlags {
   readonly json?: true;
 }
 
-export function addGradeCommand(command: Command, { terminal, setExitCode }: Session): void {
+export function addGradeCommand(command: Command, { terminal, setExitCode }: CommandContext): void {
   addCommand(command, 'grade', {
-    summary: 'grade the answers that somebody filled in',
+    summary: 'grade a completed answers.json',
     examples: [['quorate eval grade a/answers.json b/answers.json', 'two agents side by side']],
   })
-    .argument('<answers...>', 'the answers.json of an exported folder; several are compared')
-    .option('--results <file>', 'store results there, to compare them with others')
-    .option('--cases <folder>', 'YAML files of cases', CASES)
-    .option('--json', 'print each result as JSON, one a line')
+    .argument('<answers...>', 'the answers.json of an exported folder; several files are compared')
+    .option('--results <file>', 'store the results in this file for later comparison')
+    .option('--cases <folder>', 'folder of YAML case files', CASES)
+    .option('--json', 'print each result as JSON, one per line')
     .action(async (paths: string[], { results, cases: folder, json }: GradeFlags) => {
       const files = paths.map((path) => ({ path, ...readHandedIn(path) }));
       const large = sizeOf(files);
       const all = readCases(shippedPath(folder), { large });
       const ignored = [...new Set(files.flatMap((each) => strangersIn(each, all)))];
       if (ignored.length > 0)
-        terminal.err.write(`Ignored, because it was not asked: ${withoutControls(ignored.join(', '))}.\n`);
+        terminal.err.write(`Ignored unknown questions or fields: ${withoutControls(ignored.join(', '))}.\n`);
       const directory = writing(tmpdir(), () => mkdtempSync(join(tmpdir(), 'quorate-eval-')));
       const outcome = await runEvals({
         cases: casesOf(files, all),
@@ -83,24 +84,26 @@ export function addGradeCommand(command: Command, { terminal, setExitCode }: Ses
       terminal.out.write(
         json === true ? lines : renderEvalOutcome(outcome, pageFor(terminal.out, terminal.environment)),
       );
-      const unread = outcome.results.flatMap(({ case: id, fields }) =>
+      const ignoredParts = outcome.results.flatMap(({ case: id, fields }) =>
         fields.flatMap(({ ignored: parts = [] }) => parts.map((part) => `${id}: ${part}`)),
       );
-      if (unread.length > 0)
-        terminal.err.write(`Ignored, because it is given or not asked: ${withoutControls(unread.join(', '))}.\n`);
+      if (ignoredParts.length > 0)
+        terminal.err.write(
+          `Ignored values that were given in the question or not requested: ${withoutControls(ignoredParts.join(', '))}.\n`,
+        );
       setExitCode(exitCodeOfOutcome(outcome));
     });
 }
 
-type HandedInFile = HandedIn & { readonly path: string };
+type SubmissionFile = HandedIn & { readonly path: string };
 
-/** Whether the questions were asked at their large size, which has to be the same for all. */
-function sizeOf(files: readonly HandedInFile[]): boolean {
+/** Whether the large question size was used; all files must agree. */
+function sizeOf(files: readonly SubmissionFile[]): boolean {
   const [first] = files;
   const other = files.find(({ large }) => large !== first?.large);
   if (first === undefined || other === undefined) return first?.large === true;
   return fail('input/conflict', {
-    message: 'these files answer questions of different size',
+    message: 'these files were exported with different sizes',
     path: 'large',
     received: `${first.path}: ${first.large}, ${other.path}: ${other.large}`,
     expected: 'files with the same value of large',
@@ -108,12 +111,12 @@ function sizeOf(files: readonly HandedInFile[]): boolean {
   });
 }
 
-/** Files whose agents have one name are told apart by their paths. */
-function armsOfFiles(files: readonly HandedInFile[]): Arm[] {
+/** Files with the same agent name are distinguished by path. */
+function armsOfFiles(files: readonly SubmissionFile[]): Arm[] {
   return files.map((file) => {
-    const isNamedAlike = files.filter(({ agent }) => agent === file.agent).length > 1;
+    const hasDuplicateName = files.filter(({ agent }) => agent === file.agent).length > 1;
     return handedInArm(
-      { ...file, agent: isNamedAlike ? file.path : file.agent },
+      { ...file, agent: hasDuplicateName ? file.path : file.agent },
       readNotedEffort(file.path),
       dirname(file.path),
     );

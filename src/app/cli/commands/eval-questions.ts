@@ -1,6 +1,4 @@
-/**
- * `quorate eval list` and `quorate eval generate`: list the questions, and generate new ones of any size.
- */
+/** `quorate eval list` and `quorate eval generate`: list the questions, and generate new questions of any size. */
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import { createDirectory } from '../../../runtime/runs/create-directory.ts';
@@ -11,7 +9,7 @@ import { FAMILIES, generateCase } from '../../evals/families/catalogue.ts';
 import type { CommandLine } from '../context.ts';
 import { addCommand } from '../help.ts';
 import { shippedPath } from '../input/shipped-path.ts';
-import { wholeNumber } from './whole-number.ts';
+import { parseInteger } from './parse-integer.ts';
 
 export const CASES = 'evals/cases';
 
@@ -32,7 +30,7 @@ export function addGenerateCommand(command: Command, { terminal }: CommandLine):
     .option('--seed <number>', 'a different seed gives a different question', '0')
     .option('-o, --out <folder>', 'write the question, its answer and its files to this folder')
     .action(async (family: string, { size, seed, out }: GenerateFlags) => {
-      const request = { family, size: wholeNumber('--size', size), seed: wholeNumber('--seed', seed, { min: 0 }) };
+      const request = { family, size: parseInteger('--size', size), seed: parseInteger('--seed', seed, { min: 0 }) };
       const { question, answer, files } = generateCase(request);
       if (out === undefined) {
         const missing = Object.keys(files).length === 0 ? '' : `\nUse --out FOLDER to write its files.\n`;
@@ -55,7 +53,7 @@ export function addListCommand(command: Command, { terminal }: CommandLine): voi
   addCommand(command, 'list', {
     summary: 'list all cases: topic, id, and the tools that answer them',
   })
-    .option('--cases <folder>', 'YAML files of cases', CASES)
+    .option('--cases <folder>', 'folder of YAML case files', CASES)
     .action(({ cases }: { readonly cases: string }) => {
       for (const { topic, id, calls, notCovered } of readCases(shippedPath(cases), { listed: true })) {
         const tools = [...new Set(calls.map(({ tool }) => tool))].join(', ');

@@ -24,10 +24,10 @@ const evaluate = (...args: readonly string[]) => runQuorate(['eval', ...args], '
 
 const CASES = ['--cases', fileURLToPath(new URL('../../../../evals/cases', import.meta.url))];
 
-test('by default the tools answer, and results can be stored and compared', async () => {
+test('uses the offline arm by default, and results can be stored and compared', async () => {
   const results = join(folder, 'results.jsonl');
-  const asked = ['quorum-two-nodes', 'logs-incident-1', 'scope-trap-cap'];
-  const { exitCode, out } = await evaluate(...asked, ...CASES, '--results', results, '--html', join(folder, 'a.html'));
+  const names = ['quorum-two-nodes', 'logs-incident-1', 'scope-trap-cap'];
+  const { exitCode, out } = await evaluate(...names, ...CASES, '--results', results, '--html', join(folder, 'a.html'));
   expect(exitCode).toBe(0);
   expect(out).toMatch(/^offline +2 +2 +34% to 100% +1 +0$/m);
   expect(readFileSync(join(folder, 'a.html'), 'utf8')).toContain('quorum-two-nodes');
@@ -35,16 +35,16 @@ test('by default the tools answer, and results can be stored and compared', asyn
   expect(comparison.out).toContain('2 questions were answered in both: 2 correctly in');
 });
 
-test('without a budget a model is not asked, and without a key it is refused', async () => {
-  const asked = ['eval', 'quorum-two-nodes', '--arm', 'model+tools', ...CASES];
+test('skips model questions without a budget, and fails without a key', async () => {
+  const args = ['eval', 'quorum-two-nodes', '--arm', 'model+tools', ...CASES];
   const environment = { ANTHROPIC_API_KEY: 'none', ANTHROPIC_BASE_URL: 'http://127.0.0.1:9' };
-  const { exitCode, out } = await runQuorate(asked, '', 100, { environment });
+  const { exitCode, out } = await runQuorate(args, '', 100, { environment });
   expect(exitCode).toBe(3);
-  expect(out).toBe('1 question was not asked: --spend-usd is used up.\n');
-  expect((await runQuorate(asked)).err).toContain('ANTHROPIC_API_KEY');
+  expect(out).toBe('1 question was skipped: the --spend-usd budget is exhausted.\n');
+  expect((await runQuorate(args)).err).toContain('ANTHROPIC_API_KEY');
 });
 
-test('a model is measured: its cost, the stored results, and a rejected key', async () => {
+test('evaluates a model: reports its cost, stores the results, and reports a rejected key', async () => {
   const api = new LLMock({ port: 0, strict: true });
   await api.start();
   const environment = { ANTHROPIC_API_KEY: 'dummy', ANTHROPIC_BASE_URL: api.url };
@@ -54,9 +54,9 @@ test('a model is measured: its cost, the stored results, and a rejected key', as
   const ask = () => runQuorate(['eval', ...options], '', 100, { environment });
 
   api.on({}, { error: { message: 'invalid x-api-key', type: 'authentication_error' }, status: 401 });
-  const refused = await ask();
-  expect(refused.out).toMatch(/2 questions failed without an answer. model: agent\/key_refused.*invalid x-api-key/s);
-  expect(refused.exitCode).toBe(3);
+  const rejected = await ask();
+  expect(rejected.out).toMatch(/2 questions failed without an answer. model: agent\/key_refused.*invalid x-api-key/s);
+  expect(rejected.exitCode).toBe(3);
 
   api.clearFixtures();
   const input = { quorum: 2, tolerated: 0, availability: 0.9801 };
@@ -67,20 +67,20 @@ test('a model is measured: its cost, the stored results, and a rejected key', as
   const count = api.getRequests().length;
   expect((await ask()).out).toContain('model');
   expect(api.getRequests()).toHaveLength(count);
-  expect(first.out).toMatch(/^for each right answer/m);
+  expect(first.out).toMatch(/^per correct answer/m);
   expect(readFileSync(`${html}`, 'utf8')).toContain('quorum-two-nodes');
   expect(readFileSync(`${junit}`, 'utf8')).toContain('<testsuite name="model.quorum"');
   await api.stop();
 });
 
-test('a spending limit needs a price: a model without one is refused before anything is sent', async () => {
+test('with a spending limit, rejects a model with an unknown price before sending anything', async () => {
   const api = await startMessagesApi(errorReply(401, 'authentication_error', 'no'));
   const environment = { ANTHROPIC_API_KEY: 'dummy', ANTHROPIC_BASE_URL: api.url };
-  const asked = ['eval', 'quorum-two-nodes', ...CASES, '--arm', 'model', '--model', 'new-model', '--spend-usd', '1'];
-  const { exitCode, err } = await runQuorate(asked, '', 100, { environment });
+  const args = ['eval', 'quorum-two-nodes', ...CASES, '--arm', 'model', '--model', 'new-model', '--spend-usd', '1'];
+  const { exitCode, err } = await runQuorate(args, '', 100, { environment });
   expect({ exitCode, requests: api.requests() }).toEqual({ exitCode: 2, requests: 0 });
-  expect(err).toMatch(/price of this model is not known.*--price-usd.*"new-model".*--price-usd 10\/50/s);
-  await runQuorate([...asked, '--price-usd', '10/50'], '', 100, { environment });
+  expect(err).toMatch(/price of this model is unknown.*--price-usd.*"new-model".*--price-usd 10\/50/s);
+  await runQuorate([...args, '--price-usd', '10/50'], '', 100, { environment });
   expect(api.requests()).toBe(1);
 });
 
@@ -99,13 +99,13 @@ test.each([
   [['--arm', 'model', '--price-usd', '10'], /--price-usd 10\/50/],
   [['compare', 'nowhere.jsonl', 'nowhere.jsonl'], /nowhere\.jsonl/],
   [['nonsense'], /no case or topic/],
-])('%j is refused, with an alternative', async (args, expected) => {
+])('rejects %j and suggests an alternative', async (args, expected) => {
   const { exitCode, err } = await evaluate(...args, ...(args[0] === 'compare' ? [] : CASES));
   expect(exitCode).toBe(2);
   expect(err).toMatch(expected);
 });
 
-test('questions go out as a folder, and its answers are graded whatever their spelling', async () => {
+test('exports questions to a folder, and grades answers regardless of how their keys are spelled', async () => {
   const out = join(folder, 'questions');
   const names = ['quorum-two-nodes', 'quorum-two-sites', 'logs-incident-1'];
   expect((await evaluate('export', out, ...names, ...CASES)).out).toContain('3 questions');
@@ -128,11 +128,11 @@ test('questions go out as a folder, and its answers are graded whatever their sp
   const graded = await evaluate('grade', path, ...CASES);
   expect(graded.out).toContain('by hand quorum-two-sites: sites_survived: got 1, expected 0');
   expect(graded.out).toMatch(/^by hand +1 +2 /m);
-  expect(graded.err).toContain('not asked: Quorum two nodes.mood, quorum-nine');
+  expect(graded.err).toContain('unknown questions or fields: Quorum two nodes.mood, quorum-nine');
   expect(graded.exitCode).toBe(1);
 });
 
-test('settings are handed in as a file, and the program that they are for judges them', async () => {
+test('grades submitted settings files with the program that they configure', async () => {
   const out = join(folder, 'settings');
   const id = 'settings-grpc-hedging-1';
   await evaluate('export', out, id, ...CASES);
@@ -146,12 +146,12 @@ test('settings are handed in as a file, and the program that they are for judges
   expect((await grade('no-such-file.json')).out).toMatch(/not JSON.*got "no-such-file.json"/s);
 });
 
-test('a file without answers is refused with a call that makes one', async () => {
+test('rejects a missing answers file and suggests the export command', async () => {
   const { err, exitCode } = await evaluate('grade', join(folder, 'none.json'), ...CASES);
   expect([err, exitCode]).toEqual([expect.stringContaining('quorate eval export'), 2]);
 });
 
-test('several files of answers are graded side by side, with what was noted of their making', async () => {
+test('grades several answer files side by side, with their recorded effort', async () => {
   const paths = [2, 3].map((quorum) => {
     const out = join(folder, `agent-${quorum}`);
     mkdirSync(out);
@@ -159,8 +159,8 @@ test('several files of answers are graded side by side, with what was noted of t
     writeFileSync(join(out, 'answers.json'), JSON.stringify({ agent: `agent ${quorum}`, answers }));
     return join(out, 'answers.json');
   });
-  const noted = { id: 'quorum-two-nodes', written: 100, read: 700, seconds: 1.5 };
-  writeFileSync(join(folder, 'agent-2', 'effort.jsonl'), `${JSON.stringify(noted)}\n${JSON.stringify(noted)}\n`);
+  const effort = { id: 'quorum-two-nodes', written: 100, read: 700, seconds: 1.5 };
+  writeFileSync(join(folder, 'agent-2', 'effort.jsonl'), `${JSON.stringify(effort)}\n${JSON.stringify(effort)}\n`);
   const { out, exitCode } = await evaluate('grade', ...paths, ...CASES);
   expect(out).toMatch(/^quorum +agent 2 +1 of 1 .* 200 \/ – +1400 \/ – +2\.0 \/ – +3\.0 \/ –$/m);
   expect(out).toMatch(/^all +agent 3 +0 of 1 /m);
@@ -171,7 +171,7 @@ test('several files of answers are graded side by side, with what was noted of t
   expect((await evaluate('grade', `${paths[0]}`, ...CASES)).err).toMatch(/line 1 .*ten minutes.*"written":120/s);
 });
 
-test('an exported folder has a script that notes what commands wrote and read', async () => {
+test('an exported folder has a script that records the input and output size of commands', async () => {
   const out = join(folder, 'noted');
   await evaluate('export', out, 'quorum-two-nodes', ...CASES);
   const printed = execFileSync(join(out, 'note'), ['quorum-two-nodes'], { input: 'echo 12345' }).toString();
@@ -188,7 +188,10 @@ test.each([
   const file = join(folder, `not-a-folder-${name}`);
   writeFileSync(file, '');
   const { err, exitCode } = await evaluate(...argsOf(join(file, 'out')));
-  expect([err, exitCode]).toEqual([expect.stringMatching(/^file\/unwritable: .*a part of the path is a file/), 2]);
+  expect([err, exitCode]).toEqual([
+    expect.stringMatching(/^file\/unwritable: .*a path component is not a directory/),
+    2,
+  ]);
 });
 
 test.runIf(existsSync('/dev/full'))('eval export reports a full disk', async () => {
@@ -199,7 +202,7 @@ test.runIf(existsSync('/dev/full'))('eval export reports a full disk', async () 
   expect([err, exitCode]).toEqual([expect.stringMatching(/^file\/unwritable: .*the disk is full/), 2]);
 });
 
-test('eval grade replaces the control characters of a file of answers', async () => {
+test('eval grade replaces control characters from an answers file', async () => {
   const clear = '\u001b[2J';
   const paths = ['a', 'b'].map((name) => {
     const answers = { 'quorum-two-nodes': { quorum: clear, [`field${clear}`]: 1 }, [`id${clear}`]: {} };

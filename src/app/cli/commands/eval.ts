@@ -1,6 +1,6 @@
 /**
- * `quorate eval`: asks questions with known answers, either the tools alone or a model with more or less help. Also
- * compares results, and generates new questions.
+ * `quorate eval`: runs questions with known answers against the tools alone, or against a model with varying tool
+ * access. Also compares results and generates new questions.
  */
 
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -21,7 +21,7 @@ import { renderHtmlReport } from '../../evals/reports/html-report.ts';
 import { renderJunitReport } from '../../evals/reports/junit-report.ts';
 import { openResultStore } from '../../evals/result-store.ts';
 import { type EvalOutcome, runEvals } from '../../evals/run-evals.ts';
-import type { CommandLine, Session } from '../context.ts';
+import type { CommandContext, CommandLine } from '../context.ts';
 import type { ExitCode } from '../exit-code.ts';
 import { addCommand } from '../help.ts';
 import { repeatable } from '../input/repeatable.ts';
@@ -30,23 +30,23 @@ import { createProgressBar } from '../progress-bar.ts';
 import { renderEvalOutcome } from '../render/eval-outcome.ts';
 import { pageFor } from '../render/page.ts';
 import { withoutControls } from '../render/wrap.ts';
-import { writeText } from './answer-files.ts';
 import { addCompareCommand } from './eval-compare.ts';
 import { addExportCommand, addGradeCommand } from './eval-exchange.ts';
 import { exitCodeOfOutcome } from './eval-exit-code.ts';
 import { addGenerateCommand, addListCommand, CASES } from './eval-questions.ts';
 import { createModelBackend, EFFORT_HELP, MODEL_HELP, type ModelFlags, requirePrice } from './model-backend.ts';
-import { wholeNumber } from './whole-number.ts';
+import { writeText } from './output-files.ts';
+import { parseInteger } from './parse-integer.ts';
 
 const CONCURRENCY_MAX = 64;
 const REPEATS_MAX = 100;
-/** The least number of threads. */
-const CALLS_AT_ONCE = 2;
-/** For one call; generous, because nobody is waiting. */
+/** Concurrent tool calls; the minimum thread pool can run this many long calls. */
+const CONCURRENT_CALLS = 2;
+/** Time limit per call; generous, because evaluations run unattended. */
 const LARGE_TIME_LIMIT_MS = 600_000;
-/** For one question to a model. */
+/** Time limit per question to a model. */
 const QUESTION_MS_MAX = 15 * 60 * 1000;
-/** A batch expires after a day, and a rejected answer takes another one. */
+/** A batch expires after a day, and each rejected answer needs another batch. */
 const BATCHED_QUESTION_MS_MAX = 3 * 24 * 60 * 60 * 1000;
 
 interface EvalFlags extends ModelFlags {
@@ -64,64 +64,69 @@ interface EvalFlags extends ModelFlags {
   readonly json?: true;
 }
 
-export function addEvalCommand(program: Command, commandLine: Session): void {
+export function addEvalCommand(program: Command, cli: CommandContext): void {
   const command = addCommand(program, 'eval', {
-    summary: 'measure answers to questions with known answers',
+    summary: 'evaluate the tools or a model on questions with known answers',
     description:
-      'Puts questions with known answers to one or more arms, and grades the answers mechanically. The arm `offline` is the ' +
-      'tools on their own; it costs nothing and says which questions it does not cover. `quorate eval run --help` lists the ' +
+      'Runs questions with known answers against one or more arms, and grades the answers automatically. The arm `offline` uses the ' +
+      'tools without a model; it costs nothing and reports which questions it does not cover. `quorate eval run --help` lists the ' +
       'options.\n\n' +
-      'Exit codes: 0 every answer is right, 1 an answer is wrong, 2 bad input, 3 not everything was asked or checked, 70 internal error.',
+      'Exit codes: 0 every answer is correct, 1 an answer is wrong, 2 bad input, 3 not everything was asked or checked, 70 internal error.',
   });
-  addRunCommand(command, commandLine);
-  addCompareCommand(command, commandLine);
-  addGenerateCommand(command, commandLine);
-  addListCommand(command, commandLine);
-  addExportCommand(command, commandLine);
-  addGradeCommand(command, commandLine);
+  addRunCommand(command, cli);
+  addCompareCommand(command, cli);
+  addGenerateCommand(command, cli);
+  addListCommand(command, cli);
+  addExportCommand(command, cli);
+  addGradeCommand(command, cli);
 }
 
-function addRunCommand(command: Command, commandLine: Session): void {
+function addRunCommand(command: Command, cli: CommandContext): void {
   addCommand(command, 'run', {
     isDefault: true,
-    summary: 'ask and grade; the default of `quorate eval`',
+    summary: 'run and grade the questions; the default subcommand',
     examples: [
       ['quorate eval', 'all questions, answered by the tools alone'],
       ['quorate eval quorum histories --html report.html', 'two topics, with a report'],
       ['quorate eval headline -a model+code -a model+tools --spend-usd 20 --results all.jsonl', 'do the tools help?'],
-      ['quorate eval run --large --results large.jsonl', 'slow questions too; run it again to resume'],
+      ['quorate eval run --large --results large.jsonl', 'include slow questions; run it again to resume'],
     ],
   })
-    .argument('[name...]', 'topics, ids of cases, or headline; default all')
-    .option('-a, --arm <name>', `who answers: ${ARM_NAMES.join(', ')}; repeatable; default ${OFFLINE}`, repeatable, [])
+    .argument('[name...]', 'topics, case ids, or headline; default all')
+    .option(
+      '-a, --arm <name>',
+      `the configuration to evaluate: ${ARM_NAMES.join(', ')}; repeatable; default ${OFFLINE}`,
+      repeatable,
+      [],
+    )
     .option('-m, --model <name>', `for arms with a model: ${MODEL_HELP}`)
     .option('--effort <level>', EFFORT_HELP)
-    .option('--cases <folder>', 'YAML files of cases', CASES)
-    .option('--large', 'include slow questions, and generated ones at their large size')
-    .option('--repeats <count>', 'how often arms with a model answer each question', '1')
-    .option('--concurrency <count>', 'questions at a time', '1')
+    .option('--cases <folder>', 'folder of YAML case files', CASES)
+    .option('--large', 'include slow questions, and use the large size for generated questions')
+    .option('--repeats <count>', 'repetitions of each question for arms with a model', '1')
+    .option('--concurrency <count>', 'number of concurrent questions', '1')
     .option('--spend-usd <amount>', 'spending limit for all models together; 0 sends nothing', '0')
-    .option('--price-usd <in/out>', 'dollars per million tokens, for models whose price is not known, e.g. 10/50')
-    .option('--batch', `let the arm ${MODEL_ALONE} answer in batches: half the price, but up to a day`)
-    .option('--judge <model>', 'let this model grade answers in prose, instead of looking for phrases')
-    .option('--results <file>', 'store results there, and skip questions that it already answers')
-    .option('--html <file>', 'write a page with every question and answer')
-    .option('--junit <file>', 'write results for a CI server')
-    .option('--json', 'print each result as JSON, one a line')
-    .action(async (names: string[], flags: EvalFlags) => commandLine.setExitCode(await run(commandLine, names, flags)));
+    .option('--price-usd <in/out>', 'dollars per million tokens, for models with an unknown price, e.g. 10/50')
+    .option('--batch', `use the batch API for the arm ${MODEL_ALONE}: half the price, but takes up to a day`)
+    .option('--judge <model>', 'use this model to grade prose answers, instead of matching phrases')
+    .option('--results <file>', 'store the results in this file, and skip questions that it already contains')
+    .option('--html <file>', 'write an HTML report with every question and answer')
+    .option('--junit <file>', 'write a JUnit XML report')
+    .option('--json', 'print each result as JSON, one per line')
+    .action(async (names: string[], flags: EvalFlags) => cli.setExitCode(await run(cli, names, flags)));
 }
 
-async function run(commandLine: CommandLine, names: readonly string[], flags: EvalFlags): Promise<ExitCode> {
-  const { terminal } = commandLine;
+async function run(cli: CommandLine, names: readonly string[], flags: EvalFlags): Promise<ExitCode> {
+  const { terminal } = cli;
   const limits = {
-    repeats: wholeNumber('--repeats', flags.repeats, { max: REPEATS_MAX }),
-    concurrency: wholeNumber('--concurrency', flags.concurrency, { max: CONCURRENCY_MAX }),
-    spendUsdMax: amount(flags.spendUsd),
+    repeats: parseInteger('--repeats', flags.repeats, { max: REPEATS_MAX }),
+    concurrency: parseInteger('--concurrency', flags.concurrency, { max: CONCURRENCY_MAX }),
+    spendUsdMax: parseUsd(flags.spendUsd),
   };
   const cases = readCases(shippedPath(flags.cases), { names, large: flags.large === true });
   const directory = writing(tmpdir(), () => mkdtempSync(join(tmpdir(), 'quorate-eval-')));
   const bar = createProgressBar(terminal);
-  const services = createServices(commandLine, directory, flags, bar.clear);
+  const services = createServices(cli, directory, flags, bar.clear);
   const isLarge = flags.large === true;
   let outcome: EvalOutcome;
   try {
@@ -134,9 +139,9 @@ async function run(commandLine: CommandLine, names: readonly string[], flags: Ev
       nowMs: terminal.nowMs,
       // A batch has room for all questions; the spending limit still applies.
       concurrency: flags.batch === true ? cases.length * limits.repeats : limits.concurrency,
-      // Large calls keep this thread busy, so it could not react to an interrupt, which therefore ends the process as
-      // if nobody listened.
-      signal: isLarge && !arms.some(({ isPaid }) => isPaid) ? new AbortController().signal : commandLine.interruption(),
+      // Large calls block this thread, so it could not handle an interrupt. Without a listener, Ctrl-C terminates the
+      // process.
+      signal: isLarge && !arms.some(({ isPaid }) => isPaid) ? new AbortController().signal : cli.interruption(),
       judge: flags.judge === undefined ? undefined : await createNamedJudge(flags.judge, services),
       store: openResultStore(flags.results),
       watch: ({ arm, case: id }, done, total) => bar.report?.(done, total, `${arm}: ${id}`),
@@ -169,19 +174,19 @@ function createServices(
 ): EvalServices {
   let lastRemark = '';
   const onRemark = (text: string): void => {
-    // Many questions may wait for the same thing.
+    // Many questions may report the same wait.
     if (text === lastRemark) return;
     lastRemark = text;
     clearBar();
     terminal.err.write(`${withoutControls(text)}\n`);
   };
-  // Questions can bring programs along.
+  // Questions can include programs to run.
   const pool = createPooledExecutor([directory], directory);
-  const executor = callsInTurn(pool, CALLS_AT_ONCE);
+  const executor = callsInTurn(pool, CONCURRENT_CALLS);
   const isBatched = flags.batch === true;
   const isLarge = flags.large === true;
-  const patient = callsInTurn(createExecutor([directory], LARGE_TIME_LIMIT_MS), CALLS_AT_ONCE);
-  // Programs start slowly on a busy machine, which is no reason to give up.
+  const longRunning = callsInTurn(createExecutor([directory], LARGE_TIME_LIMIT_MS), CONCURRENT_CALLS);
+  // Programs start slowly on a busy machine, so those tools also get the long time limit.
   const startsPrograms = (name: string): boolean =>
     registry.tools.some((tool) => tool.name === name && tool.startsPrograms === true);
   const createPricedBackend = async (model: ModelFlags, batchLedger?: string): Promise<ModelBackend> => {
@@ -197,13 +202,13 @@ function createServices(
     executor,
     persona: AGENT_TEXT,
     offlineExecutor: {
-      call: (tool, ...rest) => (isLarge || startsPrograms(tool) ? patient : executor).call(tool, ...rest),
-      close: () => patient.close(),
+      call: (tool, ...rest) => (isLarge || startsPrograms(tool) ? longRunning : executor).call(tool, ...rest),
+      close: () => longRunning.close(),
     },
     createBackend: () => createPricedBackend(flags, isBatched ? `${flags.results}.batches` : undefined),
     createJudgeBackend: (model) => createPricedBackend({ ...defined({ priceUsd: flags.priceUsd }), model }),
     timeLimitMs: isBatched ? BATCHED_QUESTION_MS_MAX : QUESTION_MS_MAX,
-    close: async () => void (await Promise.all([pool.close(), patient.close()])),
+    close: async () => void (await Promise.all([pool.close(), longRunning.close()])),
   };
 }
 
@@ -215,7 +220,7 @@ async function createArms(services: EvalServices, { arm, batch, results }: EvalF
 
 function failOnBatch(): never {
   return fail('input/invalid', {
-    message: 'batches work only for questions that take one turn, and need a file for the answers you paid for',
+    message: 'batches support only single-turn questions, and require a results file to store the paid responses',
     path: '--batch',
     expected: `--arm ${MODEL_ALONE} and --results FILE`,
     nextStep: `quorate eval --arm ${MODEL_ALONE} --batch --spend-usd 5 --results model.jsonl`,
@@ -228,11 +233,11 @@ async function createNamedJudge(model: string, services: EvalServices): Promise<
   return createJudge({ runs, toolNames, backend: await createJudgeBackend(model) });
 }
 
-function amount(text: string): number {
+function parseUsd(text: string): number {
   const usd = Number(text);
   if (text.trim() !== '' && usd >= 0) return usd;
   return fail('input/invalid', {
-    message: 'this is not an amount of money',
+    message: 'the spending limit is not a valid amount',
     path: '--spend-usd',
     received: JSON.stringify(text),
     expected: 'dollars, 0 or more',

@@ -1,4 +1,4 @@
-/** `quorate logs` analyzes every file and argument, or says which it did not. */
+/** Tests that `quorate logs` analyzes every file and argument, or reports what it skipped. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -43,7 +43,7 @@ test.each([
   ['core', BINARY, /binary/],
   ['guide.md', KNOWN_PROSE.repeat(30), /documentation/],
   ['guide', `# Guide\n\n${PROSE}`, /documentation/],
-])('%s alone is refused as not a log', async (name, content, reason) => {
+])('rejects %s as not a log', async (name, content, reason) => {
   const { exitCode, err } = await run({ [name]: content });
   expect(exitCode).toBe(2);
   expect(err).toContain('this is not a log');
@@ -59,10 +59,10 @@ test.each([
     '2026-11-22 10:00:00 INFO cart passed the gate\n',
     /cannot be ruled out.*No line was recognized in app.log/,
   ],
-])('%s alone is inconclusive', async (name, content, says) => {
+])('%s alone is inconclusive', async (name, content, expected) => {
   const { exitCode, summary } = await run({ [name]: content });
   expect(exitCode).toBe(3);
-  expect(summary).toMatch(says);
+  expect(summary).toMatch(expected);
 });
 
 test.each([
@@ -73,13 +73,13 @@ test.each([
   ['n4.log', HEALTHY['n1.log'] ?? '', 'a copy of n1.log', 0],
   ['README.md', PROSE, 'documentation', 0],
   ['notes.txt', PROSE, 'no timestamps', 0],
-])('%s (case %#) beside healthy logs is named in the summary', async (name, content, reason, expected) => {
+])('%s (case %#) next to healthy logs is named in the summary', async (name, content, reason, expected) => {
   const { exitCode, summary } = await run({ ...HEALTHY, [name]: content });
   expect(summary).toContain(`Not analyzed: ${name} (${reason}`);
   expect(exitCode).toBe(expected);
 });
 
-test('a skipped rotated file moves no citation, and the failure is still found', async () => {
+test('a skipped rotated file does not shift line citations, and the failure is still found', async () => {
   const { exitCode, summary, findings } = await run({ ...CRASH, 'n2.log.1': BINARY });
   expect(exitCode).toBe(1);
   expect(summary).toMatch(/^n2, the leader, died.*Not analyzed: n2.log.1 \(binary\)/);
@@ -91,7 +91,7 @@ test.each(['logs\\NODE.log', 'NODE.LOG', 'NODE\\etcd.Log'])('a node is named aft
   expect((await run(Object.fromEntries(files))).summary).toMatch(/^n2, the leader, died; n3 took over/);
 });
 
-test('a quiet leader is down from when its peers lost it, and is not told to start when it is back', async () => {
+test('dates the outage of a silent leader from when its peers lost contact, and does not advise starting it if it is back', async () => {
   const later = Object.entries(CRASH).map(([name, text]) => [name, text.replaceAll(/10:20:([3-5])/g, '11:05:$1')]);
   const page = join(root, 'incident.html');
   const { findings, timeline } = await run(Object.fromEntries(later), '--html', page);
@@ -101,7 +101,7 @@ test('a quiet leader is down from when its peers lost it, and is not told to sta
   expect(readFileSync(page, 'utf8')).not.toMatch(/N2,|Start the node/);
 });
 
-test('a leader that is not back is to be started', async () => {
+test('advises starting a leader that has not come back', async () => {
   const { findings } = await run({ ...CRASH, 'n2.log': HEALTHY['n2.log'] ?? '' });
   expect(findings[0]).toMatchObject({
     from: '2026-11-22T10:20:30.100Z',
@@ -114,18 +114,18 @@ test.each([
   [['--since', '09:00'], /since had no effect/],
   [['--until', '2020-01-01'], /There is no event until 2020-01-01 00:00:00 UTC/],
   [['--since', '10:20:35'], /Only events from 2026-11-22 10:20:35 UTC were analyzed/],
-])('the summary tells the effect of %j', async (flags, note) => {
+])('the summary reports the effect of %j', async (flags, note) => {
   expect((await run(CRASH, ...flags)).summary).toMatch(note);
 });
 
-test('a node name without effect is named or refused', async () => {
+test('a node name without effect is reported or rejected', async () => {
   const unused = await run({ ...CRASH, 'notes.txt': PROSE }, '--node', 'db9=FOLDER/notes.txt');
   expect(unused.summary).toContain('The node name db9 had no effect');
   const shadowed = await run(CRASH, '--node', 'a=FOLDER/n1.log', '--node', 'b=FOLDER/n1.log');
   expect(shadowed.exitCode).toBe(2);
 });
 
-test('nodes has no effect on texts', async () => {
+test('nodes has no effect on inline logs', async () => {
   const input = JSON.stringify({ logs: [{ text: example('n1') }], nodes: ['db1'] });
   const { out } = await runQuorate(['call', 'interpret_logs', '-i', '-', '--json'], input, 100);
   expect(JSON.parse(out).summary).toContain('nodes had no effect');

@@ -10,20 +10,20 @@ const folder = mkdtempSync(join(tmpdir(), 'quorate-logs-test-'));
 
 const quorate = (args: readonly string[], input = '') => runQuorate(['logs', ...args], input, 100);
 
-test('a folder of logs: the cause, what to do, the lines; and the incident drawn', async () => {
+test('reports the cause, the remedy and the evidence for a folder of logs, and renders the incident', async () => {
   const svg = join(folder, 'incident.svg');
   const html = join(folder, 'incident.html');
   const { exitCode, out, err } = await quorate([EXAMPLE, '--svg', svg, '--html', html]);
   expect(exitCode).toBe(1);
   expect(out).toMatch(/^n2, the leader, died; n3 took over/);
-  expect(out.indexOf('Do now')).toBeLessThan(out.indexOf('Lines that show it'));
+  expect(out.indexOf('Do now')).toBeLessThan(out.indexOf('Evidence'));
   expect(out).toMatch(/n2\.log:4\n +2026-11-22 10:20:40\.000000 I \| etcdmain/);
   expect(err).toBe(`wrote ${svg}\nwrote ${html}\n`);
   expect(readFileSync(svg, 'utf8')).toMatch(/^<svg .*leads, term 3.*<\/svg>\s*$/s);
   expect(readFileSync(html, 'utf8')).toMatch(/^<!doctype html>.*<\/html>\s*$/is);
 });
 
-test('standard input is a log, named where it is cited', async () => {
+test('reads a log from standard input and names it in citations', async () => {
   const text =
     '[INFO] raft_election: Node 3 became leader for term 42\n[ERROR] split_brain: Detected two leaders in term 42\n';
   const { exitCode, out } = await quorate(['-', '--json'], text);
@@ -34,16 +34,16 @@ test('standard input is a log, named where it is cited', async () => {
   expect((await quorate(['-'], 'nothing that anybody knows\n')).exitCode).toBe(3);
 });
 
-test('where nothing is explained, the lines to look at are in the order of time, also those that sound harmless', async () => {
+test('if no cause is found, lists the notable lines in time order, including harmless-looking lines', async () => {
   const at = (second: number, text: string): string => `2026-11-22 10:${second < 10 ? '00:0' : '00:'}${second} ${text}`;
   const carts = Array.from({ length: 50 }, (_, second) => at(second, 'INFO cart passed the gate'));
   const log = [...carts.slice(0, 30), at(30, 'INFO gate 4 stopped for repair'), at(31, 'ERROR no gate for cart')];
   const { exitCode, out } = await quorate(['-'], [...log, ...log.slice(-1), ...carts.slice(32)].join('\n'));
   expect(exitCode).toBe(3);
-  expect(out).toMatch(/Lines to look at\n.*:31\n.*gate 4 stopped.*\n.*:32\n +2 times: .*no gate for cart\n\nNotes/);
+  expect(out).toMatch(/Lines to inspect\n.*:31\n.*gate 4 stopped.*\n.*:32\n +2 times: .*no gate for cart\n\nNotes/);
 });
 
-test('nodes get the names that are given, and a rotated log is one log whose lines keep their files', async () => {
+test('uses the given node names, and merges rotated logs while citing the original files', async () => {
   const lines = readFileSync(join(EXAMPLE, 'n2.log'), 'utf8').split('\n');
   writeFileSync(join(folder, '10.0.0.2.log.1'), lines.slice(0, 3).join('\n'));
   writeFileSync(join(folder, '10.0.0.2.log'), lines.slice(3).join('\n'));
@@ -57,13 +57,13 @@ test('nodes get the names that are given, and a rotated log is one log whose lin
   expect(coverage.sources.map(({ node }: { node: string }) => node).sort()).toEqual(['db2', 'n1', 'n3']);
 });
 
-test('a name without files is refused', async () => {
+test('rejects a node name that matches no files', async () => {
   const { exitCode, err } = await quorate([EXAMPLE, '--node', 'db1=nowhere/*']);
   expect(exitCode).toBe(2);
   expect(err).toMatch(/^input\/invalid.*--node/s);
 });
 
-test('the time limit grows with all logs together, and the user may set it', async () => {
+test('the time limit grows with the total log size, and the user can override it', async () => {
   const logs = ['long-1.log', 'long-2.log'].map((name) => join(folder, name));
   for (const log of logs) writeFileSync(log, 'nothing that anybody knows\n'.repeat(40_000));
   expect((await quorate(logs)).limits).toEqual([47_160]);

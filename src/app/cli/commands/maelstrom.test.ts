@@ -1,4 +1,4 @@
-/** Options as Maelstrom's own `test` takes them, with a small node of ours. */
+/** Options in the style of Maelstrom's `test` command, with a small test node. */
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
@@ -6,7 +6,7 @@ import { runQuorate } from './testdata/run-quorate.ts';
 
 const GOSSIP = ['--bin', resolve('src/engines/harness/testdata/run-node.mjs'), 'gossip.mjs', 'createGossip'];
 
-test('runs a copied command, and prints no schedule that only programs read', () => {
+test('runs a copied Maelstrom command, and omits the machine-readable replay schedule', () => {
   const options = ['--nodes', 'n1,n2', '--topology', 'tree4', '--time-limit', '1', '--rate', '20', '--log-net-send'];
   const words = ['maelstrom', 'test', '-w', 'broadcast', ...GOSSIP, ...options];
   const command = ['--import', 'tsx', 'src/app/bin/quorate.ts', ...words];
@@ -23,8 +23,8 @@ test('runs a copied command, and prints no schedule that only programs read', ()
 test.each([
   [['--nodes', 'ada,bob'], 'got "ada,bob"; expected n1,n2'],
   [['--topology', 'ring'], 'grid'],
-])('%j is refused with what would work', async (options, told) => {
+])('rejects %j and lists the valid values', async (options, expected) => {
   const { exitCode, err } = await runQuorate(['maelstrom', 'test', '-w', 'broadcast', ...GOSSIP, ...options]);
   expect(exitCode).toBe(2);
-  expect(err).toContain(told);
+  expect(err).toContain(expected);
 });

@@ -1,15 +1,15 @@
 /**
- * `quorate maelstrom test`: takes the options of Maelstrom's own command, so that one that was copied from a course runs
- * as it is. Answered by the tool `test_implementation`.
+ * `quorate maelstrom test`: accepts the options of Maelstrom's `test` command, so that commands copied from a course
+ * run unchanged. Uses the tool `test_implementation`.
  */
 import type { Command } from 'commander';
 import { fail } from '../../../kernel/failure.ts';
 import { listed } from '../../../kernel/format.ts';
 import { withNotes } from '../../../kernel/verdict.ts';
-import type { Session } from '../context.ts';
+import type { CommandContext } from '../context.ts';
 import { addCommand } from '../help.ts';
-import { trialForReaders } from '../render/trial.ts';
-import { answerCall } from './answer-call.ts';
+import { withoutReplay } from '../render/test-run.ts';
+import { runCall } from './run-call.ts';
 
 interface MaelstromFlags {
   readonly workload: string;
@@ -35,7 +35,7 @@ interface MaelstromFlags {
   readonly json?: true;
 }
 
-/** Maelstrom's faults, by ours. */
+/** Maps Maelstrom's nemesis names to fault kinds. */
 const NEMESES: Readonly<Record<string, readonly string[]>> = {
   none: [],
   partition: ['cut'],
@@ -45,62 +45,62 @@ const NEMESES: Readonly<Record<string, readonly string[]>> = {
 
 const NODES_DEFAULT = 5;
 const BRIDGE_NODES_MIN = 3;
-/** Including the quiet period after it. */
+/** Upper bound on the duration of one fault, including the quiet period after it. */
 const SECONDS_PER_FAULT_MAX = 5;
 
-export function addMaelstromCommand(program: Command, commandLine: Session): void {
-  const maelstrom = program.command('maelstrom').summary("run a test by Maelstrom's own options");
+export function addMaelstromCommand(program: Command, cli: CommandContext): void {
+  const maelstrom = program.command('maelstrom').summary("run a test with Maelstrom's command-line options");
   addCommand(maelstrom, 'test', {
     description:
-      "Tests a node with the options of Maelstrom's `test`, without a JVM. What is no option goes to the program. " +
-      'Messages per operation and latencies stand under Statistics; `quorate test` has more faults, and finds the smallest.',
+      "Tests a node using the options of Maelstrom's `test` command, without a JVM. Positional arguments are passed to the program. " +
+      'Messages per operation and latencies are listed under Statistics. `quorate test` supports more faults and can shrink a failing schedule.',
     examples: [
       [
         'quorate maelstrom test -w broadcast --bin ./node --node-count 25 --time-limit 20 --rate 100 --latency 100',
-        'a broadcast, as the Gossip Glomers ask for it',
+        'the broadcast challenge from Gossip Glomers',
       ],
     ],
   })
     .argument('[arguments...]', 'arguments for the program')
     .option('-w, --workload <name>', 'broadcast, echo, g-counter, g-set, kafka, lin-kv, pn-counter, txn-…', 'lin-kv')
-    .requiredOption('--bin <file>', 'the program of a node')
+    .requiredOption('--bin <file>', 'the node executable')
     .option('--node-count <count>', `number of nodes; default ${NODES_DEFAULT}`)
-    .option('--nodes <names>', 'their names instead: n1,n2,n3')
-    .option('--time-limit <seconds>', 'how long clients work', '10')
-    .option('--rate <count>', 'operations a second', '5')
-    .option('--concurrency <count>', 'clients; 4n are four for each node', '1n')
+    .option('--nodes <names>', 'node names instead of a count: n1,n2,n3')
+    .option('--time-limit <seconds>', 'duration of the workload', '10')
+    .option('--rate <count>', 'operations per second', '5')
+    .option('--concurrency <count>', 'number of clients; 4n means four per node', '1n')
     .option('--latency <ms>', 'mean latency between nodes', '0')
     .option('--latency-dist <name>', 'constant, uniform or exponential; default constant')
     .option('--nemesis <kinds>', Object.keys(NEMESES).join(', '))
-    .option('--nemesis-interval <seconds>', 'accepted; faults last longer than an election here')
-    .option('--topology <name>', 'neighbours that nodes are told: grid, line, total, tree2, tree3, tree4; default grid')
-    .option('--availability <share>', 'total, or the share of requests that must succeed')
-    .option('--consistency-models <name>', 'what transactions promise')
-    .option('--key-count <count>', 'keys at the same time')
-    .option('--max-txn-length <count>', 'operations in a transaction')
-    .option('--max-writes-per-key <count>', 'writes until a key is replaced')
-    .option('--log-stderr', 'accepted; findings quote the log')
-    .option('--log-net-send', 'accepted')
-    .option('--log-net-recv', 'accepted')
-    .option('--json', 'print the answer as an agent gets it')
-    .action(async (words: string[], flags: MaelstromFlags) => {
-      refuseDashes(words);
-      const tool = commandLine.registry.find('test_implementation');
-      commandLine.setExitCode(
-        await answerCall(commandLine, tool, inputOf(words, flags), {
+    .option('--nemesis-interval <seconds>', 'ignored; each fault lasts long enough for an election')
+    .option('--topology <name>', 'topology sent to the nodes: grid, line, total, tree2, tree3, tree4; default grid')
+    .option('--availability <share>', 'total, or the fraction of requests that must succeed')
+    .option('--consistency-models <name>', 'the isolation level to check')
+    .option('--key-count <count>', 'number of concurrently active keys')
+    .option('--max-txn-length <count>', 'maximum operations per transaction')
+    .option('--max-writes-per-key <count>', 'writes per key before the key is replaced')
+    .option('--log-stderr', 'ignored; findings quote the log')
+    .option('--log-net-send', 'ignored')
+    .option('--log-net-recv', 'ignored')
+    .option('--json', 'print the result as JSON, as an agent receives it')
+    .action(async (programArgs: string[], flags: MaelstromFlags) => {
+      rejectUnicodeDashes(programArgs);
+      const tool = cli.registry.find('test_implementation');
+      cli.setExitCode(
+        await runCall(cli, tool, inputOf(programArgs, flags), {
           json: flags.json === true,
-          shown: (answer) => {
-            const noted = withNotes({ ...answer, summary: String(answer.summary) }, ignoredFlagNotes(flags));
-            return Promise.resolve(flags.json === true ? noted : trialForReaders(noted));
+          postProcess: (result) => {
+            const annotated = withNotes({ ...result, summary: String(result.summary) }, ignoredFlagNotes(flags));
+            return Promise.resolve(flags.json === true ? annotated : withoutReplay(annotated));
           },
         }),
       );
     });
 }
 
-function inputOf(words: readonly string[], flags: MaelstromFlags): object {
-  const named = flags.nodes === undefined ? undefined : numbered(flags.nodes);
-  // Its nodes are n0, n1, … where their number is given, and n1, n2, … otherwise.
+function inputOf(programArgs: readonly string[], flags: MaelstromFlags): object {
+  const named = flags.nodes === undefined ? undefined : parseNodeNames(flags.nodes);
+  // Maelstrom numbers nodes from n0 if --node-count is given, and from n1 otherwise.
   const { nodes, first } =
     flags.nodeCount === undefined
       ? (named ?? { nodes: NODES_DEFAULT, first: 1 })
@@ -109,7 +109,7 @@ function inputOf(words: readonly string[], flags: MaelstromFlags): object {
   const seconds = Number(flags.timeLimit);
   const faults = faultsOf(nemesis, nodes, seconds);
   const optional = {
-    // Courses run `--nemesis partition` on nodes that rightly exchange no messages, such as id generators.
+    // Courses run `--nemesis partition` on nodes that correctly exchange no messages, such as id generators.
     expect_traffic: faults.includes('cut') ? false : undefined,
     latency_distribution: flags.latencyDist,
     topology: flags.topology,
@@ -120,7 +120,7 @@ function inputOf(words: readonly string[], flags: MaelstromFlags): object {
     writes_per_key_max: flags.maxWritesPerKey === undefined ? undefined : Number(flags.maxWritesPerKey),
   };
   return {
-    program: [flags.bin, ...words],
+    program: [flags.bin, ...programArgs],
     workload: flags.workload,
     nodes,
     faults,
@@ -136,36 +136,37 @@ function inputOf(words: readonly string[], flags: MaelstromFlags): object {
 function faultsOf(nemesis: string, nodes: number, seconds: number): readonly string[] {
   const names = nemesis.split(',').map((name) => name.trim());
   const kinds = names.flatMap((name) => (Object.hasOwn(NEMESES, name) ? (NEMESES[name] ?? []) : failOnNemesis(name)));
-  // A bridge is a second shape of partition. Each kind in the list must run, so it is added only if it can.
+  // A bridge is a second partition topology. Every listed fault must take effect, so add it only if there are enough
+  // nodes and time.
   const hasRoom = nodes >= BRIDGE_NODES_MIN && seconds >= SECONDS_PER_FAULT_MAX * (kinds.length + 1);
   return kinds.includes('cut') && hasRoom ? [...kinds, 'bridge'] : kinds;
 }
 
 function ignoredFlagNotes(flags: MaelstromFlags): string[] {
-  const note = (given: Readonly<Record<string, unknown>>, reason: string): string[] => {
-    const names = Object.keys(given).filter((name) => given[name] !== undefined);
+  const note = (values: Readonly<Record<string, unknown>>, reason: string): string[] => {
+    const names = Object.keys(values).filter((name) => values[name] !== undefined);
     return names.length === 0 ? [] : [`${listed(names)} had no effect: ${reason}.`];
   };
   const { nemesisInterval, logStderr, logNetSend, logNetRecv, nodes, nodeCount } = flags;
   return [
-    ...note({ '--nemesis-interval': nemesisInterval }, 'each kind of fault has its own length'),
-    ...note({ '--log-stderr': logStderr }, 'quorate test --log writes the log of the nodes'),
+    ...note({ '--nemesis-interval': nemesisInterval }, 'each fault kind has its own duration'),
+    ...note({ '--log-stderr': logStderr }, 'use quorate test --log to write the node logs'),
     ...note({ '--log-net-send': logNetSend, '--log-net-recv': logNetRecv }, 'messages are not logged'),
     ...note({ '--nodes': nodeCount && nodes }, '--node-count takes precedence'),
   ];
 }
 
-/** `n1,n2,n3`: how many, and where they begin. */
-function numbered(names: string): { readonly nodes: number; readonly first: number } {
-  const given = names.split(',').map((name) => name.trim());
-  const first = given[0] === 'n0' ? 0 : 1;
-  if (given.every((name, index) => name === `n${index + first}`)) return { nodes: given.length, first };
+/** Parses `n1,n2,n3` into the node count and the first index. */
+function parseNodeNames(names: string): { readonly nodes: number; readonly first: number } {
+  const list = names.split(',').map((name) => name.trim());
+  const first = list[0] === 'n0' ? 0 : 1;
+  if (list.every((name, index) => name === `n${index + first}`)) return { nodes: list.length, first };
   return fail('input/invalid', {
-    message: 'nodes are named by numbers, beginning with n0 or n1',
+    message: 'node names must be consecutive, starting at n0 or n1',
     path: '--nodes',
     received: JSON.stringify(names),
-    expected: given.map((_, index) => `n${index + 1}`).join(','),
-    nextStep: `For example: --node-count ${given.length}`,
+    expected: list.map((_, index) => `n${index + 1}`).join(','),
+    nextStep: `For example: --node-count ${list.length}`,
   });
 }
 
@@ -173,15 +174,18 @@ function clientsOf(concurrency: string, nodes: number): number {
   return concurrency.endsWith('n') ? Number(concurrency.slice(0, -1)) * nodes : Number(concurrency);
 }
 
-/** Pages turn the hyphens of an option into a dash, and then the option would silently go to the program. */
-function refuseDashes(words: readonly string[]): void {
-  const word = words.find((each) => /^[\u2010-\u2015\u2212]/.test(each));
+/**
+ * Web pages often turn an option's hyphens into a Unicode dash, and the option would then silently be passed to the
+ * program.
+ */
+function rejectUnicodeDashes(programArgs: readonly string[]): void {
+  const word = programArgs.find((each) => /^[\u2010-\u2015\u2212]/.test(each));
   if (word === undefined) return;
   fail('input/invalid', {
-    message: 'this begins with a dash that is no hyphen, so it would not be an option',
+    message: 'the argument starts with a Unicode dash instead of a hyphen, so it is not parsed as an option',
     received: JSON.stringify(word),
     expected: `--${word.replace(/^[\u2010-\u2015\u2212-]+/, '')}`,
-    nextStep: 'Type the hyphens anew; pages often change them.',
+    nextStep: 'Retype the hyphens; web pages often replace them with dashes.',
   });
 }
 

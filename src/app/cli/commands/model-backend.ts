@@ -1,5 +1,6 @@
 /**
- * The model for commands that need one, chosen by options or the environment, which also holds the key.
+ * Creates the model backend for commands that need one. Options or the environment select the model, and the
+ * environment provides the key.
  */
 
 import { fail } from '../../../kernel/failure.ts';
@@ -24,7 +25,7 @@ export interface ModelFlags {
 }
 
 export const MODEL_HELP = `an id, or ${MODEL_ALIASES.join(', ')}; default QUORATE_MODEL, else ${MODEL_DEFAULT}`;
-export const EFFORT_HELP = `${EFFORTS.join(', ')}; default QUORATE_EFFORT, else the model's own`;
+export const EFFORT_HELP = `${EFFORTS.join(', ')}; default QUORATE_EFFORT, else the model's default`;
 
 export async function createModelBackend(
   { environment, err }: Pick<Terminal, 'environment' | 'err'>,
@@ -48,11 +49,11 @@ export async function createModelBackend(
 export function requirePrice({ name, assumedPrice }: ModelBackend): void {
   if (assumedPrice !== undefined || priceOf(name) !== undefined) return;
   fail('input/missing', {
-    message: 'the price of this model is not known, so --spend-usd could not be kept',
+    message: 'the price of this model is unknown, so --spend-usd cannot be enforced',
     path: '--price-usd',
     received: JSON.stringify(name.slice(0, 80)),
     expected: `a model whose price was known on ${PRICES_AS_OF}, or a price for it`,
-    nextStep: 'Give dollars per million input and output tokens, rounded up, e.g. --price-usd 10/50.',
+    nextStep: 'Specify dollars per million input and output tokens, rounded up, e.g. --price-usd 10/50.',
   });
 }
 
@@ -63,7 +64,7 @@ function upperPrice(text: string): Price {
     return { input: Number(input), output: Number(output), cacheWrite: 2 * Number(input), cacheRead: Number(input) };
   }
   return fail('input/invalid', {
-    message: 'this is not a price',
+    message: 'the price is not valid',
     path: '--price-usd',
     received: JSON.stringify(text.slice(0, 80)),
     expected: 'dollars per million tokens, input/output',
@@ -75,10 +76,10 @@ function effortOf(text: string | undefined): Effort | undefined {
   const effort = EFFORTS.find((each) => each === text);
   if (effort !== undefined || text === undefined) return effort;
   return fail('input/invalid', {
-    message: 'there is no such effort',
+    message: 'there is no such effort level',
     path: '--effort',
     received: JSON.stringify(text),
     expected: `one of ${EFFORTS.join(', ')}`,
-    nextStep: "Leave it out for the model's own default.",
+    nextStep: "Omit it to use the model's default.",
   });
 }

@@ -1,8 +1,8 @@
 /**
- * `--out`: writes the files inside an answer to a folder, and names them in the answer.
+ * `--out`: writes the files embedded in a result to a folder, and replaces their content with the paths.
  *
- * Files are recognized by their form, so this code knows no tools: pictures and pages by how they begin, settings as
- * the `content` next to a `file`, or next to a `target` and `format`.
+ * Files are recognized by shape, so this code is independent of the tools: diagrams and pages by their first
+ * characters, and settings as a `content` field next to `file`, or next to `target` and `format`.
  */
 import { join } from 'node:path';
 import { fail } from '../../../kernel/failure.ts';
@@ -13,10 +13,10 @@ import type { JsonSchema, ObjectSchema } from '../../../runtime/registry/json-sc
 import { createDirectory } from '../../../runtime/runs/create-directory.ts';
 import type { ToolExecutor } from '../../../runtime/runs/tool-executor.ts';
 import type { Terminal } from '../terminal.ts';
-import { writeText } from './answer-files.ts';
-import { wholeAnswer } from './whole-answer.ts';
+import { writeText } from './output-files.ts';
+import { restoreResult } from './restore-result.ts';
 
-/** Checked before the call, which may take long. */
+/** Runs before the call, which may take a long time. */
 export async function createOutFolder(folder: string): Promise<void> {
   try {
     await createDirectory(folder, 0o777);
@@ -31,83 +31,87 @@ export async function createOutFolder(folder: string): Promise<void> {
   }
 }
 
-/** Tools draw only on request: by `charts`, or by names in `include`. Values in the input take precedence. */
-export function askForDrawings(input: unknown, { properties }: ObjectSchema): unknown {
+/**
+ * Requests all diagrams, through `charts` or `include`, since tools render them only on request. Explicit input takes
+ * precedence.
+ */
+export function requestDiagrams(input: unknown, { properties }: ObjectSchema): unknown {
   if (typeof input !== 'object' || input === null || Array.isArray(input)) return input;
   const items = properties.include?.items as (JsonSchema & { readonly enum?: readonly string[] }) | undefined;
-  const drawings = items?.enum?.filter((name) => /_(svg|html)$/.test(name)) ?? [];
+  const diagrams = items?.enum?.filter((name) => /_(svg|html)$/.test(name)) ?? [];
   return {
     ...(properties.charts?.type === 'boolean' ? { charts: true } : {}),
-    ...(drawings.length > 0 ? { include: drawings } : {}),
+    ...(diagrams.length > 0 ? { include: diagrams } : {}),
     ...input,
   };
 }
 
-/** Returns the answer with names of files in place of their texts; shortened only if it is still too long. */
+/** Returns the result with paths in place of file contents; it stays truncated only if it is still too long. */
 export async function writeToFolder(
   folder: string,
-  answer: ToolAnswer,
+  result: ToolAnswer,
   executor: ToolExecutor,
   terminal: Pick<Terminal, 'err'>,
 ): Promise<ToolAnswer> {
-  const whole = await wholeAnswer(answer, executor);
+  const full = await restoreResult(result, executor);
   const paths = new Map<string, string>();
-  for (const { place, name, text } of textsIn(whole, '')) {
+  for (const { location, name, text } of findEmbeddedFiles(full, '')) {
     const isTaken = [...paths.values()].includes(join(folder, name));
-    const path = join(folder, isTaken ? `${fileName(place)}-${name}` : name);
+    const path = join(folder, isTaken ? `${fileName(location)}-${name}` : name);
     await writeText(path, text, terminal);
-    paths.set(place, path);
+    paths.set(location, path);
   }
   if (paths.size === 0) {
-    const note = `Nothing was written to ${folder}: this answer contains no settings, diagram or page.`;
-    return withNotes({ ...answer, summary: String(answer.summary) }, [note]);
+    const note = `Nothing was written to ${folder}: the result contains no settings, diagram or page.`;
+    return withNotes({ ...result, summary: String(result.summary) }, [note]);
   }
-  const named = withPaths(whole, '', paths) as ToolAnswer;
-  return JSON.stringify(named).length <= ANSWER_BYTES_MAX ? named : (withPaths(answer, '', paths) as ToolAnswer);
+  const named = withPaths(full, '', paths) as ToolAnswer;
+  return JSON.stringify(named).length <= ANSWER_BYTES_MAX ? named : (withPaths(result, '', paths) as ToolAnswer);
 }
 
-interface FileText {
-  /** The place in the answer. */
-  readonly place: string;
+interface EmbeddedFile {
+  /** The location within the result. */
+  readonly location: string;
   readonly name: string;
   readonly text: string;
 }
 
-function textsIn(value: unknown, place: string): readonly FileText[] {
+function findEmbeddedFiles(value: unknown, location: string): readonly EmbeddedFile[] {
   if (typeof value !== 'object' || value === null) return [];
-  return Object.entries(value).flatMap(([key, member]: [string, unknown]) => {
-    const inner = `${place}/${key}`;
-    if (typeof member !== 'string') return textsIn(member, inner);
-    const name = nameOf(key, member, value as Readonly<Record<string, unknown>>);
-    return name === undefined ? [] : [{ place: inner, name: fileName(name), text: member }];
+  return Object.entries(value).flatMap(([key, child]: [string, unknown]) => {
+    const inner = `${location}/${key}`;
+    if (typeof child !== 'string') return findEmbeddedFiles(child, inner);
+    const name = nameOf(key, child, value as Readonly<Record<string, unknown>>);
+    return name === undefined ? [] : [{ location: inner, name: fileName(name), text: child }];
   });
 }
 
-/** Undefined if the text is not a file. `beside` is the object that contains it. */
-function nameOf(key: string, text: string, beside: Readonly<Record<string, unknown>>): string | undefined {
-  const { file, target, format, name } = beside;
+/** The file name, or undefined if the string is not a file. `parent` is the object that contains it. */
+function nameOf(key: string, text: string, parent: Readonly<Record<string, unknown>>): string | undefined {
+  const { file, target, format, name } = parent;
   if (key === 'content' && typeof file === 'string') return /\.\w+$/.test(file) ? file : `${file}.txt`;
   if (key === 'content' && typeof target === 'string' && typeof format === 'string') {
-    return `${target}.${ENDINGS[format] ?? format}`;
+    return `${target}.${EXTENSIONS[format] ?? format}`;
   }
-  const ending = /^<svg\b/.test(text) ? 'svg' : /^<!doctype html/i.test(text) ? 'html' : undefined;
-  if (ending === undefined) return undefined;
-  const stem = key === ending && typeof name === 'string' ? name : key.replace(`_${ending}`, '').replaceAll('_', '-');
-  return `${stem}.${ending}`;
+  const extension = /^<svg\b/.test(text) ? 'svg' : /^<!doctype html/i.test(text) ? 'html' : undefined;
+  if (extension === undefined) return undefined;
+  const stem =
+    key === extension && typeof name === 'string' ? name : key.replace(`_${extension}`, '').replaceAll('_', '-');
+  return `${stem}.${extension}`;
 }
 
-/** Formats whose file names end differently. */
-const ENDINGS: Readonly<Record<string, string>> = { csharp: 'cs', python: 'py', rust: 'rs', typescript: 'ts' };
+/** Formats whose file extension differs from their name. */
+const EXTENSIONS: Readonly<Record<string, string>> = { csharp: 'cs', python: 'py', rust: 'rs', typescript: 'ts' };
 
 function fileName(text: string): string {
   return text.replaceAll(/[^\w.]+/g, '-').replace(/^-/, '');
 }
 
-function withPaths(value: unknown, place: string, paths: ReadonlyMap<string, string>): unknown {
-  if (typeof value === 'string') return paths.get(place) ?? value;
+function withPaths(value: unknown, location: string, paths: ReadonlyMap<string, string>): unknown {
+  if (typeof value === 'string') return paths.get(location) ?? value;
   if (typeof value !== 'object' || value === null) return value;
-  const members = Object.entries(value).map(
-    ([key, member]) => [key, withPaths(member, `${place}/${key}`, paths)] as const,
+  const entries = Object.entries(value).map(
+    ([key, child]) => [key, withPaths(child, `${location}/${key}`, paths)] as const,
   );
-  return Array.isArray(value) ? members.map(([, member]) => member) : Object.fromEntries(members);
+  return Array.isArray(value) ? entries.map(([, child]) => child) : Object.fromEntries(entries);
 }

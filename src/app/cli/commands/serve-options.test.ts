@@ -1,6 +1,4 @@
-/**
- * The short way that hosts take must read the same as the command line, and leave everything else to it.
- */
+/** The fast path for hosts must parse options exactly like the full parser, and defer to it for everything else. */
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -13,11 +11,11 @@ import { quickServeOptions, type ServeOptions } from './serve-options.ts';
 
 const [one, two] = ['one', 'two'].map((name) => mkdtempSync(join(tmpdir(), `quorate-${name}-`))) as [string, string];
 
-/** What the command line makes of `args`, or its complaint. */
-async function slowly(args: readonly string[]): Promise<ServeOptions | string | undefined> {
+/** Parses `args` with the full parser and returns the options or the error message. */
+async function parseFully(args: readonly string[]): Promise<ServeOptions | string | undefined> {
   let options: ServeOptions | undefined;
-  const serve = async (given: ServeOptions): Promise<void> => {
-    options = given;
+  const serve = async (parsed: ServeOptions): Promise<void> => {
+    options = parsed;
   };
   const program = new Command().exitOverride().configureOutput({ writeErr: () => {} });
   addServeCommand(program, { registry, terminal: { environment: {} }, serve } as unknown as CommandLine);
@@ -38,22 +36,22 @@ test.each<[string[], ServeOptions]>([
   [['--files', one, '--files', two], { fileRoots: [one, two] }],
   [['--answers', 'brief', '--files'], { answers: 'brief', fileRoots: [] }],
   [['--tools', 'design,read_run', '--files', one], { tools: ['design', 'read_run'], fileRoots: [one] }],
-])('serve %j is read both ways', async (args, options) => {
+])('both parsers agree on serve %j', async (args, options) => {
   expect(quickServeOptions(['serve', ...args], registry)).toEqual(options);
-  expect(await slowly(['serve', ...args])).toEqual(options);
+  expect(await parseFully(['serve', ...args])).toEqual(options);
 });
 
 test.each<[string[], RegExp]>([
-  [['--answers', 'breif'], /no such form/],
+  [['--answers', 'breif'], /no such response format/],
   [['--answers'], /argument missing/],
   [['--answers', 'brief', 'x'], /too many arguments/],
   [['--files', join(one, 'nothing')], /does not exist/],
   [['--tools', 'design,test_implementation'], /served only with --run/],
   [['--tools', 'desing'], /no tool or group/],
   [['x'], /too many arguments/],
-])('serve %j is left to the command line, which refuses it', async (args, complaint) => {
+])('serve %j falls back to the full parser, which rejects it', async (args, message) => {
   expect(quickServeOptions(['serve', ...args], registry)).toBeUndefined();
-  expect(await slowly(['serve', ...args])).toMatch(complaint);
+  expect(await parseFully(['serve', ...args])).toMatch(message);
 });
 
 test.each<[string[], string[] | undefined]>([
@@ -62,11 +60,11 @@ test.each<[string[], string[] | undefined]>([
   [['--run', one, '--run', two], [`--run ${one} has no effect: only the last --run counts`]],
   [['--tools', 'debug', '--tools', 'design'], ['--tools debug has no effect: only the last --tools counts']],
 ])('serve %j warns about options without effect', async (args, warnings) => {
-  const options = quickServeOptions(['serve', ...args], registry) ?? (await slowly(['serve', ...args]));
+  const options = quickServeOptions(['serve', ...args], registry) ?? (await parseFully(['serve', ...args]));
   expect((options as ServeOptions).warnings).toEqual(warnings);
 });
 
-test('other commands and other options take the long way', () => {
+test('other commands and options fall back to the full parser', () => {
   expect(quickServeOptions(['serve', '--help'], registry)).toBeUndefined();
   expect(quickServeOptions(['solve'], registry)).toBeUndefined();
   expect(quickServeOptions(['serve', '--http', '8765'], registry)).toBeUndefined();

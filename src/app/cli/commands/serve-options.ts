@@ -1,6 +1,6 @@
 /**
- * The options of `quorate serve`. The common ones can be read without loading the command line, because hosts wait for
- * the server in every session.
+ * The options of `quorate serve`. Common options are parsed without loading the CLI, because hosts wait for the server
+ * at the start of every session.
  */
 
 import { closestName } from '../../../kernel/closest-name.ts';
@@ -16,13 +16,13 @@ export interface ServeOptions {
   readonly fileRoots?: readonly string[];
   /** Folder whose programs `test_implementation` may start. Absent: that tool is not served. */
   readonly programsFolder?: string;
-  /** The form of answers if a call does not ask for one; `concise` by default. */
+  /** The default response format; `concise` if absent. */
   readonly answers?: AnswerFormat;
   /** Names of tools and groups; all tools when absent. */
   readonly tools?: readonly string[];
-  /** Limits of the server, as typed: `threads=4`. */
+  /** Unparsed server limits, e.g. `threads=4`. */
   readonly limits?: readonly string[];
-  /** Sentences about options that have no effect, for the server's log. */
+  /** Warnings about options that have no effect, for the server log. */
   readonly warnings?: readonly string[];
   /** Absent: over standard input and output. */
   readonly http?: HttpOptions;
@@ -38,7 +38,7 @@ export interface HttpOptions {
   readonly allowedOrigins: readonly string[];
 }
 
-/** Flags that mean the same over every transport, as typed. */
+/** The unparsed flags that apply to every transport. */
 export interface CommonFlags {
   readonly files?: readonly string[];
   readonly run?: string;
@@ -54,8 +54,8 @@ const FLAGS = new Map<string, keyof CommonFlags>([
 ]);
 
 /**
- * The options of `args` if they begin with `serve` and have only common flags. Undefined for everything else, mistakes
- * included.
+ * Parses `args` if they start with `serve` and contain only common flags. Returns undefined otherwise, including for
+ * invalid input.
  */
 export function quickServeOptions(args: readonly string[], registry: ToolRegistry): ServeOptions | undefined {
   const [command, ...words] = args;
@@ -73,7 +73,7 @@ export function quickServeOptions(args: readonly string[], registry: ToolRegistr
   const answers = values.get('answers');
   const tools = values.get('tools');
   const run = values.get('run');
-  if ([answers, tools, run].some((given) => given !== undefined && given.length !== 1)) return undefined;
+  if ([answers, tools, run].some((list) => list !== undefined && list.length !== 1)) return undefined;
   const flags = defined({ files: values.get('files'), answers: answers?.[0], tools: tools?.[0], run: run?.[0] });
   const options = attempt(() => commonOptions(flags, registry));
   return options.ok ? options.value : undefined;
@@ -89,18 +89,18 @@ export function commonOptions({ files, run, answers, tools }: CommonFlags, regis
   return defined({
     fileRoots: files?.map((folder) => existingFolder(folder)),
     programsFolder: run === undefined ? undefined : existingFolder(run, '--run'),
-    answers: answers === undefined ? undefined : answerFormat(answers),
+    answers: answers === undefined ? undefined : parseResponseFormat(answers),
     tools: names,
     warnings: isRunUnused ? ['--run has no effect: --tools does not include test_implementation'] : undefined,
   });
 }
 
 /** Also used by `quorate ask`, which has the same flag. */
-export function answerFormat(text: string): AnswerFormat {
+export function parseResponseFormat(text: string): AnswerFormat {
   const format = RESPONSE_FORMATS.find((each) => each === text);
   if (format !== undefined) return format;
   return fail('input/invalid', {
-    message: 'there is no such form of answers',
+    message: 'there is no such response format',
     path: '--answers',
     received: JSON.stringify(text.slice(0, 80)),
     expected: `one of ${RESPONSE_FORMATS.join(', ')}`,

@@ -1,6 +1,5 @@
 /**
- * `quorate serve`: the MCP server, over standard input and output or over HTTP. This file only reads the options; the
- * server itself is passed in.
+ * `quorate serve`: runs the MCP server over stdio or HTTP. This file only parses the options; the server is injected.
  */
 import type { Command } from 'commander';
 import { defined } from '../../../kernel/defined.ts';
@@ -41,7 +40,7 @@ const ISSUER_FLAGS = { jwksUrl: '--jwks-url', audience: '--audience' } as const;
 const LOOPBACK = '127.0.0.1';
 const PORT_MAX = 65_535;
 
-export function addServeCommand(program: Command, commandLine: CommandLine): void {
+export function addServeCommand(program: Command, cli: CommandLine): void {
   const collect = (value: string, earlier: readonly string[] | true = []): readonly string[] =>
     earlier === true ? [value] : [...earlier, value];
   const overridden: string[] = [];
@@ -51,23 +50,26 @@ export function addServeCommand(program: Command, commandLine: CommandLine): voi
     return value;
   };
   addCommand(program, 'serve', {
-    summary: 'serve MCP, over standard input and output or HTTP',
+    summary: 'run the MCP server over stdio or HTTP',
     description:
-      'Serves the tools over MCP: on standard input and output, or with --http as Streamable HTTP under /mcp. ' +
-      'HTTP binds to 127.0.0.1 unless you name a host; any other address needs a bearer token or an issuer.\n\n' +
-      'On SIGTERM or SIGINT the server finishes running calls first; a second signal stops it at once. ' +
+      'Serves the tools over MCP: on standard input and output, or with --http as Streamable HTTP at /mcp. ' +
+      'HTTP binds to 127.0.0.1 unless you specify a host; a non-loopback address requires a bearer token or an issuer.\n\n' +
+      'On SIGTERM or SIGINT the server finishes running calls first; a second signal stops it immediately. ' +
       'Logs go to standard error.',
     examples: [
-      ['quorate serve', 'what an MCP host starts'],
+      ['quorate serve', 'serve over stdio, as an MCP host does'],
       ['quorate setup claude-code', 'add the server to a host'],
       ['quorate serve --answers brief --tools design,debug', 'fewer tokens for the model'],
       ['quorate serve --http 8765', 'HTTP for programs on this machine'],
-      ['QUORATE_TOKEN=$(openssl rand -hex 32) quorate serve --http 0.0.0.0:8765', 'HTTP for others, with a token'],
+      [
+        'QUORATE_TOKEN=$(openssl rand -hex 32) quorate serve --http 0.0.0.0:8765',
+        'HTTP for remote clients, with a token',
+      ],
     ],
   })
     .option(
-      '--answers <form>',
-      `length of answers: ${RESPONSE_FORMATS.join(', ')}; default concise; a call can ask for another`,
+      '--answers <format>',
+      `default response format: ${RESPONSE_FORMATS.join(', ')}; default concise; a call can override it`,
     )
     .option(
       '--tools <names>',
@@ -81,34 +83,41 @@ export function addServeCommand(program: Command, commandLine: CommandLine): voi
     )
     .option(
       '--run <folder>',
-      'let test_implementation start the programs in this folder; default: it is not served',
+      'let test_implementation start the programs in this folder; without this option, the tool is not served',
       last('--run'),
     )
-    .option('--limit <name=number>', 'set a limit, e.g. threads=4; repeatable; docs/serving.md lists them', collect)
-    .option('--http <[host:]port>', 'serve over HTTP, e.g. 8765, 0.0.0.0:8765 or [::1]:8765; port 0 takes a free one')
+    .option(
+      '--limit <name=number>',
+      'set a limit, e.g. threads=4; repeatable; docs/serving.md lists the limits',
+      collect,
+    )
+    .option(
+      '--http <[host:]port>',
+      'serve over HTTP, e.g. 8765, 0.0.0.0:8765 or [::1]:8765; port 0 selects a free port',
+    )
     .option('--token-env <name>', `environment variable that holds the bearer token, default ${TOKEN_VARIABLE}`)
     .option('--public-url <url>', 'URL of the endpoint as clients see it, when it is behind a proxy')
-    .option('--issuer <url>', 'accept access tokens of this OAuth issuer', last('--issuer'))
-    .option('--jwks-url <url>', "the issuer's keys, if its metadata does not name them")
+    .option('--issuer <url>', 'accept access tokens from this OAuth issuer', last('--issuer'))
+    .option('--jwks-url <url>', "URL of the issuer's key set, if its metadata does not provide one")
     .option('--audience <name>', 'audience that access tokens must have, default the public URL', last('--audience'))
-    .option('--allowed-host <host>', 'answer requests addressed to this host; repeatable', collect)
+    .option('--allowed-host <host>', 'accept requests with this Host header; repeatable', collect)
     .option('--allowed-origin <host>', 'let web pages from this host call the server; repeatable', collect)
     .action((flags: ServeFlags) => {
-      const options = serveOptions(flags, commandLine);
+      const options = serveOptions(flags, cli);
       const warnings = [...(options.warnings ?? []), ...overridden];
-      return commandLine.serve(warnings.length === 0 ? options : { ...options, warnings });
+      return cli.serve(warnings.length === 0 ? options : { ...options, warnings });
     });
 }
 
 function serveOptions(flags: ServeFlags, { registry, terminal }: CommandLine): ServeOptions {
-  refuseWithout('--http', flags.http, HTTP_FLAGS, flags);
+  requirePrerequisite('--http', flags.http, HTTP_FLAGS, flags);
   const { files, limit: limits, ...others } = flags;
   const common = {
     ...commonOptions({ ...others, ...defined({ files: files === true ? [] : files }) }, registry),
     ...defined({ limits }),
   };
   if (flags.http === undefined) return common;
-  refuseWithout('--issuer', flags.issuer, ISSUER_FLAGS, flags);
+  requirePrerequisite('--issuer', flags.issuer, ISSUER_FLAGS, flags);
   const { publicUrl, issuer, jwksUrl, audience } = flags;
   return {
     ...common,
@@ -126,7 +135,7 @@ function serveOptions(flags: ServeFlags, { registry, terminal }: CommandLine): S
 }
 
 /** Ignoring an option that restricts access would leave the server more open than the operator believes. */
-function refuseWithout(
+function requirePrerequisite(
   needed: string,
   value: string | undefined,
   options: Readonly<Partial<Record<keyof ServeFlags, string>>>,
@@ -139,8 +148,8 @@ function refuseWithout(
   fail('input/conflict', {
     message: `${name} has no effect without ${needed}`,
     path: name,
-    expected: `${needed} with it`,
-    nextStep: `Add ${needed}, or leave out ${name}. \`quorate serve --help\` shows examples.`,
+    expected: `${name} together with ${needed}`,
+    nextStep: `Add ${needed}, or omit ${name}. \`quorate serve --help\` shows examples.`,
   });
 }
 
@@ -159,7 +168,7 @@ function parseAddress(text: string): { readonly host: string; readonly port: num
   const port = Number(digits);
   if (digits !== undefined && port <= PORT_MAX) return { host: bracketed ?? name ?? LOOPBACK, port };
   return fail('input/invalid', {
-    message: 'this is not an address to listen on',
+    message: 'the listen address is not valid',
     path: '--http',
     received: JSON.stringify(text.slice(0, 80)),
     expected: 'PORT, HOST:PORT or [IPV6]:PORT, with a port from 0 to 65535',
@@ -167,7 +176,7 @@ function parseAddress(text: string): { readonly host: string; readonly port: num
   });
 }
 
-/** The user named the variable, so a server without a token is not what they want. */
+/** The user specified the variable explicitly, so starting without a token would be unsafe. */
 function failOnTokenVariable(name: string): never {
   return fail('input/missing', {
     message: 'the environment variable that should hold the bearer token is not set',

@@ -1,6 +1,6 @@
 /**
- * `quorate setup`: makes an MCP host start this copy of quorate. This file only reads the options; `src/app/setup` knows
- * the hosts.
+ * `quorate setup`: configures an MCP host to start this installation of quorate. This file only parses the options; the
+ * host definitions are in `src/app/setup`.
  */
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
@@ -32,14 +32,14 @@ export function addSetupCommand(program: Command, { terminal, installation, node
   addCommand(program, 'setup', {
     summary: 'add the MCP server to Claude, Cursor, VS Code and others',
     description:
-      'Prints the settings that make an MCP host start this copy of quorate, and the file they belong in. With --write, adds them to that ' +
-      'file: everything else in it stays as it is, and a copy is kept beside it before the first change.\n\n' +
+      'Prints the settings that make an MCP host start this installation of quorate, and the file they belong in. With --write, adds them to that ' +
+      'file: the rest of the file is preserved, and a backup is made before the first change.\n\n' +
       `Hosts: ${Object.keys(HOSTS).join(', ')}.`,
     examples: [
-      ['quorate setup cursor', 'what to paste, and where'],
-      ['quorate setup claude-desktop --write --files ~/logs', 'add it there; calls may read those logs'],
+      ['quorate setup cursor', 'print the settings to paste and the file path'],
+      ['quorate setup claude-desktop --write --files ~/logs', 'add the server and let calls read those logs'],
       ['quorate setup codex --write --run ./nodes', 'also serve test_implementation for the programs there'],
-      ['quorate setup vscode --write --file .vscode/mcp.json', 'for one project'],
+      ['quorate setup vscode --write --file .vscode/mcp.json', 'configure a single project'],
     ],
   })
     .argument('<host>', 'the program that will start the server')
@@ -47,16 +47,16 @@ export function addSetupCommand(program: Command, { terminal, installation, node
     .option('--files <folder>', 'let calls read files in this folder; repeatable', collect)
     .option('--run <folder>', 'let test_implementation start the programs in this folder', onlyOnce)
     .option('--name <name>', 'name of the server in the host', 'quorate')
-    .option('--file <file>', "settings file to use instead of the host's own")
+    .option('--file <file>', "settings file to use instead of the host's default")
     .option(
       '--force',
-      'with --write: replace a server of the same name; an earlier quorate keeps its env and options, except --files and --run',
+      'with --write: replace a server of the same name; an existing quorate entry keeps its env and options, except --files and --run',
     )
     .action((name: string, flags: SetupFlags) => {
-      const found = findHost(name);
+      const definition = findHost(name);
       // The host's own command would write to its default file.
-      const host = flags.file === undefined ? found : { ...found, addCommand: undefined };
-      refuseOldNode(nodeVersion);
+      const host = flags.file === undefined ? definition : { ...definition, addCommand: undefined };
+      requireSupportedNode(nodeVersion);
       const server = { ...host.extraFields, ...startCommand(installation, flags.files ?? [], flags.run) };
       const file =
         flags.file === undefined
@@ -83,7 +83,7 @@ function onlyOnce(folder: string, earlier: string | undefined): string {
     path: '--run',
     received: `${JSON.stringify(earlier)} and ${JSON.stringify(folder)}`,
     expected: 'one folder',
-    nextStep: 'Name a folder that contains both.',
+    nextStep: 'Specify a folder that contains both.',
   });
 }
 
@@ -98,7 +98,7 @@ function serverName(name: string): string {
   });
 }
 
-function refuseOldNode(version: string): void {
+function requireSupportedNode(version: string): void {
   const { status, subject, detail, nextStep = '' } = checkNode(version);
   if (status === 'problem') fail('host/unfit_program', { message: `${subject} is ${detail}`, nextStep });
 }

@@ -10,7 +10,7 @@ import { ANSWER_BYTES_MAX } from '../../../runtime/registry/bound-answer.ts';
 import { createInProcessExecutor } from '../../../runtime/runs/in-process-executor.ts';
 import { createMemoryRunStore } from '../../../runtime/runs/memory-run-store.ts';
 import { runCommandLine } from '../command-line.ts';
-import { jobRunnerHere } from './testdata/job-runner-here.ts';
+import { inProcessJobRunner } from './testdata/in-process-job-runner.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-simulate-'));
 
@@ -33,7 +33,7 @@ async function quorate(
     },
     createExecutor,
     createPooledExecutor: createExecutor,
-    createJobRunner: async () => jobRunnerHere(createExecutor()),
+    createJobRunner: async () => inProcessJobRunner(createExecutor()),
     runs: createMemoryRunStore(),
     interruption: () => new AbortController().signal,
     stateDirectory: folder,
@@ -47,13 +47,13 @@ async function* nothing(): AsyncGenerator<Uint8Array> {}
 describe('files', () => {
   const paths = { svg: join(folder, 'run.svg'), html: join(folder, 'run.html'), shiviz: join(folder, 'run.log') };
 
-  test('hold the whole diagram, page and log, though the answer is longer than an agent may get', async () => {
+  test('contain the full diagram, page and log even if the result exceeds the size limit', async () => {
     const { exitCode, out, err } = await quorate(
       ...['simulate', 'abd-register', '--nodes', '3', '--runs', '2', '--seed', '7', '--duration-ms', '3000'],
       ...['--svg', paths.svg, '--html', paths.html, '--shiviz', paths.shiviz],
     );
     expect(exitCode).toBe(0);
-    const whole = await reportOnSimulation(
+    const full = await reportOnSimulation(
       simulationRequestSchema.parse({
         protocol: 'abd-register',
         nodes: 3,
@@ -65,17 +65,17 @@ describe('files', () => {
       { budget: stepBudget(1e9), progress: () => undefined, inParts: async () => [] },
     );
     const files = [paths.svg, paths.html, paths.shiviz].map((path) => readFileSync(path, 'utf8'));
-    expect(files).toEqual([whole.space_time_svg, whole.page_html, whole.shiviz]);
+    expect(files).toEqual([full.space_time_svg, full.page_html, full.shiviz]);
     expect(files.join('').length).toBeGreaterThan(3 * ANSWER_BYTES_MAX);
     expect(files[0]).toMatch(/^<svg(?:.|\n)*<\/svg>\s*$/);
     expect(files[1]).toMatch(/<\/html>\s*$/);
     expect(err).toContain(`wrote ${paths.shiviz}`);
-    // The terminal shows the answer, not the files over again.
+    // The terminal shows the result without repeating the file contents.
     expect(out).toContain('ABD atomic register');
     expect(out).not.toContain('<svg');
   });
 
-  test('hold short texts as well', async () => {
+  test('are also written for short content', async () => {
     const path = join(folder, 'short.log');
     await quorate(
       'simulate',
@@ -92,7 +92,7 @@ describe('files', () => {
     expect(readFileSync(path, 'utf8')).toContain('"n1":1');
   });
 
-  test('that cannot be written are refused', async () => {
+  test('that cannot be written are rejected', async () => {
     const path = join(folder, 'no', 'such', 'folder.svg');
     const { exitCode, err } = await quorate(
       'simulate',
@@ -109,10 +109,10 @@ describe('files', () => {
   });
 });
 
-describe('what goes in', () => {
+describe('input', () => {
   const short = ['--runs', '1', '--duration-ms', '200'];
 
-  test('settings, scenarios and members of the input reach the tool', async () => {
+  test('settings, scenarios and input fields reach the tool', async () => {
     const { exitCode, out } = await quorate(
       ...[
         'simulate',
@@ -126,9 +126,9 @@ describe('what goes in', () => {
         '--json',
       ],
     );
-    const answer = JSON.parse(out) as { nodes: string[]; faults: string[]; assumptions: string[] };
-    expect([exitCode, answer.nodes, answer.faults]).toEqual([0, ['n1', 'n2', 'n3', 'g1', 'g2', 'g3'], []]);
-    expect(answer.assumptions.join(' ')).toContain('1 client with');
+    const result = JSON.parse(out) as { nodes: string[]; faults: string[]; assumptions: string[] };
+    expect([exitCode, result.nodes, result.faults]).toEqual([0, ['n1', 'n2', 'n3', 'g1', 'g2', 'g3'], []]);
+    expect(result.assumptions.join(' ')).toContain('1 client with');
   });
 
   test('a counterexample is replayed from its token alone', async () => {
@@ -155,7 +155,7 @@ describe('what goes in', () => {
     [['simulate', 'abd-register', '--scenario', 'flood'], 'unknown scenario'],
     [['simulate', '--replay', 'q1.0.x'], 'the replay token is damaged'],
     [['simulate'], 'neither a protocol nor a replay token'],
-  ])('%j is refused', async (args, message) => {
+  ])('rejects %j', async (args, message) => {
     const { exitCode, err } = await quorate(...args);
     expect(exitCode).toBe(2);
     expect(err.replaceAll(/\s+/g, ' ')).toContain(message);

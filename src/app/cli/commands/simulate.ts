@@ -1,17 +1,17 @@
 /**
- * `quorate simulate`: runs a protocol under faults, with the tool `run_simulation`; diagrams of the shown run go to
- * files.
+ * `quorate simulate`: simulates a protocol under faults with the tool `run_simulation`, and writes diagrams of the
+ * reported run to files.
  */
 
 import type { Command } from 'commander';
 import { inputSchemaOf } from '../../../runtime/registry/json-schema.ts';
-import type { Session } from '../context.ts';
+import type { CommandContext } from '../context.ts';
 import { addCommand } from '../help.ts';
 import { applyAssignments } from '../input/assignments.ts';
 import { type FieldFlags, fieldAssignments } from '../input/field-flags.ts';
 import { repeatable } from '../input/repeatable.ts';
-import { answerCall } from './answer-call.ts';
-import { answerFiles, type FileFlags, writeAnswerFiles } from './answer-files.ts';
+import { type FileFlags, outputFiles, writeOutputFiles } from './output-files.ts';
+import { runCall } from './run-call.ts';
 
 const FIELDS = {
   nodes: 'nodes',
@@ -23,7 +23,7 @@ const FIELDS = {
   replay: 'replay',
 } as const;
 
-/** Flags for files of the run, with the member of the answer that holds each. */
+/** Maps each output file flag to its result field. */
 const FILES = { svg: 'space_time_svg', html: 'page_html', shiviz: 'shiviz' } as const;
 
 interface SimulateFlags extends FieldFlags<typeof FIELDS>, FileFlags<typeof FILES> {
@@ -31,50 +31,50 @@ interface SimulateFlags extends FieldFlags<typeof FIELDS>, FileFlags<typeof FILE
   readonly json?: true;
 }
 
-export function addSimulateCommand(program: Command, commandLine: Session): void {
+export function addSimulateCommand(program: Command, cli: CommandContext): void {
   addCommand(program, 'simulate', {
-    summary: 'run a protocol under faults, and see what breaks',
+    summary: 'simulate a protocol under faults and check its properties',
     description:
-      'Runs a protocol in virtual time under a workload and faults, checks its properties at every step, and reduces a ' +
-      'violation to the smallest run that shows it. Give other fields of the input as key=value, as in `quorate call`.\n\n' +
+      'Runs a protocol in virtual time under a workload and faults, checks its properties at every step, and shrinks a ' +
+      'violation to a minimal counterexample. Pass other input fields as key=value, as in `quorate call`.\n\n' +
       'Exit codes: 0 every property held, 1 a property was violated, 2 bad input, 3 stopped early or not ' +
       'exercised, 70 internal error.',
     examples: [
       ['quorate simulate raft --nodes 5 --runs 100', 'a hundred random fault schedules'],
-      ['quorate simulate raft --nodes 3 --scenario majority-partition --svg run.svg', 'one scenario, drawn'],
+      ['quorate simulate raft --nodes 3 --scenario majority-partition --svg run.svg', 'one scenario, with a diagram'],
       ['quorate simulate primary-backup --set mode=asynchronous --html run.html', 'writes that a failover loses'],
     ],
   })
     .argument('[protocol]', 'raft, multi-paxos, pbft, primary-backup, dynamo, two-phase-commit, …')
-    .argument('[key=value...]', 'other fields of the input, e.g. network.loss_probability=0.1 workload.clients=10')
+    .argument('[key=value...]', 'other input fields, e.g. network.loss_probability=0.1 workload.clients=10')
     .option('-n, --nodes <count>', 'number of replicas')
-    .option('--variant <name>', 'build in a known mistake; an unknown name lists them')
+    .option('--variant <name>', 'enable a seeded bug; an unknown name lists the variants')
     .option('--set <name=value>', 'a setting of the protocol, e.g. pre_vote=false; repeatable', repeatable, [])
-    .option('--scenario <name>', 'swarm (faults drawn from the seed), none, or e.g. minority-partition')
+    .option('--scenario <name>', 'swarm (random faults derived from the seed), none, or e.g. minority-partition')
     .option('--runs <count>', 'number of runs')
     .option('--seed <seed>', 'seed of the first run')
-    .option('--duration-ms <ms>', 'virtual time with faults')
+    .option('--duration-ms <ms>', 'duration of the fault phase, in virtual time')
     .option('--replay <token>', 'replay a counterexample')
-    .option('--svg <file>', 'write the space-time diagram of the shown run')
-    .option('--html <file>', 'write it as a page that can be zoomed')
-    .option('--shiviz <file>', 'write it as a log for ShiViz')
-    .option('--json', 'print the answer as an agent gets it')
+    .option('--svg <file>', 'write the space-time diagram of the reported run')
+    .option('--html <file>', 'write the diagram as a zoomable HTML page')
+    .option('--shiviz <file>', 'write the run as a ShiViz log')
+    .option('--json', 'print the result as JSON, as an agent receives it')
     .action(async (protocol: string | undefined, assignments: string[], flags: SimulateFlags) => {
-      const tool = commandLine.registry.find('run_simulation');
+      const tool = cli.registry.find('run_simulation');
       // With --replay the protocol may be omitted, so the first argument may be an assignment.
       const named = protocol === undefined ? [] : [protocol.includes('=') ? protocol : `protocol=${protocol}`];
       const settings = flags.set.map((setting) => `settings.${setting}`);
-      const given = [...named, ...fieldAssignments(FIELDS, flags), ...settings, ...assignments];
-      const files = answerFiles(FILES, flags);
-      const include = files.map(({ member }) => member);
+      const allAssignments = [...named, ...fieldAssignments(FIELDS, flags), ...settings, ...assignments];
+      const files = outputFiles(FILES, flags);
+      const include = files.map(({ field: member }) => member);
       const input = {
-        ...(applyAssignments({}, given, inputSchemaOf(tool)) as object),
+        ...(applyAssignments({}, allAssignments, inputSchemaOf(tool)) as object),
         ...(include.length > 0 && { include }),
       };
-      const code = await answerCall(commandLine, tool, input, {
+      const code = await runCall(cli, tool, input, {
         json: flags.json === true,
-        shown: (answer, executor) => writeAnswerFiles(answer, files, executor, commandLine.terminal),
+        postProcess: (result, executor) => writeOutputFiles(result, files, executor, cli.terminal),
       });
-      commandLine.setExitCode(code);
+      cli.setExitCode(code);
     });
 }

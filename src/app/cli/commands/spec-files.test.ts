@@ -31,11 +31,11 @@ async function expectViolation(...args: string[]): Promise<void> {
   expect(out).toContain('Small');
 }
 
-it('follows a link to a module, and finds the files beside its target', async () => {
+it('follows a link to a module, and finds the files next to its target', async () => {
   await expectViolation(join(folderWith([], { 'Link.tla': 'Count.tla' }), 'Link.tla'));
 });
 
-it('follows links beside the module', async () => {
+it('follows links next to the module', async () => {
   const folder = folderWith(['Count.tla'], { 'Count.cfg': 'Count.cfg', 'Steps.tla': 'Steps.tla' });
   await expectViolation(join(folder, 'Count.tla'));
 });
@@ -45,13 +45,13 @@ it('follows a link given as --config, whatever its name', async () => {
   await expectViolation(join(folder, 'Count.tla'), '--config', join(folder, 'model'));
 });
 
-it('refuses a broken link in the place of the configuration', async () => {
+it('rejects a configuration that is a broken link', async () => {
   const folder = folderWith(['Count.tla', 'Steps.tla'], { 'Count.cfg': 'missing' });
   const { exitCode, err } = await runQuorate(['spec', join(folder, 'Count.tla'), '--constant', 'N=3']);
   expect([exitCode, err]).toEqual([2, expect.stringContaining('Count.cfg')]);
 });
 
-it('names a constant that is given twice, and a drawing that was not written', async () => {
+it('reports a duplicate constant and a diagram that was not written', async () => {
   const flags = ['--constant', 'N=3', '--constant', 'N=2', '--svg', join(base, 'trace.svg'), '--json'];
   const { exitCode, out } = await runQuorate(['spec', join(original, 'Count.tla'), ...flags]);
   expect(exitCode).toBe(0);

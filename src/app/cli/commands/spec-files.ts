@@ -1,9 +1,11 @@
-/** The files of `quorate spec`. Symbolic links are followed: the user may read whatever the system allows. */
+/**
+ * Resolves the files for `quorate spec`. Symbolic links are followed, since a CLI user may read whatever the OS allows.
+ */
 import { existsSync, lstatSync, readdirSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
 export interface SpecificationFiles {
-  /** The module to check. Its configuration and the modules that it imports are looked for beside this path. */
+  /** The module to check. Its configuration and imported modules are looked up in the same directory. */
   readonly path: string;
   /** Folders and files that the check may read. */
   readonly readable: readonly string[];
@@ -11,7 +13,7 @@ export interface SpecificationFiles {
 
 export function specificationFiles(module: string, config: string | undefined): SpecificationFiles {
   const target = targetOf(module);
-  // A link without a configuration of its own stands for its target, with the files beside the target.
+  // A link without its own configuration is an alias for its target, so the target's directory is used.
   const isAlias = target !== module && !hasConfiguration(module) && hasConfiguration(target);
   const path = isAlias ? target : module;
   const folder = dirname(path);
@@ -34,9 +36,9 @@ function linksIn(folder: string): string[] {
 }
 
 /** The tool reports an unreadable path when it opens the file. */
-function orElse<Result>(fallback: Result, look: () => Result): Result {
+function orElse<Result>(fallback: Result, read: () => Result): Result {
   try {
-    return look();
+    return read();
   } catch {
     return fallback;
   }

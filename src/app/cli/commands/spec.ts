@@ -1,20 +1,18 @@
-/**
- * `quorate spec`: a TLA+ or PlusCal specification from a file, answered by the tool `check_specification`.
- */
+/** `quorate spec`: checks a TLA+ or PlusCal file with the tool `check_specification`. */
 
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { defined } from '../../../kernel/defined.ts';
 import { withNotes } from '../../../kernel/verdict.ts';
 import { inputSchemaOf } from '../../../runtime/registry/json-schema.ts';
-import type { CommandLine, Session } from '../context.ts';
+import type { CommandContext, CommandLine } from '../context.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { addCommand } from '../help.ts';
 import { applyAssignments } from '../input/assignments.ts';
 import { type FieldFlags, fieldAssignments } from '../input/field-flags.ts';
 import { repeatable } from '../input/repeatable.ts';
-import { answerCall } from './answer-call.ts';
-import { answerFiles, type FileFlags, writeAnswerFiles } from './answer-files.ts';
+import { type FileFlags, outputFiles, writeOutputFiles } from './output-files.ts';
+import { runCall } from './run-call.ts';
 import { specificationFiles } from './spec-files.ts';
 import { timeLimitMs } from './time-limit.ts';
 
@@ -35,53 +33,53 @@ interface SpecFlags extends FieldFlags<typeof FIELDS>, FileFlags<typeof FILES> {
   readonly json?: true;
 }
 
-/** An hour: whoever waits at a terminal can stop it. */
+/** One hour; an interactive user can stop the check earlier. */
 const TIME_LIMIT_MS = '3600000';
 
-export function addSpecCommand(program: Command, commandLine: Session): void {
+export function addSpecCommand(program: Command, cli: CommandContext): void {
   addCommand(program, 'spec', {
     summary: 'check a TLA+ or PlusCal specification',
     description:
-      'Explores every state of a specification in TLA+ or PlusCal, with the counts of TLC, and shows a shortest path to a ' +
-      'violation. Modules and the configuration are found beside the file.\n\n' +
-      'Exit codes: 0 everything holds, 1 something is violated, 2 bad input, 3 not fully explored, 70 internal error.',
+      'Explores every state of a TLA+ or PlusCal specification, with the same state counts as TLC, and prints a shortest ' +
+      'counterexample for a violation. Modules and the configuration are looked up next to the file.\n\n' +
+      'Exit codes: 0 all properties hold, 1 a property is violated, 2 bad input, 3 not fully explored, 70 internal error.',
     examples: [
-      ['quorate spec Raft.tla', 'with Raft.cfg beside it'],
-      ['quorate spec Raft.tla --config small.cfg', 'another configuration'],
-      ["quorate spec Counter.tla --constant Max=3 -i 'x <= Max'", 'without a configuration'],
+      ['quorate spec Raft.tla', 'use Raft.cfg from the same directory'],
+      ['quorate spec Raft.tla --config small.cfg', 'use another configuration'],
+      ["quorate spec Counter.tla --constant Max=3 -i 'x <= Max'", 'check without a configuration file'],
     ],
   })
     .argument('<file>', 'the module to check, e.g. Raft.tla')
-    .option('-c, --config <file>', 'TLC configuration; default: the one beside the module')
+    .option('-c, --config <file>', 'TLC configuration; default: the .cfg file next to the module')
     .option('--constant <name=value>', 'value of a constant, e.g. N=3; repeatable', repeatable, [])
-    .option('-i, --invariant <expression>', 'must hold in every state; repeatable', repeatable, [])
-    .option('-p, --property <formula>', 'a temporal formula that must hold; repeatable', repeatable, [])
-    .option('--no-deadlock', 'states without successor are fine')
-    .option('--parse-only', 'only read it, and say what is wrong')
+    .option('-i, --invariant <expression>', 'an invariant to check in every state; repeatable', repeatable, [])
+    .option('-p, --property <formula>', 'a temporal property to check, e.g. liveness; repeatable', repeatable, [])
+    .option('--no-deadlock', 'do not report states without a successor as deadlocks')
+    .option('--parse-only', 'only parse the specification and report errors')
     .option('--full-space', 'continue after a violation and explore everything')
     .option('--max-states <count>', 'limit on distinct states')
     .option('--max-memory-mb <megabytes>', 'limit on the memory for states')
-    .option('--time-limit-ms <ms>', `default ${TIME_LIMIT_MS}, an hour`)
-    .option('--continue <checkpoint>', 'go on where an earlier check ended; options not given are as they were')
-    .option('--svg <file>', 'draw the path to a violation')
-    .option('--json', 'print the answer as an agent gets it')
+    .option('--time-limit-ms <ms>', `time limit; default ${TIME_LIMIT_MS} (one hour)`)
+    .option('--continue <checkpoint>', 'resume an earlier check; omitted options keep their earlier values')
+    .option('--svg <file>', 'write a diagram of the counterexample')
+    .option('--json', 'print the result as JSON, as an agent receives it')
     .action(async (file: string, flags: SpecFlags) => {
-      commandLine.setExitCode(await check(commandLine, file, flags));
+      cli.setExitCode(await check(cli, file, flags));
     });
 }
 
-async function check(commandLine: CommandLine, file: string, flags: SpecFlags): Promise<ExitCode> {
-  const tool = commandLine.registry.find('check_specification');
+async function check(cli: CommandLine, file: string, flags: SpecFlags): Promise<ExitCode> {
+  const tool = cli.registry.find('check_specification');
   const config = flags.config === undefined ? undefined : resolve(flags.config);
   const { path, readable } = specificationFiles(resolve(file), config);
-  const drawings = answerFiles(FILES, flags);
+  const diagrams = outputFiles(FILES, flags);
   const input = {
     ...(applyAssignments({}, fieldAssignments(FIELDS, flags), inputSchemaOf(tool)) as object),
     path,
     ...(flags.constant.length > 0 && { constants: Object.fromEntries(flags.constant.map(splitAssignment)) }),
     ...(flags.invariant.length > 0 && { invariants: flags.invariant }),
     ...(flags.property.length > 0 && { properties: flags.property }),
-    ...(drawings.length > 0 && { include: drawings.map(({ member }) => member) }),
+    ...(diagrams.length > 0 && { include: diagrams.map(({ field: member }) => member) }),
     ...(!flags.deadlock && { check_deadlock: false }),
     ...defined({
       config,
@@ -90,23 +88,23 @@ async function check(commandLine: CommandLine, file: string, flags: SpecFlags): 
       continue: flags.continue,
     }),
   };
-  let hasMistakes = false;
-  const code = await answerCall(commandLine, tool, input, {
+  let hasErrors = false;
+  const code = await runCall(cli, tool, input, {
     json: flags.json === true,
     folders: readable,
     timeLimitMs: timeLimitMs(flags.timeLimitMs ?? TIME_LIMIT_MS, 0),
-    shown: (answer, executor) => {
-      hasMistakes = answer.errors !== undefined;
-      return writeAnswerFiles(
-        withNotes({ ...answer, summary: String(answer.summary) }, repeatedConstants(flags.constant)),
-        drawings,
+    postProcess: (result, executor) => {
+      hasErrors = result.errors !== undefined;
+      return writeOutputFiles(
+        withNotes({ ...result, summary: String(result.summary) }, repeatedConstants(flags.constant)),
+        diagrams,
         executor,
-        commandLine.terminal,
+        cli.terminal,
       );
     },
   });
-  // What is wrong with the text is bad input.
-  return hasMistakes ? EXIT.refused : code;
+  // Errors in the specification text count as bad input.
+  return hasErrors ? EXIT.badInput : code;
 }
 
 /** `N=3`: everything after the first equals sign is the value. */

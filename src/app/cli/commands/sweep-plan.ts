@@ -16,7 +16,7 @@ import {
   type Sweep,
 } from '../../../runtime/sweeps/plan-sweep.ts';
 import { applyAssignments } from '../input/assignments.ts';
-import { wholeNumber } from './whole-number.ts';
+import { parseInteger } from './parse-integer.ts';
 
 export interface SweepFlags {
   readonly each: readonly string[];
@@ -30,16 +30,16 @@ export interface SweepFlags {
   readonly json?: true;
 }
 
-/** Whether the user typed a flag, as opposed to its default. */
-export type IsTyped = (flag: keyof SweepFlags) => boolean;
+/** Whether the user set a flag explicitly, as opposed to its default. */
+export type IsExplicit = (flag: keyof SweepFlags) => boolean;
 
 export interface SweepPlan {
   readonly sweep: Sweep;
-  /** Sentences about arguments without effect. */
+  /** Notes about arguments that have no effect. */
   readonly notes: readonly string[];
 }
 
-/** Tools run at most so many seeds in a call. */
+/** Maximum number of seeds that a tool runs per call. */
 const SEEDS_PER_JOB_MAX = 10_000;
 const SEED_FIELDS = ['seed', 'runs'];
 
@@ -47,12 +47,12 @@ export function planOf(
   tool: AnyTool,
   assignments: readonly string[],
   flags: SweepFlags,
-  isTyped: IsTyped,
+  isExplicit: IsExplicit,
   version: string,
 ): SweepPlan {
   const common = applyAssignments({}, assignments, inputSchemaOf(tool)) as Arguments;
   const axes = axesOf(tool, common, flags.each);
-  const seeds = seedsOf(tool, flags, isTyped);
+  const seeds = seedsOf(tool, flags, isExplicit);
   const seedFields = seeds === undefined ? [] : SEED_FIELDS;
   for (const { name } of axes) if (seedFields.includes(name)) failOnOverlap(name, '--seeds');
   const ignored = describeIgnored(common, (): IgnoredArgument[] => [
@@ -62,27 +62,27 @@ export function planOf(
   ]);
   return {
     sweep: planSweep({ tool: tool.name, common, axes, seeds }, version),
-    notes: [...ignored, ...ignoredFlags(flags, isTyped)],
+    notes: [...ignored, ...ignoredFlags(flags, isExplicit)],
   };
 }
 
-function ignoredFlags({ seeds, queue }: SweepFlags, isTyped: IsTyped): string[] {
+function ignoredFlags({ seeds, queue }: SweepFlags, isExplicit: IsExplicit): string[] {
   const rules: readonly (readonly [isIgnored: boolean, note: string])[] = [
-    [isTyped('firstSeed') && seeds === undefined, '--first-seed had no effect without --seeds.'],
-    [isTyped('perJob') && seeds === undefined, '--per-job had no effect without --seeds.'],
-    [isTyped('name') && queue === undefined, '--name had no effect without --queue.'],
-    [isTyped('threads') && queue !== undefined, '--threads had no effect with --queue: each worker sets its own.'],
+    [isExplicit('firstSeed') && seeds === undefined, '--first-seed had no effect without --seeds.'],
+    [isExplicit('perJob') && seeds === undefined, '--per-job had no effect without --seeds.'],
+    [isExplicit('name') && queue === undefined, '--name had no effect without --queue.'],
+    [isExplicit('threads') && queue !== undefined, '--threads had no effect with --queue: each worker sets its own.'],
   ];
   return rules.flatMap(([isIgnored, note]) => (isIgnored ? [note] : []));
 }
 
-/** The values of a field that is named twice are joined. */
+/** If a field appears twice, its value lists are concatenated. */
 function axesOf(tool: AnyTool, common: Arguments, each: readonly string[]): Axis[] {
   const schema = inputSchemaOf(tool);
   const axes = new Map<string, Axis>();
-  for (const given of each) {
-    const [, name, list] = /^([^={][^=]*)=(.*)$/s.exec(given) ?? [];
-    if (name === undefined || list === undefined) return failOnAxis(given);
+  for (const argument of each) {
+    const [, name, list] = /^([^={][^=]*)=(.*)$/s.exec(argument) ?? [];
+    if (name === undefined || list === undefined) return failOnAxis(argument);
     const values = splitAtCommas(list).map((value) =>
       valueAt(applyAssignments(common, [`${name}=${value}`], schema), name),
     );
@@ -98,31 +98,31 @@ function valueAt(input: unknown, path: string): Json {
   return keysOfPath(path).reduce<unknown>((parent, key) => (parent as Record<string, unknown>)[key], input) as Json;
 }
 
-function seedsOf(tool: AnyTool, { seeds, firstSeed, perJob }: SweepFlags, isTyped: IsTyped): Seeds | undefined {
+function seedsOf(tool: AnyTool, { seeds, firstSeed, perJob }: SweepFlags, isExplicit: IsExplicit): Seeds | undefined {
   if (seeds === undefined) return undefined;
-  const known = Object.keys(inputSchemaOf(tool).properties ?? {});
-  if (!SEED_FIELDS.every((field) => known.includes(field))) {
+  const fields = Object.keys(inputSchemaOf(tool).properties ?? {});
+  if (!SEED_FIELDS.every((field) => fields.includes(field))) {
     fail('input/invalid', {
       message: `${tool.name} takes no seeds`,
       path: '--seeds',
       expected: 'a tool with seed and runs, such as run_simulation',
-      nextStep: 'Leave --seeds out, and give values with --each.',
+      nextStep: 'Omit --seeds, and vary other fields with --each.',
     });
   }
   // One run of a real program takes seconds, so a job of 1000 would leave all other cores idle.
-  const isOnePerJob = tool.startsPrograms === true && !isTyped('perJob');
+  const isOnePerJob = tool.startsPrograms === true && !isExplicit('perJob');
   return {
-    first: wholeNumber('--first-seed', firstSeed, { min: 0 }),
-    count: wholeNumber('--seeds', seeds),
-    perJob: isOnePerJob ? 1 : wholeNumber('--per-job', perJob, { max: SEEDS_PER_JOB_MAX }),
+    first: parseInteger('--first-seed', firstSeed, { min: 0 }),
+    count: parseInteger('--seeds', seeds),
+    perJob: isOnePerJob ? 1 : parseInteger('--per-job', perJob, { max: SEEDS_PER_JOB_MAX }),
   };
 }
 
-function failOnAxis(given: string): never {
+function failOnAxis(argument: string): never {
   return fail('input/invalid', {
-    message: 'nothing says which values to try',
+    message: '--each has no values to try',
     path: '--each',
-    received: JSON.stringify(given),
+    received: JSON.stringify(argument),
     expected: 'a field and its values',
     nextStep: 'For example --each nodes=3,5,7.',
   });
@@ -134,6 +134,6 @@ function failOnOverlap(name: string, other: string): never {
     path: '--each',
     received: JSON.stringify(name),
     expected: 'one source of values for each field',
-    nextStep: `Leave out either --each ${name} or ${other}.`,
+    nextStep: `Omit either --each ${name} or ${other}.`,
   });
 }

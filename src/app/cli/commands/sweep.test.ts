@@ -78,7 +78,7 @@ describe('quorate sweep', () => {
     expect([JSON.parse(out).verdicts, exitCode]).toEqual([{ unknown: 1, violated: 1 }, 1]);
   });
 
-  test('joins the values of a field that is named twice', async () => {
+  test('concatenates the values of a field that appears twice', async () => {
     const { out } = await runQuorate(['sweep', 'analyze_quorum', '-e', 'node_count=3', '-e', 'node_count=5', '--json']);
     expect(JSON.parse(out).rows).toMatchObject([{ arguments: { node_count: 3 } }, { arguments: { node_count: 5 } }]);
   });
@@ -97,7 +97,7 @@ describe('quorate sweep', () => {
     [['--name', 'x'], '--name had no effect'],
     [['-e', 'nodes=5'], 'nodes had no effect: --each replaces it'],
     [['seed=9', '--seeds', '1'], 'seed had no effect: --seeds sets'],
-  ])('names %j as ignored', async (args, note) => {
+  ])('reports %j as ignored', async (args, note) => {
     const { out } = await runQuorate([
       'sweep',
       'run_simulation',
@@ -131,12 +131,12 @@ describe('quorate sweep', () => {
     [['run_simulation', ...'abcdefghijklmnop'.split('').flatMap((name) => ['-e', `${name}=1,2,3,4`])], 'too many jobs'],
     [['run_simulation', '--seeds', '5', '-e', 'seed=1,2'], 'overwritten by --seeds'],
     [['run_simulation', '-e', 'settings.pre_vote=true', '-e', 'settings={}'], 'overwritten by --each settings'],
-    [['analyze_quorum', '--queue', ''], 'not the address of a queue'],
+    [['analyze_quorum', '--queue', ''], 'the queue address is not valid'],
     [['analyze_quorum', '--files', 'no-such-folder'], '(at --files)'],
     [['analyze_quorum', '--seeds', '5'], 'takes no seeds'],
-    [['analyze_quorum', '-e', 'node_count'], 'which values to try'],
-    [['analyze_quorum', '--queue', 'redis://127.0.0.1:1'], 'no queue answers there'],
-  ])('refuses %j', async (args, message) => {
+    [['analyze_quorum', '-e', 'node_count'], 'no values to try'],
+    [['analyze_quorum', '--queue', 'redis://127.0.0.1:1'], 'cannot connect to the queue server'],
+  ])('rejects %j', async (args, message) => {
     const { err, exitCode } = await runQuorate(['sweep', ...args]);
     expect([err, exitCode]).toEqual([expect.stringContaining(message), 2]);
   });

@@ -1,13 +1,11 @@
-/**
- * `quorate sweep` and `quorate worker`: many calls of one tool, on the cores of this machine or of many.
- */
+/** `quorate sweep` and `quorate worker`: run many calls of one tool in parallel, on one machine or several. */
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { withNotes } from '../../../kernel/verdict.ts';
 import { createTextFiles, rootsOfDirectory } from '../../../runtime/runs/text-files.ts';
 import { existingFolder } from '../../setup/existing-folder.ts';
-import type { CommandLine, Session } from '../context.ts';
+import type { CommandContext, CommandLine } from '../context.ts';
 import { type ExitCode, exitCodeOf } from '../exit-code.ts';
 import { addCommand } from '../help.ts';
 import { repeatable } from '../input/repeatable.ts';
@@ -16,24 +14,24 @@ import { renderAnswer } from '../render/answer.ts';
 import { pageFor } from '../render/page.ts';
 import { withoutControls } from '../render/wrap.ts';
 import type { Terminal } from '../terminal.ts';
+import { parseInteger } from './parse-integer.ts';
 import { planOf, type SweepFlags, type SweepPlan } from './sweep-plan.ts';
-import { wholeNumber } from './whole-number.ts';
 
 const THREADS_MAX = 1_000;
 
-export function addSweepCommand(program: Command, commandLine: Session): void {
+export function addSweepCommand(program: Command, cli: CommandContext): void {
   addCommand(program, 'sweep', {
-    summary: 'call a tool for many seeds or settings, on many cores',
+    summary: 'run a tool over many seeds or settings in parallel',
     description:
       'Calls a tool for every combination of the values in --each, and for --seeds. The result is the same for any number ' +
-      'of workers. The same command resumes a stopped sweep, and redoes the jobs whose input files have changed.\n\n' +
-      'Without --queue it uses the cores of this machine. With it, `quorate worker` does the jobs, on any number of machines.\n\n' +
-      'Exit codes: 0 everything holds, 1 something is violated, 2 bad input, 3 not everything was decided.',
+      'of workers. The same command resumes a stopped sweep, and reruns the jobs whose input files have changed.\n\n' +
+      'Without --queue it uses the cores of this machine. With --queue, `quorate worker` runs the jobs on any number of machines.\n\n' +
+      'Exit codes: 0 all jobs hold, 1 a job found a violation, 2 bad input, 3 some jobs are undecided.',
     examples: [
       ['quorate sweep run_simulation protocol=raft --seeds 100000', 'random faults, on all cores'],
       [
         'quorate sweep check_model protocol=raft -e nodes=3,5 -e settings.pre_vote=true,false',
-        'configurations compared',
+        'compare configurations',
       ],
       [
         'quorate sweep run_simulation system=etcd --seeds 1000000 --queue redis://10.0.0.7',
@@ -42,34 +40,30 @@ export function addSweepCommand(program: Command, commandLine: Session): void {
     ],
   })
     .argument('<tool>', 'e.g. run_simulation, check_model, check_specification, test_implementation')
-    .argument('[key=value...]', 'fields of the input that all calls have in common')
+    .argument('[key=value...]', 'input fields shared by all calls')
     .option(
       '-e, --each <key=values>',
       'values to try, e.g. nodes=3,5,7 or settings.pre_vote=true,false; repeatable',
       repeatable,
       [],
     )
-    .option('-s, --seeds <count>', 'how many seeds to run')
+    .option('-s, --seeds <count>', 'number of seeds to run')
     .option('--first-seed <number>', 'seed of the first run', '1')
-    .option('--per-job <seeds>', 'seeds of one job (1 for test_implementation)', '1000')
+    .option('--per-job <seeds>', 'seeds per job (1 for test_implementation)', '1000')
     .option('-q, --queue <address>', 'Redis or Valkey server that holds the jobs, e.g. redis://127.0.0.1:6379')
-    .option('--name <name>', 'name in the queue; default: made from the arguments')
-    .option('-t, --threads <count>', 'threads of this machine, without --queue; default: one a core')
+    .option('--name <name>', 'name of the sweep in the queue; default: derived from the arguments')
+    .option('-t, --threads <count>', 'number of local threads, without --queue; default: one per core')
     .option('--files <folder>', 'a folder with input files, besides the working directory; repeatable', repeatable, [])
     .option('--json', 'print the result as JSON')
     .action(async (name: string, assignments: string[], flags: SweepFlags, command: Command) => {
-      const isTyped = (flag: string): boolean => command.getOptionValueSource(flag) === 'cli';
-      const plan = planOf(commandLine.registry.find(name), assignments, flags, isTyped, commandLine.version);
-      commandLine.setExitCode(await runSweepCommand(commandLine, plan, flags));
+      const isExplicit = (flag: string): boolean => command.getOptionValueSource(flag) === 'cli';
+      const plan = planOf(cli.registry.find(name), assignments, flags, isExplicit, cli.version);
+      cli.setExitCode(await runSweepCommand(cli, plan, flags));
     });
 }
 
-async function runSweepCommand(
-  commandLine: CommandLine,
-  { sweep, notes }: SweepPlan,
-  flags: SweepFlags,
-): Promise<ExitCode> {
-  const { terminal, version, stateDirectory, createJobRunner } = commandLine;
+async function runSweepCommand(cli: CommandLine, { sweep, notes }: SweepPlan, flags: SweepFlags): Promise<ExitCode> {
+  const { terminal, version, stateDirectory, createJobRunner } = cli;
   const directory = resolve();
   const fileRoots = [...rootsOfDirectory(directory), ...flags.files.map((folder) => existingFolder(folder))];
   const threads = threadsOf(flags.threads);
@@ -81,10 +75,10 @@ async function runSweepCommand(
   const bar = createProgressBar(terminal);
   const onNotice = noticeWriter(terminal, bar);
   // A user who can type this command can start any program anyway.
-  const programPlace = { directory, isConfined: false, path: terminal.environment.PATH ?? '' };
+  const programScope = { directory, isConfined: false, path: terminal.environment.PATH ?? '' };
   const workers =
     flags.queue === undefined
-      ? await createJobRunner(threads, { fileRoots, programScope: programPlace })
+      ? await createJobRunner(threads, { fileRoots, programScope })
       : await openQueue({ url: flags.queue, version, onNotice }, sweep, flags.name ?? sweep.fingerprint);
   const running = runSweep(sweep, {
     stateDirectory,
@@ -92,7 +86,7 @@ async function runSweepCommand(
       files: createTextFiles(fileRoots),
       programsDirectory: flags.queue === undefined ? directory : undefined,
     },
-    signal: commandLine.interruption(),
+    signal: cli.interruption(),
     workers,
     onNotice,
     onProgress: ({ done, jobs, verdicts }) => bar.report?.(done, jobs, describeCounts(verdicts)),
@@ -114,7 +108,7 @@ function noticeWriter({ err }: Terminal, bar: ProgressBar): (text: string) => vo
 }
 
 function threadsOf(threads: string | undefined): number {
-  return threads === undefined ? availableParallelism() : wholeNumber('--threads', threads, { max: THREADS_MAX });
+  return threads === undefined ? availableParallelism() : parseInteger('--threads', threads, { max: THREADS_MAX });
 }
 
 interface WorkerFlags {
@@ -123,24 +117,24 @@ interface WorkerFlags {
   readonly files: readonly string[];
 }
 
-export function addWorkerCommand(program: Command, commandLine: CommandLine): void {
+export function addWorkerCommand(program: Command, cli: CommandLine): void {
   addCommand(program, 'worker', {
-    summary: 'do the jobs of sweeps from a queue',
+    summary: 'run sweep jobs from a queue',
     description:
-      'Does jobs that `quorate sweep --queue` puts into a Redis or Valkey server, until Ctrl-C. Jobs that were begun are then ' +
-      'finished; those of a worker that dies go to another. Only sweeps of the same version of quorate are served.\n\n' +
+      'Runs the jobs that `quorate sweep --queue` submits to a Redis or Valkey server. On Ctrl-C, running jobs are ' +
+      'finished first; if a worker dies, its jobs are reassigned. A worker serves only sweeps from the same quorate version.\n\n' +
       'A worker starts no programs, and reads no files without --files. Anyone who can write to the queue can read the files that it allows.',
   })
     .requiredOption('-q, --queue <address>', 'e.g. redis://127.0.0.1:6379')
-    .option('-t, --threads <count>', 'jobs at a time; default: one a core')
+    .option('-t, --threads <count>', 'number of concurrent jobs; default: one per core')
     .option(
       '--files <folder>',
-      'a folder that jobs may read; repeatable; relative paths start at the first',
+      'a folder that jobs may read; repeatable; relative paths are resolved against the first folder',
       repeatable,
       [],
     )
     .action(async ({ queue: url, threads, files }: WorkerFlags) => {
-      const { terminal, version, createJobRunner, interruption } = commandLine;
+      const { terminal, version, createJobRunner, interruption } = cli;
       const fileRoots = files.map((folder) => existingFolder(folder));
       const [{ runQueueWorker: workForQueue }, { withoutPassword }] = await Promise.all([
         import('../../../runtime/sweeps/queue-worker.ts'),
@@ -158,7 +152,7 @@ export function addWorkerCommand(program: Command, commandLine: CommandLine): vo
         onNotice,
         onConnected: () =>
           onNotice(
-            `Working for ${withoutPassword(url)} with ${runner.threads} threads, until Ctrl-C. Jobs may read ${access}.`,
+            `Processing jobs from ${withoutPassword(url)} with ${runner.threads} threads, until Ctrl-C. Jobs may read ${access}.`,
           ),
         onDone: (done) => bar.report?.(0, 1, `${done} jobs done`),
       });

@@ -1,4 +1,4 @@
-/** What `quorate test` leaves behind when it is interrupted, as a process with programs that start others. */
+/** Tests that an interrupted `quorate test` leaves nothing behind, even if the programs spawn child processes. */
 import { spawn, spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -17,7 +17,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** What has ended but was not collected is no running process. */
+/** A zombie does not count as running. */
 function isRunning(pid: string): boolean {
   const { stdout } = spawnSync('ps', ['-o', 'stat=', '-p', pid], { encoding: 'utf8' });
   return stdout.trim() !== '' && !stdout.startsWith('Z');
@@ -34,7 +34,7 @@ test.each(['SIGINT', 'SIGKILL'] as const)(
       '#!/bin/sh',
       'sleep 600 &',
       'child=$!',
-      // Leaves the group of its parent, as servers do that go into the background.
+      // Leaves the parent's process group, like a server that daemonizes.
       'if command -v setsid > /dev/null; then setsid sleep 600 & else sleep 600 & fi',
       `echo "$TMPDIR" > ${disk}`,
       `echo "$$ $child $!" >> ${started}`,

@@ -1,21 +1,19 @@
-/**
- * `quorate test`: one's own program under faults, answered by the tool `test_implementation`.
- */
+/** `quorate test`: tests the user's program with fault injection, using the tool `test_implementation`. */
 
 import type { Command } from 'commander';
 import { withNotes } from '../../../kernel/verdict.ts';
 import { inputSchemaOf, type JsonSchema } from '../../../runtime/registry/json-schema.ts';
-import type { Session } from '../context.ts';
+import type { CommandContext } from '../context.ts';
 import { addCommand, type Examples } from '../help.ts';
 import { applyAssignments } from '../input/assignments.ts';
-import { repeatTrial } from '../input/earlier-trial.ts';
 import { type FieldFlags, fieldAssignments } from '../input/field-flags.ts';
 import { repeatable } from '../input/repeatable.ts';
-import { wordsOf } from '../input/shell-words.ts';
-import { trialForReaders } from '../render/trial.ts';
+import { loadReplayInput } from '../input/replay-input.ts';
+import { splitShellWords } from '../input/shell-words.ts';
+import { withoutReplay } from '../render/test-run.ts';
 import { renderTrialJunit } from '../render/trial-junit.ts';
-import { answerCall } from './answer-call.ts';
-import { type AnswerFile, answerFiles, type FileFlags, writeAnswerFiles, writeText } from './answer-files.ts';
+import { type FileFlags, type OutputFile, outputFiles, writeOutputFiles, writeText } from './output-files.ts';
+import { runCall } from './run-call.ts';
 
 const FIELDS = {
   workload: 'workload',
@@ -33,7 +31,7 @@ const FIELDS = {
   shrink: 'shrink',
 } as const;
 
-/** Flags for files, with the member of the answer that holds each, and what the tool calls it. */
+/** `FILES` maps each output flag to its result field; `INCLUDED` maps that field to its `include` value. */
 const FILES = { html: 'page_html', history: 'recorded', log: 'log' } as const;
 const INCLUDED: Readonly<Record<string, string>> = { page_html: 'page_html', recorded: 'history', log: 'log' };
 
@@ -49,111 +47,116 @@ interface TestFlags extends FieldFlags<typeof FIELDS>, FileFlags<typeof FILES> {
 
 const DESCRIPTION =
   'Starts your program as a cluster, injects faults while clients use it, and reports which guarantee ' +
-  'was violated, during which fault. The program is a node that speaks the protocol of Maelstrom: a JSON message a line on ' +
-  'standard input and output. Put -- before the program if it has options of its own.\n\n' +
-  'The default faults are succession,pause,cut for lin-kv nodes and cut,pause otherwise, as far as they fit into the run. ' +
-  'A default lin-kv run has time only for the succession; the summary names the kinds that were left out.\n\n' +
+  'was violated, and under which fault. The program is a node that implements the Maelstrom protocol: one JSON message per line on ' +
+  'standard input and output. Put -- before the program if it takes options.\n\n' +
+  'The default faults are succession,pause,partition for lin-kv nodes and partition,pause otherwise, as many as fit in the run. ' +
+  'A default lin-kv run has time only for succession (repeated leader changes); the summary names the faults that were skipped.\n\n' +
   'Exit codes: 0 no violation, 1 violation, 2 bad input, 3 no verdict (e.g. too little was exercised), 70 internal error.';
 
 const EXAMPLES: Examples = [
   ['quorate test ./raft.py', 'a key-value store on 5 nodes, with partitions that force new leaders'],
-  ['quorate test ./gossip --workload broadcast --nodes 25 --latency 100', 'messages that spread'],
-  ['quorate test --store etcd --nodes 3', 'a real store, to see how it looks'],
+  ['quorate test ./gossip --workload broadcast --nodes 25 --latency 100', 'a broadcast workload on 25 nodes'],
+  ['quorate test --store etcd --nodes 3', 'try it on a real store'],
   [
     'quorate test --nodes 3 --server "./kv --port {port} --peers {peers}" --client "./client.py {address}"',
-    'a store of your own, with a client of twenty lines',
+    'your own store, with a short client script',
   ],
-  ['quorate test ./raft.py --runs 5 --json > failing.json', 'how often it fails'],
-  ['quorate test --replay failing.json', 'the same faults again'],
-  ['quorate test --faults none -- java -jar node.jar --verbose', 'a program with options of its own'],
+  ['quorate test ./raft.py --runs 5 --json > failing.json', 'measure how often it fails'],
+  ['quorate test --replay failing.json', 'replay the same faults'],
+  ['quorate test --faults none -- java -jar node.jar --verbose', 'a program that takes options'],
 ];
 
-export function addTestCommand(program: Command, commandLine: Session): void {
+export function addTestCommand(program: Command, cli: CommandContext): void {
   addCommand(program, 'test', {
-    summary: 'test your own program under faults',
+    summary: 'test your own program with fault injection',
     description: DESCRIPTION,
     examples: EXAMPLES,
   })
-    .argument('[program...]', 'the command of a node, e.g. ./raft.py')
-    .option('--server <command>', 'a store of your own instead: ./kv --port {port} --peers {peers}')
-    .option('--client <command>', 'its client: takes an operation a line, and answers an outcome a line')
-    .option('--store <name>', 'or a store that is installed here: etcd, redis')
+    .argument('[program...]', 'the command that starts a node, e.g. ./raft.py')
+    .option('--server <command>', 'test your own store instead, e.g. ./kv --port {port} --peers {peers}')
+    .option('--client <command>', 'client for --server: reads one operation per line and writes one outcome per line')
+    .option('--store <name>', 'test a locally installed store instead: etcd, redis')
     .option('-w, --workload <name>', 'lin-kv, broadcast, g-set, g-counter, pn-counter, kafka, unique-ids, echo, txn-…')
     .option('-n, --nodes <count>', 'number of nodes; default 5')
     .option(
       '--faults <kinds>',
-      'none, or some of cut,one-way,bridge,succession,loss,delay,duplicate,pause,kill; each must take effect',
+      'none, or a list of partition,one-way,bridge,succession,loss,delay,duplicate,pause,kill; each must take effect',
     )
     .option(
       '--seconds <count>',
-      'how long clients work after the first success; default up to 7, or as long as --faults need',
+      'workload duration after the first success; default up to 7, or as long as --faults requires',
     )
     .option('--latency <ms>', 'mean latency between nodes; default 0, or 10 between servers')
-    .option('--clients <count>', 'clients at the same time; default 20, or 9 for servers')
-    .option('--rate <count>', 'operations a second, all clients together; default 200')
-    .option('-c, --consistency <name>', 'what transactions promise; default strict-serializable')
+    .option('--clients <count>', 'number of concurrent clients; default 20, or 9 for servers')
+    .option('--rate <count>', 'total operations per second; default 200')
+    .option('-c, --consistency <name>', 'the isolation level to check; default strict-serializable')
     .option(
       '--majority-for <answers>',
-      'all; writes if leases allow local reads; none for a single primary; default all',
+      'operations that require a majority: all; writes if leases allow local reads; none for a single primary; default all',
     )
     .option(
       '--speed <times>',
-      'faster clocks for programs that wait by timers, e.g. 4; needs libfaketime, not for Go or Java',
+      'clock speedup for timer-driven programs, e.g. 4; requires libfaketime and does not work for Go or Java',
     )
-    .option('--runs <count>', 'repeat with other seeds, and tell how many runs fail')
-    .option('--seed <number>', 'of everything random on our side')
-    .option('--shrink', 'find the fewest faults and cut links that still break it')
-    .option('--replay <file>', 'the same test with the same faults again, from an answer saved with --json')
+    .option('--runs <count>', 'repeat with different seeds, and report how many runs fail')
+    .option('--seed <number>', 'random seed for workload and faults')
+    .option('--shrink', 'find the fewest faults and partitioned links that still cause the violation')
+    .option('--replay <file>', 'rerun a test with the same faults, from a result saved with --json')
     .option(
-      '--set <member=value>',
+      '--set <field=value>',
       'another input field, e.g. keys=2 or expect_failover=false; repeatable',
       repeatable,
       [],
     )
-    .option('--html <file>', 'write a page with the verdict, the findings and the history')
-    .option('--history <file>', 'write what the clients saw, for quorate check')
+    .option('--html <file>', 'write an HTML page with the verdict, the findings and the history')
+    .option('--history <file>', 'write the client history, for quorate check')
     .option('--log <file>', 'write the log of all nodes')
-    .option('--junit <file>', 'write results for a CI server')
-    .option('--json', 'print the answer as an agent gets it')
-    .action((words: string[], flags: TestFlags) => runTest(commandLine, words, flags));
+    .option('--junit <file>', 'write a JUnit XML report')
+    .option('--json', 'print the result as JSON, as an agent receives it')
+    .action((programArgs: string[], flags: TestFlags) => runTest(cli, programArgs, flags));
 }
 
-async function runTest(commandLine: Session, words: readonly string[], flags: TestFlags): Promise<void> {
-  const tool = commandLine.registry.find('test_implementation');
-  const files = answerFiles(FILES, flags);
+async function runTest(cli: CommandContext, programArgs: readonly string[], flags: TestFlags): Promise<void> {
+  const tool = cli.registry.find('test_implementation');
+  const files = outputFiles(FILES, flags);
   const schema = inputSchemaOf(tool);
-  const asked = inputOf(words, flags, files, schema);
-  const { stdin } = commandLine.terminal;
+  const request = inputOf(programArgs, flags, files, schema);
+  const { stdin } = cli.terminal;
   const { input, notes } =
     flags.replay === undefined
-      ? { input: asked, notes: [] }
-      : await repeatTrial(flags.replay, stdin.chunks, asked, schema);
-  const startMs = commandLine.terminal.nowMs();
-  const code = await answerCall(commandLine, tool, input, {
+      ? { input: request, notes: [] }
+      : await loadReplayInput(flags.replay, stdin.chunks, request, schema);
+  const startMs = cli.terminal.nowMs();
+  const code = await runCall(cli, tool, input, {
     json: flags.json === true,
-    shown: async (answer, executor) => {
-      const { terminal } = commandLine;
+    postProcess: async (result, executor) => {
+      const { terminal } = cli;
       const seconds = (terminal.nowMs() - startMs) / 1_000;
-      const noted = withNotes({ ...answer, summary: String(answer.summary) }, notes);
-      const report = renderTrialJunit(noted, `quorate test ${words.join(' ')}`.trim(), seconds);
+      const annotated = withNotes({ ...result, summary: String(result.summary) }, notes);
+      const report = renderTrialJunit(annotated, `quorate test ${programArgs.join(' ')}`.trim(), seconds);
       if (flags.junit !== undefined) await writeText(flags.junit, report, terminal);
-      const shown = await writeAnswerFiles(noted, files, executor, terminal);
-      return flags.json === true ? shown : trialForReaders(shown);
+      const remaining = await writeOutputFiles(annotated, files, executor, terminal);
+      return flags.json === true ? remaining : withoutReplay(remaining);
     },
   });
-  commandLine.setExitCode(code);
+  cli.setExitCode(code);
 }
 
-function inputOf(words: readonly string[], flags: TestFlags, files: readonly AnswerFile[], schema: JsonSchema): object {
-  const asked = applyAssignments({}, [...fieldAssignments(FIELDS, flags), ...flags.set], schema) as {
+function inputOf(
+  programArgs: readonly string[],
+  flags: TestFlags,
+  files: readonly OutputFile[],
+  schema: JsonSchema,
+): object {
+  const request = applyAssignments({}, [...fieldAssignments(FIELDS, flags), ...flags.set], schema) as {
     include?: unknown;
   };
-  const included = [asked.include ?? [], files.map(({ member }) => INCLUDED[member])].flat();
+  const included = [request.include ?? [], files.map(({ field: member }) => INCLUDED[member])].flat();
   return {
-    ...asked,
-    ...(words.length > 0 && { program: words }),
-    ...(flags.server !== undefined && { server: wordsOf(flags.server) }),
-    ...(flags.client !== undefined && { client: wordsOf(flags.client) }),
+    ...request,
+    ...(programArgs.length > 0 && { program: programArgs }),
+    ...(flags.server !== undefined && { server: splitShellWords(flags.server) }),
+    ...(flags.client !== undefined && { client: splitShellWords(flags.client) }),
     ...(flags.faults !== undefined && { faults: faultsOf(flags.faults) }),
     ...(files.length > 0 && { include: [...new Set(included)] }),
   };

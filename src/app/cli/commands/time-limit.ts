@@ -1,6 +1,4 @@
-/**
- * The time limit of calls that read files: longer for large files, and longer than a host would wait.
- */
+/** The time limit for calls that read files. It grows with the file size and may exceed a host's timeout. */
 import { statSync } from 'node:fs';
 import { fail } from '../../../kernel/failure.ts';
 import { TIME_LIMIT_MS_MAX } from '../../../runtime/schemas/answer.ts';
@@ -8,18 +6,18 @@ import { TIME_LIMIT_MS_MAX } from '../../../runtime/schemas/answer.ts';
 const BYTES_PER_MS = 1000;
 
 /**
- * The limit `asked` for with --time-limit-ms, or one that fits the size of the files. Reading takes a small part of it,
- * so a large file is read to its end, and a hard one does not run forever.
+ * The value of --time-limit-ms, or a default based on the file size. Reading takes only a small part of the default, so
+ * a large file is read in full while a hard instance still terminates.
  */
-export function timeLimitMs(asked: string | undefined, bytes: number): number {
-  if (asked === undefined) return TIME_LIMIT_MS_MAX + Math.ceil(bytes / BYTES_PER_MS);
-  const limitMs = Number(asked);
+export function timeLimitMs(requested: string | undefined, bytes: number): number {
+  if (requested === undefined) return TIME_LIMIT_MS_MAX + Math.ceil(bytes / BYTES_PER_MS);
+  const limitMs = Number(requested);
   if (Number.isSafeInteger(limitMs) && limitMs > 0) return limitMs;
   return fail('input/invalid', {
     message: 'the time limit is not a number of milliseconds',
     path: '--time-limit-ms',
-    received: JSON.stringify(asked),
-    expected: 'a whole number, 1 or more',
+    received: JSON.stringify(requested),
+    expected: 'an integer of at least 1',
     nextStep: 'For ten minutes: --time-limit-ms 600000',
   });
 }

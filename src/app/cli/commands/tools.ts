@@ -1,6 +1,4 @@
-/**
- * `quorate tools`: lists the tools, or describes one with its parameters, answer and examples.
- */
+/** `quorate tools`: lists the tools, or describes one tool with its parameters, result fields and examples. */
 import type { Command } from 'commander';
 import { callCommand } from '../../../runtime/registry/call-command.ts';
 import { describeTool, type ToolExample } from '../../../runtime/registry/define-tool.ts';
@@ -22,15 +20,15 @@ interface ToolsFlags {
 export function addToolsCommand(program: Command, { registry, terminal }: CommandLine): void {
   addCommand(program, 'tools', {
     summary: 'list the tools, or describe one',
-    description: 'Lists the tools. With a name, shows the parameters and the answer of that tool, with examples.',
+    description: 'Lists the tools. With a name, shows the parameters and result fields of that tool, with examples.',
     examples: [
-      ['quorate tools', 'the list'],
-      ['quorate tools analyze_quorum', 'all parameters of one tool'],
-      ["quorate tools analyze_quorum --json | jq '.inputSchema'", 'its JSON Schema'],
+      ['quorate tools', 'list the tools'],
+      ['quorate tools analyze_quorum', 'show all parameters of one tool'],
+      ["quorate tools analyze_quorum --json | jq '.inputSchema'", 'print its JSON Schema'],
     ],
   })
     .argument('[tool]', 'name of a tool')
-    .option('--answer', 'every field of the answer, also those within others')
+    .option('--answer', 'show every result field, including nested fields')
     .option('--json', 'print names, descriptions and JSON Schemas')
     .action((name: string | undefined, { json, answer }: ToolsFlags) => {
       const page = pageFor(terminal.out, terminal.environment);
@@ -45,7 +43,7 @@ export function addToolsCommand(program: Command, { registry, terminal }: Comman
         terminal.out.write(
           tool === undefined
             ? renderToolList(registry.tools, page)
-            : renderTool(tool, answer === true ? 'whole' : 'short', page),
+            : renderTool(tool, answer === true ? 'all' : 'top-level', page),
         );
       }
     });
@@ -70,8 +68,8 @@ function renderToolList(tools: readonly AnyTool[], page: Page): string {
   return `${[...(table ?? plain), '', '`quorate tools NAME` describes a tool; `quorate call NAME` calls it.'].join('\n')}\n`;
 }
 
-/** `answer`: how much of the fields of its answer. */
-export function renderTool(tool: AnyTool, answer: 'none' | 'short' | 'whole', page: Page): string {
+/** `resultFields` selects which result fields are listed. */
+export function renderTool(tool: AnyTool, resultFields: 'none' | 'top-level' | 'all', page: Page): string {
   const inner = narrower(page);
   const section = (title: string, lines: readonly string[]): string[] => [
     page.paint('heading', title),
@@ -87,9 +85,9 @@ export function renderTool(tool: AnyTool, answer: 'none' | 'short' | 'whole', pa
     ...wrapText(`Not for ${tool.notFor}.`, page.columns),
     '',
     ...section('Parameters', renderRows(schemaRows(inputSchemaOf(tool)), 'required', 'optional', inner)),
-    ...(answer === 'none'
+    ...(resultFields === 'none'
       ? []
-      : section('Answer', renderRows(answerRows(tool, answer === 'whole'), '', 'where it applies', inner))),
+      : section('Result', renderRows(resultRows(tool, resultFields === 'all'), '', 'if applicable', inner))),
     ...section(
       'Examples',
       tool.examples.flatMap((example) => renderExample(tool.name, example)),
@@ -99,9 +97,9 @@ export function renderTool(tool: AnyTool, answer: 'none' | 'short' | 'whole', pa
   return `${lines.join('\n')}\n`;
 }
 
-/** Evidence and references have the same members in every answer, so those are omitted. */
-function answerRows(tool: AnyTool, isWhole: boolean): SchemaRow[] {
-  const omitted = isWhole ? /^(?:evidence|references)\[\]/ : /[.[]/;
+/** Evidence and references have the same fields in every result, so their nested fields are omitted. */
+function resultRows(tool: AnyTool, includeNested: boolean): SchemaRow[] {
+  const omitted = includeNested ? /^(?:evidence|references)\[\]/ : /[.[]/;
   return schemaRows(outputSchemaOf(tool)).filter(({ path }) => !omitted.test(path));
 }
 

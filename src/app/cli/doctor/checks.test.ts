@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { checkStateDirectory } from './checks.ts';
 
 test.runIf(process.platform === 'linux')(
-  'a state directory under /proc is a problem, not an endless wait',
+  'reports a state directory under /proc as a problem instead of hanging',
   async () => {
     expect(await checkStateDirectory('/proc/quorate')).toEqual({
       status: 'problem',

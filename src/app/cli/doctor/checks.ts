@@ -17,7 +17,7 @@ export interface CheckResult {
   readonly nextStep?: string;
 }
 
-/** As in package.json, `engines`. */
+/** Must match `engines` in package.json. */
 const NODE_VERSION_MIN = [20, 19] as const;
 const SERVER_TIMEOUT_MS = 5_000;
 
@@ -65,7 +65,7 @@ export async function checkWorkers(registry: ToolRegistry, createExecutor: () =>
         return { status: 'problem', subject, detail, nextStep: outcome.failure.nextStep };
       }
     }
-    return { status: 'ok', subject, detail: `${calls.length} calls answered` };
+    return { status: 'ok', subject, detail: `${calls.length} calls succeeded` };
   } finally {
     await executor.close();
   }
@@ -83,7 +83,7 @@ export function checkProgram(
   return { status: 'absent', subject, detail: 'not on the PATH; optional' };
 }
 
-/** Asks a running server for its health. */
+/** Queries the health endpoint of a running server. */
 export async function checkServer(url: string): Promise<CheckResult> {
   const subject = `Server ${url}`;
   const nextStep = 'Start it with `quorate serve --http PORT`, and use the address that it prints.';
@@ -91,8 +91,8 @@ export async function checkServer(url: string): Promise<CheckResult> {
     const health = new URL('/healthz', url);
     const response = await fetch(health, { signal: AbortSignal.timeout(SERVER_TIMEOUT_MS) });
     await response.body?.cancel();
-    if (response.ok) return { status: 'ok', subject, detail: `answers ${response.status} at ${health.pathname}` };
-    return { status: 'problem', subject, detail: `answers ${response.status} at ${health.pathname}`, nextStep };
+    if (response.ok) return { status: 'ok', subject, detail: `returned ${response.status} at ${health.pathname}` };
+    return { status: 'problem', subject, detail: `returned ${response.status} at ${health.pathname}`, nextStep };
   } catch (error) {
     return { status: 'problem', subject, detail: reasonOf(error), nextStep };
   }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { checkHosts } from './hosts.ts';
 
-test('hosts that start quorate, and one that no longer finds it', () => {
+test('reports configured hosts, and flags a host whose program has moved', () => {
   const home = mkdtempSync(join(tmpdir(), 'quorate-doctor-'));
   const program = join(home, 'quorate.mjs');
   const settings = (...args: string[]): string =>

@@ -1,6 +1,6 @@
 /**
- * Checks that the MCP hosts that start quorate still find it. If the checkout was moved or Node removed, only their
- * logs would show it.
+ * Checks that the paths in each MCP host's quorate entry still exist. If the checkout was moved or Node was removed,
+ * only the host's logs would show it.
  */
 import { existsSync } from 'node:fs';
 import { isAbsolute } from 'node:path';
@@ -15,8 +15,8 @@ import type { CheckResult } from './checks.ts';
 export function checkHosts(machine: Machine): readonly CheckResult[] {
   return Object.entries(HOSTS).flatMap(([name, host]): CheckResult[] => {
     const file = hostFile(host, machine);
-    const present = attempt(() => readExistingServer(host, file, 'quorate'));
-    const { command, args } = (present.ok ? (present.value ?? {}) : {}) as Partial<Readonly<Record<string, unknown>>>;
+    const entry = attempt(() => readExistingServer(host, file, 'quorate'));
+    const { command, args } = (entry.ok ? (entry.value ?? {}) : {}) as Partial<Readonly<Record<string, unknown>>>;
     if (typeof command !== 'string') return [];
     const paths = [command, ...(Array.isArray(args) ? args.slice(0, 1) : [])];
     const missing = paths.find((path) => typeof path === 'string' && isAbsolute(path) && !existsSync(path));

@@ -44,7 +44,7 @@ describe('values', () => {
     expect(apply(assignment)).toEqual(expected);
   });
 
-  test('later ones win, and lay themselves over what was there', () => {
+  test('later assignments win and are merged into existing values', () => {
     expect(apply('network.latency_ms=5', 'network.label=x', 'network.latency_ms=6')).toEqual({
       network: { latency_ms: 6, label: 'x' },
     });
@@ -54,14 +54,14 @@ describe('values', () => {
     });
   });
 
-  test('the input that was given is not changed', () => {
+  test('does not mutate the input', () => {
     const input = { network: { latency_ms: 1 } };
     expect(applyAssignments(input, ['network.latency_ms=2'], schema)).toEqual({ network: { latency_ms: 2 } });
     expect(input).toEqual({ network: { latency_ms: 1 } });
   });
 });
 
-describe('refusals', () => {
+describe('invalid assignments', () => {
   test.each(['nodes', '=5', '.nodes=5', 'network..x=1', 'zones[1].id=x', 'zones[]=1'])('%s', (assignment) => {
     const outcome = attempt(() => applyAssignments({ zones: [] }, [assignment], schema));
     expect(outcome).toMatchObject({
@@ -70,19 +70,19 @@ describe('refusals', () => {
     });
   });
 
-  test('a JSON object that is none', () => {
+  test('rejects a malformed JSON object', () => {
     const outcome = attempt(() => applyAssignments({}, ['{"nodes":5'], schema));
     expect(outcome).toMatchObject({ ok: false, failure: { code: 'input/unparsable' } });
   });
 
-  test('only an object can be added to', () => {
+  test('rejects input that is not an object', () => {
     expect(attempt(() => applyAssignments([1], ['nodes=5'], schema))).toMatchObject({
       ok: false,
       failure: { code: 'input/invalid', received: '[1]' },
     });
   });
 
-  test('keys that reach a prototype elsewhere stay ordinary keys here', () => {
+  test('treats prototype pollution keys as ordinary keys', () => {
     const input = apply('__proto__.polluted=1', 'constructor.prototype.polluted=1') as object;
     expect(Object.keys(input)).toEqual(['__proto__', 'constructor']);
     expect(({} as Record<string, unknown>).polluted).toBeUndefined();

@@ -1,8 +1,8 @@
 /**
  * Applies `key=value` arguments to an input: `nodes=5`, `network_assumptions.latency_ms=5`, `nodes[2].capacity=1000`.
  *
- * The schema decides how a value is read: as text if it expects a string, otherwise as JSON if it is valid JSON. This
- * does not validate the input; the tool checks it like an agent's.
+ * The schema determines how a value is parsed: as a string if the schema expects one, otherwise as JSON if possible.
+ * The input is not validated here; the tool validates it as it would for an agent.
  */
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import type { JsonSchema } from '../../../runtime/registry/json-schema.ts';
@@ -11,7 +11,8 @@ import { parseJson } from './parse-json.ts';
 type Container = Record<string, unknown> | unknown[];
 
 /**
- * A copy of `input` with every assignment applied in order. An argument may also be a JSON object with several members.
+ * Returns a copy of `input` with the assignments applied in order. An argument may also be a JSON object with several
+ * fields.
  */
 export function applyAssignments(input: unknown, assignments: readonly string[], schema: JsonSchema): unknown {
   if (assignments.length === 0) return input;
@@ -19,20 +20,20 @@ export function applyAssignments(input: unknown, assignments: readonly string[],
   if (!isContainer(root) || Array.isArray(root)) return failOnRoot(input);
   for (const assignment of assignments) {
     if (assignment.startsWith('{')) {
-      const members = Object.entries(parseJson(assignment, 'an argument') as object);
-      for (const [key, value] of members) setMember(root, key, value, assignment);
+      const entries = Object.entries(parseJson(assignment, 'an argument') as object);
+      for (const [key, value] of entries) setOwn(root, key, value, assignment);
       continue;
     }
     const { path, text } = splitAssignment(assignment);
-    const target = path.reduce<JsonSchema | undefined>(memberSchema, schema);
+    const target = path.reduce<JsonSchema | undefined>(childSchema, schema);
     assign(root, path, readValue(text, target), assignment);
   }
   return root;
 }
 
 /**
- * The value of the text for `schema`. Text that does not fit stays text, which the tool then refuses; so do integers
- * that would be rounded, such as 64-bit keys and hashes.
+ * Parses a value for `schema`. Text that does not parse stays a string, which the tool then rejects. Integers that
+ * would lose precision, such as 64-bit keys and hashes, also stay strings.
  */
 export function readValue(text: string, schema: JsonSchema | undefined): unknown {
   if (schema?.type === 'string') return text;
@@ -40,7 +41,7 @@ export function readValue(text: string, schema: JsonSchema | undefined): unknown
     const value: unknown = JSON.parse(text);
     return /^-?\d+$/.test(text) && String(value) !== text ? text : value;
   } catch {
-    // A list of one needs no brackets: `paths=node1.log`.
+    // A single-item list needs no brackets: `paths=node1.log`.
     const isListOfText = schema?.type === 'array' && (schema.items as JsonSchema | undefined)?.type === 'string';
     return isListOfText && !/^\s*[[{]/.test(text) ? [text] : text;
   }
@@ -53,7 +54,7 @@ function splitAssignment(assignment: string): { readonly path: readonly string[]
   return path.includes('') ? failOnAssignment(assignment) : { path, text };
 }
 
-function memberSchema(schema: JsonSchema | undefined, key: string): JsonSchema | undefined {
+function childSchema(schema: JsonSchema | undefined, key: string): JsonSchema | undefined {
   if (schema?.type === 'array') return schema.items as JsonSchema | undefined;
   const properties = (schema?.properties ?? {}) as Readonly<Record<string, JsonSchema>>;
   if (Object.hasOwn(properties, key)) return properties[key];
@@ -64,22 +65,20 @@ function memberSchema(schema: JsonSchema | undefined, key: string): JsonSchema |
 function assign(root: Container, path: readonly string[], value: unknown, assignment: string): void {
   let container = root;
   for (const [index, key] of path.slice(0, -1).entries()) {
-    const existing = ownMember(container, key);
+    const existing = getOwn(container, key);
     const next = isContainer(existing) ? existing : isIndex(path[index + 1]) ? [] : {};
-    if (next !== existing) setMember(container, key, next, assignment);
+    if (next !== existing) setOwn(container, key, next, assignment);
     container = next;
   }
-  setMember(container, path.at(-1) ?? '', value, assignment);
+  setOwn(container, path.at(-1) ?? '', value, assignment);
 }
 
-function ownMember(container: Container, key: string): unknown {
+function getOwn(container: Container, key: string): unknown {
   return Object.hasOwn(container, key) ? (container as Record<string, unknown>)[key] : undefined;
 }
 
-/**
- * Defines the property instead of setting it, so that `__proto__` becomes an ordinary key, which the tool then refuses.
- */
-function setMember(container: Container, key: string, value: unknown, assignment: string): void {
+/** Uses defineProperty so that `__proto__` becomes an ordinary key, which the tool then rejects. */
+function setOwn(container: Container, key: string, value: unknown, assignment: string): void {
   if (Array.isArray(container) && !(isIndex(key) && Number(key) <= container.length))
     failOnIndex(container, assignment);
   Object.defineProperty(container, key, { value, enumerable: true, configurable: true, writable: true });
@@ -107,7 +106,7 @@ function failOnIndex(list: readonly unknown[], assignment: string): never {
     message: `the list has ${list.length} items so far, and items must be added in order`,
     received: renderReceived(assignment),
     expected: `an index from 0 to ${list.length}`,
-    nextStep: 'Number the items from 0 without gaps, or give the whole list as JSON: key=[...]',
+    nextStep: 'Number the items from 0 without gaps, or pass the whole list as JSON: key=[...]',
   });
 }
 
@@ -116,6 +115,6 @@ function failOnRoot(input: unknown): never {
     message: 'key=value can only be added to an object',
     received: renderReceived(input),
     expected: 'an object',
-    nextStep: 'Give an object with --input, or leave out the key=value arguments.',
+    nextStep: 'Pass an object with --input, or omit the key=value arguments.',
   });
 }

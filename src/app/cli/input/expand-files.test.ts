@@ -16,16 +16,16 @@ test.each([
   ['/*/c.log', ['n2/c.log']],
   ['/?.log', ['a.log', 'b.log']],
   ['/b.log', ['b.log']],
-])('%j names %j', (source, names) => {
+])('expands %j to %j', (source, names) => {
   expect(expandFiles([folder + source], 'logs')).toEqual(names.map((name) => join(folder, name)));
 });
 
-test('nothing found is said', () => {
+test('fails if nothing matches', () => {
   const outcome = attempt(() => expandFiles([`${folder}/*.txt`], 'logs'));
   expect(outcome).toMatchObject({ ok: false, failure: { code: 'input/missing', expected: 'logs' } });
 });
 
-test('signs of regular expressions stand for themselves', () => {
+test('treats regular expression metacharacters literally', () => {
   expect(globMatcher('a+(b).log')('a+(b).log')).toBe(true);
   expect(globMatcher('a.log')('aXlog')).toBe(false);
 });

@@ -1,10 +1,10 @@
 /**
- * Flags that are fields of a tool's input. A command lists them once, as `{ maxTerm: 'bounds.max_term' }`: the flag as
- * commander names it, and the path of the field.
+ * Flags that map to a tool's input fields. A command declares them once, e.g. `{ maxTerm: 'bounds.max_term' }`: the key
+ * is commander's name for the flag, and the value is the field path.
  */
 export type FieldFlags<Paths> = { readonly [Flag in keyof Paths]?: string | true | undefined };
 
-/** The given ones as `key=value`, for `applyAssignments`. */
+/** Converts the flags that are set to `key=value` strings for `applyAssignments`. */
 export function fieldAssignments<Paths extends Readonly<Record<string, string>>>(
   paths: Paths,
   flags: FieldFlags<Paths>,

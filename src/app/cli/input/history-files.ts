@@ -1,6 +1,6 @@
 /**
- * The histories among the files that the user names. In a folder of Jepsen's store `history.edn` is the history: the
- * text, the log and the results that lie beside it say the same again, or are none.
+ * Selects the histories among the files that the user specified. In a Jepsen store folder, `history.edn` is the
+ * history; the text dump, log and results next to it are duplicates or not histories.
  */
 import { statSync } from 'node:fs';
 import { basename, dirname, extname } from 'node:path';
@@ -9,7 +9,10 @@ import { STANDARD_INPUT } from './read-input.ts';
 
 export interface HistoryFile {
   readonly path: string;
-  /** The user named it, or its name marks it as a history. Other files of a folder may be skipped if they are none. */
+  /**
+   * Whether the user specified the file or its name marks it as a history. Other files in a folder are skipped if they
+   * are not histories.
+   */
   readonly isExpected: boolean;
 }
 
@@ -19,7 +22,7 @@ export interface HistoryFiles {
   readonly skipped: readonly string[];
 }
 
-/** The first that is there is the history of its folder. */
+/** In priority order: the first name that exists is the folder's history. */
 const NAMES = ['history.edn', 'history.jsonl', 'history.json', 'history.csv', 'history.txt', 'jepsen.log'];
 
 const EXTENSIONS: ReadonlySet<string> = new Set(['.edn', '.jsonl', '.ndjson', '.csv', '.tsv']);
@@ -33,7 +36,7 @@ export function historyFiles(sources: readonly string[]): HistoryFiles {
     const isFolder = source !== STANDARD_INPUT && statSync(source, { throwIfNoEntry: false })?.isDirectory() === true;
     const files = expandFiles([source], 'histories');
     for (const path of files) seen.add(path);
-    for (const path of isFolder ? historiesAmong(files) : files) {
+    for (const path of isFolder ? selectHistories(files) : files) {
       found.set(path, { path, isExpected: !isFolder || isHistoryName(path) || found.get(path)?.isExpected === true });
     }
   }
@@ -54,7 +57,7 @@ function isPeer(file: string, history: string): boolean {
   return isHistoryName(file) && extname(nameOf(file)) === extname(nameOf(history));
 }
 
-export function historiesAmong(files: readonly string[]): readonly string[] {
+export function selectHistories(files: readonly string[]): readonly string[] {
   const histories = new Map<string, string>();
   for (const name of NAMES) {
     for (const file of files) {
@@ -63,7 +66,7 @@ export function historiesAmong(files: readonly string[]): readonly string[] {
     }
   }
   return files.filter((file) => {
-    // Logs of the nodes lie in folders of their own below.
+    // Node logs are in subfolders, so search upward for a folder with a history.
     for (let folder = dirname(file); ; folder = dirname(folder)) {
       const history = histories.get(folder);
       if (history !== undefined) return history === file || isPeer(file, history);

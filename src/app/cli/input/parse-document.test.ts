@@ -10,24 +10,26 @@ const failureOf = (text: string, source = 'standard input') =>
 test.each([
   ['JSON', '{"nodes": ["a", "b"], "availability": 0.99}'],
   ['YAML', '# Ours\nnodes:\n  - a\n  - b\navailability: 0.99\n'],
-  ['YAML of Windows', '---\r\nnodes: [a, b]\r\navailability: 0.99\r\n'],
+  ['YAML with CRLF line endings', '---\r\nnodes: [a, b]\r\navailability: 0.99\r\n'],
 ])('%s gives the same input', async (_, text) => {
   expect(await parseDocument(text, 'standard input')).toEqual({ nodes: ['a', 'b'], availability: 0.99 });
 });
 
 test.each([
-  ['nodes: 5\n  quorum: 3\n', /is not YAML: line 1, column \d+$/],
-  ['nodes: 5\nnodes: 7\n', /is not YAML: line 2, column 1$/],
-  ['nodes: !count 5\n', /is not YAML: line 1, column 8$/],
-  ['a: 1\n---\nb: 2\n', /is not YAML: line 2, column 1$/],
-  ['{"nodes": 5,}', /is not JSON: line 1, column 13$/],
-  ['nodes = 5\n', /is not JSON: line 1, column 1$/],
-  ['', /is not JSON: line 1, column 1$/],
-])('%j is refused by place', async (text, message) => {
+  ['nodes: 5\n  quorum: 3\n', /is not valid YAML: line 1, column \d+$/],
+  ['nodes: 5\nnodes: 7\n', /is not valid YAML: line 2, column 1$/],
+  ['nodes: !count 5\n', /is not valid YAML: line 1, column 8$/],
+  ['a: 1\n---\nb: 2\n', /is not valid YAML: line 2, column 1$/],
+  ['{"nodes": 5,}', /is not valid JSON: line 1, column 13$/],
+  ['nodes = 5\n', /is not valid JSON: line 1, column 1$/],
+  ['', /is not valid JSON: line 1, column 1$/],
+])('rejects %j and reports the position', async (text, message) => {
   expect((await failureOf(text)).message).toMatch(message);
 });
 
-test('the name of a file says that it is YAML', async () => {
+test('a .yml or .yaml extension forces YAML', async () => {
   expect(await parseDocument('{nodes: 5,}', 'system.yml')).toEqual({ nodes: 5 });
-  expect((await failureOf('{nodes: 5', 'system.yaml')).message).toMatch(/^system.yaml is not YAML: line 1, column/);
+  expect((await failureOf('{nodes: 5', 'system.yaml')).message).toMatch(
+    /^system.yaml is not valid YAML: line 1, column/,
+  );
 });

@@ -1,21 +1,19 @@
-/**
- * Parses an input document: JSON, or YAML, as people write settings. Either fails with line, column and what was wrong.
- */
+/** Parses an input document as JSON or YAML. Errors report the line, the column and the reason. */
 import { fail } from '../../../kernel/failure.ts';
-import { describePlace, parseJson } from './parse-json.ts';
+import { describeSyntaxError, parseJson } from './parse-json.ts';
 
-/** What begins like JSON is meant to be JSON, unless its name says otherwise. */
+/** Input that starts like JSON is parsed as JSON, unless the file has a YAML extension. */
 const BEGINS_AS_JSON = /^\s*[[{"]/;
 const YAML_NAME = /\.ya?ml$/i;
 
 export async function parseDocument(text: string, source: string): Promise<unknown> {
   if (!YAML_NAME.test(source) && BEGINS_AS_JSON.test(text)) return parseJson(text, source);
   const { readYaml } = await import('./read-yaml.ts');
-  const { isCollection, fault, value } = readYaml(text);
+  const { isCollection, error: fault, value } = readYaml(text);
   if (!isCollection && !YAML_NAME.test(source)) return parseJson(text, source);
   if (fault === undefined) return value();
   return fail('input/unparsable', {
-    ...describePlace(text, fault.offset, source, 'YAML'),
+    ...describeSyntaxError(text, fault.offset, source, 'YAML'),
     expected: `YAML: ${fault.message}`,
   });
 }

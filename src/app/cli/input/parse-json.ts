@@ -2,34 +2,34 @@
  * Parses JSON; fails with line, column and what was expected there.
  */
 import { type Failure, fail } from '../../../kernel/failure.ts';
-import { findJsonFault } from './json-fault.ts';
+import { findJsonSyntaxError } from './json-syntax-error.ts';
 
-/** How much of the line to show on each side of the fault. */
+/** Number of characters to show on each side of the error. */
 const EXCERPT_RADIUS = 30;
 
-/** Parses `text`, which messages call `source`; its first line is line `firstLine` there. */
+/** Parses `text`. In messages, `source` names the input and lines are numbered from `firstLine`. */
 export function parseJson(text: string, source: string, firstLine = 1): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    return failOnFault(text, source, firstLine);
+    return failOnSyntaxError(text, source, firstLine);
   }
 }
 
-function failOnFault(text: string, source: string, firstLine: number): never {
-  const fault = findJsonFault(text) ?? { offset: text.length, expected: 'JSON' };
+function failOnSyntaxError(text: string, source: string, firstLine: number): never {
+  const error = findJsonSyntaxError(text) ?? { offset: text.length, expected: 'JSON' };
   return fail('input/unparsable', {
-    ...describePlace(text, fault.offset, source, 'JSON', firstLine),
-    expected: fault.expected,
+    ...describeSyntaxError(text, error.offset, source, 'JSON', firstLine),
+    expected: error.expected,
   });
 }
 
-/** Where the text stops being what it should be. */
-export function describePlace(
+/** Builds the failure details for a syntax error at `offset`. */
+export function describeSyntaxError(
   text: string,
   offset: number,
   source: string,
-  form: 'JSON' | 'YAML',
+  language: 'JSON' | 'YAML',
   firstLine = 1,
 ): Omit<Failure, 'code' | 'expected'> {
   const before = text.slice(0, offset);
@@ -38,13 +38,13 @@ export function describePlace(
   const line = firstLine + before.split('\n').length - 1;
   const column = offset - lineStart + 1;
   return {
-    message: `${source} is not ${form}: line ${line}, column ${column}`,
-    received: offset >= text.trimEnd().length ? 'the end of the text' : excerpt(text, offset, lineStart, lineEnd),
-    nextStep: 'Correct the text there. `quorate tools NAME` shows inputs that work.',
+    message: `${source} is not valid ${language}: line ${line}, column ${column}`,
+    received: offset >= text.trimEnd().length ? 'the end of the input' : excerpt(text, offset, lineStart, lineEnd),
+    nextStep: 'Fix the syntax error. `quorate tools NAME` shows valid example inputs.',
   };
 }
 
-/** The line around `offset`, with a mark before the fault. */
+/** The line around `offset`, with a marker before the error. */
 function excerpt(text: string, offset: number, lineStart: number, lineEnd: number): string {
   const end = lineEnd === -1 ? text.length : lineEnd;
   const before = text.slice(Math.max(lineStart, offset - EXCERPT_RADIUS), offset);

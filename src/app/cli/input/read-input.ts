@@ -7,7 +7,7 @@ import { FailureError, fail } from '../../../kernel/failure.ts';
 import { encodingOf } from '../../../runtime/runs/text-decoder.ts';
 import { shippedPath } from './shipped-path.ts';
 
-/** For a document, or a line of JSON lines. */
+/** Size limit for a document or for one JSON Lines record. */
 export const INPUT_BYTES_MAX = 16 * 1024 * 1024;
 
 export const STANDARD_INPUT = '-';
@@ -40,7 +40,7 @@ export async function* readLines(source: string, stdin: Chunks): AsyncGenerator<
   if (rest !== '') yield withoutReturn(rest);
 }
 
-/** The first bytes tell the encoding. */
+/** The encoding is detected from the first chunk. */
 async function* textOf(source: string, stdin: Chunks, onBytes?: (length: number) => void): AsyncGenerator<string> {
   let decoder: TextDecoder | undefined;
   for await (const chunk of chunksOf(source, stdin)) {
@@ -99,14 +99,14 @@ function failOnFile(path: string, error: unknown): never {
     message: `the input file ${REASONS[code] ?? `cannot be read (${code})`}`,
     received: JSON.stringify(path),
     expected: 'a file that can be read, or - for standard input',
-    nextStep: 'Check the path, or give - and pipe the text in.',
+    nextStep: 'Check the path, or pass - and pipe the text in.',
   });
 }
 
-function failOnSize(what: string): never {
+function failOnSize(subject: string): never {
   return fail('input/too_large', {
-    message: `${what} is too large`,
+    message: `${subject} is too large`,
     expected: `at most ${INPUT_BYTES_MAX} bytes`,
-    nextStep: 'Send less in one call; with --jsonl each line is its own call.',
+    nextStep: 'Send a smaller input; with --jsonl each line is its own call.',
   });
 }

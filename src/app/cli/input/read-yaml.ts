@@ -1,22 +1,20 @@
-/**
- * YAML with its faults. The library is loaded with this module, which most calls do without.
- */
+/** Parses YAML and reports the first error. This module is loaded lazily, since most calls do not need the library. */
 import { isCollection, parseDocument } from 'yaml';
 
-export interface YamlText {
-  /** Whether it is a list or a mapping: any line of text is YAML too. */
+export interface ParsedYaml {
+  /** Whether the document is a list or a mapping, since any plain line is also valid YAML. */
   readonly isCollection: boolean;
-  readonly fault: { readonly message: string; readonly offset: number } | undefined;
-  /** Only without a fault. */
+  readonly error: { readonly message: string; readonly offset: number } | undefined;
+  /** Valid only if there is no error. */
   readonly value: () => unknown;
 }
 
-export function readYaml(text: string): YamlText {
+export function readYaml(text: string): ParsedYaml {
   const document = parseDocument(text, { prettyErrors: false });
-  const [fault] = [...document.errors, ...document.warnings];
+  const [error] = [...document.errors, ...document.warnings];
   return {
     isCollection: isCollection(document.contents),
-    fault: fault && { message: fault.message, offset: fault.pos[0] },
+    error: error && { message: error.message, offset: error.pos[0] },
     value: () => document.toJS() as unknown,
   };
 }

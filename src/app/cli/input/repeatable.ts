@@ -1,4 +1,4 @@
-/** For options that can be given several times: the values so far, with the next one. */
+/** Collects the values of a repeatable option. */
 export function repeatable(value: string, earlier: readonly string[]): string[] {
   return [...earlier, value];
 }

@@ -1,6 +1,6 @@
 /**
- * Examples and evaluation cases come with the program. The help names them as they lie in a checkout, e.g.
- * `docs/examples/etcd`, and they are found by these names from any folder.
+ * Examples and evaluation cases ship with the package. The help refers to them by their path in a checkout, e.g.
+ * `docs/examples/etcd`, and these paths resolve from any working directory.
  */
 import { existsSync } from 'node:fs';
 import { dirname, join, normalize, sep } from 'node:path';
@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 
 const SHIPPED = ['docs/examples', 'evals/cases'].map(normalize);
 
-/** The path itself, unless only the program's own folder has such a file. */
+/** Returns `path` unchanged unless it exists only inside the package. */
 export function shippedPath(path: string): string {
   const name = normalize(path);
   if (!SHIPPED.some((folder) => name === folder || name.startsWith(folder + sep)) || existsSync(path)) return path;
@@ -16,7 +16,7 @@ export function shippedPath(path: string): string {
   return existsSync(shipped) ? shipped : path;
 }
 
-/** The program runs from its source as well as from the built file, which lie at different depths. */
+/** Searches upward, because the source and the bundle are at different depths. */
 function packageFolder(): string {
   let folder = dirname(fileURLToPath(import.meta.url));
   while (!existsSync(join(folder, 'package.json')) && dirname(folder) !== folder) folder = dirname(folder);

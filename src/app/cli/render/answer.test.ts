@@ -3,20 +3,20 @@ import { renderAnswer } from './answer.ts';
 
 const NARROW = { columns: 40, paint: (_: string, text: string) => text };
 
-test('a file can be copied from the page as it is: at the margin, with its tabs, and no line broken', () => {
+test('file content can be copied verbatim: unindented, with its tabs, and without wrapping', () => {
   const content = `def wait(state: RetryCallState) -> float:\n\treturn min(5, backoff * random.uniform(0.8, 1.2))\n\n\nlast = 1\n`;
   const nested = { configs: [{ target: 'tenacity', format: 'python', content, warnings: ['one'] }] };
   expect(renderAnswer({ summary: 'Done.', ...nested }, NARROW)).toContain(`\n${content}`);
   expect(renderAnswer({ summary: 'Done.', config: { file: 'a.py', content } }, NARROW)).toContain(`\n${content}`);
 });
 
-test('a command stays on one line, also where a table would be wrapped', () => {
+test('a command stays on one line, even where a table would wrap', () => {
   const command = 'etcdctl --endpoints=http://etcd-1:2379 snapshot save /var/tmp/recovery.db';
   const steps = [{ action: 'Save the keys', command }];
   expect(renderAnswer({ summary: 'Done.', steps }, NARROW)).toContain(command);
 });
 
-test('what a file says cannot steer the terminal', () => {
+test('file content cannot inject terminal escape sequences', () => {
   const page = renderAnswer({ summary: 'Done.', config: { content: 'a\u001b[31m\n\u0001b\n' } }, NARROW);
   expect(page.replaceAll('\n', '')).not.toMatch(/\p{Cc}/u);
 });

@@ -1,6 +1,6 @@
 /**
- * A tool's answer as a page for people: the summary, the results in the order of the output schema, and then the
- * closing fields of every answer: evidence, assumptions, literature, next steps, and the command that repeats it.
+ * Renders a tool result as human-readable text: the summary, the fields in output schema order, and then the common
+ * trailing fields (evidence, assumptions, references, next steps and the reproduce command).
  */
 import * as z from 'zod';
 import type { ToolAnswer } from '../../../runtime/registry/define-tool.ts';
@@ -18,19 +18,19 @@ import { padEnd, widthOf, withoutControls, wrapText } from './wrap.ts';
 
 type Field = readonly [name: string, value: unknown];
 
-/** These come first and last; all others keep the order of the schema. */
+/** Fields printed first and last; all others keep their schema order. */
 const FIRST = ['summary', 'verdict'];
 const LAST = Object.keys(closingFields);
 
-export function renderAnswer(answer: ToolAnswer, page: Page): string {
-  const fields = orderedFields(answer);
-  const summary = typeof answer.summary === 'string' ? [wrapText(withoutControls(answer.summary), page.columns)] : [];
+export function renderAnswer(result: ToolAnswer, page: Page): string {
+  const fields = orderedFields(result);
+  const summary = typeof result.summary === 'string' ? [wrapText(withoutControls(result.summary), page.columns)] : [];
   const sections = groupFields(fields, page).map((group) => renderGroup(group, page));
   return [...summary, ...sections].map(joined).join('\n');
 }
 
-function orderedFields(answer: ToolAnswer): Field[] {
-  const present = Object.entries(answer).filter(([, value]) => value !== undefined);
+function orderedFields(result: ToolAnswer): Field[] {
+  const present = Object.entries(result).filter(([, value]) => value !== undefined);
   const named = (names: readonly string[]): Field[] =>
     names.flatMap((name) => present.filter(([each]) => each === name));
   const middle = present.filter(([name]) => !FIRST.includes(name) && !LAST.includes(name));
@@ -38,7 +38,7 @@ function orderedFields(answer: ToolAnswer): Field[] {
   return [...named(FIRST), ...middle, ...last].filter(([name]) => name !== 'summary');
 }
 
-/** Neighbouring fields that fit on one line each share a block; every other field gets its own section. */
+/** Adjacent fields that fit on one line each share a block; every other field gets its own section. */
 function groupFields(fields: readonly Field[], page: Page): Field[][] {
   const groups: Field[][] = [];
   let block: Field[] | undefined;
@@ -87,17 +87,17 @@ function renderSection(name: string, value: unknown, page: Page): string[] {
   return renderField(name, value, page);
 }
 
-/** The kind of evidence, the claim, the result and, faintly, the method. */
+/** Renders each item's kind, claim and result, with the method dimmed. */
 function renderEvidence(evidence: readonly Evidence[], page: Page): string[] {
   const kindWidth = Math.max(...evidence.map(({ kind }) => kind.length)) + 2;
   return evidence.flatMap(({ kind, claim, method, result, run }) => {
     const margin = ' '.repeat(kindWidth);
     const under = (text: string): string[] => hanging(margin, kindWidth, withoutControls(text), page);
-    const how = run === undefined ? method : `${method} (run ${run})`;
+    const source = run === undefined ? method : `${method} (run ${run})`;
     return [
       ...hanging(page.paint('label', padEnd(kind, kindWidth)), kindWidth, withoutControls(claim), page),
       ...under(`→ ${result}`),
-      ...under(how).map((line) => page.paint('faint', line)),
+      ...under(source).map((line) => page.paint('faint', line)),
     ];
   });
 }

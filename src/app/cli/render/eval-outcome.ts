@@ -1,6 +1,5 @@
 /**
- * The result of an evaluation for a terminal: wrong answers first, then a line for each arm, and the cost of its right
- * answers.
+ * Renders an evaluation for the terminal: wrong answers first, then one line per arm, then the cost per correct answer.
  */
 import { type Effort, effortByFamily } from '../../evals/effort.ts';
 import type { EvalResult } from '../../evals/result-store.ts';
@@ -15,22 +14,22 @@ export function renderEvalOutcome({ results, leftOut, spentUsd }: EvalOutcome, p
   const paid = summaries.filter(({ spent }) => spent.tokens > 0);
   const wrap = (text: string): string[] => wrapText(withoutControls(text), page.columns);
   return `${[
-    ...faultsOf(results).flatMap((fault) => wrap(fault).map((line) => page.paint('bad', line))),
+    ...describeFailures(results).flatMap((failure) => wrap(failure).map((line) => page.paint('bad', line))),
     ...(results.length === 0 ? [] : tableLines(tableOf(summaries), page)),
     ...(paid.length === 0 ? [] : ['', ...tableLines(ratesOf(paid), page)]),
     ...(summaries.length < 2 ? [] : ['', ...familyLines(results, page)]),
     ...summaries.flatMap(repeatsOf).flatMap(wrap),
     ...(spentUsd > 0 ? [`Spent $${spentUsd.toFixed(2)}.`] : []),
-    ...leftOutTexts(leftOut).flatMap(wrap),
+    ...describeSkipped(leftOut).flatMap(wrap),
   ].join('\n')}\n`;
 }
 
-/** The names of arms come from files that others wrote, so they may contain terminal escape codes. */
+/** Arm names come from untrusted files, so they may contain terminal escape codes. */
 function tableLines({ head, rows }: Table, page: Page): readonly string[] {
   return renderTable({ head, rows: rows.map((row) => row.map(withoutControls)) }, page) ?? [];
 }
 
-/** The arms side by side. What answers took stands first for right ones, then for wrong ones. */
+/** Compares the arms side by side. Effort is shown for correct answers first, then for wrong answers. */
 function familyLines(results: readonly EvalResult[], page: Page): readonly string[] {
   const rows = effortByFamily(results).map(({ family, arm, right, asked, interval, ofRight, ofWrong }) => {
     const pair = (of: (effort: Effort) => number, digits = 0): string =>
@@ -46,29 +45,29 @@ function familyLines(results: readonly EvalResult[], page: Page): readonly strin
       pair(({ seconds }) => seconds, 1),
     ];
   });
-  const head = ['family', 'arm', 'right', '95% interval', 'written', 'read', 'calls', 'seconds'];
-  const note = 'Characters written and read, calls and seconds: the mean of right answers / of wrong ones.';
+  const head = ['family', 'arm', 'correct', '95% interval', 'written', 'read', 'calls', 'seconds'];
+  const note = 'Characters written and read, calls and seconds: mean for correct answers / mean for wrong answers.';
   return [...tableLines({ head, rows }, page), ...wrapText(note, page.columns)];
 }
 
-const FAULTS_SHOWN_MAX = 40;
+const LISTED_FAILURES_MAX = 40;
 
 /** Requests that failed for the same reason share a line. */
-function faultsOf(results: readonly EvalResult[]): string[] {
+function describeFailures(results: readonly EvalResult[]): string[] {
   const wrong = results.flatMap(({ arm, case: id, outcome, fields, because }) => {
-    const faults = fields.flatMap(({ field, why }) => (why === undefined ? [] : [`${field}: ${why}`]));
-    return outcome === 'failed' ? [`${arm} ${id}: ${because ?? faults.join('; ')}`] : [];
+    const reasons = fields.flatMap(({ field, why }) => (why === undefined ? [] : [`${field}: ${why}`]));
+    return outcome === 'failed' ? [`${arm} ${id}: ${because ?? reasons.join('; ')}`] : [];
   });
-  const more = wrong.length - FAULTS_SHOWN_MAX;
+  const more = wrong.length - LISTED_FAILURES_MAX;
   return [
-    ...wrong.slice(0, FAULTS_SHOWN_MAX),
+    ...wrong.slice(0, LISTED_FAILURES_MAX),
     ...(more > 0 ? [`${more} more wrong answers; --html FILE shows all.`] : []),
-    ...troublesOf(results),
+    ...describeErrors(results),
   ];
 }
 
-/** Questions that do not count, by reason. */
-function troublesOf(results: readonly EvalResult[]): string[] {
+/** Summarizes the questions that were excluded from the score, grouped by reason. */
+function describeErrors(results: readonly EvalResult[]): string[] {
   const unanswered = new Map<string, number>();
   const unchecked = new Map<string, number>();
   for (const { arm, outcome, because, fields } of results) {
@@ -90,7 +89,7 @@ function troublesOf(results: readonly EvalResult[]): string[] {
 
 function tableOf(summaries: readonly ArmSummary[]) {
   return {
-    head: ['arm', 'right', 'asked', '95% interval', 'not covered', 'errors'],
+    head: ['arm', 'correct', 'asked', '95% interval', 'not covered', 'errors'],
     rows: summaries.map((each) => [
       each.arm,
       String(each.right),
@@ -107,27 +106,27 @@ function ratesOf(summaries: readonly ArmSummary[]) {
     const { tokens, calls, seconds, usd } = rateOf(each);
     return [each.arm, tokens, calls, seconds, usd];
   });
-  return { head: ['for each right answer', 'tokens', 'calls', 'seconds', 'dollars'], rows };
+  return { head: ['per correct answer', 'tokens', 'calls', 'seconds', 'dollars'], rows };
 }
 
 function repeatsOf({ arm, repeats, passAtK, passHatK }: ArmSummary): string[] {
   if (repeats < 2) return [];
-  return [`${arm}: ${percent(passAtK)} right at least once in ${repeats}, ${percent(passHatK)} always.`];
+  return [`${arm}: ${percent(passAtK)} correct at least once in ${repeats} attempts, ${percent(passHatK)} always.`];
 }
 
 const REASONS: Readonly<Record<LeftOut, string>> = {
-  spent: '--spend-usd is used up',
-  price_unknown: 'the price of the model is not known, so --spend-usd could not be kept',
+  spent: 'the --spend-usd budget is exhausted',
+  price_unknown: 'the price of the model is unknown, so --spend-usd cannot be enforced',
   interrupted: 'interrupted',
-  arm_failed: 'too many requests in a row had failed',
+  arm_failed: 'too many consecutive requests failed',
 };
 
-function leftOutTexts(leftOut: readonly LeftOut[]): string[] {
+function describeSkipped(leftOut: readonly LeftOut[]): string[] {
   return (Object.keys(REASONS) as LeftOut[]).flatMap((reason) => {
     const count = leftOut.filter((each) => each === reason).length;
     return count === 0
       ? []
-      : [`${count === 1 ? '1 question was' : `${count} questions were`} not asked: ${REASONS[reason]}.`];
+      : [`${count === 1 ? '1 question was' : `${count} questions were`} skipped: ${REASONS[reason]}.`];
   });
 }
 
@@ -135,37 +134,37 @@ function percent(share: number): string {
   return `${(100 * share).toFixed(0)}%`;
 }
 
-const QUESTIONS_SHOWN_MAX = 20;
+const LISTED_QUESTIONS_MAX = 20;
 
-export interface Side {
+export interface ResultSet {
   readonly name: string;
   readonly results: readonly EvalResult[];
 }
 
 export function renderComparison(
-  sides: readonly Side[],
+  resultSets: readonly ResultSet[],
   { common, rightA, rightB, onlyA, onlyB, pValue }: Comparison,
   page: Page,
 ): string {
-  const [a, b] = sides.map(({ name }) => name);
+  const [a, b] = resultSets.map(({ name }) => name);
   const chance = pValue < 0.001 ? 'less than 0.1%' : `${(100 * pValue).toFixed(1)}%`;
   const lines = [
     `${common} questions were answered in both: ${rightA} correctly in ${a}, ${rightB} in ${b}.`,
     `Better in ${a}: ${list(onlyA)}. Better in ${b}: ${list(onlyB)}.`,
     `If both were equally good, a difference at least this large would occur in ${chance} of such comparisons (exact McNemar test).`,
   ];
-  const paid = sides
+  const paid = resultSets
     .flatMap(({ name, results }) => summarize(results).map((summary) => ({ ...summary, arm: name })))
     .filter(({ spent }) => spent.tokens > 0);
   const rates = paid.length === 0 ? [] : ['', ...tableLines(ratesOf(paid), page)];
-  const named = sides.flatMap(({ name, results }) => results.map((result) => ({ ...result, arm: name })));
+  const named = resultSets.flatMap(({ name, results }) => results.map((result) => ({ ...result, arm: name })));
   const families = common === 0 ? [] : ['', ...familyLines(named, page)];
   return `${[...lines.flatMap((line) => wrapText(withoutControls(line), page.columns)), ...rates, ...families].join('\n')}\n`;
 }
 
 function list(ids: readonly string[]): string {
-  const more = ids.length - QUESTIONS_SHOWN_MAX;
+  const more = ids.length - LISTED_QUESTIONS_MAX;
   return ids.length === 0
     ? 'none'
-    : [...ids.slice(0, QUESTIONS_SHOWN_MAX), ...(more > 0 ? [`${more} more`] : [])].join(', ');
+    : [...ids.slice(0, LISTED_QUESTIONS_MAX), ...(more > 0 ? [`${more} more`] : [])].join(', ');
 }

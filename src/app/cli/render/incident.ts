@@ -1,6 +1,6 @@
 /**
- * The answer of `interpret_logs` for someone in the middle of an incident: the cause, what to do now, the lines that
- * show it, and the order of events. Everything else comes last.
+ * Renders the result of `interpret_logs` for someone handling an incident: the cause, the immediate actions, the
+ * evidence and the timeline first, and everything else after that.
  */
 
 import type { LogReport } from '../../../../tools/interpret-logs/schema.ts';
@@ -15,51 +15,58 @@ type Finding = LogReport['findings'][number];
 export function renderIncident(report: LogReport, isDetailed: boolean, page: Page): string {
   const { summary, findings, timeline, events, clock_skew: clocks, coverage, unrecognized, assumptions } = report;
   const [first, ...others] = findings;
-  const isOpen = first?.mode === 'insufficient_evidence';
-  const shown = new Set(findings.flatMap(({ evidence }) => evidence.map(placeOf)));
-  const unexplained = report.key_lines.filter((line) => line.unexplained === true && !shown.has(placeOf(line)));
+  const isInconclusive = first?.mode === 'insufficient_evidence';
+  const citedLocations = new Set(findings.flatMap(({ evidence }) => evidence.map(locationOf)));
+  const unexplained = report.key_lines.filter(
+    (line) => line.unexplained === true && !citedLocations.has(locationOf(line)),
+  );
   const inner = narrower(page);
   const section = (heading: string, lines: readonly string[]): readonly string[] =>
     lines.length === 0 ? [] : ['', page.paint('heading', heading), ...indented(lines)];
   const lines = [
     ...wrapText(withoutControls(summary), page.columns),
     ...section('Do now', numbered(first?.recovery ?? [], inner)),
-    // Where nothing is explained, what came first may tell, also if it sounds harmless.
-    ...(isOpen
+    // Without a diagnosis, the earliest lines may be the clue, even if they look harmless.
+    ...(isInconclusive
       ? section(
-          'Lines to look at',
-          (first.evidence.length === 0 ? [] : mostTelling(report.key_lines)).flatMap((line) =>
-            cited(line, inner, timesOf(line)),
+          'Lines to inspect',
+          (first.evidence.length === 0 ? [] : mostSignificant(report.key_lines)).flatMap((line) =>
+            renderCitation(line, inner, timesOf(line)),
           ),
         )
       : section(
-          'Lines that show it',
-          (first?.evidence ?? []).flatMap((line) => cited(line, inner)),
+          'Evidence',
+          (first?.evidence ?? []).flatMap((line) => renderCitation(line, inner)),
         )),
     ...section(
-      'Lines that contradict it',
-      (first?.against ?? []).flatMap((line) => cited(line, inner)),
+      'Contradicting evidence',
+      (first?.against ?? []).flatMap((line) => renderCitation(line, inner)),
     ),
     ...section(
-      'What happened',
-      [...timeline, ...omitted(report.timeline_omits)].flatMap((line) => stamped(line, inner)),
+      'Timeline',
+      [...timeline, ...omitted(report.timeline_omits)].flatMap((line) => renderTimestamped(line, inner)),
     ),
     ...section('Consequences', bullets(first?.consequences ?? [], inner)),
     ...section(
-      'Also possible',
-      others.flatMap((finding) => rival(finding, inner)),
+      'Other possible causes',
+      others.flatMap((finding) => renderAlternative(finding, inner)),
     ),
     ...section('Prevention', bullets(first?.resolution ?? [], inner)),
-    ...section('Events', isDetailed ? events.flatMap((event) => stamped(eventText(event), inner)) : []),
+    ...section('Events', isDetailed ? events.flatMap((event) => renderTimestamped(eventText(event), inner)) : []),
     ...section(
-      'Not explained',
-      (isOpen ? [] : mostTelling(unexplained)).flatMap((line) => cited(line, inner, timesOf(line))),
+      'Unexplained lines',
+      (isInconclusive ? [] : mostSignificant(unexplained)).flatMap((line) =>
+        renderCitation(line, inner, timesOf(line)),
+      ),
     ),
-    ...section('Unknown lines', isDetailed ? unrecognized.flatMap((line) => cited(line, inner, timesOf(line))) : []),
+    ...section(
+      'Unrecognized lines',
+      isDetailed ? unrecognized.flatMap((line) => renderCitation(line, inner, timesOf(line))) : [],
+    ),
     ...section('Notes', [
       ...bullets(clocks.map(clockText), inner),
       ...bullets(assumptions, inner),
-      ...bullets(first?.would_decide === undefined ? [] : [`to be sure, check ${first.would_decide}`], inner),
+      ...bullets(first?.would_decide === undefined ? [] : [`to confirm, check ${first.would_decide}`], inner),
       ...bullets([`${coverage.lines} lines read, ${coverage.recognized} of them recognized`], inner),
     ]),
   ];
@@ -70,18 +77,18 @@ function omitted(omits: LogReport['timeline_omits']): readonly string[] {
   if (omits === undefined) return [];
   const { elections, other_events: others } = omits;
   const counts = [elections > 0 ? plural(elections, 'election') : '', others > 0 ? plural(others, 'other event') : ''];
-  return [`and besides: ${counts.filter((each) => each !== '').join(', ')}`];
+  return [`not shown: ${counts.filter((each) => each !== '').join(', ')}`];
 }
 
 const UNEXPLAINED_MAX = 5;
 
-/** In the order that they had. */
-function mostTelling(lines: LogReport['key_lines']): LogReport['key_lines'] {
+/** Selects the lines with the highest weight, keeping their original order. */
+function mostSignificant(lines: LogReport['key_lines']): LogReport['key_lines'] {
   const chosen = new Set([...lines].sort((a, b) => b.weight - a.weight).slice(0, UNEXPLAINED_MAX));
   return lines.filter((line) => chosen.has(line));
 }
 
-function placeOf({ source, line }: { readonly source: string; readonly line: number }): string {
+function locationOf({ source, line }: { readonly source: string; readonly line: number }): string {
   return `${source}:${line}`;
 }
 
@@ -93,7 +100,7 @@ function numbered(items: readonly string[], page: Page): string[] {
   return items.flatMap((item, index) => hanging(`${index + 1}. `, 3, withoutControls(item), page));
 }
 
-function cited(
+function renderCitation(
   { source, line, excerpt }: { readonly source: string; readonly line: number; readonly excerpt: string },
   page: Page,
   note = '',
@@ -104,26 +111,26 @@ function cited(
 
 const TIME = /^((?:\d\d-\d\dT)?\d\d:\d\d:\d\d\.\d{3} )(.*)$/s;
 
-/** Times stand out from the events. */
-function stamped(text: string, page: Page): string[] {
+/** Renders an event with its timestamp dimmed and used as a hanging indent. */
+function renderTimestamped(text: string, page: Page): string[] {
   const [, time = '', rest = text] = TIME.exec(withoutControls(text)) ?? [];
   return hanging(page.paint('faint', time), time.length, rest, page);
 }
 
-function rival({ mode, confidence, root_cause: cause, evidence }: Finding, page: Page): string[] {
+function renderAlternative({ mode, confidence, root_cause: cause, evidence }: Finding, page: Page): string[] {
   const [line] = evidence;
   return [
     ...hanging('• ', 2, withoutControls(`${cause} (${mode}, ${confidence})`), page),
-    ...(line === undefined ? [] : indented(cited(line, narrower(page)))),
+    ...(line === undefined ? [] : indented(renderCitation(line, narrower(page)))),
   ];
 }
 
 function eventText({ time = '', node, type, about, term, detail, source, line, count }: LogReport['events'][number]) {
   const words = [about, term === undefined ? undefined : `term ${term}`, detail, count && `${count} times`];
-  const said = words.filter(Boolean).join(', ');
-  return `${time.slice(time.indexOf('T') + 1, -1)} ${node} ${type}${said === '' ? '' : `: ${said}`} (${source}:${line})`.trimStart();
+  const details = words.filter(Boolean).join(', ');
+  return `${time.slice(time.indexOf('T') + 1, -1)} ${node} ${type}${details === '' ? '' : `: ${details}`} (${source}:${line})`.trimStart();
 }
 
-function clockText({ node, offset_ms: offset, uncertainty_ms: doubt }: LogReport['clock_skew'][number]): string {
-  return `the clock of ${node} was ${measuredTime(Math.abs(offset), doubt)} ${offset > 0 ? 'ahead' : 'behind'}`;
+function clockText({ node, offset_ms: offset, uncertainty_ms: uncertainty }: LogReport['clock_skew'][number]): string {
+  return `the clock of ${node} was ${measuredTime(Math.abs(offset), uncertainty)} ${offset > 0 ? 'ahead' : 'behind'}`;
 }

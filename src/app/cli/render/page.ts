@@ -1,14 +1,12 @@
-/**
- * The page for text: its width, and whether it has colours.
- */
+/** The output surface for text: its width and color support. */
 import { styleText } from 'node:util';
 import type { Output } from '../terminal.ts';
 
-export type Ink = 'heading' | 'label' | 'faint' | 'good' | 'bad' | 'doubtful';
+export type TextStyle = 'heading' | 'label' | 'faint' | 'good' | 'bad' | 'warning';
 
 export interface Page {
   readonly columns: number;
-  readonly paint: (ink: Ink, text: string) => string;
+  readonly paint: (style: TextStyle, text: string) => string;
 }
 
 /** Longer lines are hard to read, however wide the window is. */
@@ -22,21 +20,21 @@ const FORMATS = {
   faint: ['dim'],
   good: ['bold', 'green'],
   bad: ['bold', 'red'],
-  doubtful: ['bold', 'yellow'],
-} as const satisfies Record<Ink, readonly string[]>;
+  warning: ['bold', 'yellow'],
+} as const satisfies Record<TextStyle, readonly string[]>;
 
 export function pageFor(output: Output, environment: Readonly<Record<string, string | undefined>>): Page {
   const columns = output.columns ?? (Number.parseInt(environment.COLUMNS ?? '', 10) || COLUMNS_DEFAULT);
-  const coloured = isColoured(output, environment);
+  const useColor = shouldUseColor(output, environment);
   return {
     columns: Math.min(COLUMNS_MAX, Math.max(COLUMNS_MIN, columns)),
-    // Decided from our own stream and environment; Node would look at those of the process.
-    paint: (ink, text) => (coloured ? styleText([...FORMATS[ink]], text, { validateStream: false }) : text),
+    // Color is decided from the injected stream and environment; Node would check the process's own.
+    paint: (style, text) => (useColor ? styleText([...FORMATS[style]], text, { validateStream: false }) : text),
   };
 }
 
 /** https://no-color.org, and its counterpart FORCE_COLOR. */
-function isColoured({ isTerminal }: Output, environment: Readonly<Record<string, string | undefined>>): boolean {
+function shouldUseColor({ isTerminal }: Output, environment: Readonly<Record<string, string | undefined>>): boolean {
   if ((environment.NO_COLOR ?? '') !== '') return false;
   if ((environment.FORCE_COLOR ?? '') !== '') return environment.FORCE_COLOR !== '0';
   return isTerminal && environment.TERM !== 'dumb';

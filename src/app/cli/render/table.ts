@@ -10,18 +10,18 @@ export interface Table {
 }
 
 const GAP = '  ';
-/** A narrower column of prose is worse than none. */
+/** Minimum width of a wrapped column; narrower prose is unreadable. */
 const WRAPPED_COLUMNS_MIN = 18;
 /** Longer words are broken. */
 const WORD_COLUMNS_MAX = 36;
 
-/** The lines of the table; undefined if it cannot be read within the page's width. */
+/** Renders the table, or returns undefined if it does not fit the page width legibly. */
 export function renderTable({ head, rows }: Table, page: Page): string[] | undefined {
   const natural = head.map((name, column) => Math.max(widthOf(name), ...rows.map((row) => widthOf(row[column] ?? ''))));
-  const least = head.map((_, column) =>
+  const minWidths = head.map((_, column) =>
     Math.max(WRAPPED_COLUMNS_MIN, ...rows.map((row) => longestWord(row[column] ?? ''))),
   );
-  const widths = fitWidths(natural, least, page.columns - GAP.length * (head.length - 1));
+  const widths = fitWidths(natural, minWidths, page.columns - GAP.length * (head.length - 1));
   if (widths === undefined) return undefined;
   const numeric = head.map((_, column) => rows.every((row) => /^-?[\d.,]+(?:e[+-]?\d+)?$|^$/.test(row[column] ?? '')));
   const layOut = (cells: readonly string[]): string[] => layOutRow(cells, widths, numeric);
@@ -33,12 +33,12 @@ export function renderTable({ head, rows }: Table, page: Page): string[] | undef
   ];
 }
 
-/** Takes width from the widest columns until all fit, but from none so much that its words break. */
-function fitWidths(natural: readonly number[], least: readonly number[], available: number): number[] | undefined {
+/** Shrinks the widest columns until the table fits, but never so far that words would break. */
+function fitWidths(natural: readonly number[], minWidths: readonly number[], available: number): number[] | undefined {
   const widths = [...natural];
   let excess = widths.reduce((sum, width) => sum + width, 0) - available;
   while (excess > 0) {
-    const spare = widths.map((width, column) => (width > (least[column] ?? 0) ? width : 0));
+    const spare = widths.map((width, column) => (width > (minWidths[column] ?? 0) ? width : 0));
     const widest = Math.max(...spare);
     if (widest === 0) return undefined;
     widths[spare.indexOf(widest)] = widest - 1;

@@ -1,7 +1,7 @@
 /**
- * Any JSON value as lines for people: labelled blocks, tables where rows are alike, bullets for sentences.
+ * Renders any JSON value as human-readable lines: labeled blocks, tables for uniform rows, and bullets for sentences.
  *
- * The layout depends only on the shape of the value, so that every tool's answer is readable without special code.
+ * The layout depends only on the shape of the value, so every tool's result is readable without tool-specific code.
  */
 import { atMargin, bullets, hanging, INDENT, indented, narrower } from './layout.ts';
 import type { Page } from './page.ts';
@@ -10,7 +10,7 @@ import { HARD_SPACE, padEnd, widthOf, withoutControls, wrapText } from './wrap.t
 
 type JsonObject = Readonly<Record<string, unknown>>;
 
-/** Digits of a fraction for people; engines give nine. */
+/** Significant digits shown for fractions; engines return nine. */
 const SIGNIFICANT_DIGITS = 10;
 /** A list with a longer item is a list of sentences; names such as `strong-session-serializable` may be longer. */
 const WORD_COLUMNS_MAX = 30;
@@ -23,7 +23,7 @@ const VERBATIM_FIELDS = new Set(['diagram', 'reproduce', 'origin', 'command']);
 /** Whole files: never wrapped, never indented, and with their tabs. */
 const FILE_FIELDS = new Set(['content']);
 
-/** Objects whose keys are names in the user's own specification: they are printed as they stand there. */
+/** Fields whose keys are variable names from the user's specification, which are printed unchanged. */
 const FIELDS_BY_VARIABLE = new Set(['changes', 'with', 'for']);
 
 /** Lines for the value of the field `name`. */
@@ -56,10 +56,10 @@ export function inlineText(value: unknown): string | undefined {
 export function renderBlock(
   fields: readonly (readonly [string, unknown])[],
   page: Page,
-  labelled: (key: string) => string = labelOf,
+  formatLabel: (key: string) => string = labelOf,
 ): string[] {
   const present = fields.filter(([, value]) => value !== undefined && value !== null);
-  const labels = present.map(([key]) => labelled(key));
+  const labels = present.map(([key]) => formatLabel(key));
   const inline = present.map(([key, value]) => inlineField(key, value));
   const labelWidth = Math.max(0, ...labels.filter((_, index) => inline[index] !== undefined).map(widthOf));
   return present.flatMap(([key, value], index) => {
@@ -70,7 +70,7 @@ export function renderBlock(
     }
     const head = page.paint('label', padEnd(label, labelWidth)) + INDENT;
     if (VERBATIM_FIELDS.has(key)) return [head + text];
-    return hanging(head, labelWidth + INDENT.length, paintedIfVerdict(key, text, page), page);
+    return hanging(head, labelWidth + INDENT.length, colorizeVerdict(key, text, page), page);
   });
 }
 
@@ -122,11 +122,11 @@ function inlineSet(items: unknown[]): string | undefined {
   return inside === undefined ? undefined : `{${inside}}`;
 }
 
-function inlineObject(value: JsonObject, labelled: (key: string) => string = labelOf): string | undefined {
-  const entries = Object.entries(value).filter(([, member]) => member !== undefined && member !== null);
-  const parts = entries.map(([key, member]) => {
-    const text = Array.isArray(member) ? inlineSet(member) : scalarText(member);
-    return text === undefined ? undefined : `${labelled(key)} ${text}`;
+function inlineObject(value: JsonObject, formatLabel: (key: string) => string = labelOf): string | undefined {
+  const entries = Object.entries(value).filter(([, child]) => child !== undefined && child !== null);
+  const parts = entries.map(([key, child]) => {
+    const text = Array.isArray(child) ? inlineSet(child) : scalarText(child);
+    return text === undefined ? undefined : `${formatLabel(key)} ${text}`;
   });
   const text = inlineAll(parts, ', ');
   return text === undefined || widthOf(text) > INLINE_COLUMNS_MAX ? undefined : text;
@@ -140,11 +140,11 @@ function inlineAll(texts: readonly (string | undefined)[], separator: string): s
 function tableOf(value: unknown): Table | undefined {
   if (Array.isArray(value)) return tableOfRecords(value, []);
   if (!isObject(value)) return undefined;
-  const entries = Object.entries(value).filter(([, member]) => member !== undefined);
+  const entries = Object.entries(value).filter(([, child]) => child !== undefined);
   return entries.length < 2
     ? undefined
     : tableOfRecords(
-        entries.map(([, member]) => member),
+        entries.map(([, child]) => child),
         entries.map(([key]) => labelOf(key)),
       );
 }
@@ -165,11 +165,11 @@ function cellText(value: unknown): string | undefined {
   return scalarText(value);
 }
 
-const VERDICT_INKS = { holds: 'good', violated: 'bad', unknown: 'doubtful' } as const;
+const VERDICT_STYLES = { holds: 'good', violated: 'bad', unknown: 'warning' } as const;
 
-function paintedIfVerdict(key: string, text: string, page: Page): string {
-  if (key !== 'verdict' || !Object.hasOwn(VERDICT_INKS, text)) return text;
-  return page.paint(VERDICT_INKS[text as keyof typeof VERDICT_INKS], text);
+function colorizeVerdict(key: string, text: string, page: Page): string {
+  if (key !== 'verdict' || !Object.hasOwn(VERDICT_STYLES, text)) return text;
+  return page.paint(VERDICT_STYLES[text as keyof typeof VERDICT_STYLES], text);
 }
 
 function isObject(value: unknown): value is JsonObject {

@@ -33,7 +33,7 @@ test('no line is too wide, and no word is lost', () => {
   );
 });
 
-test('every character below the CJK scripts is as wide as the tables say', () => {
+test('the fast path agrees with string-width for every character below the CJK scripts', () => {
   const characters = Array.from({ length: 0x2e80 }, (_, code) => String.fromCharCode(code));
   expect(characters.filter((each) => widthOfLine(each) !== stringWidth(each))).toEqual([]);
 });

@@ -1,14 +1,12 @@
-/**
- * Text in lines of bounded width, measured in terminal columns.
- */
+/** Wraps text to a width measured in terminal columns. */
 import stringWidth from 'string-width';
 
-/** A space at which a line should preferably not be broken. */
+/** A non-breaking space; lines break here only if necessary. */
 export const HARD_SPACE = '\u00a0';
 
 /**
- * Not Latin letters, punctuation, subscripts, arrows or operators, which take a column each. To measure any other
- * character, such as Chinese or emoji, takes tables that cost more time than most answers.
+ * Matches characters other than Latin letters, punctuation, subscripts, arrows and operators, which are one column
+ * wide. Measuring other characters, such as Chinese or emoji, needs lookup tables that take longer than most calls.
  */
 const OTHER_WIDTH = /[^ -~\u00a0-\u00ac\u00ae-\u02ff\u2010-\u2027\u2030-\u205e\u2070-\u20cf\u2100-\u22ff]/;
 
@@ -35,7 +33,7 @@ export function widthOf(text: string): number {
   return Math.max(...text.split('\n').map(widthOfLine));
 }
 
-/** Answers may quote untrusted text, so control characters are replaced. */
+/** Results may quote untrusted text, so control characters are replaced. */
 export function withoutControls(text: string): string {
   return text.replaceAll('\t', '  ').replaceAll(/(?!\n)[\p{Cc}\p{Bidi_Control}]/gu, '\ufffd');
 }

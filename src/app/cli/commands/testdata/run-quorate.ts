@@ -1,7 +1,5 @@
-/**
- * The command line in a test: all of it but the process, with files that it may read and a clock that stands still.
- */
-import { jobRunnerHere } from './job-runner-here.ts';
+/** Runs the CLI in process for tests, with file access and a frozen clock. */
+import { inProcessJobRunner } from './in-process-job-runner.ts';
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,15 +9,15 @@ import { createMemoryRunStore } from '../../../../runtime/runs/memory-run-store.
 import { createTextFiles } from '../../../../runtime/runs/text-files.ts';
 import { runCommandLine } from '../../command-line.ts';
 
-interface Surroundings {
+interface RunOptions {
   readonly environment?: Readonly<Record<string, string>>;
   /** Interrupts the command. */
   readonly signal?: AbortSignal;
 }
 
-/** `limits` are the time limits, in ms, of the executors that the command asked for. */
-export async function runQuorate(args: readonly string[], input = '', columns = 80, surroundings: Surroundings = {}) {
-  const { environment = {}, signal = new AbortController().signal } = surroundings;
+/** The returned `limits` are the time limits, in ms, of the executors that the command created. */
+export async function runQuorate(args: readonly string[], input = '', columns = 80, options: RunOptions = {}) {
+  const { environment = {}, signal = new AbortController().signal } = options;
   const written = { out: [] as string[], err: [] as string[] };
   const runs = createMemoryRunStore();
   const limits: (number | undefined)[] = [];
@@ -42,7 +40,7 @@ export async function runQuorate(args: readonly string[], input = '', columns = 
     },
     createExecutor,
     createPooledExecutor: (roots) => createExecutor(roots),
-    createJobRunner: async () => jobRunnerHere(createExecutor()),
+    createJobRunner: async () => inProcessJobRunner(createExecutor()),
     runs: runs,
     interruption: () => signal,
     stateDirectory: mkdtempSync(join(tmpdir(), 'quorate-state-')),

@@ -1,6 +1,4 @@
-/**
- * Restores a shortened answer: reads what was cut from the stored run, and puts it back in its place.
- */
+/** Restores a truncated result by reading the missing content back from its stored run. */
 import { defined } from '../../../kernel/defined.ts';
 import { FailureError } from '../../../kernel/failure.ts';
 import { withoutNotice } from '../../../runtime/registry/bound-answer.ts';
@@ -9,36 +7,37 @@ import type { ToolExecutor } from '../../../runtime/runs/tool-executor.ts';
 
 type Parts = ReadonlyMap<string, readonly unknown[]>;
 
-/** Reads only the wanted parts, whose names are the paths of lists and texts, such as `configs[2].content`. */
-export async function wholeAnswer(
-  answer: ToolAnswer,
+/** Reads only the wanted parts. A part's name is the path of a list or string, such as `configs[2].content`. */
+export async function restoreResult(
+  result: ToolAnswer,
   executor: ToolExecutor,
   isWanted: (part: string) => boolean = () => true,
 ): Promise<ToolAnswer> {
-  const run = answer.run as { readonly id: string } | undefined;
-  if (run === undefined) return answer;
+  const run = result.run as { readonly id: string } | undefined;
+  if (run === undefined) return result;
   const { parts } = await readRun(executor, { run_id: run.id });
   const names = (parts as readonly { readonly name: string }[]).map(({ name }) => name);
   const stored = new Map<string, readonly unknown[]>();
   for (const name of names.filter(isWanted)) stored.set(name, await readPart(executor, run.id, name));
-  const whole = restored(answer, '', stored) as ToolAnswer;
-  return stored.size === names.length ? withoutNotice(whole) : whole;
+  const full = restoreValue(result, '', stored) as ToolAnswer;
+  return stored.size === names.length ? withoutNotice(full) : full;
 }
 
-/** From the outside in, since the missing items of a list may have been shortened too. */
-function restored(value: unknown, path: string, stored: Parts): unknown {
-  const whole = stored.get(path);
-  if (typeof value === 'string') return whole?.join('') ?? value;
-  if (Array.isArray(value)) return (whole ?? value).map((item, index) => restored(item, `${path}[${index}]`, stored));
+/** Works from the outside in, since the restored items of a list may be truncated too. */
+function restoreValue(value: unknown, path: string, stored: Parts): unknown {
+  const full = stored.get(path);
+  if (typeof value === 'string') return full?.join('') ?? value;
+  if (Array.isArray(value))
+    return (full ?? value).map((item, index) => restoreValue(item, `${path}[${index}]`, stored));
   if (typeof value !== 'object' || value === null) return value;
-  const members = Object.entries(value).map(([name, member]) => [
+  const entries = Object.entries(value).map(([name, child]) => [
     name,
-    restored(member, path === '' ? name : `${path}.${name}`, stored),
+    restoreValue(child, path === '' ? name : `${path}.${name}`, stored),
   ]);
-  return Object.fromEntries(members);
+  return Object.fromEntries(entries);
 }
 
-/** The most items that `read_run` returns. */
+/** Maximum page size of `read_run`. */
 const PAGE_ITEMS_MAX = 500;
 
 async function readPart(executor: ToolExecutor, runId: string, part: string): Promise<readonly unknown[]> {
@@ -49,7 +48,7 @@ async function readPart(executor: ToolExecutor, runId: string, part: string): Pr
     const page = await readRun(executor, { run_id: runId, part, limit, ...defined({ cursor }) });
     const items = page.items as string[];
     all.push(...items.map((item): unknown => JSON.parse(item)));
-    // From now on, asks for only as many items as fitted: a page that is too long is read twice.
+    // Request only as many items as fit last time, because an oversized page is read twice.
     limit = Math.max(1, items.length);
     cursor = page.next_cursor as string | undefined;
   } while (cursor !== undefined);

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { findJsonFault } from './json-fault.ts';
+import { findJsonSyntaxError } from './json-syntax-error.ts';
 
 test.each<[string, number, string]>([
   ['', 0, 'a value'],
@@ -16,18 +16,18 @@ test.each<[string, number, string]>([
   ['[1,]', 3, 'a value'],
   ['[1}', 2, '"," or the closing bracket'],
   ['{]', 1, 'a property name in double quotes, or "}"'],
-  ['01', 1, 'nothing more'],
-  ['1.', 1, 'nothing more'],
-  ['{} {}', 3, 'nothing more'],
+  ['01', 1, 'the end of the input'],
+  ['1.', 1, 'the end of the input'],
+  ['{} {}', 3, 'the end of the input'],
   ["['a']", 1, 'a value or "]"'],
   ['"abc', 4, 'a closing quote'],
   ['"a\nb"', 2, 'a closing quote, or the character as an escape like \\n'],
   ['"a\\x"', 2, 'an escape like \\" or \\u00e9'],
-])('%j goes wrong at %i, where %s should stand', (text, offset, expected) => {
-  expect(findJsonFault(text)).toEqual({ offset, expected });
+])('reports an error in %j at offset %i, expecting %s', (text, offset, expected) => {
+  expect(findJsonSyntaxError(text)).toEqual({ offset, expected });
 });
 
-test('what JSON.parse takes has no fault, and what it refuses has one', () => {
+test('reports an error exactly when JSON.parse rejects the input', () => {
   const mutated = fc
     .tuple(
       fc.json(),
@@ -40,21 +40,21 @@ test('what JSON.parse takes has no fault, and what it refuses has one', () => {
     });
   fc.assert(
     fc.property(mutated, (text) => {
-      expect(findJsonFault(text) === undefined).toBe(isJson(text));
+      expect(findJsonSyntaxError(text) === undefined).toBe(isJson(text));
     }),
     { seed: 42, numRuns: 3_000 },
   );
 });
 
-test('the text up to a fault can be completed to JSON, so the fault is not reported too late', () => {
-  const fault = findJsonFault('{"a": [1, {"b": tru}]}');
-  expect(fault).toEqual({ offset: 16, expected: 'a value' });
-  expect(isJson(`${'{"a": [1, {"b": tru}]}'.slice(0, fault?.offset)}0}]}`)).toBe(true);
+test('the prefix before an error can be completed to valid JSON, so the error is not reported late', () => {
+  const error = findJsonSyntaxError('{"a": [1, {"b": tru}]}');
+  expect(error).toEqual({ offset: 16, expected: 'a value' });
+  expect(isJson(`${'{"a": [1, {"b": tru}]}'.slice(0, error?.offset)}0}]}`)).toBe(true);
 });
 
-test('depth and length do not matter', () => {
-  expect(findJsonFault('['.repeat(1_000_000))).toEqual({ offset: 1_000_000, expected: 'a value or "]"' });
-  expect(findJsonFault(`"${'x'.repeat(5_000_000)}`)?.offset).toBe(5_000_001);
+test('handles very deep and very long input', () => {
+  expect(findJsonSyntaxError('['.repeat(1_000_000))).toEqual({ offset: 1_000_000, expected: 'a value or "]"' });
+  expect(findJsonSyntaxError(`"${'x'.repeat(5_000_000)}`)?.offset).toBe(5_000_001);
 });
 
 function isJson(text: string): boolean {

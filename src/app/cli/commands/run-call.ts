@@ -1,6 +1,6 @@
 /**
- * One call from input to exit code: progress while it runs, then the answer for people or as JSON, or the failure. A
- * call that stopped early can be continued by further calls, which together give one answer.
+ * Runs one tool call for a command: shows progress, prints the result as text or JSON, and returns the exit code. A
+ * call that stopped early can be continued by further calls, which are reported as one result.
  */
 import { defined } from '../../../kernel/defined.ts';
 import { FailureError } from '../../../kernel/failure.ts';
@@ -14,26 +14,32 @@ import { createProgressBar } from '../progress-bar.ts';
 import { renderAnswer } from '../render/answer.ts';
 import { pageFor } from '../render/page.ts';
 
-export interface AnswerOptions {
+export interface RunCallOptions {
   readonly json: boolean;
-  /** Folders that the call may read besides the working directory. */
+  /** Paths that the call may read in addition to the working directory. */
   readonly folders?: readonly string[];
   readonly timeLimitMs?: number;
-  /** The input of the call that continues this answer; undefined if the answer is final. */
-  readonly follow?: (answer: ToolAnswer) => object | undefined;
-  /** The part of the answer to print; the rest may go elsewhere. */
-  readonly shown?: (answer: ToolAnswer, executor: ToolExecutor) => Promise<ToolAnswer>;
+  /** Returns the input of a follow-up call that continues this result, or undefined if the result is final. */
+  readonly nextInput?: (result: ToolAnswer) => object | undefined;
+  /** Transforms the result before it is printed, e.g. to move parts of it to files. */
+  readonly postProcess?: (result: ToolAnswer, executor: ToolExecutor) => Promise<ToolAnswer>;
 }
 
-export async function answerCall(
+export async function runCall(
   { terminal, createExecutor, interruption: listenForInterrupt }: CommandLine,
   tool: AnyTool,
   input: unknown,
-  { json, folders, timeLimitMs, follow = () => undefined, shown = (answer) => Promise.resolve(answer) }: AnswerOptions,
+  {
+    json,
+    folders,
+    timeLimitMs,
+    nextInput: follow = () => undefined,
+    postProcess: shown = (result) => Promise.resolve(result),
+  }: RunCallOptions,
 ): Promise<ExitCode> {
   const executor = createExecutor(folders, timeLimitMs);
   const bar = createProgressBar(terminal);
-  // Ctrl-C ends other calls with the process, since they have nothing to save.
+  // Other tools have no state to save, so Ctrl-C simply terminates the process.
   const interruption = isResumable(tool) ? listenForInterrupt() : undefined;
   const call = async (each: unknown): Promise<ToolAnswer> => {
     const outcome = await executor.call(tool.name, each, defined({ progress: bar.report, interruption }));
@@ -45,7 +51,7 @@ export async function answerCall(
     const first = await call(input);
     let last = first;
     for (let next = follow(last); next !== undefined; next = follow(last)) last = await call(next);
-    // Together they equal the first call with more time.
+    // The sequence of calls is equivalent to the first call with a longer time limit.
     const value = await shown({ ...last, reproduce: first.reproduce }, executor);
     const page = pageFor(terminal.out, terminal.environment);
     terminal.out.write(json ? `${renderOutcome({ ok: true, value })}\n` : renderAnswer(value, page));
@@ -62,6 +68,6 @@ function isResumable(tool: AnyTool): boolean {
 
 function describeInterrupt({ checkpoint }: ToolAnswer): string {
   return typeof checkpoint === 'string'
-    ? `Interrupted. The search can continue from checkpoint ${checkpoint}.\n`
+    ? `Interrupted. The search can be resumed from checkpoint ${checkpoint}.\n`
     : 'Interrupted.\n';
 }

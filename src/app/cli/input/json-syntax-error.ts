@@ -1,25 +1,26 @@
 /**
- * Finds where a text stops being JSON (RFC 8259), and what was expected there.
+ * Locates the first syntax error in a JSON text (RFC 8259) and reports what was expected.
  *
- * `JSON.parse` knows, but its message does not always give the position, and changes between versions. A single pass
- * with a stack of open brackets, O(length); values are not built. Run only on texts that `JSON.parse` has refused.
+ * `JSON.parse` does not always report the position, and its messages vary between versions. This scanner makes one
+ * O(length) pass with a stack of open brackets and builds no values. It runs only on input that `JSON.parse` has
+ * rejected.
  */
-export interface JsonFault {
-  /** Index of the first wrong character; the length of the text if it ends too early. */
+export interface JsonSyntaxError {
+  /** Index of the first invalid character, or the input length if the input ends early. */
   readonly offset: number;
   readonly expected: string;
 }
 
 type Expectation = 'value' | 'first-value' | 'key' | 'first-key' | 'colon' | 'separator' | 'end';
 
-const IN_WORDS: Readonly<Record<Expectation, string>> = {
+const DESCRIPTIONS: Readonly<Record<Expectation, string>> = {
   value: 'a value',
   'first-value': 'a value or "]"',
   key: 'a property name in double quotes',
   'first-key': 'a property name in double quotes, or "}"',
   colon: '":"',
   separator: '"," or the closing bracket',
-  end: 'nothing more',
+  end: 'the end of the input',
 };
 
 const NUMBER = /-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?(?:[eE][+-]?[0-9]+)?/y;
@@ -27,8 +28,8 @@ const WORD = /true|false|null/y;
 const ESCAPE = /\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})/y;
 const SPACE = /[ \t\n\r]*/y;
 
-/** The first fault of `text`, or undefined if it is JSON. */
-export function findJsonFault(text: string): JsonFault | undefined {
+/** Returns the first syntax error, or undefined if `text` is valid JSON. */
+export function findJsonSyntaxError(text: string): JsonSyntaxError | undefined {
   const closers: string[] = [];
   let expectation: Expectation = 'value';
   let offset = skipSpace(text, 0);
@@ -40,7 +41,7 @@ export function findJsonFault(text: string): JsonFault | undefined {
     expectation = expectationAfter(token.kind, closers.at(-1));
     offset = skipSpace(text, token.end);
   }
-  return expectation === 'end' ? undefined : { offset, expected: IN_WORDS[expectation] };
+  return expectation === 'end' ? undefined : { offset, expected: DESCRIPTIONS[expectation] };
 }
 
 interface Token {
@@ -54,7 +55,7 @@ function readToken(
   offset: number,
   expectation: Expectation,
   closer: string | undefined,
-): Token | JsonFault {
+): Token | JsonSyntaxError {
   const character = text.charAt(offset);
   const isKey = expectation === 'key' || expectation === 'first-key';
   const isValue = expectation === 'value' || expectation === 'first-value';
@@ -68,7 +69,7 @@ function readToken(
     return typeof end === 'number' ? { kind: isKey ? 'key' : 'value', end } : end;
   }
   const end = isValue ? (matchAt(WORD, text, offset) ?? matchAt(NUMBER, text, offset)) : undefined;
-  return end === undefined ? { offset, expected: IN_WORDS[expectation] } : { kind: 'value', end };
+  return end === undefined ? { offset, expected: DESCRIPTIONS[expectation] } : { kind: 'value', end };
 }
 
 function expectationAfter(kind: Token['kind'], closer: string | undefined): Expectation {
@@ -91,7 +92,7 @@ function expectationAfter(kind: Token['kind'], closer: string | undefined): Expe
  * The end of the string whose opening quote is at `start`. A loop, since a regular expression would recurse over
  * megabytes.
  */
-function endOfString(text: string, start: number): number | JsonFault {
+function endOfString(text: string, start: number): number | JsonSyntaxError {
   let offset = start + 1;
   while (offset < text.length) {
     const character = text.charAt(offset);

@@ -1,0 +1,72 @@
+/** Writes result fields such as pages, diagrams and logs to user-specified paths instead of printing them. */
+import { existsSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
+import { fail } from '../../../kernel/failure.ts';
+import { withNotes } from '../../../kernel/verdict.ts';
+import type { ToolAnswer } from '../../../runtime/registry/define-tool.ts';
+import type { ToolExecutor } from '../../../runtime/runs/tool-executor.ts';
+import type { Terminal } from '../terminal.ts';
+import { restoreResult } from './restore-result.ts';
+
+export interface OutputFile {
+  readonly path: string;
+  /** The result field that contains the file's content. */
+  readonly field: string;
+}
+
+/** Flags that take a path; `Fields` maps them to result fields. */
+export type FileFlags<Fields> = { readonly [Flag in keyof Fields]?: string };
+
+/** The requested files. */
+export function outputFiles<Flag extends string>(
+  fields: Readonly<Record<Flag, string>>,
+  flags: FileFlags<Record<NoInfer<Flag>, string>>,
+): readonly OutputFile[] {
+  return (Object.keys(fields) as Flag[]).flatMap((flag) => {
+    const path = flags[flag];
+    return path === undefined ? [] : [{ path, member: fields[flag] }];
+  });
+}
+
+/**
+ * Writes the files and returns the rest of the result. The summary names any file for which the result has no content.
+ */
+export async function writeOutputFiles(
+  result: ToolAnswer,
+  files: readonly OutputFile[],
+  executor: ToolExecutor,
+  terminal: Pick<Terminal, 'err'>,
+): Promise<ToolAnswer> {
+  const isFile = (name: string): boolean => files.some(({ field: member }) => member === name);
+  const full = await restoreResult(result, executor, isFile);
+  const unwritten: string[] = [];
+  for (const { path, field: member } of files) {
+    const text = full[member];
+    if (typeof text === 'string') await writeText(path, text, terminal);
+    else unwritten.push(describeUnwritten(path));
+  }
+  const rest = Object.fromEntries(Object.entries(full).filter(([name]) => !isFile(name)));
+  return withNotes({ ...rest, summary: String(result.summary) }, unwritten);
+}
+
+/** A file left by an earlier run must not be mistaken for the output of this run. */
+function describeUnwritten(path: string): string {
+  const stale = existsSync(path) ? '; the existing file is from an earlier run' : '';
+  return `${path} was not written: the result has no content for it${stale}.`;
+}
+
+/** Writes the file and reports whether it was created or replaced. */
+export async function writeText(path: string, text: string, { err }: Pick<Terminal, 'err'>): Promise<void> {
+  const verb = existsSync(path) ? 'replaced' : 'wrote';
+  try {
+    await writeFile(path, text);
+  } catch (error) {
+    fail('input/invalid', {
+      message: `the file cannot be written: ${error instanceof Error ? error.message : String(error)}`,
+      received: JSON.stringify(path),
+      expected: 'a path in an existing, writable directory',
+      nextStep: 'Choose another path, e.g. --svg run.svg.',
+    });
+  }
+  err.write(`${verb} ${path}\n`);
+}
