@@ -10,6 +10,6 @@ test.each(['2026-02-28T23:59:59.999Z', '2024-02-29 00:00', '1970-01-01T00:00:00+
   },
 );
 
-test.each(['rejects %s as a timestamp', '2026-01-01T24:00Z', 'yesterday'])('%s is not a time', (text) => {
+test.each(['2026-01-01', '2026-01-01T24:00Z', 'yesterday'])('rejects %s as a timestamp', (text) => {
   expect(momentOf(text)).toBeUndefined();
 });

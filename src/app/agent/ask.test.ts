@@ -80,16 +80,16 @@ const FALSE_DESIGN = { answer: { answer: 'Raft on 5 nodes.', design: design(3) }
 
 describe('a question', () => {
   test('is answered using the tool results', async () => {
-    const { result: asked, requests } = await session([{ text: 'I compute it.', calls: [QUORUM] }, ANSWER]);
-    expect(asked).toMatchObject({ ending: 'answered', answer: { answer: 'A majority of five is three.' }, turns: 2 });
-    expect(asked.calls).toMatchObject([{ name: 'analyze_quorum', outcome: { ok: true, value: { quorum_size: 3 } } }]);
+    const { result, requests } = await session([{ text: 'I compute it.', calls: [QUORUM] }, ANSWER]);
+    expect(result).toMatchObject({ ending: 'answered', answer: { answer: 'A majority of five is three.' }, turns: 2 });
+    expect(result.calls).toMatchObject([{ name: 'analyze_quorum', outcome: { ok: true, value: { quorum_size: 3 } } }]);
     expect(requests[1]?.messages.map(({ role }) => role)).toEqual(['user', 'assistant', 'user']);
   });
 
   test('supports a custom answer schema and tool set', async () => {
     const form = z.strictObject({ quorum_size: z.int() });
-    const { result: asked, requests } = await session([{ answer: { quorum_size: 3 } }], { form, tools: [] });
-    expect(asked).toMatchObject({ ending: 'answered', answer: { quorum_size: 3 }, calls: [] });
+    const { result, requests } = await session([{ answer: { quorum_size: 3 } }], { form, tools: [] });
+    expect(result).toMatchObject({ ending: 'answered', answer: { quorum_size: 3 }, calls: [] });
     expect(requests[0]?.tools.map(({ name }) => name)).toEqual(['final_answer']);
   });
 });
@@ -159,14 +159,14 @@ describe('without an answer', () => {
     ['going_round', [1, 2, 3, 4, 5].map(() => ({ calls: [QUORUM] })), { turns: 4 }],
     ['failed', [{ calls: [QUORUM] }], { turns: 1 }],
   ])('the conversation ends as %s', async (ending, turns, expected) => {
-    const { result: asked } = await session(turns, { limits: { turns: 4 } });
-    expect(asked).toMatchObject({ ending, ...expected });
-    expect(asked).not.toHaveProperty('answer');
+    const { result } = await session(turns, { limits: { turns: 4 } });
+    expect(result).toMatchObject({ ending, ...expected });
+    expect(result).not.toHaveProperty('answer');
   });
 
   test('a rejected answer is reported with the reason', async () => {
-    const { result: asked } = await session([FALSE_DESIGN, FALSE_DESIGN, FALSE_DESIGN]);
-    expect(asked.failure).toMatchObject({ code: 'agent/answer_refused', message: 'the review found a false claim' });
+    const { result } = await session([FALSE_DESIGN, FALSE_DESIGN, FALSE_DESIGN]);
+    expect(result.failure).toMatchObject({ code: 'agent/answer_refused', message: 'the review found a false claim' });
   });
 });
 

@@ -62,19 +62,19 @@ export function estimateTokens(value: unknown): number {
 
 function compactIfNeeded(entries: readonly Entry[], before: Compaction, tokensMax: number): Compaction {
   const rounds = turnsOf(entries).length;
-  const forms: DetailLevel[] = Array.from({ length: rounds }, (_, round) => before.levels[round] ?? 'full');
+  const levels: DetailLevel[] = Array.from({ length: rounds }, (_, round) => before.levels[round] ?? 'full');
   const tokens = (compaction: Compaction): number => estimateTokens(render(entries, compaction, tokensMax));
-  if (tokens({ ...before, levels: forms }) <= tokensMax) return { ...before, levels: forms };
+  if (tokens({ ...before, levels }) <= tokensMax) return { ...before, levels };
   const kept = roundOfProposal(entries);
   for (const level of ['brief', 'dropped'] as const) {
     for (let round = 0; round < rounds - 1; round++) {
       if (level === 'dropped' && round === kept) continue;
-      forms[round] = level;
-      if (tokens({ levels: forms, thinkingFrom: rounds }) <= tokensMax * COMPACTED_SHARE)
-        return { levels: forms, thinkingFrom: rounds };
+      levels[round] = level;
+      if (tokens({ levels, thinkingFrom: rounds }) <= tokensMax * COMPACTED_SHARE)
+        return { levels, thinkingFrom: rounds };
     }
   }
-  return { levels: forms, thinkingFrom: rounds };
+  return { levels, thinkingFrom: rounds };
 }
 
 /** The last round in which a tool proposed a protocol. */
@@ -85,12 +85,12 @@ function roundOfProposal(entries: readonly Entry[]): number {
   return turnsOf(entries.slice(0, index + 1)).length - 1;
 }
 
-function render(entries: readonly Entry[], { levels: forms, thinkingFrom }: Compaction, tokensMax: number): Message[] {
+function render(entries: readonly Entry[], { levels, thinkingFrom }: Compaction, tokensMax: number): Message[] {
   const messages: Message[] = [];
   let round = -1;
   for (const entry of entries) {
     if (entry.kind === 'turn') round += 1;
-    const level = forms[round] ?? 'full';
+    const level = levels[round] ?? 'full';
     if (level === 'dropped' && entry.kind !== 'question') continue;
     append(messages, messageOf(entry, level, round >= thinkingFrom, tokensMax));
   }

@@ -27,11 +27,11 @@ async function run(args: readonly string[], program: string): Promise<ExitCode> 
     await serveInProcess(serveOptions, program);
     return EXIT.done;
   }
-  const [{ runCommandLine }, { createProcessContext: commandLineOfProcess }] = await Promise.all([
+  const [{ runCommandLine }, { createProcessContext }] = await Promise.all([
     import('../cli/command-line.ts'),
     import('./process-context.ts'),
   ]);
-  return runCommandLine(args, commandLineOfProcess(program));
+  return runCommandLine(args, createProcessContext(program));
 }
 
 /** Grace period for a command that has printed its result to clean up and set the exit code. */

@@ -108,18 +108,18 @@ export function parseServerLimits(assignments: readonly string[], isHttp: boolea
     const value = Number(digits);
     if (limit === undefined)
       failOnLimit(text, 'there is no such limit', `NAME=NUMBER with ${describeValidNames(isHttp)}`);
-    const { target: sets } = limit;
+    const { target } = limit;
     const [from, to] = limit.range;
     if (value < from || value > to) failOnLimit(text, 'the limit is out of range', `${name} from ${from} to ${to}`);
-    if ('pool' in sets) pool[sets.pool] = value;
-    else if (isHttp) http[sets.http] = value * (sets.unit ?? 1);
+    if ('pool' in target) pool[target.pool] = value;
+    else if (isHttp) http[target.http] = value * (target.unit ?? 1);
     else failOnLimit(text, `${name} has no effect without --http`, describeValidNames(false));
   }
   return { pool, http };
 }
 
 function describeValidNames(isHttp: boolean): string {
-  const all = Object.entries(SERVER_LIMITS).filter(([, { target: sets }]) => isHttp || 'pool' in sets);
+  const all = Object.entries(SERVER_LIMITS).filter(([, { target }]) => isHttp || 'pool' in target);
   return `one of ${all.map(([name]) => name).join(', ')}`;
 }
 

@@ -17,10 +17,7 @@ export function instructions(placement: Placement, platform: NodeJS.Platform): s
   );
 }
 
-export function report(
-  { host, file, name }: Placement,
-  { kind, backup: copy, kept = [], dropped = [] }: Change,
-): string {
+export function report({ host, file, name }: Placement, { kind, backup, kept = [], dropped = [] }: Change): string {
   if (kind === 'none') return `${host.title} is already configured: ${name} in ${file}\n`;
   return [
     kind === 'added' ? `Added ${name} to ${file}` : `Replaced ${name} in ${file}`,
@@ -29,7 +26,7 @@ export function report(
     ...(dropped.some((each) => each.startsWith('--'))
       ? ['To keep access to a directory, rerun this command with the corresponding option.']
       : []),
-    ...(copy === undefined ? [] : [`Backup of the original file: ${copy}`]),
+    ...(backup === undefined ? [] : [`Backup of the original file: ${backup}`]),
     `Next: ${host.followUp}`,
     '',
   ].join('\n');

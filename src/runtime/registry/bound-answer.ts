@@ -71,7 +71,7 @@ function splitIntoChunks(text: string, length: number): string[] {
 /** Halves the largest list until the result fits, and adds the original lists to `overflow`. */
 function truncateLongestLists(call: CompletedCall, result: Record<string, unknown>, overflow: Parts): void {
   while (byteLength(result) > ANSWER_BYTES_MAX - NOTICE_BYTES) {
-    const largest = longest(findLists(result), ({ original: whole }) => whole);
+    const largest = longest(findLists(result), ({ original }) => original);
     if (largest === undefined) failOnSize(call, result);
     // Cloned because inner lists may be truncated later.
     overflow[largest.path] ??= structuredClone(largest.original);

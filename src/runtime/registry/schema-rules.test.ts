@@ -6,7 +6,7 @@ import { inputFaults, outputFaults } from './schema-rules.ts';
 const described = z.string().describe('a name');
 const schemaOf = (schema: z.ZodType): JsonSchema => z.toJSONSchema(schema, { io: 'input' }) as JsonSchema;
 const violationsOf = (schema: z.ZodType): string[] =>
-  inputFaults(schemaOf(schema)).map(({ path, message: fault }) => `${path}: ${fault}`);
+  inputFaults(schemaOf(schema)).map(({ path, message }) => `${path}: ${message}`);
 
 test('accepts a plain object with described and bounded properties', () => {
   const schema = z.strictObject({

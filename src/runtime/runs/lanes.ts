@@ -165,8 +165,8 @@ interface LaneLoad {
 /**
  * Estimates the time until a thread is free, assuming that each call takes its expected time on the first free thread.
  */
-function firstFreeMs({ competing: rivals, ahead, threads, now, runMs }: LaneLoad): number {
-  const ends = rivals.map((call) => Math.max(0, (call.startedMs ?? now) + runMs(call) - now));
+function firstFreeMs({ competing, ahead, threads, now, runMs }: LaneLoad): number {
+  const ends = competing.map((call) => Math.max(0, (call.startedMs ?? now) + runMs(call) - now));
   const free = Array.from({ length: threads }, (_, thread) => ends[thread] ?? 0);
   for (const call of ahead) {
     const first = Math.min(...free);

@@ -71,7 +71,15 @@ test('with even sharing, each part leaves an equal share of the time for later p
     return budget;
   };
   const { signal } = new AbortController();
-  const request = { tool, parts: durationsMs, onDone: () => {}, budget, budgetOf, remainingMs: () => remainingMs, signal };
+  const request = {
+    tool,
+    parts: durationsMs,
+    onDone: () => {},
+    budget,
+    budgetOf,
+    remainingMs: () => remainingMs,
+    signal,
+  };
   await runPartsInline({ ...request, sharing: 'evenly' });
   expect(limits).toEqual([300, 400, 400]);
 });

@@ -35,18 +35,10 @@ function shareMs(remainingMs: number, sharing: TimeSharing, rounds: number): num
   return sharing === 'freely' ? remainingMs : Math.max(1, Math.round(remainingMs / rounds));
 }
 
-export const runPartsInline: PartRunner = async ({
-  tool,
-  parts,
-  onDone,
-  budget,
-  budgetOf,
-  remainingMs: leftMs,
-  sharing,
-}) =>
+export const runPartsInline: PartRunner = async ({ tool, parts, onDone, budget, budgetOf, remainingMs, sharing }) =>
   parts.map((part, index) => {
     invariant(tool.part !== undefined, `${tool.name} defines a part function`);
-    const partBudget = sharing === 'freely' ? budget : budgetOf(shareMs(leftMs(), sharing, parts.length - index));
+    const partBudget = sharing === 'freely' ? budget : budgetOf(shareMs(remainingMs(), sharing, parts.length - index));
     const result = tool.part(part, { budget: partBudget });
     onDone(index + 1);
     return result;
@@ -61,7 +53,7 @@ export function createThreadedParts(
   callFlag?: Int32Array,
 ): PartRunner {
   return async (request) => {
-    const { tool, parts, onDone, sharing, remainingMs: leftMs, signal } = request;
+    const { tool, parts, onDone, sharing, remainingMs, signal } = request;
     if (parts.length < PARTS_MIN || threads < 2) return runPartsInline(request);
     const pool = startThreads({
       ...start,
@@ -79,7 +71,7 @@ export function createThreadedParts(
     const work = async (): Promise<void> => {
       for (let index = nextIndex++; index < parts.length; index = nextIndex++) {
         const rounds = Math.ceil((parts.length - index) / threads);
-        const limitMs = shareMs(leftMs(), sharing, rounds);
+        const limitMs = shareMs(remainingMs(), sharing, rounds);
         const part: WorkerPart = { toolName: tool.name, partText: JSON.stringify(parts[index]), limitMs, cancelled };
         results[index] = await pool.exec('part', [part]);
         done += 1;

@@ -42,7 +42,7 @@ export async function openRelay(
     const connection: Connection = { ends: [from, to], fromPort: from.remotePort ?? 0, isBlackholed: false };
     connections.add(connection);
     const link = { connection, latencyMs, abort: () => abort(connection) };
-    forward(from, to, link, ({ send: passOn }) => passOn());
+    forward(from, to, link, (delivery) => delivery.send());
     forward(to, from, link, (delivery) => responses.add(delivery));
     if (!isOpen(connection.fromPort)) blackhole(connection);
   });
@@ -92,14 +92,14 @@ function forward(
   deliver: (delivery: Delivery) => void,
 ): void {
   const enqueue = delayedInOrder(latencyMs);
-  const send = (chunks: number, passOn: () => void): void => enqueue(() => deliver({ chunks, send: passOn }));
-  source.on('data', (chunk) => send(1, () => connection.isBlackholed || !sink.writable || sink.write(chunk)));
-  source.on('end', () => send(0, () => (connection.isBlackholed ? abort() : sink.end())));
+  const schedule = (chunks: number, send: () => void): void => enqueue(() => deliver({ chunks, send }));
+  source.on('data', (chunk) => schedule(1, () => connection.isBlackholed || !sink.writable || sink.write(chunk)));
+  source.on('end', () => schedule(0, () => (connection.isBlackholed ? abort() : sink.end())));
   // An error is followed by `close`.
   source.on('error', () => {});
   source.on('close', () => {
     if (sink.destroyed || connection.isBlackholed) abort();
-    else send(0, () => (connection.isBlackholed ? abort() : sink.destroySoon()));
+    else schedule(0, () => (connection.isBlackholed ? abort() : sink.destroySoon()));
   });
 }
 

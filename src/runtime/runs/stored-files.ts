@@ -32,8 +32,8 @@ export async function storeFile(kind: FileKind, name: string, bytes: Uint8Array)
   await evict(kind, `${name}${kind.extension}`);
 }
 
-export function fileOf({ directory, extension: ending }: FileKind, name: string): string {
-  return join(directory, `${name}${ending}`);
+export function fileOf({ directory, extension }: FileKind, name: string): string {
+  return join(directory, `${name}${extension}`);
 }
 
 /**
@@ -123,8 +123,8 @@ async function evict(kind: FileKind, justWritten: string): Promise<void> {
   }
 }
 
-async function listFiles({ directory, extension: ending, nowMs }: FileKind): Promise<StoredFile[]> {
-  const names = (await readdir(directory)).filter((name) => name.endsWith(ending) || name.endsWith('.tmp'));
+async function listFiles({ directory, extension, nowMs }: FileKind): Promise<StoredFile[]> {
+  const names = (await readdir(directory)).filter((name) => name.endsWith(extension) || name.endsWith('.tmp'));
   const now = nowMs();
   const files = await Promise.all(
     names.map(async (name) => {

@@ -85,7 +85,7 @@ export function addCheckModelCommand(program: Command, cli: CommandContext): voi
       const input = applyAssignments({}, allAssignments, inputSchemaOf(tool)) as object;
       const properties = flags.property.length === 0 ? {} : { properties: flags.property };
       const files = outputFiles(FILES, flags);
-      const include = files.length === 0 ? {} : { include: files.map(({ field: member }) => member) };
+      const include = files.length === 0 ? {} : { include: files.map(({ field }) => field) };
       const request = { ...input, ...properties, ...include };
       const isUnlimited = !('time_limit_ms' in request);
       const code = await runCall(cli, tool, isUnlimited ? { ...request, ...LONG_SLICE } : request, {

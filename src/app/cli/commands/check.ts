@@ -96,7 +96,7 @@ async function check(cli: CommandLine, sources: readonly string[], flags: CheckF
   const diagrams = outputFiles(FILES, flags);
   const input = {
     ...(applyAssignments({}, assignmentsOf(flags), inputSchemaOf(tool)) as object),
-    ...(diagrams.length > 0 && { include: diagrams.map(({ field: member }) => member) }),
+    ...(diagrams.length > 0 && { include: diagrams.map(({ field }) => field) }),
     ...(flags.map.length > 0 && { map: flags.map.flatMap((entries) => entries.split(',')) }),
   };
   const { files, skipped } = historyFiles(sources);

@@ -93,7 +93,7 @@ async function interpret(
     ...defined({ since, until, system, question }),
     // Recorded for the reproduce command; the executor overrides it for this call.
     time_limit_ms: TIME_LIMIT_MS_MAX,
-    include: diagrams.map(({ field: member }) => member),
+    include: diagrams.map(({ field }) => field),
     response_format: isDetailed ? 'detailed' : 'concise',
   };
   const paths = files.map((file) => resolve(file));

@@ -24,7 +24,7 @@ export function outputFiles<Flag extends string>(
 ): readonly OutputFile[] {
   return (Object.keys(fields) as Flag[]).flatMap((flag) => {
     const path = flags[flag];
-    return path === undefined ? [] : [{ path, member: fields[flag] }];
+    return path === undefined ? [] : [{ path, field: fields[flag] }];
   });
 }
 
@@ -37,11 +37,11 @@ export async function writeOutputFiles(
   executor: ToolExecutor,
   terminal: Pick<Terminal, 'err'>,
 ): Promise<ToolAnswer> {
-  const isFile = (name: string): boolean => files.some(({ field: member }) => member === name);
+  const isFile = (name: string): boolean => files.some(({ field }) => field === name);
   const full = await restoreResult(result, executor, isFile);
   const unwritten: string[] = [];
-  for (const { path, field: member } of files) {
-    const text = full[member];
+  for (const { path, field } of files) {
+    const text = full[field];
     if (typeof text === 'string') await writeText(path, text, terminal);
     else unwritten.push(describeUnwritten(path));
   }

@@ -33,8 +33,8 @@ export async function runCall(
     json,
     folders,
     timeLimitMs,
-    nextInput: follow = () => undefined,
-    postProcess: shown = (result) => Promise.resolve(result),
+    nextInput = () => undefined,
+    postProcess = (result) => Promise.resolve(result),
   }: RunCallOptions,
 ): Promise<ExitCode> {
   const executor = createExecutor(folders, timeLimitMs);
@@ -50,9 +50,9 @@ export async function runCall(
   try {
     const first = await call(input);
     let last = first;
-    for (let next = follow(last); next !== undefined; next = follow(last)) last = await call(next);
+    for (let next = nextInput(last); next !== undefined; next = nextInput(last)) last = await call(next);
     // The sequence of calls is equivalent to the first call with a longer time limit.
-    const value = await shown({ ...last, reproduce: first.reproduce }, executor);
+    const value = await postProcess({ ...last, reproduce: first.reproduce }, executor);
     const page = pageFor(terminal.out, terminal.environment);
     terminal.out.write(json ? `${renderOutcome({ ok: true, value })}\n` : renderAnswer(value, page));
     if (interruption?.aborted === true) terminal.err.write(describeInterrupt(value));

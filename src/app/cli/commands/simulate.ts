@@ -66,7 +66,7 @@ export function addSimulateCommand(program: Command, cli: CommandContext): void 
       const settings = flags.set.map((setting) => `settings.${setting}`);
       const allAssignments = [...named, ...fieldAssignments(FIELDS, flags), ...settings, ...assignments];
       const files = outputFiles(FILES, flags);
-      const include = files.map(({ field: member }) => member);
+      const include = files.map(({ field }) => field);
       const input = {
         ...(applyAssignments({}, allAssignments, inputSchemaOf(tool)) as object),
         ...(include.length > 0 && { include }),

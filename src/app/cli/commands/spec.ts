@@ -79,7 +79,7 @@ async function check(cli: CommandLine, file: string, flags: SpecFlags): Promise<
     ...(flags.constant.length > 0 && { constants: Object.fromEntries(flags.constant.map(splitAssignment)) }),
     ...(flags.invariant.length > 0 && { invariants: flags.invariant }),
     ...(flags.property.length > 0 && { properties: flags.property }),
-    ...(diagrams.length > 0 && { include: diagrams.map(({ field: member }) => member) }),
+    ...(diagrams.length > 0 && { include: diagrams.map(({ field }) => field) }),
     ...(!flags.deadlock && { check_deadlock: false }),
     ...defined({
       config,

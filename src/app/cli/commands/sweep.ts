@@ -136,7 +136,7 @@ export function addWorkerCommand(program: Command, cli: CommandLine): void {
     .action(async ({ queue: url, threads, files }: WorkerFlags) => {
       const { terminal, version, createJobRunner, interruption } = cli;
       const fileRoots = files.map((folder) => existingFolder(folder));
-      const [{ runQueueWorker: workForQueue }, { withoutPassword }] = await Promise.all([
+      const [{ runQueueWorker }, { withoutPassword }] = await Promise.all([
         import('../../../runtime/sweeps/queue-worker.ts'),
         import('../../../runtime/sweeps/queue-connection.ts'),
       ]);
@@ -145,7 +145,7 @@ export function addWorkerCommand(program: Command, cli: CommandLine): void {
       const onNotice = noticeWriter(terminal, bar);
       const access =
         fileRoots.length === 0 ? 'no files; --files FOLDER allows a folder' : `files in ${fileRoots.join(', ')}`;
-      const working = workForQueue(runner, {
+      const working = runQueueWorker(runner, {
         url,
         version,
         signal: interruption(),

@@ -151,7 +151,7 @@ function inputOf(
   const request = applyAssignments({}, [...fieldAssignments(FIELDS, flags), ...flags.set], schema) as {
     include?: unknown;
   };
-  const included = [request.include ?? [], files.map(({ field: member }) => INCLUDED[member])].flat();
+  const included = [request.include ?? [], files.map(({ field }) => INCLUDED[field])].flat();
   return {
     ...request,
     ...(programArgs.length > 0 && { program: programArgs }),

@@ -9,11 +9,11 @@ const YAML_NAME = /\.ya?ml$/i;
 export async function parseDocument(text: string, source: string): Promise<unknown> {
   if (!YAML_NAME.test(source) && BEGINS_AS_JSON.test(text)) return parseJson(text, source);
   const { readYaml } = await import('./read-yaml.ts');
-  const { isCollection, error: fault, value } = readYaml(text);
+  const { isCollection, error, value } = readYaml(text);
   if (!isCollection && !YAML_NAME.test(source)) return parseJson(text, source);
-  if (fault === undefined) return value();
+  if (error === undefined) return value();
   return fail('input/unparsable', {
-    ...describeSyntaxError(text, fault.offset, source, 'YAML'),
-    expected: `YAML: ${fault.message}`,
+    ...describeSyntaxError(text, error.offset, source, 'YAML'),
+    expected: `YAML: ${error.message}`,
   });
 }

@@ -49,13 +49,10 @@ describe('on loopback', () => {
     expect(response.text).not.toContain(TOKEN.slice(2, -2));
   });
 
-  test.each(['the scheme is case-insensitive: %s', 'bearer', 'BEARER'])(
-    'the scheme %s is as good as any other case',
-    async (scheme) => {
-      const { service } = await start({ bearerToken: TOKEN });
-      expect((await post(service.url, undefined, { authorization: `${scheme} ${TOKEN}` })).status).toBe(200);
-    },
-  );
+  test.each(['Bearer', 'bearer', 'BEARER'])('the scheme is case-insensitive: %s', async (scheme) => {
+    const { service } = await start({ bearerToken: TOKEN });
+    expect((await post(service.url, undefined, { authorization: `${scheme} ${TOKEN}` })).status).toBe(200);
+  });
 });
 
 describe('off loopback', () => {

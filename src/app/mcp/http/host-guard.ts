@@ -38,9 +38,9 @@ export function hostGuard(
 }
 
 /** Whether the operator allowed this origin. */
-export function isAllowedOrigin({ origins: pages }: HostGuard, origin: string | undefined): boolean {
+export function isAllowedOrigin({ origins }: HostGuard, origin: string | undefined): boolean {
   const url = origin !== undefined && /^https?:/.test(origin) && URL.canParse(origin) ? new URL(origin) : undefined;
-  return url !== undefined && [url.hostname, url.host, url.origin].some((name) => pages.includes(name));
+  return url !== undefined && [url.hostname, url.host, url.origin].some((name) => origins.includes(name));
 }
 
 export function checkHostAndOrigin(guard: HostGuard, request: IncomingMessage): void {
