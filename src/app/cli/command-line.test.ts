@@ -413,9 +413,9 @@ describe('inputs', () => {
   test('rejects a directory, invalid UTF-8 and oversized input', async () => {
     const call = ['call', 'solve_problem', '--input'];
     expect((await quorate([...call, tmpdir()])).err).toContain('the input file is a directory');
-    const broken = fileWith('');
-    writeFileSync(broken, Uint8Array.of(0x22, 0xff, 0x22));
-    expect((await quorate([...call, broken])).err).toMatch(/^input\/unparsable: .*input\.json is not UTF-8 text/);
+    const invalid = fileWith('');
+    writeFileSync(invalid, Uint8Array.of(0x22, 0xff, 0x22));
+    expect((await quorate([...call, invalid])).err).toMatch(/^input\/unparsable: .*input\.json is not UTF-8 text/);
     const large = fileWith(' '.repeat(INPUT_BYTES_MAX + 1));
     expect((await quorate([...call, large])).err).toMatch(/^input\/too_large: .*input\.json is too large/);
     expect((await quorate([...call, large, '--jsonl'])).err).toMatch(

@@ -125,8 +125,8 @@ function failOnSize({ tool, input }: CompletedCall, result: Readonly<Record<stri
   });
 }
 
-function longest<Item>(items: readonly Item[], valueOf: (item: Item) => unknown): Item | undefined {
-  const sized = items.map((item) => ({ item, bytes: byteLength(valueOf(item)) }));
+function longest<Item>(items: readonly Item[], select: (item: Item) => unknown): Item | undefined {
+  const sized = items.map((item) => ({ item, bytes: byteLength(select(item)) }));
   return sized.sort((a, b) => b.bytes - a.bytes)[0]?.item;
 }
 

@@ -39,7 +39,7 @@ const sumTool = defineTool({
       )
       .optional()
       .describe('Known statistics.'),
-    mode: z.enum(['plain', 'listed', 'nested', 'wide', 'bug', 'wrong', 'huge', 'refuse']).describe('Mode.'),
+    mode: z.enum(['plain', 'listed', 'nested', 'wide', 'bug', 'wrong', 'huge', 'reject']).describe('Mode.'),
     note: z.string().max(10).optional().describe('A note.'),
     seed: z.int().min(0).max(Number.MAX_SAFE_INTEGER).default(0).describe('Seed.'),
   }),
@@ -56,7 +56,7 @@ const sumTool = defineTool({
   examples: [{ title: 'One and two', input: { numbers: [1, 2], mode: 'plain' } }],
   run: ({ numbers, mode }) => {
     invariant(mode !== 'bug', 'sums are sums');
-    if (mode === 'refuse') fail('quorum/infeasible', { message: 'no', nextStep: 'Stop.' });
+    if (mode === 'reject') fail('quorum/infeasible', { message: 'no', nextStep: 'Stop.' });
     const sums = mode === 'listed' ? numbers.map((_, index) => index + 0.123456789) : [];
     const sum = mode === 'wrong' ? ('three' as unknown as number) : numbers.reduce((a, b) => a + b, 0);
     const rows = mode === 'nested' ? [numbers] : [];
@@ -161,7 +161,7 @@ describe('arguments', () => {
       {
         path: 'mode',
         received: '"fancy"',
-        expected: 'one of "plain", "listed", "nested", "wide", "bug", "wrong", "huge", "refuse"',
+        expected: 'one of "plain", "listed", "nested", "wide", "bug", "wrong", "huge", "reject"',
       },
     ],
     [
@@ -281,7 +281,7 @@ describe('a call', () => {
   });
 
   test('returns tool failures as values', async () => {
-    const outcome = await call({ numbers: [1], mode: 'refuse' });
+    const outcome = await call({ numbers: [1], mode: 'reject' });
     expect(outcome).toMatchObject({ ok: false, failure: { code: 'quorum/infeasible' } });
     expect(renderOutcome(outcome)).toBe('quorum/infeasible: no\nNext: Stop.');
   });

@@ -27,7 +27,7 @@ export interface CallEnvironment {
   readonly progress: ToolContext['progress'] | undefined;
   readonly showPage?: ToolContext['showPage'];
   readonly signal: AbortSignal;
-  /** Whether the caller cancelled or interrupted the call. Unlike the signal, it can change while the tool computes. */
+  /** Whether the caller canceled or interrupted the call. Unlike the signal, it can change while the tool computes. */
   readonly isCancelled: () => boolean;
   /** Runs the parts of a call; by default sequentially on the current thread. */
   readonly runParts?: PartRunner | undefined;

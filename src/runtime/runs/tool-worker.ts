@@ -39,7 +39,7 @@ export interface WorkerCall {
   readonly wantsPage: boolean;
   /** Whether to report the files that the call read, in an `InputsEvent` before the result. */
   readonly wantsInputs: boolean;
-  /** One shared 32-bit integer; nonzero once the call is cancelled or interrupted. */
+  /** One shared 32-bit integer; nonzero once the call is canceled or interrupted. */
   readonly cancelled: Int32Array;
 }
 

@@ -64,7 +64,7 @@ function resultText({ name, outcome }: ToolCall): string {
 }
 
 /** Why there is no answer; undefined if there is one. */
-export function endingText(result: Asked, limits: Pick<AskLimits, 'turns'>): string | undefined {
+export function describeEnding(result: Asked, limits: Pick<AskLimits, 'turns'>): string | undefined {
   const { ending, failure, refusal, stopReason } = result;
   const reasons: Readonly<Record<Ending, string | undefined>> = {
     answered: undefined,
@@ -88,7 +88,7 @@ export function endingText(result: Asked, limits: Pick<AskLimits, 'turns'>): str
 }
 
 /** One line: the model, its turns and calls, and the cost. */
-export function reportText({ turns, calls, usage, costUsd }: Asked, backend: string): string {
+export function describeUsage({ turns, calls, usage, costUsd }: Asked, backend: string): string {
   const steps = `${backend}: ${turns} turns, ${calls.length} tool calls`;
   const read = usage.input + usage.cacheRead + usage.cacheWrite;
   if (read === 0) return steps;

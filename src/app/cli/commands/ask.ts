@@ -19,7 +19,7 @@ import { EXIT, type ExitCode, exitCodeOfFailure } from '../exit-code.ts';
 import { addCommand } from '../help.ts';
 import { readText, STANDARD_INPUT } from '../input/read-input.ts';
 import { withoutControls } from '../render/wrap.ts';
-import { createAskView, endingText, reportText } from './ask-view.ts';
+import { createAskView, describeEnding, describeUsage } from './ask-view.ts';
 import { createModelBackend, EFFORT_HELP, MODEL_HELP, type ModelFlags } from './model-backend.ts';
 import { parseResponseFormat } from './serve-options.ts';
 
@@ -112,9 +112,9 @@ async function runAsk(cli: CommandLine, argument: string | undefined, flags: Ask
   await executor.close();
   view.end();
   writeAnswer(cli, outcome, backend, json === true);
-  const ending = endingText(outcome, limits);
+  const ending = describeEnding(outcome, limits);
   if (ending !== undefined) terminal.err.write(`${withoutControls(ending)}\n`);
-  terminal.err.write(`${reportText(outcome, backend.name)}\n${transcript.closingLine()}\n`);
+  terminal.err.write(`${describeUsage(outcome, backend.name)}\n${transcript.closingLine()}\n`);
   return exitCodeOf(outcome);
 }
 
@@ -166,7 +166,7 @@ function writeAnswer({ terminal }: CommandLine, outcome: Asked, { name }: ModelB
   if (json) {
     terminal.out.write(`${JSON.stringify({ backend: name, ...outcome })}\n`);
   } else if (outcome.answer !== undefined) {
-    const label = name.startsWith(SCRIPTED) ? `[${name}; no model was asked]\n\n` : '';
+    const label = name.startsWith(SCRIPTED) ? `[${name}; no model was called]\n\n` : '';
     terminal.out.write(`${label}${withoutControls(String(outcome.answer.answer)).trimEnd()}\n`);
   }
 }

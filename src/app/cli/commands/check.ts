@@ -26,7 +26,7 @@ import { withoutControls } from '../render/wrap.ts';
 import type { Terminal } from '../terminal.ts';
 import { type FileFlags, outputFiles, writeOutputFiles } from './output-files.ts';
 import { runCall } from './run-call.ts';
-import { fileBytes, timeLimitMs } from './time-limit.ts';
+import { fileBytes, resolveTimeLimitMs } from './time-limit.ts';
 
 const FIELDS = {
   model: 'model',
@@ -103,7 +103,7 @@ async function check(cli: CommandLine, sources: readonly string[], flags: CheckF
   if (skipped.length > 0) terminal.err.write(`${withoutControls(skippedNote(skipped))}\n`);
   if (diagrams.length > 0 && files.length > 1) failOnMultipleDiagrams(files.length);
   const folders = files.flatMap(({ path }) => (path === STANDARD_INPUT ? [] : [resolve(path)]));
-  const limitMs = timeLimitMs(flags.timeLimitMs, Math.max(0, ...folders.map(fileBytes)));
+  const limitMs = resolveTimeLimitMs(flags.timeLimitMs, Math.max(0, ...folders.map(fileBytes)));
   const [only] = files;
   if (only !== undefined && files.length === 1) {
     return runCall(cli, tool, await withHistory(input, only.path, terminal), {

@@ -71,7 +71,7 @@ export function addEvalCommand(program: Command, cli: CommandContext): void {
       'Runs questions with known answers against one or more arms, and grades the answers automatically. The arm `offline` uses the ' +
       'tools without a model; it costs nothing and reports which questions it does not cover. `quorate eval run --help` lists the ' +
       'options.\n\n' +
-      'Exit codes: 0 every answer is correct, 1 an answer is wrong, 2 bad input, 3 not everything was asked or checked, 70 internal error.',
+      'Exit codes: 0 every answer is correct, 1 an answer is wrong, 2 bad input, 3 some questions were skipped or not graded, 70 internal error.',
   });
   addRunCommand(command, cli);
   addCompareCommand(command, cli);

@@ -31,7 +31,7 @@ test('reads a log from standard input and names it in citations', async () => {
   expect(JSON.parse(out)).toMatchObject({
     findings: [{ mode: 'split_brain', evidence: [{ source: 'standard-input', line: 2 }] }],
   });
-  expect((await quorate(['-'], 'nothing that anybody knows\n')).exitCode).toBe(3);
+  expect((await quorate(['-'], 'an unrecognized entry here\n')).exitCode).toBe(3);
 });
 
 test('if no cause is found, lists the notable lines in time order, including harmless-looking lines', async () => {
@@ -65,7 +65,7 @@ test('rejects a node name that matches no files', async () => {
 
 test('the time limit grows with the total log size, and the user can override it', async () => {
   const logs = ['long-1.log', 'long-2.log'].map((name) => join(folder, name));
-  for (const log of logs) writeFileSync(log, 'nothing that anybody knows\n'.repeat(40_000));
+  for (const log of logs) writeFileSync(log, 'an unrecognized entry here\n'.repeat(40_000));
   expect((await quorate(logs)).limits).toEqual([47_160]);
   expect((await quorate([...logs, '--time-limit-ms', '600000'])).limits).toEqual([600_000]);
 });

@@ -20,7 +20,7 @@ import { createProgressBar } from '../progress-bar.ts';
 import { renderIncident } from '../render/incident.ts';
 import { pageFor } from '../render/page.ts';
 import { type FileFlags, outputFiles, writeOutputFiles } from './output-files.ts';
-import { fileBytes, timeLimitMs } from './time-limit.ts';
+import { fileBytes, resolveTimeLimitMs } from './time-limit.ts';
 
 /** Maps each diagram flag to its result field. */
 const FILES = { svg: 'timeline_svg', html: 'page_html' } as const;
@@ -98,7 +98,7 @@ async function interpret(
   };
   const paths = files.map((file) => resolve(file));
   const bytes = paths.reduce((sum, path) => sum + fileBytes(path), 0);
-  const executor = createExecutor(paths, timeLimitMs(flags.timeLimitMs, bytes));
+  const executor = createExecutor(paths, resolveTimeLimitMs(flags.timeLimitMs, bytes));
   const bar = createProgressBar(terminal);
   try {
     const outcome = await executor.call('interpret_logs', input, defined({ progress: bar.report }));

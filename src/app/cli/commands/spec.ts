@@ -14,7 +14,7 @@ import { repeatable } from '../input/repeatable.ts';
 import { type FileFlags, outputFiles, writeOutputFiles } from './output-files.ts';
 import { runCall } from './run-call.ts';
 import { specificationFiles } from './spec-files.ts';
-import { timeLimitMs } from './time-limit.ts';
+import { resolveTimeLimitMs } from './time-limit.ts';
 
 const FIELDS = { maxStates: 'max_states', maxMemoryMb: 'max_memory_mb' } as const;
 
@@ -92,7 +92,7 @@ async function check(cli: CommandLine, file: string, flags: SpecFlags): Promise<
   const code = await runCall(cli, tool, input, {
     json: flags.json === true,
     folders: readable,
-    timeLimitMs: timeLimitMs(flags.timeLimitMs ?? TIME_LIMIT_MS, 0),
+    timeLimitMs: resolveTimeLimitMs(flags.timeLimitMs ?? TIME_LIMIT_MS, 0),
     postProcess: (result, executor) => {
       hasErrors = result.errors !== undefined;
       return writeOutputFiles(

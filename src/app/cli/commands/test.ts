@@ -91,7 +91,7 @@ export function addTestCommand(program: Command, cli: CommandContext): void {
     .option('--rate <count>', 'total operations per second; default 200')
     .option('-c, --consistency <name>', 'the isolation level to check; default strict-serializable')
     .option(
-      '--majority-for <answers>',
+      '--majority-for <operations>',
       'operations that require a majority: all; writes if leases allow local reads; none for a single primary; default all',
     )
     .option(

@@ -9,7 +9,7 @@ const BYTES_PER_MS = 1000;
  * The value of --time-limit-ms, or a default based on the file size. Reading takes only a small part of the default, so
  * a large file is read in full while a hard instance still terminates.
  */
-export function timeLimitMs(requested: string | undefined, bytes: number): number {
+export function resolveTimeLimitMs(requested: string | undefined, bytes: number): number {
   if (requested === undefined) return TIME_LIMIT_MS_MAX + Math.ceil(bytes / BYTES_PER_MS);
   const limitMs = Number(requested);
   if (Number.isSafeInteger(limitMs) && limitMs > 0) return limitMs;

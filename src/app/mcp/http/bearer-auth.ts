@@ -76,7 +76,7 @@ function digest(text: string): Buffer {
   return createHash('sha256').update(text).digest();
 }
 
-/** RFC 6750 section 3: the error code is left out when the request carried no credentials at all. */
+/** RFC 6750 section 3: the error code is omitted if the request had no credentials. */
 function rejectUnauthorized(
   metadataUrl: string | undefined,
   error: 'invalid_request' | 'invalid_token' | undefined,

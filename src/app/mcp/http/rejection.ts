@@ -40,7 +40,7 @@ export function sendRejection(response: ServerResponse, rejection: Rejection): v
   response.end(body);
 }
 
-/** Carries a {@link Refusal} to the request handler, the only place that catches it. */
+/** Carries a {@link Rejection} to the request handler, the only place that catches it. */
 export class RejectionError extends Error {
   override readonly name = 'RejectionError';
   readonly rejection: Rejection;

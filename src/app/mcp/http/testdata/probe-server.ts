@@ -26,7 +26,7 @@ export async function startProbe(options: Partial<HttpOptions> = {}): Promise<Pr
     server.registerTool('echo', { description: 'Echoes the text', inputSchema: z.object({ text: z.string() }) }, ({ text }) => ({
       content: [{ type: 'text', text }],
     }));
-    server.registerTool('wait', { description: 'Waits to be released or cancelled' }, async (context) => {
+    server.registerTool('wait', { description: 'Waits to be released or canceled' }, async (context) => {
       await new Promise<void>((resolve) => {
         releases.add(resolve);
         context.mcpReq.signal.addEventListener('abort', () => {
