@@ -1,10 +1,10 @@
 /**
- * Splits a temporal formula into acceptance conditions and a remainder that needs an automaton.
+ * Splits a temporal formula into acceptance conditions and a remainder that needs a Büchi automaton.
  *
  * []<>P and <>[]P, and therefore WF and SF, depend only on the loop in which a behavior ends. They can be decided on
- * the strongly connected components of the graph, where an automaton would grow exponentially with their number. TLC
- * does the same on the disjunctive normal form. Here a Boolean combination of such conditions stays in one piece, so
- * n strong fairness conditions are one case and not 2^n.
+ * the strongly connected components of the graph, whereas an automaton would grow exponentially with their number. TLC
+ * does the same on the disjunctive normal form. Here a Boolean combination of such conditions is not expanded, so n
+ * strong fairness conditions are one case instead of 2^n.
  */
 import type { Formula } from './temporal-formula.ts';
 
@@ -22,12 +22,12 @@ export interface Case {
 
 /** The formula as a disjunction of cases. There may be exponentially many, so they are generated on demand. */
 export function casesOf(formula: Formula): Iterable<Case> {
-  return split([normalized(formula)], { conditions: [], others: [] });
+  return split([normalize(formula)], { conditions: [], others: [] });
 }
 
-function* split(conjuncts: readonly Formula[], known: Case): Generator<Case> {
-  const conditions = [...known.conditions];
-  const others = [...known.others];
+function* split(conjuncts: readonly Formula[], partial: Case): Generator<Case> {
+  const conditions = [...partial.conditions];
+  const others = [...partial.others];
   const mixed: (readonly Formula[])[] = [];
   for (const conjunct of conjuncts.flatMap((each) => operandsOf('and', each))) {
     const condition = conditionOf(conjunct);
@@ -78,18 +78,18 @@ function isPropositional(formula: Formula): boolean {
 const DUAL = { always: 'finally', finally: 'always' } as const;
 
 /** An equivalent formula whose acceptance conditions are outside all temporal operators, where that is possible. */
-function normalized(formula: Formula): Formula {
+function normalize(formula: Formula): Formula {
   if (formula.kind === 'literal') return formula;
-  if ('of' in formula) return applied(formula.kind, normalized(formula.of));
-  return junction(formula.kind, formula.parts.map(normalized));
+  if ('of' in formula) return applyOperator(formula.kind, normalize(formula.of));
+  return junction(formula.kind, formula.parts.map(normalize));
 }
 
 /** The comments state the rules for []; those for <> are their duals. C is an acceptance condition. */
-function applied(kind: 'always' | 'finally', of: Formula): Formula {
+function applyOperator(kind: 'always' | 'finally', of: Formula): Formula {
   // [][]F = []F, and []C = C.
   if (of.kind === kind || isCondition(of)) return of;
   if (!('parts' in of) || isPropositional(of)) return { kind, of };
-  const each = (part: Formula): Formula => applied(kind, part);
+  const each = (part: Formula): Formula => applyOperator(kind, part);
   // [](F /\ G) = []F /\ []G, and [](<>F \/ <>G) = []<>F \/ []<>G.
   if (of.kind === (kind === 'always' ? 'and' : 'or') || of.parts.every((part) => part.kind === DUAL[kind]))
     return junction(of.kind, of.parts.map(each));

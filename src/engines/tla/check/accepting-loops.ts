@@ -26,7 +26,7 @@ export interface AcceptingRegion extends Region {
 }
 
 export interface Lasso {
-  /** States from an initial one on, then those that repeat forever; the last leads to the first of them again. */
+  /** The states from an initial state up to the loop. The last state of `loop` leads back to its first. */
   readonly stem: readonly number[];
   readonly loop: readonly number[];
 }
@@ -38,7 +38,7 @@ const ANY_EDGE: Demand = () => true;
 export class LoopSearch {
   private readonly product: Product;
   private readonly meter: Meter;
-  /** The nodes of the region being examined, and by node its index among them. Other entries are stale. */
+  /** The nodes of the current region. `indexes` maps each to its index here; its other entries are stale. */
   private members: readonly number[] = [];
   private readonly indexes: Int32Array;
 
@@ -63,7 +63,7 @@ export class LoopSearch {
       const component = { nodes, filters };
       this.enter(nodes);
       if (!this.hasEdge(component, ANY_EDGE)) continue;
-      const possible = this.simplified(component, rest);
+      const possible = this.simplify(component, rest);
       if (possible !== FALSE) yield* this.inComponent(component, possible);
     }
   }
@@ -92,8 +92,11 @@ export class LoopSearch {
     }
   }
 
-  /** Replaces what no loop in the component can meet by FALSE, and an `every` that all its loops meet by TRUE. */
-  private simplified(component: Region, condition: Condition): Condition {
+  /**
+   * Replaces conditions that no loop in the component can meet by FALSE, and an `every` that all its loops meet by
+   * TRUE.
+   */
+  private simplify(component: Region, condition: Condition): Condition {
     if ('predicate' in condition) {
       const { kind, predicate } = condition;
       if (!this.hasEdge(component, predicate)) return FALSE;
@@ -103,7 +106,7 @@ export class LoopSearch {
     const neutral = condition.kind === 'and' ? TRUE : FALSE;
     const parts: Condition[] = [];
     for (const each of condition.parts) {
-      const part = this.simplified(component, each);
+      const part = this.simplify(component, each);
       if (part === decisive) return decisive;
       if (part !== neutral) parts.push(part);
     }
@@ -171,7 +174,7 @@ export class LoopSearch {
   /** A shortest path into one of the regions, and a loop there that meets all its demands. */
   lassoInto(regions: readonly AcceptingRegion[]): Lasso {
     const { product } = this;
-    // By node: the number of its region, from 1.
+    // Maps each node to the 1-based number of its region.
     const regionOf = new Uint32Array(product.count);
     for (const [index, { nodes }] of regions.entries()) for (const node of nodes) regionOf[node] = index + 1;
     const starts = Array.from({ length: product.initialNodes }, (_, node) => node);
@@ -196,13 +199,13 @@ export class LoopSearch {
       firstEdge: (node) => product.firstEdge(node),
       target: (edge) => (isKept[edge] === 1 ? product.target(edge) : OUTSIDE),
     };
-    // A counterexample lists states, so any edge between two of them may be the one that was taken.
-    const isMetBeside = ({ state: node, edge: taken }: Taken, demand: Demand): boolean => {
+    // A counterexample lists only states, so any parallel edge between two of them can satisfy a demand.
+    const isMetByParallelEdge = ({ state: node, edge: taken }: Taken, demand: Demand): boolean => {
       for (let edge = product.firstEdge(node); edge < product.firstEdge(node + 1); edge++)
         if (view.target(edge) === view.target(taken) && demand(node, edge)) return true;
       return false;
     };
-    return loopThrough(view, (node) => node !== OUTSIDE, start, region.demands, isMetBeside);
+    return loopThrough(view, (node) => node !== OUTSIDE, start, region.demands, isMetByParallelEdge);
   }
 }
 

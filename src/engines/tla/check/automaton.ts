@@ -1,10 +1,10 @@
 /**
- * An automaton that accepts the behaviors that satisfy temporal formulas (J.-M. Couvreur, "On-the-fly Verification of
- * Linear Temporal Logic", 1999). Its states are sets of formulas still to be fulfilled. <>F may be postponed at any
- * step; a run is accepting if it postpones none forever.
+ * A generalized Büchi automaton for temporal formulas, built by tableau expansion (J.-M. Couvreur, "On-the-fly
+ * Verification of Linear Temporal Logic", 1999). Its states are sets of pending obligations. <>F may be postponed at
+ * any step; a run is accepting if it postpones no eventuality forever.
  *
- * The whole automaton is exponential in the formula, so transitions are computed only for the truth values that steps
- * of the specification really have, and are memoized in a decision tree over the atoms.
+ * The full automaton is exponential in the formula, so transitions are computed only for the valuations that occur in
+ * the specification's steps, and are memoized in a decision tree over the atoms.
  */
 import type { Meter } from '../values/meter.ts';
 import type { Formula } from './temporal-formula.ts';
@@ -19,14 +19,14 @@ export interface Transition {
 export type Valuation = (atom: number) => boolean;
 
 /**
- * One way to fulfill formulas now. Each temporal subformula has two bits: the lower says that it is due again in the
- * next state, the higher that it is an eventuality which was postponed.
+ * One branch of the tableau expansion. Each temporal subformula has two bits: the low bit marks it as an obligation of
+ * the next state, and the high bit marks it as a postponed eventuality.
  */
 type Choice = bigint;
 
-const NOTHING_DUE: readonly Choice[] = [0n];
+const NO_OBLIGATIONS: readonly Choice[] = [0n];
 
-/** A node of a decision tree: it asks for an atom, has the transitions, or is not computed yet. */
+/** A decision tree node: a test of an atom, a leaf with transitions, or not yet computed. */
 interface Decision {
   atom?: number;
   branches?: readonly [Decision, Decision];
@@ -35,7 +35,7 @@ interface Decision {
 
 /** An estimate for a state, a transition or a node of a decision tree. */
 const BYTES_PER_OBJECT = 150;
-/** An operation on big integers, in units of the meter. */
+/** The cost of one bigint operation, in meter units. */
 const WORK_PER_CHOICE = 8;
 
 export class Automaton {
@@ -48,24 +48,24 @@ export class Automaton {
   /** The lower bit of each temporal subformula. */
   private readonly bits = new Map<Formula, bigint>();
   /** Runs begin in state 0. */
-  private readonly states: { readonly due: readonly Formula[]; readonly tree: Decision }[];
-  /** Keys are text, because V8 hashes only the lowest digit of a big integer. */
+  private readonly states: { readonly obligations: readonly Formula[]; readonly tree: Decision }[];
+  /** Keys are strings, because V8 hashes only the lowest digit of a bigint. */
   private readonly stateNumbers = new Map<string, number>();
   private readonly transitionNumbers = new Map<string, number>();
 
   constructor(formulas: readonly Formula[], meter: Meter) {
     this.meter = meter;
     for (const formula of formulas) this.assignBits(formula);
-    this.states = [{ due: formulas, tree: {} }];
+    this.states = [{ obligations: formulas, tree: {} }];
     if (formulas.length === 0) this.stateNumbers.set('0', 0);
   }
 
   /** The transitions from `state` that a step allows, as indexes into `transitions`. */
   transitionsFrom(state: number, isTrue: Valuation): readonly number[] {
-    const { due, tree } = this.states[state] as (typeof this.states)[number];
+    const { obligations, tree } = this.states[state] as (typeof this.states)[number];
     let node = tree;
     while (node.branches !== undefined) node = node.branches[isTrue(node.atom as number) ? 1 : 0];
-    return node.transitions ?? this.expand(due, tree, isTrue);
+    return node.transitions ?? this.expand(obligations, tree, isTrue);
   }
 
   private assignBits(formula: Formula): void {
@@ -77,18 +77,18 @@ export class Automaton {
     this.assignBits(formula.of);
   }
 
-  /** The same answers lead to the same next question, so the questions asked form a path of the tree. */
-  private expand(due: readonly Formula[], tree: Decision, isTrue: Valuation): readonly number[] {
+  /** Expansion is deterministic, so the atoms that it evaluates form a path in the decision tree. */
+  private expand(obligations: readonly Formula[], tree: Decision, isTrue: Valuation): readonly number[] {
     let node = tree;
-    const choices = this.choicesOf({ kind: 'and', parts: due }, (atom) => {
-      const answer = isTrue(atom);
+    const choices = this.choicesOf({ kind: 'and', parts: obligations }, (atom) => {
+      const value = isTrue(atom);
       if (node.branches === undefined) {
         node.atom = atom;
         node.branches = [{}, {}];
         this.bytes += BYTES_PER_OBJECT;
       }
-      node = node.branches[answer ? 1 : 0];
-      return answer;
+      node = node.branches[value ? 1 : 0];
+      return value;
     });
     node.transitions = choices.map((choice) => this.transitionOf(choice));
     return node.transitions;
@@ -97,9 +97,9 @@ export class Automaton {
   private choicesOf(formula: Formula, isTrue: Valuation): readonly Choice[] {
     switch (formula.kind) {
       case 'literal':
-        return isTrue(formula.atom) === formula.isTrue ? NOTHING_DUE : [];
+        return isTrue(formula.atom) === formula.isTrue ? NO_OBLIGATIONS : [];
       case 'and': {
-        let choices = NOTHING_DUE;
+        let choices = NO_OBLIGATIONS;
         for (const part of formula.parts) {
           const added = this.choicesOf(part, isTrue);
           if (added.length === 0) return [];
@@ -111,7 +111,7 @@ export class Automaton {
         const choices: Choice[] = [];
         for (const part of formula.parts) {
           const added = this.choicesOf(part, isTrue);
-          if (added.includes(0n)) return NOTHING_DUE;
+          if (added.includes(0n)) return NO_OBLIGATIONS;
           for (const choice of added) choices.push(choice);
         }
         return this.minimal(choices);
@@ -125,7 +125,7 @@ export class Automaton {
     }
   }
 
-  /** Drops each choice that leaves more to be fulfilled than another: it accepts no further behavior. */
+  /** Drops subsumed choices: a choice with more obligations than another accepts no additional behavior. */
   private minimal(choices: readonly Choice[]): readonly Choice[] {
     let kept: Choice[] = [];
     for (const choice of choices) {
@@ -139,21 +139,21 @@ export class Automaton {
 
   private transitionOf(choice: Choice): number {
     const key = choice.toString(32);
-    const known = this.transitionNumbers.get(key);
-    if (known !== undefined) return known;
+    const existing = this.transitionNumbers.get(key);
+    if (existing !== undefined) return existing;
     const postponed = this.eventualities.reduce((all, bit) => all | (choice & bit), 0n);
     this.transitionNumbers.set(key, this.transitions.length);
     this.bytes += BYTES_PER_OBJECT;
     return this.transitions.push({ target: this.stateOf(choice ^ postponed), postponed }) - 1;
   }
 
-  private stateOf(dueBits: bigint): number {
-    const key = dueBits.toString(32);
-    const known = this.stateNumbers.get(key);
-    if (known !== undefined) return known;
-    const due = [...this.bits].filter(([, bit]) => (dueBits & bit) !== 0n).map(([formula]) => formula);
+  private stateOf(obligationBits: bigint): number {
+    const key = obligationBits.toString(32);
+    const existing = this.stateNumbers.get(key);
+    if (existing !== undefined) return existing;
+    const obligations = [...this.bits].filter(([, bit]) => (obligationBits & bit) !== 0n).map(([formula]) => formula);
     this.stateNumbers.set(key, this.states.length);
     this.bytes += BYTES_PER_OBJECT;
-    return this.states.push({ due, tree: {} }) - 1;
+    return this.states.push({ obligations, tree: {} }) - 1;
   }
 }

@@ -6,7 +6,7 @@ import { ValueError } from '../values/value-error.ts';
 import { SpecificationCheck } from './check-specification.ts';
 import { check, readModel, specificationOf } from './testdata/read-model.ts';
 
-/** What TLC says of the same files, with one worker. */
+/** TLC's results for the same files, with one worker. */
 const TLC = [
   { module: 'Ways', configuration: 'Ways', verdict: 'holds', distinct: 10, generated: 48, depth: 4 },
   { module: 'Mailboxes', configuration: 'Mailboxes', verdict: 'holds', distinct: 58, generated: 101, depth: 9 },
@@ -27,13 +27,13 @@ const TLC = [
   { module: 'Order', configuration: 'Order', verdict: 'Few', distinct: 9, generated: 11, depth: 4 },
 ] as const;
 
-test.each(TLC)('$configuration: as TLC says', ({ module, configuration, ...expected }) => {
+test.each(TLC)('$configuration: matches TLC', ({ module, configuration, ...expected }) => {
   const { verdict, finding, counts } = check(readModel(module, configuration));
   const { distinct, generated, depth } = counts;
   expect({ verdict: finding?.property ?? verdict, distinct, generated, depth }).toEqual(expected);
 });
 
-test('an algorithm runs with procedures, and with a value of its own for each process of several sets', () => {
+test('checks an algorithm with procedures and process-local variables in several process sets', () => {
   const { verdict, counts } = check(
     specificationOf(`---- MODULE M ----
 EXTENDS Naturals, Sequences
@@ -49,44 +49,47 @@ Final == (\\A i \\in 1 .. 4 : pc[i] = "Done") => sum = 17
   expect([verdict, counts.distinct]).toEqual(['holds', 81]);
 });
 
-test('a search that goes on after a violation counts every state, and still shows the first', () => {
-  const checked = (invariants: readonly string[], goesOnAfterBreach: boolean) => {
+test('a search that continues after a violation counts every state and reports the first violation', () => {
+  const checked = (invariants: readonly string[], continuesAfterViolation: boolean) => {
     const text = moduleOf(
       'Init == x = 0',
       "Next == x' = (x + 1) % 7 \\/ x' = (x + 3) % 7",
       'Spec == Init /\\ [][Next]_x',
     );
     const { configuration } = configurationFromArguments({ specification: 'Spec', checkDeadlock: false, invariants });
-    const limits = { statesMax: 100, bytesMax: 2 ** 30, goesOnAfterBreach };
+    const limits = { statesMax: 100, bytesMax: 2 ** 30, continuesAfterViolation };
     return check(specificationOf(text, undefined, configuration), limits);
   };
-  const whole = checked(['x < 4', 'x /= 6', 'x < 7'], true);
-  expect(whole.counts).toEqual({ ...checked([], false).counts, bytes: whole.counts.bytes });
-  expect(whole.finding).toEqual(checked(['x < 4', 'x /= 6', 'x < 7'], false).finding);
-  expect(whole).toMatchObject({ verdict: 'violated', isWhole: true });
-  expect(whole.properties.map(({ status }) => status)).toEqual(['violated', 'violated', 'holds']);
+  const outcome = checked(['x < 4', 'x /= 6', 'x < 7'], true);
+  expect(outcome.counts).toEqual({ ...checked([], false).counts, bytes: outcome.counts.bytes });
+  expect(outcome.finding).toEqual(checked(['x < 4', 'x /= 6', 'x < 7'], false).finding);
+  expect(outcome).toMatchObject({ verdict: 'violated', isComplete: true });
+  expect(outcome.properties.map(({ status }) => status)).toEqual(['violated', 'violated', 'holds']);
 });
 
 describe('TLCGet("level")', () => {
-  const checked = (next: string, given: Parameters<typeof configurationFromArguments>[0]) => {
+  const checked = (next: string, options: Parameters<typeof configurationFromArguments>[0]) => {
     const text = moduleOf('Init == x = 0', `Next == ${next}`, 'Spec == Init /\\ [][Next]_x /\\ WF_x(Next)');
-    const { configuration } = configurationFromArguments({ specification: 'Spec', checkDeadlock: false, ...given });
+    const { configuration } = configurationFromArguments({ specification: 'Spec', checkDeadlock: false, ...options });
     return check(specificationOf(text, undefined, configuration));
   };
 
-  it('is that of the state which a step leaves', () => {
+  it('is the level of the source state in an action', () => {
     const { counts } = checked('x\' = x + 1 /\\ TLCGet("level") < 3', {});
     expect(counts).toMatchObject({ distinct: 3, generated: 3, depth: 3 });
   });
 
-  it('is that of the state itself in constraints and invariants', () => {
-    const given = { constraints: ['TLCGet("level") < 4'], invariants: ['TLCGet("level") = x + 1'] };
-    expect(checked("x' = x + 1", given)).toMatchObject({ verdict: 'holds', counts: { distinct: 3 } });
+  it('is the level of the checked state in constraints and invariants', () => {
+    const options = { constraints: ['TLCGet("level") < 4'], invariants: ['TLCGet("level") = x + 1'] };
+    expect(checked("x' = x + 1", options)).toMatchObject({ verdict: 'holds', counts: { distinct: 3 } });
   });
 
-  it('keeps the early steps for what must come true', () => {
-    const given = { constraints: ['TLCGet("level") < 6'], properties: ['<>(x = 3)'] };
-    expect(checked("x' = x + 1 \\/ (x = 1 /\\ x' = 0)", given).finding).toMatchObject({ kind: 'temporal', backTo: 0 });
+  it('keeps the steps within a level constraint for liveness checking', () => {
+    const options = { constraints: ['TLCGet("level") < 6'], properties: ['<>(x = 3)'] };
+    expect(checked("x' = x + 1 \\/ (x = 1 /\\ x' = 0)", options).finding).toMatchObject({
+      kind: 'temporal',
+      backTo: 0,
+    });
   });
 });
 
@@ -94,21 +97,21 @@ function moduleOf(...lines: readonly string[]): string {
   return ['---- MODULE Test ----', 'EXTENDS Naturals, Sequences, TLC', 'VARIABLE x', ...lines, '===='].join('\n');
 }
 
-describe('a breach', () => {
-  it('is told as steps by action, with only what changed', () => {
+describe('a finding', () => {
+  it('has a trace of named actions with only the changed variables', () => {
     const { finding } = check(readModel('Mailboxes', 'Mailboxes'));
     expect(finding).toBeUndefined();
-    const { finding: broken } = check(readModel('Order', 'Order'));
-    expect(broken?.trace.map(({ action, changes }) => [action, Object.keys(changes)])).toEqual([
+    const { finding: violated } = check(readModel('Order', 'Order'));
+    expect(violated?.trace.map(({ action, changes }) => [action, Object.keys(changes)])).toEqual([
       [undefined, ['x', 'seen']],
       ['Next', ['x', 'seen']],
       ['Next', ['x', 'seen']],
       ['Next', ['x', 'seen']],
     ]);
-    expect(broken?.trace[1]?.arguments).toEqual({ n: 'n3' });
+    expect(violated?.trace[1]?.arguments).toEqual({ n: 'n3' });
   });
 
-  it('tells of long values only what is new in them', () => {
+  it('prints long values as diffs', () => {
     const text = moduleOf(
       'VARIABLES log, sent, count',
       'Message(t) == [type |-> "append entries", term |-> t]',
@@ -144,7 +147,7 @@ describe('a breach', () => {
     expect(finding?.values).toEqual({ c: 'c1' });
   });
 
-  it('names the values for which it is true although it must not be', () => {
+  it('names the witnesses of a negated existential quantifier', () => {
     const { configuration } = configurationFromArguments({
       init: 'Init',
       next: 'Next',
@@ -154,7 +157,7 @@ describe('a breach', () => {
     expect(check(specificationOf(text, undefined, configuration)).finding?.values).toEqual({ i: '3', j: '2' });
   });
 
-  it('is a deadlock where nothing is possible any more', () => {
+  it('is a deadlock if no action is enabled', () => {
     const { verdict, finding } = check(specificationOf(moduleOf('Init == x = 0', "Next == x < 2 /\\ x' = x + 1")));
     expect([verdict, finding?.kind, finding?.trace.length]).toEqual(['violated', 'deadlock', 3]);
   });
@@ -168,7 +171,7 @@ describe('a breach', () => {
     expect([finding?.kind, counts.depth]).toEqual(['deadlock', depth]);
   });
 
-  it('is an expression without a value, with its place, value and state', () => {
+  it('is an evaluation error with its location, value and state', () => {
     const { verdict, finding } = check(specificationOf(moduleOf('Init == x = 0', 'Next == x\' = x + Head(<<"a">>)')));
     expect([verdict, finding?.kind, finding?.text]).toEqual([
       'unknown',
@@ -182,7 +185,10 @@ describe('a breach', () => {
   it('is an assumption or a temporal property that cannot be evaluated', () => {
     const lines = ['RECURSIVE Loop(_)', 'Loop(n) == Loop(n + 1)', 'Init == x = 0', "Next == x' = 1 - x"];
     const assumed = check(specificationOf(moduleOf(...lines, 'ASSUME Loop(1)')));
-    expect([assumed.verdict, assumed.finding?.text]).toEqual(['unknown', 'a recursion goes too deep, or never ends']);
+    expect([assumed.verdict, assumed.finding?.text]).toEqual([
+      'unknown',
+      'recursion is too deep or does not terminate',
+    ]);
     const specification = specificationOf(moduleOf(...lines, 'Odd == <>(x = "a")'));
     const odd = specification.definitions.get('Odd');
     if (odd === undefined) throw new Error('Odd is defined');
@@ -190,7 +196,7 @@ describe('a breach', () => {
     expect([verdict, finding?.kind]).toEqual(['unknown', 'error']);
   });
 
-  it('has its place also in a set that was evaluated before any state, as for fairness', () => {
+  it('locates an error in a set that is evaluated at compile time, as for fairness', () => {
     const text = moduleOf(
       'Node == 1 .. Len(2)',
       'Init == x = 0',
@@ -199,48 +205,48 @@ describe('a breach', () => {
       'Spec == Init /\\ [][Next]_x /\\ \\A n \\in Node : WF_x(Step(n))',
     );
     const { configuration } = configurationFromArguments({ specification: 'Spec' });
-    let place = '';
+    let location = '';
     try {
       check(specificationOf(text, undefined, configuration));
     } catch (error) {
-      if (error instanceof ValueError && error.at !== undefined) place = textAt(error.at);
+      if (error instanceof ValueError && error.at !== undefined) location = textAt(error.at);
     }
-    expect(place).toBe('Len(2)');
+    expect(location).toBe('Len(2)');
   });
 
-  it('is found at once behind definitions that use each other many times', () => {
+  it('is found quickly in definitions that expand exponentially', () => {
     const uses = Array.from({ length: 30 }, (_, index) => `D${index + 1} == D${index} + D${index} + D${index}`);
     const text = moduleOf('D0 == CHOOSE n : n > 0', ...uses, 'Init == x = D30', "Next == x' = x");
     expect(check(specificationOf(text)).finding?.text).toMatch(/^CHOOSE without a set cannot be evaluated/);
   });
 
-  it('is a variable that an action leaves out', () => {
+  it('is a variable that an action does not assign', () => {
     const text = moduleOf('VARIABLE y', 'Init == x = 0 /\\ y = 0', "Next == x' = 1");
-    expect(check(specificationOf(text)).finding?.text).toContain('does not say what becomes of y');
+    expect(check(specificationOf(text)).finding?.text).toContain('does not assign y');
   });
 });
 
-test('of all behaviours that break a temporal property, one that goes wrong soonest is told', () => {
+test('reports the liveness counterexample with the shortest prefix', () => {
   const text = moduleOf(
     'Init == x = 0',
     "Next == x < 6 /\\ x' = x + 1",
     "Spec == Init /\\ [][Next]_x /\\ WF_x(x < 2 /\\ x' = x + 1)",
   );
-  const given = { specification: 'Spec', checkDeadlock: false, properties: ['<>(x = 6)'] };
-  const { finding } = check(specificationOf(text, undefined, configurationFromArguments(given).configuration));
+  const options = { specification: 'Spec', checkDeadlock: false, properties: ['<>(x = 6)'] };
+  const { finding } = check(specificationOf(text, undefined, configurationFromArguments(options).configuration));
   expect(finding?.trace.map(({ changes }) => changes.x)).toEqual(['0', '1', '2']);
 });
 
-describe('what was not finished', () => {
+describe('an incomplete check', () => {
   const endless = moduleOf('Init == x = 0', "Next == x' = x + 1");
 
-  it('is unknown, with what was explored', () => {
+  it('is unknown and reports the explored states', () => {
     const { verdict, counts, reason } = check(specificationOf(endless), { statesMax: 500, bytesMax: 2 ** 30 });
-    expect([verdict, reason]).toEqual(['unknown', '500 states were reached']);
+    expect([verdict, reason]).toEqual(['unknown', 'state limit of 500 reached']);
     expect(counts.distinct).toBeGreaterThanOrEqual(500);
   });
 
-  it('ends among initial states without end', () => {
+  it('stops at the budget while generating initial states', () => {
     const text = moduleOf(
       'VARIABLES y, z',
       'Init == x \\in 1..1000 /\\ y \\in 1..1000 /\\ z \\in 1..1000',
@@ -253,7 +259,7 @@ describe('what was not finished', () => {
     expect([verdict, reason, stop?.subject]).toEqual(['unknown', 'step limit of 20000 reached', 'the initial states']);
   });
 
-  it('claims nothing of a property where there is no behaviour', () => {
+  it('reports a property as unknown if there is no behavior', () => {
     const specification = specificationOf(moduleOf('Fine == x < 3'));
     const fine = specification.definitions.get('Fine');
     if (fine === undefined) throw new Error('Fine is defined');
@@ -270,7 +276,7 @@ it('names actions that never fired', () => {
   expect(check(specificationOf(text)).neverFired.map(({ name }) => name)).toEqual(['Jump']);
 });
 
-it('judges fairness: without it, a behaviour may stop', () => {
+it('respects fairness: without it, a behavior may stutter forever', () => {
   const lines = ['Init == x = 0', "Next == x < 3 /\\ x' = x + 1", 'Ends == <>(x = 3)'];
   const verdicts = ['', ' /\\ WF_x(Next)'].map((fairness) => {
     const specification = specificationOf(moduleOf(...lines, `Spec == Init /\\ [][Next]_x${fairness}`));

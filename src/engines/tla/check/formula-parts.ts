@@ -1,10 +1,10 @@
 /**
- * A temporal formula taken apart: its conjuncts, with the definitions that they are hidden in opened and \A over
- * constant sets written out, e.g. \A p \in Proc : WF_vars(Step(p)) as one formula for each p.
+ * Decomposes a temporal formula into conjuncts by expanding definitions and unrolling \A over constant sets. For
+ * example, \A p \in Proc : WF_vars(Step(p)) becomes one formula per p.
  */
 import { bindElement } from '../compile/binders.ts';
 import { lookUp, type Machine, type Names, type Scope } from '../compile/machine.ts';
-import { meaningOf, withDefinitions } from '../compile/references.ts';
+import { expandName, withDefinitions } from '../compile/references.ts';
 import type { Specification } from '../names/specification.ts';
 import { nameOf } from '../syntax/nodes.ts';
 import type { Definition, Expression, Quantified } from '../syntax/syntax-tree.ts';
@@ -14,45 +14,49 @@ import { ValueError } from '../values/value-error.ts';
 export interface Part {
   readonly expression: Expression;
   readonly names: Names | undefined;
-  /** Arguments and definitions that are to be evaluated anew each time. */
+  /** The slots of lazy arguments and definitions, which must be reset before each evaluation. */
   readonly lazySlots: readonly number[];
 }
 
 export function conjunctsOf(machine: Machine, part: Part, scope: Scope): readonly Part[] {
-  const opened = open(machine, part, scope);
-  const { expression } = opened;
+  const expanded = expandTemporal(machine, part, scope);
+  const { expression } = expanded;
   if (expression.kind === 'and')
-    return expression.items.flatMap((item) => conjunctsOf(machine, { ...opened, expression: item }, scope));
-  if (expression.kind === 'quantified' && expression.quantifier === '\\A' && isTemporal(expression.body, opened.names))
-    return instancesOf(machine, opened, expression, scope).flatMap((each) => conjunctsOf(machine, each, scope));
-  return [opened];
+    return expression.items.flatMap((item) => conjunctsOf(machine, { ...expanded, expression: item }, scope));
+  if (
+    expression.kind === 'quantified' &&
+    expression.quantifier === '\\A' &&
+    isTemporal(expression.body, expanded.names)
+  )
+    return instancesOf(machine, expanded, expression, scope).flatMap((each) => conjunctsOf(machine, each, scope));
+  return [expanded];
 }
 
-/** What a name stands for, where that is more than a predicate of a state. */
-export function open(machine: Machine, part: Part, scope: Scope): Part {
+/** Expands names and LETs as long as the formula is temporal. */
+export function expandTemporal(machine: Machine, part: Part, scope: Scope): Part {
   const { expression, names } = part;
   if (!isTemporal(expression, names)) return part;
   const inner =
     expression.kind === 'let'
       ? within(part, { expression: expression.body, ...withDefinitions(machine, expression, { ...scope, names }) })
-      : behindName(machine, part, scope);
-  return inner === undefined ? part : open(machine, inner, scope);
+      : expandReference(machine, part, scope);
+  return inner === undefined ? part : expandTemporal(machine, inner, scope);
 }
 
-/** What stands behind the names of definitions. */
+/** Expands names until the expression is no longer a reference to a definition. */
 export function bodyOf(machine: Machine, part: Part, scope: Scope): Part {
-  const inner = behindName(machine, part, scope);
+  const inner = expandReference(machine, part, scope);
   return inner === undefined ? part : bodyOf(machine, inner, scope);
 }
 
-function behindName(machine: Machine, part: Part, scope: Scope): Part | undefined {
+function expandReference(machine: Machine, part: Part, scope: Scope): Part | undefined {
   const { expression, names } = part;
   if (expression.kind !== 'name') return undefined;
-  const meaning = meaningOf(machine, expression, { ...scope, names }, true);
-  return meaning.kind === 'body' ? within(part, meaning) : undefined;
+  const expansion = expandName(machine, expression, { ...scope, names }, true);
+  return expansion.kind === 'body' ? within(part, expansion) : undefined;
 }
 
-/** A part of what a name or LET stands for, with what is to be evaluated anew there too. */
+/** Builds the part for the body of a name or LET, accumulating the lazy slots. */
 function within(
   { lazySlots }: Part,
   inner: { readonly expression: Expression; readonly scope: Scope; readonly lazySlots: readonly number[] },
@@ -77,7 +81,7 @@ export function instancesOf(
     const size = machine.store.sizeOf(set);
     instances = instances.flatMap((instance) =>
       Array.from({ length: size }, (_, index): Part => {
-        // A slot that nothing writes again: the variable has this value for good.
+        // Each instance gets a new slot that is never overwritten.
         const { scope: inner, bind } = bindElement(machine, [binder], { ...scope, names: instance.names });
         bind(machine.store.item(set, index));
         return { ...instance, names: inner.names };
@@ -87,7 +91,7 @@ export function instancesOf(
   return instances;
 }
 
-/** Whether a formula speaks of more than one state or step. */
+/** Whether a formula contains a temporal operator. */
 export function isTemporal(expression: Expression, names: Names | undefined): boolean {
   const isPartTemporal = (part: Expression): boolean => isTemporal(part, names);
   switch (expression.kind) {
@@ -127,7 +131,7 @@ export function isTemporal(expression: Expression, names: Names | undefined): bo
   }
 }
 
-/** The conjuncts of a predicate, through its definitions: TypeOK == /\ x \in Nat /\ … has as many as it lists. */
+/** The conjuncts of a predicate such as TypeOK == /\ x \in Nat /\ …, expanding definitions. */
 export function predicateConjuncts(machine: Machine, part: Part, scope: Scope): readonly Part[] {
   const { expression } = part;
   if (expression.kind === 'and')
@@ -136,12 +140,12 @@ export function predicateConjuncts(machine: Machine, part: Part, scope: Scope): 
   return inner.expression.kind === 'and' ? predicateConjuncts(machine, inner, scope) : [part];
 }
 
-/** The behaviours that a configuration asks for: where they begin, what their steps are, and what is fair. */
+/** The behavior specification: initial predicate, next-state relation and fairness. */
 export interface Behavior {
-  /** All of them hold in an initial state. */
+  /** The conjuncts of the initial predicate. */
   readonly init: readonly Part[];
   readonly next: Part;
-  /** Fairness and whatever else the formula assumes of whole behaviours. */
+  /** Fairness conditions and any other temporal conjuncts of the specification. */
   readonly assumed: readonly Part[];
 }
 
@@ -165,12 +169,13 @@ export function behaviorOf(
     const { expression } = part;
     if (!isTemporal(expression, part.names)) init.push(part);
     else if (expression.kind === 'unary' && expression.operator === '[]' && expression.operand.kind === 'step') {
-      if (next !== undefined) throw new ValueError('a specification has one next-state relation', expression.at);
+      if (next !== undefined)
+        throw new ValueError('a specification must have only one next-state relation', expression.at);
       next = { ...part, expression: expression.operand.action };
     } else assumed.push(part);
   }
   if (init.length === 0)
-    throw new ValueError(`${formula.name} names no initial states: expected Init /\\ [][Next]_vars`, formula.at);
+    throw new ValueError(`${formula.name} has no initial predicate: expected Init /\\ [][Next]_vars`, formula.at);
   if (next === undefined)
     throw new ValueError(`${formula.name} has no next-state relation: expected Init /\\ [][Next]_vars`, formula.at);
   return { init, next, assumed };

@@ -9,10 +9,10 @@ export interface LargeVariable {
 }
 
 const LARGE = 1000;
-/** The most values that are inspected in one variable. */
+/** Maximum number of values to inspect per variable. */
 const INSPECTED_MAX = 10_000;
 
-/** In the last state found; undefined if no value is large. */
+/** Inspects the last state found. Returns undefined if no value is large. */
 export function largestVariable(search: Search): LargeVariable | undefined {
   const { distinct } = search.counts;
   if (distinct === 0) return undefined;

@@ -13,7 +13,7 @@ const LIMITS = { statesMax: 1_000_000, bytesMax: 2 ** 30 };
 const STEPS = 6000;
 const SLOW = '\\A a, b, c \\in 1..5000 : a + b + c > x';
 
-function specificationWith(init: string, next: string, asked: ConfigurationArguments = {}, more = ''): Specification {
+function specificationWith(init: string, next: string, options: ConfigurationArguments = {}, more = ''): Specification {
   const text = `---- MODULE Test ----
 EXTENDS Integers, Sequences, FiniteSets, TLC
 VARIABLE x
@@ -21,7 +21,7 @@ ${more}
 Init == ${init}
 Next == ${next}
 ====`;
-  const { configuration } = configurationFromArguments({ init: 'Init', next: 'Next', ...asked });
+  const { configuration } = configurationFromArguments({ init: 'Init', next: 'Next', ...options });
   return specificationOf(text, undefined, configuration);
 }
 
@@ -31,7 +31,7 @@ function doubling(parameter: string): string {
   return [`D0${parameter} == x`, ...uses].join('\n');
 }
 
-describe('the budget ends', () => {
+describe('the budget stops the check', () => {
   const recursive =
     'RECURSIVE F(_, _)\nF(n, a) == IF n = 0 THEN 0 ELSE F(n - 1, (2 * a) % 99991) + F(n - 1, (2 * a + 1) % 99991)';
   const next = 'the next-state relation';
@@ -86,7 +86,7 @@ describe('the budget ends', () => {
     expect(stop?.at && textAt(stop.at)).toBe('1..5000');
   });
 
-  test('without a place where no single state was slow', () => {
+  test('without a location if no single state was slow', () => {
     const specification = specificationWith('x = 0', "\\E d \\in 1..2 : x' = x + d");
     const { stop } = new SpecificationCheck(specification, LIMITS).run(stepBudget(STEPS));
     expect(stop).toMatchObject({ limit: { kind: 'budget' }, at: undefined, subject: undefined, largest: undefined });
@@ -140,13 +140,13 @@ describe('a check that is interrupted inside evaluations and continued from its 
 
   test('checks the invariant again in the state where it was interrupted', () => {
     for (let bad = 1; bad < 12; bad++) {
-      const asked = { invariants: [`(${busy}) /\\ x[1] # ${bad}`] };
-      const read = () => specificationWith('x = <<0, 0>>', "x' = <<(x[1] + 1) % 12, 0>>", asked);
+      const options = { invariants: [`(${busy}) /\\ x[1] # ${bad}`] };
+      const read = () => specificationWith('x = <<0, 0>>', "x' = <<(x[1] + 1) % 12, 0>>", options);
       expect(inSlices(read, 130).outcome.finding?.trace).toHaveLength(bad + 1);
     }
   });
 
-  test('forgets what the interrupted step wrote with TLCSet', () => {
+  test('discards the TLCSet writes of the interrupted step', () => {
     const next = `TLCSet(1, TLCGet(1) + 1) /\\ (${busy}) /\\ x' = <<TLCGet(1) % 12, 0>>`;
     const { outcome, slices } = inSlices(() => specificationWith('x = <<0, 0>> /\\ TLCSet(1, 0)', next), 130);
     expect(slices).toBeGreaterThan(2);

@@ -5,7 +5,7 @@ import { configurationFromArguments } from '../configuration/parse-configuration
 import { type CheckOutcome, SpecificationCheck } from './check-specification.ts';
 import { specificationOf } from './testdata/read-model.ts';
 
-/** The lead goes round a ring of 24 nodes, and nothing forces it to move. */
+/** Leadership rotates around a ring of 24 nodes, without fairness. */
 const RING = String.raw`---- MODULE Ring ----
 EXTENDS Naturals
 VARIABLES leader, served

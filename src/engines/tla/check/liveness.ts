@@ -1,30 +1,30 @@
 /**
- * Checks the liveness properties once all states are known. A property is violated by a behavior that satisfies the
- * fairness conditions and the negation of the property. That formula is split into cases (`acceptance.ts`); a case has
- * a behavior if the product of the step graph and its automaton has an accepting loop (`accepting-loops.ts`).
+ * Checks the liveness properties after the state graph is complete. A property is violated by a behavior that satisfies
+ * the fairness conditions and the negation of the property. That formula is split into cases (`acceptance.ts`). A case
+ * is satisfiable if the product of the step graph and its Büchi automaton has an accepting loop (`accepting-loops.ts`).
  */
-import { located, type Meter } from '../values/meter.ts';
+import { addLocation, type Meter } from '../values/meter.ts';
 import { type Acceptance, type Case, casesOf } from './acceptance.ts';
 import { type AcceptingRegion, type Condition, type Lasso, LoopSearch } from './accepting-loops.ts';
 import { Automaton } from './automaton.ts';
-import { conjunctsOf, open, type Part } from './formula-parts.ts';
+import { conjunctsOf, expandTemporal, type Part } from './formula-parts.ts';
 import { Product } from './product.ts';
 import type { Search } from './search.ts';
 import { StepGraph } from './step-graph.ts';
-import { type Formula, FormulaReader } from './temporal-formula.ts';
+import { type Formula, FormulaTranslator } from './temporal-formula.ts';
 import { stepsThrough, type TraceStep } from './trace.ts';
 
 /** The result for one liveness conjunct of a property. */
 export interface TemporalResult {
   readonly property: string;
-  /** `vacuous`: no fair behavior exists, so it would be true whatever it says. */
+  /** `vacuous`: no fair behavior exists, so the property is trivially true. */
   readonly status: 'holds' | 'violated' | 'vacuous';
 }
 
 export interface TemporalCounterexample {
   readonly property: string;
   readonly trace: readonly TraceStep[];
-  /** The step of the trace that follows the last one, forever. */
+  /** The index of the trace step where the loop starts. */
   readonly backTo: number;
 }
 
@@ -34,11 +34,11 @@ interface Witness {
   readonly regions: AcceptingRegion[];
 }
 
-/** Setting up a product, in units of the meter. */
+/** The cost of setting up a product, in meter units. */
 const WORK_PER_CASE = 2 ** 14;
 
 export class LivenessCheck {
-  /** The conjuncts that were decided, also if a limit ended the check. */
+  /** The conjuncts decided so far, even if a limit ended the check. */
   readonly results: TemporalResult[] = [];
   private readonly search: Search;
   private readonly meter: Meter;
@@ -56,18 +56,18 @@ export class LivenessCheck {
     if (properties.temporal.length === 0 || behavior === undefined) return;
     let subject = 'the liveness properties';
     try {
-      const reader = new FormulaReader(machine, step);
-      const graph = new StepGraph(search, reader.atoms);
-      const assumed = behavior.assumed.map((part) => reader.read(part, true));
-      const asked = properties.temporal.map(({ name, part }) => ({
+      const translator = new FormulaTranslator(machine, step);
+      const graph = new StepGraph(search, translator.atoms);
+      const assumed = behavior.assumed.map((part) => translator.read(part, true));
+      const goals = properties.temporal.map(({ name, part }) => ({
         property: name,
-        negation: reader.read(part, false),
-        premises: this.fairnessPremisesOf(part).map((premise) => reader.read(premise, true)),
+        negation: translator.read(part, false),
+        premises: this.fairnessPremisesOf(part).map((premise) => translator.read(premise, true)),
       }));
       meter.track(graph);
       graph.build();
       let hasFairBehavior = assumed.length === 0;
-      for (const { property, negation, premises } of asked) {
+      for (const { property, negation, premises } of goals) {
         subject = `the property ${property}`;
         if (this.isViolated(graph, property, [negation, ...assumed])) continue;
         const isExercised =
@@ -76,7 +76,7 @@ export class LivenessCheck {
         this.results.push({ property, status: isExercised ? 'holds' : 'vacuous' });
       }
     } catch (error) {
-      throw located(error, undefined, subject);
+      throw addLocation(error, undefined, subject);
     }
   }
 
@@ -92,10 +92,10 @@ export class LivenessCheck {
   /** The WF and SF conditions in the premise of `Fairness => P`: they can be as unsatisfiable as those of Spec. */
   private fairnessPremisesOf(part: Part): readonly Part[] {
     const { machine, step } = this.search.model;
-    const opened = open(machine, part, step);
-    const { expression } = opened;
+    const expanded = expandTemporal(machine, part, step);
+    const { expression } = expanded;
     if (expression.kind !== 'binary' || expression.operator !== '=>') return [];
-    const premises = conjunctsOf(machine, { ...opened, expression: expression.left }, step);
+    const premises = conjunctsOf(machine, { ...expanded, expression: expression.left }, step);
     return premises.filter((premise) => premise.expression.kind === 'fairness');
   }
 
@@ -157,8 +157,8 @@ function conditionOf({ conditions }: Case, { eventualities }: Automaton, product
 
 /** Removes stuttering steps, unless the behavior ends by stuttering forever. */
 function withoutStuttering({ stem, loop }: Lasso): Lasso {
-  const turns = loop.filter((state, index) => state !== loop[(index + 1) % loop.length]);
-  const around = turns.length === 0 ? loop.slice(0, 1) : turns;
-  const way = [...stem, ...around.slice(0, 1)];
-  return { stem: way.filter((state, index) => index < way.length - 1 && state !== way[index + 1]), loop: around };
+  const changing = loop.filter((state, index) => state !== loop[(index + 1) % loop.length]);
+  const cycle = changing.length === 0 ? loop.slice(0, 1) : changing;
+  const path = [...stem, ...cycle.slice(0, 1)];
+  return { stem: path.filter((state, index) => index < path.length - 1 && state !== path[index + 1]), loop: cycle };
 }

@@ -1,11 +1,11 @@
 /**
- * A specification, compiled to be explored. The state that is being left and the one that is being made have slots of
- * their own; invariants and constraints are judged on the latter, in place, before it is stored.
+ * A specification compiled for exploration. The current state and the successor have separate slots. Invariants and
+ * constraints are evaluated on the successor in place, before it is stored.
  */
-import { type Act, compileAction, isComplete } from '../compile/actions.ts';
+import { compileAction, type Generate, isComplete } from '../compile/actions.ts';
 import { createMachine } from '../compile/compiler.ts';
 import type { Evaluate, Machine, Scope, Test } from '../compile/machine.ts';
-import { entering } from '../compile/references.ts';
+import { withLazySlots } from '../compile/references.ts';
 import type { Specification } from '../names/specification.ts';
 import type { Definition } from '../syntax/syntax-tree.ts';
 import { ValueError } from '../values/value-error.ts';
@@ -17,18 +17,18 @@ import { type Representative, symmetryOf } from './symmetry.ts';
 export interface Model {
   readonly specification: Specification;
   readonly machine: Machine;
-  /** First slot of the state that is being left. */
+  /** First slot of the current state. */
   readonly current: number;
-  /** First slot of the state that is being made. */
+  /** First slot of the successor. */
   readonly next: number;
-  /** Predicates see the state being made. */
-  readonly made: Scope;
-  /** Steps go from the one to the other. */
+  /** The scope of state predicates, whose variables refer to the successor. */
+  readonly successor: Scope;
+  /** The scope of actions, from the current state to the successor. */
   readonly step: Scope;
   readonly behavior: Behavior | undefined;
-  /** Each calls back when a state is complete. */
-  readonly makeInitialStates: Act;
-  readonly makeNextStates: Act;
+  /** Both generators call `onStep` for each complete state. */
+  readonly generateInitialStates: Generate;
+  readonly generateSuccessors: Generate;
   readonly actions: readonly NamedAction[];
   readonly incomplete: readonly ValueError[];
   readonly properties: Properties;
@@ -36,7 +36,7 @@ export interface Model {
   readonly stepConstraints: readonly Test[];
   readonly representative: Representative | undefined;
   readonly view: Evaluate | undefined;
-  /** Of a state and the one after it. */
+  /** Evaluated on a state and its successor. */
   readonly alias: Evaluate | undefined;
 }
 
@@ -45,7 +45,7 @@ export const NO_STATE_SCOPE: Scope = { names: undefined, current: -1, next: -1, 
 export function compileModel(
   specification: Specification,
   onStep: OnStep,
-  machine: Machine = createMachine(specification.variables, specification.appearance),
+  machine: Machine = createMachine(specification.variables, specification.internOrder),
 ): Model {
   const { variables } = specification;
   const current = machine.allocate(variables.length);
@@ -54,13 +54,14 @@ export function compileModel(
     return compileOn(machine, specification, current, next, onStep);
   } catch (error) {
     if (!(error instanceof ValueError) || error.at !== undefined) throw error;
-    // Sets that constants make, as in \A p \in 1 .. N : WF_vars(Step(p)), are evaluated already.
+    // Constant sets, as in \A p \in 1 .. N : WF_vars(Step(p)), are evaluated at compile time. Recompile to locate the
+    // error.
     machine.trace();
     return compileOn(machine, specification, current, next, onStep);
   }
 }
 
-/** The same model once more, with code that names the place where something goes wrong. */
+/** Recompiles the model with code that adds source locations to errors. */
 export function compileTraced({ machine, specification, current, next }: Model, onStep: OnStep): Model {
   machine.trace();
   return compileOn(machine, specification, current, next, onStep);
@@ -74,25 +75,25 @@ function compileOn(
   onStep: OnStep,
 ): Model {
   const { checked } = specification;
-  const made: Scope = { names: undefined, current: next, next: -1, open: undefined };
+  const successor: Scope = { names: undefined, current: next, next: -1, open: undefined };
   const step: Scope = { names: undefined, current, next, open: undefined };
-  const behavior = checked.behavior === undefined ? undefined : behaviorOf(machine, checked.behavior, made);
+  const behavior = checked.behavior === undefined ? undefined : behaviorOf(machine, checked.behavior, successor);
   const steps = new NextSteps(machine, onStep);
-  const value = (definition: Definition): Evaluate => machine.compileValue(partOf(definition).expression, made);
+  const value = (definition: Definition): Evaluate => machine.compileValue(partOf(definition).expression, successor);
   return {
     specification,
     machine,
     current,
     next,
-    made,
+    successor,
     step,
     behavior,
-    makeInitialStates: behavior === undefined ? () => false : initialStates(machine, behavior, made, onStep),
-    makeNextStates: behavior === undefined ? () => false : nextStates(steps, behavior, step, checked),
+    generateInitialStates: behavior === undefined ? () => false : initialStates(machine, behavior, successor, onStep),
+    generateSuccessors: behavior === undefined ? () => false : nextStates(steps, behavior, step, checked),
     actions: steps.actions,
     incomplete: steps.incomplete,
-    properties: propertiesOf(machine, checked, made, step),
-    constraints: checked.constraints.map((each) => testOf(machine, partOf(each), made)),
+    properties: propertiesOf(machine, checked, successor, step),
+    constraints: checked.constraints.map((each) => testOf(machine, partOf(each), successor)),
     stepConstraints: checked.actionConstraints.map((each) => testOf(machine, partOf(each), step)),
     representative: checked.symmetry === undefined ? undefined : symmetryOf(machine, value(checked.symmetry)()),
     view: checked.view === undefined ? undefined : value(checked.view),
@@ -100,32 +101,32 @@ function compileOn(
   };
 }
 
-/** The number that stands for "an initial state" where a step has the number of its action. */
+/** The action number that marks an initial state. */
 export const INITIAL = -1;
 
-function initialStates(machine: Machine, { init }: Behavior, made: Scope, onStep: OnStep): Act {
-  const from = (index: number, scope: Scope): Act => {
+function initialStates(machine: Machine, { init }: Behavior, successor: Scope, onStep: OnStep): Generate {
+  const from = (index: number, scope: Scope): Generate => {
     const part = init[index];
     if (part === undefined) {
       if (isComplete(machine, scope)) return () => onStep(INITIAL);
       return () => failIncomplete(machine, scope, 'the initial predicate');
     }
     const there = { ...scope, names: part.names };
-    const act = compileAction(machine, part.expression, there, ({ open }) => from(index + 1, { ...made, open }));
-    return entering(machine, part.lazySlots, act);
+    const act = compileAction(machine, part.expression, there, ({ open }) => from(index + 1, { ...successor, open }));
+    return withLazySlots(machine, part.lazySlots, act);
   };
-  return from(0, { ...made, open: { first: made.current, assigned: 0n, isInitial: true } });
+  return from(0, { ...successor, open: { first: successor.current, assigned: 0n, isInitial: true } });
 }
 
-function nextStates(steps: NextSteps, { next }: Behavior, step: Scope, checked: Specification['checked']): Act {
+function nextStates(steps: NextSteps, { next }: Behavior, step: Scope, checked: Specification['checked']): Generate {
   const { expression, names, lazySlots } = next;
   const scope = { ...step, names, open: { first: step.next, assigned: 0n } };
   const name = checked.behavior?.kind === 'init-next' ? checked.behavior.next.name : 'Next';
   const act = steps.compile(expression, scope, { name, at: expression.at, arguments: [], depth: 0 });
-  return entering(steps.machine, lazySlots, act);
+  return withLazySlots(steps.machine, lazySlots, act);
 }
 
-/** ASSUME: what the constants must fulfil. */
+/** Compiles the ASSUME statements. */
 export function compileAssumptions({ machine, specification }: Model): readonly Test[] {
   return specification.assumptions.map(({ body }) => machine.compileTest(body, NO_STATE_SCOPE));
 }

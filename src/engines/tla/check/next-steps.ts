@@ -1,33 +1,33 @@
 /**
- * The next-state relation taken apart into its actions, so that a step can be told by name: what is reached through \/,
- * \E and definitions alone, e.g. Receive(p, m) of Next == \E p \in Proc : \E m \in msgs : Send(p) \/ Receive(p, m).
+ * Splits the next-state relation into named actions for traces, descending only through \/, \E and definitions. For
+ * example, Next == \E p \in Proc : \E m \in msgs : Send(p) \/ Receive(p, m) has the actions Send(p) and Receive(p, m).
  */
-import { type Act, compileAction, isComplete, oneAfterAnother } from '../compile/actions.ts';
-import { someChoice } from '../compile/binders.ts';
-import { expressionValue } from '../compile/expression-value.ts';
+import { compileAction, type Generate, isComplete, sequence } from '../compile/actions.ts';
+import { compileExists } from '../compile/binders.ts';
+import { compileValue } from '../compile/compile-value.ts';
 import type { Evaluate, Machine, Scope } from '../compile/machine.ts';
-import { entering, meaningOf, withDefinitions } from '../compile/references.ts';
+import { expandName, withDefinitions, withLazySlots } from '../compile/references.ts';
 import { nameOf } from '../syntax/nodes.ts';
-import type { Place } from '../syntax/source.ts';
+import type { Span } from '../syntax/source.ts';
 import type { BoundVariable, Definition, Expression, Name, Parameter } from '../syntax/syntax-tree.ts';
 import { ValueError } from '../values/value-error.ts';
 
 export interface NamedAction {
   readonly name: string;
-  readonly at: Place;
-  /** What is bound where it is taken: p and m of Receive(p, m). */
+  readonly at: Span;
+  /** The action's arguments and bound variables: p and m in Receive(p, m). */
   readonly arguments: readonly { readonly name: string; readonly evaluate: Evaluate }[];
-  /** How many definitions it lies in: 1 for what stands in Next itself. */
+  /** The number of enclosing definitions: 1 for an action written directly in Next. */
   readonly depth: number;
 }
 
-/** Called with the number of the action when a successor stands in the slots of the next state. */
+/** Called with the action number when the next-state slots hold a complete successor. */
 export type OnStep = (action: number) => boolean;
 
 export class NextSteps {
   readonly actions: NamedAction[] = [];
   readonly machine: Machine;
-  /** Actions that leave variables without a value: an error only once one is taken, but then all are worth telling. */
+  /** Errors for actions that leave variables unassigned. All are reported as soon as one such action is taken. */
   readonly incomplete: ValueError[] = [];
   private readonly onStep: OnStep;
 
@@ -36,39 +36,43 @@ export class NextSteps {
     this.onStep = onStep;
   }
 
-  compile(expression: Expression, scope: Scope, action: NamedAction): Act {
+  compile(expression: Expression, scope: Scope, action: NamedAction): Generate {
     const { machine } = this;
     switch (expression.kind) {
       case 'or':
-        return oneAfterAnother(expression.items.map((item) => this.compile(item, scope, action)));
+        return sequence(expression.items.map((item) => this.compile(item, scope, action)));
       case 'quantified': {
         if (expression.quantifier !== '\\E' || expression.binders.length === 0) break;
         const variables = expression.binders.flatMap((binder) => binder.variables);
-        return someChoice(machine, expression.binders, scope, (inner) =>
-          this.compile(expression.body, inner, this.knowing(action, variables, inner)),
+        return compileExists(machine, expression.binders, scope, (inner) =>
+          this.compile(expression.body, inner, this.withArguments(action, variables, inner)),
         );
       }
       case 'let': {
         const { scope: inner, lazySlots } = withDefinitions(machine, expression, scope);
-        return entering(machine, lazySlots, this.compile(expression.body, inner, action));
+        return withLazySlots(machine, lazySlots, this.compile(expression.body, inner, action));
       }
       case 'name': {
-        const meaning = meaningOf(machine, expression, scope, true);
-        if (meaning.kind !== 'body' || meaning.definition === undefined) break;
-        const { definition, scope: inner, lazySlots } = meaning;
+        const expansion = expandName(machine, expression, scope, true);
+        if (expansion.kind !== 'body' || expansion.definition === undefined) break;
+        const { definition, scope: inner, lazySlots } = expansion;
         const named = { name: definition.name, at: definition.at, arguments: [], depth: action.depth + 1 };
-        const known = this.knowing(named, definition.parameters, inner);
-        return entering(machine, lazySlots, this.compile(meaning.expression, inner, known));
+        const withBound = this.withArguments(named, definition.parameters, inner);
+        return withLazySlots(machine, lazySlots, this.compile(expansion.expression, inner, withBound));
       }
       case 'and':
-        return this.leaf(expression, scope, action.depth > 1 ? action : this.calledIn(expression.items, scope, action));
+        return this.leaf(
+          expression,
+          scope,
+          action.depth > 1 ? action : this.calledAction(expression.items, scope, action),
+        );
       default:
     }
     return this.leaf(expression, scope, action);
   }
 
-  /** A step of Next == \E p \in Proc : ready[p] /\ Send(p) is one of Send. */
-  private calledIn(items: readonly Expression[], scope: Scope, action: NamedAction): NamedAction {
+  /** Attributes a step of Next == \E p \in Proc : ready[p] /\ Send(p) to Send. */
+  private calledAction(items: readonly Expression[], scope: Scope, action: NamedAction): NamedAction {
     const [called, another] = items.filter(isCall);
     if (called === undefined || another !== undefined) return action;
     const { arguments: values, to } = called;
@@ -79,21 +83,21 @@ export class NextSteps {
       arguments: to.parameters.flatMap(({ name, arity }, index) => {
         const value = values[index];
         if (value === undefined || arity > 0) return [];
-        return [{ name, evaluate: this.machine.compiled(() => expressionValue(this.machine, value, scope)) }];
+        return [{ name, evaluate: this.machine.deferErrors(() => compileValue(this.machine, value, scope)) }];
       }),
     };
   }
 
-  private knowing(action: NamedAction, added: readonly (BoundVariable | Parameter)[], scope: Scope): NamedAction {
+  private withArguments(action: NamedAction, added: readonly (BoundVariable | Parameter)[], scope: Scope): NamedAction {
     const values = added.filter((each) => each.kind === 'bound' || each.arity === 0);
     const arguments_ = values.map((to) => ({
       name: to.name,
-      evaluate: expressionValue(this.machine, nameOf(to), scope),
+      evaluate: compileValue(this.machine, nameOf(to), scope),
     }));
     return { ...action, arguments: [...action.arguments, ...arguments_] };
   }
 
-  private leaf(expression: Expression, scope: Scope, action: NamedAction): Act {
+  private leaf(expression: Expression, scope: Scope, action: NamedAction): Generate {
     const number = this.actions.length;
     this.actions.push(action);
     const { onStep, machine } = this;
@@ -114,9 +118,9 @@ export function failIncomplete(machine: Machine, scope: Scope, action: string): 
   throw incompleteError(machine, scope, action);
 }
 
-function incompleteError({ variables }: Machine, { open }: Scope, action: string, at?: Place): ValueError {
+function incompleteError({ variables }: Machine, { open }: Scope, action: string, at?: Span): ValueError {
   const missing = variables.filter((_, position) => (((open?.assigned ?? 0n) >> BigInt(position)) & 1n) === 0n);
   const names = missing.map(({ name }) => name).join(', ');
-  const message = `${action} does not say what becomes of ${names}: add UNCHANGED <<${names}>>, or a new value`;
+  const message = `${action} does not assign ${names}: add UNCHANGED <<${names}>>, or a new value`;
   return new ValueError(message, at);
 }

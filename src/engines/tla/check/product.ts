@@ -1,6 +1,6 @@
 /**
- * The product of the step graph and an automaton. An infinite path in it is a behavior that satisfies the automaton's
- * formulas, unless it postpones an eventuality forever.
+ * The product of the step graph and a Büchi automaton. An infinite path in it is a behavior that satisfies the
+ * automaton's formulas, unless it postpones an eventuality forever.
  */
 import { GrowingWords } from '../../model-checker/explore/growing-words.ts';
 import { ExactSet } from '../../model-checker/explore/state-set.ts';
@@ -9,7 +9,7 @@ import type { Automaton, Transition } from './automaton.ts';
 import type { StepGraph } from './step-graph.ts';
 import type { Formula } from './temporal-formula.ts';
 
-/** An edge of the product, in units of the meter. */
+/** The cost of one product edge, in meter units. */
 export const WORK_PER_EDGE = 8;
 
 export class Product {
@@ -19,11 +19,11 @@ export class Product {
   /** Pairs of a state of the specification and a state of the automaton. */
   private readonly nodes = new ExactSet(2);
   private readonly pair = new Int32Array(2);
-  /** By state, the first node that has it, plus one. Most states have only that node, which saves a hash lookup. */
+  /** Maps each state to its first node, plus one. Most states have only that node, which saves a hash lookup. */
   private readonly firstNodes: Int32Array;
   private readonly firstEdges = new GrowingWords();
   private readonly targets = new GrowingWords();
-  /** By edge, the step of the graph and the transition of the automaton. */
+  /** The graph step and the automaton transition of each edge. */
   private readonly steps = new GrowingWords();
   private readonly transitions = new GrowingWords();
 
@@ -81,14 +81,14 @@ export class Product {
     return this.nodes.chunkOf(node)[this.nodes.offsetOf(node) + word] as number;
   }
 
-  private nodeOf(state: number, phase: number): number {
+  private nodeOf(state: number, automatonState: number): number {
     const { nodes, pair, firstNodes } = this;
     const first = (firstNodes[state] as number) - 1;
-    if (first >= 0 && this.wordOf(first, 1) === phase) return first;
+    if (first >= 0 && this.wordOf(first, 1) === automatonState) return first;
     pair[0] = state;
-    pair[1] = phase;
-    const known = first < 0 ? -1 : nodes.find(pair, 0);
-    if (known >= 0) return known;
+    pair[1] = automatonState;
+    const existing = first < 0 ? -1 : nodes.find(pair, 0);
+    if (existing >= 0) return existing;
     if (first < 0) firstNodes[state] = nodes.count + 1;
     return nodes.insert(pair, 0);
   }
@@ -96,10 +96,10 @@ export class Product {
   private addEdges(node: number, meter: Meter): void {
     const { graph, automaton, targets, steps, transitions } = this;
     const state = this.stateOf(node);
-    const phase = this.wordOf(node, 1);
+    const automatonState = this.wordOf(node, 1);
     this.firstEdges.push(targets.length);
     for (let step = graph.firstStep(state); step < graph.firstStep(state + 1); step++) {
-      const allowed = automaton.transitionsFrom(phase, (atom) => graph.isTrue(atom, state, step));
+      const allowed = automaton.transitionsFrom(automatonState, (atom) => graph.isTrue(atom, state, step));
       meter.spend(WORK_PER_EDGE * (allowed.length + 1));
       for (const transition of allowed) {
         const { target } = automaton.transitions[transition] as Transition;

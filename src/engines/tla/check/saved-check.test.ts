@@ -1,4 +1,4 @@
-/** A search that is saved and gone on with again and again comes to what one search comes to. */
+/** A search that is repeatedly saved and resumed has the same result as an uninterrupted search. */
 import { expect, test } from 'vitest';
 import { stepBudget } from '../../../kernel/budget.ts';
 import { FailureError } from '../../../kernel/failure.ts';
@@ -10,7 +10,7 @@ import { check, specificationOf } from './testdata/read-model.ts';
 
 const LIMITS = { statesMax: 1_000_000, bytesMax: 2 ** 30 };
 
-/** Messages are sequences of records and strings, so that states need values that no text names. */
+/** Messages are built from records and strings at run time, so the checkpoint must include the value store. */
 const POST = String.raw`---- MODULE Post ----
 EXTENDS Naturals, Sequences, FiniteSets, TLC
 CONSTANTS Node, Most
@@ -33,18 +33,18 @@ Read == \A n \in Node : box[n] # <<>> ~> box[n] = <<>>
 Silent == Cardinality(seen) < 4
 ====`;
 
-const ASKED = {
-  'every state': {},
-  'up to symmetry': { symmetry: 'Permutations(Node)' },
-  'within a constraint': { constraints: ['Early'] },
-  'a breach': { invariants: ['Silent'] },
-  'what must come true': { properties: ['Read'] },
+const CASES = {
+  'resumes an exhaustive search': {},
+  'resumes a search with symmetry': { symmetry: 'Permutations(Node)' },
+  'resumes a search with a constraint': { constraints: ['Early'] },
+  'resumes a search that finds a violation': { invariants: ['Silent'] },
+  'resumes a liveness check': { properties: ['Read'] },
 } as const;
 
-function post(asked: Parameters<typeof configurationFromArguments>[0], view?: string): Specification {
+function post(options: Parameters<typeof configurationFromArguments>[0], view?: string): Specification {
   const constants = { Node: '{n1, n2}', Most: '2' };
-  const { configuration } = configurationFromArguments({ specification: 'Spec', constants, ...asked });
-  if (configuration === undefined) throw new Error('the arguments cannot be read');
+  const { configuration } = configurationFromArguments({ specification: 'Spec', constants, ...options });
+  if (configuration === undefined) throw new Error('the arguments cannot be parsed');
   const specification = specificationOf(POST, undefined, configuration);
   const definition = view === undefined ? undefined : specification.definitions.get(view);
   return definition === undefined
@@ -52,54 +52,56 @@ function post(asked: Parameters<typeof configurationFromArguments>[0], view?: st
     : { ...specification, checked: { ...specification.checked, view: definition } };
 }
 
-/** Each search gets three times the steps of the one before, so that one can also judge what must come true. */
+/**
+ * Each slice gets three times the budget of the previous slice, so that one eventually completes the liveness check.
+ */
 function inSlices(read: () => Specification): { readonly outcome: CheckOutcome; readonly slices: number } {
   let bytes: Uint8Array | undefined;
   for (let slices = 1; ; slices++) {
-    const part = new SpecificationCheck(read(), LIMITS, bytes && new ByteReader(bytes));
-    const outcome = part.run(stepBudget(30 * 3 ** slices));
+    const partial = new SpecificationCheck(read(), LIMITS, bytes && new ByteReader(bytes));
+    const outcome = partial.run(stepBudget(30 * 3 ** slices));
     if (outcome.reason === undefined) return { outcome, slices };
-    if (part.search.hasAdvanced) bytes = saved(part);
+    if (partial.search.hasAdvanced) bytes = saved(partial);
   }
 }
 
-function saved(part: SpecificationCheck): Uint8Array {
+function saved(partial: SpecificationCheck): Uint8Array {
   const into = new ByteWriter(2 ** 24);
-  part.save(into);
+  partial.save(into);
   return into.written.slice();
 }
 
-function told({ verdict, counts, finding, neverFired }: CheckOutcome): object {
+function comparable({ verdict, counts, finding, neverFired }: CheckOutcome): object {
   const { bytes: _, ...counted } = counts;
   return { verdict, counted, neverFired, trace: finding?.trace.map(({ action, changes }) => [action, changes]) };
 }
 
-test.each(Object.entries(ASKED))('%s', (_, asked) => {
-  const { outcome, slices } = inSlices(() => post(asked));
+test.each(Object.entries(CASES))('%s', (_, options) => {
+  const { outcome, slices } = inSlices(() => post(options));
   expect(slices).toBeGreaterThan(2);
-  expect(told(outcome)).toEqual(told(check(post(asked))));
+  expect(comparable(outcome)).toEqual(comparable(check(post(options))));
 });
 
-test('under a view that looks at the level', () => {
+test('resumes a search with a view that reads the level', () => {
   const { outcome, slices } = inSlices(() => post({}, 'Look'));
   expect(slices).toBeGreaterThan(2);
-  expect(told(outcome)).toEqual(told(check(post({}, 'Look'))));
+  expect(comparable(outcome)).toEqual(comparable(check(post({}, 'Look'))));
 });
 
-test('nothing is kept of a state whose successors were not all made', () => {
+test('a checkpoint omits the successors of a partially explored state', () => {
   const many = "VARIABLE x\nInit == x = 0\nNext == x' = 1 \\/ (x = 1 /\\ \\E y \\in 0 .. 9999 : x' = y)";
   const read = () => specificationOf(`---- MODULE Many ----\nEXTENDS Naturals\n${many}\n====`);
-  const part = new SpecificationCheck(read(), { ...LIMITS, statesMax: 5000 });
-  const { counts, reason } = part.run(stepBudget(1e9));
-  expect(reason).toBe('5000 states were reached');
+  const partial = new SpecificationCheck(read(), { ...LIMITS, statesMax: 5000 });
+  const { counts, reason } = partial.run(stepBudget(1e9));
+  expect(reason).toBe('state limit of 5000 reached');
   expect(counts.waiting).toBeGreaterThan(0);
-  const outcome = new SpecificationCheck(read(), LIMITS, new ByteReader(saved(part))).run(stepBudget(1e9));
-  expect(told(outcome)).toEqual(told(new SpecificationCheck(read(), LIMITS).run(stepBudget(1e9))));
+  const outcome = new SpecificationCheck(read(), LIMITS, new ByteReader(saved(partial))).run(stepBudget(1e9));
+  expect(comparable(outcome)).toEqual(comparable(new SpecificationCheck(read(), LIMITS).run(stepBudget(1e9))));
 });
 
-test('what another specification saved is refused', () => {
-  const part = new SpecificationCheck(post({}), LIMITS);
-  part.run(stepBudget(500));
+test('rejects a checkpoint of a different specification', () => {
+  const partial = new SpecificationCheck(post({}), LIMITS);
+  partial.run(stepBudget(500));
   const other = specificationOf('---- MODULE O ----\nVARIABLE x\nInit == x = "a"\nNext == x\' = "b"\n====');
-  expect(() => new SpecificationCheck(other, LIMITS, new ByteReader(saved(part)))).toThrow(FailureError);
+  expect(() => new SpecificationCheck(other, LIMITS, new ByteReader(saved(partial)))).toThrow(FailureError);
 });

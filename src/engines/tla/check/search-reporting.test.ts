@@ -17,7 +17,7 @@ test('the advice after the state limit counts the values of the unbounded variab
   const text = moduleOf('VARIABLES bit, x', 'Init == bit = 0 /\\ x = 1', "Next == bit' = 1 - bit /\\ x' = x + 1");
   const report = await checkModule(text, { invariants: ['x > 0'], max_states: 100 });
   expect(report.next_steps).toContainEqual(
-    expect.stringContaining(`x has taken the most values, ${report.states?.distinct}:`),
+    expect.stringContaining(`x has the most distinct values, ${report.states?.distinct}:`),
   );
 });
 

@@ -1,7 +1,7 @@
 /**
- * Every state and every step of a specification, with which atoms of the temporal formulas are true where: what liveness
- * is judged on. Each state can also stay as it is, since a specification always allows that. Successors outside the
- * constraints are left out, as TLC does.
+ * The state graph for liveness checking, labeled with the truth values of the temporal formulas' atoms. Every state has
+ * a stuttering self-loop, since a specification always allows stuttering. Successors outside the constraints are
+ * omitted, as in TLC.
  */
 import { GrowingWords } from '../../model-checker/explore/growing-words.ts';
 import { ExactSet } from '../../model-checker/explore/state-set.ts';
@@ -12,8 +12,8 @@ import type { Atom } from './temporal-formula.ts';
 export class StepGraph {
   initialStates = 0;
   /**
-   * States of an orbit owe different things, so under symmetry the graph has all of them. Else it has the states that
-   * the search found, under the same numbers.
+   * Symmetry reduction is unsound for liveness, so with symmetry the graph stores all states of each orbit. Otherwise
+   * it reuses the search's states and their indexes.
    */
   private readonly all: ExactSet | undefined;
   private readonly search: Search;
@@ -22,11 +22,11 @@ export class StepGraph {
   private readonly firstSteps = new GrowingWords();
   private readonly targets = new GrowingWords();
   /**
-   * Under a view, states that look alike are one, and what a step really leads to differs from the state that stands for
-   * it. So the words are kept for each step.
+   * With a view, a step's actual successor can differ from the stored state with the same view, so the successor is
+   * stored for each step.
    */
-  private readonly made: GrowingWords | undefined;
-  /** By atom, then by state or step: 0 where it was not asked for yet, else 1 for false and 2 for true. */
+  private readonly successor: GrowingWords | undefined;
+  /** Cached truth values by atom, then by state or step: 0 for not evaluated, 1 for false, 2 for true. */
   private readonly truth: (Uint8Array | undefined)[] = [];
   private truthBytes = 0;
 
@@ -35,7 +35,7 @@ export class StepGraph {
     this.searched = search.counts.distinct;
     this.atoms = atoms;
     const { representative, view, machine } = search.model;
-    if (view !== undefined) this.made = new GrowingWords();
+    if (view !== undefined) this.successor = new GrowingWords();
     else if (representative !== undefined) this.all = new ExactSet(machine.variables.length);
   }
 
@@ -52,11 +52,11 @@ export class StepGraph {
       this.addStep(state, seen);
       search.revisit(words, (action) => {
         meter.spend(WORK_PER_STEP);
-        if (search.isWithin(action)) this.addStep(this.numberOfMade(), seen);
+        if (search.satisfiesConstraints(action)) this.addStep(this.indexOfSuccessor(), seen);
         return false;
       });
       meter.spend(WORK_PER_STEP);
-      if (all !== undefined) search.requireRoom(all.count);
+      if (all !== undefined) search.enforceStateLimit(all.count);
     }
     firstSteps.push(targets.length);
   }
@@ -67,7 +67,7 @@ export class StepGraph {
     this.initialStates = search.initialStates;
     if (all === undefined) return;
     search.revisit(undefined, (action) => {
-      if (search.isWithin(action)) all.insert(machine.slots, next);
+      if (search.satisfiesConstraints(action)) all.insert(machine.slots, next);
       return false;
     });
     this.initialStates = all.count;
@@ -78,8 +78,8 @@ export class StepGraph {
   }
 
   get bytes(): number {
-    const { all, made, targets, firstSteps, truthBytes } = this;
-    return (all?.bytes ?? 0) + (made?.bytes ?? 0) + targets.bytes + firstSteps.bytes + truthBytes;
+    const { all, successor, targets, firstSteps, truthBytes } = this;
+    return (all?.bytes ?? 0) + (successor?.bytes ?? 0) + targets.bytes + firstSteps.bytes + truthBytes;
   }
 
   wordsOf(state: number): Int32Array {
@@ -96,52 +96,52 @@ export class StepGraph {
     return this.targets.at(step);
   }
 
-  /** Evaluated when first asked for: most atoms matter only in the few loops that may break a property. */
+  /** Evaluated lazily, because most atoms matter only in the few loops that may violate a property. */
   isTrue(atom: number, state: number, step: number): boolean {
-    const { isOfStep, holds } = this.atoms[atom] as Atom;
-    let known = this.truth[atom];
-    if (known === undefined) {
-      known = new Uint8Array(isOfStep ? this.targets.length : this.count);
-      this.truth[atom] = known;
-      this.truthBytes += known.length;
+    const { isAction, holds } = this.atoms[atom] as Atom;
+    let cached = this.truth[atom];
+    if (cached === undefined) {
+      cached = new Uint8Array(isAction ? this.targets.length : this.count);
+      this.truth[atom] = cached;
+      this.truthBytes += cached.length;
     }
-    const place = isOfStep ? step : state;
-    if (known[place] === 0) {
+    const index = isAction ? step : state;
+    if (cached[index] === 0) {
       this.search.model.machine.store.meter.spend(WORK_PER_STEP);
       this.load(state, this.search.model.current);
-      if (isOfStep) this.loadMade(step);
-      known[place] = holds() ? 2 : 1;
+      if (isAction) this.loadSuccessor(step);
+      cached[index] = holds() ? 2 : 1;
     }
-    return known[place] === 2;
+    return cached[index] === 2;
   }
 
-  private loadMade(step: number): void {
-    const { made, search } = this;
+  private loadSuccessor(step: number): void {
+    const { successor, search } = this;
     const { machine, next } = search.model;
     const width = machine.variables.length;
-    if (made === undefined) this.load(this.target(step), next);
-    else for (let word = 0; word < width; word++) machine.slots[next + word] = made.at(step * width + word);
+    if (successor === undefined) this.load(this.target(step), next);
+    else for (let word = 0; word < width; word++) machine.slots[next + word] = successor.at(step * width + word);
   }
 
   private load(state: number, at: number): void {
     (this.all ?? this.search).load(state, this.search.model.machine.slots, at);
   }
 
-  private numberOfMade(): number {
+  private indexOfSuccessor(): number {
     const { all, search } = this;
-    if (all === undefined) return search.numberOfMade();
+    if (all === undefined) return search.indexOfSuccessor();
     const { machine, next } = search.model;
-    const known = all.find(machine.slots, next);
-    return known >= 0 ? known : all.insert(machine.slots, next);
+    const cached = all.find(machine.slots, next);
+    return cached >= 0 ? cached : all.insert(machine.slots, next);
   }
 
   private addStep(target: number, seen: Set<number>): void {
-    const { made, search, targets } = this;
-    if (made === undefined && seen.has(target)) return;
+    const { successor, search, targets } = this;
+    if (successor === undefined && seen.has(target)) return;
     seen.add(target);
     targets.push(target);
     const { machine, next } = search.model;
-    for (let word = 0; made !== undefined && word < machine.variables.length; word++)
-      made.push(machine.slots[next + word] as number);
+    for (let word = 0; successor !== undefined && word < machine.variables.length; word++)
+      successor.push(machine.slots[next + word] as number);
   }
 }

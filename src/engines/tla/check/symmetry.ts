@@ -1,6 +1,6 @@
 /**
- * Symmetry: states that a permutation of model values turns into each other count as one. Of each such orbit the least
- * state is the representative, by the numbers of its values.
+ * Symmetry reduction: states that differ only by a permutation of model values count as one state. The representative
+ * of each orbit is its least state, comparing value handles.
  */
 import type { Machine } from '../compile/machine.ts';
 import { valueAt } from '../values/functions.ts';
@@ -12,7 +12,7 @@ import { FIRST_REFERENCE, KIND, type ValueStore } from '../values/value-store.ts
 /** Writes the representative of the state at `from` into `into`. */
 export type Representative = (words: Int32Array, from: number, into: Int32Array) => void;
 
-/** `permutations`: a set of functions on model values; all that they make together count. */
+/** `permutations` is a set of functions on model values that generates the symmetry group. */
 export function symmetryOf({ store, variables }: Machine, permutations: number): Representative {
   const renamings = groupOf(store, permutations).map((renaming) => new Renaming(store, renaming));
   const width = variables.length;
@@ -66,14 +66,14 @@ function mappingOf(store: ValueStore, permutation: number): Mapping {
   );
 }
 
-const REMEMBERED = 1 << 14;
+const CACHE_SIZE = 1 << 14;
 
-/** A permutation applied to whole values. It remembers the last ones, since states share most of theirs. */
+/** Applies a permutation to values recursively. Results are cached, because states share most of their values. */
 class Renaming {
   private readonly store: ValueStore;
   private readonly mapping: Mapping;
-  private readonly asked = new Int32Array(REMEMBERED);
-  private readonly answers = new Int32Array(REMEMBERED);
+  private readonly cacheKeys = new Int32Array(CACHE_SIZE);
+  private readonly cacheValues = new Int32Array(CACHE_SIZE);
 
   constructor(store: ValueStore, mapping: Mapping) {
     this.store = store;
@@ -82,11 +82,11 @@ class Renaming {
 
   of(value: number): number {
     if (value < FIRST_REFERENCE) return value;
-    const place = (value ^ (value >>> 14)) & (REMEMBERED - 1);
-    if (this.asked[place] === value) return this.answers[place] as number;
+    const bucket = (value ^ (value >>> 14)) & (CACHE_SIZE - 1);
+    if (this.cacheKeys[bucket] === value) return this.cacheValues[bucket] as number;
     const renamed = this.rename(value);
-    this.asked[place] = value;
-    this.answers[place] = renamed;
+    this.cacheKeys[bucket] = value;
+    this.cacheValues[bucket] = renamed;
     return renamed;
   }
 

@@ -1,12 +1,12 @@
 /**
- * Temporal formulas of TLA+ over atoms, in negation normal form: literals, /\, \/, [] and <>. An atom is a predicate of a
- * state or of a step; P ~> Q, fairness and quantifiers over constant sets are written out.
+ * Temporal formulas over atoms, in negation normal form: literals, /\, \/, [] and <>. An atom is a state predicate or
+ * an action. P ~> Q, fairness and quantifiers over constant sets are expanded.
  */
 import type { Machine, Scope, Test } from '../compile/machine.ts';
-import { entering } from '../compile/references.ts';
+import { withLazySlots } from '../compile/references.ts';
 import type { Expression, ExpressionOf } from '../syntax/syntax-tree.ts';
 import { ValueError } from '../values/value-error.ts';
-import { instancesOf, isTemporal, open, type Part } from './formula-parts.ts';
+import { expandTemporal, instancesOf, isTemporal, type Part } from './formula-parts.ts';
 
 export type Formula =
   | { readonly kind: 'literal'; readonly atom: number; readonly isTrue: boolean }
@@ -15,11 +15,11 @@ export type Formula =
 
 export interface Atom {
   readonly holds: Test;
-  /** It looks at the next state, so it is judged of each step; else of each state. */
-  readonly isOfStep: boolean;
+  /** Whether the atom reads the next state, so that it is evaluated per step instead of per state. */
+  readonly isAction: boolean;
 }
 
-export class FormulaReader {
+export class FormulaTranslator {
   readonly atoms: Atom[] = [];
   private readonly machine: Machine;
   private readonly step: Scope;
@@ -29,52 +29,52 @@ export class FormulaReader {
     this.step = step;
   }
 
-  /** `isTrue`: the formula itself, or else its negation. */
+  /** Translates the formula if `isTrue`, and its negation otherwise. */
   read(part: Part, isTrue: boolean): Formula {
-    const opened = open(this.machine, part, this.step);
-    const { expression } = opened;
-    if (!isTemporal(expression, opened.names)) return { kind: 'literal', atom: this.atom(opened), isTrue };
-    const inner = (each: Expression, holds = isTrue): Formula => this.read({ ...opened, expression: each }, holds);
+    const expanded = expandTemporal(this.machine, part, this.step);
+    const { expression } = expanded;
+    if (!isTemporal(expression, expanded.names)) return { kind: 'literal', atom: this.atom(expanded), isTrue };
+    const inner = (each: Expression, holds = isTrue): Formula => this.read({ ...expanded, expression: each }, holds);
     switch (expression.kind) {
       case 'and':
       case 'or': {
         const parts = expression.items.map((item) => inner(item));
-        return joined(expression.kind, isTrue, parts);
+        return junction(expression.kind, isTrue, parts);
       }
       case 'unary':
         if (expression.operator === '~') return inner(expression.operand, !isTrue);
-        return lasting(expression.operator === '[]' ? 'always' : 'finally', isTrue, inner(expression.operand));
+        return temporal(expression.operator === '[]' ? 'always' : 'finally', isTrue, inner(expression.operand));
       case 'binary': {
         const { operator, left, right } = expression;
-        if (operator === '=>') return joined('or', isTrue, [inner(left, !isTrue), inner(right)]);
+        if (operator === '=>') return junction('or', isTrue, [inner(left, !isTrue), inner(right)]);
         if (operator === '<=>')
-          return joined('and', isTrue, [
-            joined('or', isTrue, [inner(left, !isTrue), inner(right)]),
-            joined('or', isTrue, [inner(left), inner(right, !isTrue)]),
+          return junction('and', isTrue, [
+            junction('or', isTrue, [inner(left, !isTrue), inner(right)]),
+            junction('or', isTrue, [inner(left), inner(right, !isTrue)]),
           ]);
         if (operator !== '~>') break;
         // P ~> Q is [](P => <>Q).
-        const later = lasting('finally', isTrue, inner(right));
-        return lasting('always', isTrue, joined('or', isTrue, [inner(left, !isTrue), later]));
+        const later = temporal('finally', isTrue, inner(right));
+        return temporal('always', isTrue, junction('or', isTrue, [inner(left, !isTrue), later]));
       }
       case 'quantified': {
-        const instances = instancesOf(this.machine, opened, expression, this.step);
+        const instances = instancesOf(this.machine, expanded, expression, this.step);
         const parts = instances.map((instance) => this.read(instance, isTrue));
-        return joined(expression.quantifier === '\\A' ? 'and' : 'or', isTrue, parts);
+        return junction(expression.quantifier === '\\A' ? 'and' : 'or', isTrue, parts);
       }
       case 'if': {
         const { condition, whenTrue, whenFalse } = expression;
-        // Both ways are true of IF p THEN a ELSE b: (p => a) /\ (~p => b).
-        return joined('and', isTrue, [
-          joined('or', isTrue, [inner(condition, !isTrue), inner(whenTrue)]),
-          joined('or', isTrue, [inner(condition), inner(whenFalse)]),
+        // IF p THEN a ELSE b is (p => a) /\ (~p => b).
+        return junction('and', isTrue, [
+          junction('or', isTrue, [inner(condition, !isTrue), inner(whenTrue)]),
+          junction('or', isTrue, [inner(condition), inner(whenFalse)]),
         ]);
       }
       case 'fairness':
-        return this.fairness(opened, expression, isTrue);
+        return this.fairness(expanded, expression, isTrue);
       default:
     }
-    throw new ValueError('this temporal formula is not among those that can be checked', expression.at);
+    throw new ValueError('this form of temporal formula is not supported', expression.at);
   }
 
   /** WF: infinitely often disabled or taken. SF: only finitely often enabled, or infinitely often taken. */
@@ -88,26 +88,29 @@ export class FormulaReader {
     const taken = this.atom({ ...part, expression: changing });
     const disabled: Formula = { kind: 'literal', atom: enabled, isTrue: !isTrue };
     const isTaken: Formula = { kind: 'literal', atom: taken, isTrue };
-    const again = (of: Formula): Formula => lasting('always', isTrue, lasting('finally', isTrue, of));
+    const infinitelyOften = (of: Formula): Formula => temporal('always', isTrue, temporal('finally', isTrue, of));
     // An action that is taken needs no evaluation of ENABLED, which costs more.
-    if (!strong) return again(joined('or', isTrue, [isTaken, disabled]));
-    return joined('or', isTrue, [lasting('finally', isTrue, lasting('always', isTrue, disabled)), again(isTaken)]);
+    if (!strong) return infinitelyOften(junction('or', isTrue, [isTaken, disabled]));
+    return junction('or', isTrue, [
+      temporal('finally', isTrue, temporal('always', isTrue, disabled)),
+      infinitelyOften(isTaken),
+    ]);
   }
 
   private atom({ expression, names, lazySlots }: Part): number {
     const { machine, step } = this;
-    const { code, reads } = machine.noting(() => machine.compileTest(expression, { ...step, names }));
-    const isOfStep = [...reads].some((slot) => slot >= step.next && slot < step.next + machine.variables.length);
-    this.atoms.push({ holds: entering(machine, lazySlots, code), isOfStep });
+    const { code, reads } = machine.trackReads(() => machine.compileTest(expression, { ...step, names }));
+    const isAction = [...reads].some((slot) => slot >= step.next && slot < step.next + machine.variables.length);
+    this.atoms.push({ holds: withLazySlots(machine, lazySlots, code), isAction });
     return this.atoms.length - 1;
   }
 }
 
-/** Negated, /\ becomes \/ and the other way round; so do [] and <>. The parts are negated already. */
-function joined(kind: 'and' | 'or', isTrue: boolean, parts: readonly Formula[]): Formula {
+/** Under negation, /\ and \/ are swapped, as are [] and <>. The parts are already negated. */
+function junction(kind: 'and' | 'or', isTrue: boolean, parts: readonly Formula[]): Formula {
   return { kind: isTrue ? kind : kind === 'and' ? 'or' : 'and', parts };
 }
 
-function lasting(kind: 'always' | 'finally', isTrue: boolean, of: Formula): Formula {
+function temporal(kind: 'always' | 'finally', isTrue: boolean, of: Formula): Formula {
   return { kind: isTrue ? kind : kind === 'always' ? 'finally' : 'always', of };
 }

@@ -1,9 +1,9 @@
 /**
- * A trace told by lanes: one for each process, one for each variable that belongs to none.
+ * Lays out a trace in lanes: one per process, and one per shared variable.
  *
- * TLA+ knows no processes. Most specifications have variables that are functions on the same set, such as [Node -> …],
- * and actions that are bound to an element of it: those elements are taken for the processes. The one whose values a step
- * changes takes it; another one that the action is bound to, itself or in a message, is where it comes from.
+ * TLA+ has no processes, so they are inferred. Most specifications have variables that are functions on the same set,
+ * such as [Node -> …], and actions with an argument from that set; its elements are treated as the processes. A step
+ * belongs to the process whose values it changes. Another process in its arguments or message is the sender.
  */
 import type { Machine } from '../compile/machine.ts';
 import { domainOf, isFunction, valueAt } from '../values/functions.ts';
@@ -15,10 +15,10 @@ import type { TraceStep } from './trace.ts';
 export interface TraceLanes {
   readonly lanes: readonly {
     readonly name: string;
-    /** By state of the trace: each variable with its value. */
+    /** The formatted variables of the lane, for each state of the trace. */
     readonly states: readonly (readonly string[])[];
   }[];
-  /** By state: the lanes of who took the step to it and of where it came from. */
+  /** For each state: the lane of the process that took the step to it, and the lane of the sender. */
   readonly steps: readonly { readonly by?: number; readonly from?: number }[];
 }
 
@@ -51,32 +51,32 @@ export function lanesOf({ store, variables }: Machine, trace: readonly TraceStep
           (position) =>
             valueAt(store, state[position] as number, process) !== valueAt(store, before[position] as number, process),
         );
-      return takingPart(store, processes, processes.filter(isChanged), values);
+      return participantsOf(store, processes, processes.filter(isChanged), values);
     }),
   };
 }
 
-function takingPart(
+function participantsOf(
   store: ValueStore,
   processes: readonly number[],
   changed: readonly number[],
   values: readonly number[],
 ): TraceLanes['steps'][number] {
   const process = changed.find((each) => values.includes(each)) ?? changed[0];
-  const said = values.flatMap((value) =>
+  const fields = values.flatMap((value) =>
     isFunction(store, value) ? Array.from({ length: store.sizeOf(value) }, (_, at) => partAt(store, value, at)) : [],
   );
-  // A number may be a term as well as a process.
-  const named = [...values, ...said].filter((value) => value >= FIRST_REFERENCE && processes.includes(value));
-  const by = process ?? named[0];
-  const from = named.find((value) => value !== by);
+  // Ignore integers, which could be terms as well as process ids.
+  const candidates = [...values, ...fields].filter((value) => value >= FIRST_REFERENCE && processes.includes(value));
+  const by = process ?? candidates[0];
+  const from = candidates.find((value) => value !== by);
   return {
     ...(by === undefined ? {} : { by: processes.indexOf(by) }),
     ...(by === undefined || from === undefined ? {} : { from: processes.indexOf(from) }),
   };
 }
 
-/** On what a variable is a function in every state of the trace. */
+/** The domain of a variable that is a function on the same set in every state of the trace. */
 function commonDomain(store: ValueStore, trace: readonly TraceStep[], position: number): number | undefined {
   const domains = new Set(
     trace.map(({ state }) => {
@@ -88,7 +88,7 @@ function commonDomain(store: ValueStore, trace: readonly TraceStep[], position: 
   return domains.size === 1 && domain !== NO_VALUE && store.isKind(domain, KIND.set) ? domain : undefined;
 }
 
-/** That of most variables, among those with an element that some action is bound to. */
+/** The domain that most variables share, among the domains that contain an action argument. */
 function domainOfProcesses(
   store: ValueStore,
   domains: readonly (number | undefined)[],
@@ -96,10 +96,10 @@ function domainOfProcesses(
 ): number | undefined {
   const bound = new Set(trace.flatMap(({ values }) => values));
   const count = (domain: number): number => domains.filter((each) => each === domain).length;
-  const named = domains.filter((domain) => {
+  const candidates = domains.filter((domain) => {
     const size = domain === undefined ? 0 : store.sizeOf(domain);
     if (domain === undefined || size > PROCESSES_MAX) return false;
     return Array.from({ length: size }, (_, index) => store.item(domain, index)).some((each) => bound.has(each));
   }) as number[];
-  return named.toSorted((a, b) => count(b) - count(a))[0];
+  return candidates.toSorted((a, b) => count(b) - count(a))[0];
 }

@@ -1,38 +1,41 @@
 /**
- * The way to a breach, told as steps: by which action, with which arguments, and what it changes. The search keeps only
- * where each state came from; the actions are found by making the successors again.
+ * Reconstructs a counterexample trace with each step's action, arguments and changes. The search stores only parent
+ * pointers, so the actions are recovered by regenerating the successors.
  */
-import type { Place } from '../syntax/source.ts';
+import type { Span } from '../syntax/source.ts';
 import { renderValue } from '../values/render-value.ts';
 import { NO_VALUE } from '../values/value-store.ts';
 import { changesOf } from './changes.ts';
 import { INITIAL, type Model } from './model.ts';
-import type { Breach, Search } from './search.ts';
+import type { Search, Violation } from './search.ts';
 
 export interface TraceStep {
   /** Undefined for the initial state. */
   readonly action: string | undefined;
-  readonly at: Place | undefined;
+  readonly at: Span | undefined;
   readonly arguments: Readonly<Record<string, string>>;
-  /** The same as values. */
+  /** The arguments as value handles. */
   readonly values: readonly number[];
-  /** The words of the state that it leads to. */
+  /** The state after the step. */
   readonly state: Int32Array;
-  /** The whole initial state, then what changed, e.g. votes[n1]. */
+  /** All variables for the initial state; afterwards only the changes, e.g. votes[n1]. */
   readonly changes: Readonly<Record<string, string>>;
-  /** What ALIAS gives, where the configuration names one. */
+  /** The value of ALIAS, if the configuration has one. */
   readonly alias?: string;
 }
 
 const TEXT_MAX = 2000;
 
-export function traceTo(search: Search, { from, made }: Pick<Breach, 'from' | 'made'>): readonly TraceStep[] {
-  const states: Int32Array[] = made === undefined ? [] : [made];
+export function traceTo(
+  search: Search,
+  { from, successor }: Pick<Violation, 'from' | 'successor'>,
+): readonly TraceStep[] {
+  const states: Int32Array[] = successor === undefined ? [] : [successor];
   for (let state = from; state >= 0; state = search.parentOf(state)) states.push(search.stateOf(state));
   return stepsThrough(search, states.reverse());
 }
 
-/** The steps between states that follow each other. */
+/** Builds the trace for a sequence of consecutive states. */
 export function stepsThrough(search: Search, states: readonly Int32Array[]): readonly TraceStep[] {
   const { model } = search;
   return states.map((state, index): TraceStep => {
@@ -53,7 +56,7 @@ export function stepsThrough(search: Search, states: readonly Int32Array[]): rea
 
 interface TakenAction extends Pick<TraceStep, 'arguments' | 'values'> {
   readonly name: string;
-  readonly at: Place;
+  readonly at: Span;
 }
 
 function actionBetween(search: Search, before: Int32Array, after: Int32Array): TakenAction | undefined {

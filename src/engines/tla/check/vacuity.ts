@@ -1,10 +1,10 @@
 /**
- * The requirements for `holds`. Every property is trivially true of a specification without behaviors, so a check that
- * found no violation counts only if something was asked for, an initial state exists and, for liveness properties, a
- * fair behavior exists within the constraints.
+ * The requirements for `holds`. Every property is vacuously true of a specification without behaviors, so a check that
+ * found no violation counts only if there was something to check, an initial state exists and, for liveness properties,
+ * a fair behavior exists within the constraints.
  */
 import type { Requirement } from '../../../kernel/verdict.ts';
-import { partsOf } from '../syntax/parts.ts';
+import { childrenOf } from '../syntax/children.ts';
 import type { Definition } from '../syntax/syntax-tree.ts';
 import type { Behavior } from './formula-parts.ts';
 import type { TemporalResult } from './liveness.ts';
@@ -21,9 +21,10 @@ export function requirementsOf(search: Search, temporal: readonly TemporalResult
 }
 
 function withoutBehavior({ specification: { name, assumptions, checked } }: Model): Requirement {
-  const asked = [...checked.invariants, ...checked.properties];
+  const properties = [...checked.invariants, ...checked.properties];
   const remedy = 'define Spec, or Init and Next, or name them in the configuration (SPECIFICATION, or INIT and NEXT)';
-  if (asked.length > 0) return { isMet: false, missing: `${name} has no behavior to check ${names(asked)} in`, remedy };
+  if (properties.length > 0)
+    return { isMet: false, missing: `${name} has no behavior to check ${names(properties)} in`, remedy };
   return {
     isMet: assumptions.length > 0 || checked.postcondition !== undefined,
     missing: `Nothing was checked, because ${name} has no behavior and no ASSUME`,
@@ -68,7 +69,7 @@ function hasAssertion({ init, next }: Behavior): boolean {
     const to = expression.kind === 'name' ? expression.to : undefined;
     if (to?.kind === 'built-in' && to.name === 'Assert') return true;
     if (to?.kind === 'definition') reached.add(to.body);
-    for (const part of partsOf(expression)) reached.add(part);
+    for (const part of childrenOf(expression)) reached.add(part);
   }
   return false;
 }

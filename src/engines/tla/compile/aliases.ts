@@ -1,31 +1,31 @@
-/** Follows names that merely stand for another expression, to find out how that expression is written. */
+/** Follows names that are aliases of other expressions, to inspect the syntactic form of those expressions. */
 import type { InstanceVariable, Variable } from '../syntax/syntax-tree.ts';
 import { type ClosedExpression, lookUp, type Machine, type OpenState, positionOf } from './machine.ts';
 
 export type Closed = Omit<ClosedExpression, 'kind'>;
 
 /**
- * The expression behind arguments, definitions without parameters and substitutions. An instance variable that `open`
- * has a slot for is not looked behind.
+ * Expands arguments, parameterless definitions and substitutions. An instance variable that has a slot in `open` is not
+ * expanded.
  */
-export function unaliased(closed: Closed, open?: OpenState): Closed {
+export function resolveAlias(closed: Closed, open?: OpenState): Closed {
   const { expression, names } = closed;
   if (expression.kind !== 'name' || expression.to === undefined) return closed;
   const { to } = expression;
   const [argument] = expression.arguments;
   if (argument !== undefined) {
     const isSubstituted = to.kind === 'instance-variable' && open?.abstract?.has(to) !== true;
-    return isSubstituted ? unaliased({ expression: argument, names }, open) : closed;
+    return isSubstituted ? resolveAlias({ expression: argument, names }, open) : closed;
   }
   const binding = lookUp(names, to);
-  if (binding?.kind === 'expression' || binding?.kind === 'lazy') return unaliased(binding, open);
+  if (binding?.kind === 'expression' || binding?.kind === 'lazy') return resolveAlias(binding, open);
   if (to.kind !== 'definition' || to.parameters.length > 0 || to.isRecursive) return closed;
-  return unaliased({ expression: to.body, names: undefined }, open);
+  return resolveAlias({ expression: to.body, names: undefined }, open);
 }
 
-/** The variable of the open state that an expression stands for. */
+/** The variable of the open state that an expression is an alias of. */
 export function variableOf(closed: Closed, open: OpenState | undefined): Variable | InstanceVariable | undefined {
-  const { expression } = unaliased(closed, open);
+  const { expression } = resolveAlias(closed, open);
   const to = expression.kind === 'name' ? expression.to : undefined;
   return to?.kind === 'variable' || to?.kind === 'instance-variable' ? to : undefined;
 }
@@ -46,7 +46,7 @@ export function withAssigned(open: OpenState, position: number): OpenState {
 
 /** The components of a subscript such as <<a, vars>>. */
 export function componentsOf(closed: Closed, open: OpenState | undefined): readonly Closed[] {
-  const { expression, names } = unaliased(closed, open);
+  const { expression, names } = resolveAlias(closed, open);
   if (expression.kind !== 'tuple') return [closed];
   return expression.items.flatMap((item) => componentsOf({ expression: item, names }, open));
 }

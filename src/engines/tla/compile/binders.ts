@@ -1,14 +1,14 @@
-/** Bound variables, and going through the elements of their sets in TLC's order. */
+/** Binds variables and iterates over the elements of their sets in TLC's order. */
 import type { Binder, BoundVariable, Expression } from '../syntax/syntax-tree.ts';
 import { requireSequence } from '../values/functions.ts';
-import { located } from '../values/meter.ts';
+import { addLocation } from '../values/meter.ts';
 import { requireFinite } from '../values/sets.ts';
 import { ValueError } from '../values/value-error.ts';
 import { FIRST_REFERENCE } from '../values/value-store.ts';
 import { type Evaluate, type Machine, type Scope, type Test, withSlot } from './machine.ts';
 
-/** Whether `body` is true for some choice of the bound variables: it is asked no further then. */
-export function someChoice(
+/** Compiles a short-circuiting test of whether the body is true for some assignment of the bound variables. */
+export function compileExists(
   machine: Machine,
   binders: readonly Binder[],
   scope: Scope,
@@ -16,12 +16,12 @@ export function someChoice(
 ): Test {
   const [first, ...others] = binders;
   if (first === undefined) return compileBody(scope);
-  // The sets of all binders stand outside: none may name the variables of another.
+  // All sets are compiled in the outer scope, so none can refer to the variables of another binder.
   const domains = binders.map(({ set }) => machine.compileValue(set, scope));
-  return someOf(machine, [first, ...others], domains, scope, compileBody);
+  return compileExistsOver(machine, [first, ...others], domains, scope, compileBody);
 }
 
-function someOf(
+function compileExistsOver(
   machine: Machine,
   binders: readonly Binder[],
   domains: readonly Evaluate[],
@@ -32,9 +32,9 @@ function someOf(
   const [domain, ...otherDomains] = domains;
   if (binder === undefined || domain === undefined) return compileBody(scope);
   const { scope: inner, first } = bindVariables(machine, binder.variables, scope);
-  const body = someOf(machine, others, otherDomains, inner, compileBody);
+  const body = compileExistsOver(machine, others, otherDomains, inner, compileBody);
   const { slots, store } = machine;
-  if (binder.isTuple) return someTuple(machine, binder, domain, first, body);
+  if (binder.isTuple) return compileExistsTuple(machine, binder, domain, first, body);
   const { meter } = store;
   return () => {
     try {
@@ -48,12 +48,12 @@ function someOf(
       }
       return false;
     } catch (error) {
-      throw located(error, binder.set.at);
+      throw addLocation(error, binder.set.at);
     }
   };
 }
 
-function someTuple(machine: Machine, binder: Binder, domain: Evaluate, first: number, body: Test): Test {
+function compileExistsTuple(machine: Machine, binder: Binder, domain: Evaluate, first: number, body: Test): Test {
   const { store } = machine;
   const { length } = binder.variables;
   return () => {
@@ -61,12 +61,12 @@ function someTuple(machine: Machine, binder: Binder, domain: Evaluate, first: nu
       const set = domain();
       const size = store.sizeOf(requireFinite(store, set));
       for (let index = 0; index < size; index++) {
-        spread(machine, store.item(set, index), first, length);
+        destructure(machine, store.item(set, index), first, length);
         if (body()) return true;
       }
       return false;
     } catch (error) {
-      throw located(error, binder.set.at);
+      throw addLocation(error, binder.set.at);
     }
   };
 }
@@ -82,14 +82,14 @@ export function bindVariables(
   return { scope: inner, first };
 }
 
-/** Gives the elements of a tuple to variables whose slots follow each other. */
-export function spread({ store, slots }: Machine, tuple: number, first: number, length: number): void {
+/** Destructures a tuple into consecutive slots. */
+export function destructure({ store, slots }: Machine, tuple: number, first: number, length: number): void {
   requireSequence(store, tuple);
   if (store.sizeOf(tuple) !== length) throw new ValueError(`expected tuples of ${length} elements`);
   for (let index = 0; index < length; index++) slots[first + index] = store.item(tuple, index);
 }
 
-/** Gives one argument of a function to its binders: with several, it is a tuple. */
+/** Binds a function argument to the binders. With several binders, the argument is a tuple. */
 export function bindElement(
   machine: Machine,
   binders: readonly Binder[],
@@ -100,7 +100,7 @@ export function bindElement(
     const bound = bindVariables(machine, variables, inner);
     inner = bound.scope;
     return isTuple
-      ? (element: number): void => spread(machine, element, bound.first, variables.length)
+      ? (element: number): void => destructure(machine, element, bound.first, variables.length)
       : (element: number): void => {
           machine.slots[bound.first] = element;
         };

@@ -1,13 +1,13 @@
 /**
- * IF, CASE and LET, whatever is asked of them: a value, whether they are true, or in how many ways. The branch that is
- * taken, or the body, answers it.
+ * Compiles IF, CASE and LET for any result type: a value, a Boolean or a witness count. `compile` compiles the branches
+ * or the body.
  */
 import type { Expression, ExpressionOf } from '../syntax/syntax-tree.ts';
 import { ValueError } from '../values/value-error.ts';
 import type { Machine, Scope } from './machine.ts';
-import { entering, withDefinitions } from './references.ts';
+import { withDefinitions, withLazySlots } from './references.ts';
 
-export function branching<Result>(
+export function compileBranching<Result>(
   machine: Machine,
   expression: ExpressionOf<'if' | 'case' | 'let'>,
   scope: Scope,
@@ -34,7 +34,7 @@ export function branching<Result>(
     }
     case 'let': {
       const { scope: inner, lazySlots } = withDefinitions(machine, expression, scope);
-      return entering(machine, lazySlots, compile(expression.body, inner));
+      return withLazySlots(machine, lazySlots, compile(expression.body, inner));
     }
   }
 }

@@ -1,8 +1,8 @@
 /** A call of a built-in operator, and helpers that compile its arguments. */
 import { nameOf } from '../syntax/nodes.ts';
-import type { Place } from '../syntax/source.ts';
+import type { Span } from '../syntax/source.ts';
 import type { BoundVariable, BuiltIn, Expression, Parameter } from '../syntax/syntax-tree.ts';
-import { told } from '../values/sets.ts';
+import { describeValue } from '../values/sets.ts';
 import { ValueError } from '../values/value-error.ts';
 import type { ValueStore } from '../values/value-store.ts';
 import { FIRST_REFERENCE, KIND } from '../values/value-store.ts';
@@ -12,14 +12,14 @@ export interface BuiltInCall {
   readonly operator: BuiltIn;
   readonly arguments: readonly ClosedExpression[];
   readonly scope: Scope;
-  readonly at: Place;
+  readonly at: Span;
 }
 
 export function integer(store: ValueStore, value: number): number {
   if (value < FIRST_REFERENCE) return value;
   if (!store.isInteger(value)) {
-    const advice = store.isKind(value, KIND.tuple) ? 'Sequences are joined with "\\o".' : undefined;
-    throw new ValueError(`expected an integer, found ${told(store, value)}`, undefined, advice);
+    const advice = store.isKind(value, KIND.tuple) ? 'Concatenate sequences with "\\o".' : undefined;
+    throw new ValueError(`expected an integer, found ${describeValue(store, value)}`, undefined, advice);
   }
   return store.integerOf(value);
 }
@@ -34,8 +34,8 @@ export function argumentOf(
   return machine.compileValue(argument.expression, { ...scope, names: argument.names });
 }
 
-/** An operator that was passed as an argument, applied to values that stand in slots. */
-export function applied(
+/** Builds a call of an operator argument on values that are stored in newly allocated slots. */
+export function applyOperatorArgument(
   machine: Machine,
   call: BuiltInCall,
   index: number,
@@ -48,9 +48,9 @@ export function applied(
   const to: Parameter = { kind: 'parameter', name: call.operator.name, arity, at };
   let names: Names = { declaration: to, binding: operator, outer: operator.names };
   const args: Expression[] = [];
-  for (let place = 0; place < arity; place++) {
-    const argument: BoundVariable = { kind: 'bound', name: `${place + 1}`, at };
-    names = { declaration: argument, binding: { kind: 'slot', slot: first + place }, outer: names };
+  for (let position = 0; position < arity; position++) {
+    const argument: BoundVariable = { kind: 'bound', name: `${position + 1}`, at };
+    names = { declaration: argument, binding: { kind: 'slot', slot: first + position }, outer: names };
     args.push(nameOf(argument));
   }
   return { first, expression: { ...nameOf(to), arguments: args }, scope: { ...call.scope, names } };

@@ -1,4 +1,4 @@
-/** Operators of the standard modules, by name. What is missing here is defined in TLA+ by the modules themselves. */
+/** Built-in operators of the standard modules. All other operators are defined in TLA+ in the modules themselves. */
 import { permutationsOf, sizeOfCollection } from '../values/collections.ts';
 import { appended, concatenated, head, merged, subsequence, tail } from '../values/functions.ts';
 import { renderJson } from '../values/render-json.ts';
@@ -17,7 +17,7 @@ import { UnsupportedError } from './unsupported.ts';
 
 type Operation = (store: ValueStore, a: number, b: number, c: number) => number;
 
-/** On two integers; most are small, and so is the result. */
+/** Lifts a binary integer operation, with a fast path for small integers. */
 function arithmetic(compute: (a: number, b: number) => number): Operation {
   return (store, a, b) => {
     const result =
@@ -27,7 +27,7 @@ function arithmetic(compute: (a: number, b: number) => number): Operation {
 }
 
 function quotient(a: number, b: number): number {
-  if (b === 0) throw new ValueError(`${a} is divided by 0`);
+  if (b === 0) throw new ValueError(`division by zero: ${a} \\div 0`);
   return Math.floor(a / b);
 }
 
@@ -80,14 +80,14 @@ const COMPARISONS: Readonly<Record<string, (a: number, b: number) => boolean>> =
   '>=': (a, b) => a >= b,
 };
 
-const ENDLESS: Readonly<Record<string, number>> = {
+const INFINITE_SETS: Readonly<Record<string, number>> = {
   Nat: INFINITE.naturals,
   Int: INFINITE.integers,
   Real: INFINITE.reals,
   Any: INFINITE.anything,
 };
 
-/** Operators that are given operators, look at the search or have an effect. */
+/** Operators that are higher-order, read search statistics or have side effects. */
 const SPECIAL: Readonly<Record<string, (machine: Machine, call: BuiltInCall) => Evaluate>> = {
   SelectSeq: selectSequence,
   SortSeq: sortSequence,
@@ -96,7 +96,7 @@ const SPECIAL: Readonly<Record<string, (machine: Machine, call: BuiltInCall) => 
   FoldSequence: fold,
   FoldElements: fold,
   Print: (machine, call) => {
-    const print = printing(machine, call);
+    const print = compilePrint(machine, call);
     const result = argumentOf(machine, call, 1);
     return () => {
       print();
@@ -108,23 +108,23 @@ const SPECIAL: Readonly<Record<string, (machine: Machine, call: BuiltInCall) => 
   RandomSetOfSubsets: randomSetOfSubsets,
 };
 
-/** Modules whose operators look outside of the specification. */
-const OUTSIDE: ReadonlySet<string> = new Set(['IOUtils', 'Json', 'CSV']);
+/** Modules whose operators perform I/O. */
+const IO_MODULES: ReadonlySet<string> = new Set(['IOUtils', 'Json', 'CSV']);
 
 export function callBuiltIn(machine: Machine, call: BuiltInCall): Evaluate {
   const { store } = machine;
   const { name, module } = call.operator;
-  const endless = ENDLESS[name];
-  if (endless !== undefined) return literal(machine, store.infinite(endless));
+  const infinite = INFINITE_SETS[name];
+  if (infinite !== undefined) return literal(machine, store.infinite(infinite));
   const special = SPECIAL[name];
   if (special !== undefined) return special(machine, call);
   const operation = OPERATIONS[name];
   if (operation !== undefined) return operationValue(machine, call, operation);
   const test = testBuiltIn(machine, call);
   if (test !== undefined) return () => store.boolean(test());
-  if (OUTSIDE.has(module))
+  if (IO_MODULES.has(module))
     throw new UnsupportedError(
-      `${name} reaches for files, programs or the environment, which a check never does`,
+      `${name} accesses files, programs or the environment, which the model checker does not allow`,
       call.at,
     );
   throw new UnsupportedError(`${name} of the module ${module} cannot be evaluated`, call.at);
@@ -141,7 +141,7 @@ function operationValue(machine: Machine, call: BuiltInCall, operation: Operatio
   return () => operation(store, a(), b(), c());
 }
 
-/** The commonest of all, without a call. */
+/** Inlines + and -, the most common operations. */
 function sum({ store }: Machine, a: Evaluate, b: Evaluate, operator: '+' | '-', operation: Operation): Evaluate {
   const sign = operator === '+' ? 1 : -1;
   return () => {
@@ -168,7 +168,7 @@ export function testBuiltIn(machine: Machine, call: BuiltInCall): Test | undefin
       return () => store.isKind(set(), KIND.set);
     }
     case 'PrintT':
-      return printing(machine, call);
+      return compilePrint(machine, call);
     case 'Assert':
       return assertion(machine, call);
     default:
@@ -198,7 +198,7 @@ function comparison(
 }
 
 /** Nothing is printed, but the first argument is evaluated, because an error in it stops TLC. */
-function printing(machine: Machine, call: BuiltInCall): Test {
+function compilePrint(machine: Machine, call: BuiltInCall): Test {
   const { store } = machine;
   const [argument] = call.arguments;
   // TLC prints such a value without enumerating it.
@@ -221,14 +221,14 @@ function assertion(machine: Machine, call: BuiltInCall): Test {
   const [condition, text] = call.arguments;
   if (condition === undefined || text === undefined) throw new ValueError('Assert needs two arguments', call.at);
   const holds = machine.compileTest(condition.expression, { ...call.scope, names: condition.names });
-  const told = machine.compileValue(text.expression, { ...call.scope, names: text.names });
+  const message = machine.compileValue(text.expression, { ...call.scope, names: text.names });
   const { store } = machine;
   return () => {
     if (holds()) return true;
-    const value = told();
+    const value = message();
     throw new AssertionError(store.isKind(value, KIND.string) ? store.nameOf(value) : renderValue(store, value));
   };
 }
 
-/** An Assert that fails is a breach that the specification itself reports. */
+/** A failed Assert, which is reported as a violation. */
 export class AssertionError extends ValueError {}

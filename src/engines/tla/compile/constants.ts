@@ -3,15 +3,15 @@ import { ValueError } from '../values/value-error.ts';
 import { NO_VALUE } from '../values/value-store.ts';
 import type { Evaluate, Machine } from './machine.ts';
 
-/** Evaluated when first needed, then known. */
+/** Evaluates on first use and caches the value. */
 export function constant(machine: Machine, evaluate: Evaluate): Evaluate {
   let value = NO_VALUE;
-  const known = (): number => {
+  const cached = (): number => {
     if (value === NO_VALUE) value = evaluate();
     return value;
   };
-  machine.constants.add(known);
-  return known;
+  machine.constants.add(cached);
+  return cached;
 }
 
 export function literal(machine: Machine, value: number): Evaluate {
@@ -20,8 +20,8 @@ export function literal(machine: Machine, value: number): Evaluate {
   return evaluate;
 }
 
-/** The value of constant code, where it has one: so that what works with it can be made for it. */
-export function knownValue(machine: Machine, evaluate: Evaluate): number | undefined {
+/** The value of constant code, so that callers can specialize on it. Undefined if not constant or evaluation fails. */
+export function constantValue(machine: Machine, evaluate: Evaluate): number | undefined {
   if (!machine.constants.has(evaluate)) return undefined;
   const { depth } = machine.store;
   try {
@@ -33,8 +33,12 @@ export function knownValue(machine: Machine, evaluate: Evaluate): number | undef
   }
 }
 
-/** Evaluates the operands, then builds from them. */
-export function collected(machine: Machine, items: readonly Evaluate[], build: (count: number) => number): Evaluate {
+/** Pushes the operands on the stack, then calls `build`. */
+export function compileCollection(
+  machine: Machine,
+  items: readonly Evaluate[],
+  build: (count: number) => number,
+): Evaluate {
   const { store } = machine;
   const evaluate = (): number => {
     for (const item of items) store.push(item());

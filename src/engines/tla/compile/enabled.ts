@@ -1,21 +1,21 @@
 /**
- * ENABLED A: whether A can produce some next state. That state is built in slots of its own and then discarded. If the
- * ENABLED came through an instance, it also has slots for the variables of that instance (`../names/instantiate.ts`).
+ * ENABLED A: whether A can produce a next state. That state is built in separate slots and then discarded. An ENABLED
+ * that was imported through an instance also has slots for the instance's variables (`../names/instantiate.ts`).
  */
 import type { Expression, ExpressionOf, Unary } from '../syntax/syntax-tree.ts';
 import { ValueError } from '../values/value-error.ts';
-import { type Act, compileAction } from './actions.ts';
+import { compileAction, type Generate } from './actions.ts';
 import { componentsOf, isAssigned, positionIn, variableOf } from './aliases.ts';
 import type { Machine, OpenState, Scope, Test } from './machine.ts';
 
-const FOUND: Act = () => true;
+const FOUND: Generate = () => true;
 
 export function enabledTest(machine: Machine, { operand, instanceVariables = [], at }: Unary, scope: Scope): Test {
   const { length } = machine.variables;
   const next = machine.allocate(length + instanceVariables.length);
   const abstract = new Map(instanceVariables.map((variable, index) => [variable, next + length + index]));
   const inner: Scope = { ...scope, next, open: { first: next, assigned: 0n, abstract } };
-  const { code: isFound, reads } = machine.noting(() =>
+  const { code: isFound, reads } = machine.trackReads(() =>
     operand.kind === 'step' && operand.changing
       ? changingStep(machine, operand, inner)
       : compileAction(machine, operand, inner, () => FOUND),
@@ -24,7 +24,7 @@ export function enabledTest(machine: Machine, { operand, instanceVariables = [],
     throw new ValueError(
       'ENABLED cannot be evaluated in a state that is still being built',
       at,
-      'Give the variables their values before it, and do not prime an ENABLED inside another.',
+      'Assign the variables before the ENABLED, and do not prime an ENABLED inside another.',
     );
   return () => {
     const { weight } = machine;
@@ -35,9 +35,9 @@ export function enabledTest(machine: Machine, { operand, instanceVariables = [],
 }
 
 /** <<A>>_v. If A leaves a variable of v unconstrained, that variable can change, so any step of A will do. */
-function changingStep(machine: Machine, { action, subscript, at }: ExpressionOf<'step'>, scope: Scope): Act {
-  const same: Expression = { kind: 'unary', operator: 'UNCHANGED', operand: subscript, at };
-  const changes: Expression = { kind: 'unary', operator: '~', operand: same, at };
+function changingStep(machine: Machine, { action, subscript, at }: ExpressionOf<'step'>, scope: Scope): Generate {
+  const unchanged: Expression = { kind: 'unary', operator: 'UNCHANGED', operand: subscript, at };
+  const changes: Expression = { kind: 'unary', operator: '~', operand: unchanged, at };
   const { names } = scope;
   return compileAction(machine, action, scope, ({ open }) => {
     const isFree = componentsOf({ expression: subscript, names }, open).some((component) => {
@@ -48,7 +48,9 @@ function changingStep(machine: Machine, { action, subscript, at }: ExpressionOf<
   });
 }
 
-/** The code under an ENABLED knows only its own open state, so it cannot tell what an enclosing one lacks. */
+/**
+ * Code under ENABLED tracks only its own open state, so it cannot detect unassigned variables of an enclosing state.
+ */
 function canBeRead({ variables }: Machine, open: OpenState, reads: ReadonlySet<number>): boolean {
   if ((open.abstract?.size ?? 0) > 0) return false;
   return variables.every((_, position) => isAssigned(open, position) || !reads.has(open.first + position));

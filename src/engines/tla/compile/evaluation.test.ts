@@ -6,9 +6,9 @@ import { linkSpecification } from '../names/link-specification.ts';
 import type { Specification } from '../names/specification.ts';
 import { textAt } from '../syntax/source.ts';
 
-function link(text: string, configured: string): Specification {
-  const { configuration } = parseConfiguration({ name: 'Test.cfg', text: configured });
-  if (configuration === undefined) throw new Error('the configuration cannot be read');
+function load(text: string, configText: string): Specification {
+  const { configuration } = parseConfiguration({ name: 'Test.cfg', text: configText });
+  if (configuration === undefined) throw new Error('the configuration cannot be parsed');
   const { specification, problems } = linkSpecification({
     root: { name: 'Test', text },
     textOf: () => undefined,
@@ -20,8 +20,8 @@ function link(text: string, configured: string): Specification {
 
 const read = (name: string): string => readFileSync(new URL(`testdata/${name}`, import.meta.url), 'utf8');
 
-describe('what is true for TLC', () => {
-  const specification = link(read('Truths.tla'), read('Truths.cfg'));
+describe('assumptions that TLC evaluates to TRUE', () => {
+  const specification = load(read('Truths.tla'), read('Truths.cfg'));
   const tests = compileAssumptions(compileModel(specification, () => false));
   test.each(specification.assumptions.map(({ body }, index) => [textAt(body.at), index] as const))('%s', (_, index) => {
     expect(tests[index]?.()).toBe(true);
@@ -37,11 +37,11 @@ it.each([
   ['<<1, 2>>[3] = 1', 'the integer 3 is not in the domain of the tuple <<1, 2>>'],
   ['[a |-> 1].b = 1', 'the string "b" is not in the domain'],
   ['Head(<<>>) = 1', 'Head of the empty sequence'],
-  ['\\A n \\in Nat : n >= 0', 'the elements of Nat cannot be listed'],
-  ['(CHOOSE x \\in {1} : x > 1) = 1', 'CHOOSE finds no element that fits'],
+  ['\\A n \\in Nat : n >= 0', 'the elements of Nat cannot be enumerated'],
+  ['(CHOOSE x \\in {1} : x > 1) = 1', 'no element satisfies the condition of this CHOOSE'],
   ['Loop(1) = 1', 'Maximum call stack'],
 ])('%s is an error', (expression, message) => {
   const text = `---- MODULE Test ----\nEXTENDS Integers, Sequences\nRECURSIVE Loop(_)\nLoop(n) == Loop(n + 1)\nASSUME ${expression}\n====`;
-  const [holds] = compileAssumptions(compileModel(link(text, ''), () => false));
+  const [holds] = compileAssumptions(compileModel(load(text, ''), () => false));
   expect(holds).toThrow(message);
 });

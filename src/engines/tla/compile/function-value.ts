@@ -1,19 +1,19 @@
-/** Functions, records and sequences: making them, applying them, changing them at some places. */
+/** Compiles the construction, application and update of functions, records and sequences. */
 import type { Definition, Expression, ExpressionOf, FieldValue, Name, Update } from '../syntax/syntax-tree.ts';
-import { failOutside, requireFunction } from '../values/functions.ts';
-import { choicesFrom, indexIn, requireFinite, told } from '../values/sets.ts';
+import { failOutsideDomain, requireFunction } from '../values/functions.ts';
+import { cartesianProduct, describeValue, indexIn, requireFinite } from '../values/sets.ts';
 import { ValueError } from '../values/value-error.ts';
 import { FIRST_REFERENCE, KIND, type ValueStore } from '../values/value-store.ts';
 import { bindElement, domainOfBinders } from './binders.ts';
-import { collected } from './constants.ts';
+import { compileCollection } from './constants.ts';
 import {
   type Evaluate,
-  locating,
   lookUp,
   type Machine,
   type Names,
   OLD_VALUE,
   type Scope,
+  withLocation,
   withSlot,
 } from './machine.ts';
 import { callFunction } from './recursion.ts';
@@ -27,7 +27,7 @@ export function functionValue(
   const domain = machine.compileValue(domainOfBinders(binders), scope);
   const { scope: inner, bind } = bindElement(machine, binders, scope);
   const evaluate = machine.compileValue(value, inner);
-  return locating(() => {
+  return withLocation(() => {
     const set = requireFinite(store, domain());
     const size = store.sizeOf(set);
     for (let index = 0; index < size; index++) {
@@ -50,7 +50,7 @@ export function functionSetValue(
     const set = requireFinite(store, inputs());
     const each = results();
     const sets = Array.from({ length: store.sizeOf(set) }, () => each);
-    return choicesFrom(store, sets, (count) => store.functionOn(set, count));
+    return cartesianProduct(store, sets, (count) => store.functionOn(set, count));
   };
 }
 
@@ -64,13 +64,13 @@ export function sortedFields<Code>(
   for (const key of keys) store.push(key);
   const domain = store.set(keys.length);
   if (store.sizeOf(domain) !== keys.length) throw new ValueError('two fields have the same name', fields[0]?.value.at);
-  const compiled = fields.map(({ value }) => compile(value));
-  return { domain, values: keys.map((_, index) => compiled[keys.indexOf(store.item(domain, index))] as Code) };
+  const deferErrors = fields.map(({ value }) => compile(value));
+  return { domain, values: keys.map((_, index) => deferErrors[keys.indexOf(store.item(domain, index))] as Code) };
 }
 
 export function recordValue(machine: Machine, { fields }: ExpressionOf<'record'>, scope: Scope): Evaluate {
   const { domain, values } = sortedFields(machine, fields, (value) => machine.compileValue(value, scope));
-  return collected(machine, values, (count) => machine.store.functionOn(domain, count));
+  return compileCollection(machine, values, (count) => machine.store.functionOn(domain, count));
 }
 
 export function recordSetValue(machine: Machine, { fields }: ExpressionOf<'record-set'>, scope: Scope): Evaluate {
@@ -78,7 +78,7 @@ export function recordSetValue(machine: Machine, { fields }: ExpressionOf<'recor
   const { domain, values } = sortedFields(machine, fields, (value) => machine.compileValue(value, scope));
   return () => {
     const sets = values.map((value) => value());
-    return choicesFrom(store, sets, (count) => store.functionOn(domain, count));
+    return cartesianProduct(store, sets, (count) => store.functionOn(domain, count));
   };
 }
 
@@ -86,23 +86,25 @@ export function applicationValue(machine: Machine, application: ExpressionOf<'ap
   const argument = argumentValue(machine, application.arguments, scope);
   const defined = functionDefinition(application.function, scope);
   if (defined !== undefined) return callFunction(machine, defined.definition, defined.names, argument, scope);
-  return applying(machine, machine.compileValue(application.function, scope), argument);
+  return compileApplication(machine, machine.compileValue(application.function, scope), argument);
 }
 
 /** f[a, b] is f[<<a, b>>]. */
 export function argumentValue(machine: Machine, parts: readonly Expression[], scope: Scope): Evaluate {
   const [first, ...others] = parts.map((part) => machine.compileValue(part, scope));
-  if (first === undefined) throw new ValueError('a function is applied to nothing');
+  if (first === undefined) throw new ValueError('a function application needs an argument');
   if (others.length === 0) return first;
-  return collected(machine, [first, ...others], (count) => machine.store.tuple(count));
+  return compileCollection(machine, [first, ...others], (count) => machine.store.tuple(count));
 }
 
-/** Where a function is defined by itself, or has a domain without end: it is evaluated only where it is applied. */
+/**
+ * Finds the definition of a function that is recursive or has an infinite domain. Such a function is evaluated lazily.
+ */
 function functionDefinition(expression: Expression, scope: Scope): DefinedFunction | undefined {
   const found = definedFunction(expression, scope);
   if (found?.definition.body.kind !== 'function') return undefined;
   const { isRecursive, body } = found.definition;
-  return isRecursive || body.binders.some(({ set }) => isEndless(set)) ? found : undefined;
+  return isRecursive || body.binders.some(({ set }) => isInfiniteSet(set)) ? found : undefined;
 }
 
 export interface DefinedFunction {
@@ -110,7 +112,7 @@ export interface DefinedFunction {
   readonly names: Names | undefined;
 }
 
-/** The definition f[x \in S] == e that a name leads to. */
+/** The definition f[x \in S] == e that a name refers to. */
 export function definedFunction(expression: Expression, scope: Scope): DefinedFunction | undefined {
   let each = expression;
   let names = scope.names;
@@ -132,31 +134,31 @@ export function definedFunction(expression: Expression, scope: Scope): DefinedFu
   return undefined;
 }
 
-function isEndless(set: Expression): boolean {
+function isInfiniteSet(set: Expression): boolean {
   if (set.kind !== 'name') return false;
-  if (set.to?.kind === 'definition') return set.to.parameters.length === 0 && isEndless(set.to.body);
+  if (set.to?.kind === 'definition') return set.to.parameters.length === 0 && isInfiniteSet(set.to.body);
   return set.to?.kind === 'built-in' && ['Nat', 'Int', 'Real', 'Seq'].includes(set.to.name);
 }
 
-function applying(machine: Machine, evaluate: Evaluate, argument: Evaluate): Evaluate {
+function compileApplication(machine: Machine, evaluate: Evaluate, argument: Evaluate): Evaluate {
   const { store, slots, slotReaders, appliedSlots } = machine;
-  const from = slotReaders.get(evaluate);
-  const by = slotReaders.get(argument);
-  if (by === undefined)
-    return from === undefined
+  const functionSlot = slotReaders.get(evaluate);
+  const argumentSlot = slotReaders.get(argument);
+  if (argumentSlot === undefined)
+    return functionSlot === undefined
       ? () => valueFor(store, evaluate(), argument())
-      : () => valueFor(store, slots[from] as number, argument());
-  if (from !== undefined) {
-    const apply = (): number => valueFor(store, slots[from] as number, slots[by] as number);
-    appliedSlots.set(apply, [from, by]);
+      : () => valueFor(store, slots[functionSlot] as number, argument());
+  if (functionSlot !== undefined) {
+    const apply = (): number => valueFor(store, slots[functionSlot] as number, slots[argumentSlot] as number);
+    appliedSlots.set(apply, [functionSlot, argumentSlot]);
     return apply;
   }
   const inner = appliedSlots.get(evaluate);
-  if (inner === undefined) return () => valueFor(store, evaluate(), slots[by] as number);
+  if (inner === undefined) return () => valueFor(store, evaluate(), slots[argumentSlot] as number);
   // f[a][b], a common form.
   const [outermost, first] = inner;
   return () =>
-    valueFor(store, valueFor(store, slots[outermost] as number, slots[first] as number), slots[by] as number);
+    valueFor(store, valueFor(store, slots[outermost] as number, slots[first] as number), slots[argumentSlot] as number);
 }
 
 function valueFor(store: ValueStore, value: number, argument: number): number {
@@ -172,25 +174,26 @@ function valueFor(store: ValueStore, value: number, argument: number): number {
     }
   }
   requireFunction(store, value);
-  return failOutside(store, value, argument);
+  return failOutsideDomain(store, value, argument);
 }
 
-/** Records of one kind have the same domain: where the field stands in it is remembered. */
+/** Records of one type share a domain, so the field's index is cached for the last domain seen. */
 export function fieldValue(machine: Machine, { record, name }: ExpressionOf<'field'>, scope: Scope): Evaluate {
   const { store } = machine;
   const evaluate = machine.compileValue(record, scope);
   const key = store.string(name);
-  let knownDomain = 0;
+  let cachedDomain = 0;
   let position = 0;
   return () => {
     const value = evaluate();
-    if (!store.isKind(value, KIND.function)) throw new ValueError(`expected a record, found ${told(store, value)}`);
+    if (!store.isKind(value, KIND.function))
+      throw new ValueError(`expected a record, found ${describeValue(store, value)}`);
     const entry = value - FIRST_REFERENCE;
     const domain = store.words[entry + 1] as number;
-    if (domain !== knownDomain) {
+    if (domain !== cachedDomain) {
       const found = indexIn(store, domain, key);
-      if (found < 0) failOutside(store, value, key);
-      knownDomain = domain;
+      if (found < 0) failOutsideDomain(store, value, key);
+      cachedDomain = domain;
       position = found;
     }
     return store.words[entry + position + 2] as number;
@@ -205,22 +208,22 @@ export function exceptValue(machine: Machine, except: ExpressionOf<'except'>, sc
   return () => updates.reduce((value, update) => update(value), start());
 }
 
-type Change = (value: number) => number;
+type Updater = (value: number) => number;
 
-function updateFunction(machine: Machine, { path, value }: Update, scope: Scope): Change {
+function updateFunction(machine: Machine, { path, value }: Update, scope: Scope): Updater {
   const old = machine.allocate(1);
   const steps = path.map((parts) => argumentValue(machine, parts, scope));
   const evaluate = machine.compileValue(value, withSlot(scope, OLD_VALUE, old));
-  let change: Change = (before) => {
+  let change: Updater = (before) => {
     machine.slots[old] = before;
     return evaluate();
   };
-  for (const step of steps.reverse()) change = changingAt(machine.store, step, change);
+  for (const step of steps.reverse()) change = updateAt(machine.store, step, change);
   return change;
 }
 
-/** Outside the domain nothing changes, as in TLC. */
-function changingAt(store: ValueStore, argument: Evaluate, change: Change): Change {
+/** An update outside the domain has no effect, as in TLC. */
+function updateAt(store: ValueStore, argument: Evaluate, change: Updater): Updater {
   return (value) => {
     requireFunction(store, value);
     const at = argument();

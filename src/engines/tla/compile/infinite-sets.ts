@@ -1,15 +1,15 @@
 /** Set operations with an operand that cannot be enumerated, such as S \cap {k \in Nat : k > 0}. */
-import { partsOf } from '../syntax/parts.ts';
+import { childrenOf } from '../syntax/children.ts';
 import type { Binary, Expression } from '../syntax/syntax-tree.ts';
 import { requireFinite } from '../values/sets.ts';
-import { type Closed, unaliased } from './aliases.ts';
+import { type Closed, resolveAlias } from './aliases.ts';
 import type { Evaluate, Machine, Scope } from './machine.ts';
 import { memberTest } from './membership.ts';
 
 const INFINITE_SETS: ReadonlySet<string> = new Set(['Nat', 'Int', 'Real', 'Seq', 'Any']);
 
 /** A \cap B or A \ B by testing the elements of the finite operand; undefined if neither operand needs that. */
-export function filteredByInfiniteSet(machine: Machine, binary: Binary, scope: Scope): Evaluate | undefined {
+export function filterByInfiniteSet(machine: Machine, binary: Binary, scope: Scope): Evaluate | undefined {
   const { operator, left, right } = binary;
   if (operator !== '\\cap' && operator !== '\\') return undefined;
   const isLeftInfinite = isInfinite({ expression: left, names: scope.names });
@@ -32,7 +32,7 @@ export function filteredByInfiniteSet(machine: Machine, binary: Binary, scope: S
 
 /** Whether a set or function is written in terms of an infinite set, so that it cannot be enumerated. */
 export function isInfinite(closed: Closed): boolean {
-  const { expression, names } = unaliased(closed);
+  const { expression, names } = resolveAlias(closed);
   const isPartInfinite = (part: Expression): boolean => isInfinite({ expression: part, names });
   switch (expression.kind) {
     case 'primitive-set':
@@ -46,12 +46,12 @@ export function isInfinite(closed: Closed): boolean {
     case 'function-set':
     case 'record-set':
     case 'product':
-      return partsOf(expression).some(isPartInfinite);
+      return childrenOf(expression).some(isPartInfinite);
     case 'unary':
       return expression.operator === 'SUBSET' && isPartInfinite(expression.operand);
     case 'binary':
-      if (expression.operator === '\\cup') return partsOf(expression).some(isPartInfinite);
-      if (expression.operator === '\\cap') return partsOf(expression).every(isPartInfinite);
+      if (expression.operator === '\\cup') return childrenOf(expression).some(isPartInfinite);
+      if (expression.operator === '\\cap') return childrenOf(expression).every(isPartInfinite);
       return expression.operator === '\\' && isPartInfinite(expression.left);
     default:
       return false;

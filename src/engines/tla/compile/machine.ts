@@ -1,18 +1,19 @@
 /**
- * What compiled expressions work on. Everything that has a value while an expression is evaluated has a slot of its own
- * in one array: the variables of the current and of the next state, bound variables, arguments. So a compiled
- * expression is a closure without arguments, and reading a name is one access.
+ * The runtime state of compiled expressions. Every value that is live during evaluation has a slot in one array: the
+ * variables of the current and next state, bound variables and arguments. A compiled expression is therefore a closure
+ * without arguments, and reading a name is one array access.
  *
- * While compiling, the machine notes which slots are read: what reads none is a constant and is evaluated once.
+ * During compilation, the machine tracks which slots are read. Code that reads no slot is constant and is evaluated
+ * once.
  */
 import { invariant } from '../../../kernel/invariant.ts';
-import type { Place } from '../syntax/source.ts';
+import type { Span } from '../syntax/source.ts';
 import type { BoundVariable, Declaration, Definition, Expression, Unary, Variable } from '../syntax/syntax-tree.ts';
-import { located, WORK_PER_STEP } from '../values/meter.ts';
+import { addLocation, WORK_PER_STEP } from '../values/meter.ts';
 import { sortOperands } from '../values/order.ts';
 import { ValueError } from '../values/value-error.ts';
 import { ValueStore } from '../values/value-store.ts';
-import type { CallMemory } from './call-memory.ts';
+import type { CallCache } from './call-cache.ts';
 
 export type Evaluate = () => number;
 export type Test = () => boolean;
@@ -27,7 +28,7 @@ export interface Compiler {
   readonly membership: Compile<IsMember>;
 }
 
-/** What a name means where it stands; the innermost comes first. */
+/** The lexical environment, as a linked list with the innermost binding first. */
 export interface Names {
   readonly declaration: Declaration;
   readonly binding: Binding;
@@ -37,20 +38,20 @@ export interface Names {
 export type Binding =
   /** A bound variable, or an argument that was evaluated. */
   | { readonly kind: 'slot'; readonly slot: number }
-  /** An argument or a definition of LET: what it says, where it stands. */
+  /** An argument or LET definition: an expression with its environment. */
   | ClosedExpression
-  /** The same, evaluated when first needed and kept in a slot until the body is entered anew. */
+  /** Like `ClosedExpression`, but evaluated on first use and cached in a slot until the body is reentered. */
   | (Omit<ClosedExpression, 'kind'> & {
       readonly kind: 'lazy';
       readonly slot: number;
-      readonly kept: KeptCode<Evaluate>[];
+      readonly cache: CachedCode<Evaluate>[];
     })
-  /** A definition of LET with parameters: its names mean what they meant there. */
+  /** A LET definition with parameters, closed over the environment of the LET. */
   | DefinitionBinding;
 
 interface DefinitionBinding {
   readonly kind: 'definition';
-  /** Set when all definitions of the LET are there: recursive ones name themselves and each other. */
+  /** Set after all definitions of the LET are bound, because recursive definitions refer to each other. */
   names: Names | undefined;
 }
 
@@ -60,8 +61,8 @@ export interface ClosedExpression {
   readonly names: Names | undefined;
 }
 
-/** Code for a pair of states, named by their first slots. */
-export interface KeptCode<Code> {
+/** Cached code for a pair of states, which are identified by their first slots. */
+export interface CachedCode<Code> {
   readonly current: number;
   readonly next: number;
   readonly code: Code;
@@ -70,7 +71,7 @@ export interface KeptCode<Code> {
   readonly size: number;
 }
 
-/** A recursive operator, compiled once for a pair of states and for what its names mean. */
+/** A recursive operator, compiled once per pair of states and environment. */
 export interface RecursiveInstance {
   readonly names: Names | undefined;
   readonly operators: readonly Binding[];
@@ -78,60 +79,60 @@ export interface RecursiveInstance {
   readonly next: number;
   /** Slots of the arguments. */
   readonly parameters: readonly number[];
-  /** Slots that a call inside another must leave as they were: from the first to before the last. */
+  /** The slots that a nested call must save and restore: `first` inclusive to `last` exclusive. */
   readonly first: number;
   last: number;
   body: Evaluate | undefined;
-  /** Stands for what the body reads as long as that is not known: it is being compiled. */
+  /** A placeholder for the body's read set while the body is being compiled. */
   readonly unknown: number;
-  /** What the body reads besides its arguments. */
+  /** The slots that the body reads, other than its arguments. */
   reads: ReadonlySet<number> | undefined;
-  memory: CallMemory | undefined;
+  callCache: CallCache | undefined;
 }
 
 export interface OpenState {
   readonly first: number;
-  /** A bit for each variable. */
+  /** A bit mask of the assigned variables. */
   readonly assigned: bigint;
-  /** An initial state, which has no state before it. */
+  /** Set for an initial state, which has no predecessor. */
   readonly isInitial?: true;
   /**
-   * Under an ENABLED that came through instances: the slots of their variables, which follow those of the
-   * specification's variables and have bits in `assigned` too.
+   * Under an ENABLED that was imported through instances: the slots of the instances' variables. They follow the
+   * specification's variables and also have bits in `assigned`.
    */
   readonly abstract?: ReadonlyMap<Declaration, number>;
 }
 
 export interface Scope {
   readonly names: Names | undefined;
-  /** The first slot of the state that variables mean; -1 where only constants are allowed. */
+  /** The first slot of the state that unprimed variables refer to; -1 where only constants are allowed. */
   readonly current: number;
-  /** The same for primed variables. */
+  /** The first slot of the state that primed variables refer to. */
   readonly next: number;
-  /** While successors or initial states are being made: the state that is, and which of its variables have a value. */
+  /** The state under construction and its assigned variables, while successors or initial states are generated. */
   readonly open: OpenState | undefined;
 }
 
-/** @ is a name like others. */
+/** @ is bound like any other variable. */
 export const OLD_VALUE: BoundVariable = {
   kind: 'bound',
   name: '@',
   at: { source: { name: '', text: '' }, start: 0, end: 0 },
 };
 
-/** Read by what is not the same each time, or not known yet: so it is not taken for a constant. */
-export const CHANGES = -1;
-/** Read by a use of a variable that has no value yet. */
+/** Pseudo-slot read by volatile expressions, so that they are not folded as constants. */
+export const VOLATILE = -1;
+/** Pseudo-slot read by a reference to an unassigned variable. */
 export const UNASSIGNED = -2;
-/** Read by what cannot be evaluated: its code only says so. */
+/** Pseudo-slot read by an expression that failed to compile, whose code only throws the error. */
 const FAILED = -3;
-/** Less than this by its number: read by a use of a recursive operator that is still being compiled. */
+/** Pseudo-slots from this number downward are read by calls of recursive operators that are still being compiled. */
 export const RECURSIVE = -10;
 
 const SLOTS = 1 << 18;
 /** An estimate for the closures of one compiled expression. */
 const BYTES_PER_EXPRESSION = 100;
-/** Shared code that stands for more expressions than this is metered. */
+/** Shared code that expands to more expressions than this is metered. */
 const UNMETERED_SIZE_MAX = 4096;
 
 export class Machine {
@@ -143,24 +144,24 @@ export class Machine {
   readonly compileMembership: (set: Expression, scope: Scope) => IsMember;
   /** Slots that the code being compiled reads. */
   reads = new Set<number>();
-  /** How many equal successors the step being made stands for. */
+  /** The number of identical successors that the current step represents. */
   weight = 1;
-  /** Errors name the innermost expression: costs time, so it is done only when one is to be explained. */
+  /** Whether errors record the innermost expression. This is slow, so it is only enabled to explain an error. */
   private isTraced = false;
-  /** Code of definitions without parameters, which many places use. */
-  readonly keptValues = new Map<Definition, KeptCode<Evaluate>[]>();
-  readonly keptTests = new Map<Definition, KeptCode<Test>[]>();
+  /** Cached code of parameterless definitions. */
+  readonly valueCache = new Map<Definition, CachedCode<Evaluate>[]>();
+  readonly testCache = new Map<Definition, CachedCode<Test>[]>();
   readonly instances = new Map<Definition, RecursiveInstance[]>();
-  /** The same for functions whose ways to be true are counted. */
+  /** Like `instances`, for functions whose witnesses are counted. */
   readonly countingInstances = new Map<Definition, RecursiveInstance[]>();
-  /** One element was drawn where others could have been: what holds, holds for those. */
+  /** Whether a random operator was used, so that the result only covers the sampled values. */
   isSampled = false;
-  /** Where x' = e stands although x' has a value already: it only compares. */
-  readonly repeated: { readonly variable: string; readonly at: Place }[] = [];
-  /** What TLCSet wrote. */
+  /** Occurrences of x' = e where x' is already assigned, so that they only compare. */
+  readonly repeated: { readonly variable: string; readonly at: Span }[] = [];
+  /** The values written by TLCSet. */
   readonly registers = new Map<number, number>();
-  /** What TLCGet tells of the search, e.g. "level". */
-  readonly measures: Record<string, number> & { level: number } = {
+  /** The search statistics that TLCGet reads, e.g. "level". */
+  readonly statistics: Record<string, number> & { level: number } = {
     level: 0,
     diameter: 1,
     distinct: 0,
@@ -169,30 +170,31 @@ export class Machine {
   };
   /** Recursive operators compiled so far. */
   recursions = 0;
-  /** Code that only reads a slot: what uses it can read the slot itself, which saves a call. */
+  /** Closures that only read a slot. Their callers can read the slot directly and save a call. */
   readonly slotReaders = new WeakMap<Evaluate, number>();
-  /** The same for f[a]: the slots of f and of a. */
+  /** Closures for f[a] where f and a are both slots, with those slots. */
   readonly appliedSlots = new WeakMap<Evaluate, readonly [number, number]>();
-  /** Code that gives the same value each time. */
+  /** Closures that always return the same value. */
   readonly constants = new WeakSet<Evaluate>();
   /** Expressions compiled so far, with shared code counted at each use. */
   expandedSize = 0;
   private readonly code = { bytes: 0 };
   private used = 0;
 
-  constructor(variables: readonly Variable[], appearance: readonly string[], compiler: Compiler) {
+  constructor(variables: readonly Variable[], internOrder: readonly string[], compiler: Compiler) {
     this.compileValue = compiler.value.bind(undefined, this);
     this.compileTest = compiler.test.bind(undefined, this);
     this.compileMembership = compiler.membership.bind(undefined, this);
     this.variables = variables;
     this.store.meter.track(this.code);
-    for (const name of appearance) this.store.nameNumber(name);
+    for (const name of internOrder) this.store.internName(name);
   }
 
   /** The first of `count` new slots. */
   allocate(count: number): number {
     this.used += count;
-    if (this.used > SLOTS) throw new ValueError('the specification is too large: its definitions expand without end');
+    if (this.used > SLOTS)
+      throw new ValueError('the specification is too large: expanding its definitions exceeds the limit');
     return this.used - count;
   }
 
@@ -200,17 +202,17 @@ export class Machine {
     return this.used;
   }
 
-  /** From now on, code names the place where something goes wrong. */
+  /** Makes code that is compiled from now on add source locations to its errors. */
   trace(): void {
     this.isTraced = true;
-    for (const kept of [this.keptValues, this.keptTests, this.instances, this.countingInstances]) kept.clear();
+    for (const cache of [this.valueCache, this.testCache, this.instances, this.countingInstances]) cache.clear();
   }
 
   /**
-   * Compiles, and tells which slots the code reads; they count for what is around it too. What it binds itself has
-   * slots that are allocated while it is being compiled: those are its own affair.
+   * Runs `compile` and returns the slots that the code reads, which are also added to the enclosing read set. Slots
+   * that are allocated during `compile` are local to the code and are excluded.
    */
-  noting<Code>(compile: () => Code): { readonly code: Code; readonly reads: ReadonlySet<number> } {
+  trackReads<Code>(compile: () => Code): { readonly code: Code; readonly reads: ReadonlySet<number> } {
     // Operators are expanded where they are used, so the code can be exponentially larger than the text.
     this.store.meter.spend(WORK_PER_STEP);
     this.code.bytes += BYTES_PER_EXPRESSION;
@@ -229,8 +231,8 @@ export class Machine {
     }
   }
 
-  /** An expression that cannot be evaluated is an error only where it is evaluated, as in TLC. */
-  compiled<Result>(compile: () => () => Result): () => Result {
+  /** Defers a compile error until the expression is evaluated, as in TLC. */
+  deferErrors<Result>(compile: () => () => Result): () => Result {
     try {
       return compile();
     } catch (error) {
@@ -242,8 +244,8 @@ export class Machine {
     }
   }
 
-  /** Adds the place to what goes wrong, the innermost one. */
-  traced<Result>(run: () => Result, at: Place): () => Result {
+  /** When tracing is on, adds the innermost source location to evaluation errors. */
+  traced<Result>(run: () => Result, at: Span): () => Result {
     if (!this.isTraced) return run;
     return () => {
       try {
@@ -256,39 +258,39 @@ export class Machine {
   }
 }
 
-/** What is kept for a definition, to be added to. */
-export function listFor<Kept>(lists: Map<Definition, Kept[]>, definition: Definition): Kept[] {
+/** The mutable cache entry list for a definition, created on demand. */
+export function listFor<Entry>(lists: Map<Definition, Entry[]>, definition: Definition): Entry[] {
   const list = lists.get(definition) ?? [];
   lists.set(definition, list);
   return list;
 }
 
 /**
- * Code for what may be used again for the same pair of states; undefined where it looks at a state that is still being
- * made, since that changes.
+ * Compiles code once per pair of states and caches it. Returns undefined if the code reads the state under
+ * construction, which changes between uses.
  */
-export function reusable<Result>(
+export function compileCached<Result>(
   machine: Machine,
-  kept: KeptCode<() => Result>[],
+  cache: CachedCode<() => Result>[],
   scope: Scope,
   compile: () => () => Result,
 ): (() => Result) | undefined {
   const { current, next, open } = scope;
-  const known = kept.find((each) => each.current === current && each.next === next);
-  if (known !== undefined) {
-    for (const read of known.reads) machine.reads.add(read);
-    machine.expandedSize += known.size;
-    return known.code;
+  const cached = cache.find((each) => each.current === current && each.next === next);
+  if (cached !== undefined) {
+    for (const read of cached.reads) machine.reads.add(read);
+    machine.expandedSize += cached.size;
+    return cached.code;
   }
   const sizeBefore = machine.expandedSize;
-  const { code, reads } = machine.noting(compile);
+  const { code, reads } = machine.trackReads(compile);
   const abstract = new Set(open?.abstract?.values());
   const isOfOpenState = (read: number): boolean =>
     open !== undefined && ((read >= open.first && read < open.first + machine.variables.length) || abstract.has(read));
   if ([...reads].some((read) => (read < 0 && read !== FAILED) || isOfOpenState(read))) return undefined;
   const size = machine.expandedSize - sizeBefore;
   if (size <= UNMETERED_SIZE_MAX || reads.size === 0) {
-    kept.push({ current, next, code, reads, size: reads.size === 0 ? 1 : size });
+    cache.push({ current, next, code, reads, size: reads.size === 0 ? 1 : size });
     return code;
   }
   // Definitions that each use the previous one twice take exponential time without any loop.
@@ -296,17 +298,17 @@ export function reusable<Result>(
     machine.store.meter.spend(UNMETERED_SIZE_MAX);
     return code();
   };
-  kept.push({ current, next, code: metered, reads, size: 1 });
+  cache.push({ current, next, code: metered, reads, size: 1 });
   return metered;
 }
 
-/** Code that adds its place to a `LimitError`. It costs a call, so it is for code that runs once or contains a loop. */
-export function locating<Result>(run: () => Result, at: Place): () => Result {
+/** Adds a source location to a `LimitError`. It costs a call, so use it for code that runs once or contains a loop. */
+export function withLocation<Result>(run: () => Result, at: Span): () => Result {
   return () => {
     try {
       return run();
     } catch (error) {
-      throw located(error, at);
+      throw addLocation(error, at);
     }
   };
 }
@@ -328,8 +330,8 @@ export function positionOf(machine: Machine, variable: Variable): number {
   return position;
 }
 
-/** Under a prime, variables mean the next state. */
+/** The scope under a prime, where variables refer to the next state. */
 export function primed({ at }: Unary, scope: Scope): Scope {
-  if (scope.next < 0) throw new ValueError('a primed expression may not stand here: there is no next state', at);
+  if (scope.next < 0) throw new ValueError('a primed expression is not allowed here: there is no next state', at);
   return { ...scope, current: scope.next, next: -1 };
 }

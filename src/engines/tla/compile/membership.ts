@@ -1,24 +1,24 @@
 /**
- * Membership by how a set is written: x \in [S -> T] asks for the domain and each value, and no function is listed. What
- * is known of a constant set is remembered for each value, since states repeat them.
+ * Compiles membership tests from the structure of the set expression: x \in [S -> T] checks the domain and each value
+ * without enumerating any functions. Results for constant sets are memoized, because states share values.
  */
 import type { Expression, FieldValue, Unary } from '../syntax/syntax-tree.ts';
 import { isFunction } from '../values/functions.ts';
-import { partAt, TAKE_A_MODEL_VALUE } from '../values/order.ts';
-import { isMember, requireFinite, told } from '../values/sets.ts';
+import { MODEL_VALUE_HINT, partAt } from '../values/order.ts';
+import { describeValue, isMember, requireFinite } from '../values/sets.ts';
 import { ValueError } from '../values/value-error.ts';
 import { KIND } from '../values/value-store.ts';
-import { bindElement, someChoice } from './binders.ts';
+import { bindElement, compileExists } from './binders.ts';
 import { sortedFields } from './function-value.ts';
 import type { IsMember, Machine, Scope } from './machine.ts';
-import { entering, meaningOf, withDefinitions } from './references.ts';
+import { expandName, withDefinitions, withLazySlots } from './references.ts';
 
 export function memberTest(machine: Machine, set: Expression, scope: Scope): IsMember {
-  const { code, reads } = machine.noting(() => compileMember(machine, set, scope));
-  return reads.size === 0 && isStructured(set) ? remembering(code) : code;
+  const { code, reads } = machine.trackReads(() => compileMember(machine, set, scope));
+  return reads.size === 0 && isStructured(set) ? memoize(code) : code;
 }
 
-/** Whether how the set is written tells more than its elements, listed. */
+/** Whether membership can be tested from the expression's structure instead of by enumeration. */
 function isStructured({ kind }: Expression): boolean {
   return ['function-set', 'record-set', 'product', 'filter', 'unary', 'binary', 'let', 'name'].includes(kind);
 }
@@ -34,19 +34,19 @@ export function subsetTest(machine: Machine, set: Expression, scope: Scope): IsM
   };
 }
 
-const REMEMBERED = 1 << 12;
+const CACHE_SIZE = 1 << 12;
 
-function remembering(isMemberOf: IsMember): IsMember {
-  const values = new Int32Array(REMEMBERED);
-  const answers = new Uint8Array(REMEMBERED);
+function memoize(isMemberOf: IsMember): IsMember {
+  const values = new Int32Array(CACHE_SIZE);
+  const results = new Uint8Array(CACHE_SIZE);
   return (value) => {
-    const place = (value ^ (value >>> 12)) & (REMEMBERED - 1);
-    if (values[place] !== value || answers[place] === 0) {
+    const bucket = (value ^ (value >>> 12)) & (CACHE_SIZE - 1);
+    if (values[bucket] !== value || results[bucket] === 0) {
       const isIn = isMemberOf(value);
-      values[place] = value;
-      answers[place] = isIn ? 2 : 1;
+      values[bucket] = value;
+      results[bucket] = isIn ? 2 : 1;
     }
-    return answers[place] === 2;
+    return results[bucket] === 2;
   };
 }
 
@@ -76,20 +76,21 @@ function compileMember(machine: Machine, set: Expression, scope: Scope): IsMembe
     case 'filter': {
       const isInside = member(set.binder.set);
       const { scope: inner, bind } = bindElement(machine, [set.binder], scope);
-      const fits = machine.compileTest(set.condition, inner);
+      const satisfies = machine.compileTest(set.condition, inner);
       return (value) => {
         if (!isInside(value)) return false;
         bind(value);
-        return fits();
+        return satisfies();
       };
     }
     case 'unary':
       if (set.operator === 'SUBSET') return subsetMember(machine, set.operand, scope);
       return (
-        (set.operator === 'UNION' ? unionMember(machine, set, scope) : undefined) ?? listedMember(machine, set, scope)
+        (set.operator === 'UNION' ? unionMember(machine, set, scope) : undefined) ??
+        enumeratedMember(machine, set, scope)
       );
     case 'binary': {
-      if (!['\\cup', '\\cap', '\\'].includes(set.operator)) return listedMember(machine, set, scope);
+      if (!['\\cup', '\\cap', '\\'].includes(set.operator)) return enumeratedMember(machine, set, scope);
       const left = member(set.left);
       const right = member(set.right);
       if (set.operator === '\\cup') return (value) => left(value) || right(value);
@@ -99,27 +100,27 @@ function compileMember(machine: Machine, set: Expression, scope: Scope): IsMembe
     }
     case 'let': {
       const { scope: inner, lazySlots } = withDefinitions(machine, set, scope);
-      return enteringMember(machine, lazySlots, memberTest(machine, set.body, inner));
+      return memberWithLazySlots(machine, lazySlots, memberTest(machine, set.body, inner));
     }
     case 'name':
-      return namedMember(machine, set, scope) ?? listedMember(machine, set, scope);
+      return namedMember(machine, set, scope) ?? enumeratedMember(machine, set, scope);
     default:
-      return listedMember(machine, set, scope);
+      return enumeratedMember(machine, set, scope);
   }
 }
 
-function listedMember(machine: Machine, set: Expression, scope: Scope): IsMember {
+function enumeratedMember(machine: Machine, set: Expression, scope: Scope): IsMember {
   const elements = machine.compileValue(set, scope);
   return (value) => isMember(machine.store, value, elements());
 }
 
-/** Of the wrong type is an error, but for model values, which are in no such set. */
-function requireKind({ store }: Machine, value: number, isRight: boolean, expected: string): boolean {
-  if (isRight || store.isKind(value, KIND.model)) return isRight;
-  // A tuple may be asked for among functions that are none.
+/** A value of the wrong type is an error, except for a model value, which is simply not a member. */
+function requireKind({ store }: Machine, value: number, hasKind: boolean, expected: string): boolean {
+  if (hasKind || store.isKind(value, KIND.model)) return hasKind;
+  // Tuples and records are both functions, so testing one against a set of the other is not a type error.
   if (isFunction(store, value)) return false;
-  const advice = store.isKind(value, KIND.set) ? undefined : TAKE_A_MODEL_VALUE;
-  throw new ValueError(`expected ${expected}, found ${told(store, value)}`, undefined, advice);
+  const advice = store.isKind(value, KIND.set) ? undefined : MODEL_VALUE_HINT;
+  throw new ValueError(`expected ${expected}, found ${describeValue(store, value)}`, undefined, advice);
 }
 
 function everyPart({ store }: Machine, value: number, isPart: IsMember): boolean {
@@ -134,21 +135,21 @@ function subsetMember(machine: Machine, operand: Expression, scope: Scope): IsMe
   return (value) => requireKind(machine, value, store.isKind(value, KIND.set), 'a set') && isSubset(value);
 }
 
-/** UNION {S, T} and UNION {[1..n -> T] : n \in 0..3}: in one of them. */
+/** UNION {S, T} and UNION {[1..n -> T] : n \in 0..3}: tests membership in each operand. */
 function unionMember(machine: Machine, { operand }: Unary, scope: Scope): IsMember | undefined {
   if (operand.kind === 'set') {
     const tests = operand.items.map((item) => memberTest(machine, item, scope));
     return (value) => tests.some((isIn) => isIn(value));
   }
   if (operand.kind !== 'map') return undefined;
-  let asked = 0;
-  const isInSome = someChoice(machine, operand.binders, scope, (inner) => {
+  let candidate = 0;
+  const isInAny = compileExists(machine, operand.binders, scope, (inner) => {
     const isIn = memberTest(machine, operand.value, inner);
-    return () => isIn(asked);
+    return () => isIn(candidate);
   });
   return (value) => {
-    asked = value;
-    return isInSome();
+    candidate = value;
+    return isInAny();
   };
 }
 
@@ -165,13 +166,17 @@ function recordMember(machine: Machine, fields: readonly FieldValue[], scope: Sc
 }
 
 function namedMember(machine: Machine, set: Extract<Expression, { kind: 'name' }>, scope: Scope): IsMember | undefined {
-  const meaning = meaningOf(machine, set, scope, true);
-  if (meaning.kind === 'body' && isStructured(meaning.expression))
-    return enteringMember(machine, meaning.lazySlots, memberTest(machine, meaning.expression, meaning.scope));
-  if (meaning.kind === 'built-in' && meaning.call.operator.name === 'Seq') {
-    const [argument] = meaning.call.arguments;
+  const expansion = expandName(machine, set, scope, true);
+  if (expansion.kind === 'body' && isStructured(expansion.expression))
+    return memberWithLazySlots(
+      machine,
+      expansion.lazySlots,
+      memberTest(machine, expansion.expression, expansion.scope),
+    );
+  if (expansion.kind === 'built-in' && expansion.call.operator.name === 'Seq') {
+    const [argument] = expansion.call.arguments;
     if (argument === undefined) return undefined;
-    const isElement = memberTest(machine, argument.expression, { ...meaning.call.scope, names: argument.names });
+    const isElement = memberTest(machine, argument.expression, { ...expansion.call.scope, names: argument.names });
     const { store } = machine;
     return (value) =>
       requireKind(machine, value, store.isKind(value, KIND.tuple), 'a sequence') &&
@@ -180,12 +185,12 @@ function namedMember(machine: Machine, set: Extract<Expression, { kind: 'name' }
   return undefined;
 }
 
-function enteringMember(machine: Machine, lazySlots: readonly number[], isMemberOf: IsMember): IsMember {
+function memberWithLazySlots(machine: Machine, lazySlots: readonly number[], isMemberOf: IsMember): IsMember {
   if (lazySlots.length === 0) return isMemberOf;
   let value = 0;
-  const enter = entering(machine, lazySlots, () => isMemberOf(value));
-  return (asked) => {
-    value = asked;
+  const enter = withLazySlots(machine, lazySlots, () => isMemberOf(value));
+  return (candidate) => {
+    value = candidate;
     return enter();
   };
 }

@@ -1,16 +1,16 @@
 /**
- * Recursive operators and functions. Each is compiled once; its arguments and everything its body binds have slots that
- * a call inside another call saves and restores.
+ * Recursive operators and functions. Each is compiled once. Its arguments and local bindings live in slots that a
+ * nested call saves and restores.
  */
 
-import type { Place } from '../syntax/source.ts';
+import type { Span } from '../syntax/source.ts';
 import type { Definition, ExpressionOf } from '../syntax/syntax-tree.ts';
-import { located } from '../values/meter.ts';
-import { requireFinite, told } from '../values/sets.ts';
+import { addLocation } from '../values/meter.ts';
+import { describeValue, requireFinite } from '../values/sets.ts';
 import { ValueError } from '../values/value-error.ts';
 import { NO_VALUE } from '../values/value-store.ts';
 import { bindElement, domainOfBinders } from './binders.ts';
-import { CallMemory } from './call-memory.ts';
+import { CallCache } from './call-cache.ts';
 import type { Compiler } from './machine.ts';
 import {
   type Binding,
@@ -25,7 +25,7 @@ import {
   type Scope,
 } from './machine.ts';
 
-/** Op(a, b), where the body of Op leads to Op again. */
+/** Compiles Op(a, b) for a recursive Op. */
 export function callRecursive(
   machine: Machine,
   definition: Definition,
@@ -38,12 +38,12 @@ export function callRecursive(
   for (const [index, parameter] of definition.parameters.entries()) {
     const argument = args[index];
     if (argument === undefined) throw new ValueError(`an argument for ${parameter.name} is missing`, definition.at);
-    if (parameter.arity > 0) operators.push(resolved(argument));
+    if (parameter.arity > 0) operators.push(resolveOperator(argument));
     else values.push(machine.compileValue(argument.expression, { ...scope, names: argument.names }));
   }
-  const there = scopeOfBody(definition, names, scope);
-  const known = listFor(machine.instances, definition);
-  const instance = instanceOf(machine, known, there, operators, values.length, (parameters) => {
+  const bodyScope = scopeOfBody(definition, names, scope);
+  const cached = listFor(machine.instances, definition);
+  const instance = instanceOf(machine, cached, bodyScope, operators, values.length, (parameters) => {
     let inner = names;
     let value = 0;
     let passed = 0;
@@ -54,14 +54,14 @@ export function callRecursive(
           : (operators[passed++] as Binding);
       inner = { declaration, binding, outer: inner };
     }
-    return machine.compileValue(definition.body, { ...there, names: inner });
+    return machine.compileValue(definition.body, { ...bodyScope, names: inner });
   });
-  return calling(machine, instance, values, definition.at);
+  return compileCall(machine, instance, values, definition.at);
 }
 
 /**
- * A body that can read the state being built must know which variables have a value, so it is compiled once for each
- * such set. All other calls share one compilation and its memory of results.
+ * A body that can read the state under construction is compiled once per set of assigned variables. All other calls
+ * share one compiled body and its call cache.
  */
 function scopeOfBody({ level, parameters }: Definition, names: Names | undefined, scope: Scope): Scope {
   const isClosed = level !== 'action' && names === undefined && parameters.every(({ arity }) => arity === 0);
@@ -72,8 +72,8 @@ function scopeOfBody({ level, parameters }: Definition, names: Names | undefined
 /** The variables that had a value when a recursive operator was compiled. */
 const ASSIGNED = new WeakMap<RecursiveInstance, bigint | undefined>();
 
-/** An operator handed on unchanged is the same operator: so a recursion over it finds its own instance. */
-function resolved(argument: ClosedExpression): Binding {
+/** Resolves an operator argument that is passed through unchanged, so that the recursive call reuses the instance. */
+function resolveOperator(argument: ClosedExpression): Binding {
   const { expression, names } = argument;
   if (expression.kind !== 'name' || expression.to === undefined) return argument;
   const binding = lookUp(names, expression.to);
@@ -86,18 +86,18 @@ function isSameOperator(a: Binding, b: Binding | undefined): boolean {
 }
 
 /**
- * The one among `known` for these names, operators and states, or a new one; `compile` is given the slots of the
- * arguments.
+ * Finds the instance in `cached` for this environment, operators and states, or compiles a new one. `compile` receives
+ * the argument slots.
  */
 function instanceOf(
   machine: Machine,
-  known: RecursiveInstance[],
+  cached: RecursiveInstance[],
   { names, current, next, open }: Scope,
   operators: readonly Binding[],
   count: number,
   compile: (parameters: readonly number[]) => Evaluate,
 ): RecursiveInstance {
-  const found = known.find(
+  const found = cached.find(
     (each) =>
       each.names === names &&
       each.current === current &&
@@ -119,29 +119,29 @@ function instanceOf(
     body: undefined,
     unknown: RECURSIVE - machine.recursions,
     reads: undefined,
-    memory: undefined,
+    callCache: undefined,
   };
-  known.push(instance);
+  cached.push(instance);
   ASSIGNED.set(instance, open?.assigned);
   const outer = machine.reads;
   machine.reads = new Set();
   machine.recursions += 1;
   try {
-    const { code, reads } = machine.noting(() => {
+    const { code, reads } = machine.trackReads(() => {
       for (let index = 0; index < count; index++) parameters.push(machine.allocate(1));
       return compile(parameters);
     });
     instance.body = code;
     instance.last = machine.nextSlot;
     instance.reads = new Set([...reads].filter((slot) => slot !== instance.unknown));
-    instance.memory = CallMemory.for(machine.slots, instance.reads, count);
+    instance.callCache = CallCache.for(machine.slots, instance.reads, count);
     return instance;
   } finally {
     machine.reads = outer;
   }
 }
 
-function calling(machine: Machine, instance: RecursiveInstance, values: readonly Evaluate[], at: Place): Evaluate {
+function compileCall(machine: Machine, instance: RecursiveInstance, values: readonly Evaluate[], at: Span): Evaluate {
   if (instance.reads === undefined) machine.reads.add(instance.unknown);
   else for (const slot of instance.reads) machine.reads.add(slot);
   const { slots, store } = machine;
@@ -149,12 +149,12 @@ function calling(machine: Machine, instance: RecursiveInstance, values: readonly
   return () => {
     const depth = store.depth;
     for (let index = 0; index < values.length; index++) store.push((values[index] as Evaluate)());
-    const { last, memory } = instance;
-    const place = memory === undefined ? 0 : memory.placeOf(store.stack, depth);
-    const known = memory === undefined ? NO_VALUE : memory.find(place, store.stack, depth);
-    if (known !== NO_VALUE) {
+    const { last, callCache } = instance;
+    const bucket = callCache === undefined ? 0 : callCache.indexOf(store.stack, depth);
+    const cached = callCache === undefined ? NO_VALUE : callCache.find(bucket, store.stack, depth);
+    if (cached !== NO_VALUE) {
       store.depth = depth;
-      return known;
+      return cached;
     }
     for (let slot = first; slot < last; slot++) store.push(slots[slot] as number);
     for (let index = 0; index < parameters.length; index++)
@@ -164,19 +164,19 @@ function calling(machine: Machine, instance: RecursiveInstance, values: readonly
     try {
       result = (instance.body as Evaluate)();
     } catch (error) {
-      throw located(error, at);
+      throw addLocation(error, at);
     }
     const saved = depth + values.length;
     for (let slot = first; slot < last; slot++) slots[slot] = store.stack[saved + slot - first] as number;
-    memory?.keep(place, store.stack, depth, result);
+    callCache?.insert(bucket, store.stack, depth, result);
     store.depth = depth;
     return result;
   };
 }
 
 /**
- * f[a] for a function that is defined by itself, or whose domain has no end: only what is asked for is evaluated, and,
- * where it depends on nothing else, kept. `compileValue` may count instead in how many ways f[a] is true.
+ * Compiles f[a] for a function that is recursive or has an infinite domain. Only the requested element is evaluated,
+ * and it is memoized where possible. With `compileCount`, the code counts the witnesses of f[a] instead.
  */
 export function callFunction(
   machine: Machine,
@@ -187,23 +187,23 @@ export function callFunction(
   compileCount?: Compiler['value'],
 ): Evaluate {
   const instances = compileCount === undefined ? machine.instances : machine.countingInstances;
-  const there = scopeOfBody(definition, names, scope);
-  const instance = instanceOf(machine, listFor(instances, definition), there, [], 1, ([parameter]) => {
+  const bodyScope = scopeOfBody(definition, names, scope);
+  const instance = instanceOf(machine, listFor(instances, definition), bodyScope, [], 1, ([parameter]) => {
     const slot = parameter as number;
     const { binders, value } = functionOf(definition);
-    const isInside = machine.compileMembership(domainOfBinders(binders), there);
-    const { bind, scope: inner } = bindElement(machine, binders, there);
+    const isInside = machine.compileMembership(domainOfBinders(binders), bodyScope);
+    const { bind, scope: inner } = bindElement(machine, binders, bodyScope);
     const evaluate =
       compileCount === undefined ? machine.compileValue(value, inner) : compileCount(machine, value, inner);
     return () => {
       const element = machine.slots[slot] as number;
       if (!isInside(element))
-        throw new ValueError(`${told(machine.store, element)} is not in the domain of ${definition.name}`);
+        throw new ValueError(`${describeValue(machine.store, element)} is not in the domain of ${definition.name}`);
       bind(element);
       return evaluate();
     };
   });
-  return calling(machine, instance, [argument], definition.at);
+  return compileCall(machine, instance, [argument], definition.at);
 }
 
 function functionOf({ body, name, at }: Definition): ExpressionOf<'function'> {
@@ -211,8 +211,8 @@ function functionOf({ body, name, at }: Definition): ExpressionOf<'function'> {
   return body;
 }
 
-/** The function as a value: with what it gives for every element of its domain. */
-export function tabulated(machine: Machine, definition: Definition, names: Names | undefined, scope: Scope): Evaluate {
+/** Evaluates the function on its whole domain. */
+export function tabulate(machine: Machine, definition: Definition, names: Names | undefined, scope: Scope): Evaluate {
   const { slots, store } = machine;
   const domain = machine.compileValue(domainOfBinders(functionOf(definition).binders), { ...scope, names });
   const slot = machine.allocate(1);

@@ -1,7 +1,7 @@
 /**
- * Uses of names. An operator is expanded where it is used, so that its arguments may be anything: other operators,
- * primed expressions, sets without end. An argument is evaluated when first needed, as in TLC. Recursive operators are
- * compiled once (`recursion.ts`).
+ * Compiles references to names. An operator is inlined at each use, so its arguments can be other operators, primed
+ * expressions or infinite sets. Arguments are evaluated lazily, as in TLC. Recursive operators are compiled once
+ * (`recursion.ts`).
  */
 import { unreachable } from '../../../kernel/invariant.ts';
 import type { Definition, Expression, Let, Name, Parameter } from '../syntax/syntax-tree.ts';
@@ -12,26 +12,26 @@ import type { BuiltInCall } from './built-in-call.ts';
 import { literal } from './constants.ts';
 import {
   type Binding,
+  type CachedCode,
   type ClosedExpression,
+  compileCached,
   type Evaluate,
-  type KeptCode,
   listFor,
   lookUp,
   type Machine,
   type Names,
   positionOf,
-  reusable,
   type Scope,
   UNASSIGNED,
 } from './machine.ts';
 import { isRandomConstant } from './random.ts';
-import { callRecursive, tabulated } from './recursion.ts';
+import { callRecursive, tabulate } from './recursion.ts';
 
 /**
- * What is left of a name when it was looked up: an expression in its scope (entered with `enter`), or code that gives
- * its value.
+ * The expansion of a name: an expression with its scope (wrap its code with `withLazySlots`), compiled code for its value,
+ * or a call of a built-in operator.
  */
-export type Meaning =
+export type Expansion =
   | {
       readonly kind: 'body';
       readonly expression: Expression;
@@ -43,22 +43,22 @@ export type Meaning =
   | { readonly kind: 'built-in'; readonly call: BuiltInCall };
 
 /**
- * `wantsBody`: in an action, an argument or a definition of LET is gone through as if it stood there, since each way to
- * make it true counts.
+ * With `wantsBody`, arguments and LET definitions are inlined instead of evaluated. Actions need this, because each way
+ * to satisfy them counts.
  */
-export function meaningOf(machine: Machine, name: Name, scope: Scope, wantsBody = false): Meaning {
+export function expandName(machine: Machine, name: Name, scope: Scope, wantsBody = false): Expansion {
   const args = name.arguments.map((expression) => closed(expression, scope.names));
-  return meaningWith(machine, name, args, scope, wantsBody);
+  return expandWithArguments(machine, name, args, scope, wantsBody);
 }
 
-/** The same for arguments that stand elsewhere. */
-function meaningWith(
+/** Like `expandName`, for arguments from another environment. */
+function expandWithArguments(
   machine: Machine,
   name: Name,
   args: readonly ClosedExpression[],
   scope: Scope,
   wantsBody: boolean,
-): Meaning {
+): Expansion {
   const { to } = name;
   switch (to?.kind) {
     case undefined:
@@ -68,7 +68,7 @@ function meaningWith(
     case 'instance-variable': {
       const { open, current } = scope;
       if (open?.first !== current || open.abstract?.has(to) !== true)
-        return meaningOfArgument(machine, args[0] as ClosedExpression, scope, wantsBody);
+        return expandArgument(machine, args[0] as ClosedExpression, scope, wantsBody);
       return { kind: 'value', evaluate: readVariable(machine, to.name, positionIn(machine, open, to), scope) };
     }
     case 'constant':
@@ -86,53 +86,53 @@ function meaningWith(
   }
   const binding = lookUp(scope.names, to);
   if (binding === undefined || binding.kind === 'definition') {
-    if (to.kind === 'definition') return applied(machine, to, binding?.names, args, scope);
+    if (to.kind === 'definition') return expandDefinition(machine, to, binding?.names, args, scope);
     throw new ValueError(`${name.name} has no value here`, name.at);
   }
   if (binding.kind === 'slot') return { kind: 'value', evaluate: readSlot(machine, binding.slot) };
-  if (args.length > 0) return operatorMeaning(machine, binding, args, scope, wantsBody);
+  if (args.length > 0) return expandOperator(machine, binding, args, scope, wantsBody);
   if (binding.kind === 'lazy' && !wantsBody) {
     const evaluate = lazyValue(machine, binding, scope);
     if (evaluate !== undefined) return { kind: 'value', evaluate };
   }
-  return meaningOfArgument(machine, binding, scope, wantsBody);
+  return expandArgument(machine, binding, scope, wantsBody);
 }
 
-function meaningOfArgument(machine: Machine, { expression, names }: Closed, scope: Scope, wantsBody: boolean): Meaning {
-  const there = { ...scope, names };
-  if (expression.kind === 'name') return meaningOf(machine, expression, there, wantsBody);
-  return { kind: 'body', expression, scope: there, lazySlots: [], definition: undefined };
+function expandArgument(machine: Machine, { expression, names }: Closed, scope: Scope, wantsBody: boolean): Expansion {
+  const argumentScope = { ...scope, names };
+  if (expression.kind === 'name') return expandName(machine, expression, argumentScope, wantsBody);
+  return { kind: 'body', expression, scope: argumentScope, lazySlots: [], definition: undefined };
 }
 
-/** An operator that was passed as an argument, applied. */
-function operatorMeaning(
+/** Applies an operator that was passed as an argument. */
+function expandOperator(
   machine: Machine,
   operator: Pick<ClosedExpression, 'expression' | 'names'>,
   args: readonly ClosedExpression[],
   scope: Scope,
   wantsBody = false,
-): Meaning {
+): Expansion {
   const { expression, names } = operator;
-  const there = { ...scope, names };
-  if (expression.kind === 'name') return meaningWith(machine, expression, args, there, wantsBody);
+  const argumentScope = { ...scope, names };
+  if (expression.kind === 'name') return expandWithArguments(machine, expression, args, argumentScope, wantsBody);
   if (expression.kind !== 'lambda') throw new ValueError('expected an operator', expression.at);
   const { scope: inner, lazySlots } = withArguments(machine, expression.parameters, args, names, scope);
   return { kind: 'body', expression: expression.body, scope: inner, lazySlots, definition: undefined };
 }
 
-function applied(
+function expandDefinition(
   machine: Machine,
   definition: Definition,
   names: Names | undefined,
   args: readonly ClosedExpression[],
-  around: Scope,
-): Meaning {
-  // Random operators draw by the state, so a constant that uses them is evaluated outside of any state.
+  outer: Scope,
+): Expansion {
+  // Random operators are seeded by the state, so a constant that uses them is evaluated without a state.
   const isStateless = names === undefined && isRandomConstant(definition);
-  const scope = isStateless ? { names, current: -1, next: -1, open: undefined } : around;
+  const scope = isStateless ? { names, current: -1, next: -1, open: undefined } : outer;
   if (definition.isRecursive) {
     const evaluate = definition.isFunction
-      ? tabulated(machine, definition, names, scope)
+      ? tabulate(machine, definition, names, scope)
       : callRecursive(machine, definition, names, args, scope);
     return { kind: 'value', evaluate };
   }
@@ -140,7 +140,7 @@ function applied(
   return { kind: 'body', expression: definition.body, scope: inner, lazySlots, definition };
 }
 
-/** The scope of a body: its parameters mean the arguments. */
+/** The scope of an operator body, with its parameters bound to the arguments. */
 function withArguments(
   machine: Machine,
   parameters: readonly Parameter[],
@@ -162,21 +162,21 @@ function withArguments(
 function boundArgument(machine: Machine, argument: ClosedExpression, lazySlots: number[]): Binding {
   const { expression, names } = argument;
   if (expression.kind === 'name' && expression.arguments.length === 0 && expression.to !== undefined) {
-    // What the name leads to serves as well.
+    // Reuse the binding of the name.
     const binding = lookUp(names, expression.to);
     if (binding !== undefined && binding.kind !== 'definition') return binding;
   }
-  return isPlain(expression) ? argument : lazy(machine, argument, lazySlots);
+  return isTrivial(expression) ? argument : lazy(machine, argument, lazySlots);
 }
 
 export function lazy(machine: Machine, argument: ClosedExpression, lazySlots: number[]): Binding {
   const slot = machine.allocate(1);
   lazySlots.push(slot);
-  return { ...argument, kind: 'lazy', slot, kept: [] };
+  return { ...argument, kind: 'lazy', slot, cache: [] };
 }
 
-/** What costs nothing to evaluate again, or cannot be evaluated by itself. */
-function isPlain(expression: Expression): boolean {
+/** Whether an expression is too cheap to cache or cannot be evaluated on its own. */
+function isTrivial(expression: Expression): boolean {
   switch (expression.kind) {
     case 'number':
     case 'string':
@@ -185,17 +185,17 @@ function isPlain(expression: Expression): boolean {
     case 'lambda':
       return true;
     case 'unary':
-      return expression.operator === "'" || isUnlisted(expression);
+      return expression.operator === "'" || isSymbolicSet(expression);
     case 'name':
-      if (expression.to?.kind === 'instance-variable') return expression.arguments.every(isPlain);
-      return expression.to?.kind === 'variable' || expression.to?.kind === 'model-value' || isUnlisted(expression);
+      if (expression.to?.kind === 'instance-variable') return expression.arguments.every(isTrivial);
+      return expression.to?.kind === 'variable' || expression.to?.kind === 'model-value' || isSymbolicSet(expression);
     default:
-      return isUnlisted(expression);
+      return isSymbolicSet(expression);
   }
 }
 
-/** A set that is better not listed, or has no end: membership looks at how it is written. */
-function isUnlisted(expression: Expression): boolean {
+/** Whether a set is too large to enumerate or infinite, so that membership is tested structurally. */
+function isSymbolicSet(expression: Expression): boolean {
   switch (expression.kind) {
     case 'primitive-set':
     case 'function-set':
@@ -206,11 +206,12 @@ function isUnlisted(expression: Expression): boolean {
       return expression.operator === 'SUBSET';
     case 'binary':
       return (
-        ['\\cup', '\\cap', '\\'].includes(expression.operator) && [expression.left, expression.right].some(isUnlisted)
+        ['\\cup', '\\cap', '\\'].includes(expression.operator) &&
+        [expression.left, expression.right].some(isSymbolicSet)
       );
     case 'name': {
       const { to } = expression;
-      if (to?.kind === 'definition') return to.parameters.length === 0 && !to.isRecursive && isUnlisted(to.body);
+      if (to?.kind === 'definition') return to.parameters.length === 0 && !to.isRecursive && isSymbolicSet(to.body);
       return to?.kind === 'built-in' && (to.arity === 0 || to.name === 'Seq');
     }
     default:
@@ -218,14 +219,14 @@ function isUnlisted(expression: Expression): boolean {
   }
 }
 
-/** The definitions of LET, as names for its body. */
+/** The scope of a LET body, with the definitions bound. */
 export function withDefinitions(
   machine: Machine,
   { definitions }: Let,
   scope: Scope,
 ): { readonly scope: Scope; readonly lazySlots: number[] } {
   const lazySlots: number[] = [];
-  const later: Extract<Binding, { kind: 'definition' }>[] = [];
+  const deferred: Extract<Binding, { kind: 'definition' }>[] = [];
   let names = scope.names;
   for (const definition of definitions) {
     const isValue = definition.parameters.length === 0 && !definition.isRecursive;
@@ -233,11 +234,11 @@ export function withDefinitions(
     if (isValue) binding = lazy(machine, closed(definition.body, names), lazySlots);
     else {
       binding = { kind: 'definition', names };
-      later.push(binding);
+      deferred.push(binding);
     }
     names = { declaration: definition, binding, outer: names };
   }
-  for (const binding of later) binding.names = names;
+  for (const binding of deferred) binding.names = names;
   return { scope: { ...scope, names }, lazySlots };
 }
 
@@ -245,25 +246,25 @@ function closed(expression: Expression, names: Names | undefined): ClosedExpress
   return { kind: 'expression', expression, names };
 }
 
-/** Code that evaluates when first needed; undefined where what it gives may differ the next time. */
+/** Code that evaluates on first use and caches the value. Undefined if the value may differ between uses. */
 function lazyValue(
   machine: Machine,
-  { expression, names, slot, kept }: Extract<Binding, { kind: 'lazy' }>,
+  { expression, names, slot, cache }: Extract<Binding, { kind: 'lazy' }>,
   scope: Scope,
 ): Evaluate | undefined {
   const { current, next } = scope;
-  // One slot serves one pair of states: under a prime, the expression is another.
-  if (kept.some((each) => each.current !== current || each.next !== next)) return undefined;
-  return reusable(machine, kept, scope, () => {
+  // The slot caches the value for one pair of states; under a prime, the expression has a different value.
+  if (cache.some((each) => each.current !== current || each.next !== next)) return undefined;
+  return compileCached(machine, cache, scope, () => {
     const evaluate = machine.compileValue(expression, { ...scope, names });
-    return machine.constants.has(evaluate) ? evaluate : keeping(machine, slot, evaluate);
+    return machine.constants.has(evaluate) ? evaluate : cacheInSlot(machine, slot, evaluate);
   });
 }
 
-function keeping({ slots }: Machine, slot: number, evaluate: Evaluate): Evaluate {
+function cacheInSlot({ slots }: Machine, slot: number, evaluate: Evaluate): Evaluate {
   return () => {
-    const there = slots[slot] as number;
-    if (there !== NO_VALUE) return there;
+    const stored = slots[slot] as number;
+    if (stored !== NO_VALUE) return stored;
     const value = evaluate();
     slots[slot] = value;
     return value;
@@ -283,7 +284,7 @@ function readVariable(machine: Machine, name: string, position: number, scope: S
   if (current < 0) {
     machine.reads.add(UNASSIGNED);
     return () => {
-      throw new ValueError(`${name} has no value here: only a constant expression may stand here`);
+      throw new ValueError(`${name} has no value here: only a constant expression is allowed`);
     };
   }
   if (open?.first === current && !isAssigned(open, position)) {
@@ -292,26 +293,26 @@ function readVariable(machine: Machine, name: string, position: number, scope: S
     const element = open.isInitial === true ? '' : `; for one element, ${name}' = [${name} EXCEPT ![i] = …]`;
     return () => {
       const message = `${next} is used before it has a value`;
-      throw new ValueError(message, undefined, `Only this gives it a value: ${assignment}${element}.`);
+      throw new ValueError(message, undefined, `Assign it first with ${assignment}${element}.`);
     };
   }
   return readSlot(machine, current + position);
 }
 
-/** The code of what a name stands for; that of a definition without parameters is kept, since many places use it. */
-export function bodyCode<Result>(
+/** Compiles the body of a name. The code of a parameterless definition is cached and shared between its uses. */
+export function compileExpansion<Result>(
   machine: Machine,
-  { definition, expression, scope: inner, lazySlots }: Meaning & { readonly kind: 'body' },
-  kept: Map<Definition, KeptCode<() => Result>[]>,
+  { definition, expression, scope: inner, lazySlots }: Expansion & { readonly kind: 'body' },
+  cache: Map<Definition, CachedCode<() => Result>[]>,
   compileBody: (machine: Machine, expression: Expression, scope: Scope) => () => Result,
 ): () => Result {
-  const compile = (): (() => Result) => entering(machine, lazySlots, compileBody(machine, expression, inner));
+  const compile = (): (() => Result) => withLazySlots(machine, lazySlots, compileBody(machine, expression, inner));
   if (definition === undefined || inner.names !== undefined) return compile();
-  return reusable(machine, listFor(kept, definition), inner, compile) ?? compile();
+  return compileCached(machine, listFor(cache, definition), inner, compile) ?? compile();
 }
 
-/** Code whose lazy arguments and definitions are evaluated anew each time it is entered. */
-export function entering<Result>(machine: Machine, lazySlots: readonly number[], run: () => Result): () => Result {
+/** Wraps code so that its lazy arguments and definitions are reset on each entry. */
+export function withLazySlots<Result>(machine: Machine, lazySlots: readonly number[], run: () => Result): () => Result {
   const { slots } = machine;
   const [first, second] = lazySlots;
   if (first === undefined) return run;

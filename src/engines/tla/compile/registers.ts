@@ -1,20 +1,20 @@
 /**
- * TLCGet and TLCSet: statistics of the search, and numbered registers that a specification keeps for itself. Their
- * values depend on the order of exploration, not on the state, so they are never treated as constants, and are refused
- * wherever this checker would not give them the value that TLC does.
+ * TLCGet and TLCSet: search statistics and user-defined registers. Their values depend on the exploration order, not on
+ * the state, so they are never treated as constants. They are rejected wherever their value here would differ from
+ * TLC's.
  */
 import { renderValue } from '../values/render-value.ts';
 import { ValueError } from '../values/value-error.ts';
 import { KIND, type ValueStore } from '../values/value-store.ts';
 import { argumentOf, type BuiltInCall } from './built-in-call.ts';
-import { CHANGES, type Evaluate, type Machine } from './machine.ts';
+import { type Evaluate, type Machine, VOLATILE } from './machine.ts';
 import { UnsupportedError } from './unsupported.ts';
 
 /** These statistics are only known before and after the search. */
 const TOTALS: readonly string[] = ['diameter', 'distinct', 'generated', 'queue'];
 
 interface RegisterUse {
-  /** Registers written while a step was made or a state was checked. */
+  /** Registers that were written while a step was generated or a state was checked. */
   readonly volatile: Set<number>;
   isFrozen: boolean;
 }
@@ -47,7 +47,7 @@ export function readRegister(machine: Machine, call: BuiltInCall): Evaluate {
   const use = useOf(machine);
   // Only the atoms of temporal formulas are compiled during the liveness check.
   const isInTemporalFormula = use.isFrozen;
-  machine.reads.add(CHANGES);
+  machine.reads.add(VOLATILE);
   return () => {
     const register = key();
     if (store.isKind(register, KIND.string) && !machine.registers.has(register))
@@ -65,20 +65,20 @@ export function readRegister(machine: Machine, call: BuiltInCall): Evaluate {
 }
 
 function statistic(machine: Machine, name: string, { scope, at }: BuiltInCall, isInTemporalFormula: boolean): number {
-  const { store, measures } = machine;
-  const refuse = (where: string, advice: string): never => {
+  const { store, statistics } = machine;
+  const reject = (where: string, advice: string): never => {
     throw new UnsupportedError(`TLCGet("${name}") is not supported${where}`, at, advice);
   };
   if (name === 'config') return configuration(store);
   if (name === 'level') {
     if (isInTemporalFormula)
-      refuse(' in a temporal property or a fairness condition', 'Count the steps in a variable.');
+      reject(' in a temporal property or a fairness condition', 'Count the steps in a variable.');
   } else if (!TOTALS.includes(name)) {
-    refuse('', `The supported keys are "level", "config" and, in a POSTCONDITION, "${TOTALS.join('", "')}".`);
+    reject('', `The supported keys are "level", "config" and, in a POSTCONDITION, "${TOTALS.join('", "')}".`);
   } else if (scope.current >= 0) {
-    refuse(' during the search', 'Read it in a POSTCONDITION. To bound the search, use TLCGet("level") or max_states.');
+    reject(' during the search', 'Read it in a POSTCONDITION. To bound the search, use TLCGet("level") or max_states.');
   }
-  return store.integer(measures[name] as number);
+  return store.integer(statistics[name] as number);
 }
 
 export function writeRegister(machine: Machine, call: BuiltInCall): Evaluate {
@@ -87,7 +87,7 @@ export function writeRegister(machine: Machine, call: BuiltInCall): Evaluate {
   const value = argumentOf(machine, call, 1);
   const use = useOf(machine);
   const isInSearch = call.scope.current >= 0 && call.scope.open?.isInitial !== true;
-  machine.reads.add(CHANGES);
+  machine.reads.add(VOLATILE);
   return () => {
     if (use.isFrozen) return store.TRUE;
     const register = key();
@@ -104,7 +104,7 @@ export function writeRegister(machine: Machine, call: BuiltInCall): Evaluate {
   };
 }
 
-/** How the search goes on, as far as specifications ask: TLCGet("config").mode = "bfs". */
+/** The search configuration fields that specifications use, e.g. TLCGet("config").mode = "bfs". */
 function configuration(store: ValueStore): number {
   const fields = { mode: store.string('bfs'), worker: 1, depth: -1 };
   for (const name of Object.keys(fields)) store.push(store.string(name));

@@ -1,22 +1,22 @@
-/** Operators on sequences that are given an operator: SelectSeq, SortSeq, and the loop behind the folds. */
+/** Higher-order sequence operators: SelectSeq, SortSeq and the folds. */
 import { requireSequence } from '../values/functions.ts';
 import { requireFinite } from '../values/sets.ts';
-import { applied, argumentOf, type BuiltInCall } from './built-in-call.ts';
+import { applyOperatorArgument, argumentOf, type BuiltInCall } from './built-in-call.ts';
 import type { Evaluate, Machine } from './machine.ts';
 
 export function selectSequence(machine: Machine, call: BuiltInCall): Evaluate {
   const { store, slots } = machine;
   const sequence = argumentOf(machine, call, 0);
-  const { first, expression, scope } = applied(machine, call, 1, 1);
-  const isWanted = machine.compileTest(expression, scope);
+  const { first, expression, scope } = applyOperatorArgument(machine, call, 1, 1);
+  const isSelected = machine.compileTest(expression, scope);
   return () => {
-    const from = sequence();
-    requireSequence(store, from);
+    const source = sequence();
+    requireSequence(store, source);
     const depth = store.depth;
-    for (let index = 0, size = store.sizeOf(from); index < size; index++) {
-      const item = store.item(from, index);
+    for (let index = 0, size = store.sizeOf(source); index < size; index++) {
+      const item = store.item(source, index);
       slots[first] = item;
-      if (isWanted()) store.push(item);
+      if (isSelected()) store.push(item);
     }
     return store.tuple(store.depth - depth);
   };
@@ -25,7 +25,7 @@ export function selectSequence(machine: Machine, call: BuiltInCall): Evaluate {
 export function sortSequence(machine: Machine, call: BuiltInCall): Evaluate {
   const { store, slots } = machine;
   const sequence = argumentOf(machine, call, 0);
-  const { first, expression, scope } = applied(machine, call, 1, 2);
+  const { first, expression, scope } = applyOperatorArgument(machine, call, 1, 2);
   const comesBefore = machine.compileTest(expression, scope);
   const isBefore = (a: number, b: number): boolean => {
     slots[first] = a;
@@ -33,9 +33,9 @@ export function sortSequence(machine: Machine, call: BuiltInCall): Evaluate {
     return comesBefore();
   };
   return () => {
-    const from = sequence();
-    requireSequence(store, from);
-    const items = Array.from({ length: store.sizeOf(from) }, (_, index) => store.item(from, index));
+    const source = sequence();
+    requireSequence(store, source);
+    const items = Array.from({ length: store.sizeOf(source) }, (_, index) => store.item(source, index));
     items.sort((a, b) => (isBefore(a, b) ? -1 : isBefore(b, a) ? 1 : 0));
     for (const item of items) store.push(item);
     return store.tuple(items.length);
@@ -47,16 +47,16 @@ export function fold(machine: Machine, call: BuiltInCall): Evaluate {
   const { store, slots } = machine;
   const base = argumentOf(machine, call, 1);
   const collection = argumentOf(machine, call, 2);
-  const { first, expression, scope } = applied(machine, call, 0, 2);
+  const { first, expression, scope } = applyOperatorArgument(machine, call, 0, 2);
   const combine = machine.compileValue(expression, scope);
   const requireKind = call.operator.name === 'FoldSequence' ? requireSequence : requireFinite;
   return () => {
-    const from = collection();
-    requireKind(store, from);
+    const source = collection();
+    requireKind(store, source);
     let result = base();
-    for (let index = 0, size = store.sizeOf(from); index < size; index++) {
+    for (let index = 0, size = store.sizeOf(source); index < size; index++) {
       slots[first] = result;
-      slots[first + 1] = store.item(from, index);
+      slots[first + 1] = store.item(source, index);
       result = combine();
     }
     return result;

@@ -1,10 +1,10 @@
-/** What a configuration says, whether it came as a .cfg file or as arguments: nothing is looked up yet. */
-import type { Place, Source } from '../syntax/source.ts';
+/** A configuration from a .cfg file or from tool arguments, before name resolution. */
+import type { Source, Span } from '../syntax/source.ts';
 import type { Expression } from '../syntax/syntax-tree.ts';
 
-/** What a configuration names once. */
+/** Sections that take a single formula. */
 export type SingleSection = 'specification' | 'init' | 'next' | 'symmetry' | 'view' | 'alias' | 'postcondition';
-/** What it lists. */
+/** Sections that take a list of formulas. */
 export type ListSection = 'invariants' | 'properties' | 'constraints' | 'actionConstraints';
 
 export interface Configuration
@@ -15,13 +15,13 @@ export interface Configuration
   readonly checkDeadlock: boolean;
 }
 
-/** N = 3 and Server = {s1, s2} give a value; Nat <- SmallNat puts a definition in the place of a name. */
+/** N = 3 and Server = {s1, s2} assign a value; Nat <- SmallNat overrides a name with a definition. */
 export interface Setting {
-  readonly at: Place;
+  readonly at: Span;
   readonly name: string;
   /** Op <- [M] Other: the name is looked up in the module M instead of the root module. */
   readonly module: string | undefined;
   readonly kind: 'value' | 'definition';
-  /** In a value, names that nothing bears are model values; in a .cfg file, all are. */
+  /** In a value, undefined names are model values. In a .cfg file, all names are. */
   readonly value: Expression;
 }

@@ -1,4 +1,4 @@
-/** .cfg files, as TLC reads them: keywords, each followed by names or settings until the next keyword. */
+/** Parses .cfg files as TLC does: each keyword is followed by names or settings up to the next keyword. */
 import { nameNode } from '../syntax/nodes.ts';
 import { Parser } from '../syntax/parse-expression.ts';
 import { type Problem, ProblemError } from '../syntax/problem.ts';
@@ -30,7 +30,7 @@ const SECTIONS: ReadonlyMap<string, Section> = new Map(
   Object.entries(KEYWORDS).flatMap(([section, words]) => words.split(' ').map((word) => [word, section as Section])),
 );
 
-/** Keywords of TLC that are refused by name; otherwise they would be read as the names of definitions. */
+/** TLC keywords that are rejected explicitly, because they would otherwise be parsed as definition names. */
 const UNSUPPORTED: ReadonlySet<string> = new Set(['POSTCONDITIONS', '_POSSIBLE', '_PERIODIC', '_RL_REWARD']);
 
 export function isConfigurationKeyword(word: string): boolean {
@@ -47,9 +47,9 @@ export interface ParsedConfiguration {
 export function parseConfiguration(source: Source): ParsedConfiguration {
   try {
     const reader = new Parser(source, readTokens(source, 0));
-    const found = emptyConfiguration(source);
-    while (reader.type !== 'end') readSection(reader, found);
-    return { configuration: found, problems: [] };
+    const configuration = emptyConfiguration(source);
+    while (reader.type !== 'end') readSection(reader, configuration);
+    return { configuration, problems: [] };
   } catch (error) {
     if (error instanceof ProblemError) return { configuration: undefined, problems: [error.problem] };
     throw error;
@@ -75,33 +75,33 @@ export function emptyConfiguration(source: Source): Writable<Configuration> {
   };
 }
 
-function readSection(reader: ExpressionReader, found: Writable<Configuration>): void {
+function readSection(reader: ExpressionReader, configuration: Writable<Configuration>): void {
   const keyword = reader.text;
   const section = SECTIONS.get(keyword);
   if (UNSUPPORTED.has(keyword))
     throw new ProblemError({
-      at: reader.placeOf(reader.token),
+      at: reader.spanOf(reader.token),
       message: `the keyword ${keyword} is not supported`,
-      nextStep: keyword === 'POSTCONDITIONS' ? 'Name one POSTCONDITION that is their conjunction.' : 'Remove it.',
+      nextStep: keyword === 'POSTCONDITIONS' ? 'Use a single POSTCONDITION with their conjunction.' : 'Remove it.',
     });
-  if (section === undefined) reader.fail(`a keyword of a configuration: ${[...SECTIONS.keys()].join(', ')}`);
+  if (section === undefined) reader.fail(`a configuration keyword: ${[...SECTIONS.keys()].join(', ')}`);
   reader.take();
   switch (section) {
     case 'constants':
-      found.constants = [...found.constants, ...readSettings(reader)];
+      configuration.constants = [...configuration.constants, ...readSettings(reader)];
       return;
     case 'invariants':
     case 'properties':
     case 'constraints':
     case 'actionConstraints':
-      found[section] = [...found[section], ...readNames(reader)];
+      configuration[section] = [...configuration[section], ...readNames(reader)];
       return;
     case 'checkDeadlock':
       if (reader.text !== 'TRUE' && reader.text !== 'FALSE') reader.fail('TRUE or FALSE');
-      found.checkDeadlock = reader.take().text === 'TRUE';
+      configuration.checkDeadlock = reader.take().text === 'TRUE';
       return;
     default: {
-      const earlier = found[section];
+      const earlier = configuration[section];
       const name = readName(reader);
       if (earlier !== undefined && textAt(earlier.at) !== textAt(name.at))
         throw new ProblemError({
@@ -109,7 +109,7 @@ function readSection(reader: ExpressionReader, found: Writable<Configuration>): 
           message: `${keyword} is given twice, as ${textAt(earlier.at)} and as ${textAt(name.at)}`,
           expected: `one ${keyword}`,
         });
-      found[section] = name;
+      configuration[section] = name;
     }
   }
 }
@@ -129,10 +129,10 @@ function readName(reader: ExpressionReader): Expression {
   const path = [];
   let token = reader.identifier('the name of a definition');
   while (reader.takeIf('!')) {
-    path.push({ name: token.text, arguments: [], at: reader.placeOf(token) });
+    path.push({ name: token.text, arguments: [], at: reader.spanOf(token) });
     token = reader.identifier('the name of a definition');
   }
-  return { ...nameNode(reader.placeFrom(start), token.text), path };
+  return { ...nameNode(reader.spanFrom(start), token.text), path };
 }
 
 /** N = 3, S = {a, b}, Nat <- Small, Nat <- [M] Small, x = [M] v, Full <- TRUE. */
@@ -152,25 +152,23 @@ function readSettings(reader: ExpressionReader): Setting[] {
     const isDefinition = isReplacement && reader.text !== 'TRUE' && reader.text !== 'FALSE';
     const value = isDefinition ? readName(reader) : reader.expression();
     const kind = isDefinition ? 'definition' : 'value';
-    settings.push({ at: reader.placeFrom(start), name, module, kind, value });
+    settings.push({ at: reader.spanFrom(start), name, module, kind, value });
     reader.takeIf(',');
   }
   return settings;
 }
 
-/**
- * The same as a .cfg file says, as arguments of a call. Every text is an expression, so nothing must be defined first.
- */
+/** The equivalent of a .cfg file as tool arguments. Each string is an expression, so it need not name a definition. */
 export interface ConfigurationArguments
   extends Readonly<Partial<Record<SingleSection, string>>>,
     Readonly<Partial<Record<ListSection, readonly string[]>>> {
-  /** { N: '3', Server: '{s1, s2}', Next: 'SmallNext' }: a name that is defined means the definition. */
+  /** For example { N: '3', Server: '{s1, s2}', Next: 'SmallNext' }. A defined name refers to its definition. */
   readonly constants?: Readonly<Record<string, string>>;
   readonly checkDeadlock?: boolean;
 }
 
-export function configurationFromArguments(given: ConfigurationArguments): ParsedConfiguration {
-  const { constants = {}, checkDeadlock = true, ...sections } = given;
+export function configurationFromArguments(options: ConfigurationArguments): ParsedConfiguration {
+  const { constants = {}, checkDeadlock = true, ...sections } = options;
   const problems: Problem[] = [];
   const configuration = emptyConfiguration({ name: 'arguments', text: '' });
   configuration.checkDeadlock = checkDeadlock;
@@ -185,7 +183,7 @@ export function configurationFromArguments(given: ConfigurationArguments): Parse
   return { configuration: problems.length === 0 ? configuration : undefined, problems };
 }
 
-/** `name` is the argument's, for messages. */
+/** `name` is the argument name to use in error messages. */
 function parseText(text: string, name: string, problems: Problem[]): Expression | undefined {
   const source = { name, text };
   try {

@@ -1,4 +1,4 @@
-/** CONSTRAINT, VIEW, SYMMETRY and several properties at once, each compared with a check that does without. */
+/** CONSTRAINT, VIEW, SYMMETRY and multiple properties, each compared with a naive reference. */
 import { expect, test } from 'vitest';
 import { createPrng } from '../../../kernel/prng.ts';
 import { checkModule, moduleOf } from './testdata/check-module.ts';

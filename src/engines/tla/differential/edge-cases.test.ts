@@ -1,4 +1,4 @@
-/** Cases that small random expressions do not reach: large integers, full caches, and expressions without a value. */
+/** Cases that small random expressions do not reach: large integers, full caches and evaluation errors. */
 import { describe, expect, test } from 'vitest';
 import { checkModule, moduleOf } from './testdata/check-module.ts';
 import { literal } from './testdata/naive-values.ts';
@@ -34,16 +34,16 @@ describe('integers', () => {
 test.each([
   ['2147483647 + x > 0', 'outside the integers'],
   ['-2147483647 - x < 0', 'outside the integers'],
-  ['1 \\div x >= 0', 'divided by 0'],
+  ['1 \\div x >= 0', 'division by zero'],
   ['1 % x >= 0', 'must be positive'],
   ['2 ^ (x - 1) >= 0', 'must not be negative'],
   ['<<1, 2>>[x] > 0', 'domain'],
   ['<<1>>[x + 1] > 0', 'domain'],
   ['(1 :> 1 @@ 0 :> 1)[x] > 0', 'domain'],
   ['Head(SubSeq(<<1, 2>>, 1, x)) > 0', 'Head'],
-  ['SubSeq(<<1>>, 1, x) # <<2>>', 'leaves the sequence'],
-  ['SubSeq(<<1, 2>>, x, 2) # <<>>', 'leaves the sequence'],
-  ['(CHOOSE n \\in 1 .. 2 : n > x) > 0', 'CHOOSE finds no element'],
+  ['SubSeq(<<1>>, 1, x) # <<2>>', 'out of bounds'],
+  ['SubSeq(<<1, 2>>, x, 2) # <<>>', 'out of bounds'],
+  ['(CHOOSE n \\in 1 .. 2 : n > x) > 0', 'no element satisfies'],
   ['CASE x = 0 -> TRUE [] x = 1 -> TRUE', 'CASE'],
   ['x', 'expected TRUE or FALSE'],
   ['x # "a"', 'compared'],
@@ -67,7 +67,7 @@ test.each([
   ['TLCGet(x) = 1', 'never set'],
   ['TLCSet("exit", TRUE)', 'not supported'],
   ['IOEnv.HOME = "/"', 'files, programs or the environment'],
-])('%s has no value in some state, so it is unknown', async (invariant, reason) => {
+])('%s fails to evaluate in some state, so the verdict is unknown', async (invariant, reason) => {
   expect(await checkInvariant(invariant)).toMatchObject({
     verdict: 'unknown',
     summary: expect.stringContaining(reason),
@@ -98,7 +98,7 @@ test.each([
   expect(verdict).toBe('holds');
 });
 
-test('drawing a large random subset counts against the budget', async () => {
+test('sampling a large random subset counts against the budget', async () => {
   const report = await checkInvariant('RandomSubset(20000, 1 .. 1000000 + x) # {}', 20_000);
   expect(report).toMatchObject({ verdict: 'unknown', stopped_by: expect.any(String) });
 });
@@ -134,7 +134,7 @@ test.each(['x', 'y', 'z'])(
 );
 
 test.each([
-  ["[][x' = x]_x", 'names no initial states'],
+  ["[][x' = x]_x", 'has no initial predicate'],
   ['x = 0 /\\ <>(x = 1)', 'has no next-state relation'],
   ["x = 0 /\\ [][x' = x]_x /\\ [][x' > x]_x", 'one next-state relation'],
 ])('Spec == %s is rejected', async (spec, reason) => {
@@ -147,7 +147,7 @@ test.each([
   ['x = 0', "x' = 1 \\div x", 'TRUE', 'in step 1'],
   ['x = 1', "x' = x - 1 + 0 \\div x", 'TRUE', 'in step 2'],
   ['x = 1', "x' = 0", '1 \\div x = 1', 'after one step'],
-])('an error says when it happened: Init == %s, Next == %s, invariant %s', async (init, next, invariant, when) => {
+])('an error reports its step: Init == %s, Next == %s, invariant %s', async (init, next, invariant, when) => {
   const report = await checkModule(moduleOf('VARIABLE x', `Init == ${init}`, `Next == ${next}`), {
     invariants: [invariant],
   });

@@ -14,7 +14,7 @@ import {
   randomGraph,
   satisfies,
 } from './testdata/naive-temporal.ts';
-import { range, several } from './testdata/random-choice.ts';
+import { randomList, range } from './testdata/random-choice.ts';
 
 const LASSO_LENGTH = 6;
 const CASES_PER_SEED = 60;
@@ -35,7 +35,7 @@ test.each(range(1, 8))('random formulas under random fairness, seed %i', async (
   for (let index = 0; index < CASES_PER_SEED; index++) {
     const graph = randomGraph(rng);
     const assumed = and([
-      ...several(rng, 0, 4, () => randomFairness(rng, graph)),
+      ...randomList(rng, 0, 4, () => randomFairness(rng, graph)),
       ...(index % 4 === 0 ? [randomFormula(rng, graph, rng.nextInt(2))] : []),
     ]);
     const property = randomFormula(rng, graph, rng.nextInt(3));
@@ -49,7 +49,7 @@ test.each(range(1, 8))('random formulas under random fairness, seed %i', async (
     verdicts.add(verdict);
 
     if (verdict === 'violated') {
-      // The counterexample is its own proof, even if it is longer than the enumerated lassos.
+      // The counterexample is verified directly, even if it is longer than the enumerated lassos.
       const lasso = lassoOf(counterexample!);
       expect(isBehaviorOf(graph, lasso), context).toBe(true);
       expect(satisfies(lasso, property), context).toBe(false);

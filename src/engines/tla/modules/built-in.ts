@@ -1,11 +1,10 @@
 /**
- * The operators that the evaluator implements. Everything else that a standard or community module offers is defined in
- * TLA+ by `library`. A module with a text of its own and one of these names gets the operator from here too, since TLC
- * replaces them in the same way: the texts only describe them.
+ * The operators that the evaluator implements natively. `library` defines all other operators of the standard and
+ * community modules in TLA+. As in TLC, these also override the definitions in a user-supplied copy of the module.
  */
 import type { BuiltIn } from '../syntax/syntax-tree.ts';
 
-/** One digit a parameter: 0 takes a value, n an operator with n parameters. */
+/** One digit per parameter: 0 for a value, n for an operator of arity n. */
 const OPERATORS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   Naturals: {
     Nat: '',
@@ -98,7 +97,7 @@ export function builtInOperators(module: string): ReadonlyMap<string, BuiltIn> {
   return BUILT_IN.get(module) ?? new Map();
 }
 
-/** Names of the modules that define an operator, to say what to extend: "+" is in Naturals. */
+/** The modules that have a built-in operator of this name, for EXTENDS hints: "+" is in Naturals. */
 export function modulesWithBuiltIn(name: string): readonly string[] {
   return [...BUILT_IN].flatMap(([module, operators]) =>
     operators.has(name) && module !== 'BuiltInFolds' ? [module] : [],

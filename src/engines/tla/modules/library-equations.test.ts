@@ -22,7 +22,7 @@ function verdictOn(module: string, equation: string): string {
   return new SpecificationCheck(specification, LIMITS).run(stepBudget(1_000_000)).verdict;
 }
 
-describe('the library computes', () => {
+describe('library operators satisfy their equations', () => {
   it.each([...groupBy(EQUATIONS, ({ module }) => module)])('%s', (module, equations) => {
     const wrong = equations.filter(({ equation }) => verdictOn(module, equation) !== 'holds');
     expect(wrong).toEqual([]);

@@ -46,7 +46,7 @@ describe('every module of the library can be extended', () => {
   });
 });
 
-it('gives way to what a specification defines itself', () => {
+it('a specification may redefine a library operator', () => {
   const text = '---- MODULE M ----\nEXTENDS SequencesExt\nMax(S) == CHOOSE m \\in S : \\A n \\in S : n <= m\n====';
   expect(linkSpecification({ root: { name: 'M', text }, textOf: () => undefined }).problems).toEqual([]);
 });

@@ -1,6 +1,6 @@
 /**
- * Modules that every specification can extend. `built-in.ts` has the operators that the evaluator implements itself;
- * the rest is defined in TLA+ here, so that it can be computed: no search through Seq(S) where a recursion will do.
+ * The bundled standard and community modules. `built-in.ts` lists the natively implemented operators. The rest are
+ * defined here in executable TLA+, using recursion instead of a search through Seq(S), for example.
  */
 import { modulesWithBuiltIn } from './built-in.ts';
 import { NUMBERS } from './library/numbers.ts';
@@ -12,7 +12,7 @@ import { TOOLS } from './library/tools.ts';
 const { Bags = '', ...COMMUNITY_SETS } = SETS_AND_FUNCTIONS;
 const { TLCExt = '', ...COMMUNITY_TOOLS } = TOOLS;
 
-/** Modules that come with every checker, so nobody needs a text of his own. */
+/** The standard modules, which cannot be replaced by user-supplied modules. */
 const STANDARD: Readonly<Record<string, string>> = {
   Naturals: '',
   Integers: 'EXTENDS Naturals',
@@ -35,7 +35,7 @@ const COMMUNITY: Readonly<Record<string, string>> = {
   ...COMMUNITY_TOOLS,
 };
 
-/** Modules with theorems, which are for provers, and what they extend. */
+/** Theorem modules, which only matter to provers, and the modules that they extend. */
 const THEOREMS: Readonly<Record<string, string>> = {
   FiniteSetTheorems: 'FiniteSets, Sequences, Integers',
   SequenceTheorems: 'Sequences, Integers, WellFoundedInduction, Functions',
@@ -58,18 +58,18 @@ export function libraryText(name: string): string | undefined {
   return body === undefined ? undefined : `---- MODULE ${name} ----\n${body}\n====`;
 }
 
-/** How many arguments the operator of a module takes that is defined in TLA+ here. */
+/** The arity of an operator that a library module defines in TLA+. */
 export function arityIn(module: string, name: string): number | undefined {
   const parameters = new RegExp(`^${name.replace(/\W/g, '\\$&')}(?:\\((.*)\\))? ==`, 'm').exec(
     libraryText(module) ?? '',
   );
   if (parameters === null) return undefined;
-  // Op(_, _) is one.
+  // Op(_, _) counts as one parameter.
   const [, list = ''] = parameters;
   return list === '' ? 0 : list.replace(/\([^)]*\)/g, '').split(',').length;
 }
 
-/** Names of the modules that define an operator, to say what to extend: Max is in FiniteSetsExt. */
+/** The modules that define an operator, for EXTENDS hints: Max is in FiniteSetsExt. */
 export function modulesDefining(name: string): readonly string[] {
   const start = new RegExp(`^${name.replace(/\W/g, '\\$&')}(?:\\(.*\\)|\\[.*\\])? ==`, 'm');
   const texts = Object.entries({ ...STANDARD, ...COMMUNITY });

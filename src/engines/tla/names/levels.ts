@@ -1,5 +1,5 @@
-/** Levels (Specifying Systems, section 17.2) as numbers, and the level of an expression whose names are linked. */
-import { partsOf } from '../syntax/parts.ts';
+/** Levels (Specifying Systems, section 17.2) as numbers, and level computation for resolved expressions. */
+import { childrenOf } from '../syntax/children.ts';
 import type { Declaration, Definition, Expression, Level, Parameter } from '../syntax/syntax-tree.ts';
 
 export const CONSTANT = 0;
@@ -9,7 +9,7 @@ export const TEMPORAL = 3;
 
 const LEVELS: readonly Level[] = ['constant', 'state', 'action', 'temporal'];
 
-export function levelNamed(level: number): Level {
+export function levelName(level: number): Level {
   return LEVELS[level] ?? 'temporal';
 }
 
@@ -17,11 +17,11 @@ function levelNumber(level: Level): number {
   return LEVELS.indexOf(level);
 }
 
-/** What an expression depends on; a definition counts as what it was found to be. */
+/** The level of an expression. A referenced definition contributes its recorded level. */
 export function levelOf(expression: Expression): number {
   let level = ownLevel(expression);
   if (expression.kind === 'unary' && expression.operator === 'ENABLED') return STATE;
-  for (const part of partsOf(expression)) {
+  for (const part of childrenOf(expression)) {
     if (level === TEMPORAL) return level;
     level = Math.max(level, levelOf(part));
   }
@@ -54,9 +54,9 @@ export function levelOfDeclaration(to: Declaration | undefined): number {
   return to?.kind === 'definition' ? levelNumber(to.level) : CONSTANT;
 }
 
-/** A definition that no text has as such: made of an argument, a statement with a name or a LAMBDA. */
-export function definitionNamed(name: string, body: Expression, parameters: readonly Parameter[] = []): Definition {
-  const level = levelNamed(levelOf(body));
+/** Creates a synthetic definition from an argument, a named statement or a LAMBDA. */
+export function syntheticDefinition(name: string, body: Expression, parameters: readonly Parameter[] = []): Definition {
+  const level = levelName(levelOf(body));
   const flags = { local: true, isFunction: false, isRecursive: false };
   return { kind: 'definition', at: body.at, name, parameters, body, ...flags, level };
 }

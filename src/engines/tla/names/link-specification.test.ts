@@ -7,63 +7,63 @@ import {
 import { positionOf } from '../syntax/source.ts';
 import { outline } from '../testdata/outline.ts';
 import { LOCK } from '../testdata/specifications.ts';
-import { type LinkedSpecification, linkSpecification } from './link-specification.ts';
+import { linkSpecification, type ResolvedSpecification } from './link-specification.ts';
 import type { Specification } from './specification.ts';
 
-function link(
+function resolve(
   text: string,
   configuration?: string | ConfigurationArguments,
   others: Readonly<Record<string, string>> = {},
-): LinkedSpecification {
-  const whole = text.startsWith('----') ? text : `---- MODULE M ----\n${text}\n====`;
-  const read =
+): ResolvedSpecification {
+  const source = text.startsWith('----') ? text : `---- MODULE M ----\n${text}\n====`;
+  const parsed =
     typeof configuration === 'string'
       ? parseConfiguration({ name: 'M.cfg', text: configuration })
       : configuration && configurationFromArguments(configuration);
-  expect(read?.problems ?? []).toEqual([]);
+  expect(parsed?.problems ?? []).toEqual([]);
   return linkSpecification({
-    root: { name: 'M', text: whole },
+    root: { name: 'M', text: source },
     textOf: (name) => others[name] && `---- MODULE ${name} ----\n${others[name]}\n====`,
-    ...(read?.configuration === undefined ? {} : { configuration: read.configuration }),
+    ...(parsed?.configuration === undefined ? {} : { configuration: parsed.configuration }),
   });
 }
 
-function specificationOf(...given: Parameters<typeof link>): Specification {
-  const { specification, problems } = link(...given);
+function specificationOf(...args: Parameters<typeof resolve>): Specification {
+  const { specification, problems } = resolve(...args);
   if (specification === undefined) throw new Error(JSON.stringify(problems.map(({ message }) => message)));
   return specification;
 }
 
-function problemsOf(...given: Parameters<typeof link>): string[] {
-  return link(...given).problems.map(
+function problemsOf(...args: Parameters<typeof resolve>): string[] {
+  return resolve(...args).problems.map(
     ({ at, message, expected, nextStep }) =>
       `${positionOf(at).line - 1}: ${[message, expected, nextStep].filter((part) => part !== undefined).join('; ')}`,
   );
 }
 
-/** What the definition says, with all that it names put in. */
-function meaningOf({ definitions }: Specification, name: string): string {
+/** The outline of a definition's body after name resolution. */
+function outlineOf({ definitions }: Specification, name: string): string {
   const definition = definitions.get(name);
   return definition === undefined ? 'missing' : outline(definition.body);
 }
 
-describe('names that nothing bears', () => {
+describe('undefined names', () => {
   it.each([
     ['VARIABLE holder\nInit == hodler = 1', '2: "hodler" is not defined; Did you mean holder?'],
-    ['A == Len(<<>>)', '1: "Len" is not defined; It is in Sequences: add EXTENDS Sequences.'],
-    ['A == Max({1, 2})', '1: "Max" is not defined; It is in FiniteSetsExt: add EXTENDS FiniteSetsExt.'],
+    ['A == Len(<<>>)', '1: "Len" is not defined; It is defined in Sequences: add EXTENDS Sequences.'],
+    ['A == Max({1, 2})', '1: "Max" is not defined; It is defined in FiniteSetsExt: add EXTENDS FiniteSetsExt.'],
     [
       'A == B\nB == 1',
       '1: "B" is not defined; a definition before its use; Line 3 defines it: move it up, or declare it RECURSIVE.',
     ],
     [
       'A == NULL',
-      '1: "NULL" is not defined; TLA+ has no such value: declare CONSTANT NULL and set it to a value of its own, NULL = NULL.',
+      '1: "NULL" is not defined; TLA+ has no null value: declare CONSTANT NULL and make it a model value with NULL = NULL.',
     ],
     ['A == TRUE && FALSE', '1: "&&" is not defined; "and" is written "/\\".'],
     [
       'EXTENDS Missing',
-      '1: there is no module Missing; a standard or community module, or one whose text is given too',
+      '1: module Missing was not found; a standard or community module, or a module that is passed with the specification',
     ],
   ])('%s', (text, problem) => {
     expect(problemsOf(text)).toEqual([problem]);
@@ -72,32 +72,29 @@ describe('names that nothing bears', () => {
 
 describe('levels', () => {
   it.each([
-    ["VARIABLE x\nA == x''", '2: found an expression about one step; an expression about one state, without primes'],
-    ['VARIABLE x\nASSUME x = 1', '2: found "x", an expression about one state, without primes; a constant'],
-    [
-      "VARIABLE x\nNext(a) == a' = 1\nA == Next(x')",
-      '3: found an expression about one step; an expression about one state, without primes',
-    ],
+    ["VARIABLE x\nA == x''", '2: found an action; a state expression without primes'],
+    ['VARIABLE x\nASSUME x = 1', '2: found "x", a state expression without primes; a constant'],
+    ["VARIABLE x\nNext(a) == a' = 1\nA == Next(x')", '3: found an action; a state expression without primes'],
     [
       "VARIABLE x\nA == [](x' = x)",
-      '2: found an action where a formula about states or behaviours stands; [A]_v, with the variables v that A is about',
+      '2: found an action where a state predicate or temporal formula is required; [A]_v, where v lists the variables of A',
     ],
-    ['VARIABLE x\nA == {[](x = 1)}', '2: found a temporal formula; an expression about one step'],
+    ['VARIABLE x\nA == {[](x = 1)}', '2: found a temporal formula; an action'],
   ])('%s', (text, problem) => {
     expect(problemsOf(text)).toEqual([problem]);
   });
 
-  it('hold for what is checked', () => {
+  it('are enforced for the formulas of the configuration', () => {
     const text = "VARIABLE x\nInit == x = 1\nNext == x' = 1";
     expect(problemsOf(text, { init: 'Init', next: 'Next', invariants: ['Next'] })).toEqual([
-      '0: found "Next", an expression about one step; an expression about one state, without primes',
+      '0: found "Next", an action; a state expression without primes',
     ]);
   });
 });
 
-it('refuses a second meaning for a name, and a wrong number of arguments', () => {
+it('rejects a redefined name and a wrong number of arguments', () => {
   expect(problemsOf('VARIABLE x\nA == \\E x \\in {1} : x = 1\nB(a, b) == a\nC == B(1)')).toEqual([
-    '2: "x" already has a meaning here: the variable of line 2; a name of its own for each thing; TLA+ has no shadowing',
+    '2: "x" is already defined: the variable on line 2; a unique name, because TLA+ has no shadowing',
     '4: "B" is used with one argument; 2 arguments',
   ]);
 });
@@ -106,7 +103,7 @@ describe('instances', () => {
   const Queue =
     "EXTENDS Naturals, Sequences\nCONSTANT Most\nVARIABLE items\nIsFull == Len(items) >= Most\nPut(e) == ~IsFull /\\ items' = Append(items, e)";
 
-  it('bring definitions with the substitutions done', () => {
+  it('import definitions with the substitutions applied', () => {
     const text = 'VARIABLE log\nQ == INSTANCE Queue WITH items <- log, Most <- 3\nA == Q!Put("a")';
     const { definitions } = specificationOf(text, {}, { Queue });
     const use = definitions.get('A')?.body;
@@ -115,9 +112,9 @@ describe('instances', () => {
     expect(put && outline(put.body)).toBe("(~(IsFull) /\\ (log' = Append(log, e)))");
   });
 
-  it('want a value for every constant and variable', () => {
+  it('require a substitution for every constant and variable', () => {
     expect(problemsOf('VARIABLE items\nQ == INSTANCE Queue', {}, { Queue })).toEqual([
-      '2: nothing stands for the constant "Most" of Queue; WITH Most <- expression, or a constant or variable of the same name here',
+      '2: missing substitution for the constant "Most" of Queue; WITH Most <- expression, or a constant or variable of the same name here',
     ]);
   });
 });
@@ -126,8 +123,8 @@ describe('a configuration', () => {
   const text =
     'EXTENDS Naturals\nCONSTANTS N, S\nVARIABLE x\nSmall == 0 .. 9\nInit == x \\in S /\\ N \\in Nat\nNext == UNCHANGED x';
 
-  it('puts values and definitions in the place of names', () => {
-    const { definitions, checked, appearance } = specificationOf(
+  it('overrides names with values and definitions', () => {
+    const { definitions, checked, internOrder } = specificationOf(
       text,
       'CONSTANTS N = 2  S = {b, a}  Nat <- Small\nINIT Init NEXT Next\nCHECK_DEADLOCK FALSE',
     );
@@ -142,10 +139,10 @@ describe('a configuration', () => {
     }
     expect(Object.fromEntries(names)).toEqual({ S: 'set(b, a)', Nat: '..(0, 9)' });
     expect(checked).toMatchObject({ behavior: { kind: 'init-next' }, checkDeadlock: false });
-    expect(appearance.indexOf('b')).toBeLessThan(appearance.indexOf('a'));
+    expect(internOrder.indexOf('b')).toBeLessThan(internOrder.indexOf('a'));
   });
 
-  it('says the same as arguments, where any expression may stand', () => {
+  it('can be passed as arguments, which accept any expression', () => {
     const { checked } = specificationOf(text, {
       constants: { N: '1 + 1', S: '{b, a}', Nat: 'Small' },
       init: 'Init',
@@ -155,7 +152,7 @@ describe('a configuration', () => {
     expect(checked.invariants.map(({ name, body }) => `${name}: ${outline(body)}`)).toEqual(['x \\in S: (x \\in S)']);
   });
 
-  it('takes Small <- TRUE like Small = TRUE, as TLC does', () => {
+  it('treats Small <- TRUE like Small = TRUE, as TLC does', () => {
     const settings = 'CONSTANTS N = 2  S = {1}  Small <- TRUE\nINIT Init NEXT Next';
     const body = specificationOf(text.replace('N \\in Nat', 'Small'), settings).definitions.get('Init')?.body;
     const replaced = body?.kind === 'and' ? body.items.at(-1) : undefined;
@@ -171,13 +168,13 @@ describe('a configuration', () => {
     ]);
   });
 
-  it('points to a keyword that it does not have', () => {
+  it('reports an unknown keyword', () => {
     const [problem] = parseConfiguration({ name: 'M.cfg', text: 'INVARIENT Inv' }).problems;
     expect(problem?.message).toBe('found "INVARIENT"');
   });
 });
 
-it('checks Spec where nothing else is asked', () => {
+it('uses Spec as the behavior and lists the variables in declaration order', () => {
   const { checked, variables } = specificationOf(LOCK, {
     constants: { Client: '{c1, c2}', None: 'None' },
     specification: 'Spec',
@@ -186,7 +183,7 @@ it('checks Spec where nothing else is asked', () => {
   expect(variables.map(({ name }) => name)).toEqual(['holder', 'waiting']);
 });
 
-it('knows which definitions reach themselves', () => {
+it('detects recursive definitions', () => {
   const text =
     'EXTENDS Naturals\nRECURSIVE Even(_)\nOdd(n) == n # 0 /\\ Even(n - 1)\nEven(n) == n = 0 \\/ Odd(n - 1)\nA == Even(3)\nf[n \\in Nat] == IF n = 0 THEN 0 ELSE f[n - 1]';
   const { definitions } = specificationOf(text, {});
@@ -195,10 +192,10 @@ it('knows which definitions reach themselves', () => {
     'Even',
     'f',
   ]);
-  expect(meaningOf(specificationOf(text, {}), 'A')).toBe('Even(3)');
+  expect(outlineOf(specificationOf(text, {}), 'A')).toBe('Even(3)');
 });
 
-it('leaves the definition of an instance as it is when its name is replaced', () => {
+it('does not apply an override to a qualified reference into an instance', () => {
   const Rule = 'May(n) == n = 1\nMust(n) == May(n)';
   const text = 'EXTENDS Rule\nR == INSTANCE Rule\nNewMay(n) == R!May(n) \\/ n = 2\nA == May(2)';
   const { definitions } = specificationOf(text, { constants: { May: 'NewMay' } }, { Rule });

@@ -1,19 +1,19 @@
 /**
- * The CONSTANT section of a configuration: values of constants and overrides of definitions. As in TLC, an override
- * replaces a definition wherever it is used; `Op <- [M] Other` only says in which module to look Op up.
+ * The CONSTANT section of a configuration: constant values and definition overrides. As in TLC, an override replaces a
+ * definition wherever it is used; `Op <- [M] Other` only selects the module in which Op is looked up.
  */
 import { closestName } from '../../../kernel/closest-name.ts';
 import type { Configuration, Setting } from '../configuration/configuration.ts';
 import { builtInOperators } from '../modules/built-in.ts';
 import { isStandard } from '../modules/library.ts';
-import { partsOf } from '../syntax/parts.ts';
+import { childrenOf } from '../syntax/children.ts';
 import type { Problem } from '../syntax/problem.ts';
 import type { Constant, Declaration, Expression, ModelValue, Name } from '../syntax/syntax-tree.ts';
-import { definitionNamed, STATE, TEMPORAL } from './levels.ts';
-import type { ModuleLinker } from './link-module.ts';
-import { aritiesOf, linkArgument } from './link-name.ts';
-import type { Linking } from './linking.ts';
-import type { Entry, LinkedModule } from './scope.ts';
+import { STATE, syntheticDefinition, TEMPORAL } from './levels.ts';
+import type { ModuleResolver } from './resolve-module.ts';
+import { aritiesOf, resolveArgument } from './resolve-name.ts';
+import type { ResolverContext } from './resolver-context.ts';
+import type { Entry, ResolvedModule } from './scope.ts';
 
 interface Override {
   readonly setting: Setting;
@@ -22,34 +22,34 @@ interface Override {
 }
 
 export class Overrides {
-  /** Settings without effect. */
+  /** Warnings for settings that have no effect. */
   readonly warnings: Problem[] = [];
   readonly #overrides = new Map<Declaration, Override>();
   /** Constants that need no setting. */
   readonly #defaults = new Map<Declaration, Declaration>();
   readonly #modelValues = new Map<string, ModelValue>();
-  readonly #linker: ModuleLinker;
-  readonly #linking: Linking;
-  readonly #root: LinkedModule;
+  readonly #resolver: ModuleResolver;
+  readonly #context: ResolverContext;
+  readonly #root: ResolvedModule;
 
-  /** Links the settings at the end of the root module; errors are added to `linking.problems`. */
-  constructor(linker: ModuleLinker, linking: Linking, root: LinkedModule, { constants }: Configuration) {
-    this.#linker = linker;
-    this.#linking = linking;
+  /** Resolves the settings in the scope of the root module. Errors are added to `context.problems`. */
+  constructor(resolver: ModuleResolver, context: ResolverContext, root: ResolvedModule, { constants }: Configuration) {
+    this.#resolver = resolver;
+    this.#context = context;
     this.#root = root;
     const unknown: Setting[] = [];
     for (const setting of constants) {
       // TLC accepts a value for an unknown name, and configurations that serve several modules rely on that.
-      if (isFileValue(setting) && setting.module === undefined && linking.scope.find(setting.name) === undefined)
+      if (isFileValue(setting) && setting.module === undefined && context.scope.find(setting.name) === undefined)
         unknown.push(setting);
       else this.#add(setting);
     }
-    for (const setting of unknown) this.#warnOfUnknown(setting);
-    for (const [replaced, { setting }] of this.#overrides) this.#refuseCycle(replaced, setting);
+    for (const setting of unknown) this.#warnUnknown(setting);
+    for (const [replaced, { setting }] of this.#overrides) this.#rejectCycle(replaced, setting);
     this.#requireValues();
   }
 
-  /** The declaration that a linked name means after all overrides, which are marked as used. */
+  /** The declaration that a resolved name refers to after all overrides. Marks those overrides as used. */
   resolve({ to, path }: Pick<Name, 'to' | 'path'>): Declaration | undefined {
     if (to === undefined) return undefined;
     const override = this.#overrideOf(to);
@@ -60,7 +60,7 @@ export class Overrides {
     return this.resolve({ to: override.to, path: pathOf(override.setting) });
   }
 
-  /** Call this after settling everything that is checked, and before settling anything else. */
+  /** Call this after finalizing the checked formulas and before finalizing any other definition. */
   checkUses(): void {
     for (const [replaced, { setting, to, isUsed }] of this.#overrides) {
       const { name, at } = setting;
@@ -71,7 +71,7 @@ export class Overrides {
           message: `the override of ${name} has no effect, because nothing that is checked uses ${name}`,
         });
       if (isUsed && to.kind === 'definition' && to.isRecursive && to.parameters.length === 0 && !to.isFunction)
-        this.#linking.problems.push({
+        this.#context.problems.push({
           at,
           message: `the replacement of ${name} is defined in terms of itself once ${name} is replaced everywhere`,
           expected: `a replacement that does not use ${name}`,
@@ -84,7 +84,7 @@ export class Overrides {
   }
 
   #originalOf(to: Declaration): Declaration {
-    return (to.kind === 'definition' ? this.#linker.instances.originals.get(to) : undefined) ?? to;
+    return (to.kind === 'definition' ? this.#resolver.instances.originals.get(to) : undefined) ?? to;
   }
 
   #add(setting: Setting): void {
@@ -92,7 +92,7 @@ export class Overrides {
     if (replaced === undefined) return;
     const { name, value, kind } = setting;
     if (kind === 'value') this.#setModelValues(setting, value);
-    linkArgument(this.#linking, value, aritiesOf(replaced).length, kind === 'value' ? STATE : TEMPORAL);
+    resolveArgument(this.#context, value, aritiesOf(replaced).length, kind === 'value' ? STATE : TEMPORAL);
     const earlier = this.#overrides.get(replaced);
     if (earlier !== undefined)
       this.warnings.push({ at: earlier.setting.at, message: `${name} is set twice, so the first setting is ignored` });
@@ -101,67 +101,70 @@ export class Overrides {
 
   #findReplaced(setting: Setting): Declaration | undefined {
     const { name, module, at } = setting;
-    const refuse = (problem: Omit<Problem, 'at'>): undefined => void this.#linking.problems.push({ at, ...problem });
-    const scope = module === undefined ? this.#linking.scope : this.#linker.moduleInUse(module, at)?.scope;
+    const reject = (problem: Omit<Problem, 'at'>): undefined => void this.#context.problems.push({ at, ...problem });
+    const scope = module === undefined ? this.#context.scope : this.#resolver.findImported(module, at)?.scope;
     if (scope === undefined)
-      return refuse({
+      return reject({
         message: `the override of ${name} names the module ${module}, which the specification does not use`,
         expected: 'a module that is extended or instantiated',
       });
     // TLC's standard modules import Naturals; ours are built in.
     const imported = module !== undefined && isStandard(module) ? builtInOperators('Naturals').get(name) : undefined;
-    const found: Entry | undefined = scope.find(name) ?? imported;
+    const entry: Entry | undefined = scope.find(name) ?? imported;
     const expected = 'a constant of the specification, or an operator';
-    if (found === undefined) {
+    if (entry === undefined) {
       const closest = closestName(name, [...scope.names()]);
-      const message = `nothing is called "${name}"${module === undefined ? '' : ` in ${module}`}`;
-      return refuse({ message, expected, ...(closest !== undefined && { nextStep: `Did you mean ${closest}?` }) });
+      const message = `"${name}" is not defined${module === undefined ? '' : ` in ${module}`}`;
+      return reject({ message, expected, ...(closest !== undefined && { nextStep: `Did you mean ${closest}?` }) });
     }
-    if (found.kind === 'instance' || found.kind === 'variable')
-      return refuse({ message: `"${name}" is no constant but the ${found.kind}`, expected });
-    if (found.kind === 'constant' && !this.#root.declared.includes(found))
-      return refuse({
+    if (entry.kind === 'instance' || entry.kind === 'variable')
+      return reject({
+        message: `"${name}" is ${entry.kind === 'instance' ? 'an instance' : 'a variable'}, not a constant`,
+        expected,
+      });
+    if (entry.kind === 'constant' && !this.#root.declared.includes(entry))
+      return reject({
         message: `the constant ${name} of ${module} cannot be set, because INSTANCE substitutes it`,
         nextStep: `Change the substitution: INSTANCE ${module} WITH ${name} <- ….`,
       });
-    return module === undefined ? found : this.#originalOf(found);
+    return module === undefined ? entry : this.#originalOf(entry);
   }
 
   /**
-   * Links the names in {s1, s2} to model values. In an argument, only undefined names are model values, and the name
-   * that is being set: NULL = NULL.
+   * Resolves the names in {s1, s2} to model values. In a tool argument, only undefined names and the name being set
+   * (NULL = NULL) are model values.
    */
   #setModelValues(setting: Setting, expression: Expression): void {
     if (expression.kind === 'name' && expression.arguments.length === 0 && expression.path.length === 0) {
       const { name } = expression;
-      const meaning = this.#linking.scope.find(name);
-      const isItself = name === setting.name && (meaning?.kind === 'constant' || expression === setting.value);
-      if (isFileValue(setting) || meaning === undefined || isItself) {
+      const entry = this.#context.scope.find(name);
+      const isItself = name === setting.name && (entry?.kind === 'constant' || expression === setting.value);
+      if (isFileValue(setting) || entry === undefined || isItself) {
         const modelValue: ModelValue = this.#modelValues.get(name) ?? { kind: 'model-value', name };
         this.#modelValues.set(name, modelValue);
         expression.to = modelValue;
       }
     }
-    for (const part of partsOf(expression)) this.#setModelValues(setting, part);
+    for (const part of childrenOf(expression)) this.#setModelValues(setting, part);
   }
 
-  #warnOfUnknown({ name, value, at }: Setting): void {
+  #warnUnknown({ name, value, at }: Setting): void {
     // s1 = s1 declares a model value that another setting uses.
     if (value.kind === 'name' && value.name === name && this.#modelValues.has(name)) return;
-    const closest = closestName(name, [...this.#linking.scope.names()]);
+    const closest = closestName(name, [...this.#context.scope.names()]);
     // Any short name is close to an operator such as +.
     const hint = closest === undefined || name.length < 3 ? '' : ` (did you mean ${closest}?)`;
     const message = `the value of ${name} is ignored, because the specification has no such name${hint}`;
     this.warnings.push({ at, message });
   }
 
-  #refuseCycle(replaced: Declaration, setting: Setting): void {
+  #rejectCycle(replaced: Declaration, setting: Setting): void {
     const chain: Override[] = [];
     for (let each = this.#overrideOf(replaced); each !== undefined; each = this.#overrideOf(each.to)) {
       if (chain.includes(each)) {
         const names = [...chain, each].map((override) => override.setting.name).join(' <- ');
         const message = `the overrides form a cycle: ${names}`;
-        this.#linking.problems.push({ at: setting.at, message, expected: 'a replacement with a name of its own' });
+        this.#context.problems.push({ at: setting.at, message, expected: 'a replacement with a different name' });
         this.#overrides.delete(replaced);
         return;
       }
@@ -174,17 +177,17 @@ export class Overrides {
     const missing: Constant[] = [];
     for (const constant of this.#root.declared) {
       if (constant.kind === 'variable' || this.#overrides.has(constant)) continue;
-      // The translation of PlusCal declares it for variables without a value.
+      // The PlusCal translation declares this constant for uninitialized variables.
       if (constant.name === 'defaultInitValue')
         this.#defaults.set(constant, { kind: 'model-value', name: constant.name });
       else missing.push(constant);
     }
     const [first] = missing;
-    if (first !== undefined) this.#linking.problems.push(missingValues(first, missing));
+    if (first !== undefined) this.#context.problems.push(missingValues(first, missing));
   }
 }
 
-/** A setting given as an argument has no text besides its value. */
+/** A setting from a tool argument has no source text other than its value. */
 function isFileValue({ at, value, kind }: Setting): boolean {
   return kind === 'value' && at !== value.at;
 }
@@ -196,7 +199,9 @@ function pathOf({ value }: Setting): Name['path'] {
 /** The declaration that `value` names, or else a new definition with `value` as its body. */
 function declarationOf(name: string, value: Expression): Declaration {
   if (value.kind === 'name' && value.arguments.length === 0 && value.to !== undefined) return value.to;
-  return value.kind === 'lambda' ? definitionNamed(name, value.body, value.parameters) : definitionNamed(name, value);
+  return value.kind === 'lambda'
+    ? syntheticDefinition(name, value.body, value.parameters)
+    : syntheticDefinition(name, value);
 }
 
 function missingValues({ at, name, arity }: Constant, all: readonly Constant[]): Problem {
@@ -209,6 +214,6 @@ function missingValues({ at, name, arity }: Constant, all: readonly Constant[]):
     at,
     message,
     expected: `a value for ${isOne ? 'it' : 'each'}, such as ${name} = 3`,
-    nextStep: `Give it as constants={"${name}":"3"}, on the command line as --constant ${name}=3, or in a configuration.`,
+    nextStep: `Pass it as constants={"${name}":"3"}, on the command line as --constant ${name}=3, or in a configuration.`,
   };
 }

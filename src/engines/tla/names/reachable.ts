@@ -1,15 +1,15 @@
-/** Walks over a linked expression and the definitions that it uses. */
-import { partsOf } from '../syntax/parts.ts';
+/** Traverses a resolved expression and the definitions that it uses. */
+import { childrenOf } from '../syntax/children.ts';
 import type { Declaration, Expression } from '../syntax/syntax-tree.ts';
 
 /** The expression, its subexpressions, and those of every definition that it uses, directly or not. */
 export function reachableExpressions(expression: Expression): readonly Expression[] {
-  const found = new Set([expression]);
-  for (const each of found) {
-    if (each.kind === 'name' && each.to?.kind === 'definition') found.add(each.to.body);
-    for (const part of partsOf(each)) found.add(part);
+  const reached = new Set([expression]);
+  for (const each of reached) {
+    if (each.kind === 'name' && each.to?.kind === 'definition') reached.add(each.to.body);
+    for (const part of childrenOf(each)) reached.add(part);
   }
-  return [...found];
+  return [...reached];
 }
 
 /** Every declaration that the expression names, directly or through definitions. */

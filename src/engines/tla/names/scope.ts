@@ -1,27 +1,27 @@
-/** What each name means at the place that is being linked. */
-import type { Place } from '../syntax/source.ts';
+/** Symbol tables for name resolution. */
+import type { Span } from '../syntax/source.ts';
 import type { Assumption, Constant, Declaration, Instance, Variable } from '../syntax/syntax-tree.ts';
 import type { Instantiation } from './instantiate.ts';
 
 export type Entry = Declaration | InstanceEntry;
 
-/** A named instance: what I!Op is looked up in. */
+/** A named instance, in which I!Op is looked up. */
 export interface InstanceEntry {
   readonly kind: 'instance';
   readonly instance: Instance;
-  readonly module: LinkedModule;
-  /** Through which its definitions go, one after another: more than one for an instance inside an instance. */
+  readonly module: ResolvedModule;
+  /** The instantiations to apply to its definitions, in order. A nested instance has several. */
   readonly instantiations: readonly Instantiation[];
 }
 
-export interface LinkedModule {
+export interface ResolvedModule {
   readonly name: string;
-  /** What EXTENDS and INSTANCE bring: everything that is not LOCAL. */
+  /** The names that EXTENDS and INSTANCE import: everything that is not LOCAL. */
   readonly exports: ReadonlyMap<string, Entry>;
-  /** Its constants and variables, and those of the modules that it extends: what an INSTANCE replaces. */
+  /** The constants and variables that an INSTANCE substitutes, including those of extended modules. */
   readonly declared: readonly (Constant | Variable)[];
   readonly assumptions: readonly Assumption[];
-  /** What names mean inside it. */
+  /** All names visible inside the module. */
   readonly scope: Scope;
 }
 
@@ -44,7 +44,7 @@ export class Scope {
     this.#entries.set(name, entry);
   }
 
-  /** Leaves a part of an expression in which names meant something else: gives them back what `find` told before. */
+  /** Leaves a nested scope by restoring the entries that `find` returned before it was entered. */
   restore(earlier: readonly (readonly [name: string, entry: Entry | undefined])[]): void {
     for (const [name, entry] of earlier) {
       if (entry === undefined) this.#entries.delete(name);
@@ -53,7 +53,7 @@ export class Scope {
   }
 }
 
-export function placeOfEntry(entry: Entry): Place | undefined {
+export function spanOfEntry(entry: Entry): Span | undefined {
   if (entry.kind === 'instance') return entry.instance.at;
   return 'at' in entry ? entry.at : undefined;
 }

@@ -2,13 +2,13 @@
  * Finds variables that are missing from the subscript of [][Next]_v. The formula lets them change arbitrarily in steps
  * that leave v unchanged, but the search, like TLC's, takes only the steps of Next.
  */
-import { partsOf } from '../syntax/parts.ts';
+import { childrenOf } from '../syntax/children.ts';
 import type { Problem } from '../syntax/problem.ts';
 import type { Definition, Expression, Variable } from '../syntax/syntax-tree.ts';
 import { reachableFrom } from './reachable.ts';
-import type { Checked } from './specification.ts';
+import type { CheckedFormulas } from './specification.ts';
 
-export function subscriptWarnings({ behavior }: Checked, variables: readonly Variable[]): Problem[] {
+export function subscriptWarnings({ behavior }: CheckedFormulas, variables: readonly Variable[]): Problem[] {
   const subscript = behavior?.kind === 'formula' ? subscriptIn(behavior.formula.body, new Set()) : undefined;
   if (subscript === undefined) return [];
   const named = reachableFrom(subscript.expression);
@@ -23,7 +23,7 @@ export function subscriptWarnings({ behavior }: Checked, variables: readonly Var
 
 interface Subscript {
   readonly expression: Expression;
-  /** Arguments of the definitions on the way to it. */
+  /** The arguments of the definitions that were expanded to reach the subscript. */
   readonly arguments: readonly Expression[];
 }
 
@@ -32,7 +32,7 @@ function subscriptIn(formula: Expression, seen: Set<Definition>): Subscript | un
     return { expression: formula.operand.subscript, arguments: [] };
   if (formula.kind === 'let') return subscriptIn(formula.body, seen);
   if (formula.kind === 'and')
-    return partsOf(formula)
+    return childrenOf(formula)
       .map((part) => subscriptIn(part, seen))
       .find((each) => each !== undefined);
   if (formula.kind !== 'name' || formula.to?.kind !== 'definition' || seen.has(formula.to)) return undefined;

@@ -1,6 +1,6 @@
 /**
- * Labels cut an algorithm into steps. Where the rules of PlusCal demand one and none was written, one is added: before
- * a `while`, behind what jumps, and before a second assignment to one variable in a step.
+ * Adds missing labels, which divide an algorithm into atomic steps. PlusCal requires a label before a `while`, after a
+ * jump, and before a second assignment to the same variable in a step.
  */
 import { ProblemError } from '../syntax/problem.ts';
 import {
@@ -14,73 +14,73 @@ import {
   withInnerBodies,
 } from './algorithm.ts';
 
-export interface Labelled {
+export interface LabeledAlgorithm {
   readonly algorithm: Algorithm;
   readonly added: readonly { readonly name: string; readonly statement: Statement }[];
 }
 
-interface Labelling {
+interface LabelContext {
   readonly taken: Set<string>;
   readonly added: { name: string; statement: Statement }[];
   readonly procedures: readonly Procedure[];
-  /** The procedure whose body is read. */
+  /** The enclosing procedure. */
   inside: string | undefined;
 }
 
-export function addLabels(algorithm: Algorithm): Labelled {
+export function addLabels(algorithm: Algorithm): LabeledAlgorithm {
   const { procedures, processes, body } = algorithm;
   const bodies = [body, ...procedures.map((each) => each.body), ...processes.map((each) => each.body)];
-  const labelling: Labelling = {
+  const context: LabelContext = {
     taken: new Set(labelsIn(bodies.flat()).map(({ name }) => name)),
     added: [],
     procedures,
     inside: undefined,
   };
-  const labelled = (statements: readonly Statement[]): Statement[] =>
-    labelBody(labelling, statements, new Set(), true).body;
+  const labeled = (statements: readonly Statement[]): Statement[] =>
+    labelBody(context, statements, new Set(), true).body;
   const withLabels = {
     ...algorithm,
-    processes: processes.map((each) => ({ ...each, body: labelled(each.body) })),
+    processes: processes.map((each) => ({ ...each, body: labeled(each.body) })),
     procedures: procedures.map((each) => {
-      labelling.inside = each.name;
-      const inner = labelled(each.body);
-      labelling.inside = undefined;
+      context.inside = each.name;
+      const inner = labeled(each.body);
+      context.inside = undefined;
       return { ...each, body: inner };
     }),
-    body: labelled(body),
+    body: labeled(body),
   };
-  return { algorithm: withLabels, added: labelling.added };
+  return { algorithm: withLabels, added: context.added };
 }
 
-interface LabelledBody {
+interface LabeledBody {
   readonly body: Statement[];
-  /** What has been assigned since the last label. */
+  /** The variables assigned since the last label. */
   readonly assigned: Set<string>;
-  /** Whether there is a label inside, or a jump at the end: then what follows needs one. */
+  /** Whether the body contains a label or ends with a jump, so that the next statement needs a label. */
   readonly breaksStep: boolean;
 }
 
 function labelBody(
-  labelling: Labelling,
+  context: LabelContext,
   statements: readonly Statement[],
   before: ReadonlySet<string>,
-  isFirstLabelled: boolean,
-): LabelledBody {
+  isFirstLabeled: boolean,
+): LabeledBody {
   let assigned = new Set(before);
-  let needsLabel = isFirstLabelled;
+  let needsLabel = isFirstLabeled;
   let hasLabel = false;
   const body = statements.map((statement) => {
-    const assigns = assignedBy(labelling, statement);
+    const assigns = assignedBy(context, statement);
     const isAssignedTwice = assigns.some((name) => assigned.has(name));
     const label =
       statement.label ??
-      (needsLabel || statement.kind === 'while' || isAssignedTwice ? newLabel(labelling, statement) : undefined);
+      (needsLabel || statement.kind === 'while' || isAssignedTwice ? newLabel(context, statement) : undefined);
     if (label !== undefined) {
       hasLabel = true;
       assigned = new Set();
     }
     for (const name of assigns) assigned.add(name);
-    const inner = labelInside(labelling, { ...statement, label }, assigned);
+    const inner = labelInside(context, { ...statement, label }, assigned);
     assigned = inner.assigned;
     needsLabel =
       inner.breaksStep || statement.kind === 'call' || statement.kind === 'return' || statement.kind === 'goto';
@@ -90,14 +90,14 @@ function labelBody(
 }
 
 function labelInside(
-  labelling: Labelling,
+  context: LabelContext,
   statement: Statement,
   before: Set<string>,
 ): { readonly statement: Statement; readonly assigned: Set<string>; readonly breaksStep: boolean } {
   const assigned = new Set(before);
   let breaksStep = false;
   const changed = withInnerBodies(statement, (body) => {
-    const inner = labelBody(labelling, body, statement.kind === 'with' ? new Set() : before, false);
+    const inner = labelBody(context, body, statement.kind === 'with' ? new Set() : before, false);
     for (const name of inner.assigned) assigned.add(name);
     breaksStep ||= inner.breaksStep;
     return inner.body;
@@ -109,20 +109,20 @@ function labelInside(
       expected: 'no label and no "while" inside, and each variable assigned once',
     });
   }
-  // Behind a `while` comes what follows its test, in the same step.
+  // The statement after a `while` is in the same step as the loop's test.
   return statement.kind === 'while'
     ? { statement: changed, assigned: before, breaksStep: false }
     : { statement: changed, assigned, breaksStep };
 }
 
-/** Variables that the statement assigns to; those inside count only for `with`, which is never cut. */
-function assignedBy(labelling: Labelling, statement: Statement): string[] {
-  const { procedures, inside } = labelling;
+/** The variables that a statement assigns. Nested statements count only for `with`, which is always atomic. */
+function assignedBy(context: LabelContext, statement: Statement): string[] {
+  const { procedures, inside } = context;
   switch (statement.kind) {
     case 'assign':
       return [...new Set(statement.targets.map(({ name }) => name))];
     case 'with':
-      return allStatements(statement.body).flatMap((each) => (each.kind === 'with' ? [] : assignedBy(labelling, each)));
+      return allStatements(statement.body).flatMap((each) => (each.kind === 'with' ? [] : assignedBy(context, each)));
     case 'call':
       return statement.procedure === inside || statement.next?.kind === 'return'
         ? ['stack', ...variablesOf(procedures)]
@@ -138,7 +138,7 @@ function variablesOf(procedures: readonly Procedure[]): string[] {
   return procedures.flatMap(({ parameters, variables }) => [...parameters, ...variables].map(({ name }) => name));
 }
 
-function newLabel({ taken, added }: Labelling, statement: Statement): Label {
+function newLabel({ taken, added }: LabelContext, statement: Statement): Label {
   let number = added.length + 1;
   while (taken.has(`Lbl_${number}`)) number += 1;
   const name = `Lbl_${number}`;

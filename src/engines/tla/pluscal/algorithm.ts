@@ -1,41 +1,41 @@
-/** PlusCal as a tree: both syntaxes lead to the same one. Expressions are those of TLA+. */
-import type { Place } from '../syntax/source.ts';
+/** The PlusCal syntax tree, shared by the P-syntax and the C-syntax. Expressions are TLA+ expressions. */
+import type { Span } from '../syntax/source.ts';
 import type { Definition, Expression, Instance, RecursiveDeclaration } from '../syntax/syntax-tree.ts';
 
 export type ProcessFairness = 'unfair' | 'weak' | 'strong';
 
 export interface Algorithm {
-  readonly at: Place;
+  readonly at: Span;
   readonly name: string;
   readonly isFair: boolean;
   readonly variables: readonly VariableDeclaration[];
-  /** What stands in `define`. */
+  /** The contents of the `define` block. */
   readonly definitions: readonly (Definition | Instance | RecursiveDeclaration)[];
   readonly macros: readonly Macro[];
   readonly procedures: readonly Procedure[];
-  /** Empty for an algorithm with a body of its own. */
+  /** Empty for a uniprocess algorithm. */
   readonly processes: readonly Process[];
   readonly body: readonly Statement[];
 }
 
 /** x = e, x \in S, or x alone, which starts as `defaultInitValue`. */
 export interface VariableDeclaration {
-  readonly at: Place;
+  readonly at: Span;
   readonly name: string;
   readonly value: Expression | undefined;
-  /** The value is any element of a set. */
+  /** Whether the variable is initialized to any element of the set `value`. */
   readonly isElement: boolean;
 }
 
 export interface Macro {
-  readonly at: Place;
+  readonly at: Span;
   readonly name: string;
   readonly parameters: readonly string[];
   readonly body: readonly Statement[];
 }
 
 export interface Procedure {
-  readonly at: Place;
+  readonly at: Span;
   readonly name: string;
   readonly parameters: readonly VariableDeclaration[];
   readonly variables: readonly VariableDeclaration[];
@@ -44,7 +44,7 @@ export interface Procedure {
 
 /** process P \in S: one process for each element; process P = e: only one. */
 export interface Process {
-  readonly at: Place;
+  readonly at: Span;
   readonly name: string;
   readonly identity: Expression;
   readonly isSet: boolean;
@@ -53,25 +53,25 @@ export interface Process {
   readonly body: readonly Statement[];
 }
 
-/** L:+ makes the step strongly fair, L:- takes it out of its process's fairness. */
+/** L:+ makes the step strongly fair; L:- excludes it from the fairness of its process. */
 export interface Label {
   readonly name: string;
   readonly modifier: '' | '+' | '-';
 }
 
-export type Statement = StatementOf<keyof Members>;
+export type Statement = StatementOf<keyof Fields>;
 
 /** E.g. StatementOf<'if'>. */
-export type StatementOf<Kind extends keyof Members> = {
-  [Each in Kind]: { readonly kind: Each; readonly at: Place; readonly label: Label | undefined } & Readonly<
-    Members[Each]
+export type StatementOf<Kind extends keyof Fields> = {
+  [Each in Kind]: { readonly kind: Each; readonly at: Span; readonly label: Label | undefined } & Readonly<
+    Fields[Each]
   >;
 }[Kind];
 
 type Statements = readonly Statement[];
 
-interface Members {
-  /** x := 1 || y[a].b := 2: all values are those from before. */
+interface Fields {
+  /** x := 1 || y[a].b := 2: all right-hand sides are evaluated before any assignment. */
   assign: { targets: readonly Target[] };
   if: { condition: Expression; whenTrue: Statements; whenFalse: Statements };
   either: { branches: readonly Statements[] };
@@ -89,7 +89,7 @@ interface Members {
 }
 
 export interface Target {
-  readonly at: Place;
+  readonly at: Span;
   readonly name: string;
   /** As in an EXCEPT: [a].b is [[a], ["b"]]. */
   readonly path: readonly (readonly Expression[])[];
@@ -106,7 +106,7 @@ export function innerBodies(statement: Statement): readonly (readonly Statement[
   return bodies;
 }
 
-/** The statements of a list and all those inside them, in the order of the text. */
+/** All statements of a list, including nested statements, in source order. */
 export function allStatements(statements: Statements): Statement[] {
   return statements.flatMap((each) => [each, ...allStatements(innerBodies(each).flat())]);
 }
@@ -115,7 +115,7 @@ export function labelsIn(statements: Statements): Label[] {
   return allStatements(statements).flatMap(({ label }) => label ?? []);
 }
 
-/** The same statement with other lists inside. */
+/** Copies a statement, mapping its nested statement lists. */
 export function withInnerBodies(
   statement: Statement,
   change: (body: readonly Statement[]) => readonly Statement[],

@@ -1,5 +1,5 @@
 /** The names that statements bind: with `with`, or in their expressions. */
-import { partsOf } from '../syntax/parts.ts';
+import { childrenOf } from '../syntax/children.ts';
 import type { Expression } from '../syntax/syntax-tree.ts';
 import { allStatements, type Statement } from './algorithm.ts';
 import { mapExpressions } from './map-expressions.ts';
@@ -12,7 +12,7 @@ export function boundNames(statements: readonly Statement[]): ReadonlySet<string
     if (seen.has(expression)) return expression;
     seen.add(expression);
     for (const { name } of boundBy(expression)) names.add(name);
-    for (const part of partsOf(expression)) visit(part);
+    for (const part of childrenOf(expression)) visit(part);
     return expression;
   };
   mapExpressions(statements, visit, (target) => target);

@@ -1,8 +1,8 @@
-/** Puts the body of a macro in the place of its call, with the arguments for the parameters. */
+/** Inlines macro calls, substituting the arguments for the parameters. */
 
-import { partsOf } from '../syntax/parts.ts';
+import { childrenOf } from '../syntax/children.ts';
 import { ProblemError } from '../syntax/problem.ts';
-import type { Place } from '../syntax/source.ts';
+import type { Span } from '../syntax/source.ts';
 import type { Expression } from '../syntax/syntax-tree.ts';
 import {
   type Algorithm,
@@ -14,26 +14,26 @@ import {
   withInnerBodies,
 } from './algorithm.ts';
 import { boundNames } from './bound-names.ts';
-import { mapExpressions, renamed } from './map-expressions.ts';
+import { mapExpressions, replaceNames } from './map-expressions.ts';
 
-/** Most statements and parts of expressions that macros may put in: macros that call macros grow fast. */
+/** Maximum number of statements and expression nodes that expansion may add. Nested macros can grow exponentially. */
 const SIZE_MAX = 200_000;
 
 interface Expansion {
   readonly macros: Map<string, Macro>;
-  /** What has been put in so far. */
+  /** The number of nodes added so far. */
   size: number;
-  /** Sizes of expressions; arguments are shared by all places where they stand. */
-  readonly known: Map<Expression, number>;
+  /** Memoized expression sizes, because arguments are shared between their uses. */
+  readonly sizes: Map<Expression, number>;
 }
 
 export function expandMacros(algorithm: Algorithm): Algorithm {
-  const expansion: Expansion = { macros: new Map(), size: 0, known: new Map() };
+  const expansion: Expansion = { macros: new Map(), size: 0, sizes: new Map() };
   const expanded = <T extends { readonly body: readonly Statement[] }>(part: T): T => ({
     ...part,
     body: expand(expansion, part.body),
   });
-  // A macro may call those that stand before it.
+  // A macro may call only earlier macros.
   for (const macro of algorithm.macros) expansion.macros.set(macro.name, expanded(withoutCapture(expansion, macro)));
   const { procedures, processes } = algorithm;
   return { ...expanded(algorithm), procedures: procedures.map(expanded), processes: processes.map(expanded) };
@@ -58,7 +58,7 @@ function withoutCapture({ macros }: Expansion, macro: Macro): Macro {
     bound.has(name) && macro.parameters.includes(name) ? `${name} of ${macro.name}` : name;
   const body = mapExpressions(
     macro.body,
-    (expression) => renamed(expression, (name) => ({ ...name, name: fresh(name.name) })),
+    (expression) => replaceNames(expression, (name) => ({ ...name, name: fresh(name.name) })),
     (target) => ({ ...target, name: fresh(target.name) }),
   );
   return { ...macro, parameters: macro.parameters.map(fresh), body };
@@ -73,29 +73,29 @@ function expand(expansion: Expansion, statements: readonly Statement[]): Stateme
   });
 }
 
-function grow(expansion: Expansion, at: Place, size: number): void {
+function grow(expansion: Expansion, at: Span, size: number): void {
   expansion.size += size;
   if (expansion.size <= SIZE_MAX) return;
   throw new ProblemError({
     at,
-    message: 'the macros lead to too long an algorithm',
+    message: 'the algorithm is too large after macro expansion',
     expected: 'procedures, or fewer calls',
   });
 }
 
-function sizeOf(expression: Expression, known: Map<Expression, number>): number {
-  const size = known.get(expression) ?? partsOf(expression).reduce((sum, part) => sum + sizeOf(part, known), 1);
-  known.set(expression, size);
+function sizeOf(expression: Expression, sizes: Map<Expression, number>): number {
+  const size = sizes.get(expression) ?? childrenOf(expression).reduce((sum, part) => sum + sizeOf(part, sizes), 1);
+  sizes.set(expression, size);
   return size;
 }
 
 function bodyOf(expansion: Expansion, call: StatementOf<'macro'>): readonly Statement[] {
-  const { macros, known } = expansion;
+  const { macros, sizes } = expansion;
   const macro = macros.get(call.name);
   if (macro === undefined) {
     throw new ProblemError({
       at: call.at,
-      message: `there is no macro "${call.name}"`,
+      message: `the macro "${call.name}" is not defined`,
       expected: [...macros.keys()].join(', ') || 'a macro that is defined above',
       nextStep: 'A procedure is called with "call".',
     });
@@ -110,15 +110,15 @@ function bodyOf(expansion: Expansion, call: StatementOf<'macro'>): readonly Stat
   }
   const values = new Map(parameters.map((name, index) => [name, call.arguments[index] as Expression]));
   const substitute = (expression: Expression): Expression => {
-    const substituted = renamed(expression, (name) => values.get(name.name));
-    grow(expansion, call.at, sizeOf(substituted, known));
+    const substituted = replaceNames(expression, (name) => values.get(name.name));
+    grow(expansion, call.at, sizeOf(substituted, sizes));
     return substituted;
   };
   grow(expansion, call.at, allStatements(body).length);
   return mapExpressions(body, substitute, (target) => substituteTarget(target, values));
 }
 
-/** In `v := v + 1`, the parameter v may stand for a variable or for a part of one, such as x[i]. */
+/** In `v := v + 1`, the argument for v may be a variable or a component such as x[i]. */
 function substituteTarget(target: Target, values: ReadonlyMap<string, Expression>): Target {
   const value = values.get(target.name);
   if (value === undefined) return target;
@@ -132,7 +132,7 @@ function substituteTarget(target: Target, values: ReadonlyMap<string, Expression
   if (variable.kind === 'name' && variable.arguments.length === 0) return { ...target, name: variable.name, path };
   throw new ProblemError({
     at: value.at,
-    message: `the macro assigns to "${target.name}", for which a value was given`,
+    message: `the macro assigns to "${target.name}", but the argument is not a variable`,
     expected: 'a variable',
   });
 }

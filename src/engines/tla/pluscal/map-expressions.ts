@@ -1,5 +1,5 @@
-/** Statements with other expressions in them. */
-import { withMembers, withParts } from '../syntax/parts.ts';
+/** Maps the expressions inside statements. */
+import { mapChildren, mapFields } from '../syntax/children.ts';
 import type { Expression, Name } from '../syntax/syntax-tree.ts';
 import { type Statement, type Target, withInnerBodies } from './algorithm.ts';
 
@@ -13,19 +13,19 @@ export function mapExpressions(
 ): Statement[] {
   return statements.map((outer) => {
     const inner = withInnerBodies(outer, (body) => mapExpressions(body, change, changeTarget));
-    const statement = withMembers(inner, WITH_EXPRESSIONS, change);
+    const statement = mapFields(inner, WITH_EXPRESSIONS, change);
     return statement.kind === 'assign' ? { ...statement, targets: statement.targets.map(changeTarget) } : statement;
   });
 }
 
-/** A copy in which names without arguments are replaced; `replace` says by what, if at all. */
-export function renamed(expression: Expression, replace: (name: Name) => Expression | undefined): Expression {
-  const change = (part: Expression): Expression => renamed(part, replace);
+/** Copies an expression, replacing each argument-free name for which `replace` returns an expression. */
+export function replaceNames(expression: Expression, replace: (name: Name) => Expression | undefined): Expression {
+  const change = (part: Expression): Expression => replaceNames(part, replace);
   if (expression.kind === 'name') {
     const isPlain = expression.arguments.length === 0 && expression.path.length === 0;
-    return (isPlain ? replace(expression) : undefined) ?? withParts(expression, change);
+    return (isPlain ? replace(expression) : undefined) ?? mapChildren(expression, change);
   }
-  if (expression.kind !== 'let') return withParts(expression, change);
+  if (expression.kind !== 'let') return mapChildren(expression, change);
   const definitions = expression.definitions.map((each) => ({ ...each, body: change(each.body) }));
   return { ...expression, definitions, body: change(expression.body) };
 }

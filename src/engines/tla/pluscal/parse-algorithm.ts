@@ -1,4 +1,4 @@
-/** Finds an algorithm in the comments of a module and reads it. */
+/** Finds and parses the algorithm in the comments of a module. */
 import { parseDefinition, parseRecursive } from '../syntax/parse-definitions.ts';
 import type { Source } from '../syntax/source.ts';
 import { commentEnd, readTokens } from '../syntax/tokens.ts';
@@ -7,7 +7,7 @@ import { PlusCalReader, parseEnd, parseInParentheses, parseStatements, parseVari
 
 const START = /--(?:fair[ \t]+)?algorithm\b/;
 
-/** What ends a list of variables. */
+/** Tokens that end a list of variable declarations. */
 const SECTIONS: ReadonlySet<string> = new Set([
   'define',
   'macro',
@@ -20,22 +20,22 @@ const SECTIONS: ReadonlySet<string> = new Set([
   '}',
 ]);
 
-export interface FoundAlgorithm {
+export interface ParsedAlgorithm {
   readonly algorithm: Algorithm;
-  /** Where the comment with the algorithm ends: there its translation belongs. */
+  /** The end of the comment that contains the algorithm, where the translation is inserted. */
   readonly end: number;
 }
 
-/** Undefined if the text has no algorithm; fails with a ProblemError if it has a bad one. */
-export function parseAlgorithm(source: Source): FoundAlgorithm | undefined {
+/** Returns undefined if the source has no algorithm. Throws a ProblemError on a syntax error. */
+export function parseAlgorithm(source: Source): ParsedAlgorithm | undefined {
   const start = START.exec(source.text);
   if (start === null) return undefined;
   const end = endOfComment(source, start.index);
   const reader = new PlusCalReader(source, readTokens(source, start.index, end));
-  return { algorithm: withOptions(parseWhole(reader), source.text), end };
+  return { algorithm: withOptions(parseAlgorithmBody(reader), source.text), end };
 }
 
-/** An algorithm may also stand before the module, outside of any comment. */
+/** An algorithm may also precede the module, outside any comment. */
 function endOfComment(source: Source, start: number): number {
   const module = source.text.search(/-{4}[ \t]*MODULE/);
   return start < module ? module : commentEnd(source, start, 1) - 2;
@@ -54,7 +54,7 @@ function withOptions(algorithm: Algorithm, text: string): Algorithm {
   return { ...algorithm, isFair, processes } satisfies Algorithm;
 }
 
-function parseWhole(reader: PlusCalReader): Algorithm {
+function parseAlgorithmBody(reader: PlusCalReader): Algorithm {
   const { start } = reader.take();
   let isFair = reader.takeIf('fair');
   reader.expect('algorithm');
@@ -79,7 +79,7 @@ function parseWhole(reader: PlusCalReader): Algorithm {
     reader.expect('}', '"}" at the end of the algorithm');
   }
   return {
-    at: reader.placeFrom(start),
+    at: reader.spanFrom(start),
     name,
     isFair,
     variables,
@@ -130,7 +130,7 @@ function parseMacro(reader: PlusCalReader): Macro {
   const parameters = parseParameters(reader).map((each) => each.name);
   const body = parseMainBody(reader, 'macro');
   reader.takeIf(';');
-  return { at: reader.placeFrom(start), name, parameters, body };
+  return { at: reader.spanFrom(start), name, parameters, body };
 }
 
 function parseParameters(reader: PlusCalReader): VariableDeclaration[] {
@@ -144,7 +144,7 @@ function parseProcedure(reader: PlusCalReader): Procedure {
   const variables = parseVariables(reader);
   const body = parseMainBody(reader, 'procedure');
   reader.takeIf(';');
-  return { at: reader.placeFrom(start), name, parameters, variables, body };
+  return { at: reader.spanFrom(start), name, parameters, variables, body };
 }
 
 function parseProcess(reader: PlusCalReader): Process {
@@ -155,11 +155,11 @@ function parseProcess(reader: PlusCalReader): Process {
   const open = reader.hasBraces ? reader.expect('(', '"(" before the name of the process') : undefined;
   const { text: name } = reader.identifier('the name of the process');
   const isSet = reader.takeIf('\\in');
-  if (!isSet) reader.expect('=', '"\\in" and a set of processes, or "=" and the identity of the only one');
+  if (!isSet) reader.expect('=', '"\\in" and a set of processes, or "=" and the id of a single process');
   const identity = reader.expression();
   if (open !== undefined) reader.close(')', open);
   const variables = parseVariables(reader);
   const body = parseMainBody(reader, 'process');
   reader.takeIf(';');
-  return { at: reader.placeFrom(start), name, identity, isSet, fairness, variables, body };
+  return { at: reader.spanFrom(start), name, identity, isSet, fairness, variables, body };
 }

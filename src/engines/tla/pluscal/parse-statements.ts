@@ -1,4 +1,4 @@
-/** Statements, in the syntax with `end if` and in the one with braces; the reader knows which. */
+/** Parses statements in both the P-syntax (`end if`) and the C-syntax (braces). */
 
 import { INFIX } from '../syntax/operators.ts';
 import { parsePath } from '../syntax/parse-brackets.ts';
@@ -7,10 +7,10 @@ import { ProblemError } from '../syntax/problem.ts';
 import type { Expression } from '../syntax/syntax-tree.ts';
 import type { Label, Statement, Target, VariableDeclaration } from './algorithm.ts';
 
-/** What ends a list of statements in the syntax with `end`. */
+/** Keywords that end a statement list in the P-syntax. */
 const ENDS: ReadonlySet<string> = new Set(['end', 'else', 'elsif', 'or']);
 
-/** Up to `end`, `else` and the like, which is not taken, or to the closing brace, which is. */
+/** Stops before `end`, `else` and similar keywords, or after the closing brace. */
 export function parseStatements(reader: PlusCalReader): Statement[] {
   const statements: Statement[] = [];
   const open = reader.hasBraces ? reader.expect('{', '"{" before the statements') : undefined;
@@ -19,7 +19,7 @@ export function parseStatements(reader: PlusCalReader): Statement[] {
   while (!isAtEnd()) {
     statements.push(...parseStatement(reader));
     if (reader.takeIf(';') || isAtEnd()) continue;
-    // Behind a closing brace, ";" may be missing.
+    // The ";" is optional after a closing brace.
     if (!reader.hasBraces || reader.previous.text !== '}') reader.fail('";" between statements');
   }
   if (open !== undefined) reader.close('}', open);
@@ -37,15 +37,15 @@ function joinJumps(statements: readonly Statement[]): Statement[] {
   return joined;
 }
 
-/** A list in braces counts as its statements, the first of which gets the label. */
+/** A block in braces is flattened, and its first statement gets the label. */
 function parseStatement(reader: PlusCalReader): Statement[] {
   reader.enter(DEPTH_MAX);
-  const statements = parseLabelled(reader);
+  const statements = parseLabeled(reader);
   reader.leave();
   return statements;
 }
 
-function parseLabelled(reader: PlusCalReader): Statement[] {
+function parseLabeled(reader: PlusCalReader): Statement[] {
   const label = parseLabel(reader);
   if (reader.hasBraces && reader.text === '{') {
     const [first, ...others] = parseStatements(reader);
@@ -66,7 +66,7 @@ function parseLabel(reader: PlusCalReader): Label | undefined {
 
 function parseSimpleStatement(reader: PlusCalReader, label: Label | undefined): Statement {
   const { start } = reader.token;
-  const base = (): { at: Statement['at']; label: Label | undefined } => ({ at: reader.placeFrom(start), label });
+  const base = (): { at: Statement['at']; label: Label | undefined } => ({ at: reader.spanFrom(start), label });
   switch (reader.text) {
     case 'if':
       reader.take();
@@ -117,10 +117,10 @@ function parseAssignmentOrMacro(reader: PlusCalReader, label: Label | undefined)
   const { start, text: name } = reader.token;
   if (reader.type === 'identifier' && reader.peek(1) === '(') {
     reader.take();
-    return { kind: 'macro', name, arguments: parseCallArguments(reader), at: reader.placeFrom(start), label };
+    return { kind: 'macro', name, arguments: parseCallArguments(reader), at: reader.spanFrom(start), label };
   }
   const targets = reader.list(() => parseTarget(reader), '||');
-  return { kind: 'assign', targets, at: reader.placeFrom(start), label };
+  return { kind: 'assign', targets, at: reader.spanFrom(start), label };
 }
 
 function parseTarget(reader: PlusCalReader): Target {
@@ -128,7 +128,7 @@ function parseTarget(reader: PlusCalReader): Target {
   const path = parsePath(reader);
   if (reader.text === '=') {
     throw new ProblemError({
-      at: reader.placeOf(reader.token),
+      at: reader.spanOf(reader.token),
       message: 'found "="',
       expected: `":=" to change ${name}`,
       nextStep: '"=" compares; ":=" assigns.',
@@ -136,16 +136,16 @@ function parseTarget(reader: PlusCalReader): Target {
   }
   reader.expect(':=', '":=" and the new value');
   const value = reader.expression();
-  return { at: reader.placeFrom(start), name, path, value };
+  return { at: reader.spanFrom(start), name, path, value };
 }
 
 function parseCallArguments(reader: PlusCalReader): Expression[] {
   return parseInParentheses(reader, '"(" and the arguments', () => reader.expression());
 }
 
-/** None or more, with commas between them and perhaps one at the end. */
-export function parseInParentheses<T>(reader: PlusCalReader, what: string, read: () => T): T[] {
-  const open = reader.expect('(', what);
+/** Parses a possibly empty comma-separated list with an optional trailing comma. */
+export function parseInParentheses<T>(reader: PlusCalReader, description: string, read: () => T): T[] {
+  const open = reader.expect('(', description);
   const items: T[] = [];
   while (reader.text !== ')') {
     items.push(read());
@@ -155,7 +155,7 @@ export function parseInParentheses<T>(reader: PlusCalReader, what: string, read:
   return items;
 }
 
-/** With braces, a condition stands in parentheses. */
+/** The C-syntax requires parentheses around a condition. */
 function parseCondition(reader: PlusCalReader): Expression {
   if (!reader.hasBraces) return reader.expression();
   const open = reader.expect('(', '"(" before the condition');
@@ -207,7 +207,7 @@ function parseIf(reader: PlusCalReader): IfParts {
     return {
       condition,
       whenTrue,
-      whenFalse: [{ kind: 'if', ...inner, at: reader.placeFrom(start), label: undefined }],
+      whenFalse: [{ kind: 'if', ...inner, at: reader.spanFrom(start), label: undefined }],
     };
   }
   const whenFalse = reader.takeIf('else') ? parseStatements(reader) : [];
@@ -238,14 +238,14 @@ export function parseVariable(reader: PlusCalReader): VariableDeclaration {
   const { start, text: name } = reader.identifier('the name of a variable');
   const isElement = reader.takeIf('\\in');
   const value = isElement || reader.takeIf('=') ? reader.expression() : undefined;
-  return { at: reader.placeFrom(start), name, value, isElement };
+  return { at: reader.spanFrom(start), name, value, isElement };
 }
 
 /** Here ":=" assigns and "||" joins assignments, so expressions end before them. */
 const OPERATORS = new Map([...INFIX].filter(([name]) => name !== ':=' && name !== '||'));
 
 export class PlusCalReader extends Parser {
-  /** Whether blocks stand in braces instead of ending with `end if` and the like. */
+  /** Whether the algorithm uses the C-syntax (braces) instead of the P-syntax (`end if`). */
   hasBraces = false;
   override readonly infix = OPERATORS;
 }

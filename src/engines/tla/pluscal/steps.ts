@@ -1,11 +1,11 @@
 /**
- * Cuts labelled statements into steps. Inside a step, `goto`, `call` and `return` have become assignments to pc, the
- * stack and the variables of procedures, and a `while` has become an `if`.
+ * Splits labeled statements into atomic steps. Within a step, `goto`, `call` and `return` are lowered to assignments to
+ * pc, the stack and procedure variables, and `while` is lowered to `if`.
  */
 
 import { nameNode } from '../syntax/nodes.ts';
 import { ProblemError } from '../syntax/problem.ts';
-import type { Place } from '../syntax/source.ts';
+import type { Span } from '../syntax/source.ts';
 import type { Expression, FieldValue } from '../syntax/syntax-tree.ts';
 import {
   type Algorithm,
@@ -24,97 +24,107 @@ import { OWN_STACK } from './variables.ts';
 
 export interface Step {
   readonly label: Label;
-  readonly at: Place;
+  readonly at: Span;
   readonly body: readonly Statement[];
 }
 
-/** What steps are cut for: a procedure, or the body of a process. */
-export interface Cutting {
+/** The procedure or process body that is being split. */
+export interface SplitContext {
   readonly algorithm: Algorithm;
   readonly inside: Procedure | undefined;
-  /** False where every process is one endless step, so that nothing needs to say where it stands. */
+  /** False if every process is a single step in an infinite loop, so that no program counter is needed. */
   readonly hasPc: boolean;
 }
 
-/** The labelled statements of a list, each with what follows it up to the next; control goes on to `next`. */
-export function cutSteps(cutting: Cutting, statements: readonly Statement[], next: string): Step[] {
+/** Splits a statement list at its labels. Control continues at the label `next` after the last step. */
+export function splitSteps(context: SplitContext, statements: readonly Statement[], next: string): Step[] {
   const starts = statements.flatMap(({ label }, index) => (label === undefined ? [] : [index]));
   return starts.flatMap((start, index) => {
     const end = starts[index + 1] ?? statements.length;
-    return cutStep(cutting, statements.slice(start, end), statements[end]?.label?.name ?? next);
+    return splitStep(context, statements.slice(start, end), statements[end]?.label?.name ?? next);
   });
 }
 
-function cutStep(cutting: Cutting, statements: readonly Statement[], next: string): Step[] {
+function splitStep(context: SplitContext, statements: readonly Statement[], next: string): Step[] {
   const [first, ...others] = statements as [Statement, ...Statement[]];
   const { at, label } = first as Statement & { label: Label };
   if (first.kind !== 'while') {
-    const { body, nested } = cutPlain(cutting, statements, next, true);
+    const { body, nested } = splitUnlabeled(context, statements, next, true);
     return [{ label, at, body }, ...nested];
   }
   const { condition } = first;
-  const inner = cutInner(cutting, first.body, label.name, true);
+  const inner = splitNested(context, first.body, label.name, true);
   const steps = [...inner.later, ...inner.nested];
   if (condition.kind === 'boolean' && condition.value) return [{ label, at, body: inner.body }, ...steps];
-  const rest = cutPlain(cutting, others, next, true);
+  const rest = splitUnlabeled(context, others, next, true);
   const bodies = { whenTrue: inner.body, whenFalse: rest.body };
   return [{ label, at, body: [{ kind: 'if', at, label: undefined, condition, ...bodies }] }, ...steps, ...rest.nested];
 }
 
-interface CutBody {
+interface SplitBody {
   readonly body: readonly Statement[];
-  /** Steps from labels in the list itself, and from those deeper inside. */
+  /** `later` holds the steps of labels in the list itself, and `nested` the steps of labels in nested statements. */
   readonly later: readonly Step[];
   readonly nested: readonly Step[];
   readonly setsPc: boolean;
 }
 
-/** The body of another statement: what stands before its first label belongs to the step around it. */
-function cutInner(cutting: Cutting, statements: readonly Statement[], next: string, mustSetPc: boolean): CutBody {
+/** Splits a nested body. The statements before its first label belong to the enclosing step. */
+function splitNested(
+  context: SplitContext,
+  statements: readonly Statement[],
+  next: string,
+  mustSetPc: boolean,
+): SplitBody {
   const end = statements.findIndex(({ label }) => label !== undefined);
-  if (end === -1) return cutPlain(cutting, statements, next, mustSetPc);
-  const later = cutSteps(cutting, statements.slice(end), next);
-  return { ...cutPlain(cutting, statements.slice(0, end), statements[end]?.label?.name ?? next, true), later };
+  if (end === -1) return splitUnlabeled(context, statements, next, mustSetPc);
+  const later = splitSteps(context, statements.slice(end), next);
+  return { ...splitUnlabeled(context, statements.slice(0, end), statements[end]?.label?.name ?? next, true), later };
 }
 
 /** Statements of one step, of which only the last can jump. `mustSetPc` adds the jump to `next` if there is none. */
-function cutPlain(cutting: Cutting, statements: readonly Statement[], next: string, mustSetPc: boolean): CutBody {
+function splitUnlabeled(
+  context: SplitContext,
+  statements: readonly Statement[],
+  next: string,
+  mustSetPc: boolean,
+): SplitBody {
   const last = statements.at(-1);
-  const cut = last === undefined ? undefined : cutLast(cutting, last, next);
-  const body = [...statements.slice(0, -1), ...(cut?.body ?? [])];
-  const nested = cut?.nested ?? [];
-  const setsPc = cut?.setsPc === true;
-  if (setsPc || !mustSetPc || !cutting.hasPc) return { body, later: [], nested, setsPc };
-  return { body: [...body, jump(last?.at ?? cutting.algorithm.at, next)], later: [], nested, setsPc: true };
+  const split = last === undefined ? undefined : splitLast(context, last, next);
+  const body = [...statements.slice(0, -1), ...(split?.body ?? [])];
+  const nested = split?.nested ?? [];
+  const setsPc = split?.setsPc === true;
+  if (setsPc || !mustSetPc || !context.hasPc) return { body, later: [], nested, setsPc };
+  return { body: [...body, jump(last?.at ?? context.algorithm.at, next)], later: [], nested, setsPc: true };
 }
 
-function cutLast(cutting: Cutting, statement: Statement, next: string): CutBody {
+function splitLast(context: SplitContext, statement: Statement, next: string): SplitBody {
   const { at } = statement;
-  const done = (body: readonly Statement[], setsPc: boolean): CutBody => ({ body, later: [], nested: [], setsPc });
+  const done = (body: readonly Statement[], setsPc: boolean): SplitBody => ({ body, later: [], nested: [], setsPc });
   switch (statement.kind) {
     case 'goto':
       return done([jump(at, statement.target)], true);
     case 'return':
-      return done(returnFrom(cutting, at), true);
+      return done(returnFrom(context, at), true);
     case 'call':
-      return done(call(cutting, statement, next), true);
+      return done(call(context, statement, next), true);
     case 'if':
     case 'either':
     case 'with':
-      return cutBranches(cutting, statement, next);
+      return splitBranches(context, statement, next);
     default:
       return done([statement], false);
   }
 }
 
-/** If one branch jumps, all must say where control goes. */
-function cutBranches(cutting: Cutting, statement: Statement, next: string): CutBody {
+/** If any branch jumps, every branch must set pc. */
+function splitBranches(context: SplitContext, statement: Statement, next: string): SplitBody {
   const bodies = innerBodies(statement);
   const setsPc = bodies.some((body) => jumps(body));
-  const cut = bodies.map((body) => cutInner(cutting, body, next, setsPc));
+  const split = bodies.map((body) => splitNested(context, body, next, setsPc));
   let index = 0;
-  const changed = withInnerBodies(statement, () => cut[index++]?.body ?? []);
-  const nested = [...cut.flatMap(({ later }) => later), ...cut.flatMap((each) => each.nested)];
+  const changed = withInnerBodies(statement, () => split[index++]?.body ?? []);
+  const nested = [...split.flatMap(({ later }) => later), ...split.flatMap((each) => each.nested)];
   return { body: [changed], later: [], nested, setsPc };
 }
 
@@ -124,21 +134,21 @@ function jumps(statements: readonly Statement[]): boolean {
   );
 }
 
-function assign(at: Place, ...targets: readonly Omit<Target, 'at' | 'path'>[]): Statement {
+function assign(at: Span, ...targets: readonly Omit<Target, 'at' | 'path'>[]): Statement {
   return { kind: 'assign', at, label: undefined, targets: targets.map((each) => ({ ...each, at, path: [] })) };
 }
 
-function jump(at: Place, label: string): Statement {
+function jump(at: Span, label: string): Statement {
   return assign(at, { name: 'pc', value: text(at, label) });
 }
 
 /** A field of the frame on top of the stack. */
-function saved(at: Place, name: string): Expression {
+function saved(at: Span, name: string): Expression {
   return { kind: 'field', at, record: nameNode(at, 'Head', [nameNode(at, OWN_STACK)]), name };
 }
 
-function returnFrom({ inside }: Cutting, at: Place): Statement[] {
-  if (inside === undefined) return failOutside(at);
+function returnFrom({ inside }: SplitContext, at: Span): Statement[] {
+  if (inside === undefined) return failOutsideProcedure(at);
   const variables = [...inside.variables, ...inside.parameters];
   return [
     assign(at, { name: 'pc', value: saved(at, 'pc') }),
@@ -147,44 +157,42 @@ function returnFrom({ inside }: Cutting, at: Place): Statement[] {
   ];
 }
 
-function failOutside(at: Place): never {
+function failOutsideProcedure(at: Span): never {
   throw new ProblemError({ at, message: 'found "return" outside of a procedure', expected: '"goto Done" to end' });
 }
 
-function call(cutting: Cutting, statement: StatementOf<'call'>, following: string): Statement[] {
+function call(context: SplitContext, statement: StatementOf<'call'>, following: string): Statement[] {
   const { at, next } = statement;
-  const { algorithm, inside } = cutting;
+  const { algorithm, inside } = context;
   const procedure = algorithm.procedures.find(({ name }) => name === statement.procedure);
   if (procedure === undefined || procedure.parameters.length !== statement.arguments.length) {
     throw new ProblemError({
       at,
       message:
-        procedure === undefined
-          ? `there is no procedure "${statement.procedure}"`
-          : 'found another number of arguments',
+        procedure === undefined ? `the procedure "${statement.procedure}" is not defined` : 'wrong number of arguments',
       expected:
         procedure === undefined
           ? algorithm.procedures.map(({ name }) => name).join(', ') || 'a procedure that is defined above'
           : `${procedure.parameters.length} arguments`,
     });
   }
-  const given = procedure.parameters.map(({ name }, index) => ({
+  const args = procedure.parameters.map(({ name }, index) => ({
     name,
     value: statement.arguments[index] as Expression,
   }));
   const isTail = next?.kind === 'return';
-  if (isTail && inside === undefined) return failOutside(next.at);
+  if (isTail && inside === undefined) return failOutsideProcedure(next.at);
   const frames = nameNode(at, OWN_STACK);
   const restored =
     isTail && inside !== undefined && inside !== procedure
       ? restoredByTailCall(algorithm, inside).map(({ name }) => ({ name, value: saved(at, name) }))
       : [];
-  const back = isTail ? saved(at, 'pc') : text(at, next?.kind === 'goto' ? next.target : following);
+  const returnLabel = isTail ? saved(at, 'pc') : text(at, next?.kind === 'goto' ? next.target : following);
   const below = isTail ? nameNode(at, 'Tail', [frames]) : frames;
-  const frame: Expression = { kind: 'tuple', at, items: [frameOf(at, procedure, back)] };
-  // A procedure that ends by calling itself needs no other frame.
+  const frame: Expression = { kind: 'tuple', at, items: [frameOf(at, procedure, returnLabel)] };
+  // A self tail call reuses the current frame.
   const pushed = isTail && inside === procedure ? [] : [{ name: 'stack', value: nameNode(at, '\\o', [frame, below]) }];
-  const targets = [...restored, ...pushed, ...given];
+  const targets = [...restored, ...pushed, ...args];
   return [
     ...(targets.length === 0 ? [] : [assign(at, ...targets)]),
     ...procedure.variables.map(({ name, value }) =>
@@ -208,11 +216,11 @@ function restoredByTailCall({ procedures }: Algorithm, caller: Procedure): reado
   return reached.has(caller.name) ? [...caller.variables, ...caller.parameters] : caller.variables;
 }
 
-/** Where to go back to, and what the procedure's variables were. */
-function frameOf(at: Place, { name, variables, parameters }: Procedure, back: Expression): Expression {
+/** A stack frame: the return label and the saved values of the procedure's variables. */
+function frameOf(at: Span, { name, variables, parameters }: Procedure, returnLabel: Expression): Expression {
   const fields: FieldValue[] = [
     { name: 'procedure', value: text(at, name) },
-    { name: 'pc', value: back },
+    { name: 'pc', value: returnLabel },
     ...[...variables, ...parameters].map((each) => ({ name: each.name, value: nameNode(at, each.name) })),
   ];
   return { kind: 'record', at, fields };

@@ -1,9 +1,9 @@
 /**
- * The translation of an algorithm, unit by unit as TLC's translator writes it: variables, Init, an action for each
- * label, Next, Spec and Termination.
+ * Translates an algorithm to the same units as TLC's translator: variables, Init, one action per label, Next, Spec and
+ * Termination.
  */
 import { nameNode } from '../syntax/nodes.ts';
-import type { Place } from '../syntax/source.ts';
+import type { Span } from '../syntax/source.ts';
 import type { Definition, Expression, Parameter, Unit } from '../syntax/syntax-tree.ts';
 import {
   type Algorithm,
@@ -15,69 +15,69 @@ import {
   type VariableDeclaration,
 } from './algorithm.ts';
 import { boundSelf, definition, equal, junction, quantifiedSelf, text } from './nodes.ts';
-import { cutSteps, firstLabel, type Step } from './steps.ts';
+import { firstLabel, type Step, splitSteps } from './steps.ts';
 import { translateStep } from './translate-step.ts';
 import { type Context, expressionInStep } from './variables.ts';
 
-export interface Translating {
+export interface Translation {
   readonly algorithm: Algorithm;
-  readonly at: Place;
+  readonly at: Span;
   readonly hasPc: boolean;
   readonly isMultiprocess: boolean;
   readonly variables: readonly string[];
-  /** Variables of which every process has its own. */
+  /** Variables that have one value per process. */
   readonly perProcess: ReadonlySet<string>;
 }
 
 const DEFAULT = 'defaultInitValue';
 
 export function translateAlgorithm(algorithm: Algorithm): Unit[] {
-  const translating = prepare(algorithm);
-  const { at, variables, hasPc, isMultiprocess } = translating;
-  // `define` may speak of global variables, so those come first.
+  const translation = prepare(algorithm);
+  const { at, variables, hasPc, isMultiprocess } = translation;
+  // `define` may refer to global variables, so they are declared first.
   const globals = ['pc', 'stack', ...algorithm.variables.map(({ name }) => name)];
   const before = variables.filter((name) => globals.includes(name));
   const declare = (names: readonly string[]): Unit[] => names.map((name) => ({ kind: 'variable', at, name }));
-  const actions = isMultiprocess ? processActions(translating) : mainActions(translating);
+  const actions = isMultiprocess ? processActions(translation) : mainActions(translation);
   const constant: Unit[] = usesDefault(algorithm) ? [{ kind: 'constant', at, name: DEFAULT, arity: 0 }] : [];
   const simple = (name: string, body: Expression): Definition => definition(at, name, [], body);
-  const isEndless = endsNever(algorithm);
-  const next = nextAction(translating, isEndless);
+  const isInfiniteLoop = neverTerminates(algorithm);
+  const next = nextAction(translation, isInfiniteLoop);
   const units = [
     ...constant,
     ...declare(before),
     ...algorithm.definitions,
     ...declare(variables.filter((name) => !before.includes(name))),
     simple('vars', { kind: 'tuple', at, items: variables.map((name) => nameNode(at, name)) }),
-    ...(isMultiprocess ? [simple('ProcSet', processSet(translating))] : []),
-    simple('Init', initialPredicate(translating)),
+    ...(isMultiprocess ? [simple('ProcSet', processSet(translation))] : []),
+    simple('Init', initialPredicate(translation)),
     ...actions,
-    ...(isEndless ? [] : [simple('Terminating', terminating(translating))]),
+    ...(isInfiniteLoop ? [] : [simple('Terminating', terminating(translation))]),
     ...(next === undefined ? [] : [simple('Next', next)]),
-    simple('Spec', fairnessOf(translating)),
-    ...(hasPc && !isEndless
-      ? [simple('Termination', { kind: 'unary', at, operator: '<>', operand: allDone(translating) })]
+    simple('Spec', specFormula(translation)),
+    ...(hasPc && !isInfiniteLoop
+      ? [simple('Termination', { kind: 'unary', at, operator: '<>', operand: allDone(translation) })]
       : []),
   ];
   return units;
 }
 
-function prepare(algorithm: Algorithm): Translating {
+function prepare(algorithm: Algorithm): Translation {
   const { procedures, processes, at } = algorithm;
   const isMultiprocess = processes.length > 0;
   const hasPc = !needsNoPc(algorithm);
   const names = (declared: readonly VariableDeclaration[]): string[] => declared.map(({ name }) => name);
-  const ofProcedures = procedures.flatMap((each) => names([...each.parameters, ...each.variables]));
-  const ofSets = processes.filter(({ isSet }) => isSet).flatMap((each) => names(each.variables));
+  const procedureVariables = procedures.flatMap((each) => names([...each.parameters, ...each.variables]));
+  const processSetVariables = processes.filter(({ isSet }) => isSet).flatMap((each) => names(each.variables));
   const stack = procedures.length > 0 ? ['stack'] : [];
   const variables = [
     ...(hasPc ? ['pc'] : []),
     ...names(algorithm.variables),
     ...stack,
-    ...ofProcedures,
+    ...procedureVariables,
     ...processes.flatMap((each) => names(each.variables)),
   ];
-  const perProcess = new Set(isMultiprocess ? ['pc', ...stack, ...ofProcedures, ...ofSets] : []);
+  const perProcess = new Set(isMultiprocess ? ['pc', ...stack, ...procedureVariables, ...processSetVariables] : []);
   return { algorithm, at, hasPc, isMultiprocess, variables, perProcess };
 }
 
@@ -90,7 +90,7 @@ function usesDefault({ variables, procedures, processes }: Algorithm): boolean {
   return all.flat().some(({ value }) => value === undefined);
 }
 
-function processSet({ algorithm, at }: Translating): Expression {
+function processSet({ algorithm, at }: Translation): Expression {
   const sets = algorithm.processes.map(
     ({ identity, isSet }): Expression => (isSet ? identity : { kind: 'set', at, items: [identity] }),
   );
@@ -98,26 +98,26 @@ function processSet({ algorithm, at }: Translating): Expression {
 }
 
 /** [self \in S |-> value]. */
-function forEach(at: Place, set: Expression, value: Expression): Expression {
+function forEach(at: Span, set: Expression, value: Expression): Expression {
   return { kind: 'function', at, binders: [{ variables: [boundSelf(at)], isTuple: false, set }], value };
 }
 
 // ---------------------------------------------------------------- Init
 
-function initialPredicate(translating: Translating): Expression {
-  const { algorithm, at, hasPc, isMultiprocess } = translating;
+function initialPredicate(translation: Translation): Expression {
+  const { algorithm, at, hasPc, isMultiprocess } = translation;
   const all = nameNode(at, 'ProcSet');
-  const context = { ...translating, self: nameNode(at, 'self') };
+  const context = { ...translation, self: nameNode(at, 'self') };
   const plain = (declared: VariableDeclaration): Expression => initialValue(declared, context);
-  const ofProcedures = algorithm.procedures.flatMap(({ parameters, variables }) => [...parameters, ...variables]);
-  const start = isMultiprocess ? forEach(at, all, firstLabels(translating)) : text(at, firstLabel(algorithm.body));
+  const procedureVariables = algorithm.procedures.flatMap(({ parameters, variables }) => [...parameters, ...variables]);
+  const start = isMultiprocess ? forEach(at, all, firstLabels(translation)) : text(at, firstLabel(algorithm.body));
   const empty: Expression = { kind: 'tuple', at, items: [] };
   return junction(at, 'and', [
     ...algorithm.variables.map(plain),
-    ...ofProcedures.map((each) => (isMultiprocess ? initialFunction(each, all, translating) : plain(each))),
+    ...procedureVariables.map((each) => (isMultiprocess ? initialFunction(each, all, translation) : plain(each))),
     ...algorithm.processes.flatMap(({ variables, identity, isSet }) => {
-      const own = { ...translating, self: identity };
-      return variables.map((each) => (isSet ? initialFunction(each, identity, translating) : initialValue(each, own)));
+      const own = { ...translation, self: identity };
+      return variables.map((each) => (isSet ? initialFunction(each, identity, translation) : initialValue(each, own)));
     }),
     ...(algorithm.procedures.length === 0
       ? []
@@ -132,9 +132,9 @@ function initialValue({ at, name, value, isElement }: VariableDeclaration, conte
 }
 
 /** A value for each process: x = [self \in S |-> e], or x \in [S -> T]. */
-function initialFunction(declared: VariableDeclaration, set: Expression, translating: Translating): Expression {
+function initialFunction(declared: VariableDeclaration, set: Expression, translation: Translation): Expression {
   const { at, name, value, isElement } = declared;
-  const context = { ...translating, self: nameNode(at, 'self') };
+  const context = { ...translation, self: nameNode(at, 'self') };
   const each = value === undefined ? nameNode(at, DEFAULT) : expressionInStep(context, value, new Set());
   if (!isElement) return equal(at, nameNode(at, name), forEach(at, set, each));
   const right: Expression = { kind: 'function-set', at, domain: set, range: each };
@@ -142,7 +142,7 @@ function initialFunction(declared: VariableDeclaration, set: Expression, transla
 }
 
 /** CASE self \in S -> "L1" [] self = 0 -> "L2". */
-function firstLabels({ algorithm, at }: Translating): Expression {
+function firstLabels({ algorithm, at }: Translation): Expression {
   const { processes } = algorithm;
   const [only] = processes;
   if (only !== undefined && processes.length === 1) return text(at, firstLabel(only.body));
@@ -156,39 +156,39 @@ function firstLabels({ algorithm, at }: Translating): Expression {
 
 // ---------------------------------------------------------------- actions
 
-function mainActions(translating: Translating): Definition[] {
-  const { algorithm, at, hasPc } = translating;
-  const context = { ...translating, self: nameNode(at, 'self') };
-  const steps = cutSteps({ ...translating, inside: undefined }, algorithm.body, 'Done');
+function mainActions(translation: Translation): Definition[] {
+  const { algorithm, at, hasPc } = translation;
+  const context = { ...translation, self: nameNode(at, 'self') };
+  const steps = splitSteps({ ...translation, inside: undefined }, algorithm.body, 'Done');
   const main = steps.map((step) => translateStep(context, step, [], hasPc));
-  const procedures = procedureActions(translating, context, []);
+  const procedures = procedureActions(translation, context, []);
   return hasPc ? [...procedures, ...main] : main.map((each) => ({ ...each, name: 'Next' }));
 }
 
-function processActions(translating: Translating): Definition[] {
-  const { algorithm, at } = translating;
+function processActions(translation: Translation): Definition[] {
+  const { algorithm, at } = translation;
   const parameter: Parameter = { kind: 'parameter', at, name: 'self', arity: 0 };
-  const inSet = { ...translating, self: nameNode(at, 'self') };
+  const inSet = { ...translation, self: nameNode(at, 'self') };
   return [
-    ...procedureActions(translating, inSet, [parameter]),
+    ...procedureActions(translation, inSet, [parameter]),
     ...algorithm.processes.flatMap((process) => {
-      const steps = cutSteps({ ...translating, inside: undefined }, process.body, 'Done');
-      const context = process.isSet ? inSet : { ...translating, self: process.identity };
-      return actionsOf(translating, process.name, steps, context, process.isSet ? [parameter] : []);
+      const steps = splitSteps({ ...translation, inside: undefined }, process.body, 'Done');
+      const context = process.isSet ? inSet : { ...translation, self: process.identity };
+      return actionsOf(translation, process.name, steps, context, process.isSet ? [parameter] : []);
     }),
   ];
 }
 
-function procedureActions(translating: Translating, context: Context, parameters: readonly Parameter[]): Definition[] {
-  return translating.algorithm.procedures.flatMap((procedure) => {
-    const steps = cutSteps({ ...translating, inside: procedure }, procedure.body, 'Error');
-    return actionsOf(translating, procedure.name, steps, context, parameters);
+function procedureActions(translation: Translation, context: Context, parameters: readonly Parameter[]): Definition[] {
+  return translation.algorithm.procedures.flatMap((procedure) => {
+    const steps = splitSteps({ ...translation, inside: procedure }, procedure.body, 'Error');
+    return actionsOf(translation, procedure.name, steps, context, parameters);
   });
 }
 
-/** An action for each label, and one that is any of them. */
+/** One action per label, and their disjunction. */
 function actionsOf(
-  { at, hasPc }: Translating,
+  { at, hasPc }: Translation,
   name: string,
   steps: readonly Step[],
   context: Context,
@@ -196,26 +196,26 @@ function actionsOf(
 ): Definition[] {
   const actions = steps.map((step) => translateStep(context, step, parameters, hasPc));
   if (!hasPc) return actions.map((each) => ({ ...each, name }));
-  const given = parameters.map((each) => nameNode(at, each.name));
-  const uses = actions.map((each) => nameNode(at, each.name, given));
+  const args = parameters.map((each) => nameNode(at, each.name));
+  const uses = actions.map((each) => nameNode(at, each.name, args));
   return [...actions, definition(at, name, parameters, anyOf(at, uses))];
 }
 
-function anyOf(at: Place, items: readonly Expression[]): Expression {
+function anyOf(at: Span, items: readonly Expression[]): Expression {
   return items.length === 1 ? (items[0] as Expression) : junction(at, 'or', items);
 }
 
 // ---------------------------------------------------------------- Next
 
-function nextAction(translating: Translating, isEndless: boolean): Expression | undefined {
-  const { algorithm, at, isMultiprocess, hasPc } = translating;
+function nextAction(translation: Translation, isInfiniteLoop: boolean): Expression | undefined {
+  const { algorithm, at, isMultiprocess, hasPc } = translation;
   if (!isMultiprocess && !hasPc) return undefined;
   const { procedures, processes } = algorithm;
-  // A name has one meaning, so each \E self needs a node of its own.
+  // Resolution stores the declaration in the name node, so each \E self needs its own node.
   const use = (name: string): Expression => nameNode(at, name, [nameNode(at, 'self')]);
-  const ending = isEndless ? [] : [nameNode(at, 'Terminating')];
+  const ending = isInfiniteLoop ? [] : [nameNode(at, 'Terminating')];
   if (!isMultiprocess) {
-    const steps = cutSteps({ ...translating, inside: undefined }, algorithm.body, 'Done');
+    const steps = splitSteps({ ...translation, inside: undefined }, algorithm.body, 'Done');
     const names = [...procedures.map(({ name }) => name), ...steps.map(({ label }) => label.name)];
     return anyOf(at, [...names.map((name) => nameNode(at, name)), ...ending]);
   }
@@ -229,8 +229,8 @@ function nextAction(translating: Translating, isEndless: boolean): Expression | 
   ]);
 }
 
-/** Everything stands at "Done". */
-function allDone({ at, isMultiprocess }: Translating): Expression {
+/** Every process is at the label "Done". */
+function allDone({ at, isMultiprocess }: Translation): Expression {
   const pc = nameNode(at, 'pc');
   const done = text(at, 'Done');
   if (!isMultiprocess) return equal(at, pc, done);
@@ -238,36 +238,36 @@ function allDone({ at, isMultiprocess }: Translating): Expression {
   return quantifiedSelf(at, '\\A', nameNode(at, 'ProcSet'), equal(at, own, done));
 }
 
-/** Without this step, an algorithm that is done would count as a deadlock. */
-function terminating(translating: Translating): Expression {
-  const { at } = translating;
+/** The stuttering step that keeps a terminated algorithm from being reported as a deadlock. */
+function terminating(translation: Translation): Expression {
+  const { at } = translation;
   const operand = nameNode(at, 'vars');
-  return junction(at, 'and', [allDone(translating), { kind: 'unary', at, operator: 'UNCHANGED', operand }]);
+  return junction(at, 'and', [allDone(translation), { kind: 'unary', at, operator: 'UNCHANGED', operand }]);
 }
 
-// ---------------------------------------------------------------- endless processes
+// ---------------------------------------------------------------- non-terminating processes
 
-/** Whether no state is the last one: then nothing has to allow stuttering at the end. */
-function endsNever(algorithm: Algorithm): boolean {
+/** Whether the algorithm never terminates, so that it needs no Terminating action. */
+function neverTerminates(algorithm: Algorithm): boolean {
   const { processes, procedures, body } = algorithm;
   const bodies = [body, ...processes.map((each) => each.body), ...procedures.map((each) => each.body)];
   if (allStatements(bodies.flat()).some((each) => each.kind === 'goto' && each.target === 'Done')) return false;
-  return processes.length === 0 ? isEndless(body) : processes.some((each) => isEndless(each.body));
+  return processes.length === 0 ? isInfiniteLoop(body) : processes.some((each) => isInfiniteLoop(each.body));
 }
 
-/** Where each process is one endless step, nothing has to say where it stands. */
+/** No program counter is needed if each process is a single step in an infinite loop. */
 function needsNoPc(algorithm: Algorithm): boolean {
   const { processes, procedures, body } = algorithm;
   const bodies = processes.length === 0 ? [body] : processes.map((each) => each.body);
-  return procedures.length === 0 && bodies.every((each) => isEndless(each) && isOneStep(each));
+  return procedures.length === 0 && bodies.every((each) => isInfiniteLoop(each) && isOneStep(each));
 }
 
-/** `while TRUE` around a whole body: such a process never ends. */
-function isEndless(body: readonly Statement[]): boolean {
+/** Whether the whole body is one `while TRUE` loop. */
+function isInfiniteLoop(body: readonly Statement[]): boolean {
   const [only] = body;
   if (body.length !== 1 || only?.kind !== 'while' || only.condition.kind !== 'boolean') return false;
   const { source, end } = only.condition.at;
-  // TLC's translator does not see through `while (TRUE) do`, and keeps a pc that nothing needs.
+  // TLC's translator does not recognize `while (TRUE) do` as infinite, and keeps an unnecessary pc.
   return only.condition.value && !/^\s*\)\s*do\b/.test(source.text.slice(end, end + 100));
 }
 
@@ -278,41 +278,41 @@ function isOneStep([loop]: readonly Statement[]): boolean {
 
 // ---------------------------------------------------------------- Spec
 
-/** Init, steps of Next, and what `fair` and the modifiers of labels promise. */
-function fairnessOf(translating: Translating): Expression {
-  const { algorithm, at } = translating;
+/** Spec: Init, [][Next]_vars, and the fairness conditions from `fair` and the label modifiers. */
+function specFormula(translation: Translation): Expression {
+  const { algorithm, at } = translation;
   const subscript = nameNode(at, 'vars');
   const next = nameNode(at, 'Next');
   const steps: Expression = { kind: 'step', at, changing: false, action: next, subscript };
   return junction(at, 'and', [
     nameNode(at, 'Init'),
     { kind: 'unary', at, operator: '[]', operand: steps },
-    ...(algorithm.isFair ? [fair(translating, next, false)] : []),
+    ...(algorithm.isFair ? [fair(translation, next, false)] : []),
     ...algorithm.processes
       .filter(({ fairness }) => fairness !== 'unfair')
-      .map((each) => fairProcess(translating, each)),
+      .map((each) => fairProcess(translation, each)),
   ]);
 }
 
-function fair({ at }: Translating, action: Expression, strong: boolean): Expression {
+function fair({ at }: Translation, action: Expression, strong: boolean): Expression {
   return { kind: 'fairness', at, strong, subscript: nameNode(at, 'vars'), action };
 }
 
-/** The process and every procedure that it calls, each without its labels L:-, and with its labels L:+ made strong. */
-function fairProcess(translating: Translating, process: Process): Expression {
-  const { algorithm, at } = translating;
+/** Fairness of a process and the procedures that it calls, excluding labels L:- and with strong fairness for L:+. */
+function fairProcess(translation: Translation, process: Process): Expression {
+  const { algorithm, at } = translation;
   const { identity, isSet, fairness, name, body } = process;
   const self = isSet ? nameNode(at, 'self') : identity;
   const called = new Set(callsIn(body));
-  // What they call in turn; a set grows while it is gone through.
+  // Transitive closure: the set grows while it is iterated.
   for (const each of called) {
     for (const inner of callsIn(algorithm.procedures.find((one) => one.name === each)?.body ?? [])) called.add(inner);
   }
   const items = [
-    ...fairBody(translating, name, body, self, isSet ? [self] : [], fairness === 'strong'),
+    ...fairBody(translation, name, body, self, isSet ? [self] : [], fairness === 'strong'),
     ...algorithm.procedures
       .filter((each) => called.has(each.name))
-      .flatMap((each) => fairBody(translating, each.name, each.body, self, [self], fairness === 'strong')),
+      .flatMap((each) => fairBody(translation, each.name, each.body, self, [self], fairness === 'strong')),
   ];
   const all = items.length === 1 ? (items[0] as Expression) : junction(at, 'and', items);
   if (!isSet) return all;
@@ -320,15 +320,15 @@ function fairProcess(translating: Translating, process: Process): Expression {
 }
 
 function fairBody(
-  translating: Translating,
+  translation: Translation,
   name: string,
   body: readonly Statement[],
   self: Expression,
-  given: readonly Expression[],
+  args: readonly Expression[],
   strong: boolean,
 ): Expression[] {
-  const { at } = translating;
-  const action = nameNode(at, name, given);
+  const { at } = translation;
+  const action = nameNode(at, name, args);
   const left = labelsWith(body, '-').map((label) => text(at, label));
   const [only] = left;
   const pc: Expression = { kind: 'apply', at, function: nameNode(at, 'pc'), arguments: [self] };
@@ -337,8 +337,8 @@ function fairBody(
       ? { kind: 'binary', at, operator: '#', left: pc, right: only }
       : { kind: 'binary', at, operator: '\\notin', left: pc, right: { kind: 'set', at, items: left } };
   return [
-    fair(translating, left.length === 0 ? action : junction(at, 'and', [isElsewhere, action]), strong),
-    ...(strong ? [] : labelsWith(body, '+').map((label) => fair(translating, nameNode(at, label, given), true))),
+    fair(translation, left.length === 0 ? action : junction(at, 'and', [isElsewhere, action]), strong),
+    ...(strong ? [] : labelsWith(body, '+').map((label) => fair(translation, nameNode(at, label, args), true))),
   ];
 }
 

@@ -5,7 +5,7 @@ import { positionOf } from '../syntax/source.ts';
 import type { Module, Unit } from '../syntax/syntax-tree.ts';
 import { differences, translateModule } from './translate-module.ts';
 
-/** A module with an algorithm in its comment, and below it what else it has. */
+/** A module with an algorithm in a comment, followed by `rest`. */
 function moduleWith(algorithm: string, rest = ''): string {
   return `---- MODULE M ----\nEXTENDS Integers, Sequences, TLC\n(*${algorithm}*)\n${rest}\n====`;
 }
@@ -13,9 +13,9 @@ function moduleWith(algorithm: string, rest = ''): string {
 function translate(text: string): { units: readonly Unit[]; notes: string[]; problems: string[] } {
   const source = { name: 'M', text };
   const { module, problems, notes, warnings } = translateModule(parseModule(source).module as Module, source);
-  const tell = ({ at, message }: { at: Parameters<typeof positionOf>[0]; message: string }): string =>
+  const format = ({ at, message }: { at: Parameters<typeof positionOf>[0]; message: string }): string =>
     `${positionOf(at).line}: ${message}`;
-  return { units: module.units, notes: [...warnings, ...notes].map(tell), problems: problems.map(tell) };
+  return { units: module.units, notes: [...warnings, ...notes].map(format), problems: problems.map(format) };
 }
 
 const WITH_END = `--algorithm Transfer
@@ -50,7 +50,7 @@ variable left = 3; {
   Check: assert paid[self] = 3;
 } }`;
 
-const BY_HAND = `VARIABLES pc, total, paid, left
+const EXPECTED_TRANSLATION = `VARIABLES pc, total, paid, left
 vars == <<pc, total, paid, left>>
 ProcSet == {1, 2}
 Init ==
@@ -80,23 +80,23 @@ Spec == Init /\\ [][Next]_vars /\\ \\A self \\in {1, 2} : WF_vars(payer(self))
 Termination == <>(\\A self \\in ProcSet : pc[self] = "Done")`;
 
 describe('an algorithm', () => {
-  it('becomes what one would write by hand', () => {
-    const { module } = parseModule({ name: 'M', text: moduleWith('', BY_HAND) });
+  it('translates to the expected TLA+', () => {
+    const { module } = parseModule({ name: 'M', text: moduleWith('', EXPECTED_TRANSLATION) });
     expect(differences(translate(moduleWith(WITH_END)).units, module?.units ?? [])).toEqual([]);
   });
 
-  it('means the same in both syntaxes', () => {
+  it('has the same translation in both syntaxes', () => {
     const [a, b] = [WITH_END, WITH_BRACES].map((text) => translate(moduleWith(text)));
     expect(differences(a?.units ?? [], b?.units ?? [])).toEqual([]);
   });
 
-  it('comes before what speaks of its variables', () => {
+  it('is inserted before the definitions that use its variables', () => {
     const text = moduleWith(WITH_END, 'Paid == total = 2 => \\A p \\in {1, 2} : pc[p] # "Pay"');
     const { problems } = linkSpecification({ root: { name: 'M', text }, textOf: () => undefined });
     expect(problems).toEqual([]);
   });
 
-  it('gets the labels that it lacks', () => {
+  it('gets missing labels added', () => {
     const { notes } = translate(
       moduleWith('--algorithm A { variable x = 0; { x := 1; x := 2; while (x < 5) x := x + 1 } }'),
     );
@@ -113,7 +113,7 @@ describe('procedures', () => {
     const algorithm = `--algorithm Sum { variable sum = 0;
       procedure add(n) variable half; { A: half := n \\div 2; sum := sum + half; B: return }
       process (p \\in 1 .. 2) { Start: call add(self); Last: call add(4) } }`;
-    const byHand = `Last(self) ==
+    const expected = `Last(self) ==
   /\\ pc[self] = "Last"
   /\\ n' = [n EXCEPT ![self] = 4]
   /\\ stack' = [stack EXCEPT ![self] = <<[procedure |-> "add", pc |-> "Done", half |-> half[self], n |-> n[self]]>> \\o stack[self]]
@@ -127,21 +127,21 @@ B(self) ==
   /\\ n' = [n EXCEPT ![self] = Head(stack[self]).n]
   /\\ stack' = [stack EXCEPT ![self] = Tail(stack[self])]
   /\\ sum' = sum`;
-    const { module } = parseModule({ name: 'M', text: moduleWith('', byHand) });
+    const { module } = parseModule({ name: 'M', text: moduleWith('', expected) });
     expect(differences(module?.units ?? [], translate(moduleWith(algorithm)).units)).toEqual([]);
   });
 });
 
-describe('a translation in the text', () => {
+describe('an existing translation', () => {
   const marked = (translation: string): string => `\\* BEGIN TRANSLATION\n${translation}\n\\* END TRANSLATION`;
 
-  it('counts as long as it is that of the algorithm', () => {
-    const { units, notes } = translate(moduleWith(WITH_END, marked(BY_HAND)));
+  it('is kept if it matches the algorithm', () => {
+    const { units, notes } = translate(moduleWith(WITH_END, marked(EXPECTED_TRANSLATION)));
     expect(notes).toEqual([]);
     expect(units.every(({ at }) => positionOf(at).line > 19)).toBe(true);
   });
 
-  it('counts with a recursive operator in `define`, which is a declaration and a definition of one name', () => {
+  it('is kept if `define` has a recursive operator, whose declaration and definition share a name', () => {
     const sum = 'RECURSIVE Sum(_)\nSum(n) == IF n = 0 THEN 0 ELSE n + Sum(n - 1)';
     const algorithm = `--algorithm A { variable x = 0; define { ${sum} } { L: x := Sum(3) } }`;
     const translation = `VARIABLES pc, x\n${sum}
@@ -155,8 +155,8 @@ Termination == <>(pc = "Done")`;
     expect(translate(moduleWith(algorithm, marked(translation))).notes).toEqual([]);
   });
 
-  it('counts also when an older translator wrote it, without a definition of Terminating', () => {
-    const older = BY_HAND.replace(/^Terminating ==.*\n(?: .*\n)*/m, '').replace(
+  it('is kept if an older translator wrote it without a definition of Terminating', () => {
+    const older = EXPECTED_TRANSLATION.replace(/^Terminating ==.*\n(?: .*\n)*/m, '').replace(
       /\\\/ Terminating/,
       '\\/ ((\\A self \\in ProcSet : pc[self] = "Done") /\\ UNCHANGED vars)',
     );
@@ -165,15 +165,15 @@ Termination == <>(pc = "Done")`;
   });
 
   it('is replaced when the algorithm has changed', () => {
-    const { notes } = translate(moduleWith(WITH_END.replace('total + 1', 'total + 2'), marked(BY_HAND)));
+    const { notes } = translate(moduleWith(WITH_END.replace('total + 1', 'total + 2'), marked(EXPECTED_TRANSLATION)));
     expect(notes).toEqual([expect.stringMatching(/^3: the translation in the file was ignored .* in Pay;/)]);
   });
 });
 
-describe('a mistake in an algorithm', () => {
+describe('an error in an algorithm', () => {
   it.each([
     ['--algorithm A { variable x; { x = 1 } }', '3: found "="'],
-    ['--algorithm A { { call f(1) } }', '3: there is no procedure "f"'],
+    ['--algorithm A { { call f(1) } }', '3: the procedure "f" is not defined'],
     [
       '--algorithm A { variable x; { with (y \\in {1}) { x := 1; x := 2 } } }',
       '3: this "with" would take more than one step',

@@ -1,35 +1,35 @@
 /**
- * Puts the translation of a module's algorithm among its units. A translation that already stands between BEGIN and END
- * TRANSLATION counts as long as it is that of the algorithm; if the algorithm has changed since, it is replaced.
+ * Inserts the translation of a module's algorithm into its units. An existing translation between BEGIN TRANSLATION and
+ * END TRANSLATION is kept if it matches the algorithm, and is replaced otherwise.
  */
 import { type Problem, ProblemError } from '../syntax/problem.ts';
 import type { Source } from '../syntax/source.ts';
 import type { Expression, Module, Unit } from '../syntax/syntax-tree.ts';
-import { addLabels, type Labelled } from './add-labels.ts';
+import { addLabels, type LabeledAlgorithm } from './add-labels.ts';
 import { expandMacros } from './expand-macros.ts';
-import { renamed } from './map-expressions.ts';
-import { type FoundAlgorithm, parseAlgorithm } from './parse-algorithm.ts';
+import { replaceNames } from './map-expressions.ts';
+import { type ParsedAlgorithm, parseAlgorithm } from './parse-algorithm.ts';
 import { translateAlgorithm } from './translate-algorithm.ts';
 import { withUniqueNames } from './unique-names.ts';
 
 export interface TranslatedModule {
   readonly module: Module;
-  /** Units that no text has as such, and where they belong. */
-  readonly inserted: { readonly units: readonly Unit[]; readonly place: number } | undefined;
-  /** What keeps the algorithm from being translated. */
+  /** The generated units and their source offset. */
+  readonly inserted: { readonly units: readonly Unit[]; readonly offset: number } | undefined;
+  /** Errors that prevent the translation. */
   readonly problems: readonly Problem[];
-  /** Names that the translation would define, if there is none. */
-  readonly unread: readonly string[];
+  /** If translation failed: the names that it might have defined. */
+  readonly unparsed: readonly string[];
   /** Labels that were added. */
   readonly notes: readonly Problem[];
-  /** Says that the translation in the text was ignored, or that the algorithm was. */
+  /** Warnings that the existing translation or the algorithm was ignored. */
   readonly warnings: readonly Problem[];
 }
 
-const NOTHING_DONE: Omit<TranslatedModule, 'module'> = {
+const UNCHANGED_MODULE: Omit<TranslatedModule, 'module'> = {
   inserted: undefined,
   problems: [],
-  unread: [],
+  unparsed: [],
   notes: [],
   warnings: [],
 };
@@ -44,20 +44,20 @@ export function translateModule(module: Module, source: Source): TranslatedModul
   const old =
     region === undefined ? [] : module.units.filter(({ at }) => at.start > region.start && at.start < region.end);
   try {
-    const found = parseAlgorithm(source);
-    return found === undefined ? { module, ...NOTHING_DONE } : insert(module, found, region, old);
+    const parsed = parseAlgorithm(source);
+    return parsed === undefined ? { module, ...UNCHANGED_MODULE } : insert(module, parsed, region, old);
   } catch (error) {
     if (!(error instanceof ProblemError)) throw error;
     const { problem } = error;
-    if (old.length === 0) return { module, ...NOTHING_DONE, problems: [problem], unread: namesFrom(source.text) };
+    if (old.length === 0) return { module, ...UNCHANGED_MODULE, problems: [problem], unparsed: namesFrom(source.text) };
     const message = `the PlusCal algorithm was ignored because it cannot be parsed (${problem.message}); the translation in the file was checked instead`;
-    return { module, ...NOTHING_DONE, warnings: [{ ...problem, message }] };
+    return { module, ...UNCHANGED_MODULE, warnings: [{ ...problem, message }] };
   }
 }
 
 const TRANSLATED = ['pc', 'stack', 'vars', 'ProcSet', 'Init', 'Next', 'Spec', 'Terminating', 'Termination'];
 
-/** Every word of the algorithm may name a variable or a step. */
+/** Conservatively treats every word of the algorithm as a possible variable or label. */
 function namesFrom(text: string): string[] {
   const algorithm = text.slice(Math.max(0, text.search(/--(?:fair[ \t]+)?algorithm/)));
   return [...TRANSLATED, ...(algorithm.match(/[A-Za-z_]\w*/g) ?? [])];
@@ -71,29 +71,29 @@ function findRegion(text: string): Region | undefined {
 
 function insert(
   module: Module,
-  { algorithm, end }: FoundAlgorithm,
+  { algorithm, end }: ParsedAlgorithm,
   region: Region | undefined,
   old: readonly Unit[],
 ): TranslatedModule {
-  const labelled = addLabels(expandMacros(algorithm));
-  const units = translateAlgorithm(withUniqueNames(labelled.algorithm));
+  const labeled = addLabels(expandMacros(algorithm));
+  const units = translateAlgorithm(withUniqueNames(labeled.algorithm));
   const changed = old.length === 0 ? [] : differences(units, old);
-  if (old.length > 0 && changed.length === 0) return { module, ...NOTHING_DONE };
+  if (old.length > 0 && changed.length === 0) return { module, ...UNCHANGED_MODULE };
   const others = module.units.filter((unit) => !old.includes(unit));
-  const place = region?.start ?? end;
-  const after = others.findIndex(({ at }) => at.start > place);
+  const offset = region?.start ?? end;
+  const after = others.findIndex(({ at }) => at.start > offset);
   const index = after === -1 ? others.length : after;
   const message = `the translation in the file was ignored because it differs from the PlusCal algorithm in ${changed.slice(0, 5).join(', ')}; to check the translation instead, remove the algorithm`;
   return {
-    ...NOTHING_DONE,
+    ...UNCHANGED_MODULE,
     module: { ...module, units: others.toSpliced(index, 0, ...units) },
-    inserted: { units, place },
-    notes: notesOn(labelled),
+    inserted: { units, offset },
+    notes: notesOn(labeled),
     warnings: changed.length === 0 ? [] : [{ at: algorithm.at, message }],
   };
 }
 
-function notesOn({ added }: Labelled): Problem[] {
+function notesOn({ added }: LabeledAlgorithm): Problem[] {
   return added.map(({ name, statement }) => ({
     at: statement.at,
     message: `a new step begins here, so the label ${name} was added`,
@@ -103,17 +103,17 @@ function notesOn({ added }: Labelled): Problem[] {
 const IGNORED: ReadonlySet<string> = new Set(['at', 'to', 'level', 'isRecursive', 'local', 'labels']);
 
 /**
- * Names of definitions in `ours` that `theirs` lacks or defines otherwise. Versions of the translator differ in the
- * order of variables and in how they group and write things; none of that counts.
+ * The names of definitions in `generated` that are missing or different in `existing`. Variable order, grouping and equivalent
+ * notations are ignored, because they vary between translator versions.
  */
-export function differences(ours: readonly Unit[], theirs: readonly Unit[]): string[] {
-  const shapes = new Set(theirs.map(shapeOf));
-  const isOlder = theirs.every((unit) => nameOf(unit) !== 'Terminating');
-  const written = isOlder ? withTerminatingInNext(ours) : ours;
-  return written.filter((unit) => !shapes.has(shapeOf(unit))).map(nameOf);
+export function differences(generated: readonly Unit[], existing: readonly Unit[]): string[] {
+  const shapes = new Set(existing.map(shapeOf));
+  const isOlder = existing.every((unit) => nameOf(unit) !== 'Terminating');
+  const comparable = isOlder ? withTerminatingInNext(generated) : generated;
+  return comparable.filter((unit) => !shapes.has(shapeOf(unit))).map(nameOf);
 }
 
-/** Before 2019, the translator wrote Terminating not as a definition, but out in Next. */
+/** Before 2019, the translator inlined Terminating into Next. */
 function withTerminatingInNext(units: readonly Unit[]): readonly Unit[] {
   const terminating = units.find((unit) => unit.kind === 'definition' && unit.name === 'Terminating');
   if (terminating?.kind !== 'definition') return units;
@@ -121,7 +121,10 @@ function withTerminatingInNext(units: readonly Unit[]): readonly Unit[] {
     .filter((unit) => unit !== terminating)
     .map((unit) =>
       unit.kind === 'definition' && unit.name === 'Next'
-        ? { ...unit, body: renamed(unit.body, ({ name }) => (name === 'Terminating' ? terminating.body : undefined)) }
+        ? {
+            ...unit,
+            body: replaceNames(unit.body, ({ name }) => (name === 'Terminating' ? terminating.body : undefined)),
+          }
         : unit,
     );
 }
@@ -132,10 +135,10 @@ function nameOf(unit: Unit): string {
 
 function shapeOf(unit: Unit): string {
   const isListOfVariables = unit.kind === 'definition' && unit.name === 'vars' && unit.body.kind === 'tuple';
-  const whole = isListOfVariables ? { name: 'vars', unchanged: variablesIn(unit.body) } : unit;
-  return JSON.stringify(whole, (_, value: unknown) => {
+  const node = isListOfVariables ? { name: 'vars', unchanged: variablesIn(unit.body) } : unit;
+  return JSON.stringify(node, (_, value: unknown) => {
     if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
-    const shape = 'kind' in value ? simplified(value as Expression) : value;
+    const shape = 'kind' in value ? normalize(value as Expression) : value;
     return Object.fromEntries(
       Object.entries(shape)
         .filter(([key]) => !IGNORED.has(key))
@@ -144,17 +147,17 @@ function shapeOf(unit: Unit): string {
   });
 }
 
-function simplified(expression: Expression): object {
+function normalize(expression: Expression): object {
   switch (expression.kind) {
     case 'and':
     case 'or': {
       const [first, ...others] = itemsOf(expression, expression.kind);
       return others.length === 0
-        ? simplified(first as Expression)
+        ? normalize(first as Expression)
         : { kind: expression.kind, operands: [first, ...others] };
     }
     case 'string':
-      // The line of an assertion changes with whatever stands above it.
+      // The line number in an assertion message changes with any edit above it.
       return { kind: 'string', value: expression.value.replace(/^Failure of assertion at .*/, 'assertion') };
     case 'unary':
       return expression.operator === 'UNCHANGED' ? { unchanged: variablesIn(expression.operand) } : expression;

@@ -1,7 +1,7 @@
-/** A step as an action: what it waits for, what it assigns, and what stays unchanged on each way through it. */
+/** Translates a step to an action: its guards, its assignments and the UNCHANGED variables of each branch. */
 import { groupBy } from '../../../kernel/group-by.ts';
 import { nameNode } from '../syntax/nodes.ts';
-import { type Place, positionOf } from '../syntax/source.ts';
+import { positionOf, type Span } from '../syntax/source.ts';
 import type { Definition, Expression, Parameter, Update } from '../syntax/syntax-tree.ts';
 import type { Statement, StatementOf, Target } from './algorithm.ts';
 import { definition, equal, junction, quantified, text } from './nodes.ts';
@@ -10,7 +10,7 @@ import { type Context, expressionInStep, variableNode } from './variables.ts';
 
 interface Translated {
   readonly items: readonly Expression[];
-  /** What has been assigned so far in the step. */
+  /** The variables assigned so far in the step. */
   readonly changed: ReadonlySet<string>;
 }
 
@@ -44,24 +44,27 @@ function translateAll(context: Context, body: readonly Statement[], before: Read
 
 function translate(context: Context, statement: Statement, before: ReadonlySet<string>): Translated {
   const { at } = statement;
-  const seen = (expression: Expression): Expression => expressionInStep(context, expression, before);
+  const translateExpression = (expression: Expression): Expression => expressionInStep(context, expression, before);
   const one = (item: Expression): Translated => ({ items: [item], changed: before });
   switch (statement.kind) {
     case 'assign':
       return translateAssignment(context, statement, before);
     case 'await':
-      return one(seen(statement.condition));
+      return one(translateExpression(statement.condition));
     case 'assert': {
       const { line, column } = positionOf(at);
       const value = `Failure of assertion at line ${line}, column ${column}.`;
-      return one(nameNode(at, 'Assert', [seen(statement.condition), text(at, value)]));
+      return one(nameNode(at, 'Assert', [translateExpression(statement.condition), text(at, value)]));
     }
     case 'print':
-      return one(nameNode(at, 'PrintT', [seen(statement.value)]));
+      return one(nameNode(at, 'PrintT', [translateExpression(statement.value)]));
     case 'if': {
       const { items, changed } = translateBranches(context, at, [statement.whenTrue, statement.whenFalse], before);
       const [whenTrue, whenFalse] = items as [Expression, Expression];
-      return { items: [{ kind: 'if', at, condition: seen(statement.condition), whenTrue, whenFalse }], changed };
+      return {
+        items: [{ kind: 'if', at, condition: translateExpression(statement.condition), whenTrue, whenFalse }],
+        changed,
+      };
     }
     case 'either': {
       const { items, changed } = translateBranches(context, at, statement.branches, before);
@@ -74,10 +77,10 @@ function translate(context: Context, statement: Statement, before: ReadonlySet<s
   }
 }
 
-/** One formula for each way, which also says that what the other ways change stays as it is. */
+/** One formula per branch. Each leaves unchanged the variables that only other branches assign. */
 function translateBranches(
   context: Context,
-  at: Place,
+  at: Span,
   branches: readonly (readonly Statement[])[],
   before: ReadonlySet<string>,
 ): Translated {
@@ -91,7 +94,7 @@ function translateBranches(
   return { items, changed };
 }
 
-/** \E for a set, LET for a value, each around the next. */
+/** Nests one \E per `x \in S` and one LET per `x = e`. */
 function translateWith(context: Context, statement: StatementOf<'with'>, before: ReadonlySet<string>): Translated {
   const { at, variables, body } = statement;
   const inner = translateAll(context, body, before);
@@ -117,33 +120,38 @@ function translateAssignment(
   const { at, targets } = statement;
   const byName = groupBy(targets, ({ name }) => name);
   const names = [...byName.keys()].sort();
-  const items = names.map((name) => assigned(context, at, name, byName.get(name) ?? [], before));
+  const items = names.map((name) => compileAssignment(context, at, name, byName.get(name) ?? [], before));
   const changed = new Set([...before, ...names]);
   return { items: items.length === 1 ? items : [junction(at, 'and', items)], changed };
 }
 
-function assigned(
+function compileAssignment(
   context: Context,
-  at: Place,
+  at: Span,
   name: string,
   targets: readonly Target[],
   before: ReadonlySet<string>,
 ): Expression {
-  const seen = (expression: Expression): Expression => expressionInStep(context, expression, before);
+  const translateExpression = (expression: Expression): Expression => expressionInStep(context, expression, before);
   const variable = nameNode(at, name);
   const next: Expression = { kind: 'unary', at, operator: "'", operand: variable };
   const isPerProcess = context.perProcess.has(name);
   const [first] = targets;
-  if (first !== undefined && first.path.length === 0 && !isPerProcess) return equal(at, next, seen(first.value));
+  if (first !== undefined && first.path.length === 0 && !isPerProcess)
+    return equal(at, next, translateExpression(first.value));
   const updates = targets.map((target): Update => {
-    const path = target.path.map((step) => step.map((each) => seen(each)));
-    return { at: target.at, path: isPerProcess ? [[context.self], ...path] : path, value: seen(target.value) };
+    const path = target.path.map((step) => step.map((each) => translateExpression(each)));
+    return {
+      at: target.at,
+      path: isPerProcess ? [[context.self], ...path] : path,
+      value: translateExpression(target.value),
+    };
   });
   return equal(at, next, { kind: 'except', at, function: variable, updates });
 }
 
 /** x' = x, or UNCHANGED for several. */
-function unchanged(at: Place, names: readonly string[]): Expression[] {
+function unchanged(at: Span, names: readonly string[]): Expression[] {
   const variables = names.map((name) => nameNode(at, name));
   const [first] = variables;
   if (first === undefined) return [];

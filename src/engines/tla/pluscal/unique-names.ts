@@ -1,7 +1,6 @@
 /**
- * Gives every label, process, procedure and variable a name of its own, since in TLA+ all are definitions or variables
- * of one module. As TLC's translator does, the earlier of two equal names gets a suffix: "_", then letters of the
- * process that it belongs to.
+ * Gives every label, process, procedure and variable a unique name, since they share one TLA+ namespace. As in TLC's
+ * translator, the earlier of two equal names gets a suffix: "_", then a prefix of the name of its process.
  */
 
 import { nameNode } from '../syntax/nodes.ts';
@@ -14,12 +13,12 @@ import {
   type VariableDeclaration,
   withInnerBodies,
 } from './algorithm.ts';
-import { mapExpressions, renamed } from './map-expressions.ts';
+import { mapExpressions, replaceNames } from './map-expressions.ts';
 
-/** In the order in which names are kept: global variables are never renamed. */
+/** In renaming order. Global variables are never renamed. */
 type Kind = 'global' | 'label' | 'procedure' | 'process' | 'process-variable' | 'procedure-variable' | 'parameter';
 
-interface Named {
+interface NameEntry {
   readonly kind: Kind;
   readonly name: string;
   /** The process or procedure that it belongs to. */
@@ -63,33 +62,33 @@ export function withUniqueNames(algorithm: Algorithm): Algorithm {
   };
 }
 
-function collect({ variables, procedures, processes, body }: Algorithm): Named[] {
-  const named = (kind: Kind, names: readonly string[], owner: string): Named[] =>
+function collect({ variables, procedures, processes, body }: Algorithm): NameEntry[] {
+  const entry = (kind: Kind, names: readonly string[], owner: string): NameEntry[] =>
     names.map((name) => ({ kind, name, owner, unique: name }));
   const labelNames = (statements: readonly Statement[]): string[] => labelsIn(statements).map(({ name }) => name);
   const variableNames = (declared: readonly VariableDeclaration[]): string[] => declared.map(({ name }) => name);
   return [
-    ...named('global', ['pc', ...variableNames(variables), ...(procedures.length > 0 ? ['stack'] : [])], ''),
+    ...entry('global', ['pc', ...variableNames(variables), ...(procedures.length > 0 ? ['stack'] : [])], ''),
     ...procedures.flatMap((each) => [
-      ...named('procedure', [each.name], ''),
-      ...named('parameter', variableNames(each.parameters), each.name),
-      ...named('procedure-variable', variableNames(each.variables), each.name),
-      ...named('label', labelNames(each.body), each.name),
+      ...entry('procedure', [each.name], ''),
+      ...entry('parameter', variableNames(each.parameters), each.name),
+      ...entry('procedure-variable', variableNames(each.variables), each.name),
+      ...entry('label', labelNames(each.body), each.name),
     ]),
     ...processes.flatMap((each) => [
-      ...named('process', [each.name], ''),
-      ...named('process-variable', variableNames(each.variables), each.name),
-      ...named('label', labelNames(each.body), each.name),
+      ...entry('process', [each.name], ''),
+      ...entry('process-variable', variableNames(each.variables), each.name),
+      ...entry('label', labelNames(each.body), each.name),
     ]),
-    ...named('label', labelNames(body), ''),
+    ...entry('label', labelNames(body), ''),
   ];
 }
 
-function makeUnique(named: Named, all: readonly Named[]): void {
-  const isTaken = (): boolean => all.some((each) => each !== named && each.unique === named.unique);
-  const suffix = `_${named.owner}`;
+function makeUnique(entry: NameEntry, all: readonly NameEntry[]): void {
+  const isTaken = (): boolean => all.some((each) => each !== entry && each.unique === entry.unique);
+  const suffix = `_${entry.owner}`;
   for (let length = 1; isTaken(); length += 1) {
-    named.unique += suffix.charAt(length - 1) || String(ORDER.indexOf(named.kind));
+    entry.unique += suffix.charAt(length - 1) || String(ORDER.indexOf(entry.kind));
   }
 }
 
@@ -100,7 +99,9 @@ interface Renaming {
 }
 
 function renameExpression(expression: Expression, { variable }: Renaming): Expression {
-  return renamed(expression, ({ name, at }) => (variable(name) === name ? undefined : nameNode(at, variable(name))));
+  return replaceNames(expression, ({ name, at }) =>
+    variable(name) === name ? undefined : nameNode(at, variable(name)),
+  );
 }
 
 function renameVariables(declared: readonly VariableDeclaration[], renaming: Renaming): VariableDeclaration[] {

@@ -1,14 +1,14 @@
 /** Constructors for syntax tree nodes. */
-import type { Place } from './source.ts';
+import type { Span } from './source.ts';
 import type { BinaryOperator, Declaration, Expression, Name } from './syntax-tree.ts';
 
-/** Operators of the language itself, which no module defines. */
+/** Operators that are part of the language rather than of a module. */
 const BINARY: ReadonlySet<string> = new Set(
   '=> <=> = # \\in \\notin \\subseteq \\cup \\cap \\ ~> -+-> \\cdot'.split(' '),
 );
 
-/** What an infix operator makes of its operands: more than two only in a list of equal ones. */
-export function infixNode(at: Place, name: string, operands: readonly Expression[]): Expression {
+/** Builds the node for an infix operator. Only /\, \/ and \X take more than two operands. */
+export function infixNode(at: Span, name: string, operands: readonly Expression[]): Expression {
   if (name === '\\X') return { kind: 'product', at, sets: operands };
   if (name === '/\\' || name === '\\/') return { kind: name === '/\\' ? 'and' : 'or', at, items: operands };
   const [left, right] = operands as [Expression, Expression];
@@ -17,11 +17,11 @@ export function infixNode(at: Place, name: string, operands: readonly Expression
     : nameNode(at, name, operands);
 }
 
-export function nameNode(at: Place, name: string, given: readonly Expression[] = []): Name {
-  return { kind: 'name', at, name, arguments: given, path: [], to: undefined };
+export function nameNode(at: Span, name: string, args: readonly Expression[] = []): Name {
+  return { kind: 'name', at, name, arguments: args, path: [], to: undefined };
 }
 
-/** A use of what is declared. */
-export function nameOf(to: Extract<Declaration, { readonly at: Place }>): Name {
+/** Builds a resolved reference to a declaration. */
+export function nameOf(to: Extract<Declaration, { readonly at: Span }>): Name {
   return { ...nameNode(to.at, to.name), to };
 }

@@ -1,11 +1,11 @@
 /**
- * The operators of TLA+: how each is written and how tightly it binds, after the tables of Specifying Systems, section
- * 15.2.1, and TLC's parser where it differs. An operator has a range of precedences. Of two operators beside the same operand, the one whose range lies
- * higher takes it; overlapping ranges are an error, unless it is the same, associative operator.
+ * The spelling and precedence of TLA+ operators, following Specifying Systems, section 15.2.1, and TLC's parser where
+ * it differs. Each operator has a precedence range. Of two operators that share an operand, the one with the higher
+ * range binds it. Overlapping ranges are an error, unless both are the same associative operator.
  */
 
 export interface Operator {
-  /** As the syntax tree writes it. */
+  /** The canonical spelling, used in the syntax tree. */
   readonly name: string;
   readonly low: number;
   readonly high: number;
@@ -41,7 +41,7 @@ const INFIX_ROWS: readonly Row[] = [
   [14, 14, false, '^ ^^'],
 ];
 
-/** "-" before its operand is the operator "-.". */
+/** Unary minus is the operator "-.". */
 const PREFIX_ROWS: readonly Row[] = [
   [4, 4, false, '~'],
   [4, 15, false, 'ENABLED UNCHANGED [] <>'],
@@ -53,7 +53,7 @@ export const INFIX: ReadonlyMap<string, Operator> = table(INFIX_ROWS);
 export const PREFIX: ReadonlyMap<string, Operator> = table(PREFIX_ROWS);
 export const POSTFIX: ReadonlySet<string> = new Set(["'", '^+', '^*', '^#']);
 
-/** Other spellings, in ASCII and Unicode, of what the syntax tree writes one way. */
+/** Maps alternative ASCII and Unicode spellings to the canonical spelling. */
 export const SYNONYMS: ReadonlyMap<string, string> = new Map(
   Object.entries({
     '/\\': '\\land ∧',
@@ -93,7 +93,7 @@ export const SYNONYMS: ReadonlyMap<string, string> = new Map(
   }).flatMap(([name, spellings]) => spellings.split(' ').map((spelling) => [spelling, name] as const)),
 );
 
-/** What `/\ c` in `a = b /\ c` asks: does the later operator take the operand between them? */
+/** Whether the later operator binds the operand between the two, as for `=` and `/\` in `a = b /\ c`. */
 export function bindsTighter(later: Operator, earlier: Operator): boolean | 'conflict' {
   if (later.low > earlier.high) return true;
   if (later.high < earlier.low) return false;

@@ -9,19 +9,19 @@ export function parseArguments(reader: ExpressionReader): Expression[] {
   return reader.enclosed(')', () => reader.list(() => parseArgument(reader)));
 }
 
-/** An expression, or an operator alone: Fold(+, 0, S). */
+/** An expression, or a bare operator as in Fold(+, 0, S). */
 export function parseArgument(reader: ExpressionReader): Expression {
   const isOperator = reader.type === 'symbol' && INFIX.has(reader.text) && reader.peek(1) !== '(';
   // These also begin an expression.
   const isOpen = ['-', '/\\', '\\/'].includes(reader.text) && ![',', ')'].includes(reader.peek(1));
   if (!isOperator || isOpen) return reader.expression();
-  return operatorAlone(reader);
+  return parseBareOperator(reader);
 }
 
-/** An operator of the language has no declaration to lead to: \cup becomes LAMBDA a, b : a \cup b. */
-function operatorAlone(reader: ExpressionReader): Expression {
+/** A language operator has no declaration to refer to, so \cup becomes LAMBDA a, b : a \cup b. */
+function parseBareOperator(reader: ExpressionReader): Expression {
   const token = reader.take();
-  const at = reader.placeOf(token);
+  const at = reader.spanOf(token);
   const parameters = ['a', 'b'].map((name): Parameter => ({ kind: 'parameter', at, name, arity: 0 }));
   const [left, right] = parameters.map((to) => nameNode(at, to.name)) as [Expression, Expression];
   const body = infixNode(at, token.text, [left, right]);

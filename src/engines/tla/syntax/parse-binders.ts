@@ -1,4 +1,4 @@
-/** What quantifiers, sets and functions bind: x, y \in S, <<a, b>> \in T. */
+/** Parses the bound variables of quantifiers, sets and functions: x, y \in S, <<a, b>> \in T. */
 import type { Binder, BoundVariable, Expression } from './syntax-tree.ts';
 import type { ExpressionReader } from './token-reader.ts';
 
@@ -13,20 +13,20 @@ interface Binders {
   readonly unbounded: readonly BoundVariable[];
 }
 
-/** Reads up to the ":" or "|->" behind the last set. */
+/** Parses up to the ":" or "|->" after the last set. */
 export function parseBinders(reader: ExpressionReader): Binders {
   const binders: Binder[] = [];
-  let waiting: Variables[] = [];
+  let pending: Variables[] = [];
   do {
-    waiting.push(parseVariables(reader));
+    pending.push(parseVariables(reader));
     if (reader.takeIf('\\in')) {
       const set = reader.expression();
-      binders.push(...waiting.map((each) => ({ ...each, set })));
-      waiting = [];
+      binders.push(...pending.map((each) => ({ ...each, set })));
+      pending = [];
     }
   } while (reader.takeIf(','));
-  if (waiting.length > 0 && binders.length > 0) reader.fail('"\\in" and the set of the last name');
-  return { binders, unbounded: waiting.flatMap(({ variables }) => variables) };
+  if (pending.length > 0 && binders.length > 0) reader.fail('"\\in" and the set of the last name');
+  return { binders, unbounded: pending.flatMap(({ variables }) => variables) };
 }
 
 export function parseBoundedBinders(reader: ExpressionReader): readonly Binder[] {
@@ -43,10 +43,10 @@ export function parseVariables(reader: ExpressionReader): Variables {
 
 function parseVariable(reader: ExpressionReader): BoundVariable {
   const token = reader.identifier();
-  return { kind: 'bound', at: reader.placeOf(token), name: token.text };
+  return { kind: 'bound', at: reader.spanOf(token), name: token.text };
 }
 
-/** In {x \in S : P} and [x \in S |-> e], `x \in S` reads as an expression until what follows shows that it binds x. */
+/** Converts `x \in S` to a binder. In {x \in S : P} and [x \in S |-> e] it is first parsed as an expression. */
 export function binderOf(expression: Expression): Binder | undefined {
   if (expression.kind !== 'binary' || expression.operator !== '\\in') return undefined;
   const { left, right: set } = expression;

@@ -13,7 +13,7 @@ interface LocalUnits {
   readonly recursive: RecursiveDeclaration[];
 }
 
-/** What stands between LET and IN. */
+/** Parses the definitions between LET and IN. */
 export function parseLocalUnits(reader: ExpressionReader): LocalUnits {
   const units: LocalUnits = { definitions: [], instances: [], recursive: [] };
   do {
@@ -65,7 +65,7 @@ function finishDefinition(
   parameters: readonly Parameter[],
   local: boolean,
 ): Definition | Instance {
-  reader.expect('==', '"==" between a name and what it means');
+  reader.expect('==', '"==" between the name and its definition');
   if (reader.text === 'INSTANCE') return parseInstance(reader, start, { name, parameters, local });
   const body = reader.expression();
   return definition(reader, start, { name, parameters, local, body, isFunction: false });
@@ -76,7 +76,7 @@ function parseFunctionDefinition(reader: ExpressionReader, local: boolean): Defi
   const binders = reader.enclosed(']', () => parseBoundedBinders(reader));
   reader.expect('==', '"==" between the function and its value');
   const value = reader.expression();
-  const body: Expression = { kind: 'function', at: reader.placeFrom(start), binders, value };
+  const body: Expression = { kind: 'function', at: reader.spanFrom(start), binders, value };
   return definition(reader, start, { name, parameters: [], local, body, isFunction: true });
 }
 
@@ -88,7 +88,7 @@ function definition(
   const labels = new Map([...reader.labels].filter(([, { at }]) => at.start > start));
   return {
     kind: 'definition',
-    at: reader.placeFrom(start),
+    at: reader.spanFrom(start),
     ...parts,
     isRecursive: false,
     level: 'constant',
@@ -108,35 +108,35 @@ export function parseParameter(reader: ExpressionReader): Parameter {
     const { text: name } = reader.take();
     const arity = isInfix && !POSTFIX.has(name) ? 2 : 1;
     if (!POSTFIX.has(name)) reader.expect('_', '"_" for the second operand');
-    return { kind: 'parameter', at: reader.placeFrom(start), name, arity };
+    return { kind: 'parameter', at: reader.spanFrom(start), name, arity };
   }
   const { text: name } = reader.identifier('the name of a parameter');
   const parseBlank = (): Token => reader.expect('_', '"_" for each parameter of the operator');
   const blanks = reader.text === '(' ? reader.enclosed(')', () => reader.list(parseBlank)) : [];
-  return { kind: 'parameter', at: reader.placeFrom(start), name, arity: blanks.length };
+  return { kind: 'parameter', at: reader.spanFrom(start), name, arity: blanks.length };
 }
 
 export function parseNameParameter(reader: ExpressionReader): Parameter {
   const token = reader.identifier('the name of a parameter');
-  return { kind: 'parameter', at: reader.placeOf(token), name: token.text, arity: 0 };
+  return { kind: 'parameter', at: reader.spanOf(token), name: token.text, arity: 0 };
 }
 
-/** INSTANCE M WITH a <- e, \prec <- Less; the reader stands at INSTANCE. */
+/** INSTANCE M WITH a <- e, \prec <- Less. The next token is INSTANCE. */
 export function parseInstance(
   reader: ExpressionReader,
   start: number,
-  about: Pick<Instance, 'name' | 'parameters' | 'local'>,
+  header: Pick<Instance, 'name' | 'parameters' | 'local'>,
 ): Instance {
   reader.take();
   const name = reader.identifier('the name of a module');
-  const module = { name: name.text, at: reader.placeOf(name) };
+  const module = { name: name.text, at: reader.spanOf(name) };
   const substitutions = reader.takeIf('WITH') ? reader.list(() => parseSubstitution(reader)) : [];
-  return { kind: 'instance', at: reader.placeFrom(start), ...about, module, substitutions };
+  return { kind: 'instance', at: reader.spanFrom(start), ...header, module, substitutions };
 }
 
 function parseSubstitution(reader: ExpressionReader): Substitution {
   const replaced: Token = reader.type === 'symbol' ? reader.take() : reader.identifier('a constant or variable');
-  reader.expect('<-', '"<-" between the name in the module and what replaces it');
+  reader.expect('<-', '"<-" between the name and its substitution');
   const value = parseArgument(reader);
-  return { name: replaced.text, value, at: reader.placeFrom(replaced.start) };
+  return { name: replaced.text, value, at: reader.spanFrom(replaced.start) };
 }

@@ -1,15 +1,16 @@
-/** Expressions: operators by their precedences, junction lists by their columns. Brackets and words: `parse-operand.ts`. */
-import { isEmptyList, likelyMeant } from './likely-meant.ts';
+/** Parses operators by precedence and junction lists by column. `parse-operand.ts` parses their operands. */
+
 import { infixNode, nameNode } from './nodes.ts';
 import { bindsTighter, INFIX, type Operator, POSTFIX, PREFIX } from './operators.ts';
 import { parseArguments } from './parse-arguments.ts';
 import { parseOperand } from './parse-operand.ts';
 import { ProblemError } from './problem.ts';
+import { isEmptyList, syntaxHint } from './syntax-hints.ts';
 import type { Expression, UnaryOperator } from './syntax-tree.ts';
 import type { ExpressionReader } from './token-reader.ts';
 import { TokenReader } from './token-reader.ts';
 
-/** Most expressions inside each other: as deep as every walk over the tree can go. */
+/** Maximum nesting depth, which keeps recursive tree traversals from overflowing the stack. */
 export const DEPTH_MAX = 400;
 
 export class Parser extends TokenReader implements ExpressionReader {
@@ -25,7 +26,7 @@ export class Parser extends TokenReader implements ExpressionReader {
   }
 }
 
-/** Reads what the operator `earlier`, which stands before it, takes: in `a + b * c = d`, `+` takes `b * c`. */
+/** Parses the right operand of the operator `earlier`. In `a + b * c = d`, the right operand of `+` is `b * c`. */
 function parseOperation(reader: ExpressionReader, earlier: Operator | undefined): Expression {
   const { start } = reader.token;
   let left = parsePrefixed(reader, start);
@@ -50,7 +51,7 @@ function parseInfix(reader: ExpressionReader, left: Expression, operator: Operat
     reader.take();
     operands.push(parseOperation(reader, operator));
   } while (isList && reader.text === name);
-  return infixNode(reader.placeFrom(start), name, operands);
+  return infixNode(reader.spanFrom(start), name, operands);
 }
 
 function parsePrefixed(reader: ExpressionReader, start: number): Expression {
@@ -67,7 +68,7 @@ function parsePrefixed(reader: ExpressionReader, start: number): Expression {
   reader.enter(DEPTH_MAX);
   const operand = parseOperation(reader, operator);
   reader.leave();
-  const at = reader.placeFrom(start);
+  const at = reader.spanFrom(start);
   return operator.name === '-.'
     ? nameNode(at, '-.', [operand])
     : { kind: 'unary', at, operator: operator.name as UnaryOperator, operand };
@@ -78,10 +79,10 @@ function parseCalledInfix(reader: ExpressionReader, start: number): Expression {
   const { text } = reader.take();
   const operands = parseArguments(reader);
   if (operands.length !== 2) reader.fail(`two operands before this, for "${text}"`);
-  return infixNode(reader.placeFrom(start), text, operands);
+  return infixNode(reader.spanFrom(start), text, operands);
 }
 
-/** Bullets of one list stand in one column; whatever stands further left, or is a bullet there, ends an item. */
+/** The bullets of a list are aligned in one column. Any token in or left of that column ends an item. */
 function parseJunctionList(reader: ExpressionReader, bullet: string): Expression {
   const { start, column } = reader.token;
   const items: Expression[] = [];
@@ -89,27 +90,27 @@ function parseJunctionList(reader: ExpressionReader, bullet: string): Expression
     reader.take();
     items.push(reader.inItem(column, () => reader.expression()));
   }
-  return { kind: bullet === '/\\' ? 'and' : 'or', at: reader.placeFrom(start), items };
+  return { kind: bullet === '/\\' ? 'and' : 'or', at: reader.spanFrom(start), items };
 }
 
-/** f[a].b' and the like, from left to right. */
+/** Postfix operations such as f[a].b', from left to right. */
 function parsePostfixed(reader: ExpressionReader, start: number): Expression {
   let expression = parseOperand(reader);
   for (let length = 0; reader.type === 'symbol'; length += 1) {
     const { text } = reader;
     if (text === '[') {
       const items = reader.enclosed(']', () => reader.list(() => reader.expression()));
-      expression = { kind: 'apply', at: reader.placeFrom(start), function: expression, arguments: items };
+      expression = { kind: 'apply', at: reader.spanFrom(start), function: expression, arguments: items };
     } else if (text === '.') {
       reader.take();
       const { text: name } = reader.fieldName();
-      expression = { kind: 'field', at: reader.placeFrom(start), record: expression, name };
+      expression = { kind: 'field', at: reader.spanFrom(start), record: expression, name };
     } else if (text === "'") {
       reader.take();
-      expression = { kind: 'unary', at: reader.placeFrom(start), operator: "'", operand: expression };
+      expression = { kind: 'unary', at: reader.spanFrom(start), operator: "'", operand: expression };
     } else if (POSTFIX.has(text)) {
       reader.take();
-      expression = nameNode(reader.placeFrom(start), text, [expression]);
+      expression = nameNode(reader.spanFrom(start), text, [expression]);
     } else {
       break;
     }
@@ -119,11 +120,11 @@ function parsePostfixed(reader: ExpressionReader, start: number): Expression {
 }
 
 function failOnConflict(reader: ExpressionReader, earlier: Operator, later: Operator): never {
-  const nextStep = likelyMeant(reader, '');
+  const nextStep = syntaxHint(reader, '');
   const [first, second] = [earlier, later].map(({ name }) => (name === '-.' ? '-' : name));
   throw new ProblemError({
-    at: reader.placeOf(reader.token),
-    message: `"${first}" and "${second}" bind equally tightly, so it is open which comes first`,
+    at: reader.spanOf(reader.token),
+    message: `"${first}" and "${second}" have conflicting precedence, so the expression is ambiguous`,
     expected: 'parentheses around one of them',
     ...(nextStep === undefined ? {} : { nextStep }),
   });

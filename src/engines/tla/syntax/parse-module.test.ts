@@ -29,12 +29,12 @@ describe('expressions', () => {
     expect(bodyOf("A == f[x]'.name")).toBe("field(apply(f, x)')");
   });
 
-  it('end an item of a list at the column of its bullet', () => {
+  it('end a junction list item at the column of its bullet', () => {
     expect(bodyOf('A == /\\ a\n     /\\ \\/ b\n        \\/ c\n     /\\ d')).toBe('(a /\\ (b \\/ c) /\\ d)');
     expect(bodyOf('A ==\n  /\\ a\n  /\\ b\n  => c')).toBe('((a /\\ b) => c)');
   });
 
-  it('tell the meanings of brackets apart by what follows', () => {
+  it('disambiguate bracketed forms by lookahead', () => {
     expect(bodyOf('A == [x \\in S |-> x]')).toBe('function(S, x)');
     expect(bodyOf('A == [x \\in S]_v')).toBe('step((x \\in S), v)');
     expect(bodyOf('A == [S -> T]')).toBe('function-set(S, T)');
@@ -42,18 +42,18 @@ describe('expressions', () => {
     expect(bodyOf('A == {x + 1 : x \\in S}')).toBe('map(S, +(x, 1))');
   });
 
-  it('read other spellings as one', () => {
+  it('normalize alternative operator spellings', () => {
     expect(bodyOf('A == a =< b \\land c ≤ d')).toBe(bodyOf('A == a <= b /\\ c \\leq d'));
   });
 
-  it('may not leave open which operator comes first', () => {
-    expect(problemOf('A == a /\\ b \\/ c')).toContain('"/\\" and "\\/" bind equally tightly');
+  it('reject ambiguous operator precedence', () => {
+    expect(problemOf('A == a /\\ b \\/ c')).toContain('"/\\" and "\\/" have conflicting precedence');
     expect(problemOf('A == a => b => c')).toContain('parentheses around one of them');
   });
 });
 
 describe('modules', () => {
-  it('go on behind a proof, whose steps define names of their own', () => {
+  it('continue after a proof whose steps define local names', () => {
     const { module, problems } = parse(
       [
         'THEOREM T == P',
@@ -69,7 +69,7 @@ describe('modules', () => {
     expect(module?.units.map((unit) => (unit.kind === 'module' ? '' : unit.name))).toEqual(['T', '|', 'Last']);
   });
 
-  it('report the problems of all units, each once', () => {
+  it('report one error for each invalid unit', () => {
     const { problems } = parse('A == (1 + 2\nB == 3\nC == IF x 1 ELSE 2\nD == {1, 2');
     expect(problems.map(({ at }) => positionOf(at).line)).toEqual([2, 4, 5]);
   });
@@ -79,28 +79,28 @@ describe('modules', () => {
     expect(problem?.expected).toBe('a line "---- MODULE Name ----" at the start and a line "====" at the end');
   });
 
-  it('refuse expressions that no walk could get through', () => {
-    expect(problemOf(`A == ${'('.repeat(5000)}1${')'.repeat(5000)}`)).toContain('inside each other');
+  it('reject expressions that are nested too deeply', () => {
+    expect(problemOf(`A == ${'('.repeat(5000)}1${')'.repeat(5000)}`)).toContain('levels of nesting');
     expect(problemOf(`A == 1${' + 1'.repeat(5000)}`)).toContain('operators in a row');
   });
 });
 
-describe('a problem says what is likely meant', () => {
+describe('a syntax error includes a hint', () => {
   it.each([
     ['A == x != 1', 'Inequality is written "#" or "/=".'],
     ['A = 1', 'A definition is written with "==": Name == expression.'],
     ['A ==\n  /\\ x == 1', 'Inside an expression, equality is written "="; "==" defines a name.'],
     ['A == [a -> 1, b -> 2]', '[S -> T] is a set of functions.'],
     ['A == x or y', '"or" is written "\\/".'],
-    ["A == 'idle'", 'Strings stand in double quotes, as in "idle".'],
-    ['A == 1 // the first', 'A comment starts with "\\*" or stands between "(*" and "*)".'],
-  ])('%s', (text, meant) => {
-    expect(problemOf(text)).toContain(meant);
+    ["A == 'idle'", 'Strings use double quotes, as in "idle".'],
+    ['A == 1 // the first', 'A comment starts with "\\*" or is enclosed in "(*" and "*)".'],
+  ])('%s', (text, hint) => {
+    expect(problemOf(text)).toContain(hint);
   });
 
-  it('and where something is missing', () => {
+  it('and points to the missing token', () => {
     expect(problemOf('A ==\n  /\\ (x = 1\n  /\\ y = 2')).toBe(
-      '2: found "/\\" on the next line, expected ")" to close "(" of line 3. ',
+      '2: found "/\\" on the next line, expected ")" to close "(" on line 3. ',
     );
     expect(problemOf('A == IF x = 1 2 ELSE 3')).toBe('1: found "2", expected "THEN" after the condition of IF. ');
   });

@@ -1,4 +1,4 @@
-/** Modules, unit by unit. A problem ends its unit only, so one reading finds the problems of all units. */
+/** Parses modules unit by unit. The parser recovers at the next unit, so one pass reports the errors of all units. */
 import { INFIX, POSTFIX } from './operators.ts';
 import { parseDefinition, parseInstance, parseParameter, parseRecursive } from './parse-definitions.ts';
 import { Parser } from './parse-expression.ts';
@@ -9,7 +9,7 @@ import type { ExpressionReader } from './token-reader.ts';
 import { readTokens, type Token } from './tokens.ts';
 
 export interface ParsedModule {
-  /** What could be read; undefined if not even the header. Complete only if there are no problems. */
+  /** Undefined if the header is invalid. Complete only if there are no problems. */
   readonly module: Module | undefined;
   readonly problems: readonly Problem[];
   readonly tokens: readonly Token[];
@@ -17,7 +17,7 @@ export interface ParsedModule {
 
 export const HEADER = /(?<!-)-{4,}[ \t]*MODULE\s+(\w+)\s*-{4,}/;
 
-/** Reads the first module of a text; what stands before and behind it is commentary. */
+/** Parses the first module in the source. Text before and after it is ignored. */
 export function parseModule(source: Source): ParsedModule {
   const header = HEADER.exec(source.text);
   if (header === null) return { module: undefined, problems: [missingHeader(source)], tokens: [] };
@@ -41,30 +41,30 @@ function missingHeader(source: Source): Problem {
   };
 }
 
-/** The reader stands at the rule before MODULE. */
+/** The next token is the "----" before MODULE. */
 function parseModuleAt(reader: ExpressionReader, problems: Problem[]): Module {
   const { start } = reader.take();
   reader.take();
   const { text: name } = reader.identifier('the name of the module');
-  reader.expect('----', '"----" behind the name of the module');
-  const parseModuleName = (): ModuleName => named(reader, 'the name of a module');
+  reader.expect('----', '"----" after the name of the module');
+  const parseModuleName = (): ModuleName => parseName(reader, 'the name of a module');
   const extended = reader.takeIf('EXTENDS') ? reader.list(parseModuleName) : [];
   const units: Unit[] = [];
-  const unread: string[] = [];
+  const unparsed: string[] = [];
   while (reader.text !== '====') {
     if (reader.type === 'end') reader.fail('a line "====" at the end of the module');
-    unread.push(...parseUnitOrSkip(reader, units, problems));
+    unparsed.push(...parseUnitOrSkip(reader, units, problems));
   }
   reader.take();
-  return { name, at: reader.placeFrom(start), extends: extended, units, unread };
+  return { name, at: reader.spanFrom(start), extends: extended, units, unparsed };
 }
 
-function named(reader: ExpressionReader, what: string): ModuleName {
-  const token = reader.identifier(what);
-  return { name: token.text, at: reader.placeOf(token) };
+function parseName(reader: ExpressionReader, description: string): ModuleName {
+  const token = reader.identifier(description);
+  return { name: token.text, at: reader.spanOf(token) };
 }
 
-/** Returns the names that the unit would have defined, if it cannot be read. */
+/** If the unit has a syntax error, skips it and returns the names that it would have defined. */
 function parseUnitOrSkip(reader: ExpressionReader, units: Unit[], problems: Problem[]): string[] {
   const { index, token } = reader;
   try {
@@ -73,29 +73,29 @@ function parseUnitOrSkip(reader: ExpressionReader, units: Unit[], problems: Prob
   } catch (error) {
     if (!(error instanceof ProblemError)) throw error;
     const next = nextUnit(reader.tokens, index + 1, token.column);
-    problems.push(next <= reader.index ? endsTooEarly(reader, next, error.problem) : error.problem);
+    problems.push(next <= reader.index ? incompleteExpressionError(reader, next, error.problem) : error.problem);
     if (problems.length === PROBLEMS_MAX) throw error;
     reader.restartAt(next);
-    return namesBeforeMeaning(reader.tokens.slice(index, next));
+    return declaredNames(reader.tokens.slice(index, next));
   }
 }
 
 /** Everything before "==" or "=", or all names of a declaration. */
-function namesBeforeMeaning(tokens: readonly Token[]): string[] {
+function declaredNames(tokens: readonly Token[]): string[] {
   const end = tokens.findIndex(({ text }) => text === '==' || text === '=');
   return tokens
     .slice(0, end === -1 ? tokens.length : end)
     .flatMap(({ type, text }) => (type === 'identifier' ? [text] : []));
 }
 
-/** An expression without an end goes on into the next unit, and only stumbles there. */
-function endsTooEarly(reader: ExpressionReader, next: number, problem: Problem): Problem {
+/** An incomplete expression runs into the next unit before the parser fails, so report the error at its end. */
+function incompleteExpressionError(reader: ExpressionReader, next: number, problem: Problem): Problem {
   const last = reader.tokens[next - 1];
   const following = reader.tokens[next];
   if (last === undefined || following === undefined || following.type === 'end') return problem;
   return {
-    at: reader.placeOf(last),
-    message: `this is unfinished: "${following.text}" starts something new`,
+    at: reader.spanOf(last),
+    message: `incomplete expression: "${following.text}" starts a new definition or declaration`,
     ...(problem.expected === undefined ? {} : { expected: 'the rest of the expression' }),
     ...(problem.nextStep === undefined ? {} : { nextStep: problem.nextStep }),
   };
@@ -107,7 +107,7 @@ function parseUnit(reader: ExpressionReader, units: Unit[], problems: Problem[])
   switch (reader.text) {
     case '----':
       if (reader.peek(1) === 'MODULE') {
-        units.push({ kind: 'module', at: reader.placeOf(token), module: parseModuleAt(reader, problems) });
+        units.push({ kind: 'module', at: reader.spanOf(token), module: parseModuleAt(reader, problems) });
       } else {
         reader.take();
       }
@@ -121,7 +121,9 @@ function parseUnit(reader: ExpressionReader, units: Unit[], problems: Problem[])
     case 'VARIABLE':
     case 'VARIABLES':
       reader.take();
-      units.push(...reader.list((): Variable => ({ kind: 'variable', ...named(reader, 'the name of a variable') })));
+      units.push(
+        ...reader.list((): Variable => ({ kind: 'variable', ...parseName(reader, 'the name of a variable') })),
+      );
       return;
     case 'RECURSIVE':
       units.push(...parseRecursive(reader));
@@ -148,7 +150,7 @@ function parseUnit(reader: ExpressionReader, units: Unit[], problems: Problem[])
       return;
     case 'USE':
     case 'HIDE':
-      reader.restartAt(unitBehindProof(reader.tokens, reader.index + 1));
+      reader.restartAt(unitAfterProof(reader.tokens, reader.index + 1));
       return;
     default: {
       if (reader.type !== 'identifier' && reader.text !== '-.') reader.fail('an operator, or the next definition');
@@ -165,7 +167,7 @@ function parseUnit(reader: ExpressionReader, units: Unit[], problems: Problem[])
 
 const PROOF_STARTS: ReadonlySet<string> = new Set(['PROOF', 'BY', 'OBVIOUS', 'OMITTED']);
 
-/** ASSUME P, THEOREM Name == P, THEOREM ASSUME P PROVE Q, and the proof behind it. */
+/** ASSUME P, THEOREM Name == P or THEOREM ASSUME P PROVE Q, and any proof that follows. */
 function parseStatement(reader: ExpressionReader): Unit {
   const keyword = reader.take();
   let name: Token | undefined;
@@ -176,10 +178,10 @@ function parseStatement(reader: ExpressionReader): Unit {
   const body = reader.text === 'ASSUME' ? undefined : reader.expression();
   const isAssumption = keyword.text.startsWith('A');
   if (body === undefined || reader.type === 'step' || PROOF_STARTS.has(reader.text)) {
-    reader.restartAt(unitBehindProof(reader.tokens, body === undefined ? reader.index + 1 : reader.index));
+    reader.restartAt(unitAfterProof(reader.tokens, body === undefined ? reader.index + 1 : reader.index));
   }
   const at =
-    body === undefined ? reader.placeOf(keyword) : { source: reader.source, start: keyword.start, end: body.at.end };
+    body === undefined ? reader.spanOf(keyword) : { source: reader.source, start: keyword.start, end: body.at.end };
   return isAssumption && body !== undefined
     ? { kind: 'assumption', at, name: name?.text, body }
     : { kind: 'theorem', at, name: name?.text, body };
@@ -187,13 +189,13 @@ function parseStatement(reader: ExpressionReader): Unit {
 
 const THEOREMS = ['THEOREM', 'LEMMA', 'COROLLARY', 'PROPOSITION'];
 /**
- * Keywords that begin a unit and never stand in a proof, but for `NEW CONSTANT`, `ASSUME VARIABLE x, CONSTANT c` and
- * the like.
+ * Keywords that begin a unit and never occur in a proof, except as in `NEW CONSTANT` or `ASSUME VARIABLE x, CONSTANT
+ * c`.
  */
 const DECLARATIONS = ['CONSTANT', 'CONSTANTS', 'VARIABLE', 'VARIABLES', 'ASSUMPTION', 'AXIOM', '----', '===='];
-const BEHIND_PROOFS: ReadonlySet<string> = new Set([...THEOREMS, ...DECLARATIONS]);
-const ANYWHERE: ReadonlySet<string> = new Set([
-  ...BEHIND_PROOFS,
+const PROOF_TERMINATORS: ReadonlySet<string> = new Set([...THEOREMS, ...DECLARATIONS]);
+const UNIT_KEYWORDS: ReadonlySet<string> = new Set([
+  ...PROOF_TERMINATORS,
   'ASSUME',
   'RECURSIVE',
   'LOCAL',
@@ -202,10 +204,10 @@ const ANYWHERE: ReadonlySet<string> = new Set([
   'HIDE',
 ]);
 
-/** Behind these, <1>2 names a step that was proved instead of beginning it. */
+/** After these tokens, <1>2 refers to a proof step instead of starting one. */
 const BEFORE_FACTS: ReadonlySet<string> = new Set(['BY', 'ONLY', 'USE', 'HIDE', ',', '(', '/\\', '=>']);
 
-/** Whether the tokens from `index` on read Name ==, Op(a) ==, f[x \in S] ==, a \prec b == or the like. */
+/** Whether a definition starts at `index`: Name ==, Op(a) ==, f[x \in S] ==, a \prec b == and so on. */
 function startsDefinition(tokens: readonly Token[], index: number): boolean {
   const first = tokens[index];
   if (first?.text === '-.') return tokens[index + 2]?.text === '==';
@@ -217,20 +219,20 @@ function startsDefinition(tokens: readonly Token[], index: number): boolean {
   return INFIX.has(next) && tokens[index + 2]?.type === 'identifier' && tokens[index + 3]?.text === '==';
 }
 
-/** The first unit behind `from`, where a problem is, that starts at or left of `column`; found without parsing. */
+/** Error recovery: scans from `from` for the first unit that starts at or left of `column`. */
 function nextUnit(tokens: readonly Token[], from: number, column: number): number {
   for (let index = from; index < tokens.length - 1; index += 1) {
     const token = tokens[index] as Token;
-    if (token.column <= column && (ANYWHERE.has(token.text) || startsDefinition(tokens, index))) return index;
+    if (token.column <= column && (UNIT_KEYWORDS.has(token.text) || startsDefinition(tokens, index))) return index;
   }
   return tokens.length - 1;
 }
 
 /**
- * The first unit behind the proof, or behind the ASSUME … PROVE …, that `from` lies in. A proof defines names too, so
- * definitions count only once every list of steps has reached its QED.
+ * Finds the first unit after the proof or ASSUME … PROVE … that contains `from`. Proofs contain definitions too, so a
+ * definition counts only after every step list has reached its QED.
  */
-function unitBehindProof(tokens: readonly Token[], from: number): number {
+function unitAfterProof(tokens: readonly Token[], from: number): number {
   const unfinished: number[] = [];
   let lets = 0;
   for (let index = from; index < tokens.length - 1; index += 1) {
@@ -245,21 +247,21 @@ function unitBehindProof(tokens: readonly Token[], from: number): number {
       lets += 1;
     } else if (token.text === 'IN') {
       lets -= 1;
-    } else if (BEHIND_PROOFS.has(token.text)) {
+    } else if (PROOF_TERMINATORS.has(token.text)) {
       if (!['NEW', 'ASSUME', ','].includes(tokens[index - 1]?.text ?? '')) return index;
-    } else if (unfinished.length === 0 && lets <= 0 && startsUnitBehindLeaf(tokens, index)) {
+    } else if (unfinished.length === 0 && lets <= 0 && startsUnitAfterLeaf(tokens, index)) {
       return index;
     }
   }
   return tokens.length - 1;
 }
 
-function startsUnitBehindLeaf(tokens: readonly Token[], index: number): boolean {
+function startsUnitAfterLeaf(tokens: readonly Token[], index: number): boolean {
   const { text, column } = tokens[index] as Token;
-  return ANYWHERE.has(text) ? column === 1 : startsDefinition(tokens, index);
+  return UNIT_KEYWORDS.has(text) ? column === 1 : startsDefinition(tokens, index);
 }
 
-/** <3>1 lies on level 3; <+> is one level deeper, and <*> on the same. */
+/** <3>1 is at level 3, <+> is one level deeper, and <*> is at the current level. */
 function levelOf(step: string, current: number): number {
   if (step.startsWith('<+>')) return current + 1;
   return step.startsWith('<*>') ? Math.max(1, current) : Number.parseInt(step.slice(1), 10);

@@ -1,4 +1,4 @@
-/** What operators stand between: names, literals, brackets of all kinds, and IF, CASE, LET, CHOOSE, quantifiers. */
+/** Parses operands: names, literals, bracketed expressions, IF, CASE, LET, CHOOSE and quantifiers. */
 
 import { nameNode } from './nodes.ts';
 import { INFIX } from './operators.ts';
@@ -17,7 +17,7 @@ export function parseOperand(reader: ExpressionReader): Expression {
       return parseNumber(reader);
     case 'string': {
       const token = reader.take();
-      return { kind: 'string', at: reader.placeOf(token), value: stringValue(token.text) };
+      return { kind: 'string', at: reader.spanOf(token), value: stringValue(token.text) };
     }
     case 'keyword':
     case 'symbol':
@@ -57,19 +57,19 @@ function parseByFirstToken(reader: ExpressionReader): Expression {
       const parameters = reader.list(() => parseNameParameter(reader));
       reader.expect(':', '":" before the body of the LAMBDA');
       const body = reader.expression();
-      return { kind: 'lambda', at: reader.placeFrom(start), parameters, body };
+      return { kind: 'lambda', at: reader.spanFrom(start), parameters, body };
     }
     case 'WF_':
     case 'SF_':
       return parseFairness(reader);
     case '@':
-      return { kind: 'old-value', at: reader.placeOf(reader.take()) };
+      return { kind: 'old-value', at: reader.spanOf(reader.take()) };
     case 'TRUE':
     case 'FALSE':
-      return { kind: 'boolean', at: reader.placeOf(reader.take()), value: text === 'TRUE' };
+      return { kind: 'boolean', at: reader.spanOf(reader.take()), value: text === 'TRUE' };
     case 'BOOLEAN':
     case 'STRING':
-      return { kind: 'primitive-set', at: reader.placeOf(reader.take()), name: text };
+      return { kind: 'primitive-set', at: reader.spanOf(reader.take()), name: text };
     default:
       return reader.fail('an expression');
   }
@@ -81,17 +81,17 @@ function parseName(reader: ExpressionReader): Expression {
   const path: PathStep[] = [];
   let step = parseStep(reader);
   if (reader.takeIf('::')) {
-    const labelled = reader.expression();
+    const labeled = reader.expression();
     const names = step.arguments.flatMap((each) => (each.kind === 'name' ? [each.name] : []));
-    reader.labels.set(step.name, { at: labelled.at, names });
-    return labelled;
+    reader.labels.set(step.name, { at: labeled.at, names });
+    return labeled;
   }
   while (reader.text === '!') {
     reader.take();
     path.push(step);
     step = parseStep(reader);
   }
-  return { ...nameNode(reader.placeFrom(start), step.name, step.arguments), path };
+  return { ...nameNode(reader.spanFrom(start), step.name, step.arguments), path };
 }
 
 function parseStep(reader: ExpressionReader): PathStep {
@@ -101,7 +101,7 @@ function parseStep(reader: ExpressionReader): PathStep {
   if (!isName && !isPart && reader.text !== '(') reader.fail('the name of an operator after "!"');
   const name = reader.text === '(' ? '' : reader.take().text;
   const items = reader.text === '(' && name !== ':' ? parseArguments(reader) : [];
-  return { name, arguments: items, at: reader.placeFrom(start) };
+  return { name, arguments: items, at: reader.spanFrom(start) };
 }
 
 const RADIX: Readonly<Record<string, number>> = { b: 2, o: 8, h: 16 };
@@ -110,7 +110,7 @@ function parseNumber(reader: ExpressionReader): Expression {
   const token = reader.take();
   const radix = token.text.startsWith('\\') ? RADIX[token.text.charAt(1).toLowerCase()] : undefined;
   const value = radix === undefined ? Number(token.text) : Number.parseInt(token.text.slice(2), radix);
-  return { kind: 'number', at: reader.placeOf(token), value };
+  return { kind: 'number', at: reader.spanOf(token), value };
 }
 
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', f: '\f' };
@@ -126,7 +126,7 @@ function parseFairness(reader: ExpressionReader): Expression {
   const open = reader.expect('(', `"(" before the action of ${token.text}`);
   const action = reader.expression();
   reader.close(')', open);
-  return { kind: 'fairness', at: reader.placeFrom(token.start), strong: token.text === 'SF_', subscript, action };
+  return { kind: 'fairness', at: reader.spanFrom(token.start), strong: token.text === 'SF_', subscript, action };
 }
 
 function parseIf(reader: ExpressionReader): Expression {
@@ -136,8 +136,8 @@ function parseIf(reader: ExpressionReader): Expression {
   const whenTrue = reader.expression();
   reader.expect('ELSE', '"ELSE", which every IF needs');
   const whenFalse = reader.expression();
-  // Not a literal with the key `then`: an object that has one looks like a promise to `await`.
-  return { kind: 'if', at: reader.placeFrom(start), condition, whenTrue, whenFalse };
+  // The field is not named `then`, because `await` would treat the node as a promise.
+  return { kind: 'if', at: reader.spanFrom(start), condition, whenTrue, whenFalse };
 }
 
 /** CASE a -> b [] c -> d [] OTHER -> e. */
@@ -153,7 +153,7 @@ function parseCase(reader: ExpressionReader): Expression {
     if (condition === undefined) other = value;
     else arms.push({ condition, value });
   } while (other === undefined && reader.takeIf('[]'));
-  return { kind: 'case', at: reader.placeFrom(start), arms, other } satisfies ExpressionOf<'case'>;
+  return { kind: 'case', at: reader.spanFrom(start), arms, other } satisfies ExpressionOf<'case'>;
 }
 
 function parseLet(reader: ExpressionReader): Expression {
@@ -161,7 +161,7 @@ function parseLet(reader: ExpressionReader): Expression {
   const { definitions, instances, recursive } = parseLocalUnits(reader);
   reader.expect('IN', '"IN" after the definitions of LET');
   const body = reader.expression();
-  return { kind: 'let', at: reader.placeFrom(start), definitions, instances, recursive, body };
+  return { kind: 'let', at: reader.spanFrom(start), definitions, instances, recursive, body };
 }
 
 /** CHOOSE x \in S : P, CHOOSE <<x, y>> \in S : P, CHOOSE x : P. */
@@ -171,7 +171,7 @@ function parseChoose(reader: ExpressionReader): Expression {
   const set = reader.takeIf('\\in') ? reader.expression() : undefined;
   reader.expect(':', '":" before the condition of CHOOSE');
   const body = reader.expression();
-  return { kind: 'choose', at: reader.placeFrom(start), variables, isTuple, set, body };
+  return { kind: 'choose', at: reader.spanFrom(start), variables, isTuple, set, body };
 }
 
 /** \E x, y \in S, z \in T : P, or without sets: \E x, y : P. */
@@ -180,10 +180,10 @@ function parseQuantified(reader: ExpressionReader, quantifier: '\\A' | '\\E' | '
   const { binders, unbounded } = parseBinders(reader);
   const set = binders.at(-1)?.set;
   if (reader.text !== ':' && (set?.kind === 'and' || set?.kind === 'or')) {
-    // In \E x \in S /\ P, the body was read as a part of S.
-    reader.failAt((set.items[0] as Expression).at, `":" behind this, before the body of ${quantifier}`);
+    // In \E x \in S /\ P, the body was parsed as part of S.
+    reader.failAt((set.items[0] as Expression).at, `":" after this, before the body of ${quantifier}`);
   }
   reader.expect(':', `":" before the body of ${quantifier}`);
   const body = reader.expression();
-  return { kind: 'quantified', at: reader.placeFrom(start), quantifier, binders, unbounded, body };
+  return { kind: 'quantified', at: reader.spanFrom(start), quantifier, binders, unbounded, body };
 }

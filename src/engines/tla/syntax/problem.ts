@@ -1,20 +1,20 @@
-/** What is wrong with a specification, at a place: the same four parts as a failure has. */
-import type { Place } from './source.ts';
+/** A diagnostic for a specification, with the same four parts as a tool failure. */
+import type { Span } from './source.ts';
 
 export interface Problem {
-  readonly at: Place;
-  /** One clause that begins in lower case and has no full stop, e.g. `found "&&"`. */
+  readonly at: Span;
+  /** One clause that starts in lowercase and has no period, e.g. `found "&&"`. */
   readonly message: string;
-  /** What would have been accepted there. */
+  /** The input that would have been accepted. */
   readonly expected?: string;
-  /** What is likely meant, as a sentence. */
+  /** A suggested fix, as a sentence. */
   readonly nextStep?: string;
 }
 
-/** Most problems that are told at once: more would only repeat what the first ones say. */
+/** Maximum number of reported problems. Later errors are mostly caused by the first few. */
 export const PROBLEMS_MAX = 20;
 
-/** Ends the reading of one unit; the parser collects the problem and goes on with the next. */
+/** Aborts parsing of one unit. The parser records the problem and continues with the next unit. */
 export class ProblemError extends Error {
   override readonly name = 'ProblemError';
   readonly problem: Problem;

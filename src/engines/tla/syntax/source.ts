@@ -1,30 +1,30 @@
-/** Texts of a specification and places in them: what every node of the syntax tree points to. */
+/** Source text and source spans, which every node of the syntax tree refers to. */
 
-/** One text that was parsed: a module, a configuration, or the PlusCal algorithm inside a module. */
+/** A parsed source: a module, a configuration, or the PlusCal algorithm inside a module. */
 export interface Source {
   /** The module's name, or the file's where there is no module, e.g. "Raft" or "MCRaft.cfg". */
   readonly name: string;
   readonly text: string;
-  /** Written by us: a specification may use the names of its definitions for something else. */
+  /** Whether this is a bundled library module, whose names a specification may redefine. */
   readonly isLibrary?: boolean;
 }
 
-/** The stretch `text.slice(start, end)` of a source. */
-export interface Place {
+/** The range `text.slice(start, end)` of a source. */
+export interface Span {
   readonly source: Source;
   readonly start: number;
   readonly end: number;
 }
 
-/** Both count from 1, as editors and TLC do. */
+/** Line and column are 1-based, as in editors and TLC. */
 export interface Position {
   readonly line: number;
   readonly column: number;
 }
 
-/** Line and column where the place starts. */
-export function positionOf(place: Place): Position {
-  return positionAt(place.source.text, place.start);
+/** The line and column where the span starts. */
+export function positionOf(span: Span): Position {
+  return positionAt(span.source.text, span.start);
 }
 
 export function positionAt(text: string, offset: number): Position {
@@ -37,7 +37,7 @@ export function positionAt(text: string, offset: number): Position {
   return { line, column: offset - lineStart + 1 };
 }
 
-/** The text itself, e.g. to quote the conjunct that was broken. */
-export function textAt(place: Place): string {
-  return place.source.text.slice(place.start, place.end);
+/** The source text of a span, e.g. to quote a violated conjunct. */
+export function textAt(span: Span): string {
+  return span.source.text.slice(span.start, span.end);
 }

@@ -1,4 +1,4 @@
-/** Splits a text that has several modules one after another, which TLC accepts too. */
+/** Splits a source that contains several consecutive modules, which TLC also accepts. */
 import { HEADER } from './parse-module.ts';
 import { ProblemError } from './problem.ts';
 import type { Source } from './source.ts';

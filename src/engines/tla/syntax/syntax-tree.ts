@@ -1,17 +1,16 @@
 /**
- * The syntax tree of TLA+. The parser fills it in; linking (`../names`) then sets `to` of every name, so that an
- * evaluator never looks a name up: equal names are told apart by the declaration object they lead to.
+ * The TLA+ syntax tree. The parser builds it, and name resolution (`../names`) then sets `to` on every name. The
+ * evaluator therefore never looks up a name by its spelling: it compares declaration objects.
  *
- * What linking removes, so that an evaluator needs no case for it:
- * - `I!Op` and everything that an INSTANCE brings: `to` leads to a definition whose body has the substitutions done;
- * - `Op!1!2`, a part of a definition by position: `to` leads to a definition made of that part;
- * - what the configuration says: for `X <- Def`, `to` leads to Def; for `X = {a, 1}`, to a definition X == {a, 1} in
- *   which `a` leads to a model value. So no linked name leads to a constant.
+ * Name resolution also eliminates these constructs, so the evaluator needs no case for them:
+ * - `I!Op` and other INSTANCE imports: `to` is a definition with the substitutions applied;
+ * - subexpression names such as `Op!1!2`: `to` is a synthetic definition of that subexpression;
+ * - constants: for `X <- Def`, `to` is Def; for `X = {a, 1}`, `to` is a definition in which `a` is a model value.
  */
-import type { Place } from './source.ts';
+import type { Span } from './source.ts';
 
 interface Node {
-  readonly at: Place;
+  readonly at: Span;
 }
 
 // ---------------------------------------------------------------- modules
@@ -20,15 +19,15 @@ export interface Module extends Node {
   readonly name: string;
   readonly extends: readonly ModuleName[];
   readonly units: readonly Unit[];
-  /** Names whose definitions could not be read: nothing can be said of their uses. */
-  readonly unread: readonly string[];
+  /** Names whose definitions have syntax errors. Their uses are not checked. */
+  readonly unparsed: readonly string[];
 }
 
 export interface ModuleName extends Node {
   readonly name: string;
 }
 
-/** What stands in a module, in the order of the text. Proofs are read over. */
+/** A top-level item of a module. Proofs are skipped. */
 export type Unit =
   | Constant
   | Variable
@@ -45,14 +44,14 @@ export interface Assumption extends Node {
   readonly body: Expression;
 }
 
-/** Nothing evaluates it, unless an expression names it. ASSUME … PROVE … has no body. */
+/** Evaluated only if an expression refers to it. ASSUME … PROVE … has no body. */
 export interface Theorem extends Node {
   readonly kind: 'theorem';
   readonly name: string | undefined;
   readonly body: Expression | undefined;
 }
 
-/** RECURSIVE F(_, _): the definition follows later; uses in between mean it. */
+/** RECURSIVE F(_, _): a forward declaration of a later definition. */
 export interface RecursiveDeclaration extends Node {
   readonly kind: 'recursive';
   readonly name: string;
@@ -67,7 +66,7 @@ export interface NestedModule extends Node {
 /** INSTANCE M WITH a <- e, or I(x) == INSTANCE M WITH …. */
 export interface Instance extends Node {
   readonly kind: 'instance';
-  /** Undefined for a plain INSTANCE, whose definitions come in under their own names. */
+  /** Undefined for a plain INSTANCE, whose definitions are imported unqualified. */
   readonly name: string | undefined;
   readonly parameters: readonly Parameter[];
   readonly module: ModuleName;
@@ -80,7 +79,7 @@ export interface Substitution extends Node {
   readonly value: Expression;
 }
 
-// ---------------------------------------------------------------- declarations: what a name can lead to
+// ---------------------------------------------------------------- declarations
 
 export type Declaration =
   | Constant
@@ -105,8 +104,8 @@ export interface Variable extends Node {
 }
 
 /**
- * A variable of an instantiated module, one object per instance. A name that leads to it has the substituted expression
- * as its only argument and means that expression, except when primed under an ENABLED that lists the variable.
+ * A variable of an instantiated module, one object per instance. A reference to it has the substituted expression as
+ * its only argument and evaluates to that expression, except when primed under an ENABLED that lists the variable.
  */
 export interface InstanceVariable {
   readonly kind: 'instance-variable';
@@ -116,35 +115,37 @@ export interface InstanceVariable {
 /** Op(a, b) == body; also f[x \in S] == e, whose body is the function and may name f. */
 export interface Definition extends Node {
   readonly kind: 'definition';
-  /** An infix operator bears its symbol, e.g. "\\prec"; what comes from an instance its path, e.g. "I!Next". */
+  /**
+   * The symbol for an infix operator, e.g. "\\prec"; the qualified name for a definition of an instance, e.g. "I!Next".
+   */
   readonly name: string;
   readonly parameters: readonly Parameter[];
   readonly body: Expression;
   readonly local: boolean;
   /** f[x \in S] == e: the body is a `function` node that may apply f to other elements of S. */
   readonly isFunction: boolean;
-  /** Where the parts lie that have names of their own: Inv!first, of `Inv == /\ first:: x = 1`. */
+  /** Labeled subexpressions, such as Inv!first in `Inv == /\ first:: x = 1`. */
   readonly labels?: ReadonlyMap<string, Label>;
-  /** Set by linking: whether the body reaches this definition again. */
+  /** Set by name resolution: whether the definition refers to itself, directly or indirectly. */
   isRecursive: boolean;
-  /** Set by linking. */
+  /** Set by name resolution. */
   level: Level;
 }
 
-/** lab(x):: e, where x is bound around it. */
+/** lab(x):: e, where x is bound by an enclosing expression. */
 export interface Label {
-  readonly at: Place;
+  readonly at: Span;
   readonly names: readonly string[];
 }
 
-/** What an expression may depend on: nothing that changes, one state, a step, a whole behaviour. */
+/** The level of an expression: it depends on constants only, on one state, on a step, or on a whole behavior. */
 export type Level = 'constant' | 'state' | 'action' | 'temporal';
 
 /** A parameter of an operator or of a LAMBDA. */
 export interface Parameter extends Node {
   readonly kind: 'parameter';
   readonly name: string;
-  /** 0 for a value; above that, an operator is passed: F(Op(_, _)). */
+  /** 0 for a value parameter, or the arity of an operator parameter such as Op in F(Op(_, _)). */
   readonly arity: number;
 }
 
@@ -165,7 +166,7 @@ export interface BuiltIn {
   readonly parameters: readonly number[];
 }
 
-/** A value that equals only itself; the configuration names it. One object for each name. */
+/** A value that equals only itself, introduced by the configuration. There is one object per name. */
 export interface ModelValue {
   readonly kind: 'model-value';
   readonly name: string;
@@ -173,26 +174,26 @@ export interface ModelValue {
 
 // ---------------------------------------------------------------- expressions
 
-export type Expression = Name | ExpressionOf<keyof Members>;
+export type Expression = Name | ExpressionOf<keyof Fields>;
 
-/** E.g. ExpressionOf<'if'>: what such an expression has besides its place. */
-export type ExpressionOf<Kind extends keyof Members> = {
-  [Each in Kind]: Node & { readonly kind: Each } & Readonly<Members[Each]>;
+/** The node type of an expression kind, e.g. ExpressionOf<'if'>. */
+export type ExpressionOf<Kind extends keyof Fields> = {
+  [Each in Kind]: Node & { readonly kind: Each } & Readonly<Fields[Each]>;
 }[Kind];
 
 /**
- * Every use of a declared name, with its arguments: x, Op(a, b), a + b (name "+"), -a (name "-."), a \o b, I!Op(a).
- * Synonyms are written one way: =< and \leq as "<=", \circ as "\\o"; `operators.ts` has the table.
- * Without arguments although `to` takes some, the operator itself is meant: it is an argument of another operator.
+ * A reference to a declared name, with its arguments: x, Op(a, b), a + b (name "+"), -a (name "-."), a \o b, I!Op(a).
+ * Synonyms are normalized by the table in `operators.ts`: =< and \leq become "<=", and \circ becomes "\\o". If `to`
+ * takes arguments and there are none, the operator itself is being passed to another operator.
  */
 export interface Name extends Node {
   readonly kind: 'name';
   readonly name: string;
-  /** Linking puts those of the instances before them: I(x)!Op(a) has x and a. */
+  /** Name resolution prepends the arguments of instances: I(x)!Op(a) has x and a. */
   arguments: readonly Expression[];
-  /** I(x)!J!Op: the instances I(x) and J. Also the way to a part of a definition. Only linking reads it. */
+  /** The qualifiers I(x) and J of I(x)!J!Op, or the path to a subexpression. Only name resolution reads it. */
   readonly path: readonly PathStep[];
-  /** Set by linking. */
+  /** Set by name resolution. */
   to: Declaration | undefined;
 }
 
@@ -204,13 +205,13 @@ export interface PathStep extends Node {
 
 type Expressions = readonly Expression[];
 
-interface Members {
-  /** Whole, unless it was written with a decimal point. */
+interface Fields {
+  /** An integer, unless it was written with a decimal point. */
   number: { value: number };
   string: { value: string };
   boolean: { value: boolean };
   'primitive-set': { name: 'BOOLEAN' | 'STRING' };
-  /** A list of /\, or the same written infix; never one inside another of its kind unless in parentheses. */
+  /** A bulleted or infix conjunction. Infix chains are flattened, unless they are parenthesized. */
   and: { items: Expressions };
   or: { items: Expressions };
   unary: { operator: UnaryOperator; operand: Expression } & EnabledScope;
@@ -220,21 +221,21 @@ interface Members {
     arms: readonly { readonly condition: Expression; readonly value: Expression }[];
     other: Expression | undefined;
   };
-  /** Linking appends to the definitions what an INSTANCE brings and the body uses; it alone reads what follows them. */
+  /** Name resolution appends used INSTANCE imports to `definitions`, and alone reads `instances` and `recursive`. */
   let: {
     definitions: Definition[];
     instances: readonly Instance[];
     recursive: readonly RecursiveDeclaration[];
     body: Expression;
   };
-  /** \AA and \EE bind variables of the whole behaviour. Names without a set, as in \E x : P, are `unbounded`. */
+  /** \AA and \EE are temporal quantifiers. Names without a set, as in \E x : P, are `unbounded`. */
   quantified: {
     quantifier: '\\A' | '\\E' | '\\AA' | '\\EE';
     binders: readonly Binder[];
     unbounded: readonly BoundVariable[];
     body: Expression;
   };
-  /** Without a set, CHOOSE x : P, no finite search can answer it. */
+  /** The unbounded form CHOOSE x : P has no set and cannot be evaluated by enumeration. */
   choose: { variables: readonly BoundVariable[]; isTuple: boolean; set: Expression | undefined; body: Expression };
   /** {a, b}. */
   set: { items: Expressions };
@@ -258,18 +259,18 @@ interface Members {
   'record-set': { fields: readonly FieldValue[] };
   /** r.name. */
   field: { record: Expression; name: string };
-  /** [f EXCEPT ![a].b = e, ![c] = @ + 1]: updates go from left to right. */
+  /** [f EXCEPT ![a].b = e, ![c] = @ + 1]: updates apply from left to right. */
   except: { function: Expression; updates: readonly Update[] };
   /** @ in an update: the value that is being replaced. */
   'old-value': object;
   lambda: { parameters: readonly Parameter[]; body: Expression };
-  /** [A]_v, a step of A or one that leaves v alone; `changing`: <<A>>_v, a step of A that changes v. */
+  /** [A]_v: an A step or a step that leaves v unchanged. With `changing`, <<A>>_v: an A step that changes v. */
   step: { changing: boolean; action: Expression; subscript: Expression };
   /** WF_v(A) or SF_v(A). */
   fairness: { strong: boolean; subscript: Expression; action: Expression } & EnabledScope;
 }
 
-/** Set by linking on ENABLED, WF and SF that came through instances. */
+/** Set by name resolution on ENABLED, WF and SF that were imported through instances. */
 interface EnabledScope {
   /** ENABLED chooses the next values of these variables freely, whatever is substituted for them. */
   instanceVariables?: readonly InstanceVariable[] | undefined;
@@ -282,14 +283,14 @@ export type Let = ExpressionOf<'let'>;
 
 export type UnaryOperator = '~' | "'" | 'UNCHANGED' | 'ENABLED' | '[]' | '<>' | 'SUBSET' | 'UNION' | 'DOMAIN';
 
-/** "#" is inequality, "\\" set difference, "\\cdot" one step after another. */
+/** "#" is inequality, "\\" is set difference, and "\\cdot" is action composition. */
 export type BinaryOperator =
   | ('=>' | '<=>' | '=' | '#' | '\\in' | '\\notin' | '\\subseteq' | '\\cup' | '\\cap' | '\\')
   | ('~>' | '-+->' | '\\cdot');
 
 /** x \in S, or <<x, y>> \in S. `x, y \in S` makes two binders that share the node of S. */
 export interface Binder {
-  /** One, unless `isTuple`. */
+  /** A single variable, unless `isTuple`. */
   readonly variables: readonly BoundVariable[];
   readonly isTuple: boolean;
   readonly set: Expression;

@@ -1,16 +1,17 @@
 /**
- * Reads tokens one at a time and hides those that lie outside the junction list that is being read. In
+ * A token stream that hides the tokens outside the current junction list item. In
  *
  *     /\ a = (b
  *     /\ c
  *
- * the second bullet stands in the column of the first, so it ends the first item, whatever is open there: the parser
- * sees no token at all, and reports the missing parenthesis.
+ * the second bullet is in the same column as the first, so it ends the first item despite the open parenthesis. The
+ * parser then sees no token and reports the missing parenthesis.
  */
-import { likelyMeant } from './likely-meant.ts';
+
 import { INFIX, type Operator } from './operators.ts';
 import { ProblemError } from './problem.ts';
-import { type Place, positionAt, type Source } from './source.ts';
+import { positionAt, type Source, type Span } from './source.ts';
+import { syntaxHint } from './syntax-hints.ts';
 import type { Expression, Label } from './syntax-tree.ts';
 import type { Token, TokenType } from './tokens.ts';
 
@@ -19,9 +20,9 @@ export class TokenReader {
   readonly tokens: readonly Token[];
   /** Labels of expressions, as in `first:: x = 1`. */
   readonly labels = new Map<string, Label>();
-  /** The operators that may join two expressions. */
+  /** The infix operators of the grammar. */
   readonly infix: ReadonlyMap<string, Operator> = INFIX;
-  /** Type and text of the token that comes next; `outside` and '' where the junction item ends. */
+  /** Type and text of the next token; `outside` and '' at the end of a junction item. */
   type: TokenType | 'outside' = 'end';
   text = '';
   #index = 0;
@@ -39,7 +40,7 @@ export class TokenReader {
     return this.#index;
   }
 
-  /** The token that comes next, visible or not. */
+  /** The next token, even if it is outside the junction item. */
   get token(): Token {
     return this.tokens[this.#index] as Token;
   }
@@ -50,32 +51,31 @@ export class TokenReader {
 
   moveTo(index: number): void {
     this.#index = index;
-    this.#look();
+    this.#refresh();
   }
 
-  /** Takes the next token. */
   take(): Token {
     const { token } = this;
     if (token.type !== 'end') this.#index += 1;
-    this.#look();
+    this.#refresh();
     return token;
   }
 
-  /** Takes the next token if it reads `text`. */
+  /** Consumes the next token if it is `text`. */
   takeIf(text: string): boolean {
     if (this.text !== text) return false;
     this.take();
     return true;
   }
 
-  /** Takes the next token, which must read `text`; `what` says why, e.g. `")" to close "("`. */
-  expect(text: string, what = `"${text}"`): Token {
-    if (this.text !== text) this.fail(what);
+  /** Consumes the next token, which must be `text`. `description` describes it in the error, e.g. `")" to close "("`. */
+  expect(text: string, description = `"${text}"`): Token {
+    if (this.text !== text) this.fail(description);
     return this.take();
   }
 
-  identifier(what = 'a name'): Token {
-    if (this.type !== 'identifier') this.fail(what);
+  identifier(description = 'a name'): Token {
+    if (this.type !== 'identifier') this.fail(description);
     return this.take();
   }
 
@@ -91,25 +91,25 @@ export class TokenReader {
     return token === undefined || token.column <= this.#limit ? '' : token.text;
   }
 
-  /** Reads the item of a junction list whose bullet stands in `column`. */
+  /** Parses the junction list item whose bullet is in `column`. */
   inItem<T>(column: number, read: () => T): T {
     const outer = this.#limit;
     this.#limit = column;
-    this.#look();
+    this.#refresh();
     const result = read();
     this.#limit = outer;
-    this.#look();
+    this.#refresh();
     return result;
   }
 
-  /** Takes the bracket that closes `open`. */
+  /** Consumes the bracket that closes `open`. */
   close(text: string, open: Token): Token {
     if (this.text === text) return this.take();
     const { line } = positionAt(this.source.text, open.start);
-    return this.fail(`"${text}" to close "${open.text}" of line ${line}`);
+    return this.fail(`"${text}" to close "${open.text}" on line ${line}`);
   }
 
-  /** What stands between the bracket that comes next and the one that closes it. */
+  /** Parses the content between the next token, an opening bracket, and its closing bracket. */
   enclosed<T>(close: string, read: () => T): T {
     const open = this.take();
     const inner = read();
@@ -117,61 +117,61 @@ export class TokenReader {
     return inner;
   }
 
-  /** One after another, with separators between them. */
+  /** Parses a non-empty separated list. */
   list<T>(read: () => T, separator = ','): T[] {
     const items = [read()];
     while (this.takeIf(separator)) items.push(read());
     return items;
   }
 
-  /** Counts how deep expressions lie in each other. */
-  enter(most: number): void {
+  /** Enters a nested expression and enforces the depth limit. */
+  enter(depthMax: number): void {
     this.#depth += 1;
-    if (this.#depth > most) this.fail(`at most ${most} brackets, lists or bodies inside each other`);
+    if (this.#depth > depthMax) this.fail(`at most ${depthMax} levels of nesting`);
   }
 
   leave(): void {
     this.#depth -= 1;
   }
 
-  /** Goes on at a unit after a problem in another. */
+  /** Resumes parsing at the unit that starts at `index`. */
   restartAt(index: number): void {
     this.#limit = 0;
     this.#depth = 0;
     this.moveTo(index);
   }
 
-  /** From the start of a token or node to the end of the last token taken. */
-  placeFrom(start: number): Place {
+  /** The span from `start` to the end of the last consumed token. */
+  spanFrom(start: number): Span {
     return { source: this.source, start, end: this.previous.end };
   }
 
-  placeOf({ start, end }: Token): Place {
+  spanOf({ start, end }: Token): Span {
     return { source: this.source, start, end };
   }
 
-  /** Reports a problem that lies further back. */
-  failAt(at: Place, expected: string, nextStep?: string): never {
+  /** Reports an error at an earlier position. */
+  failAt(at: Span, expected: string, nextStep?: string): never {
     const message = `found ${describeToken({ ...this.token, text: this.source.text.slice(at.start, at.end) })}`;
     throw new ProblemError({ at, message, expected, ...(nextStep === undefined ? {} : { nextStep }) });
   }
 
-  /** Reports that something else than `expected` comes next. */
+  /** Reports an error at the next token. */
   fail(expected: string): never {
     const { token, previous } = this;
-    const nextStep = likelyMeant(this, expected);
+    const nextStep = syntaxHint(this, expected);
     const isOnNextLine =
       nextStep === undefined && this.#index > 0 && this.source.text.slice(previous.end, token.start).includes('\n');
     throw new ProblemError({
-      // What is missing at the end of a line is missing there, not where the next line starts.
-      at: this.placeOf(isOnNextLine ? previous : token),
+      // Report a token that is missing at the end of a line on that line, not at the start of the next.
+      at: this.spanOf(isOnNextLine ? previous : token),
       message: `found ${describeToken(token)}${isOnNextLine ? ' on the next line' : ''}`,
       expected,
       ...(nextStep === undefined ? {} : { nextStep }),
     });
   }
 
-  #look(): void {
+  #refresh(): void {
     const token = this.tokens[this.#index] as Token;
     const outside = token.column <= this.#limit && token.type !== 'end';
     this.type = outside ? 'outside' : token.type;
@@ -186,6 +186,6 @@ export interface ExpressionReader extends TokenReader {
 }
 
 function describeToken({ type, text }: Token): string {
-  if (type === 'end') return 'the end of the text';
+  if (type === 'end') return 'the end of the input';
   return type === 'string' ? `the string ${text}` : `"${text}"`;
 }

@@ -1,6 +1,6 @@
 /**
- * The tokens of a module, from `---- MODULE` to its closing `====`. Comments vanish; synonyms become the one spelling
- * that the syntax tree uses. The same scanner reads PlusCal, whose tokens are these and `;`.
+ * The lexer. It scans a module from `---- MODULE` to the closing `====`, drops comments and normalizes synonyms. It
+ * also scans PlusCal, whose only additional token is `;`.
  */
 import { INFIX, POSTFIX, PREFIX, SYNONYMS } from './operators.ts';
 import { type Problem, ProblemError } from './problem.ts';
@@ -11,11 +11,11 @@ export type TokenType = 'identifier' | 'keyword' | 'number' | 'string' | 'symbol
 
 export interface Token {
   readonly type: TokenType;
-  /** A string keeps its quotes, so no text belongs to two types. */
+  /** A string literal keeps its quotes, so the text determines the type. */
   readonly text: string;
   readonly start: number;
   readonly end: number;
-  /** From 1; a tab leads to the next multiple of 8. */
+  /** 1-based. A tab advances to the next multiple of 8. */
   readonly column: number;
 }
 
@@ -31,24 +31,24 @@ export const KEYWORDS: ReadonlySet<string> = new Set(
 const PUNCTUATION = ', ( ) [ ] { } << >> ]_ >>_ : :: ! . @ == |-> -> <- ; \\AA \\EE \\A \\E != ---- ===='.split(' ');
 
 interface Symbol {
-  readonly written: string;
+  readonly spelling: string;
   /** The spelling that the syntax tree uses. */
   readonly text: string;
 }
 
-/** Symbols of several characters by the codes of the first two, longest first; the others by their only one. */
+/** Long symbols are indexed by their first two character codes, longest first; short symbols by their only code. */
 const LONG_SYMBOLS: (readonly Symbol[])[] = [];
 const SHORT_SYMBOLS: Symbol[] = [];
 
-for (const written of [...INFIX.keys(), ...PREFIX.keys(), ...POSTFIX, ...PUNCTUATION, ...SYNONYMS.keys()]) {
-  if (/^[A-Z]/.test(written)) continue;
-  const symbol = { written, text: SYNONYMS.get(written) ?? written };
-  if (written.length === 1) {
-    SHORT_SYMBOLS[written.charCodeAt(0)] = symbol;
+for (const spelling of [...INFIX.keys(), ...PREFIX.keys(), ...POSTFIX, ...PUNCTUATION, ...SYNONYMS.keys()]) {
+  if (/^[A-Z]/.test(spelling)) continue;
+  const symbol = { spelling, text: SYNONYMS.get(spelling) ?? spelling };
+  if (spelling.length === 1) {
+    SHORT_SYMBOLS[spelling.charCodeAt(0)] = symbol;
   } else {
-    const key = written.charCodeAt(0) * 128 + written.charCodeAt(1);
-    const others = (LONG_SYMBOLS[key] ?? []).filter((each) => each.written !== written);
-    LONG_SYMBOLS[key] = [...others, symbol].sort((a, b) => b.written.length - a.written.length);
+    const key = spelling.charCodeAt(0) * 128 + spelling.charCodeAt(1);
+    const others = (LONG_SYMBOLS[key] ?? []).filter((each) => each.spelling !== spelling);
+    LONG_SYMBOLS[key] = [...others, symbol].sort((a, b) => b.spelling.length - a.spelling.length);
   }
 }
 
@@ -60,7 +60,7 @@ for (const space of ' \t\r\n\f') CLASS[space.charCodeAt(0)] = SPACE;
 for (let code = 0; code < 128; code += 1) if (/\w/.test(String.fromCharCode(code))) CLASS[code] = NAME;
 for (const digit of '0123456789') CLASS[digit.charCodeAt(0)] = DIGIT;
 
-const COMMENT_EDGE = /\(\*|\*\)/g;
+const COMMENT_DELIMITER = /\(\*|\*\)/g;
 const NUMBER = /\\[bB][01]+|\\[oO][0-7]+|\\[hH][0-9a-fA-F]+|\d+(?:\.\d+)?/y;
 const STRING = /"(?:[^"\\\n]|\\.)*"/y;
 const STEP = /<(?:\d+|\*|\+)>\w*\.*/y;
@@ -138,11 +138,11 @@ function symbolOrString(source: Source, start: number, column: number): Token {
     if (step !== null) return { type: 'step', text: step[0], start, end: start + step[0].length, column };
   }
   for (const symbol of code < 128 && next < 128 ? (LONG_SYMBOLS[code * 128 + next] ?? []) : []) {
-    const { written } = symbol;
-    if (written.length > 2 && !text.startsWith(written, start)) continue;
-    let end = start + written.length;
-    // Rules may be longer than four characters.
-    if (written === '----' || written === '====') while (text.charCodeAt(end) === code) end += 1;
+    const { spelling } = symbol;
+    if (spelling.length > 2 && !text.startsWith(spelling, start)) continue;
+    let end = start + spelling.length;
+    // Separator lines may be longer than four characters.
+    if (spelling === '----' || spelling === '====') while (text.charCodeAt(end) === code) end += 1;
     return { type: 'symbol', text: symbol.text, start, end, column };
   }
   const known = SHORT_SYMBOLS[code]?.text ?? String.fromCodePoint(text.codePointAt(start) ?? 0);
@@ -154,29 +154,33 @@ function string(source: Source, start: number, column: number): Token {
   const [text] = STRING.exec(source.text) ?? [];
   if (text !== undefined) return { type: 'string', text, start, end: start + text.length, column };
   const lineEnd = source.text.indexOf('\n', start);
-  return complain({
+  return fail({
     at: { source, start, end: lineEnd === -1 ? source.text.length : lineEnd },
-    message: 'this string has no end on its line',
+    message: 'unterminated string',
     expected: 'a closing "',
   });
 }
 
-/** Comments nest; `depth` is how many are open before `start`. */
+/** Comments nest. `depth` is the number of comments that are open at `start`. */
 export function commentEnd(source: Source, start: number, depth = 0): number {
-  COMMENT_EDGE.lastIndex = start;
+  COMMENT_DELIMITER.lastIndex = start;
   let open = depth;
-  for (let edge = COMMENT_EDGE.exec(source.text); edge !== null; edge = COMMENT_EDGE.exec(source.text)) {
-    open += edge[0] === '(*' ? 1 : -1;
-    if (open === 0) return COMMENT_EDGE.lastIndex;
+  for (
+    let delimiter = COMMENT_DELIMITER.exec(source.text);
+    delimiter !== null;
+    delimiter = COMMENT_DELIMITER.exec(source.text)
+  ) {
+    open += delimiter[0] === '(*' ? 1 : -1;
+    if (open === 0) return COMMENT_DELIMITER.lastIndex;
   }
-  return complain({
+  return fail({
     at: { source, start, end: start + 2 },
-    message: 'this comment has no end',
-    expected: 'as many "*)" as "(*"',
+    message: 'unterminated comment',
+    expected: 'a closing "*)" for every "(*"',
   });
 }
 
-function complain(problem: Problem): never {
+function fail(problem: Problem): never {
   throw new ProblemError(problem);
 }
 

@@ -1,9 +1,9 @@
-/** Expressions as short text that shows what belongs to what: (a + (b * c)). */
-import { partsOf } from '../syntax/parts.ts';
+/** Formats an expression compactly with explicit grouping: (a + (b * c)). */
+import { childrenOf } from '../syntax/children.ts';
 import type { Expression } from '../syntax/syntax-tree.ts';
 
 export function outline(expression: Expression): string {
-  const parts = partsOf(expression).map((part) => outline(part));
+  const parts = childrenOf(expression).map((part) => outline(part));
   switch (expression.kind) {
     case 'number':
     case 'boolean':

@@ -1,5 +1,5 @@
-/** What the modules FiniteSets, Sequences and TLC compute of whole sets and sequences. */
-import { LISTED_MAX, requireFinite, told } from './sets.ts';
+/** Collection operators of the modules FiniteSets, Sequences and TLC. */
+import { describeValue, ENUMERATION_MAX, requireFinite } from './sets.ts';
 import { ValueError } from './value-error.ts';
 import { KIND, type ValueStore } from './value-store.ts';
 
@@ -8,7 +8,7 @@ export function sizeOfCollection(store: ValueStore, value: number, kind: number)
   if (kind === KIND.tuple && store.isKind(value, KIND.string)) return store.nameOf(value).length;
   if (store.isKind(value, kind)) return store.sizeOf(value);
   if (kind === KIND.set) requireFinite(store, value);
-  throw new ValueError(`expected a sequence, found ${told(store, value)}`);
+  throw new ValueError(`expected a sequence, found ${describeValue(store, value)}`);
 }
 
 /** Permutations(S): the functions that map S one-to-one to itself. */
@@ -16,17 +16,17 @@ export function permutationsOf(store: ValueStore, set: number): number {
   const size = store.sizeOf(requireFinite(store, set));
   let count = 1;
   for (let factor = 2; factor <= size; factor++) count *= factor;
-  if (count > LISTED_MAX) throw new ValueError(`the permutations of ${size} elements are too many to list`);
+  if (count > ENUMERATION_MAX) throw new ValueError(`too many permutations to enumerate for ${size} elements`);
   const elements = Array.from({ length: size }, (_, index) => store.item(set, index));
   const from = store.depth;
-  const place = (chosen: readonly number[], left: readonly number[]): void => {
-    if (left.length === 0) {
+  const extend = (chosen: readonly number[], remaining: readonly number[]): void => {
+    if (remaining.length === 0) {
       for (const each of chosen) store.push(each);
       store.push(store.functionOn(set, size));
       return;
     }
-    for (const [at, next] of left.entries()) place([...chosen, next], left.toSpliced(at, 1));
+    for (const [at, next] of remaining.entries()) extend([...chosen, next], remaining.toSpliced(at, 1));
   };
-  place([], elements);
+  extend([], elements);
   return store.set(store.depth - from);
 }

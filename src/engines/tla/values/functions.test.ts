@@ -3,7 +3,7 @@ import { concatenated } from './functions.ts';
 import { sortOperands } from './order.ts';
 import { ValueStore } from './value-store.ts';
 
-test('a concatenation that is too long is an error of the specification, and is never built', () => {
+test('an oversized concatenation is an evaluation error and is never built', () => {
   const store = new ValueStore(sortOperands);
   const half = store.string('x');
   // Storing a string of this length would take seconds.

@@ -1,6 +1,6 @@
-/** Operations on functions, which are also the tuples, sequences and records. */
+/** Operations on functions, including tuples, sequences and records. */
 import { argumentAt, partAt } from './order.ts';
-import { indexIn, told } from './sets.ts';
+import { describeValue, indexIn } from './sets.ts';
 import { ValueError } from './value-error.ts';
 import { FIRST_REFERENCE, KIND, NO_VALUE, type ValueStore } from './value-store.ts';
 
@@ -14,11 +14,12 @@ export function isFunction(store: ValueStore, value: number): boolean {
 }
 
 export function requireFunction(store: ValueStore, value: number): void {
-  if (!isFunction(store, value)) throw new ValueError(`expected a function, found ${told(store, value)}`);
+  if (!isFunction(store, value)) throw new ValueError(`expected a function, found ${describeValue(store, value)}`);
 }
 
 export function requireSequence(store: ValueStore, value: number): void {
-  if (!store.isKind(value, KIND.tuple)) throw new ValueError(`expected a sequence, found ${told(store, value)}`);
+  if (!store.isKind(value, KIND.tuple))
+    throw new ValueError(`expected a sequence, found ${describeValue(store, value)}`);
 }
 
 /** Position of an argument in the order of the domain, or -1. */
@@ -36,13 +37,17 @@ export function valueAt(store: ValueStore, value: number, argument: number): num
 
 export function apply(store: ValueStore, value: number, argument: number): number {
   const found = valueAt(store, value, argument);
-  if (found === NO_VALUE) failOutside(store, value, argument);
+  if (found === NO_VALUE) failOutsideDomain(store, value, argument);
   return found;
 }
 
-export function failOutside(store: ValueStore, value: number, argument: number): never {
-  const advice = argument === 0 && store.isKind(value, KIND.tuple) ? 'Sequences begin with 1.' : undefined;
-  throw new ValueError(`${told(store, argument)} is not in the domain of ${told(store, value)}`, undefined, advice);
+export function failOutsideDomain(store: ValueStore, value: number, argument: number): never {
+  const advice = argument === 0 && store.isKind(value, KIND.tuple) ? 'Sequence indexes start at 1.' : undefined;
+  throw new ValueError(
+    `${describeValue(store, argument)} is not in the domain of ${describeValue(store, value)}`,
+    undefined,
+    advice,
+  );
 }
 
 export function domainOf(store: ValueStore, value: number): number {
@@ -50,7 +55,7 @@ export function domainOf(store: ValueStore, value: number): number {
   return store.kindOf(value) === KIND.tuple ? store.interval(1, store.sizeOf(value)) : store.item(value, 0);
 }
 
-/** f @@ g: the values of f where both have one. */
+/** f @@ g: f takes precedence where the domains overlap. */
 export function merged(store: ValueStore, f: number, g: number): number {
   requireFunction(store, f);
   requireFunction(store, g);
@@ -86,13 +91,13 @@ export function appended(store: ValueStore, sequence: number, item: number): num
   return store.tuple(store.sizeOf(sequence) + 1);
 }
 
-/** SubSeq(s, from, to): positions count from 1. */
+/** SubSeq(s, from, to), with 1-based indexes. */
 export function subsequence(store: ValueStore, sequence: number, from: number, to: number): number {
   requireSequence(store, sequence);
   if (to < from) return store.EMPTY_TUPLE;
   const size = store.sizeOf(sequence);
   if (from < 1 || to > size)
-    throw new ValueError(`SubSeq from ${from} to ${to} leaves the sequence ${told(store, sequence)}`);
+    throw new ValueError(`SubSeq from ${from} to ${to} is out of bounds for ${describeValue(store, sequence)}`);
   store.pushItems(sequence, from - 1, to);
   return store.tuple(to - from + 1);
 }

@@ -1,13 +1,13 @@
 /**
  * Enforces the time and memory limits inside a single evaluation.
  *
- * Every loop of the evaluator reads or builds values, so the value store counts that work and settles it with the budget
+ * Every loop of the evaluator reads or builds values, so the value store counts that work and charges it to the budget
  * in batches. Memory is checked before the store grows. A limit unwinds the evaluation with a `LimitError`.
  */
 import type { Budget } from '../../../kernel/budget.ts';
-import type { Place } from '../syntax/source.ts';
+import type { Span } from '../syntax/source.ts';
 
-/** One step of the budget, such as one successor, is worth this many units of work, such as one element read. */
+/** Units of work (such as one element read) per budget step (such as one successor). */
 export const WORK_PER_STEP = 64;
 const WORK_PER_BATCH = 64 * WORK_PER_STEP;
 
@@ -21,7 +21,7 @@ export class LimitError extends Error {
   override readonly name = 'LimitError';
   readonly limit: Limit;
   /** The innermost loop, recursion or constant that was being evaluated. */
-  at: Place | undefined;
+  at: Span | undefined;
   /** The part of the specification that was being evaluated, e.g. "the invariant TypeOK". */
   subject: string | undefined;
 
@@ -31,8 +31,8 @@ export class LimitError extends Error {
   }
 }
 
-/** For catch clauses: adds the place and the subject to a `LimitError` that has none yet, and returns any error. */
-export function located(error: unknown, at: Place | undefined, subject?: string): unknown {
+/** For catch clauses: sets the location and subject of a `LimitError` if they are unset, and returns the error. */
+export function addLocation(error: unknown, at: Span | undefined, subject?: string): unknown {
   if (error instanceof LimitError) {
     error.at ??= at;
     error.subject ??= subject;
@@ -43,19 +43,19 @@ export function located(error: unknown, at: Place | undefined, subject?: string)
 export class Meter {
   /** Work left in the current batch. */
   private fuel = WORK_PER_BATCH;
-  private settled = 0;
+  private flushed = 0;
   private budget: Budget | undefined;
   private bytesMax = Number.POSITIVE_INFINITY;
-  private readonly users = new Set<{ readonly bytes: number }>();
+  private readonly consumers = new Set<{ readonly bytes: number }>();
 
   /** Total work so far. */
   get work(): number {
-    return this.settled + WORK_PER_BATCH - this.fuel;
+    return this.flushed + WORK_PER_BATCH - this.fuel;
   }
 
   get bytes(): number {
     let bytes = 0;
-    for (const user of this.users) bytes += user.bytes;
+    for (const consumer of this.consumers) bytes += consumer.bytes;
     return bytes;
   }
 
@@ -71,18 +71,18 @@ export class Meter {
     }
   }
 
-  /** Counts the memory of `user` toward the limit, until `release`. */
-  track(user: { readonly bytes: number }): void {
-    this.users.add(user);
+  /** Counts the memory of `consumer` toward the limit, until `release`. */
+  track(consumer: { readonly bytes: number }): void {
+    this.consumers.add(consumer);
   }
 
-  release(user: { readonly bytes: number }): void {
-    this.users.delete(user);
+  release(consumer: { readonly bytes: number }): void {
+    this.consumers.delete(consumer);
   }
 
   spend(work: number): void {
     this.fuel -= work;
-    if (this.fuel < 0) this.settle();
+    if (this.fuel < 0) this.flush();
   }
 
   /** Call before allocating `bytes` more. */
@@ -94,10 +94,10 @@ export class Meter {
     });
   }
 
-  private settle(): void {
+  private flush(): void {
     const { budget } = this;
     const work = WORK_PER_BATCH - this.fuel;
-    this.settled += work;
+    this.flushed += work;
     this.fuel = WORK_PER_BATCH;
     if (budget?.spend(Math.floor(work / WORK_PER_STEP)) === false)
       throw new LimitError({ kind: 'budget', reason: budget.exhausted ?? 'interrupted' });

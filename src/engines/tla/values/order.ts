@@ -1,9 +1,9 @@
 /**
- * The order of values, which decides what CHOOSE picks and in which order sets are gone through. It is TLC's: integers
- * by value, strings and model values by when they first appeared, sets and functions by size, then element by element.
+ * The total order on values, which determines the result of CHOOSE and the iteration order of sets. It matches TLC:
+ * integers by value, strings and model values by first appearance, sets and functions by size and then elementwise.
  *
- * Comparing what cannot be equal for a reason of type (1 with "a") is an error, as in TLC: such a comparison is nearly
- * always a slip. A model value may be compared with anything, unless it is typed.
+ * As in TLC, comparing values of different types (1 with "a") is an error, because it is almost always a bug. An
+ * untyped model value can be compared with anything.
  */
 import { renderValue } from './render-value.ts';
 import { ValueError } from './value-error.ts';
@@ -20,7 +20,7 @@ export function areEqual(store: ValueStore, a: number, b: number): boolean {
     const { words } = store;
     const headA = words[a - FIRST_REFERENCE] as number;
     const headB = words[b - FIRST_REFERENCE] as number;
-    // Of one kind, strings can be compared, and so can what differs in size.
+    // Fast path: two Booleans, integers or strings, or collections of one kind and different sizes.
     const kind = headA & 7;
     if (kind === (headB & 7) && kind !== KIND.model && (kind <= KIND.string || headA !== headB)) return false;
   }
@@ -28,7 +28,7 @@ export function areEqual(store: ValueStore, a: number, b: number): boolean {
   return false;
 }
 
-/** Of two different values: throws where they cannot be compared. */
+/** Throws if two different values cannot be compared. */
 export function requireComparable(store: ValueStore, a: number, b: number): void {
   const kindA = typeOf(store, a);
   const kindB = typeOf(store, b);
@@ -61,7 +61,7 @@ export function requireComparable(store: ValueStore, a: number, b: number): void
   }
 }
 
-/** Negative where `a` comes first. */
+/** Negative if `a` comes first. */
 export function compareValues(store: ValueStore, a: number, b: number): number {
   if (a === b) return 0;
   if (a < FIRST_REFERENCE && b < FIRST_REFERENCE) return a - b;
@@ -152,12 +152,12 @@ function modelTypeOf(store: ValueStore, value: number): number {
 
 function failIncomparable(store: ValueStore, a: number, b: number): never {
   const [left, right] = [a, b].map((value) => `${describeKind(store, value)} ${renderValue(store, value, 80)}`);
-  const advice = [a, b].some((value) => store.isKind(value, KIND.string)) ? TAKE_A_MODEL_VALUE : undefined;
+  const advice = [a, b].some((value) => store.isKind(value, KIND.string)) ? MODEL_VALUE_HINT : undefined;
   throw new ValueError(`${left} cannot be compared with ${right}`, undefined, advice);
 }
 
-export const TAKE_A_MODEL_VALUE =
-  'If it stands for "nothing", declare CONSTANT None and set None = None: that can be compared with anything.';
+export const MODEL_VALUE_HINT =
+  'To represent "no value", declare CONSTANT None and set None = None: a model value can be compared with anything.';
 
 export function describeKind(store: ValueStore, value: number): string {
   switch (typeOf(store, value)) {
@@ -177,7 +177,7 @@ export function describeKind(store: ValueStore, value: number): string {
   }
 }
 
-/** Sorts the operands from this depth of the stack on, and drops duplicates. */
+/** Sorts the operands from stack index `from` upward, and removes duplicates. */
 export function sortOperands(store: ValueStore, from: number): void {
   const { stack, depth } = store;
   if (depth - from > SHORT) sortMany(store, from);

@@ -1,6 +1,4 @@
-/**
- * Values as JSON, as the community module Json writes them: sets and sequences as arrays, other functions as objects.
- */
+/** Formats values as the community module Json does: sets and sequences as arrays, other functions as objects. */
 import { argumentAt, partAt } from './order.ts';
 import { renderValue } from './render-value.ts';
 import { requireFinite } from './sets.ts';

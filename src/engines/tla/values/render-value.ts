@@ -1,4 +1,4 @@
-/** Values as TLA+ writes them: `[type |-> "ack", from |-> p1]`, `(p1 :> 0 @@ p2 :> 1)`. */
+/** Formats values in TLA+ syntax: `[type |-> "ack", from |-> p1]`, `(p1 :> 0 @@ p2 :> 1)`. */
 import { FIRST_REFERENCE, INFINITE, KIND, type ValueStore } from './value-store.ts';
 
 const INFINITE_NAMES: Readonly<Record<number, string>> = {
@@ -9,7 +9,7 @@ const INFINITE_NAMES: Readonly<Record<number, string>> = {
   [INFINITE.anything]: 'Any',
 };
 
-/** At most about `lengthMax` characters: what is left out is marked by an ellipsis. */
+/** Truncates the output to about `lengthMax` characters, with an ellipsis. */
 export function renderValue(store: ValueStore, value: number, lengthMax: number = Number.POSITIVE_INFINITY): string {
   const text = render(store, value, lengthMax);
   return text.length <= lengthMax ? text : `${text.slice(0, lengthMax)}…`;
@@ -88,7 +88,7 @@ function joined(
     const text = part(index);
     parts.push(text);
     length += text.length + separator.length;
-    // Shortened texts are small, and are needed to report that the memory limit was reached.
+    // Truncated strings are small, and are needed to report that the memory limit was reached.
     if (lengthMax === Number.POSITIVE_INFINITY) store.reserveText(length);
   }
   return parts.join(separator);

@@ -4,10 +4,10 @@ import { renderValue } from './render-value.ts';
 import { ValueError } from './value-error.ts';
 import { FIRST_REFERENCE, INFINITE, KIND, type ValueStore } from './value-store.ts';
 
-/** Up to this size a set is searched from its start, since comparing references is cheap. */
+/** Sets up to this size are searched linearly, since comparing references is cheap. */
 const SHORT = 32;
-/** Sets larger than this are not listed: the states made from them would never be explored. */
-export const LISTED_MAX = 4_000_000;
+/** Larger sets are not enumerated, because the resulting states could never be explored. */
+export const ENUMERATION_MAX = 4_000_000;
 
 /** Position of a value among the elements of a set, or -1. */
 export function indexIn(store: ValueStore, set: number, value: number): number {
@@ -35,13 +35,13 @@ export function indexIn(store: ValueStore, set: number, value: number): number {
 export function isMember(store: ValueStore, value: number, set: number): boolean {
   if (!store.isKind(set, KIND.set)) return isInInfinite(store, value, set);
   if (indexIn(store, set, value) >= 0) return true;
-  // {1} has no "a", but to ask is a slip.
+  // As in TLC, "a" \in {1} is a type error.
   if (store.sizeOf(set) > 0) requireComparable(store, store.item(set, 0), value);
   return false;
 }
 
 function isInInfinite(store: ValueStore, value: number, set: number): boolean {
-  if (!store.isKind(set, KIND.infinite)) failNoSet(store, set);
+  if (!store.isKind(set, KIND.infinite)) failNotASet(store, set);
   const which = store.item(set, 0);
   switch (which) {
     case INFINITE.anything:
@@ -58,7 +58,7 @@ function isInInfinite(store: ValueStore, value: number, set: number): boolean {
       if (store.isInteger(value)) return which !== INFINITE.naturals || store.integerOf(value) >= 0;
   }
   if (store.isKind(value, KIND.model)) return false;
-  throw new ValueError(`${told(store, value)} cannot be in ${renderValue(store, set)}`);
+  throw new ValueError(`${describeValue(store, value)} cannot be in ${renderValue(store, set)}`);
 }
 
 function everyElement(store: ValueStore, tuple: number, set: number): boolean {
@@ -67,28 +67,28 @@ function everyElement(store: ValueStore, tuple: number, set: number): boolean {
   return true;
 }
 
-/** A set whose elements can be listed. */
+/** Returns the set if it can be enumerated, and throws otherwise. */
 export function requireFinite(store: ValueStore, set: number): number {
   if (store.isKind(set, KIND.set)) return set;
-  if (!store.isKind(set, KIND.infinite)) failNoSet(store, set);
+  if (!store.isKind(set, KIND.infinite)) failNotASet(store, set);
   throw new ValueError(
-    `the elements of ${renderValue(store, set)} cannot be listed: it has no end; bound it, e.g. Nat <- 0..3`,
+    `the elements of ${renderValue(store, set)} cannot be enumerated because the set is infinite; bound it, e.g. Nat <- 0..3`,
   );
 }
 
-function failNoSet(store: ValueStore, value: number): never {
+function failNotASet(store: ValueStore, value: number): never {
   const advice = store.isInteger(value)
-    ? 'The whole numbers up to n are the set 1 .. n; a number alone, {n}.'
-    : 'The set with nothing but x in it is written {x}.';
-  throw new ValueError(`expected a set, found ${told(store, value)}`, undefined, advice);
+    ? 'Write 1 .. n for the integers from 1 to n, or {n} for a singleton set.'
+    : 'A singleton set is written {x}.';
+  throw new ValueError(`expected a set, found ${describeValue(store, value)}`, undefined, advice);
 }
 
-/** `the integer 3`. */
-export function told(store: ValueStore, value: number): string {
+/** Describes a value for an error message, e.g. `the integer 3`. */
+export function describeValue(store: ValueStore, value: number): string {
   return `${describeKind(store, value)} ${renderValue(store, value, 120)}`;
 }
 
-/** Which elements a merge keeps: those of the left set alone, of both, of the right set alone. */
+/** Bit masks for the elements that a merge keeps: only in the left set, in both, only in the right set. */
 const UNION = 0b111;
 const INTERSECTION = 0b010;
 const DIFFERENCE = 0b100;
@@ -151,7 +151,7 @@ export function unionOfAll(store: ValueStore, sets: number): number {
 /** SUBSET S, by size and then element by element, which is its order as a set. */
 export function subsetsOf(store: ValueStore, set: number): number {
   const size = store.sizeOf(requireFinite(store, set));
-  requireListable(2 ** size, () => `SUBSET of a set of ${size} elements`);
+  requireEnumerable(2 ** size, () => `SUBSET of a set of ${size} elements`);
   const from = store.depth;
   const chosen: number[] = [];
   const extend = (next: number, missing: number): void => {
@@ -170,27 +170,31 @@ export function subsetsOf(store: ValueStore, set: number): number {
   return store.sortedSet(store.depth - from);
 }
 
-/** Every choice of one element from each set, in order; `build` takes them from the stack. */
-export function choicesFrom(store: ValueStore, sets: readonly number[], build: (length: number) => number): number {
+/** The Cartesian product, in order. `build` pops the components of one element from the stack. */
+export function cartesianProduct(
+  store: ValueStore,
+  sets: readonly number[],
+  build: (length: number) => number,
+): number {
   const sizes = sets.map((set) => store.sizeOf(requireFinite(store, set)));
   const count = sizes.reduce((product, size) => product * size, 1);
   if (count === 0) return store.EMPTY_SET;
-  requireListable(count, () => `a set of ${count} functions, records or tuples`);
+  requireEnumerable(count, () => `a set of ${count} functions, records or tuples`);
   const from = store.depth;
   const indices = sets.map(() => 0);
-  for (let made = 0; made < count; made++) {
-    for (let place = 0; place < sets.length; place++)
-      store.push(store.item(sets[place] as number, indices[place] as number));
+  for (let built = 0; built < count; built++) {
+    for (let position = 0; position < sets.length; position++)
+      store.push(store.item(sets[position] as number, indices[position] as number));
     store.push(build(sets.length));
-    for (let place = sets.length - 1; place >= 0; place--) {
-      indices[place] = (indices[place] as number) + 1;
-      if ((indices[place] as number) < (sizes[place] as number)) break;
-      indices[place] = 0;
+    for (let position = sets.length - 1; position >= 0; position--) {
+      indices[position] = (indices[position] as number) + 1;
+      if ((indices[position] as number) < (sizes[position] as number)) break;
+      indices[position] = 0;
     }
   }
   return store.sortedSet(store.depth - from);
 }
 
-function requireListable(count: number, what: () => string): void {
-  if (count > LISTED_MAX) throw new ValueError(`${what()} is too large to list`);
+function requireEnumerable(count: number, describe: () => string): void {
+  if (count > ENUMERATION_MAX) throw new ValueError(`${describe()} is too large to enumerate`);
 }

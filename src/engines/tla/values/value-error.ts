@@ -1,26 +1,26 @@
 /**
- * What goes wrong while an expression is evaluated: a value of the wrong type, a function applied outside its domain.
- * Whoever evaluates adds the place (`at`) and the state; the innermost place stays.
+ * An evaluation error, such as a value of the wrong type or a function applied outside its domain. Callers add the
+ * source location (`at`) and the state; the innermost location wins.
  */
-import type { Place } from '../syntax/source.ts';
+import type { Span } from '../syntax/source.ts';
 
 export class ValueError extends Error {
   override readonly name = 'ValueError';
-  at: Place | undefined;
-  /** What is likely meant, as a sentence. */
+  at: Span | undefined;
+  /** A suggested fix, as a sentence. */
   readonly advice: string | undefined;
 
-  constructor(message: string, at?: Place, advice?: string) {
+  constructor(message: string, at?: Span, advice?: string) {
     super(message);
     this.at = at;
     this.advice = advice;
   }
 }
 
-/** What went wrong while evaluating; anything else is a mistake of ours, and thrown on. */
+/** Converts a caught error to an evaluation error. Any other error is a bug in the checker and is rethrown. */
 export function evaluationError(error: unknown): ValueError {
   if (error instanceof ValueError) return error;
-  // The stack of calls is full.
-  if (error instanceof RangeError) return new ValueError('a recursion goes too deep, or never ends');
+  // Stack overflow.
+  if (error instanceof RangeError) return new ValueError('recursion is too deep or does not terminate');
   throw error;
 }

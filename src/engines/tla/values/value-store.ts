@@ -1,36 +1,36 @@
 /**
- * Values of TLA+ as 32-bit numbers. An integer below 2^30 is itself; everything else is a reference to an entry of one
- * Int32Array, in which each value stands once, so that equality is one comparison and a state is one word a variable.
- * Nothing is ever freed.
+ * TLA+ values as 32-bit handles. An integer below 2^30 is stored inline. Every other value is a reference to a
+ * hash-consed entry in one Int32Array, so equality is one comparison and a state is one word per variable. Entries are
+ * never freed.
  *
- * An entry is a header (kind and length) and its words. What is equal in TLA+ is stored one way: a function on 1..n is
- * a tuple, a record a function on strings, a set sorted (`order.ts`) and without duplicates.
+ * An entry is a header (kind and length) followed by its words. Equal values have one canonical form: a function on
+ * 1..n is a tuple, a record is a function on strings, and a set is sorted (`order.ts`) and has no duplicates.
  *
- * A value is built from operands on a stack: push them, then call `tuple`, `set`, `functionOn` with their number.
+ * To build a value, push its operands on the stack, then call `tuple`, `set` or `functionOn` with their count.
  */
 import { invariant } from '../../../kernel/invariant.ts';
 import { type ByteReader, type ByteWriter, failForeign } from '../../model-checker/explore/saved-bytes.ts';
 import { Meter } from './meter.ts';
 import { ValueError } from './value-error.ts';
 
-/** A TLA+ value: an integer below this, or a reference: this plus the position of its entry. */
+/** Handles below this are integers. A reference is this number plus the offset of its entry. */
 export const FIRST_REFERENCE = 0x40000000;
 
-/** The least number that no value has. */
+/** A sentinel that is never the handle of a value. */
 export const NO_VALUE = 0x7fffffff;
 
 export const KIND = {
   boolean: 0,
-  /** An integer from 2^30 on. */
+  /** An integer of at least 2^30. */
   large: 1,
   string: 2,
-  /** Words: its name and the letter of its type; -1 without one. */
+  /** Words: the name's index, and the type letter or -1 if untyped. */
   model: 3,
   tuple: 4,
   /** Words: the domain, then a value for each of its elements. */
   function: 5,
   set: 6,
-  /** A set without end: Nat, Int, Seq(S). Words: which one, and S. */
+  /** An infinite set such as Nat, Int or Seq(S). Words: the `INFINITE` tag, and S. */
   infinite: 7,
 } as const;
 
@@ -42,13 +42,13 @@ const FIRST_WORDS = 1 << 14;
 const WORDS_MAX = 0x3ffffff0;
 const FIRST_SLOTS = 1 << 12;
 
-/** A string costs an entry in a map, and its characters with the copies that a checkpoint makes of them. */
+/** A string costs a map entry plus its characters, including the copies made for a checkpoint. */
 const BYTES_PER_CHARACTER = 6;
 const BYTES_PER_NAME = 64;
 /** The stack grows within one evaluation, faster than its earlier arrays are collected. */
 const STACK_COPIES = 2;
 
-/** The size of the store at some moment: values are only ever appended. */
+/** A snapshot of the store's size. The store is append-only. */
 export interface StoreSize {
   words: number;
   names: number;
@@ -56,9 +56,9 @@ export interface StoreSize {
 
 export class ValueStore {
   readonly meter: Meter = new Meter();
-  /** Entries, one after another. Replaced as it grows: never keep it across an evaluation. */
+  /** The entries. The array is replaced when it grows, so never hold it across an evaluation. */
   words: Int32Array = new Int32Array(FIRST_WORDS);
-  /** Operands; replaced as it grows, too. */
+  /** The operand stack, which is also replaced when it grows. */
   stack: Int32Array = new Int32Array(1 << 10);
   depth = 0;
   readonly FALSE: number;
@@ -77,14 +77,14 @@ export class ValueStore {
   private readonly intervals = new Map<number, number>();
   private readonly sorter: (store: ValueStore, from: number) => void;
 
-  /** `sorter` sorts the operands from a depth of the stack on and drops duplicates. */
+  /** `sorter` sorts the operands from a stack index upward and removes duplicates. */
   constructor(sorter: (store: ValueStore, from: number) => void) {
     this.sorter = sorter;
     this.meter.track(this);
     this.FALSE = this.single(KIND.boolean, 0);
     this.TRUE = this.single(KIND.boolean, 1);
-    this.EMPTY_SET = this.entry(KIND.set, 0);
-    this.EMPTY_TUPLE = this.entry(KIND.tuple, 0);
+    this.EMPTY_SET = this.intern(KIND.set, 0);
+    this.EMPTY_TUPLE = this.intern(KIND.tuple, 0);
     this.push(this.FALSE);
     this.push(this.TRUE);
     this.BOOLEANS = this.set(2);
@@ -104,7 +104,7 @@ export class ValueStore {
     return value >= FIRST_REFERENCE && ((this.words[value - FIRST_REFERENCE] as number) & KIND_MASK) === kind;
   }
 
-  /** Elements of a set or tuple, arguments of a function. */
+  /** The number of elements of a set or tuple, or the size of a function's domain. */
   sizeOf(value: number): number {
     const header = this.words[value - FIRST_REFERENCE] as number;
     return (header & KIND_MASK) === KIND.function ? (header >>> KIND_BITS) - 1 : header >>> KIND_BITS;
@@ -158,17 +158,17 @@ export class ValueStore {
     return this.single(KIND.large, value);
   }
 
-  /** Strings and model values are ordered by when their name was first numbered. */
-  nameNumber(name: string): number {
-    const known = this.numbers.get(name);
-    if (known !== undefined) return known;
+  /** Interns a name. Strings and model values are ordered by the returned index. */
+  internName(name: string): number {
+    const cached = this.numbers.get(name);
+    if (cached !== undefined) return cached;
     this.nameBytes += BYTES_PER_NAME + BYTES_PER_CHARACTER * name.length;
     this.numbers.set(name, this.names.length);
     this.names.push(name);
     return this.names.length - 1;
   }
 
-  /** Call before building a string: shared values can have a text that is exponentially longer than they are. */
+  /** Call before building a string: with sharing, a value's text can be exponentially larger than the value. */
   reserveText(length: number): void {
     this.meter.reserve(BYTES_PER_CHARACTER * length);
   }
@@ -177,51 +177,51 @@ export class ValueStore {
     // A concatenation takes no memory until it is looked up, which flattens it.
     this.reserveText(text.length);
     this.meter.spend(text.length);
-    return this.single(KIND.string, this.nameNumber(text));
+    return this.single(KIND.string, this.internName(text));
   }
 
-  /** "A_p1" has the type A: it may be compared only with others of that type. */
+  /** "A_p1" has the type A and can only be compared with model values of that type. */
   modelValue(name: string): number {
     const type = /^[A-Za-z]_/.test(name) ? name.charCodeAt(0) : -1;
-    const at = this.room(2);
-    this.words[at + 1] = this.nameNumber(name);
+    const at = this.reserveEntry(2);
+    this.words[at + 1] = this.internName(name);
     this.words[at + 2] = type;
-    return this.entry(KIND.model, 2);
+    return this.intern(KIND.model, 2);
   }
 
-  infinite(which: number, of: number = 0): number {
-    const at = this.room(2);
-    this.words[at + 1] = which;
+  infinite(tag: number, of: number = 0): number {
+    const at = this.reserveEntry(2);
+    this.words[at + 1] = tag;
     this.words[at + 2] = of;
-    return this.entry(KIND.infinite, 2);
+    return this.intern(KIND.infinite, 2);
   }
 
-  /** Takes the uppermost `length` operands. */
+  /** Pops the top `length` operands. */
   tuple(length: number): number {
-    this.take(length);
-    return this.entry(KIND.tuple, length);
+    this.popOperands(length);
+    return this.intern(KIND.tuple, length);
   }
 
-  /** Takes the uppermost `length` operands, in any order, with duplicates or not. */
+  /** Pops the top `length` operands, which may be unsorted and contain duplicates. */
   set(length: number): number {
     const from = this.depth - length;
     if (length > 1) this.sorter(this, from);
     return this.sortedSet(this.depth - from);
   }
 
-  /** The same for operands that are in order. */
+  /** Like `set`, for operands that are sorted and distinct. */
   sortedSet(length: number): number {
-    this.take(length);
-    return this.entry(KIND.set, length);
+    this.popOperands(length);
+    return this.intern(KIND.set, length);
   }
 
-  /** Takes a value for each element of the domain. */
+  /** Pops one value for each element of the domain. */
   functionOn(domain: number, length: number): number {
     const isOneToN = length === 0 || (this.item(domain, 0) === 1 && this.item(domain, length - 1) === length);
     if (isOneToN) return this.tuple(length);
-    this.take(length, 1);
+    this.popOperands(length, 1);
     this.words[this.top + 1] = domain;
-    return this.entry(KIND.function, length + 1);
+    return this.intern(KIND.function, length + 1);
   }
 
   /** The tuple or function with one value replaced. */
@@ -229,28 +229,28 @@ export class ValueStore {
     const kind = this.kindOf(value);
     const length = (this.words[value - FIRST_REFERENCE] as number) >>> KIND_BITS;
     this.meter.spend(length);
-    const at = this.room(length);
+    const at = this.reserveEntry(length);
     const { words } = this;
     const from = value - FIRST_REFERENCE;
     for (let word = 1; word <= length; word++) words[at + word] = words[from + word] as number;
     words[at + 1 + index + (kind === KIND.function ? 1 : 0)] = item;
-    return this.entry(kind, length);
+    return this.intern(kind, length);
   }
 
   interval(from: number, to: number): number {
     if (to < from) return this.EMPTY_SET;
     const isSmall = from >= -1000 && to < 1_000_000 && from < 1000;
     const key = (from + 1000) * 2_000_000 + to + 1000;
-    const known = isSmall ? this.intervals.get(key) : undefined;
-    if (known !== undefined) return known;
-    if (to - from > 100_000_000) throw new ValueError(`${from}..${to} is too large to list`);
+    const cached = isSmall ? this.intervals.get(key) : undefined;
+    if (cached !== undefined) return cached;
+    if (to - from > 100_000_000) throw new ValueError(`${from}..${to} is too large to enumerate`);
     for (let each = from; each <= to; each++) this.push(this.integer(each));
     const interval = this.sortedSet(to - from + 1);
     if (isSmall) this.intervals.set(key, interval);
     return interval;
   }
 
-  // ---------------------------------------------------------------- keeping
+  // ---------------------------------------------------------------- checkpoints
 
   measure(into: StoreSize): void {
     into.words = this.top;
@@ -264,52 +264,52 @@ export class ValueStore {
     for (let word = 0; word < words && !into.isFull; word++) into.lane(this.words[word] as number);
   }
 
-  /** Into a store that holds nothing but what the same specification begins with: every value keeps its number. */
+  /** Restores into a fresh store of the same specification, so that every value keeps its handle. */
   restore(from: ByteReader): void {
     const names = from.json();
     if (!Array.isArray(names)) failForeign();
-    for (const [number, name] of names.entries()) if (this.nameNumber(String(name)) !== number) failForeign();
+    for (const [number, name] of names.entries()) if (this.internName(String(name)) !== number) failForeign();
     const top = from.number();
     for (let at = 0; at < top; ) {
       const header = from.lane();
       const length = header >>> KIND_BITS;
       if (at + length >= top) failForeign();
-      const room = this.room(length);
-      for (let word = 1; word <= length; word++) this.words[room + word] = from.lane();
-      if (this.entry(header & KIND_MASK, length) !== FIRST_REFERENCE + at) failForeign();
+      const reserveEntry = this.reserveEntry(length);
+      for (let word = 1; word <= length; word++) this.words[reserveEntry + word] = from.lane();
+      if (this.intern(header & KIND_MASK, length) !== FIRST_REFERENCE + at) failForeign();
       at += length + 1;
     }
   }
 
   private single(kind: number, word: number): number {
-    this.words[this.room(1) + 1] = word;
-    return this.entry(kind, 1);
+    this.words[this.reserveEntry(1) + 1] = word;
+    return this.intern(kind, 1);
   }
 
-  private take(length: number, after = 0): void {
-    const at = this.room(length + after) + 1 + after;
+  private popOperands(length: number, after = 0): void {
+    const at = this.reserveEntry(length + after) + 1 + after;
     const from = this.depth - length;
     const { words, stack } = this;
     for (let index = 0; index < length; index++) words[at + index] = stack[from + index] as number;
     this.depth = from;
   }
 
-  /** Where the next entry goes, with room for its words. */
-  private room(length: number): number {
+  /** Reserves space for the next entry and returns its offset. */
+  private reserveEntry(length: number): number {
     if (this.top + length + 1 > this.words.length) this.growWords(length + 1);
     return this.top;
   }
 
-  /** The reference of the entry whose words stand at the top: an earlier one where there is an equal one. */
-  private entry(kind: number, length: number): number {
+  /** Interns the entry whose words are at the top, returning the existing reference if there is an equal entry. */
+  private intern(kind: number, length: number): number {
     const { words, top, slots, mask } = this;
     const header = (length << KIND_BITS) | kind;
     words[top] = header;
     let slot = hashOf(words, top, length) & mask;
     for (;;) {
-      const there = slots[slot] as number;
-      if (there === 0) break;
-      if (isSame(words, there - FIRST_REFERENCE, top, length)) return there;
+      const existing = slots[slot] as number;
+      if (existing === 0) break;
+      if (isSame(words, existing - FIRST_REFERENCE, top, length)) return existing;
       slot = (slot + 1) & mask;
     }
     const reference = FIRST_REFERENCE + top;
@@ -330,7 +330,7 @@ export class ValueStore {
   private growWords(more: number): void {
     let length = this.words.length;
     while (length < this.top + more) length *= 2;
-    if (this.top + more > WORDS_MAX) throw new ValueError('the values met so far exceed 4 GB');
+    if (this.top + more > WORDS_MAX) throw new ValueError('the stored values exceed 4 GB');
     this.meter.reserve((length - this.words.length) * Int32Array.BYTES_PER_ELEMENT);
     const words = new Int32Array(Math.min(length, WORDS_MAX));
     words.set(this.words);
@@ -349,7 +349,7 @@ export class ValueStore {
       while (slots[slot] !== 0) slot = (slot + 1) & mask;
       slots[slot] = reference;
     }
-    invariant(mask > this.mask, 'a table grows');
+    invariant(mask > this.mask, 'the hash table must grow');
     this.slots = slots;
     this.mask = mask;
   }

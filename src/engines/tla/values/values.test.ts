@@ -28,7 +28,7 @@ describe('values', () => {
     expect(() => store.integer(2 ** 31)).toThrow('outside the integers');
   });
 
-  it('takes a function on 1..n for a tuple', () => {
+  it('stores a function on 1..n as a tuple', () => {
     const store = newStore();
     store.push(7);
     store.push(8);
@@ -46,7 +46,7 @@ describe('values', () => {
     );
   });
 
-  it('refuses to compare what differs in type, and lets model values differ from everything', () => {
+  it('rejects comparisons between different types, except with untyped model values', () => {
     const store = newStore();
     const text = store.string('a');
     expect(() => areEqual(store, 1, text)).toThrow('the integer 1 cannot be compared with the string "a"');
@@ -67,7 +67,7 @@ describe('values', () => {
     expect(isMember(store, 77, high)).toBe(true);
   });
 
-  it('merges functions, the left one first', () => {
+  it('merges functions with the left operand taking precedence', () => {
     const store = newStore();
     const both = merged(store, tupleOf(store, 1), tupleOf(store, 8, 9));
     expect(both).toBe(tupleOf(store, 1, 9));

@@ -1,9 +1,9 @@
 ---- MODULE Every ----
 EXTENDS Naturals
 (***************************************************************************)
-(* \A over steps: the first element gives values, the others agree with    *)
-(* them. Inner sets, LET and choices have to be those of the element whose *)
-(* turn it is, also when an earlier element goes on to its next choice.    *)
+(* \A in actions: the first element assigns, and later elements compare.  *)
+(* Inner sets, LETs and choices must use the bindings of the current       *)
+(* element, even after an earlier element backtracks to its next choice.   *)
 (***************************************************************************)
 CONSTANT Node
 VARIABLES best, seen, votes

@@ -1,5 +1,5 @@
 ---- MODULE Mailboxes ----
-\* Servers answer requests from a set of messages; each client asks once and awaits the answers of all.
+\* Servers reply to requests in a message set. Each client sends one request and waits for all replies.
 EXTENDS Naturals, FiniteSets, Sequences, TLC
 CONSTANTS Client, Server, none
 VARIABLES sent, state, log

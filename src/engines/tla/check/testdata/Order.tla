@@ -1,5 +1,5 @@
 ---- MODULE Order ----
-\* What CHOOSE picks decides which states there are.
+\* The reachable states depend on the order in which CHOOSE picks elements.
 EXTENDS Naturals, Sequences, FiniteSets, TLC
 CONSTANTS Node, Nil
 VARIABLES x, seen

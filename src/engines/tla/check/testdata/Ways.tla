@@ -1,5 +1,5 @@
 ---- MODULE Ways ----
-\* Every way to make a guard true makes a successor of its own, as long as a variable has no value.
+\* While a variable is unassigned, each way to satisfy a guard generates a separate successor.
 EXTENDS Naturals
 VARIABLES x, y
 vars == <<x, y>>

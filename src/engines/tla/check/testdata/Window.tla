@@ -1,5 +1,5 @@
 ---- MODULE Window ----
-\* Counters that grow without end, kept finite by a constraint or by a view of their difference.
+\* Unbounded counters, made finite by a constraint or by a view of their difference.
 EXTENDS Integers
 VARIABLES a, b
 Init == a = 0 /\ b = 0

@@ -1,4 +1,4 @@
-/** Specifications of this folder, by the names of their module and configuration. */
+/** Loads the specifications in this folder by module and configuration name. */
 import { readFileSync } from 'node:fs';
 import { stepBudget } from '../../../../kernel/budget.ts';
 import { parseConfiguration } from '../../configuration/parse-configuration.ts';
@@ -12,7 +12,7 @@ const LIMITS: SearchLimits = { statesMax: 1_000_000, bytesMax: 2 ** 30 };
 export function readModel(module: string, configuration: string): Specification {
   const text = (name: string): string => readFileSync(new URL(name, import.meta.url), 'utf8');
   const parsed = parseConfiguration({ name: configuration, text: text(`${configuration}.cfg`) }).configuration;
-  if (parsed === undefined) throw new Error(`${configuration}.cfg cannot be read`);
+  if (parsed === undefined) throw new Error(`${configuration}.cfg cannot be parsed`);
   return specificationOf(text(`${module}.tla`), (name) => text(`${name}.tla`), parsed);
 }
 
@@ -22,8 +22,8 @@ export function specificationOf(
   textOf: (name: string) => string | undefined = () => undefined,
   configuration?: Parameters<typeof linkSpecification>[0]['configuration'],
 ): Specification {
-  const given = configuration === undefined ? {} : { configuration };
-  const { specification, problems } = linkSpecification({ root: { name: 'Test', text }, textOf, ...given });
+  const options = configuration === undefined ? {} : { configuration };
+  const { specification, problems } = linkSpecification({ root: { name: 'Test', text }, textOf, ...options });
   if (specification === undefined) throw new Error(problems.map(({ message }) => message).join('; '));
   return specification;
 }

@@ -1,5 +1,5 @@
 ---- MODULE Truths ----
-\* Each assumption is true, as TLC says too.
+\* Every assumption is true, and TLC agrees.
 EXTENDS Integers, Sequences, FiniteSets, TLC
 CONSTANTS a, b
 

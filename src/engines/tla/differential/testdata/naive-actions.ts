@@ -1,10 +1,10 @@
 /**
  * Random actions and initial predicates over three variables from 0 to 1 or 2, each with its text and a naive
- * enumeration of its solutions in TLC's manner (L. Lamport, "Specifying Systems", section 14.2.6).
+ * enumeration of its solutions as in TLC (L. Lamport, "Specifying Systems", section 14.2.6).
  */
-import { bind, type Context, type Environment, randomBinders, randomTerm, waysOf } from './naive-expressions.ts';
+import { bind, type Context, type Environment, randomBinders, randomTerm, witnessCount } from './naive-expressions.ts';
 import { elementsOf, type Value } from './naive-values.ts';
-import { pick, several } from './random-choice.ts';
+import { pick, randomList } from './random-choice.ts';
 
 /** The number of values of each variable. */
 export const SIZES: Readonly<Record<string, number>> = { x: 3, y: 2, z: 2 };
@@ -16,16 +16,16 @@ export const ACTION_OPERATORS = [
 
 export interface Action {
   readonly text: string;
-  /** Extends the environment by values for the targets, once for each way to make the action true. */
+  /** Extends the environment with values for the targets, once for each way to satisfy the action. */
   readonly solve: (environment: Environment) => Environment[];
 }
 
 export interface ActionContext extends Context {
-  /** The names that get values: x', y' and z' for an action, x, y and z for an initial predicate. */
+  /** The names to assign: x', y' and z' for an action; x, y and z for an initial predicate. */
   readonly targets: readonly string[];
 }
 
-/** An action that gives a value to each name in `open`. It may compare the targets that are in scope already. */
+/** An action that assigns each name in `open`. It may compare targets that are already assigned. */
 export function randomAction(context: ActionContext, open: readonly string[]): Action {
   const { rng, depth } = context;
   if (depth <= 0) {
@@ -39,7 +39,7 @@ export function randomAction(context: ActionContext, open: readonly string[]): A
     () => randomConjunction(inner, open),
     () => randomConjunction(inner, open),
     () => {
-      const items = several(rng, 2, 4, () => action());
+      const items = randomList(rng, 2, 4, () => action());
       return {
         text: `(${items.map(({ text }) => text).join(' \\/ ')})`,
         solve: (at) => items.flatMap(({ solve }) => solve(at)),
@@ -114,7 +114,7 @@ function randomCondition(context: ActionContext): Action {
   const guard = randomTerm({ ...context, depth: 2 }, 'bool');
   return {
     text: guard.text,
-    solve: (at) => once(context, at, new Array<Environment>(waysOf(guard, at)).fill(at)),
+    solve: (at) => once(context, at, new Array<Environment>(witnessCount(guard, at)).fill(at)),
   };
 }
 

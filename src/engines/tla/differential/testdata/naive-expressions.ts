@@ -20,7 +20,7 @@ import {
   subsetsOf,
   type Value,
 } from './naive-values.ts';
-import { pick, range, several } from './random-choice.ts';
+import { pick, range, randomList } from './random-choice.ts';
 
 /** `function` maps integers to integers, `record` is [a : Int, b : Seq(Int)], `pair` is Int \X Int. */
 export const ELEMENT_TYPES = ['int', 'bool', 'string', 'sequence', 'function', 'record', 'pair', 'set of int'] as const;
@@ -33,7 +33,7 @@ export interface Term {
   readonly text: string;
   readonly value: (environment: Environment) => Value;
   /** For a predicate: how many successors TLC generates if it is a guard. By default 1 if it is true. */
-  readonly ways?: (environment: Environment) => number;
+  readonly witnesses?: (environment: Environment) => number;
 }
 
 export interface Context {
@@ -57,8 +57,8 @@ export function randomTerm(context: Context, type: Type): Term {
   return pick(rng, rng.nextInt(6) === 0 ? structures(inner, type) : productions(inner, type))();
 }
 
-export function waysOf({ value, ways }: Term, environment: Environment): number {
-  return ways?.(environment) ?? Number(value(environment));
+export function witnessCount({ value, witnesses }: Term, environment: Environment): number {
+  return witnesses?.(environment) ?? Number(value(environment));
 }
 
 /** A fresh name, and the context in which it is bound. */
@@ -113,19 +113,19 @@ function randomValue(rng: Prng, type: Type): Value {
     case 'string':
       return pick(rng, ['a', 'b', 'c']);
     case 'sequence':
-      return sequenceOf(several(rng, 0, 3, int));
+      return sequenceOf(randomList(rng, 0, 3, int));
     case 'function':
-      return functionOf(several(rng, 0, 3, int), int);
+      return functionOf(randomList(rng, 0, 3, int), int);
     case 'record':
-      return recordOf(int(), sequenceOf(several(rng, 0, 1, int)));
+      return recordOf(int(), sequenceOf(randomList(rng, 0, 1, int)));
     case 'pair':
       return sequenceOf([int(), int()]);
     default:
-      return setOf(several(rng, 0, 3, () => randomValue(rng, elementType(type))));
+      return setOf(randomList(rng, 0, 3, () => randomValue(rng, elementType(type))));
   }
 }
 
-/** A term whose value and ways are those of the term that `select` picks. */
+/** A term whose value and witness count come from the term that `select` picks. */
 function delegating(text: string, select: (environment: Environment) => [Term, Environment]): Term {
   return {
     text: `(${text})`,
@@ -133,7 +133,7 @@ function delegating(text: string, select: (environment: Environment) => [Term, E
       const [term, inner] = select(environment);
       return term.value(inner);
     },
-    ways: (environment) => waysOf(...select(environment)),
+    witnesses: (environment) => witnessCount(...select(environment)),
   };
 }
 
@@ -142,7 +142,7 @@ function structures(context: Context, type: Type): Production[] {
   const { rng } = context;
   const term = (of: Type): Term => randomTerm(context, of);
   const definition = (hasParameter: boolean) => (): Term => {
-    // A name that stands for a predicate would pass on its ways, which an environment does not hold.
+    // A name bound to a predicate would pass on its witness count, which an environment cannot store.
     const argumentType = pick(
       rng,
       ELEMENT_TYPES.filter((each) => each !== 'bool'),
@@ -162,7 +162,7 @@ function structures(context: Context, type: Type): Production[] {
       return delegating(text, (at) => [condition.value(at) ? yes : no, at]);
     },
     () => {
-      const arms = several(rng, 1, 3, () => ({ guard: term('bool'), result: term(type) }));
+      const arms = randomList(rng, 1, 3, () => ({ guard: term('bool'), result: term(type) }));
       const other = term(type);
       const text = `CASE ${arms.map(({ guard, result }) => `${guard.text} -> ${result.text} [] `).join('')}OTHER -> ${other.text}`;
       return delegating(text, (at) => [arms.find(({ guard }) => guard.value(at))?.result ?? other, at]);
@@ -232,23 +232,23 @@ function connectives(context: Context): Production[] {
   const { rng } = context;
   const rule = rules(context);
   // Most operands of a long list are neutral, so that any position can be the one that decides.
-  const list = (symbol: string, neutral: boolean, combine: (ways: number[]) => number) => (): Term => {
+  const list = (symbol: string, neutral: boolean, combine: (witnesses: number[]) => number) => (): Term => {
     const length = 2 + rng.nextInt(7);
     const items = Array.from({ length }, () =>
       rng.nextInt(length) < 2 ? randomTerm(context, 'bool') : { text: literal(neutral), value: () => neutral },
     );
     return {
       ...joined('(', symbol, ')', items, (values) => (values.includes(!neutral) ? !neutral : neutral)),
-      ways: (at) => combine(items.map((item) => waysOf(item, at))),
+      witnesses: (at) => combine(items.map((item) => witnessCount(item, at))),
     };
   };
-  const quantifier = (symbol: string, neutral: boolean, combine: (ways: number[]) => number) => (): Term => {
+  const quantifier = (symbol: string, neutral: boolean, combine: (witnesses: number[]) => number) => (): Term => {
     const { text, inner, choices } = randomBinders(context);
     const body = randomTerm(inner, 'bool');
     return {
       text: `(${symbol} ${text} : ${body.text})`,
       value: (at) => (choices(at).some((each) => body.value(each) !== neutral) ? !neutral : neutral),
-      ways: (at) => combine(choices(at).map((each) => waysOf(body, each))),
+      witnesses: (at) => combine(choices(at).map((each) => witnessCount(body, each))),
     };
   };
   return [
@@ -353,7 +353,7 @@ function selections(context: Context): Production[] {
 
 function sequences(context: Context): Production[] {
   const rule = rules(context);
-  const ints = (): Term[] => several(context.rng, 0, 3, () => randomTerm(context, 'int'));
+  const ints = (): Term[] => randomList(context.rng, 0, 3, () => randomTerm(context, 'int'));
   return [
     () => joined('<<', ', ', '>>', ints(), sequenceOf),
     rule('Append($0, $1)', ['sequence', 'int'], (a: Value, b: Value) => sequenceOf([...itemsOf(a), b])),
@@ -437,7 +437,7 @@ function sets(context: Context, element: ElementType): Production[] {
     const body = randomTerm(inner, type);
     return { text: `(${prefix}{${body.text} : ${text}})`, value: (at) => combine(choices(at).map(body.value)) };
   };
-  const elements = (): Term[] => several(context.rng, 0, 3, () => randomTerm(context, element));
+  const elements = (): Term[] => randomList(context.rng, 0, 3, () => randomTerm(context, element));
   return [
     () => joined('{', ', ', '}', elements(), setOf),
     rule('$0 \\cup $1', [set, set], union),

@@ -3,12 +3,12 @@
  * definitions (L. Lamport, "Specifying Systems", chapter 8). There is no automaton and no normal form here.
  */
 import type { Prng } from '../../../../kernel/prng.ts';
-import { pick, range, several } from './random-choice.ts';
+import { pick, range, randomList } from './random-choice.ts';
 
 /** A state is a number from 0 to 3. Its two bits are the variables x and y, so that subscripts make a difference. */
 export const STATES = range(0, 3);
 
-/** The behavior that goes through `states` and then repeats those from index `loopFrom` on forever. */
+/** The behavior that runs through `states` and then loops back to index `loopFrom` forever. */
 export interface Lasso {
   readonly states: readonly number[];
   readonly loopFrom: number;
@@ -39,11 +39,11 @@ export interface Formula {
 export function randomGraph(rng: Prng): Graph {
   const action = (name: string): Action => ({
     name,
-    edges: several(rng, 1, 4, () => [pick(rng, STATES), pick(rng, STATES)] as const),
+    edges: randomList(rng, 1, 4, () => [pick(rng, STATES), pick(rng, STATES)] as const),
   });
   const [a, b, c] = [action('A'), action('B'), action('C')];
   // Starting where A is enabled avoids most one-state graphs.
-  const initial = [...new Set(several(rng, 1, 2, () => pick(rng, a.edges)[0]))];
+  const initial = [...new Set(randomList(rng, 1, 2, () => pick(rng, a.edges)[0]))];
   return { initial, actions: [a, b, c], foreign: action('D') };
 }
 
@@ -84,14 +84,14 @@ export function lassosOf(graph: Graph, length: number): Lasso[] {
 /** Whether the lasso satisfies Init /\ [][Next]_vars. */
 export function isBehaviorOf(graph: Graph, lasso: Lasso): boolean {
   const isStep = (from: number, to: number): boolean => from === to || successorsOf(graph, from).includes(to);
-  return graph.initial.includes(lasso.states[0] as number) && satisfies(lasso, always(ofSteps('', isStep)));
+  return graph.initial.includes(lasso.states[0] as number) && satisfies(lasso, always(stepFormula('', isStep)));
 }
 
 export function satisfies(lasso: Lasso, formula: Formula): boolean {
   return formula.truth(lasso, {})[0] === true;
 }
 
-function ofSteps(text: string, test: (from: number, to: number, bindings: Bindings) => boolean): Formula {
+function stepFormula(text: string, test: (from: number, to: number, bindings: Bindings) => boolean): Formula {
   return {
     text,
     truth: ({ states, loopFrom }, bindings) =>
@@ -114,9 +114,9 @@ const or = (parts: readonly Formula[]): Formula =>
   combined(parts.map(({ text }) => `(${text})`).join(' \\/ '), parts, (values) => values.includes(true));
 export const and = (parts: readonly Formula[]): Formula =>
   combined(parts.map(({ text }) => `(${text})`).join(' /\\ ') || 'TRUE', parts, (values) => !values.includes(false));
-const implies = (f: Formula, g: Formula): Formula => written(`(${f.text}) => (${g.text})`, or([not(f), g]));
-const eventually = (f: Formula): Formula => written(`<>(${f.text})`, not(always(not(f))));
-const written = (text: string, { truth }: Formula): Formula => ({ text, truth });
+const implies = (f: Formula, g: Formula): Formula => withText(`(${f.text}) => (${g.text})`, or([not(f), g]));
+const eventually = (f: Formula): Formula => withText(`<>(${f.text})`, not(always(not(f))));
+const withText = (text: string, { truth }: Formula): Formula => ({ text, truth });
 
 function always(f: Formula): Formula {
   return {
@@ -145,9 +145,9 @@ function randomStep(rng: Prng, { actions, foreign }: Graph) {
   const isTaken = (from: number, to: number): boolean => changes(from, to) && isEdge(from, to);
   return {
     suffix: `_${subscript}(${name})`,
-    taken: ofSteps(`<<${name}>>_${subscript}`, isTaken),
-    allowed: ofSteps(`[${name}]_${subscript}`, (from, to) => !changes(from, to) || isEdge(from, to)),
-    enabled: ofSteps(`ENABLED <<${name}>>_${subscript}`, (from) => STATES.some((to) => isTaken(from, to))),
+    taken: stepFormula(`<<${name}>>_${subscript}`, isTaken),
+    allowed: stepFormula(`[${name}]_${subscript}`, (from, to) => !changes(from, to) || isEdge(from, to)),
+    enabled: stepFormula(`ENABLED <<${name}>>_${subscript}`, (from) => STATES.some((to) => isTaken(from, to))),
   };
 }
 
@@ -155,29 +155,29 @@ export function randomFairness(rng: Prng, graph: Graph): Formula {
   const { suffix, taken, enabled } = randomStep(rng, graph);
   const recurs = always(eventually(taken));
   return rng.nextInt(2) === 0
-    ? written(`WF${suffix}`, implies(eventually(always(enabled)), recurs))
-    : written(`SF${suffix}`, implies(always(eventually(enabled)), recurs));
+    ? withText(`WF${suffix}`, implies(eventually(always(enabled)), recurs))
+    : withText(`SF${suffix}`, implies(always(eventually(enabled)), recurs));
 }
 
 function randomPredicate(rng: Prng, graph: Graph, bound: readonly string[]): Formula {
   if (bound.length > 0 && rng.nextInt(3) > 0) {
     const name = pick(rng, bound);
-    return ofSteps(`s = ${name}`, (state, _, bindings) => state === bindings[name]);
+    return stepFormula(`s = ${name}`, (state, _, bindings) => state === bindings[name]);
   }
   if (rng.nextInt(8) === 0) return randomStep(rng, graph).enabled;
-  const states = several(rng, 1, 3, () => pick(rng, STATES));
-  return ofSteps(`s \\in {${states.join(', ')}}`, (state) => states.includes(state));
+  const states = randomList(rng, 1, 3, () => pick(rng, STATES));
+  return stepFormula(`s \\in {${states.join(', ')}}`, (state) => states.includes(state));
 }
 
 function randomQuantifier(rng: Prng, graph: Graph, depth: number, bound: readonly string[]): Formula {
   const name = `v${bound.length}`;
-  const values = several(rng, rng.nextInt(6) === 0 ? 0 : 2, 2, () => pick(rng, STATES));
+  const values = randomList(rng, rng.nextInt(6) === 0 ? 0 : 2, 2, () => pick(rng, STATES));
   const body = randomFormula(rng, graph, depth - 1, [...bound, name]);
   const instances = values.map(
     (value): Formula => ({ text: '', truth: (lasso, bindings) => body.truth(lasso, { ...bindings, [name]: value }) }),
   );
   const rest = `${name} \\in {${values.join(', ')}} : (${body.text})`;
-  return rng.nextInt(2) === 0 ? written(`\\A ${rest}`, and(instances)) : written(`\\E ${rest}`, or(instances));
+  return rng.nextInt(2) === 0 ? withText(`\\A ${rest}`, and(instances)) : withText(`\\E ${rest}`, or(instances));
 }
 
 /** A formula with at least one temporal operator. */
@@ -188,7 +188,7 @@ export function randomFormula(rng: Prng, graph: Graph, depth: number, bound: rea
   const two = (make: (f: Formula, g: Formula) => Formula, other = any): Formula =>
     rng.nextInt(2) === 0 ? make(temporal(), other()) : make(other(), temporal());
   const leadsTo = (f: Formula, g: Formula): Formula =>
-    written(`(${f.text}) ~> (${g.text})`, always(implies(f, eventually(g))));
+    withText(`(${f.text}) ~> (${g.text})`, always(implies(f, eventually(g))));
   const step = randomStep(rng, graph);
   const simple: (() => Formula)[] = [
     () => always(predicate()),
@@ -197,15 +197,15 @@ export function randomFormula(rng: Prng, graph: Graph, depth: number, bound: rea
     () => eventually(always(predicate())),
     () => leadsTo(predicate(), predicate()),
     () => randomFairness(rng, graph),
-    () => written(`[]<>${step.taken.text}`, always(eventually(step.taken))),
-    () => written(`<>[]${step.allowed.text}`, eventually(always(step.allowed))),
+    () => withText(`[]<>${step.taken.text}`, always(eventually(step.taken))),
+    () => withText(`<>[]${step.allowed.text}`, eventually(always(step.allowed))),
   ];
   const nested: (() => Formula)[] = [
     () => not(temporal()),
     () => always(temporal()),
     () => eventually(temporal()),
-    () => and([temporal(), ...several(rng, 1, 2, any)]),
-    () => or([...several(rng, 1, 2, any), temporal()]),
+    () => and([temporal(), ...randomList(rng, 1, 2, any)]),
+    () => or([...randomList(rng, 1, 2, any), temporal()]),
     () => two(implies),
     () => two(leadsTo),
     () => two((f, g) => combined(`(${f.text}) <=> (${g.text})`, [f, g], ([a, b]) => a === b)),
@@ -221,12 +221,12 @@ export function randomFormula(rng: Prng, graph: Graph, depth: number, bound: rea
       }),
     () => {
       const f = any();
-      return written(`Recurs(${f.text})`, always(eventually(f)));
+      return withText(`Recurs(${f.text})`, always(eventually(f)));
     },
-    () => two((f, g) => written(`Both(${f.text}, ${g.text})`, and([f, g]))),
+    () => two((f, g) => withText(`Both(${f.text}, ${g.text})`, and([f, g]))),
     () => {
       const f = temporal();
-      return written(`LET F${depth} == ${f.text} IN F${depth}`, f);
+      return withText(`LET F${depth} == ${f.text} IN F${depth}`, f);
     },
   ];
   return pick(rng, depth <= 0 ? simple : nested)();

@@ -5,7 +5,7 @@ export function pick<Item>(rng: Prng, items: readonly Item[]): Item {
 }
 
 /** Between `min` and `max` items. */
-export function several<Item>(rng: Prng, min: number, max: number, make: (index: number) => Item): Item[] {
+export function randomList<Item>(rng: Prng, min: number, max: number, make: (index: number) => Item): Item[] {
   return Array.from({ length: min + rng.nextInt(max - min + 1) }, (_, index) => make(index));
 }
 

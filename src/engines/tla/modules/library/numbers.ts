@@ -1,6 +1,6 @@
 /** Arithmetic, clocks and quorums. */
 
-/** x & y and the like: bit by bit, from the lowest on. */
+/** Defines a bitwise operator such as x & y, starting at the least significant bit. */
 const bitwise = (name: string, bit: string): string => String.raw`
 LOCAL ${name}(x, y) ==
   LET RECURSIVE From(_, _, _)

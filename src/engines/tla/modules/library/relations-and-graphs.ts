@@ -1,4 +1,4 @@
-/** Relations as functions from pairs to truth values; graphs as records of nodes and edges. */
+/** Relations as Boolean functions on pairs; graphs as records of nodes and edges. */
 
 /** Each property of a relation R on S also exists for an operator: IsReflexiveUnder(<=, S). */
 const PROPERTIES: Readonly<Record<string, string>> = {
@@ -21,7 +21,7 @@ const PROPERTY_DEFINITIONS = Object.entries(PROPERTIES)
   ])
   .join('\n');
 
-/** Everything that steps lead to from `First`, itself included. */
+/** The nodes reachable from `First`, including `First`. */
 const REACHED = String.raw`
 LOCAL Reached(First, Step(_)) ==
   LET RECURSIVE From(_, _)
@@ -92,7 +92,7 @@ LOCAL Component(G, n) == Reached({n}, LAMBDA m : Neighbours(G, m))
 LOCAL HasEdgesOf(G, sizes) ==
   G = [node |-> G.node, edge |-> G.edge] /\ \A e \in G.edge : e \subseteq G.node /\ Cardinality(e) \in sizes
 
-\* An edge is the set of its ends: one of a single node is a loop.
+\* An edge is the set of its endpoints. A singleton edge is a self-loop.
 IsUndirectedGraph(G) == HasEdgesOf(G, {1, 2})
 IsLoopFreeUndirectedGraph(G) == HasEdgesOf(G, {2})
 UndirectedSubgraph(G) == {H \in [node : SUBSET G.node, edge : SUBSET G.edge] : IsUndirectedGraph(H)}

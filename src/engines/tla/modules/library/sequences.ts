@@ -1,4 +1,4 @@
-/** More about sequences. */
+/** The community module SequencesExt. */
 export const SEQUENCES: Readonly<Record<string, string>> = {
   SequencesExt: String.raw`
 EXTENDS Sequences, Naturals, FiniteSets, FiniteSetsExt, Folds, Functions, Bags, TLC

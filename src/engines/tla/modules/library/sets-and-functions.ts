@@ -1,10 +1,10 @@
-/** Bags and folds, and more about finite sets and functions. */
+/** Modules for bags, folds, finite sets and functions. */
 export const SETS_AND_FUNCTIONS: Readonly<Record<string, string>> = {
   Bags: String.raw`
 LOCAL INSTANCE Naturals
 LOCAL INSTANCE FiniteSets
 
-\* A bag is a function from its elements to how often each is in it.
+\* A bag is a function from its elements to their multiplicities.
 LOCAL Copies(e, B) == IF e \in DOMAIN B THEN B[e] ELSE 0
 LOCAL Total(f, S) ==
   LET RECURSIVE From(_, _)

@@ -1,4 +1,4 @@
-/** What model checkers, provers and drawing tools add. */
+/** Modules that support model checkers, provers and visualization tools. */
 export const TOOLS: Readonly<Record<string, string>> = {
   TLCExt: String.raw`
 LOCAL INSTANCE TLC

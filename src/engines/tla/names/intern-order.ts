@@ -1,6 +1,6 @@
 /**
- * TLC compares strings and model values by which it has met first, not by their letters: those of the configuration,
- * then every name in the texts of the modules as they are loaded, then the strings in them as they are analysed.
+ * TLC orders strings and model values by when it interned them, not alphabetically: first the configuration's, then
+ * every identifier of the modules in load order, then their string literals in analysis order.
  */
 import { stringValue } from '../syntax/parse-operand.ts';
 import type { Token } from '../syntax/tokens.ts';
@@ -12,16 +12,16 @@ interface Words {
   readonly strings: readonly string[];
 }
 
-/** `texts` has the tokens of all modules that were read. */
-export function wordsInOrder(
+/** `texts` holds the tokens of all loaded modules. */
+export function computeInternOrder(
   configuration: readonly Token[],
   root: string,
   texts: ReadonlyMap<string, readonly Token[]>,
 ): readonly string[] {
-  const known = new Map<string, Words>();
+  const existing = new Map<string, Words>();
   const wordsOf = (name: string): Words => {
-    const words = known.get(name) ?? STANDARD_WORDS.get(name) ?? wordsIn(texts.get(name) ?? []);
-    known.set(name, words);
+    const words = existing.get(name) ?? STANDARD_WORDS.get(name) ?? wordsIn(texts.get(name) ?? []);
+    existing.set(name, words);
     return words;
   };
   const settings = configuration.flatMap((token, index) =>
@@ -60,7 +60,7 @@ function moduleNamesFrom(tokens: readonly Token[], start: number): string[] {
   }
 }
 
-/** One module at a time: extended ones before instances, and those of a module before those that they need. */
+/** TLC's load order: extended modules before instantiated modules, and direct imports before transitive imports. */
 function loadOrder(root: string, wordsOf: (name: string) => Words): string[] {
   const loaded = new Set([root]);
   for (;;) {
@@ -89,7 +89,7 @@ function firstMissing(
   return undefined;
 }
 
-/** A module comes behind all that it needs. */
+/** TLC's analysis order: each module comes after its dependencies. */
 function analysisOrder(
   name: string,
   wordsOf: (name: string) => Words,
@@ -105,9 +105,9 @@ function analysisOrder(
 }
 
 /**
- * The names in TLC's own texts of the standard modules, in their order. They matter because TLC puts the string "a"
- * before the string "c" if it has met the name `a` before either, as in the definition of a + b. Each row has a module,
- * what it extends, what it instantiates and its names.
+ * The identifiers in TLC's sources of the standard modules, in order. They matter because TLC sorts the string "a"
+ * before "c" if it has interned the identifier `a` earlier, as in the definition of a + b. Each row holds a module, the
+ * modules that it extends, the modules that it instantiates, and its identifiers.
  */
 const WORDS: readonly (readonly [string, string, string, string])[] = [
   ['Naturals', '', '', 'Nat a b n'],

@@ -1,4 +1,4 @@
-/** Guesses from an unexpected token which habit of another language, or which slip, led to it. */
+/** Hints for syntax errors that are typos or come from the syntax of other languages. */
 import type { Source } from './source.ts';
 import type { Token } from './tokens.ts';
 
@@ -11,61 +11,61 @@ interface Cursor {
   readonly previous: Token;
 }
 
-/** Operators of the library that bind tighter than "=", unlike the words for which they are taken. */
-const LOGIC_ELSEWHERE: ReadonlyMap<string, string> = new Map([
+/** Unlike in other languages, these operators bind tighter than "=", so the error surfaces later on the line. */
+const C_STYLE_LOGIC_HINTS: ReadonlyMap<string, string> = new Map([
   ['&&', '"and" is written "/\\".'],
   ['||', '"or" is written "\\/".'],
 ]);
 
-const CAPITALS = 'Keywords are written in capitals: IF … THEN … ELSE.';
+const UPPERCASE_HINT = 'Keywords are uppercase: IF … THEN … ELSE.';
 
-const TRUTH = 'Truth values are written TRUE and FALSE.';
+const BOOLEAN_HINT = 'Booleans are written TRUE and FALSE.';
 
-const MEANT: ReadonlyMap<string, string> = new Map([
+const HINTS: ReadonlyMap<string, string> = new Map([
   ['!=', 'Inequality is written "#" or "/=".'],
   ['==', 'Inside an expression, equality is written "="; "==" defines a name.'],
-  [';', 'Nothing ends a definition or an expression: leave ";" out.'],
-  ["'", 'Strings stand in double quotes, as in "idle".'],
+  [';', 'Definitions and expressions have no terminator: remove ";".'],
+  ["'", 'Strings use double quotes, as in "idle".'],
   ['!', 'Negation is written "~".'],
-  ['->', 'A value of a function or a record follows "|->".'],
+  ['->', 'Use "|->" before the value in a function or record.'],
   ['|->', 'A set of functions is written [S -> T]; a function, [x \\in S |-> value].'],
   ['and', '"and" is written "/\\".'],
   ['or', '"or" is written "\\/".'],
   ['not', 'Negation is written "~".'],
   ['in', 'Membership is written "\\in".'],
-  ['if', CAPITALS],
-  ['then', CAPITALS],
-  ['else', CAPITALS],
-  ['true', TRUTH],
-  ['false', TRUTH],
-  ['for', 'There is no "for": an expression has \\A x \\in S : P(x), an algorithm has "while".'],
-  ['self', 'Only the steps of a process know self: give the definition a parameter, and pass self to it.'],
-  ['EXTENDS', 'EXTENDS stands once, directly below the line with the module name.'],
+  ['if', UPPERCASE_HINT],
+  ['then', UPPERCASE_HINT],
+  ['else', UPPERCASE_HINT],
+  ['true', BOOLEAN_HINT],
+  ['false', BOOLEAN_HINT],
+  ['for', 'There is no "for": use \\A x \\in S : P(x) in an expression, or "while" in an algorithm.'],
+  ['self', 'self is only defined inside a process: add a parameter to the definition, and pass self to it.'],
+  ['EXTENDS', 'EXTENDS may appear only once, directly after the module header.'],
 ]);
 
-/** A sentence for the token that comes next, if there is something better to say than what was expected. */
-export function likelyMeant(reader: Cursor, expected: string): string | undefined {
+/** A hint for the unexpected token, if there is one that is more helpful than the expected token. */
+export function syntaxHint(reader: Cursor, expected: string): string | undefined {
   const { token, previous } = reader;
   if (expected.startsWith('"=="') && token.text === '=')
     return 'A definition is written with "==": Name == expression.';
-  const logic = earlierOnLine(reader, LOGIC_ELSEWHERE);
+  const logic = earlierOnLine(reader, C_STYLE_LOGIC_HINTS);
   if (logic !== undefined) return logic;
-  if (isCommentOfAnotherLanguage(reader)) return 'A comment starts with "\\*" or stands between "(*" and "*)".';
+  if (isCommentOfAnotherLanguage(reader)) return 'A comment starts with "\\*" or is enclosed in "(*" and "*)".';
   if (isEmptyList(reader)) return 'The empty sequence is written "<<>>", the empty set "{}".';
   if (previous.text === '>' && isTupleOpen(reader)) return 'A tuple ends with ">>".';
   if (previous.text === '=' && token.text === '=') return 'Equality is written "=".';
-  // In `x or y`, the word was read as a name, and only what follows it is out of place.
-  return MEANT.get(token.text) ?? (previous.type === 'identifier' ? MEANT.get(previous.text) : undefined);
+  // In `x or y`, the keyword was parsed as a name, so the error is at the following token.
+  return HINTS.get(token.text) ?? (previous.type === 'identifier' ? HINTS.get(previous.text) : undefined);
 }
 
-/** What a word is in other languages, e.g. `or`. */
-export function wordMeant(word: string): string | undefined {
-  return MEANT.get(word);
+/** A hint for a keyword of another language, e.g. `or`. */
+export function keywordHint(word: string): string | undefined {
+  return HINTS.get(word);
 }
 
 const BEFORE_VALUES: ReadonlySet<string> = new Set(['=', '#', '/=', '|->']);
 
-/** []P says that P always holds: no value of a variable is compared with that. */
+/** Detects `[]` used as an empty list. It is the temporal operator "always", which cannot start a value. */
 export function isEmptyList({ token, previous }: Pick<Cursor, 'token' | 'previous'>): boolean {
   return token.text === '[]' && BEFORE_VALUES.has(previous.text);
 }
@@ -77,12 +77,12 @@ function isTupleOpen({ source, previous }: Cursor): boolean {
 
 function earlierOnLine(
   { source, tokens, index, token }: Cursor,
-  meant: ReadonlyMap<string, string>,
+  hints: ReadonlyMap<string, string>,
 ): string | undefined {
   const lineStart = source.text.lastIndexOf('\n', token.start);
   for (let each = index; (tokens[each]?.start ?? -1) > lineStart; each -= 1) {
-    const found = meant.get(tokens[each]?.text ?? '');
-    if (found !== undefined) return found;
+    const hint = hints.get(tokens[each]?.text ?? '');
+    if (hint !== undefined) return hint;
   }
   return undefined;
 }

@@ -1,35 +1,37 @@
-/** Expressions that are true or false, as closures. */
+/** Compiles Boolean expressions to closures. */
 import type { Binary, Expression, ExpressionOf, Name, Quantified, Unary } from '../syntax/syntax-tree.ts';
 import { areEqual } from '../values/order.ts';
-import { told } from '../values/sets.ts';
+import { describeValue } from '../values/sets.ts';
 import { ValueError } from '../values/value-error.ts';
 import { FIRST_REFERENCE, KIND } from '../values/value-store.ts';
-import { someChoice } from './binders.ts';
-import { branching } from './branching.ts';
+import { compileExists } from './binders.ts';
+import { compileBranching } from './branching.ts';
 import { callBuiltIn, testBuiltIn } from './built-in.ts';
 import { allOf, anyOf } from './connectives.ts';
-import { knownValue } from './constants.ts';
+import { constantValue } from './constants.ts';
 import { enabledTest } from './enabled.ts';
 import type { Evaluate, Machine, Scope, Test } from './machine.ts';
 import { primed } from './machine.ts';
 import { memberTest, subsetTest } from './membership.ts';
-import { bodyCode, meaningOf } from './references.ts';
-import { isWorthRemembering, remembering } from './remembering.ts';
+import { memoize, shouldMemoize } from './memoize.ts';
+import { compileExpansion, expandName } from './references.ts';
 
-export function expressionTest(machine: Machine, expression: Expression, scope: Scope): Test {
-  const { code, reads } = machine.noting(() => machine.compiled(() => compileTest(machine, expression, scope)));
+export function compileTest(machine: Machine, expression: Expression, scope: Scope): Test {
+  const { code, reads } = machine.trackReads(() =>
+    machine.deferErrors(() => compileTestNode(machine, expression, scope)),
+  );
   const test = machine.traced(code, expression.at);
-  if (reads.size > 0) return isWorthRemembering(expression, reads) ? remembering(machine, reads, test) : test;
+  if (reads.size > 0) return shouldMemoize(expression, reads) ? memoize(machine, reads, test) : test;
   if (expression.kind === 'boolean') return test;
-  let known: boolean | undefined;
+  let cached: boolean | undefined;
   return () => {
-    known ??= test();
-    return known;
+    cached ??= test();
+    return cached;
   };
 }
 
-function compileTest(machine: Machine, expression: Expression, scope: Scope): Test {
-  const test = (each: Expression): Test => expressionTest(machine, each, scope);
+function compileTestNode(machine: Machine, expression: Expression, scope: Scope): Test {
+  const test = (each: Expression): Test => compileTest(machine, each, scope);
   switch (expression.kind) {
     case 'boolean': {
       const { value } = expression;
@@ -42,7 +44,7 @@ function compileTest(machine: Machine, expression: Expression, scope: Scope): Te
     case 'if':
     case 'case':
     case 'let':
-      return branching(machine, expression, scope, (part, inner) => expressionTest(machine, part, inner));
+      return compileBranching(machine, expression, scope, (part, inner) => compileTest(machine, part, inner));
     case 'quantified':
       return quantifiedTest(machine, expression, scope);
     case 'name':
@@ -64,48 +66,45 @@ function isTrue({ store }: Machine, evaluate: Evaluate): Test {
     const value = evaluate();
     if (value === TRUE) return true;
     if (value === FALSE) return false;
-    throw new ValueError(`expected TRUE or FALSE, found ${told(store, value)}`);
+    throw new ValueError(`expected TRUE or FALSE, found ${describeValue(store, value)}`);
   };
 }
 
 function quantifiedTest(machine: Machine, expression: Quantified, scope: Scope): Test {
   const { quantifier, binders, body, at } = expression;
   if (binders.length === 0 || quantifier === '\\AA' || quantifier === '\\EE')
-    throw new ValueError(
-      `${quantifier} without a set cannot be evaluated: give it one, e.g. ${quantifier} x \\in S`,
-      at,
-    );
-  if (quantifier === '\\E') return someChoice(machine, binders, scope, (inner) => expressionTest(machine, body, inner));
-  const fails = someChoice(machine, binders, scope, (inner) => {
-    const holds = expressionTest(machine, body, inner);
+    throw new ValueError(`${quantifier} without a set cannot be evaluated: add a set, e.g. ${quantifier} x \\in S`, at);
+  if (quantifier === '\\E') return compileExists(machine, binders, scope, (inner) => compileTest(machine, body, inner));
+  const fails = compileExists(machine, binders, scope, (inner) => {
+    const holds = compileTest(machine, body, inner);
     return () => !holds();
   });
   return () => !fails();
 }
 
 function nameTest(machine: Machine, name: Name, scope: Scope): Test {
-  const meaning = meaningOf(machine, name, scope);
-  if (meaning.kind === 'body') return bodyCode(machine, meaning, machine.keptTests, expressionTest);
-  if (meaning.kind === 'value') return isTrue(machine, meaning.evaluate);
-  return testBuiltIn(machine, meaning.call) ?? isTrue(machine, callBuiltIn(machine, meaning.call));
+  const expansion = expandName(machine, name, scope);
+  if (expansion.kind === 'body') return compileExpansion(machine, expansion, machine.testCache, compileTest);
+  if (expansion.kind === 'value') return isTrue(machine, expansion.evaluate);
+  return testBuiltIn(machine, expansion.call) ?? isTrue(machine, callBuiltIn(machine, expansion.call));
 }
 
 function unaryTest(machine: Machine, expression: Unary, scope: Scope): Test {
   const { operator, operand, at } = expression;
   switch (operator) {
     case '~': {
-      const test = expressionTest(machine, operand, scope);
+      const test = compileTest(machine, operand, scope);
       return () => !test();
     }
     case "'":
-      return expressionTest(machine, operand, primed(expression, scope));
+      return compileTest(machine, operand, primed(expression, scope));
     case 'UNCHANGED':
       return unchangedTest(machine, operand, scope);
     case 'ENABLED':
       return enabledTest(machine, expression, scope);
     case '[]':
     case '<>':
-      throw new ValueError(`a formula with ${operator} speaks of a whole behaviour, not of a state`, at);
+      throw new ValueError(`a formula with ${operator} is temporal and cannot be evaluated in a state`, at);
     default:
       return isTrue(machine, machine.compileValue(expression, scope));
   }
@@ -117,10 +116,10 @@ function unchangedTest(machine: Machine, operand: Expression, scope: Scope): Tes
   return () => before() === after();
 }
 
-/** [A]_v or <<A>>_v, of one step. */
+/** [A]_v or <<A>>_v, evaluated on one step. */
 function stepTest(machine: Machine, { changing, action, subscript }: ExpressionOf<'step'>, scope: Scope): Test {
   const isUnchanged = unchangedTest(machine, subscript, scope);
-  const isStep = expressionTest(machine, action, scope);
+  const isStep = compileTest(machine, action, scope);
   return changing ? () => !isUnchanged() && isStep() : () => isUnchanged() || isStep();
 }
 
@@ -129,8 +128,8 @@ function binaryTest(machine: Machine, expression: Binary, scope: Scope): Test {
   switch (operator) {
     case '=>':
     case '<=>': {
-      const a = expressionTest(machine, left, scope);
-      const b = expressionTest(machine, right, scope);
+      const a = compileTest(machine, left, scope);
+      const b = compileTest(machine, right, scope);
       return operator === '=>' ? () => !a() || b() : () => a() === b();
     }
     case '=':
@@ -163,14 +162,14 @@ function equalityTest(machine: Machine, left: Expression, right: Expression, sco
   const { store } = machine;
   const a = machine.compileValue(left, scope);
   const b = machine.compileValue(right, scope);
-  const known = knownValue(machine, b);
-  if (known === undefined || !store.isKind(known, KIND.string)) return () => areEqual(store, a(), b());
-  // Mostly states are compared with their names, as in pc[self] = "ready".
+  const cached = constantValue(machine, b);
+  if (cached === undefined || !store.isKind(cached, KIND.string)) return () => areEqual(store, a(), b());
+  // Fast path for the common comparison with a string constant, as in pc[self] = "ready".
   return () => {
     const value = a();
-    if (value === known) return true;
+    if (value === cached) return true;
     if (value >= FIRST_REFERENCE && ((store.words[value - FIRST_REFERENCE] as number) & 7) === KIND.string)
       return false;
-    return areEqual(store, value, known);
+    return areEqual(store, value, cached);
   };
 }
