@@ -1,4 +1,4 @@
-/** The next steps in an answer of `check_specification`. */
+/** Suggests the next steps in a `check_specification` result. */
 
 import type { CheckOutcome, SpecificationCheck, Stop } from '../../src/engines/tla/check/check-specification.ts';
 import type { SearchLimits } from '../../src/engines/tla/check/search.ts';
@@ -7,74 +7,72 @@ import type { Specification } from '../../src/engines/tla/names/specification.ts
 import { positionOf } from '../../src/engines/tla/syntax/source.ts';
 import { SPECIFICATION_MEMORY_MB_MAX, SPECIFICATION_STATES_MAX } from '../../src/kernel/limits.ts';
 
-export function adviceOn(
+export function nextStepsFor(
   { checked, variables }: Specification,
   { search, limits }: SpecificationCheck,
-  { verdict, counts, finding, neverFired, properties, stop, isWhole }: CheckOutcome,
+  { verdict, counts, finding, neverFired, properties, stop, isComplete }: CheckOutcome,
   checkpoint: string | undefined,
 ): readonly string[] {
   const { machine, actions } = search.model;
-  const steps = secondValues(machine.repeated, finding?.kind === 'deadlock' ? actions : neverFired);
+  const steps = repeatedAssignmentAdvice(machine.repeated, finding?.kind === 'deadlock' ? actions : neverFired);
   if (finding?.kind === 'deadlock') {
-    const open = properties.filter(({ status }) => status === 'unknown').map(({ name }) => name);
-    const rest = open.length === 0 ? '' : ` Then ${open.join(', ')} can be decided too.`;
-    steps.push(`If behaviours may end, set check_deadlock=false, or --no-deadlock on the command line.${rest}`);
+    const undecided = properties.filter(({ status }) => status === 'unknown').map(({ name }) => name);
+    const rest = undecided.length === 0 ? '' : ` Then ${undecided.join(', ')} can be decided too.`;
+    steps.push(`If termination is expected, set check_deadlock=false, or --no-deadlock on the command line.${rest}`);
   }
   if (finding?.kind === 'temporal' && search.model.behavior?.assumed.length === 0)
     steps.push(
       'Without fairness, a behavior can stutter forever. Add it: "fair process" in PlusCal, or Spec == … /\\ WF_vars(Next).',
     );
-  if (stop !== undefined && !isWhole && stop.subject === undefined && stop.largest === undefined) {
+  if (stop !== undefined && !isComplete && stop.subject === undefined && stop.largest === undefined) {
     const { position, values } = search.mostVaried();
     const name = variables[position]?.name ?? '';
     steps.push(
-      `${name} has taken the most values, ${values}: bound it with smaller constants, or with constraints, e.g. on ${name}.`,
+      `${name} has the most distinct values, ${values}: bound it with smaller constants, or with constraints, e.g. on ${name}.`,
     );
     if (neverFired.length > 0 && counts.waiting > 0)
-      steps.push(
-        `Nothing is known of what follows ${neverFired.map((each) => each.name).join(', ')}: not reached so far.`,
-      );
+      steps.push(`${neverFired.map((each) => each.name).join(', ')} never fired in the states explored so far.`);
   }
-  if (stop !== undefined) steps.push(...adviceOnLimit(stop, checkpoint && goingOn(checkpoint, stop, limits)));
+  if (stop !== undefined) steps.push(...nextStepsForLimit(stop, checkpoint && resumeAdvice(checkpoint, stop, limits)));
   if (neverFired.length > 0 && steps.length === 0 && verdict === 'holds')
-    steps.push(`Find out why ${neverFired.map(({ name }) => name).join(', ')} can never happen.`);
+    steps.push(`Find out why ${neverFired.map(({ name }) => name).join(', ')} is never enabled.`);
   if (verdict === 'holds' && properties.length === 0 && checked.behavior !== undefined)
-    steps.push('Name what must hold: invariants=["TypeOK"].');
+    steps.push('Add a property to check: invariants=["TypeOK"].');
   return steps;
 }
 
-export function adviceOnLimit({ limit, at, largest }: Stop, continuing?: string): string[] {
+export function nextStepsForLimit({ limit, at, largest }: Stop, resumeStep?: string): string[] {
   const steps: string[] = [];
   if (largest !== undefined)
     steps.push(`Bound the size of ${largest.name} with a guard in the actions that enlarge it, or with constraints.`);
   else if (at !== undefined)
     steps.push(
-      `Make the expression in line ${positionOf(at).line} of ${at.source.name} cheaper, e.g. with smaller sets.`,
+      `Make the expression on line ${positionOf(at).line} of ${at.source.name} cheaper, e.g. with smaller sets.`,
     );
-  if (continuing !== undefined) steps.push(continuing);
+  if (resumeStep !== undefined) steps.push(resumeStep);
   else if (limit.kind === 'memory') steps.push('Or raise max_memory_mb, --max-memory-mb on the command line.');
   else if (limit.reason.startsWith('time limit'))
-    steps.push('Or give it more time: time_limit_ms=45000, or `quorate spec FILE`, which may take an hour.');
+    steps.push('Or raise the time limit: time_limit_ms=45000, or `quorate spec FILE`, which may take an hour.');
   return steps;
 }
 
-/** Actions that are possible too seldom, or never, because they give a variable two values. */
-function secondValues(repeated: Machine['repeated'], actions: CheckOutcome['neverFired']): string[] {
-  const told = actions.flatMap(({ name, at }) => {
+/** Advice for actions that are rarely or never enabled because they assign a variable twice. */
+function repeatedAssignmentAdvice(repeated: Machine['repeated'], actions: CheckOutcome['neverFired']): string[] {
+  const advice = actions.flatMap(({ name, at }) => {
     const second = repeated.find(
       (each) => each.at.source === at.source && each.at.start >= at.start && each.at.end <= at.end,
     );
     if (second === undefined) return [];
-    const { variable, at: place } = second;
-    const { line } = positionOf(place);
+    const { variable, at: span } = second;
+    const { line } = positionOf(span);
     return [
-      `${name} can only happen where two values of ${variable}' are equal: line ${line} gives the second. Keep one; several elements change at once in [${variable} EXCEPT ![a] = …, ![b] = …], all of them in [n \\in S |-> …].`,
+      `${name} assigns ${variable}' twice, so it is enabled only if both values are equal; the second is on line ${line}. Keep one assignment: [${variable} EXCEPT ![a] = …, ![b] = …] updates several elements, and [n \\in S |-> …] all of them.`,
     ];
   });
-  return [...new Set(told)];
+  return [...new Set(advice)];
 }
 
-function goingOn(checkpoint: string, { limit }: Stop, { statesMax, bytesMax }: SearchLimits): string {
+function resumeAdvice(checkpoint: string, { limit }: Stop, { statesMax, bytesMax }: SearchLimits): string {
   const more = {
     ...(limit.kind === 'states' && { max_states: Math.min(10 * statesMax, SPECIFICATION_STATES_MAX) }),
     ...(limit.kind === 'memory' && {
@@ -83,5 +81,5 @@ function goingOn(checkpoint: string, { limit }: Stop, { statesMax, bytesMax }: S
     time_limit_ms: 45_000,
   };
   const call = `check_specification ${JSON.stringify({ continue: checkpoint, ...more })}`;
-  return `Or go on from here: ${call}; or for up to an hour, \`quorate spec FILE --continue CHECKPOINT\`.`;
+  return `Or resume from the checkpoint: ${call}; or for up to an hour, \`quorate spec FILE --continue CHECKPOINT\`.`;
 }

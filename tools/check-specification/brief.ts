@@ -1,4 +1,4 @@
-/** Shortens a counterexample for a brief answer. The concise answer has all of it. */
+/** Shortens a counterexample for a brief result. The concise result has the full trace. */
 import type { BriefAnswer } from '../../src/kernel/brief-answer.ts';
 import type { SpecificationAnswer } from './schema.ts';
 
@@ -15,7 +15,7 @@ export function briefCounterexample({ steps, ...example }: Counterexample): Brie
   if (steps.length <= STEPS_IN_FULL) return { ...example, steps };
   const last = steps.length - 1;
   const { loop_from: loopFrom } = example;
-  // The step where the loop starts keeps an entry of its own, so that loop_from can point to it.
+  // The first step of the loop keeps its own entry, so that loop_from can point to it.
   const anchors = [...new Set([0, loopFrom ?? 0, last])];
   const brief: BriefStep[] = [];
   let loopEntry = 0;
@@ -23,7 +23,7 @@ export function briefCounterexample({ steps, ...example }: Counterexample): Brie
     const step = steps[anchor] as Step;
     if (anchor === loopFrom) loopEntry = brief.length;
     brief.push(anchor === 0 || anchor === last ? step : actionOf(step));
-    brief.push(...shortened(steps.slice(anchor + 1, anchors[position + 1]).map(actionOf)));
+    brief.push(...compress(steps.slice(anchor + 1, anchors[position + 1]).map(actionOf)));
   }
   return { ...example, ...(loopFrom !== undefined && { loop_from: loopEntry }), steps: brief };
 }
@@ -32,7 +32,7 @@ function actionOf(step: Step): BriefStep {
   return { action: step.action, with: step.with };
 }
 
-function shortened(steps: readonly BriefStep[]): readonly BriefStep[] {
+function compress(steps: readonly BriefStep[]): readonly BriefStep[] {
   if (steps.length <= ACTIONS_MAX) return steps;
   const runs: BriefStep[] = [];
   for (const step of steps) {

@@ -6,63 +6,68 @@ import type { CheckpointStore, TextFiles } from '../../src/kernel/call-services.
 import { defined } from '../../src/kernel/defined.ts';
 import { type CheckpointKind, loadCheckpoint, type Saved, storeCheckpoint } from '../check-model/checkpoints.ts';
 import { SEMANTICS, usesCorrectedConstruct } from './corrected-semantics.ts';
-import { type ReadSpecification, readSpecification } from './read-specification.ts';
+import { type LoadedSpecification, loadSpecification } from './load-specification.ts';
 import type { SpecificationRequest } from './schema.ts';
 
 const KIND: CheckpointKind = { tool: 'check_specification', name: 'specification', format: 1 };
 
 interface Header {
   readonly input: SpecificationRequest;
-  readonly read: ReadSpecification['read'];
+  readonly read: LoadedSpecification['read'];
   /** Absent in the checkpoints of the first releases. */
   readonly semantics?: number;
 }
 
-export interface Begun extends ReadSpecification {
-  /** With what the checkpoint knew already. */
+export interface CheckInput extends LoadedSpecification {
+  /** The request, merged with the request stored in the checkpoint. */
   readonly input: SpecificationRequest;
   readonly from?: ByteReader;
-  /** Why it starts again. */
+  /** The reason for restarting instead of resuming. */
   readonly note?: string;
 }
 
 /**
- * A check may go on in a later call. Its checkpoint has the call that began it, so that the next one need give no
- * more than the checkpoint; files are read anew. Where they, or the arguments, say something else by then, what was
- * explored is worth nothing: the check starts again, and says why.
+ * Starts or resumes a check. A checkpoint stores the original request, so a resuming call only needs the checkpoint id;
+ * files are read again. If a file or an argument has changed, the explored states are invalid, so the check restarts
+ * with a note that gives the reason.
  */
-export async function begin(given: SpecificationRequest, files: TextFiles, store: CheckpointStore): Promise<Begun> {
-  if (given.continue === undefined) return { ...readSpecification(given, files), input: given };
-  const { header, from } = await loadCheckpoint(store, KIND, given.continue);
+export async function prepareCheck(
+  request: SpecificationRequest,
+  files: TextFiles,
+  store: CheckpointStore,
+): Promise<CheckInput> {
+  if (request.continue === undefined) return { ...loadSpecification(request, files), input: request };
+  const { header, from } = await loadCheckpoint(store, KIND, request.continue);
   const { input: before, read: readBefore, semantics } = header as Header;
-  const input = continued(before, given);
-  const now = readSpecification(input, files);
-  const changed = [...new Set([...Object.keys(readBefore), ...Object.keys(now.read)])].filter(
-    (name) => readBefore[name] !== now.read[name],
+  const input = mergeRequests(before, request);
+  const current = loadSpecification(input, files);
+  const changed = [...new Set([...Object.keys(readBefore), ...Object.keys(current.read)])].filter(
+    (name) => readBefore[name] !== current.read[name],
   );
   if (changed.length === 0) {
     const isOutdated = semantics === undefined ? usesCorrectedConstruct(input, files) : semantics !== SEMANTICS;
-    const note = 'The checkpoint was made by another version, which may have evaluated this specification differently';
-    return isOutdated ? { ...now, input, note: `${note}: the check started again.` } : { ...now, input, from };
+    const note =
+      'The checkpoint was created by another version, which may have evaluated this specification differently';
+    return isOutdated ? { ...current, input, note: `${note}: the check was restarted.` } : { ...current, input, from };
   }
   const have = changed.length === 1 && changed[0] !== 'arguments' ? 'has' : 'have';
   return {
-    ...now,
+    ...current,
     input,
-    note: `${changed.join(', ')} ${have} changed since the checkpoint: the check started again.`,
+    note: `${changed.join(', ')} ${have} changed since the checkpoint: the check was restarted.`,
   };
 }
 
 /** Arguments of the resuming call replace the stored ones; limits always come from the resuming call. */
-function continued(before: SpecificationRequest, given: SpecificationRequest): SpecificationRequest {
-  const isNamed = given.specification !== undefined || given.path !== undefined;
-  const kept = isNamed ? { ...before, specification: undefined, path: undefined } : before;
-  return { ...kept, ...(defined(given) as SpecificationRequest) };
+function mergeRequests(before: SpecificationRequest, request: SpecificationRequest): SpecificationRequest {
+  const hasSource = request.specification !== undefined || request.path !== undefined;
+  const base = hasSource ? { ...before, specification: undefined, path: undefined } : before;
+  return { ...base, ...(defined(request) as SpecificationRequest) };
 }
 
 export async function saveCheck(
   check: SpecificationCheck,
-  { input, read }: Begun,
+  { input, read }: CheckInput,
   store: CheckpointStore,
 ): Promise<Saved> {
   if (!check.isUnfinished) return {};

@@ -1,9 +1,9 @@
 /**
- * Decides whether a checkpoint from before `SEMANTICS` was recorded can still be trusted. Its states were found and
- * checked by an evaluator that got some constructs wrong. The test is textual and errs toward a restart.
+ * Decides whether a checkpoint that predates `SEMANTICS` can be resumed. Its states came from an evaluator with bugs in
+ * some constructs. The test is textual and errs toward a restart.
  */
 import type { TextFiles } from '../../src/kernel/call-services.ts';
-import { readSpecification } from './read-specification.ts';
+import { loadSpecification } from './load-specification.ts';
 import type { SpecificationRequest } from './schema.ts';
 
 /** Raise this when a correction changes the states or the verdict of any specification: checkpoints then restart. */
@@ -27,7 +27,7 @@ export function usesCorrectedConstruct(input: SpecificationRequest, files: TextF
 
 function pathsRead(input: SpecificationRequest, files: TextFiles): ReadonlySet<string> {
   const paths = new Set<string>();
-  readSpecification(input, {
+  loadSpecification(input, {
     ...files,
     read: (path, use) => {
       const result = files.read(path, use);

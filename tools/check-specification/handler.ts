@@ -1,6 +1,6 @@
 /**
- * Answers `check_specification`: reads the specification, or goes on from a checkpoint, checks it as far as time and
- * memory allow, and draws the counterexample.
+ * Handles `check_specification`: loads the specification or resumes from a checkpoint, checks it within the time and
+ * memory limits, and renders the counterexample.
  */
 
 import type { ByteReader } from '../../src/engines/model-checker/explore/saved-bytes.ts';
@@ -20,8 +20,8 @@ import { renderSequenceDiagram, type SequenceStep } from '../../src/render/diagr
 import { renderStepLanes } from '../../src/render/diagrams/step-lanes.ts';
 import { renderStepsPage } from '../../src/render/diagrams/steps-page.ts';
 import { restored } from '../check-model/checkpoints.ts';
-import { begin, saveCheck } from './checkpoint.ts';
-import { reportOf, reportOnLimit, reportOnProblems, reportOnReading } from './report.ts';
+import { prepareCheck, saveCheck } from './checkpoint.ts';
+import { reportCompileLimit, reportOf, reportParseOnly, reportProblems } from './report.ts';
 import type { SpecificationReport, SpecificationRequest } from './schema.ts';
 
 export interface SpecificationContext {
@@ -38,40 +38,42 @@ const BYTES_PER_MB = 1024 ** 2;
 const CHECKING_SHARE = 0.95;
 
 export async function answerSpecification(
-  given: SpecificationRequest,
+  request: SpecificationRequest,
   context: SpecificationContext,
 ): Promise<SpecificationReport> {
-  const begun = await begin(given, context.files, context.checkpoints);
-  const { input, specification, problems, from, note } = begun;
-  if (specification === undefined) return reportOnProblems(problems);
-  if (input.parse_only === true) return reportOnReading(specification);
+  const checkInput = await prepareCheck(request, context.files, context.checkpoints);
+  const { input, specification, problems, from, note } = checkInput;
+  if (specification === undefined) return reportProblems(problems);
+  if (input.parse_only === true) return reportParseOnly(specification);
   const limits = {
     statesMax: input.max_states,
     bytesMax: input.max_memory_mb * BYTES_PER_MB,
-    goesOnAfterBreach: input.full_space === true,
+    continuesAfterViolation: input.full_space === true,
   };
   const budget = reservingTime(context.budget, CHECKING_SHARE);
-  const explored = evaluating(() => {
+  const explored = catchEvaluationErrors(() => {
     const start = (saved?: ByteReader): SpecificationCheck =>
       new SpecificationCheck(specification, limits, saved, budget);
     const { check, note: restoringNote } = restored(start, from, 'check');
     return { check, restoringNote, outcome: check.run(budget, progressOf(check, input, context)) };
   });
-  if (explored instanceof LimitError) return reportOnLimit(specification, explored);
-  if ('problem' in explored) return reportOnProblems([explored.problem]);
+  if (explored instanceof LimitError) return reportCompileLimit(specification, explored);
+  if ('problem' in explored) return reportProblems([explored.problem]);
   const { check, restoringNote, outcome } = explored;
-  const { checkpoint, note: savingNote } = await saveCheck(check, begun, context.checkpoints);
+  const { checkpoint, note: savingNote } = await saveCheck(check, checkInput, context.checkpoints);
   const notes = [note, restoringNote, savingNote].filter((each) => each !== undefined);
   const report = reportOf(specification, check, outcome, input, { ...defined({ checkpoint }), notes });
-  const isNothingToDraw = input.include.length > 0 && (outcome.finding?.trace.length ?? 0) === 0;
+  const hasNoTrace = input.include.length > 0 && (outcome.finding?.trace.length ?? 0) === 0;
   return {
-    ...withNotes(report, isNothingToDraw ? ['There is no counterexample to draw.'] : []),
-    ...drawingsOf(check, report, outcome.finding, input.include, context.showPage),
+    ...withNotes(report, hasNoTrace ? ['There is no counterexample to render.'] : []),
+    ...renderDiagrams(check, report, outcome.finding, input.include, context.showPage),
   };
 }
 
-/** What cannot be evaluated before any state was explored is wrong with the text. */
-function evaluating<Result extends object>(run: () => Result): Result | LimitError | { readonly problem: Problem } {
+/** Turns an evaluation error before the first state into an error in the specification. */
+function catchEvaluationErrors<Result extends object>(
+  run: () => Result,
+): Result | LimitError | { readonly problem: Problem } {
   try {
     return run();
   } catch (error) {
@@ -101,8 +103,8 @@ function progressOf(
   };
 }
 
-/** The counterexample as a picture: who takes each step, and what it changes. */
-function drawingsOf(
+/** Renders the counterexample as diagrams that show the process and the changes of each step. */
+function renderDiagrams(
   { search }: SpecificationCheck,
   { summary }: Pick<SpecificationReport, 'summary'>,
   finding: Finding | undefined,
@@ -113,13 +115,13 @@ function drawingsOf(
   if (include.length === 0 && showPage === undefined) return {};
   const { kind, property = kind, trace, backTo } = finding;
   const { lanes, steps } = lanesOf(search.model.machine, trace);
-  const told = steps.map((step, index) => ({ ...step, text: textOf(trace[index] as TraceStep, index) }));
+  const labeledSteps = steps.map((step, index) => ({ ...step, text: textOf(trace[index] as TraceStep, index) }));
   const { name } = search.model.specification;
-  const drawn = { title: name, breach: summary, property, lanes, steps: told, ...defined({ backTo }) };
-  showPage?.(renderStepsPage(drawn));
+  const diagram = { title: name, breach: summary, property, lanes, steps: labeledSteps, ...defined({ backTo }) };
+  showPage?.(renderStepsPage(diagram));
   return {
-    ...(include.includes('diagram') && { diagram: sequenceOf({ lanes, steps }, told, summary) }),
-    ...(include.includes('timeline_svg') && { timeline_svg: renderStepLanes(drawn) }),
+    ...(include.includes('diagram') && { diagram: sequenceOf({ lanes, steps }, labeledSteps, summary) }),
+    ...(include.includes('timeline_svg') && { timeline_svg: renderStepLanes(diagram) }),
   };
 }
 
@@ -129,16 +131,20 @@ function textOf({ action, arguments: bound }: TraceStep, index: number): string 
   return values.length === 0 ? action : `${action}(${values.join(', ')})`;
 }
 
-function sequenceOf({ lanes, steps }: TraceLanes, told: readonly { readonly text: string }[], breach: string): string {
-  const taking = [...new Set(steps.flatMap(({ by, from }) => [by, from].filter((lane) => lane !== undefined)))];
+function sequenceOf(
+  { lanes, steps }: TraceLanes,
+  labeledSteps: readonly { readonly text: string }[],
+  violation: string,
+): string {
+  const activeLanes = [...new Set(steps.flatMap(({ by, from }) => [by, from].filter((lane) => lane !== undefined)))];
   const nameOf = (lane: number): string => lanes[lane]?.name ?? '';
-  const participants = taking.length === 0 ? ['system'] : taking.toSorted((a, b) => a - b).map(nameOf);
+  const participants = activeLanes.length === 0 ? ['system'] : activeLanes.toSorted((a, b) => a - b).map(nameOf);
   const all = [...new Set([participants[0], participants.at(-1)])].filter((name) => name !== undefined);
-  const drawn = steps.slice(1).map(({ by, from }, index): SequenceStep => {
-    const text = told[index + 1]?.text ?? '';
+  const diagram = steps.slice(1).map(({ by, from }, index): SequenceStep => {
+    const text = labeledSteps[index + 1]?.text ?? '';
     if (by !== undefined && from !== undefined)
       return { kind: 'message', from: nameOf(from), to: nameOf(by), label: text };
     return { kind: 'note', over: by === undefined ? all : [nameOf(by)], text };
   });
-  return renderSequenceDiagram({ participants, steps: [...drawn, { kind: 'note', over: all, text: breach }] });
+  return renderSequenceDiagram({ participants, steps: [...diagram, { kind: 'note', over: all, text: violation }] });
 }

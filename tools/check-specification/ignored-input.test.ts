@@ -1,4 +1,4 @@
-/** Input without effect is named in the summary, and a file that cannot be read is an error. */
+/** The summary warns about input that has no effect, and an unreadable file is an error. */
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -86,8 +86,8 @@ describe('files', () => {
     ['compressed but', (path) => writeFileSync(path, Uint8Array.of(0x1f, 0x8b, 8, 0))],
   ];
 
-  // The library has a module Functions too, which must not silently take the place of the file.
-  describe.each(['Pair.cfg', 'Functions.tla'])('%s beside the module', (name) => {
+  // The library also has a module Functions, which must not silently replace the file.
+  describe.each(['Pair.cfg', 'Functions.tla'])('%s next to the module', (name) => {
     it.each(UNREADABLE)('is an error if it is %s', async (reason, create) => {
       const folder = folderWith(MODULE.replace('Naturals', 'Naturals, Functions'));
       create(join(folder, name));
@@ -100,8 +100,8 @@ describe('files', () => {
   it('needs no configuration in a folder that is reached through a link', async () => {
     const link = join(base, 'link');
     symlinkSync(folderWith(), link);
-    const answer = await answerTo({ path: join(link, 'Pair.tla'), constants: { Max: 2 }, invariants: ['Small'] });
-    expect(answer.verdict).toBe('holds');
+    const result = await answerTo({ path: join(link, 'Pair.tla'), constants: { Max: 2 }, invariants: ['Small'] });
+    expect(result.verdict).toBe('holds');
   });
 
   it.each(['pair.config', 'Pair.CFG', 'Pair.cfg.txt', 'small model'])('reads the configuration %s', async (name) => {
@@ -110,7 +110,7 @@ describe('files', () => {
     expect((await answerTo({ path: join(folder, 'Pair.tla'), config: join(folder, name) })).verdict).toBe('violated');
   });
 
-  it('takes one line with a misspelled keyword for a configuration', async () => {
+  it('treats a single line with a misspelled keyword as a configuration, not a path', async () => {
     expect((await answerTo({ specification: MODULE, config: 'INVARIENT Small' })).errors?.[0]?.message).toContain(
       'INVARIENT',
     );

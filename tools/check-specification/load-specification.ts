@@ -1,6 +1,6 @@
 /**
- * From the arguments of `check_specification` to a linked specification, or to everything that is wrong with its text.
- * Modules and configurations are looked for beside the file; texts that were given come first.
+ * Loads and resolves the specification from the arguments of `check_specification`, or returns its errors. Modules and
+ * configurations that are not passed as arguments are looked up next to the specification file.
  */
 
 import type { Configuration } from '../../src/engines/tla/configuration/configuration.ts';
@@ -22,14 +22,14 @@ import { attempt, FailureError, fail } from '../../src/kernel/failure.ts';
 import { SPECIFICATION_STATES_MAX } from '../../src/kernel/limits.ts';
 import { type SpecificationRequest, specificationRequestSchema } from './schema.ts';
 
-export interface ReadSpecification {
+export interface LoadedSpecification {
   readonly specification: Specification | undefined;
   readonly problems: readonly Problem[];
-  /** Everything that was read, by what the caller calls it, as fingerprints: what they are of is the same specification. */
+  /** Fingerprints of all inputs by user-visible name. Equal fingerprints mean the same specification. */
   readonly read: Readonly<Record<string, string>>;
 }
 
-export function readSpecification(input: SpecificationRequest, files: TextFiles): ReadSpecification {
+export function loadSpecification(input: SpecificationRequest, files: TextFiles): LoadedSpecification {
   const root = rootOf(input, files);
   const { constants, invariants, properties, constraints, symmetry, check_deadlock: checkDeadlock } = input;
   const read: Record<string, string> = {
@@ -41,18 +41,18 @@ export function readSpecification(input: SpecificationRequest, files: TextFiles)
   const textOf = (name: string): string | undefined => {
     unusedModules.delete(name);
     const text =
-      modules.get(name) ?? (input.path === undefined ? undefined : textBeside(input.path, `${name}.tla`, files));
+      modules.get(name) ?? (input.path === undefined ? undefined : readSiblingFile(input.path, `${name}.tla`, files));
     if (text !== undefined) read[`${name}.tla`] = fingerprint(text);
     return text;
   };
-  const written = configurationText(input, files);
-  if (written !== undefined) read[written.name] = fingerprint(written.text);
-  const { configuration, problems } = configurationOf(input, written);
+  const configFile = configurationText(input, files);
+  if (configFile !== undefined) read[configFile.name] = fingerprint(configFile.text);
+  const { configuration, problems } = configurationOf(input, configFile);
   if (configuration === undefined) return { specification: undefined, problems, read };
-  const linked = linkSpecification({ root, textOf, configuration, usesDefaultBehavior: written === undefined });
-  if (linked.specification === undefined) return { ...linked, read };
-  const warnings = [...linked.specification.warnings, ...ignoredArguments(input, [...unusedModules.keys()])];
-  return { specification: { ...linked.specification, warnings }, problems: [], read };
+  const resolved = linkSpecification({ root, textOf, configuration, usesDefaultBehavior: configFile === undefined });
+  if (resolved.specification === undefined) return { ...resolved, read };
+  const warnings = [...resolved.specification.warnings, ...ignoredArguments(input, [...unusedModules.keys()])];
+  return { specification: { ...resolved.specification, warnings }, problems: [], read };
 }
 
 function ignoredArguments(input: SpecificationRequest, unusedModules: readonly string[]): Problem[] {
@@ -62,7 +62,7 @@ function ignoredArguments(input: SpecificationRequest, unusedModules: readonly s
   });
   const warnings = unusedModules.map((name) => {
     const reason = isStandard(name) ? 'the standard module is built in' : 'no EXTENDS or INSTANCE loads it';
-    return warning('modules', `the text given for the module "${name}" is ignored, because ${reason}`);
+    return warning('modules', `the source of the module "${name}" is ignored, because ${reason}`);
   });
   if (input.parse_only !== true) return warnings;
   const forSearch = {
@@ -72,7 +72,7 @@ function ignoredArguments(input: SpecificationRequest, unusedModules: readonly s
     max_memory_mb: input.max_memory_mb !== specificationRequestSchema.shape.max_memory_mb.parse(undefined),
     include: input.include.length > 0,
   };
-  const ignored = Object.entries(forSearch).flatMap(([name, isGiven]) => (isGiven ? [name] : []));
+  const ignored = Object.entries(forSearch).flatMap(([name, isSet]) => (isSet ? [name] : []));
   if (ignored.length === 0) return warnings;
   return [...warnings, warning('parse_only', `with parse_only, these arguments have no effect: ${ignored.join(', ')}`)];
 }
@@ -83,10 +83,10 @@ function rootOf({ specification, path }: SpecificationRequest, files: TextFiles)
       message: 'specification and path are both given',
       path: 'path',
       expected: 'one of them',
-      nextStep: 'Leave one out.',
+      nextStep: 'Remove one of them.',
     });
   if (specification !== undefined) return { name: 'specification', text: withHeader(specification) };
-  if (path !== undefined) return { name: baseName(path).replace(/\.tla$/i, ''), text: textIn(path, files) };
+  if (path !== undefined) return { name: baseName(path).replace(/\.tla$/i, ''), text: readFile(path, files) };
   return fail('input/missing', {
     message: 'no specification is given',
     path: 'specification',
@@ -95,33 +95,40 @@ function rootOf({ specification, path }: SpecificationRequest, files: TextFiles)
   });
 }
 
-/** Definitions alone are taken for a module; on the first line, so that the lines keep their numbers. */
+/** Wraps bare definitions in a module. The header shares the first line, so that line numbers are preserved. */
 function withHeader(text: string): string {
   return /-{4,}\s*MODULE\b/.test(text) ? text : `---- MODULE Specification ---- ${text}\n====`;
 }
 
-function configurationOf(input: SpecificationRequest, written: Source | undefined): ParsedConfiguration {
+function configurationOf(input: SpecificationRequest, configFile: Source | undefined): ParsedConfiguration {
   const { constants, invariants, properties, constraints, symmetry, check_deadlock: checkDeadlock } = input;
-  const given = configurationFromArguments({
+  const fromArguments = configurationFromArguments({
     constants: Object.fromEntries(Object.entries(constants ?? {}).map(([name, value]) => [name, textOfValue(value)])),
     ...defined({ invariants, properties, constraints, symmetry, checkDeadlock }),
   });
-  if (given.configuration === undefined || written === undefined) return given;
-  const parsed = parseConfiguration(written);
+  if (fromArguments.configuration === undefined || configFile === undefined) return fromArguments;
+  const parsed = parseConfiguration(configFile);
   if (parsed.configuration === undefined) return parsed;
-  return { configuration: merged(parsed.configuration, given.configuration, checkDeadlock), problems: [] };
+  return {
+    configuration: mergeConfigurations(parsed.configuration, fromArguments.configuration, checkDeadlock),
+    problems: [],
+  };
 }
 
-/** What is given as an argument counts besides the file; a constant of the same name, in its place. */
-function merged(file: Configuration, given: Configuration, checkDeadlock: boolean | undefined): Configuration {
-  const names = new Set(given.constants.map(({ name }) => name));
+/** Arguments extend the configuration file. A constant in the arguments replaces one of the same name. */
+function mergeConfigurations(
+  file: Configuration,
+  fromArguments: Configuration,
+  checkDeadlock: boolean | undefined,
+): Configuration {
+  const names = new Set(fromArguments.constants.map(({ name }) => name));
   return {
     ...file,
-    constants: [...file.constants.filter(({ name }) => !names.has(name)), ...given.constants],
-    invariants: [...file.invariants, ...given.invariants],
-    properties: [...file.properties, ...given.properties],
-    constraints: [...file.constraints, ...given.constraints],
-    symmetry: given.symmetry ?? file.symmetry,
+    constants: [...file.constants.filter(({ name }) => !names.has(name)), ...fromArguments.constants],
+    invariants: [...file.invariants, ...fromArguments.invariants],
+    properties: [...file.properties, ...fromArguments.properties],
+    constraints: [...file.constraints, ...fromArguments.constraints],
+    symmetry: fromArguments.symmetry ?? file.symmetry,
     checkDeadlock: checkDeadlock ?? file.checkDeadlock,
   };
 }
@@ -132,11 +139,11 @@ function textOfValue(value: string | number | boolean): string {
 
 function configurationText({ config, path }: SpecificationRequest, files: TextFiles): Source | undefined {
   if (config !== undefined && isPath(config.trim()))
-    return { name: baseName(config.trim()), text: textIn(config.trim(), files) };
+    return { name: baseName(config.trim()), text: readFile(config.trim(), files) };
   if (config !== undefined) return { name: 'config', text: config };
   if (path === undefined) return undefined;
   const name = baseName(path).replace(/(?:\.tla)?$/i, '.cfg');
-  const text = textBeside(path, name, files);
+  const text = readSiblingFile(path, name, files);
   return text === undefined ? undefined : { name, text };
 }
 
@@ -152,14 +159,14 @@ function baseName(path: string): string {
   return path.replace(/^.*[\\/]/, '');
 }
 
-function textIn(path: string, files: TextFiles): string {
+function readFile(path: string, files: TextFiles): string {
   return files.read(path, ({ chunks }) => [...chunks].join(''));
 }
 
 /** Undefined if there is no such file. A file that exists and cannot be read is an error: it would change the verdict. */
-function textBeside(path: string, name: string, files: TextFiles): string | undefined {
+function readSiblingFile(path: string, name: string, files: TextFiles): string | undefined {
   const read = attempt(() =>
-    textIn(
+    readFile(
       path.replace(/[^\\/]*$/, () => name),
       files,
     ),
@@ -169,6 +176,6 @@ function textBeside(path: string, name: string, files: TextFiles): string | unde
   if (failure.message === FILE_IS_ABSENT) return undefined;
   throw new FailureError({
     ...failure,
-    message: `${name}, beside ${baseName(path)}, is needed, but ${failure.message}`,
+    message: `${name} (next to ${baseName(path)}) is required, but ${failure.message}`,
   });
 }

@@ -1,4 +1,4 @@
-/** The answer of `check_specification` in words: verdict, what broke and how, or what is wrong with the text. */
+/** Builds the result of `check_specification`: the verdict and counterexample, or the errors in the specification. */
 
 import type {
   CheckOutcome,
@@ -9,47 +9,47 @@ import type {
 import type { TraceStep } from '../../src/engines/tla/check/trace.ts';
 import type { Specification } from '../../src/engines/tla/names/specification.ts';
 import type { Problem } from '../../src/engines/tla/syntax/problem.ts';
-import { type Place, positionOf } from '../../src/engines/tla/syntax/source.ts';
+import { positionOf, type Span } from '../../src/engines/tla/syntax/source.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { unknown, withNotes } from '../../src/kernel/verdict.ts';
-import { adviceOn, adviceOnLimit } from './advice.ts';
+import { nextStepsFor, nextStepsForLimit } from './advice.ts';
 import type { SpecificationReport, SpecificationRequest } from './schema.ts';
-import { QUOTED_MAX, quoted, sentence, stopText, verdictOf, warningNotes, warningText } from './summary.ts';
+import { QUOTED_MAX, quoteSource, sentence, stopText, verdictOf, warningNotes, warningText } from './summary.ts';
 
 const ERRORS_MAX = 20;
 
 const NOTHING_EXERCISED = { basis: 'exhaustive', exercised: {} } as const;
-const NOTHING_CLAIMED = { evidence: [], assumptions: [], references: [] };
+const NO_CLAIMS = { evidence: [], assumptions: [], references: [] };
 
-export function reportOnProblems(problems: readonly Problem[]): SpecificationReport {
+export function reportProblems(problems: readonly Problem[]): SpecificationReport {
   const [first] = problems;
   const where =
-    first === undefined ? '' : sentence(` The first is in line ${positionOf(first.at).line}: ${first.message}`);
+    first === undefined ? '' : sentence(` The first is on line ${positionOf(first.at).line}: ${first.message}`);
   const count = problems.length === 1 ? 'an error' : `${problems.length} errors`;
   return {
     ...unknown({ ...NOTHING_EXERCISED, summary: `The specification has ${count}, so nothing was checked.${where}` }),
     errors: problems.slice(0, ERRORS_MAX).map(errorOf),
-    ...NOTHING_CLAIMED,
-    next_steps: ['Correct these places, then call again; parse_only=true only reads the text.'],
+    ...NO_CLAIMS,
+    next_steps: ['Fix these errors and call again; parse_only=true parses without model checking.'],
   };
 }
 
 function errorOf({ at, message, expected, nextStep }: Problem): NonNullable<SpecificationReport['errors']>[number] {
-  return { ...placeOf(at), message, line_text: lineText(at), ...defined({ expected, next_step: nextStep }) };
+  return { ...locationOf(at), message, line_text: lineText(at), ...defined({ expected, next_step: nextStep }) };
 }
 
-function placeOf(at: Place): { module: string; line: number; column: number } {
+function locationOf(at: Span): { module: string; line: number; column: number } {
   return { module: at.source.name, ...positionOf(at) };
 }
 
-/** The line with a caret below the place. */
-function lineText(at: Place): string {
+/** The source line with a caret under the error. */
+function lineText(at: Span): string {
   const { line, column } = positionOf(at);
   const text = (at.source.text.split('\n')[line - 1] ?? '').slice(0, Math.max(QUOTED_MAX, column));
   return `${text}\n${' '.repeat(column - 1)}^`;
 }
 
-export function reportOnReading({
+export function reportParseOnly({
   name,
   variables,
   definitions,
@@ -57,32 +57,32 @@ export function reportOnReading({
   warnings,
 }: Specification): SpecificationReport {
   const behavior = checked.behavior === undefined ? 'no behavior to check' : 'a behavior to check';
-  const summary = `${name} can be read: ${variables.length} variables, ${definitions.size} definitions, ${behavior}.`;
+  const summary = `${name} parses without errors: ${variables.length} variables, ${definitions.size} definitions, ${behavior}.`;
   return {
     ...withNotes(unknown({ ...NOTHING_EXERCISED, summary }), warningNotes(warnings)),
-    stopped_by: 'only reading was asked for',
-    ...NOTHING_CLAIMED,
+    stopped_by: 'parse_only was set',
+    ...NO_CLAIMS,
     assumptions: warnings.map(warningText),
     next_steps: ['Call again without parse_only to check it.'],
   };
 }
 
 /** A limit was reached while the specification was compiled, which evaluates some of its constants. */
-export function reportOnLimit({ warnings }: Specification, { limit, at }: Stop): SpecificationReport {
+export function reportCompileLimit({ warnings }: Specification, { limit, at }: Stop): SpecificationReport {
   const stop = { limit, at, subject: 'the definitions and constants' };
   const summary = `${stopText(stop)} No state was explored.`;
   return {
     ...withNotes(unknown({ ...NOTHING_EXERCISED, summary }), warningNotes(warnings)),
     stopped_by: limit.reason,
-    ...NOTHING_CLAIMED,
+    ...NO_CLAIMS,
     assumptions: warnings.map(warningText),
-    next_steps: adviceOnLimit(stop),
+    next_steps: nextStepsForLimit(stop),
   };
 }
 
-export interface Continuing {
+export interface ResumeInfo {
   readonly checkpoint?: string;
-  /** Why the check started again, or has no checkpoint. */
+  /** Notes on why the check restarted or has no checkpoint. */
   readonly notes: readonly string[];
 }
 
@@ -91,7 +91,7 @@ export function reportOf(
   check: SpecificationCheck,
   outcome: CheckOutcome,
   request: SpecificationRequest,
-  { checkpoint, notes }: Continuing,
+  { checkpoint, notes }: ResumeInfo,
 ): SpecificationReport {
   const { counts, finding, reason, neverFired } = outcome;
   const verdict = verdictOf(specification, outcome, request);
@@ -103,7 +103,7 @@ export function reportOf(
     properties: outcome.properties.map((each) => ({ ...each })),
     ...(finding === undefined &&
       isExplored && {
-        never_fired: neverFired.map(({ name, at }) => ({ action: name, ...placeOf(at) })),
+        never_fired: neverFired.map(({ name, at }) => ({ action: name, ...locationOf(at) })),
       }),
     ...defined({
       stopped_by: reason,
@@ -114,36 +114,34 @@ export function reportOf(
     evidence: [
       {
         kind: 'exploration',
-        claim: verdict.verdict === 'holds' ? 'Everything that was asked for holds.' : verdict.summary,
-        method: 'breadth-first exploration of every state, compared whole',
+        claim: verdict.verdict === 'holds' ? 'All checked properties hold.' : verdict.summary,
+        method: 'breadth-first search of all states, without fingerprinting',
         result: `${distinct} distinct states, ${generated} generated, depth ${depth}${isExplored ? '' : `, ${waiting} not explored`}`,
       },
     ],
     assumptions: [
       ...assumptionsOf(specification),
-      ...(outcome.isSampled
-        ? ['Random operators gave one value in each state: what other values lead to was not checked.']
-        : []),
+      ...(outcome.isSampled ? ['Random operators returned one value per state; other values were not checked.'] : []),
     ],
     references: [],
-    next_steps: [...notes, ...adviceOn(specification, check, outcome, checkpoint)],
+    next_steps: [...notes, ...nextStepsFor(specification, check, outcome, checkpoint)],
   };
 }
 
-function errorsOf({ text = '', advice, others = [] }: Finding, at: Place): NonNullable<SpecificationReport['errors']> {
+function errorsOf({ text = '', advice, others = [] }: Finding, at: Span): NonNullable<SpecificationReport['errors']> {
   const all = [{ message: text, advice, at }, ...others].slice(0, ERRORS_MAX);
-  return all.map(({ message, advice: nextStep, at: place = at }) =>
-    errorOf({ at: place, message, ...defined({ nextStep }) }),
+  return all.map(({ message, advice: nextStep, at: span = at }) =>
+    errorOf({ at: span, message, ...defined({ nextStep }) }),
   );
 }
 
 function counterexampleOf(finding: Finding): NonNullable<SpecificationReport['counterexample']> {
   const { kind, property, text, at, values = {}, trace, backTo } = finding;
-  const isFor = Object.keys(values).length > 0 ? { for: { ...values } } : {};
+  const bindings = Object.keys(values).length > 0 ? { for: { ...values } } : {};
   return {
     kind,
     ...defined({ property, message: text, loop_from: backTo }),
-    ...(at === undefined ? {} : { broken: { text: quoted(at), ...isFor, ...placeOf(at) } }),
+    ...(at === undefined ? {} : { broken: { text: quoteSource(at), ...bindings, ...locationOf(at) } }),
     steps: trace.map(stepOf),
   };
 }
@@ -166,8 +164,8 @@ function assumptionsOf({ checked, notes, warnings }: Specification): string[] {
     ...(constraints.length > 0
       ? [`States outside ${constraints.map(({ name }) => name).join(', ')} were not explored further.`]
       : []),
-    ...(symmetry === undefined ? [] : [`${symmetry.name} names a true symmetry of the specification.`]),
-    ...(view === undefined ? [] : ['States with the same view behave alike.']),
+    ...(symmetry === undefined ? [] : [`${symmetry.name} is a valid symmetry of the specification.`]),
+    ...(view === undefined ? [] : ['States with the same view are equivalent.']),
     ...(constraints.length > 0 && properties.length > 0
       ? ['Liveness is checked only on behaviors that stay within the constraints.']
       : []),

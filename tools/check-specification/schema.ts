@@ -1,6 +1,4 @@
-/**
- * What `check_specification` takes and gives.
- */
+/** Request and result schemas of `check_specification`. */
 import * as z from 'zod';
 import {
   SPECIFICATION_MEMORY_MB_MAX as MEMORY_MB_MAX,
@@ -25,16 +23,16 @@ const NAME_LENGTH_MAX = 200;
 
 const expression = z.string().min(1).max(EXPRESSION_LENGTH_MAX);
 const expressions = z.array(expression).max(EXPRESSIONS_MAX).optional();
-const flag = (what: string) => unlisted(z.boolean().optional().describe(what));
+const flag = (description: string) => unlisted(z.boolean().optional().describe(description));
 
 export const specificationRequestSchema = z.strictObject({
-  specification: z.string().max(TEXT_LENGTH_MAX).optional().describe('A TLA+ module; may hold PlusCal.'),
+  specification: z.string().max(TEXT_LENGTH_MAX).optional().describe('TLA+ module; may contain PlusCal.'),
   path: z.string().max(PATH_LENGTH_MAX).optional().describe('Or its file.'),
   modules: unlisted(
     z
       .record(z.string().max(NAME_LENGTH_MAX), z.string().max(TEXT_LENGTH_MAX))
       .optional()
-      .describe('Texts of modules that it extends, by name; beside a file, they are found.'),
+      .describe('Sources of imported modules by name. Files next to `path` are found automatically.'),
   ),
   constants: listedAs(
     'object',
@@ -49,11 +47,11 @@ export const specificationRequestSchema = z.strictObject({
     .max(TEXT_LENGTH_MAX)
     .optional()
     .describe('TLC configuration, or its file; default: beside `path`.'),
-  constraints: unlisted(expressions.describe('States outside are not explored further, e.g. ["Len(log) < 4"].')),
+  constraints: unlisted(expressions.describe('State constraints that bound the search, e.g. ["Len(log) < 4"].')),
   symmetry: unlisted(expression.optional().describe('E.g. "Permutations(Server)".')),
-  check_deadlock: flag('Whether a state without successor is a breach; default true.'),
-  parse_only: flag('Only read it and say what is wrong.'),
-  full_space: flag('Go on after a violation, to count all states.'),
+  check_deadlock: flag('Whether a state without successors is a violation; default true.'),
+  parse_only: flag('Only parse the specification and report errors.'),
+  full_space: flag('Continue after a violation, to count all states.'),
   max_states: unlisted(z.int().min(1).max(STATES_MAX).default(STATES_MAX).describe('Limit on distinct states.')),
   max_memory_mb: unlisted(
     z.int().min(1).max(MEMORY_MB_MAX).default(1500).describe('Limit on the memory for states and values.'),
@@ -63,14 +61,14 @@ export const specificationRequestSchema = z.strictObject({
       .string()
       .max(NAME_LENGTH_MAX)
       .optional()
-      .describe('Checkpoint to go on from; what is not given is as in the call that gave it.'),
+      .describe('Checkpoint to resume from. Omitted arguments default to those of the original call.'),
   ),
   include: unlisted(
     z
       .array(z.enum(['diagram', 'timeline_svg']))
       .max(2)
       .default([])
-      .describe('Draws the counterexample.'),
+      .describe('Diagrams of the counterexample.'),
   ),
   time_limit_ms: timeLimitField,
   response_format: responseFormatField,
@@ -78,35 +76,35 @@ export const specificationRequestSchema = z.strictObject({
 
 const count = z.int().min(0).max(Number.MAX_SAFE_INTEGER);
 
-const placeFields = {
-  module: z.string().optional().describe('The module, or the argument, that it is in.'),
-  line: count.describe('Line, from 1.'),
-  column: count.describe('Column, from 1.'),
+const locationFields = {
+  module: z.string().optional().describe('The module or argument that contains this location.'),
+  line: count.describe('1-based line.'),
+  column: count.describe('1-based column.'),
 };
 
 const stepSchema = z.object({
   action: z.string().describe('The action taken; "initial state" first.'),
-  with: z.record(z.string(), z.string()).optional().describe('What is bound in it, e.g. {"p":"p1"}.'),
+  with: z.record(z.string(), z.string()).optional().describe('The action arguments, e.g. {"p":"p1"}.'),
   changes: z
     .record(z.string(), z.string())
-    .describe('The initial state, then only what changed, e.g. {"votes[n1]":"2"}.'),
-  times: count.optional().describe('In a brief answer: how many consecutive steps this entry stands for.'),
-  alias: z.string().optional().describe('What ALIAS gives.'),
+    .describe('The initial state, then only the changed values, e.g. {"votes[n1]":"2"}.'),
+  times: count.optional().describe('In a brief result: the number of consecutive steps merged into this entry.'),
+  alias: z.string().optional().describe('The value of ALIAS.'),
 });
 
-export const specificationAnswerSchema = z.object({
+export const specificationResultSchema = z.object({
   summary: summaryField,
-  verdict: verdictSchema.describe('Of everything that was asked for.'),
+  verdict: verdictSchema.describe('The overall verdict for all checked properties.'),
   ...basisFields,
   states: z
     .object({
       distinct: count.describe('States reached.'),
-      generated: count.describe('Initial states and successors, repeated ones too, as TLC counts them.'),
-      depth: count.describe('States on the longest of the shortest paths.'),
+      generated: count.describe('Initial states and successors including duplicates, as TLC counts them.'),
+      depth: count.describe('Depth of the breadth-first search; an initial state has depth 1.'),
       waiting: count.describe('States that were not explored yet.'),
     })
     .optional()
-    .describe('How much was explored.'),
+    .describe('State space statistics.'),
   properties: z
     .array(
       z.object({
@@ -115,11 +113,11 @@ export const specificationAnswerSchema = z.object({
       }),
     )
     .optional()
-    .describe('What was asked for.'),
+    .describe('The status of each checked property.'),
   never_fired: z
-    .array(z.object({ action: z.string().describe('Its name.'), ...placeFields }))
+    .array(z.object({ action: z.string().describe('The action name.'), ...locationFields }))
     .optional()
-    .describe('Actions that are never possible, once all was explored: the model says less than it seems to.'),
+    .describe('Actions that were never enabled in a complete search, which suggests a modeling error.'),
   counterexample: z
     .object({
       kind: z
@@ -134,44 +132,49 @@ export const specificationAnswerSchema = z.object({
           'postcondition',
           'error',
         ])
-        .describe('What broke. "step": a property of steps; "error": an expression that has no value.'),
-      property: z.string().optional().describe('The property that broke.'),
+        .describe(
+          'The kind of violation. "step": an action property; "temporal": liveness; "error": an evaluation error.',
+        ),
+      property: z.string().optional().describe('The violated property.'),
       broken: z
         .object({
-          text: z.string().describe('Its text.'),
+          text: z.string().describe('The source text.'),
           for: z
             .record(z.string(), z.string())
             .optional()
-            .describe('Where it begins with \\A or ~ \\E: for which values.'),
-          ...placeFields,
+            .describe('For a formula that begins with \\A or ~ \\E: the values that falsify it.'),
+          ...locationFields,
         })
         .optional()
-        .describe('The conjunct that is false, or the expression without a value.'),
-      message: z.string().optional().describe('What went wrong.'),
-      steps: z.array(stepSchema).describe('A shortest path to it.'),
-      loop_from: count.optional().describe('Index of the step that follows the last one, forever.'),
+        .describe('The false conjunct, or the expression that failed to evaluate.'),
+      message: z.string().optional().describe('The error or assertion message.'),
+      steps: z.array(stepSchema).describe('A shortest trace to the violation.'),
+      loop_from: count.optional().describe('Index of the step where the infinite loop starts.'),
     })
     .optional()
-    .describe('How it breaks.'),
+    .describe('The violation and its trace.'),
   errors: z
     .array(
       z.object({
-        ...placeFields,
-        message: z.string().describe('What was found.'),
-        expected: z.string().optional().describe('What would be accepted there.'),
-        line_text: z.string().describe('The line, with the place marked below.'),
-        next_step: z.string().optional().describe('What is likely meant.'),
+        ...locationFields,
+        message: z.string().describe('The error message.'),
+        expected: z.string().optional().describe('The expected input.'),
+        line_text: z.string().describe('The source line, with a caret under the error.'),
+        next_step: z.string().optional().describe('A suggested fix.'),
       }),
     )
     .optional()
-    .describe('What is wrong with the text; then nothing was checked.'),
+    .describe('Syntax, name resolution or evaluation errors in the specification.'),
   diagram: z.string().optional().describe('The counterexample as a Mermaid sequence diagram.'),
-  timeline_svg: z.string().optional().describe('The same with the values of processes and variables.'),
-  stopped_by: z.string().optional().describe('Why it ended early.'),
-  checkpoint: z.string().optional().describe('Goes on from here: check_specification {"continue": …}.'),
+  timeline_svg: z
+    .string()
+    .optional()
+    .describe('The counterexample as an SVG timeline with the values of the variables.'),
+  stopped_by: z.string().optional().describe('The reason why the check stopped early.'),
+  checkpoint: z.string().optional().describe('Checkpoint id. Resume with check_specification {"continue": …}.'),
   ...closingFields,
 });
 
 export type SpecificationRequest = z.output<typeof specificationRequestSchema>;
-export type SpecificationReport = WithVerdict<Omit<z.input<typeof specificationAnswerSchema>, 'reproduce'>>;
-export type SpecificationAnswer = z.output<typeof specificationAnswerSchema>;
+export type SpecificationReport = WithVerdict<Omit<z.input<typeof specificationResultSchema>, 'reproduce'>>;
+export type SpecificationAnswer = z.output<typeof specificationResultSchema>;

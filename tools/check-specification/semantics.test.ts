@@ -33,20 +33,20 @@ Plain == [owner |-> owner]
 Renamed == [holder |-> owner]`;
   const Node = '{n1, n2, n3}';
 
-  it('reports an overridden invariant under the name that was asked for', async () => {
-    const answer = await check({ specification, constants: { Node, Safe: 'Free' }, invariants: ['Safe'] });
-    expect(answer.properties).toEqual([{ name: 'Safe', status: 'violated' }]);
+  it('reports an overridden invariant under its original name', async () => {
+    const result = await check({ specification, constants: { Node, Safe: 'Free' }, invariants: ['Safe'] });
+    expect(result.properties).toEqual([{ name: 'Safe', status: 'violated' }]);
   });
 
   it('applies to SYMMETRY', async () => {
-    const answer = await check({ specification, constants: { Node, None: 'All' }, symmetry: 'None' });
-    expect(answer.states?.distinct).toBe(2);
+    const result = await check({ specification, constants: { Node, None: 'All' }, symmetry: 'None' });
+    expect(result.states?.distinct).toBe(2);
   });
 
   it('applies to ALIAS, and turns Nobody=Nobody into a model value', async () => {
     const config = 'INIT Init NEXT Next INVARIANT Free ALIAS Plain CONSTANT Plain <- Renamed';
-    const answer = await check({ specification, config, constants: { Node, Nobody: 'Nobody' } });
-    expect(answer.counterexample?.steps[0]?.alias).toBe('[holder |-> Nobody]');
+    const result = await check({ specification, config, constants: { Node, Nobody: 'Nobody' } });
+    expect(result.counterexample?.steps[0]?.alias).toBe('[holder |-> Nobody]');
   });
 });
 
@@ -103,11 +103,11 @@ it.each([
   ['{"a b"}', '("a b" :> 0)'],
   ['{"n1"}', '[n1 |-> 0]'],
 ])('prints a function on %s as TLA+', async (domain, printed) => {
-  const answer = await check({ specification: `${STATIC} [k \\in ${domain} |-> 0]`, invariants: ['x # x'] });
-  expect(answer.counterexample?.steps[0]?.changes).toEqual({ x: printed });
+  const result = await check({ specification: `${STATIC} [k \\in ${domain} |-> 0]`, invariants: ['x # x'] });
+  expect(result.counterexample?.steps[0]?.changes).toEqual({ x: printed });
 });
 
-it('reports an error in a later module of the same text with its line in that text', async () => {
+it('reports an error in a later module of the same source with the correct line number', async () => {
   const specification = '---- MODULE A ----\nEXTENDS B\n====\n\n---- MODULE B ----\nBad == Missing\n====';
   expect((await check({ specification })).errors).toMatchObject([{ module: 'B', line: 6 }]);
 });

@@ -3,7 +3,7 @@
 import type { CheckOutcome, Finding, Stop } from '../../src/engines/tla/check/check-specification.ts';
 import type { Specification } from '../../src/engines/tla/names/specification.ts';
 import type { Problem } from '../../src/engines/tla/syntax/problem.ts';
-import { type Place, positionOf, textAt } from '../../src/engines/tla/syntax/source.ts';
+import { positionOf, type Span, textAt } from '../../src/engines/tla/syntax/source.ts';
 import { listed } from '../../src/kernel/format.ts';
 import {
   type Exercised,
@@ -19,14 +19,14 @@ export const QUOTED_MAX = 300;
 const WARNINGS_MAX = 3;
 
 export function verdictOf(specification: Specification, outcome: CheckOutcome, request: SpecificationRequest): Verdict {
-  const { finding, stop, isWhole, isSampled, requirements } = outcome;
+  const { finding, stop, isComplete, isSampled, requirements } = outcome;
   const evidence = {
     basis: isSampled ? 'sampled' : 'exhaustive',
     exercised: exercisedBy(outcome),
   } as const;
   const states = statesOf(outcome);
   if (finding !== undefined) {
-    const extent = isWhole ? ` The model has ${states}.` : ` Until then, ${states} had been reached.`;
+    const extent = isComplete ? ` The model has ${states}.` : ` Until then, ${states} had been reached.`;
     const summary = `${sentence(findingText(finding))}${specification.checked.behavior === undefined ? '' : extent}`;
     return (finding.kind === 'error' ? unknown : violated)({ ...evidence, summary });
   }
@@ -36,27 +36,32 @@ export function verdictOf(specification: Specification, outcome: CheckOutcome, r
     return unknown({ ...evidence, summary });
   }
   const summary = `${holdsText(specification, outcome)}${idleNote(outcome)}`;
-  return holdsIfExercised({ ...evidence, summary, requires: [...requirements, somethingAsked(outcome, request)] });
+  return holdsIfExercised({
+    ...evidence,
+    summary,
+    requires: [...requirements, hasPropertyRequirement(outcome, request)],
+  });
 }
 
 /**
- * A TLC configuration with CHECK_DEADLOCK FALSE and no property is an established way to count states and find evaluation
- * errors (acp/ACP_SB_TLC in tlaplus/Examples), so it keeps the verdict of TLC. As arguments, the same is an oversight.
+ * A TLC configuration with CHECK_DEADLOCK FALSE and no property is an established way to count states and find
+ * evaluation errors (acp/ACP_SB_TLC in tlaplus/Examples), so it gets TLC's verdict. With tool arguments, it is probably
+ * an oversight.
  */
-function somethingAsked({ hasSomethingToCheck }: CheckOutcome, request: SpecificationRequest): Requirement {
+function hasPropertyRequirement({ hasSomethingToCheck }: CheckOutcome, request: SpecificationRequest): Requirement {
   return {
     isMet: hasSomethingToCheck || request.check_deadlock !== false,
     missing: 'No invariant or property was given and deadlock checking is off, so no state was checked',
-    remedy: 'name what must hold, e.g. invariants=["TypeOK"], or -i TypeOK on the command line',
+    remedy: 'add a property to check, e.g. invariants=["TypeOK"], or -i TypeOK on the command line',
   };
 }
 
 export function stopText({ limit, subject, at, largest }: Stop): string {
-  const during = subject === undefined ? '' : ` while evaluating ${shortened(subject)}`;
-  const place =
+  const during = subject === undefined ? '' : ` while evaluating ${truncate(subject)}`;
+  const location =
     at === undefined ? '' : ` (${at.source.name}, line ${positionOf(at).line}, column ${positionOf(at).column})`;
   const growth = largest === undefined ? '' : ` The variable ${largest.name} holds a value of size ${largest.size}.`;
-  return `Undecided: ${limit.reason}${during}${place}.${growth}`;
+  return `Undecided: ${limit.reason}${during}${location}.${growth}`;
 }
 
 function exercisedBy({ counts, properties, assumptions }: CheckOutcome): Exercised {
@@ -86,11 +91,11 @@ function holdsText({ name, checked }: Specification, outcome: CheckOutcome): str
     const absent = checked.checkDeadlock ? 'no deadlock' : 'no failing assertion';
     const rest =
       checked.postcondition === undefined
-        ? 'no property was asked for'
+        ? 'no property was specified'
         : `the postcondition ${checked.postcondition.name} holds`;
     return `${name} has ${states}${within} and ${absent}; ${rest}.${sampling}`;
   }
-  const subject = second === undefined ? `${shortened(only.name)} holds` : `All ${properties.length} properties hold`;
+  const subject = second === undefined ? `${truncate(only.name)} holds` : `All ${properties.length} properties hold`;
   return `${subject} in every ${isSampled ? 'sampled ' : ''}behavior of ${name}${within}: ${states}.${sampling}`;
 }
 
@@ -101,16 +106,16 @@ function idleNote({ counts, neverFired }: CheckOutcome): string {
 }
 
 /** An unfinished search is breadth-first, so it has checked every state up to the last complete level. */
-function boundOf({ checked }: Specification, { counts, isWhole }: CheckOutcome): string {
+function boundOf({ checked }: Specification, { counts, isComplete }: CheckOutcome): string {
   const steps = counts.depth - 1;
-  if (checked.invariants.length === 0 || isWhole || steps < 1) return '';
+  if (checked.invariants.length === 0 || isComplete || steps < 1) return '';
   return `: no behavior of ${steps === 1 ? 'one step' : `up to ${steps} steps`} violates an invariant`;
 }
 
 function findingText({ kind, property, subject, text, at, trace, backTo, isInStep }: Finding): string {
   const taken = Math.max(0, trace.length - 1);
   const steps = taken === 0 ? 'in an initial state' : `after ${taken === 1 ? 'one step' : `${taken} steps`}`;
-  const place = isInStep === true ? `in step ${trace.length}` : steps;
+  const location = isInStep === true ? `in step ${trace.length}` : steps;
   switch (kind) {
     case 'invariant':
       return `The invariant ${property} is violated ${steps}`;
@@ -119,20 +124,20 @@ function findingText({ kind, property, subject, text, at, trace, backTo, isInSte
     case 'initial':
       return `An initial state violates ${property}`;
     case 'deadlock':
-      return `Deadlock: ${steps} no action is possible`;
+      return `Deadlock ${steps}: no action is enabled`;
     case 'assertion':
-      return `An assertion fails ${place}: ${text}`;
+      return `An assertion fails ${location}: ${text}`;
     case 'temporal':
       return backTo === trace.length - 1
         ? `${property} is violated: the behavior can stutter forever ${steps}`
         : `${property} is violated: from step ${backTo} on, the behavior can repeat forever`;
     case 'assumption':
-      return `The assumption ${property ?? (at === undefined ? '' : quoted(at))} is false`;
+      return `The assumption ${property ?? (at === undefined ? '' : quoteSource(at))} is false`;
     case 'postcondition':
       return `The postcondition ${property} is false`;
     case 'error':
       return subject === undefined
-        ? `The specification cannot be evaluated ${place}: ${text}`
+        ? `The specification cannot be evaluated ${location}: ${text}`
         : `${subject} cannot be evaluated: ${text}`;
   }
 }
@@ -150,16 +155,16 @@ export function warningText({ at, message }: Problem): string {
   return `Warning: ${message} (${at.source.name}, line ${positionOf(at).line}).`;
 }
 
-/** Adds a full stop, unless the text ends in one already, as the message of an assertion may. */
+/** Adds a period unless the text already ends a sentence, as an assertion message may. */
 export function sentence(text: string): string {
   return /[.!?]$/.test(text) ? text : `${text}.`;
 }
 
-export function quoted(at: Place): string {
-  return shortened(textAt(at));
+export function quoteSource(at: Span): string {
+  return truncate(textAt(at));
 }
 
-function shortened(text: string): string {
+function truncate(text: string): string {
   const line = text.replace(/\s+/g, ' ');
   return line.length <= QUOTED_MAX ? line : `${line.slice(0, QUOTED_MAX)}…`;
 }

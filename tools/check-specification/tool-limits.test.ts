@@ -8,11 +8,11 @@ import { type SpecificationReport, specificationRequestSchema } from './schema.t
 
 const checkpoints = createMemoryCheckpointStore();
 
-/** The call is interrupted, as by Ctrl-C, when the budget has looked for that `looks` times. */
-function call(request: object, looks = Number.POSITIVE_INFINITY): Promise<SpecificationReport> {
-  let left = looks;
+/** Interrupts the call, as Ctrl-C would, after the budget has polled for an interrupt `polls` times. */
+function call(request: object, polls = Number.POSITIVE_INFINITY): Promise<SpecificationReport> {
+  let remaining = polls;
   const deadline = { nowMs: () => 0, atMs: 1, limitMs: 1 };
-  const budget = createBudget({ steps: 1e9, deadline, isInterrupted: () => --left <= 0 });
+  const budget = createBudget({ steps: 1e9, deadline, isInterrupted: () => --remaining <= 0 });
   const context = { budget, progress: () => {}, elapsedMs: () => 0, files: createTextFiles([]), checkpoints };
   return answerSpecification(specificationRequestSchema.parse(request), context);
 }
@@ -26,13 +26,13 @@ describe('an interrupted call', () => {
   test.each([
     ['the search', 1, true],
     ['the liveness check', 5, false],
-  ])('leaves a checkpoint during %s', async (_, looks, isWaiting) => {
-    const part = await call({ specification: CYCLE, properties: ['[]<>(x = 0)'] }, looks);
-    expect(part).toMatchObject({ verdict: 'unknown', stopped_by: 'interrupted' });
-    expect(part.states?.waiting).toBe(isWaiting ? 1 : 0);
-    const whole = await call({ continue: part.checkpoint });
-    expect(whole).toMatchObject({ verdict: 'holds', states: { distinct: 5000, generated: 5001, depth: 5000 } });
-    expect(whole.summary).not.toContain('again');
+  ])('leaves a checkpoint during %s', async (_, polls, isWaiting) => {
+    const partial = await call({ specification: CYCLE, properties: ['[]<>(x = 0)'] }, polls);
+    expect(partial).toMatchObject({ verdict: 'unknown', stopped_by: 'interrupted' });
+    expect(partial.states?.waiting).toBe(isWaiting ? 1 : 0);
+    const complete = await call({ continue: partial.checkpoint });
+    expect(complete).toMatchObject({ verdict: 'holds', states: { distinct: 5000, generated: 5001, depth: 5000 } });
+    expect(complete.summary).not.toContain('restarted');
   });
 
   test('names the slow expression', async () => {
@@ -91,9 +91,9 @@ describe('a checkpoint of another version', () => {
     ['restarts after an override by a value', { invariants: ['Inv'], constants: { Inv: true } }, undefined, true],
     ['restarts if it uses ENABLED', { invariants: ['ENABLED Next'] }, undefined, true],
     ['restarts if it records other semantics', {}, 0, true],
-  ])('%s', async (_, asked, semantics, restarts) => {
-    const answer = await call({ continue: await rewritten({ specification, ...asked }, semantics) });
-    expect(answer).toMatchObject({ verdict: 'holds', states: { distinct: 5000 } });
-    expect(answer.summary.endsWith('the check started again.')).toBe(restarts);
+  ])('%s', async (_, options, semantics, restarts) => {
+    const result = await call({ continue: await rewritten({ specification, ...options }, semantics) });
+    expect(result).toMatchObject({ verdict: 'holds', states: { distinct: 5000 } });
+    expect(result.summary.endsWith('the check was restarted.')).toBe(restarts);
   });
 });

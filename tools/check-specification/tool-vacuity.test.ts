@@ -4,8 +4,8 @@ import type { SpecificationAnswer } from './schema.ts';
 
 const { answerTo } = askTool<SpecificationAnswer>('check_specification');
 
-function check(lines: string, asked: object = {}): Promise<SpecificationAnswer> {
-  return answerTo({ specification: `EXTENDS Naturals, TLC\nVARIABLE x\n${lines}`, ...asked });
+function check(lines: string, options: object = {}): Promise<SpecificationAnswer> {
+  return answerTo({ specification: `EXTENDS Naturals, TLC\nVARIABLE x\n${lines}`, ...options });
 }
 
 const COUNTER = "Init == x = 0\nNext == x' = x + 1\nSpec == Init /\\ [][Next]_x /\\ WF_x(Next)";
@@ -62,11 +62,11 @@ describe('a vacuous check is unknown', () => {
       { invariants: ['x < 3'] },
       /^Specification has no behavior to check x < 3 in/,
     ],
-  ])('%s', async (_, lines, asked, summary) => {
-    const answer = await check(lines, asked);
-    expect(answer).toMatchObject({ verdict: 'unknown', summary: expect.stringMatching(summary) });
-    expect(answer.properties?.filter(({ status }) => status !== 'unknown')).toEqual([]);
-    expect(answer).not.toHaveProperty('checkpoint');
+  ])('%s', async (_, lines, options, summary) => {
+    const result = await check(lines, options);
+    expect(result).toMatchObject({ verdict: 'unknown', summary: expect.stringMatching(summary) });
+    expect(result.properties?.filter(({ status }) => status !== 'unknown')).toEqual([]);
+    expect(result).not.toHaveProperty('checkpoint');
   });
 });
 
@@ -85,31 +85,31 @@ describe('a check that exercised something holds', () => {
       COUNTER.replace('x + 1', "x + 1 \\/ (x = 2 /\\ x' = 0)"),
       { constraints: ['x < 4'], properties: ['[]<>(x = 2)'] },
     ],
-  ])('%s', async (_, lines, asked) => {
-    expect(await check(lines, asked)).toMatchObject({ verdict: 'holds', basis: 'exhaustive' });
+  ])('%s', async (_, lines, options) => {
+    expect(await check(lines, options)).toMatchObject({ verdict: 'holds', basis: 'exhaustive' });
   });
 
-  test('and says how little, where a configuration asks for nothing', async () => {
-    const answer = await check(CYCLE, { config: 'INIT Init NEXT Next CHECK_DEADLOCK FALSE' });
-    expect(answer).toMatchObject({
+  test('and says that only evaluation errors were checked if the configuration has no property', async () => {
+    const result = await check(CYCLE, { config: 'INIT Init NEXT Next CHECK_DEADLOCK FALSE' });
+    expect(result).toMatchObject({
       verdict: 'holds',
       summary: expect.stringMatching(/^Only the absence of evaluation/),
     });
   });
 
   test('with the basis sampled where a random operator chose the states', async () => {
-    const answer = await check("Init == x = 0\nNext == x' = RandomElement(1..9)", { invariants: ['x < 10'] });
-    expect(answer).toMatchObject({ verdict: 'holds', basis: 'sampled', summary: expect.stringContaining('Random') });
+    const result = await check("Init == x = 0\nNext == x' = RandomElement(1..9)", { invariants: ['x < 10'] });
+    expect(result).toMatchObject({ verdict: 'holds', basis: 'sampled', summary: expect.stringContaining('Random') });
   });
 });
 
 describe('the status of each property', () => {
-  const statuses = async (lines: string, asked: object) =>
-    (await check(lines, asked)).properties?.map(({ status }) => status);
+  const statuses = async (lines: string, options: object) =>
+    (await check(lines, options)).properties?.map(({ status }) => status);
 
-  test('is holds for an invariant beside a vacuous liveness property', async () => {
-    const asked = { constraints: ['x < 4'], invariants: ['x < 9'], properties: ['<>(x = 9)'] };
-    expect(await statuses(COUNTER, asked)).toEqual(['holds', 'unknown']);
+  test('is holds for an invariant alongside a vacuous liveness property', async () => {
+    const options = { constraints: ['x < 4'], invariants: ['x < 9'], properties: ['<>(x = 9)'] };
+    expect(await statuses(COUNTER, options)).toEqual(['holds', 'unknown']);
   });
 
   test('is violated for every violated liveness property', async () => {
@@ -118,8 +118,8 @@ describe('the status of each property', () => {
   });
 
   test('is unknown if only its safety conjunct was checked', async () => {
-    const asked = { invariants: ['x < 2'], properties: ['[](x < 3) /\\ <>(x = 9)'], full_space: true };
-    expect(await statuses(CYCLE, asked)).toEqual(['violated', 'unknown']);
+    const options = { invariants: ['x < 2'], properties: ['[](x < 3) /\\ <>(x = 9)'], full_space: true };
+    expect(await statuses(CYCLE, options)).toEqual(['violated', 'unknown']);
   });
 });
 
@@ -128,8 +128,8 @@ test('only the assumptions that were evaluated count as exercised', async () => 
 });
 
 test('a model that never leaves its initial states holds, and the summary says so', async () => {
-  const asked = { invariants: ['x < 1'], check_deadlock: false };
-  expect(await check("Init == x = 0\nNext == x > 0 /\\ x' = 1", asked)).toMatchObject({
+  const options = { invariants: ['x < 1'], check_deadlock: false };
+  expect(await check("Init == x = 0\nNext == x > 0 /\\ x' = 1", options)).toMatchObject({
     verdict: 'holds',
     summary: expect.stringMatching(/Only initial states were checked: Next never fired\.$/),
   });

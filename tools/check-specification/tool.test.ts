@@ -32,8 +32,8 @@ const { answerTo: check } = askTool('check_specification', { files: createTextFi
 
 describe('check_specification', () => {
   test('checks text with constants and properties as arguments', async () => {
-    const asked = { constants: { Max: 3 }, invariants: ['Bounded'], properties: ['[]<>(x = 0)'] };
-    expect(await check({ specification: COUNTER, ...asked })).toMatchObject({
+    const options = { constants: { Max: 3 }, invariants: ['Bounded'], properties: ['[]<>(x = 0)'] };
+    expect(await check({ specification: COUNTER, ...options })).toMatchObject({
       verdict: 'holds',
       states: { distinct: 4, generated: 5, depth: 4 },
       properties: [
@@ -43,14 +43,14 @@ describe('check_specification', () => {
     });
   });
 
-  test('takes a constant that is set to its own name for a value that equals only itself', async () => {
+  test('treats a constant that is set to its own name as a model value', async () => {
     const specification = 'CONSTANT NULL\nVARIABLE x\nInit == x = NULL\nNext == UNCHANGED x';
     expect(
       await check({ specification, constants: { NULL: 'NULL' }, invariants: ['x = NULL', 'x # "NULL"'] }),
     ).toMatchObject({ verdict: 'holds', states: { distinct: 1 } });
   });
 
-  test('finds configuration and modules beside a file', async () => {
+  test('finds the configuration and modules next to the file', async () => {
     expect(await check({ path: 'Counter.tla' })).toMatchObject({ verdict: 'holds', states: { distinct: 4 } });
     const narrow = await check({ path: 'Wide.tla', config: 'Counter.cfg', invariants: ['Narrow'] });
     expect(narrow).toMatchObject({
@@ -65,15 +65,15 @@ describe('check_specification', () => {
     await expect(check({ path: outside, constants: { Max: 3 } })).rejects.toThrow('file/not_allowed');
   });
 
-  test('says where the text is wrong, and claims nothing', async () => {
-    const answer = await check({ specification: COUNTER.replace('x < Max /\\', 'x < Max &&'), constants: { Max: 3 } });
-    expect(answer).toMatchObject({ verdict: 'unknown', errors: [{ line: 6, column: expect.any(Number) }] });
-    expect(answer).not.toHaveProperty('states');
+  test('locates a syntax error and checks nothing', async () => {
+    const result = await check({ specification: COUNTER.replace('x < Max /\\', 'x < Max &&'), constants: { Max: 3 } });
+    expect(result).toMatchObject({ verdict: 'unknown', errors: [{ line: 6, column: expect.any(Number) }] });
+    expect(result).not.toHaveProperty('states');
   });
 
-  test('an invariant that does not exist is an error, not something that holds', async () => {
-    const answer = await check({ specification: COUNTER, constants: { Max: 3 }, invariants: ['TypeOK'] });
-    expect(answer).toMatchObject({ verdict: 'unknown', errors: [{ message: expect.stringContaining('TypeOK') }] });
+  test('reports an undefined invariant as an error', async () => {
+    const result = await check({ specification: COUNTER, constants: { Max: 3 }, invariants: ['TypeOK'] });
+    expect(result).toMatchObject({ verdict: 'unknown', errors: [{ message: expect.stringContaining('TypeOK') }] });
   });
 
   test.each([
@@ -88,19 +88,19 @@ describe('check_specification', () => {
     expect((await check({ specification, config: `INIT Init NEXT Next ${more}` })).summary).toMatch(summary);
   });
 
-  test('a space without end is unknown, and says what grows', async () => {
-    const endless = { specification: "EXTENDS Naturals\nVARIABLE x\nInit == x = 0\nNext == x' = x + 1" };
-    const answer = await check({ ...endless, max_states: 1000 });
-    expect(answer).toMatchObject({ verdict: 'unknown', stopped_by: '1000 states were reached' });
-    expect(answer).not.toHaveProperty('never_fired');
-    expect(answer.next_steps).toEqual([
-      expect.stringContaining('x has taken the most values'),
-      expect.stringContaining(`{"continue":"${String(answer.checkpoint)}","max_states":10000,`),
+  test('reports an infinite state space as unknown and names the unbounded variable', async () => {
+    const unbounded = { specification: "EXTENDS Naturals\nVARIABLE x\nInit == x = 0\nNext == x' = x + 1" };
+    const result = await check({ ...unbounded, max_states: 1000 });
+    expect(result).toMatchObject({ verdict: 'unknown', stopped_by: 'state limit of 1000 reached' });
+    expect(result).not.toHaveProperty('never_fired');
+    expect(result.next_steps).toEqual([
+      expect.stringContaining('x has the most distinct values'),
+      expect.stringContaining(`{"continue":"${String(result.checkpoint)}","max_states":10000,`),
     ]);
   });
 });
 
-test('a check that ran out of states says up to which step nothing breaks, and what it has not seen', async () => {
+test('a check that hits the state limit reports the checked depth and the actions that never fired', async () => {
   const specification = `EXTENDS Naturals
 VARIABLES x, y
 Init == x = 0 /\\ y = 0
@@ -108,15 +108,17 @@ Left == x' = x + 1 /\\ UNCHANGED y
 Right == y' = y + 1 /\\ UNCHANGED x
 Late == x > 500 /\\ UNCHANGED <<x, y>>
 Next == Left \\/ Right \\/ Late`;
-  const ask = { specification, max_states: 200 };
-  const { summary, next_steps } = await check({ ...ask, invariants: ['x + y < 1000'] });
+  const request = { specification, max_states: 200 };
+  const { summary, next_steps } = await check({ ...request, invariants: ['x + y < 1000'] });
   const steps = Number(/no behavior of up to (\d+) steps violates an invariant/.exec(String(summary))?.[1]);
-  expect(next_steps).toContain('Nothing is known of what follows Late: not reached so far.');
-  // Within the same limit, a breach in that step is found.
-  expect(await check({ ...ask, invariants: [`x < ${steps} /\\ y < ${steps}`] })).toMatchObject({ verdict: 'violated' });
+  expect(next_steps).toContain('Late never fired in the states explored so far.');
+  // With the same limit, a violation at that depth is found.
+  expect(await check({ ...request, invariants: [`x < ${steps} /\\ y < ${steps}`] })).toMatchObject({
+    verdict: 'violated',
+  });
 });
 
-describe('a drawing of the counterexample', () => {
+describe('the counterexample diagram', () => {
   const votes = String.raw`EXTENDS Naturals, FiniteSets
 CONSTANT Node
 VARIABLES votes, leaders
@@ -124,10 +126,10 @@ Init == votes = [n \in Node |-> {}] /\ leaders = {}
 Vote(from, to) == votes' = [votes EXCEPT ![to] = @ \union {from}] /\ UNCHANGED leaders
 Lead(n) == Cardinality(votes[n]) > 1 /\ leaders' = leaders \union {n} /\ UNCHANGED votes
 Next == \E n \in Node : Lead(n) \/ \E to \in Node : n # to /\ Vote(n, to)`;
-  const asked = { specification: votes, constants: { Node: '{n1, n2, n3}' }, include: ['diagram', 'timeline_svg'] };
+  const options = { specification: votes, constants: { Node: '{n1, n2, n3}' }, include: ['diagram', 'timeline_svg'] };
 
   test('has a lane for each process that actions name, and arrows between them', async () => {
-    const { diagram, timeline_svg: svg } = await check({ ...asked, invariants: ['leaders = {}'] });
+    const { diagram, timeline_svg: svg } = await check({ ...options, invariants: ['leaders = {}'] });
     expect(String(diagram).split('\n')).toEqual([
       'sequenceDiagram',
       '  participant p1 as n1',
@@ -144,10 +146,10 @@ Next == \E n \in Node : Lead(n) \/ \E to \in Node : n # to /\ Vote(n, to)`;
     expect(markupFaults(String(svg))).toEqual([]);
   });
 
-  test('is not there where nothing broke', async () => {
-    const answer = await check({ ...asked, invariants: ['leaders \\subseteq Node'] });
-    expect(answer).toMatchObject({ verdict: 'holds' });
-    expect(answer).not.toHaveProperty('diagram');
+  test('is omitted if there is no violation', async () => {
+    const result = await check({ ...options, invariants: ['leaders \\subseteq Node'] });
+    expect(result).toMatchObject({ verdict: 'holds' });
+    expect(result).not.toHaveProperty('diagram');
   });
 });
 
@@ -158,47 +160,47 @@ describe('a check that reaches a limit', () => {
     .replace("x' = 0", "x' = 0 /\\ UNCHANGED y")
     .replaceAll('[Next]_x', '[Next]_<<x, y>>')
     .replace('WF_x', 'WF_<<x, y>>');
-  const asked = { specification: WIDE, constants: { Max: 60 }, invariants: ['Bounded'] };
+  const options = { specification: WIDE, constants: { Max: 60 }, invariants: ['Bounded'] };
 
-  /** A clock that goes on whenever it is looked at, so that every run ends at the same place. */
+  /** A clock that advances on every read, so that runs are deterministic. */
   const caller = (checkpoints = createMemoryCheckpointStore()) => {
     let now = 0;
     const services = { files: createTextFiles([folder]), checkpoints, nowMs: () => ++now };
     return askTool<SpecificationAnswer>('check_specification', services);
   };
 
-  test('goes on in later calls to what one call gives', async () => {
+  test('resumes in later calls and reaches the same result as a single call', async () => {
     const { answerTo } = caller();
-    const whole = await answerTo(asked);
-    let part = await answerTo({ ...asked, time_limit_ms: 10 });
+    const complete = await answerTo(options);
+    let partial = await answerTo({ ...options, time_limit_ms: 10 });
     let calls = 1;
-    for (; part.verdict === 'unknown'; calls++) {
-      expect(part.stopped_by).toBe('time limit of 10 ms reached');
-      part = await answerTo({ continue: part.checkpoint, time_limit_ms: 10 });
+    for (; partial.verdict === 'unknown'; calls++) {
+      expect(partial.stopped_by).toBe('time limit of 10 ms reached');
+      partial = await answerTo({ continue: partial.checkpoint, time_limit_ms: 10 });
     }
     expect(calls).toBeGreaterThan(2);
-    const { verdict, states, properties } = whole;
-    expect(part).toMatchObject({ verdict, states, properties });
+    const { verdict, states, properties } = complete;
+    expect(partial).toMatchObject({ verdict, states, properties });
     expect(states).toMatchObject({ distinct: 61 * 61 });
   });
 
-  test('starts again, and says so, where the text or an argument has changed', async () => {
+  test('restarts with a note if the source or an argument has changed', async () => {
     const { answerTo } = caller();
     writeFileSync(join(folder, 'Long.tla'), WIDE.replace('Counter', 'Long'));
-    const before = await answerTo({ ...asked, specification: undefined, path: 'Long.tla', max_states: 500 });
+    const before = await answerTo({ ...options, specification: undefined, path: 'Long.tla', max_states: 500 });
     const again = await answerTo({ continue: before.checkpoint });
     expect(again).toMatchObject({ verdict: 'holds', states: { distinct: 61 * 61 } });
-    expect(again.next_steps.join()).not.toContain('started again');
+    expect(again.next_steps.join()).not.toContain('was restarted');
     const narrower = await answerTo({ continue: before.checkpoint, constants: { Max: 9 } });
     expect(narrower).toMatchObject({ verdict: 'holds', states: { distinct: 100 } });
-    expect(narrower.next_steps[0]).toBe('arguments have changed since the checkpoint: the check started again.');
+    expect(narrower.next_steps[0]).toBe('arguments have changed since the checkpoint: the check was restarted.');
     writeFileSync(join(folder, 'Long.tla'), WIDE.replace('Counter', 'Long').replace('x <= Max', 'x < Max'));
     const changed = await answerTo({ continue: before.checkpoint });
     expect(changed).toMatchObject({ verdict: 'violated' });
-    expect(changed.next_steps[0]).toBe('Long.tla has changed since the checkpoint: the check started again.');
+    expect(changed.next_steps[0]).toBe('Long.tla has changed since the checkpoint: the check was restarted.');
   });
 
-  test('is refused the checkpoint of another tool', async () => {
+  test('rejects the checkpoint of another tool', async () => {
     const checkpoints = createMemoryCheckpointStore();
     const other = await askTool<ModelCheckReport>('check_model', { checkpoints }).answerTo({
       model: 'two_phase_commit',

@@ -1,7 +1,7 @@
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
 import { briefCounterexample } from './brief.ts';
 import { answerSpecification } from './handler.ts';
-import { specificationAnswerSchema, specificationRequestSchema } from './schema.ts';
+import { specificationRequestSchema, specificationResultSchema } from './schema.ts';
 
 const COUNTER = [
   '---- MODULE Counter ----',
@@ -18,12 +18,12 @@ const COUNTER = [
 
 export const checkSpecification = defineTool({
   name: 'check_specification',
-  title: 'Check a specification of your own',
-  description: 'Checks a TLA+ or PlusCal specification in every behaviour, counting as TLC does.',
-  useWhen: 'a design of your own must hold',
+  title: 'Model-check a TLA+ specification',
+  description: 'Model-checks a TLA+ or PlusCal specification for safety and liveness, like TLC.',
+  useWhen: 'verifying your own design',
   notFor: 'known protocols (check_model)',
   input: specificationRequestSchema,
-  output: specificationAnswerSchema,
+  output: specificationResultSchema,
   showsPage: true,
   examples: [
     {
@@ -40,7 +40,7 @@ export const checkSpecification = defineTool({
       input: { specification: COUNTER, constants: { Max: 3 }, invariants: ['x < 3'] },
     },
     {
-      title: 'A mistake in the text',
+      title: 'A syntax error',
       input: { specification: COUNTER.replace('x < Max /\\', 'x < Max &&'), constants: { Max: 3 } },
     },
     { title: 'No specification', input: { invariants: ['TypeOK'] }, fails: 'input/missing' },
@@ -53,7 +53,7 @@ export const checkSpecification = defineTool({
     counterexample,
     errors,
     stopped_by: stoppedBy,
-    ...answer
+    ...result
   }) => ({
     states: states && { distinct: states.distinct, generated: states.generated, depth: states.depth },
     properties,
@@ -62,6 +62,6 @@ export const checkSpecification = defineTool({
     errors,
     stopped_by: stoppedBy,
     references: [],
-    next_steps: answer.next_steps,
+    next_steps: result.next_steps,
   }),
 });
