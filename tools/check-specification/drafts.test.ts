@@ -19,6 +19,10 @@ test.each([
   ['using a string as null', 'f = "none" /\\ g = 0', "g' = 1 /\\ (f = g \\/ f = 0) /\\ f' = f", 'CONSTANT None'],
   ['using a number as null', START, "g' = (0 - 1) /\\ g' \\in [a : {1}] \\union {0 - 1} /\\ f' = f", 'CONSTANT None'],
   ['using [] as an empty sequence', 'f = [] /\\ g = 0', "g' = 1 /\\ f' = f", '"<<>>"'],
+  ['using := as assignment', START, "g' := 1 /\\ f' = f", 'Use a primed variable'],
+  ['using ** as exponentiation', START, "g' = 2 ** g /\\ f' = f", 'Exponentiation is written "^"'],
+  ['using // as division', START, "g' = g // 2 /\\ f' = f", 'Integer division is written'],
+  ['using ++ as concatenation', START, "f' = f ++ f /\\ g' = g", 'Concatenate sequences with'],
   ['calling Max with two arguments', START, "g' = Max(g, 1) /\\ f' = f", 'Define it with 2 arguments'],
   [
     'expecting a disjunction in an action to short-circuit',

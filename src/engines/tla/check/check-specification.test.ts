@@ -142,7 +142,7 @@ describe('a finding', () => {
   });
 
   it('names the values for which it is false', () => {
-    const { finding } = check(readModel('Mailboxes', 'MailboxesBroken'));
+    const { finding } = check(readModel('Mailboxes', 'MailboxesViolated'));
     expect(finding?.property).toBe('NobodyWaits');
     expect(finding?.values).toEqual({ c: 'c1' });
   });

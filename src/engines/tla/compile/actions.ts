@@ -70,14 +70,9 @@ function compile(machine: Machine, expression: Expression, scope: Scope, then: C
       break;
     case 'step': {
       const { changing, action, subscript, at } = expression;
-      const isUnchangedNode: Expression = { kind: 'unary', operator: 'UNCHANGED', operand: subscript, at };
-      if (!changing) return compileAction(machine, { kind: 'or', items: [action, isUnchangedNode], at }, scope, then);
-      return conjunction(
-        machine,
-        [action, { kind: 'unary', operator: '~', operand: isUnchangedNode, at }],
-        scope,
-        then,
-      );
+      const stuttering: Expression = { kind: 'unary', operator: 'UNCHANGED', operand: subscript, at };
+      if (!changing) return compileAction(machine, { kind: 'or', items: [action, stuttering], at }, scope, then);
+      return conjunction(machine, [action, { kind: 'unary', operator: '~', operand: stuttering, at }], scope, then);
     }
     case 'binary':
       return binary(machine, expression, scope, then);
@@ -284,13 +279,13 @@ function unchanged(machine: Machine, operand: Expression, scope: Scope, then: Co
     const position = variable === undefined || open === undefined ? -1 : positionIn(machine, open, variable);
     const innerScope = { ...scope, names, open };
     if (open === undefined || position < 0 || isAssigned(open, position)) {
-      const isUnchangedNode: Expression = {
+      const stuttering: Expression = {
         kind: 'unary',
         operator: 'UNCHANGED',
         operand: expression,
         at: expression.at,
       };
-      tests.push(machine.compileTest(isUnchangedNode, innerScope));
+      tests.push(machine.compileTest(stuttering, innerScope));
       continue;
     }
     if (variable?.kind === 'variable') {

@@ -234,20 +234,11 @@ const OPERATOR_HINTS: ReadonlyMap<string, string> = new Map([
   ['&', '"and" is written "/\\".'],
   ['||', '"or" is written "\\/".'],
   ['|', '"or" is written "\\/".'],
-  [
-    "TLA+ has no assignment outside PlusCal. Use a primed variable, as in x' = x + 1.",
-    "Outside of PlusCal nothing is assigned: the next state is described, as in x' = x + 1.",
-  ],
-  ['Exponentiation is written "^", as in 2^n.', 'A power is written "^", as in 2^n.'],
+  [':=', "TLA+ has no assignment outside PlusCal. Use a primed variable, as in x' = x + 1."],
+  ['**', 'Exponentiation is written "^", as in 2^n.'],
   ['%%', 'The remainder is written "%".'],
-  [
-    'Integer division is written "\\div"; a comment starts with "\\*".',
-    'Whole numbers are divided with "\\div"; a comment starts with "\\*".',
-  ],
-  [
-    'Concatenate sequences with "\\o", and merge functions with "@@".',
-    'Sequences are joined with "\\o", functions with "@@".',
-  ],
+  ['//', 'Integer division is written "\\div"; a comment starts with "\\*".'],
+  ['++', 'Concatenate sequences with "\\o", and merge functions with "@@".'],
   ['--', 'Set difference is written "\\".'],
 ]);
 

@@ -1,4 +1,4 @@
-/** How the variables of an algorithm appear in its translation. */
+/** Translates references to the variables of an algorithm. */
 import { nameNode } from '../syntax/nodes.ts';
 import type { Span } from '../syntax/source.ts';
 import type { Expression } from '../syntax/syntax-tree.ts';

@@ -61,7 +61,9 @@ export function randomAction(context: ActionContext, open: readonly string[]): A
       };
     },
     () => {
-      const [condition, yes, no] = [predicate(), action(), action()];
+      const condition = predicate();
+      const yes = action();
+      const no = action();
       const text = pick(rng, [
         `(IF ${condition.text} THEN ${yes.text} ELSE ${no.text})`,
         `(CASE ${condition.text} -> ${yes.text} [] OTHER -> ${no.text})`,
@@ -70,7 +72,8 @@ export function randomAction(context: ActionContext, open: readonly string[]): A
     },
     () => {
       const [name, bound] = bind(context, 'int');
-      const [value, body] = [randomTerm({ ...context, depth: 1 }, 'int'), action(bound)];
+      const value = randomTerm({ ...context, depth: 1 }, 'int');
+      const body = action(bound);
       const text = pick(rng, [
         `(LET ${name} == ${value.text} IN ${body.text})`,
         `(LET Do${name}(${name}) == ${body.text} IN Do${name}(${value.text}))`,

@@ -157,7 +157,9 @@ function structures(context: Context, type: Type): Production[] {
   };
   return [
     () => {
-      const [condition, yes, no] = [term('bool'), term(type), term(type)];
+      const condition = term('bool');
+      const yes = term(type);
+      const no = term(type);
       const text = `IF ${condition.text} THEN ${yes.text} ELSE ${no.text}`;
       return delegating(text, (at) => [condition.value(at) ? yes : no, at]);
     },
@@ -259,7 +261,8 @@ function connectives(context: Context): Production[] {
     rule('~$0', ['bool'], (a: boolean) => !a),
     rule('$0 <=> $1', ['bool', 'bool'], (a: boolean, b: boolean) => a === b),
     () => {
-      const [a, b] = [randomTerm(context, 'bool'), randomTerm(context, 'bool')];
+      const a = randomTerm(context, 'bool');
+      const b = randomTerm(context, 'bool');
       return delegating(`${a.text} => ${b.text}`, (at) => [a.value(at) ? b : { text: '', value: () => true }, at]);
     },
   ];
@@ -310,7 +313,8 @@ function arithmetic(context: Context): Production[] {
     rule('Sum($0)', ['set of int'], (a: Value) => sum(elementsOf(a) as number[])),
     () => {
       const [name, inner] = bind(context, 'int');
-      const [body, argument] = [leaf(inner, 'int'), leaf(context, 'int')];
+      const body = leaf(inner, 'int');
+      const argument = leaf(context, 'int');
       const step = (at: Environment, value: Value): Value => (body.value({ ...at, [name]: value }) as number) + 1;
       return {
         text: `Twice(LAMBDA ${name} : ${body.text} + 1, ${argument.text})`,
@@ -320,7 +324,8 @@ function arithmetic(context: Context): Production[] {
     () => {
       // A recursive function that adds up a term for 1 .. n.
       const [name, inner] = bind(context, 'int');
-      const [body, count] = [randomTerm(inner, 'int'), leaf(context, 'int')];
+      const body = randomTerm(inner, 'int');
+      const count = leaf(context, 'int');
       const f = `F${name}`;
       const definition = `${f}[${name} \\in Nat] == IF ${name} = 0 THEN 0 ELSE ${body.text} + ${f}[${name} - 1]`;
       return {
@@ -341,7 +346,8 @@ function selections(context: Context): Production[] {
     rule('$0.a', ['record'], (a: Value) => apply(a, 'a') as Value),
     () => {
       const [name, inner] = bind(context, 'int');
-      const [set, test] = [randomTerm(context, 'set of int'), randomTerm(inner, 'bool')];
+      const set = randomTerm(context, 'set of int');
+      const test = randomTerm(inner, 'bool');
       const rest = `${name} \\in ${set.text} : ${test.text}`;
       return {
         text: `(IF \\E ${rest} THEN CHOOSE ${rest} ELSE 0)`,
@@ -373,7 +379,8 @@ function sequences(context: Context): Production[] {
     ),
     () => {
       const [name, inner] = bind(context, 'int');
-      const [sequence, test] = [randomTerm(context, 'sequence'), randomTerm(inner, 'bool')];
+      const sequence = randomTerm(context, 'sequence');
+      const test = randomTerm(inner, 'bool');
       return {
         text: `SelectSeq(${sequence.text}, LAMBDA ${name} : ${test.text})`,
         value: (at) => sequenceOf(itemsOf(sequence.value(at)).filter((each) => test.value({ ...at, [name]: each }))),
@@ -386,7 +393,8 @@ function functions(context: Context): Record<'function' | 'record' | 'pair', Pro
   const rule = rules(context);
   const constructor = (): Term => {
     const [name, inner] = bind(context, 'int');
-    const [domain, body] = [randomTerm(context, 'set of int'), randomTerm(inner, 'int')];
+    const domain = randomTerm(context, 'set of int');
+    const body = randomTerm(inner, 'int');
     return {
       text: `[${name} \\in ${domain.text} |-> ${body.text}]`,
       value: (at) => functionOf(elementsOf(domain.value(at)), (key) => body.value({ ...at, [name]: key })),
@@ -448,7 +456,8 @@ function sets(context: Context, element: ElementType): Production[] {
     mapped('UNION ', set, (parts) => union(...parts)),
     () => {
       const [name, inner] = bind(context, element);
-      const [from, test] = [randomTerm(context, set), randomTerm(inner, 'bool')];
+      const from = randomTerm(context, set);
+      const test = randomTerm(inner, 'bool');
       return {
         text: `{${name} \\in ${from.text} : ${test.text}}`,
         value: (at) => setOf(elementsOf(from.value(at)).filter((each) => test.value({ ...at, [name]: each }))),

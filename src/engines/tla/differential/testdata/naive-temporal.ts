@@ -41,7 +41,9 @@ export function randomGraph(rng: Prng): Graph {
     name,
     edges: randomList(rng, 1, 4, () => [pick(rng, STATES), pick(rng, STATES)] as const),
   });
-  const [a, b, c] = [action('A'), action('B'), action('C')];
+  const a = action('A');
+  const b = action('B');
+  const c = action('C');
   // Starting where A is enabled avoids most one-state graphs.
   const initial = [...new Set(randomList(rng, 1, 2, () => pick(rng, a.edges)[0]))];
   return { initial, actions: [a, b, c], foreign: action('D') };
