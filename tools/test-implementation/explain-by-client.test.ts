@@ -1,15 +1,15 @@
 /** A violation may be blamed on the client only for a write that could have lost its connection to a fault. */
 import { expect, test } from 'vitest';
-import type { TrialOperation } from '../../src/engines/harness/clients.ts';
-import { fault, operations, recordedTrial } from '../../src/engines/harness/testdata/recorded-trial.ts';
+import type { ClientOperation } from '../../src/engines/harness/clients.ts';
+import { fault, operations, recordedRun } from '../../src/engines/harness/testdata/recorded-run.ts';
 import { explainByClient } from './explain-by-client.ts';
 
 /** The fault lasts from 1 s to 4 s. The history holds if the operation with the input -1 may have happened late. */
-function explanationOf(fields: Partial<TrialOperation>) {
+function explanationOf(fields: Partial<ClientOperation>) {
   const all = [...operations(5, 990), ...operations(1, 0, { input: -1, outcome: 'failed', ...fields })];
-  const judge = (some: readonly TrialOperation[]) =>
-    some.some(({ input, outcome }) => input === -1 && outcome === 'open') ? 'holds' : 'violated';
-  return explainByClient(recordedTrial({ operations: all, faults: [fault('kill')] }), 'denies-writes', judge);
+  const check = (subset: readonly ClientOperation[]) =>
+    subset.some(({ input, outcome }) => input === -1 && outcome === 'open') ? 'holds' : 'violated';
+  return explainByClient(recordedRun({ operations: all, faults: [fault('kill')] }), 'denies-writes', check);
 }
 
 test.each([
@@ -26,12 +26,12 @@ test.each([
 
 test.each([
   [{ f: 'read' }, undefined],
-  [{ f: 'cas' }, 'cas 1=-1 by c1 took effect, although it says "failed"'],
+  [{ f: 'cas' }, 'cas 1=-1 by c1 took effect, although it was reported as failed'],
   [{ outcome: 'ok' }, 'write 1=-1 by c1 took effect twice'],
-  // A compare-and-set that is sent again fails the second time.
+  // A retried compare-and-set fails the second time.
   [{ f: 'cas', outcome: 'ok' }, undefined],
 ] as const)('only the operation that is needed is named: %j', (fields, ending) => {
   const finding = explanationOf({ startMs: 900, endMs: 1_100, ...fields });
-  expect(finding?.text.split('The answers hold if ')[1]).toBe(ending);
+  expect(finding?.text.split('The history is valid if ')[1]).toBe(ending);
   expect(finding?.others ?? 0).toBe(0);
 });

@@ -1,20 +1,18 @@
-/**
- * Small nodes of our own, in simulated time: the right ones break nothing, and each planted mistake is caught.
- */
+/** Runs small test programs in simulated time: correct programs pass, and each seeded bug is caught. */
 import { describe, expect, test } from 'vitest';
-import { MISTAKES as GOSSIP_MISTAKES } from '../../src/engines/harness/testdata/gossip.mjs';
-import { MISTAKES as RAFT_MISTAKES } from '../../src/engines/harness/testdata/raft.mjs';
+import { SEEDED_BUGS as GOSSIP_BUGS } from '../../src/engines/harness/testdata/gossip.mjs';
+import { SEEDED_BUGS as RAFT_BUGS } from '../../src/engines/harness/testdata/raft.mjs';
 import type { NodeProgram } from '../../src/engines/harness/testdata/simulated-programs.ts';
 import { trialRequestSchema } from './schema.ts';
 import { trySimulated } from './testdata/try-simulated.ts';
 
-/** A node from its answers to clients: `answer` returns a body, or nothing. */
+/** Builds a node from a function that returns the response body for a client request, or nothing. */
 const simple =
-  (answer: (body: { type: string; [field: string]: unknown }) => object | undefined): NodeProgram =>
+  (reply: (body: { type: string; [field: string]: unknown }) => object | undefined): NodeProgram =>
   ({ send }) =>
   (from, body: { type: string; msg_id?: number }) => {
-    const said = answer(body);
-    if (said !== undefined) send(from, { ...said, in_reply_to: body.msg_id });
+    const response = reply(body);
+    if (response !== undefined) send(from, { ...response, in_reply_to: body.msg_id });
   };
 
 const kindsOf = ({ findings }: { findings: readonly { kind: string }[] }) => findings.map(({ kind }) => kind);
@@ -24,11 +22,11 @@ describe('Raft', () => {
     [1, ['cut', 'kill', 'one-way', 'loss']],
     [2, ['pause', 'delay', 'succession']],
     [3, ['bridge', 'kill', 'duplicate', 'cut']],
-  ])('a right one breaks nothing, seed %i, %j', async (seed, faults) => {
-    const answer = await trySimulated({ program: ['raft'], seed, faults, seconds: 15, rate: 100 });
-    expect(answer).toMatchObject({ verdict: 'holds', history: 'holds', findings: [] });
-    expect(answer.faults.length).toBeGreaterThan(1);
-    expect(answer.statistics.ok).toBeGreaterThan(300);
+  ])('a correct node passes, seed %i, %j', async (seed, faults) => {
+    const result = await trySimulated({ program: ['raft'], seed, faults, seconds: 15, rate: 100 });
+    expect(result).toMatchObject({ verdict: 'holds', history: 'holds', findings: [] });
+    expect(result.faults.length).toBeGreaterThan(1);
+    expect(result.statistics.ok).toBeGreaterThan(300);
   });
 
   test.each([
@@ -39,32 +37,32 @@ describe('Raft', () => {
     ['older-term', 'history-violated', ['succession']],
     ['any-log', 'history-violated', ['succession']],
     ['forgotten-vote', 'history-violated', ['kill']],
-  ])('one with the mistake %s is caught: %s', async (mistake, kind, faults) => {
-    expect(RAFT_MISTAKES).toHaveProperty(mistake);
-    const answer = await trySimulated({ program: ['raft', mistake], faults, seconds: 15 });
-    expect(answer.verdict).toBe('violated');
-    expect(kindsOf(answer)).toContain(kind);
+  ])('a node with the seeded bug %s is caught: %s', async (bug, kind, faults) => {
+    expect(RAFT_BUGS).toHaveProperty(bug);
+    const result = await trySimulated({ program: ['raft', bug], faults, seconds: 15 });
+    expect(result.verdict).toBe('violated');
+    expect(kindsOf(result)).toContain(kind);
   });
 
-  test.each([1, 2, 3])('a right one whose own clock does not run faster is not blamed, seed %i', async (seed) => {
+  test.each([1, 2, 3])('a correct node whose own clock is not sped up is not blamed, seed %i', async (seed) => {
     const { verdict, faults } = await trySimulated({ program: ['raft'], clock_speed: 4, seed });
     expect(verdict).not.toBe('violated');
     expect(faults.length).toBeGreaterThan(0);
   });
 
-  test('a broken history ends a run, unless somebody asked for its duration', async () => {
+  test('a violation ends the run early unless a duration was requested', async () => {
     const input = { program: ['raft', 'local-reads'], seed: 1 };
     const short = await trySimulated(input);
-    const whole = await trySimulated({ ...input, seconds: 7 });
-    for (const answer of [short, whole]) {
-      expect(kindsOf(answer)).toContain('history-violated');
-      expect(answer.summary).toMatch(/^Not linearizable: .* Also: a read can be stale: n\d answered it when /);
-      expect(answer.summary).not.toContain('Read: ');
+    const full = await trySimulated({ ...input, seconds: 7 });
+    for (const result of [short, full]) {
+      expect(kindsOf(result)).toContain('history-violated');
+      expect(result.summary).toMatch(/^Not linearizable: .* Also: a read can be stale: n\d answered it when /);
+      expect(result.summary).not.toContain('Read: ');
     }
-    expect(short.statistics.ok).toBeLessThan(0.8 * whole.statistics.ok);
+    expect(short.statistics.ok).toBeLessThan(0.8 * full.statistics.ok);
   });
 
-  test('the same faults can be repeated from the answer', async () => {
+  test('the faults can be replayed from the result', async () => {
     const program = ['raft', 'small-quorum'];
     const first = await trySimulated({ program });
     const again = await trySimulated({ program, replay: first.replay });
@@ -73,28 +71,28 @@ describe('Raft', () => {
   });
 });
 
-describe('members that answer reads by themselves', () => {
-  /** The first node decides, and tells the others, who answer reads from what they have heard. */
+describe('replicas that serve reads locally', () => {
+  /** The first node is the primary and replicates asynchronously. The others serve reads from their local state. */
   const lagging: NodeProgram = ({ id, ids, send }) => {
     const [primary = ''] = ids;
     const values = new Map<number, number>();
     type Request = { type: string; key: number; value: number; from: number; to: number; msg_id: number };
-    return (from, { type, key, value, from: old, to, msg_id: asked }: Request) => {
-      const answer = (body: object): void => send(from, { ...body, in_reply_to: asked });
-      if (type === 'copy') values.set(key, value);
-      else if (type === 'read') answer({ type: 'read_ok', value: values.get(key) ?? null });
-      else if (id !== primary) answer({ type: 'error', code: 11, text: 'ask the first node' });
-      else if (type === 'cas' && values.get(key) !== old) answer({ type: 'error', code: 22, text: 'another value' });
+    return (from, { type, key, value, from: old, to, msg_id: requestId }: Request) => {
+      const reply = (body: object): void => send(from, { ...body, in_reply_to: requestId });
+      if (type === 'replicate') values.set(key, value);
+      else if (type === 'read') reply({ type: 'read_ok', value: values.get(key) ?? null });
+      else if (id !== primary) reply({ type: 'error', code: 11, text: 'not the primary' });
+      else if (type === 'cas' && values.get(key) !== old) reply({ type: 'error', code: 22, text: 'another value' });
       else {
         values.set(key, type === 'cas' ? to : value);
-        answer({ type: `${type}_ok` });
-        for (const other of ids) if (other !== id) send(other, { type: 'copy', key, value: values.get(key) });
+        reply({ type: `${type}_ok` });
+        for (const other of ids) if (other !== id) send(other, { type: 'replicate', key, value: values.get(key) });
       }
     };
   };
 
   test.each([1, 2, 3, 4, 5])(
-    'are caught by their answers alone, without faults and with few clients: seed %i',
+    'are caught from the history alone, without faults and with few clients: seed %i',
     async (seed) => {
       const input = { seed, nodes: 3, rate: 20, latency_ms: 5, faults: [], seconds: 4, majority_for: 'none' };
       expect(kindsOf(await trySimulated(input, { lagging }))).toEqual(['history-violated']);
@@ -109,124 +107,124 @@ describe('gossip', () => {
     expect(await trySimulated({ ...input, program: ['gossip'] })).toMatchObject({ verdict: 'holds', findings: [] });
   });
 
-  test('without retries, messages are lost, and one cut link is enough', async () => {
-    expect(GOSSIP_MISTAKES).toHaveProperty('no-retry');
-    const answer = await trySimulated({ ...input, program: ['gossip', 'no-retry'], shrink: true });
-    expect(kindsOf(answer)).toContain('lost');
-    expect(answer.replay.faults).toHaveLength(1);
-    expect(answer.replay.faults[0]?.links).toHaveLength(2);
-    expect(answer.summary).toMatch(/does not show \d+ of \d+ acknowledged/);
+  test('without retries, messages are lost, and one blocked link is enough', async () => {
+    expect(GOSSIP_BUGS).toHaveProperty('no-retry');
+    const result = await trySimulated({ ...input, program: ['gossip', 'no-retry'], shrink: true });
+    expect(kindsOf(result)).toContain('lost');
+    expect(result.replay.faults).toHaveLength(1);
+    expect(result.replay.faults[0]?.links).toHaveLength(2);
+    expect(result.summary).toMatch(/is missing \d+ of \d+ acknowledged/);
   });
 });
 
-describe('single answers', () => {
+describe('echo and unique ids', () => {
   let next = 0;
   const ids = simple(({ type }) => (type === 'generate' ? { type: 'generate_ok', id: next++ } : undefined));
   const sameIds = simple(({ type }) => (type === 'generate' ? { type: 'generate_ok', id: next++ % 100 } : undefined));
   const echo = simple(({ echo: text }) => ({ type: 'echo_ok', echo: text }));
-  const shout = simple(({ echo: text }) => ({ type: 'echo_ok', echo: String(text).toUpperCase() }));
+  const uppercase = simple(({ echo: text }) => ({ type: 'echo_ok', echo: String(text).toUpperCase() }));
   const wrongType = simple(() => ({ type: 'ok' }));
 
   test.each([
     ['unique-ids', 'holds', undefined, { ids }],
     ['unique-ids', 'violated', 'duplicate-id', { sameIds }],
     ['echo', 'holds', undefined, { echo }],
-    ['echo', 'violated', 'wrong-answer', { shout }],
+    ['echo', 'violated', 'wrong-answer', { uppercase }],
   ])('%s: %s', async (workload, verdict, kind, programs) => {
-    const answer = await trySimulated({ workload, seconds: 3 }, programs);
-    expect(answer.verdict).toBe(verdict);
-    expect(kindsOf(answer)).toEqual(kind === undefined ? [] : [kind]);
+    const result = await trySimulated({ workload, seconds: 3 }, programs);
+    expect(result.verdict).toBe(verdict);
+    expect(kindsOf(result)).toEqual(kind === undefined ? [] : [kind]);
   });
 
-  test('a node that leaves lines in its buffer until more come is told so', async () => {
+  test('reports a node that leaves input in its buffer until more arrives', async () => {
     const buffering: NodeProgram = ({ send }) => {
       let waiting: (() => void) | undefined;
-      return (from, { echo: text, msg_id: asked }: { echo: string; msg_id: number }) => {
+      return (from, { echo: text, msg_id: requestId }: { echo: string; msg_id: number }) => {
         waiting?.();
-        waiting = () => send(from, { type: 'echo_ok', echo: text, in_reply_to: asked });
+        waiting = () => send(from, { type: 'echo_ok', echo: text, in_reply_to: requestId });
       };
     };
-    const answer = await trySimulated({ workload: 'echo', seconds: 5, rate: 10, clients: 10 }, { buffering });
-    expect(kindsOf(answer)).toContain('answers-late');
+    const result = await trySimulated({ workload: 'echo', seconds: 5, rate: 10, clients: 10 }, { buffering });
+    expect(kindsOf(result)).toContain('answers-late');
   });
 
-  test('answers of another type are no success', async () => {
-    const answer = await trySimulated({ workload: 'echo', seconds: 1 }, { wrongType });
-    expect(answer).toMatchObject({ verdict: 'violated', history: 'violated', statistics: { ok: 0 } });
-    expect(kindsOf(answer)).toEqual(['wrong-answer']);
+  test('responses of the wrong type do not count as successes', async () => {
+    const result = await trySimulated({ workload: 'echo', seconds: 1 }, { wrongType });
+    expect(result).toMatchObject({ verdict: 'violated', history: 'violated', statistics: { ok: 0 } });
+    expect(kindsOf(result)).toEqual(['wrong-answer']);
   });
 
-  test('a program that refuses everything is not judged', async () => {
-    const refusing = simple(() => ({ type: 'error', code: 11, text: 'busy' }));
-    const answer = await trySimulated({ seconds: 1 }, { refusing });
-    expect(answer.verdict).toBe('unknown');
-    expect(answer.summary).toMatch(/^Nothing was checked, because no request succeeded \(\d+ × "error 11: busy"\)/);
+  test('a program that rejects every request gets no verdict', async () => {
+    const rejecting = simple(() => ({ type: 'error', code: 11, text: 'busy' }));
+    const result = await trySimulated({ seconds: 1 }, { rejecting });
+    expect(result.verdict).toBe('unknown');
+    expect(result.summary).toMatch(/^Nothing was checked, because no request succeeded \(\d+ × "error 11: busy"\)/);
   });
 });
 
-describe('what was not read is no success', () => {
-  test('a node that answers no last read is a finding', async () => {
+describe('missing evidence is not a pass', () => {
+  test('a node that does not respond to the final read is a finding', async () => {
     let reads = 0;
-    const tired = simple(({ type, message }) => {
+    const unresponsive = simple(({ type, message }) => {
       if (type === 'read') reads += 1;
       if (type === 'read' && reads > 50) return undefined;
       return { type: `${type}_ok`, ...(type === 'read' && { messages: [message].flatMap(() => []) }) };
     });
-    const answer = await trySimulated({ workload: 'broadcast', nodes: 1, seconds: 2, faults: [] }, { tired });
-    expect(answer.verdict).toBe('violated');
-    expect(answer.findings.map(({ text }) => text).join()).toContain('did not answer the last read');
+    const result = await trySimulated({ workload: 'broadcast', nodes: 1, seconds: 2, faults: [] }, { unresponsive });
+    expect(result.verdict).toBe('violated');
+    expect(result.findings.map(({ text }) => text).join()).toContain('did not respond to the final read');
   });
 
-  test('of several runs, one that could not be judged is reported before those that hold', async () => {
+  test('a run without a verdict is reported in preference to runs that hold', async () => {
     let started = 0;
-    const moody: NodeProgram = ({ send }) => {
+    const sometimesBusy: NodeProgram = ({ send }) => {
       const isBusy = ++started === 2;
-      return (from, { echo: text, msg_id: asked }: { echo: string; msg_id: number }) => {
-        const answer = isBusy ? { type: 'error', code: 11, text: 'busy' } : { type: 'echo_ok', echo: text };
-        send(from, { ...answer, in_reply_to: asked });
+      return (from, { echo: text, msg_id: requestId }: { echo: string; msg_id: number }) => {
+        const reply = isBusy ? { type: 'error', code: 11, text: 'busy' } : { type: 'echo_ok', echo: text };
+        send(from, { ...reply, in_reply_to: requestId });
       };
     };
-    const answer = await trySimulated({ workload: 'echo', nodes: 1, seconds: 1, runs: 3 }, { moody });
-    expect(answer).toMatchObject({ verdict: 'unknown', repeats: { failed: 0, runs: 3 } });
+    const result = await trySimulated({ workload: 'echo', nodes: 1, seconds: 1, runs: 3 }, { sometimesBusy });
+    expect(result).toMatchObject({ verdict: 'unknown', repeats: { failed: 0, runs: 3 } });
   });
 
-  test('a value before any write is made up, for the nodes began empty', async () => {
+  test('reading a value that was never written is a violation, because the nodes start empty', async () => {
     const values = new Map<unknown, unknown>();
-    const inventive = simple(({ type, key, value }) => {
+    const fabricating = simple(({ type, key, value }) => {
       if (type === 'cas') return { type: 'error', code: 22 };
       if (type === 'write') values.set(key, value);
       return { type: `${type}_ok`, ...(type === 'read' && { value: values.get(key) ?? 4_711 }) };
     });
-    const answer = await trySimulated({ nodes: 1, seconds: 1, faults: [] }, { inventive });
-    expect(answer).toMatchObject({
+    const result = await trySimulated({ nodes: 1, seconds: 1, faults: [] }, { fabricating });
+    expect(result).toMatchObject({
       verdict: 'violated',
       summary: expect.stringContaining('read 4711'),
     });
   });
 
-  test('a consistency model that the workload does not promise is refused, and so is a wrong name', async () => {
+  test('rejects a consistency model for a workload without one, and an unknown model', async () => {
     await expect(trySimulated({ workload: 'broadcast', consistency: 'causal' })).rejects.toThrow('input/conflict');
     expect(trialRequestSchema.safeParse({ program: ['x'], consistency: 'serialisable' }).success).toBe(false);
   });
 });
 
 describe('counters and transactions', () => {
-  test('a counter that each node keeps for itself shows the wrong sum', async () => {
+  test('an unreplicated counter has the wrong sum', async () => {
     const alone: NodeProgram = ({ send }) => {
       let sum = 0;
-      return (from, { type, delta, msg_id: asked }: { type: string; delta: number; msg_id: number }) => {
+      return (from, { type, delta, msg_id: requestId }: { type: string; delta: number; msg_id: number }) => {
         if (type === 'add') sum += delta;
-        send(from, { type: `${type}_ok`, ...(type === 'read' && { value: sum }), in_reply_to: asked });
+        send(from, { type: `${type}_ok`, ...(type === 'read' && { value: sum }), in_reply_to: requestId });
       };
     };
-    const answer = await trySimulated({ workload: 'g-counter', seconds: 1 }, { alone });
-    expect(kindsOf(answer)).toContain('wrong-sum');
+    const result = await trySimulated({ workload: 'g-counter', seconds: 1 }, { alone });
+    expect(kindsOf(result)).toContain('wrong-sum');
     expect(await trySimulated({ workload: 'g-counter', seconds: 1, nodes: 1 }, { alone })).toMatchObject({
       verdict: 'holds',
     });
   });
 
-  test('a store whose reads are always empty contradicts no weak model, and is caught all the same', async () => {
+  test('catches a store whose reads are always empty, although weak models allow that', async () => {
     type Micro = readonly [string, number, unknown];
     const forgetful = simple(({ txn }) => ({
       type: 'txn_ok',

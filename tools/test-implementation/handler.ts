@@ -1,56 +1,56 @@
 /**
- * Answers `test_implementation`: tries the program as often as asked, judges each trial, and reports the worst: the first
- * that broke a promise, or else the first that could not be judged.
+ * Handles `test_implementation`: runs the requested number of tests, checks each run and reports the worst one, which
+ * is the first violation or else the first run without a verdict.
  */
 
-import { withFasterClock } from '../../src/engines/harness/faster-clock.ts';
-import type { TrialPlan } from '../../src/engines/harness/test-plan.ts';
-import { runTrial } from '../../src/engines/harness/trial.ts';
+import { withFasterClock } from '../../src/engines/harness/clock-speed.ts';
+import { runTest } from '../../src/engines/harness/runner.ts';
+import type { TestPlan } from '../../src/engines/harness/test-plan.ts';
 import { type Budget, createBudget } from '../../src/kernel/budget.ts';
 import { plural } from '../../src/kernel/format.ts';
 import type { Programs } from '../../src/kernel/programs.ts';
 import { type Verdict, withNotes } from '../../src/kernel/verdict.ts';
 import type { HistoryContext } from '../check-history/history-case.ts';
-import { drawTrial } from './draw-trial.ts';
+import { violationDetector } from './check-recorded-history.ts';
+import { type CheckedRun, checkRun } from './check-run.ts';
 import { argumentNotes } from './ignored-arguments.ts';
-import { breachDetector } from './judge-recorded.ts';
-import { type JudgedTrial, judgeTrial } from './judge-trial.ts';
-import { planOf } from './plan-trial.ts';
-import { reportTrials } from './report-trials.ts';
-import type { TrialReport, TrialRequest } from './schema.ts';
+import { planOf } from './plan.ts';
+import { renderRun } from './render-run.ts';
+import { reportRuns } from './report.ts';
+import type { TestRequest, TrialReport } from './schema.ts';
 import { shrinkFaults } from './shrink-faults.ts';
-import { isWorse, verdictOfRun, verdictOfRuns } from './trial-verdict.ts';
+import { isWorse, verdictOfRun, verdictOfRuns } from './verdict.ts';
 
-export interface TrialContext extends HistoryContext {
+export interface TestContext extends HistoryContext {
   readonly programs: Programs;
   readonly signal: AbortSignal;
 }
 
-export async function answerTrials(request: TrialRequest, context: TrialContext): Promise<TrialReport> {
+export async function answerTrials(request: TestRequest, context: TestContext): Promise<TrialReport> {
   const programs = withFasterClock(context.programs, request.clock_speed);
   const plan = planOf(request, programs.nowMs() - programs.calledMs);
-  const judging = { consistency: request.consistency, availability: request.availability };
-  const tryOnce = async (each: TrialPlan, done: number, total: number): Promise<JudgedTrial> => {
-    const record = await runTrial(each, {
+  const checkOptions = { consistency: request.consistency, availability: request.availability };
+  const runOnce = async (each: TestPlan, done: number, total: number): Promise<CheckedRun> => {
+    const record = await runTest(each, {
       ...context,
       programs,
-      // Whoever asks for a duration gets all of it.
-      isBroken: request.seconds === undefined ? breachDetector(each, request.consistency, context) : undefined,
+      // An explicitly requested duration is never cut short.
+      isViolated: request.seconds === undefined ? violationDetector(each, request.consistency, context) : undefined,
       progress: (doneMs, totalMs, message) => {
         const run = total === 1 ? '' : `run ${done + 1} of ${total}, `;
         context.progress(Math.round(done * totalMs + doneMs), total * totalMs, `${run}${message}`);
       },
     });
-    return judgeTrial({ plan: each, record }, judging, { ...context, budget: judgingBudget(context.programs) });
+    return checkRun({ plan: each, record }, checkOptions, { ...context, budget: checkBudget(context.programs) });
   };
   const { runs } = request;
   const verdicts: Verdict[] = [];
-  const run = async (index: number): Promise<{ judged: JudgedTrial; verdict: Verdict }> => {
+  const run = async (index: number): Promise<{ checkedRun: CheckedRun; verdict: Verdict }> => {
     const deadlineMs = deadlineOfRun(programs, runs - index);
-    const judged = await tryOnce({ ...plan, seed: plan.seed + index, deadlineMs }, index, runs);
-    const verdict = verdictOfRun(judged);
+    const checkedRun = await runOnce({ ...plan, seed: plan.seed + index, deadlineMs }, index, runs);
+    const verdict = verdictOfRun(checkedRun);
     verdicts.push(verdict);
-    return { judged, verdict };
+    return { checkedRun, verdict };
   };
   let worst = await run(0);
   while (verdicts.length < runs && !context.signal.aborted) {
@@ -58,15 +58,17 @@ export async function answerTrials(request: TrialRequest, context: TrialContext)
     if (isWorse(next.verdict, worst.verdict)) worst = next;
   }
   const isShrunk = request.shrink && worst.verdict.verdict === 'violated';
-  const reported = isShrunk ? await shrinkFaults(worst.judged, tryOnce, context.signal) : worst.judged;
+  const reported = isShrunk ? await shrinkFaults(worst.checkedRun, runOnce, context.signal) : worst.checkedRun;
   const { length: faults } = reported.record.faults;
-  const ofReported = isShrunk
-    ? withNotes(verdictOfRun(reported), [`${plural(faults, 'fault')} ${faults === 1 ? 'is' : 'are'} enough.`])
+  const reportedVerdict = isShrunk
+    ? withNotes(verdictOfRun(reported), [
+        `${plural(faults, 'fault')} ${faults === 1 ? 'is' : 'are'} enough to reproduce it.`,
+      ])
     : worst.verdict;
-  const verdict = verdictOfRuns(ofReported, { verdicts, isInterrupted: context.signal.aborted });
+  const verdict = verdictOfRuns(reportedVerdict, { verdicts, isInterrupted: context.signal.aborted });
   const repeats = { failed: verdicts.filter((each) => each.verdict === 'violated').length, runs: verdicts.length };
-  const report = reportTrials(withNotes(verdict, argumentNotes(request, reported)), reported, repeats, request);
-  return { ...report, ...drawTrial(report, reported, request.include) };
+  const report = reportRuns(withNotes(verdict, argumentNotes(request, reported)), reported, repeats, request);
+  return { ...report, ...renderRun(report, reported, request.include) };
 }
 
 /** Divides the time until the caller's deadline evenly among the remaining runs. */
@@ -75,11 +77,11 @@ function deadlineOfRun(programs: Programs, runsLeft: number): number | undefined
   return programs.deadlineMs && nowMs + (programs.deadlineMs - nowMs) / runsLeft;
 }
 
-const JUDGING_MS_MAX = 20_000;
+const CHECK_TIMEOUT_MS = 20_000;
 
-/** The time of the trial itself does not count. */
-function judgingBudget(programs: Programs): Budget {
+/** The checking budget, which starts after the run. */
+function checkBudget(programs: Programs): Budget {
   const nowMs = (): number => programs.nowMs();
-  const deadline = { nowMs, atMs: nowMs() + JUDGING_MS_MAX, limitMs: JUDGING_MS_MAX };
+  const deadline = { nowMs, atMs: nowMs() + CHECK_TIMEOUT_MS, limitMs: CHECK_TIMEOUT_MS };
   return createBudget({ steps: Number.MAX_SAFE_INTEGER, deadline });
 }

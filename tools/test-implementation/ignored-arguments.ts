@@ -1,19 +1,17 @@
-/**
- * Arguments of `test_implementation` that have no effect, for the summary to name.
- */
+/** Finds arguments of `test_implementation` that have no effect, so that the summary can warn about them. */
 
-import { NODES_TRACKED_MAX } from '../../src/engines/harness/knowledge.ts';
+import { NODES_TRACKED_MAX } from '../../src/engines/harness/causality.ts';
 import { unknownPlaceholders } from '../../src/engines/harness/server-group.ts';
-import { WORKLOADS } from '../../src/engines/harness/workloads/catalogue.ts';
+import { WORKLOADS } from '../../src/engines/harness/workloads/catalog.ts';
 import { listed } from '../../src/kernel/format.ts';
 import type { IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';
-import { PROMISES } from './judge-recorded.ts';
-import type { JudgedTrial } from './judge-trial.ts';
-import { meanLatencyMs } from './plan-trial.ts';
-import type { TrialRequest } from './schema.ts';
+import { GUARANTEES } from './check-recorded-history.ts';
+import type { CheckedRun } from './check-run.ts';
+import { meanLatencyMs } from './plan.ts';
+import type { TestRequest } from './schema.ts';
 
-/** The arguments that the request itself leaves without effect. */
-export function ignoredArguments(request: TrialRequest): IgnoredArgument[] {
+/** The arguments that have no effect because of other arguments. */
+export function ignoredArguments(request: TestRequest): IgnoredArgument[] {
   const { workload, program, replay, nodes } = request;
   const { hasTopology, needsMajority } = WORKLOADS[workload];
   const unused = `the workload ${workload} has no such setting`;
@@ -21,7 +19,7 @@ export function ignoredArguments(request: TrialRequest): IgnoredArgument[] {
   return [
     ...when(replay !== undefined, ['faults', 'seed'], 'replay supplies the faults and the seed'),
     ...when(!hasTopology, ['topology'], unused),
-    ...when(PROMISES[workload] === undefined, ['keys'], unused),
+    ...when(GUARANTEES[workload] === undefined, ['keys'], unused),
     ...when(!workload.startsWith('txn-'), ['transaction_length_max', 'writes_per_key_max'], unused),
     ...when(!needsMajority, ['majority_for'], unused),
     ...when(program === undefined, ['majority_for'], 'the messages between servers are not traced'),
@@ -35,8 +33,8 @@ function when(isIgnored: boolean, paths: readonly string[], reason: string): Ign
   return isIgnored ? paths.map((path) => ({ path, reason })) : [];
 }
 
-/** Sentences on arguments that turned out to have no effect in the reported run. */
-export function argumentNotes(request: TrialRequest, { verdict, record }: JudgedTrial): string[] {
+/** Notes on arguments that turned out to have no effect in the reported run. */
+export function argumentNotes(request: TestRequest, { verdict, record }: CheckedRun): string[] {
   const { latency_ms: latencyMs = 0, shrink, server = [], client = [] } = request;
   const hasTraffic = (record.messages ?? record.peerTraffic) > 0;
   const placeholders = unknownPlaceholders([...server, ...client]);

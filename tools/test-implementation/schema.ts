@@ -1,12 +1,10 @@
-/**
- * What `test_implementation` takes and gives.
- */
+/** Request and result schemas of `test_implementation`. */
 import * as z from 'zod';
-import { FAULT_KINDS } from '../../src/engines/harness/faults.ts';
+import { FAULT_KINDS, FAULT_NAMES } from '../../src/engines/harness/faults.ts';
 import { STORE_NAMES } from '../../src/engines/harness/known-stores.ts';
 import type { Latency } from '../../src/engines/harness/network.ts';
 import { TOPOLOGIES } from '../../src/engines/harness/topology.ts';
-import { WORKLOADS, type WorkloadName } from '../../src/engines/harness/workloads/catalogue.ts';
+import { WORKLOADS, type WorkloadName } from '../../src/engines/harness/workloads/catalog.ts';
 import type { WithVerdict } from '../../src/kernel/verdict.ts';
 import {
   basisFields,
@@ -34,7 +32,7 @@ const WORKLOAD_NAMES = Object.keys(WORKLOADS) as WorkloadName[];
 
 const DISTRIBUTIONS = ['constant', 'uniform', 'exponential'] as const satisfies readonly Latency['distribution'][];
 
-const words = z.array(z.string().max(WORD_LENGTH_MAX)).min(1).max(WORDS_MAX);
+const commandLine = z.array(z.string().max(WORD_LENGTH_MAX)).min(1).max(WORDS_MAX);
 /** Extended faults can double the length of a run. */
 const milliseconds = z
   .number()
@@ -45,34 +43,34 @@ const nodeNumber = z
   .min(0)
   .max(NODES_MAX - 1);
 
-const repeatedFaultSchema = z.strictObject({
-  kind: z.enum(FAULT_KINDS).describe('What fails.'),
+const replayedFaultSchema = z.strictObject({
+  kind: z.enum(FAULT_KINDS).describe('The fault kind; cut is a partition, succession is leader churn.'),
   after_ms: milliseconds.describe('Time after the first success.'),
-  for_ms: milliseconds.describe('How long it lasts.'),
-  aimed_at: nodeNumber.describe('Number of the node that had last acknowledged a change.'),
+  for_ms: milliseconds.describe('Duration of the fault.'),
+  aimed_at: nodeNumber.describe('Index of the target node: the leader, or the last node to acknowledge a write.'),
   links: z
     .array(z.array(nodeNumber).length(2))
     .max(NODES_MAX * NODES_MAX)
-    .describe('Links it concerns: from, to.'),
-  processes: z.array(nodeNumber).max(NODES_MAX).describe('Numbers of the nodes that it stops.'),
+    .describe('Affected links, as [from, to].'),
+  processes: z.array(nodeNumber).max(NODES_MAX).describe('Indexes of the paused or killed nodes.'),
 });
 
 export const trialRequestSchema = z.strictObject({
-  program: words
+  program: commandLine
     .optional()
-    .describe('Command of a node that speaks Maelstrom\'s protocol, e.g. ["./raft.py"]; each node is one process.'),
+    .describe('Command of a Maelstrom-protocol node, e.g. ["./raft.py"]; each node is one process.'),
   server: unlisted(
-    words
+    commandLine
       .optional()
       .describe(
-        'Instead, the command of a server, with {port}, {peer_port}, {peers}, {cluster}, {name} and {folder}, e.g. ["./kv","--port","{port}"].',
+        'Server command, instead of program; placeholders {port}, {peer_port}, {peers}, {cluster}, {name} and {folder}, e.g. ["./kv","--port","{port}"].',
       ),
   ),
   client: unlisted(
-    words.optional().describe('Command of a client of that server, with {address}; takes an operation a line.'),
+    commandLine.optional().describe('Client command for that server, with {address}; reads one operation per line.'),
   ),
-  store: unlisted(z.enum(STORE_NAMES).optional().describe('Or a store that is installed here.')),
-  workload: z.enum(WORKLOAD_NAMES).default('lin-kv').describe('What clients ask, and what is promised.'),
+  store: unlisted(z.enum(STORE_NAMES).optional().describe('An installed store to test, instead of program.')),
+  workload: z.enum(WORKLOAD_NAMES).default('lin-kv').describe('Client operations and their guarantee.'),
   consistency: unlisted(
     historyRequestSchema.shape.consistency.describe(
       'For transactions, e.g. "read-committed"; default strict-serializable.',
@@ -80,11 +78,11 @@ export const trialRequestSchema = z.strictObject({
   ),
   nodes: z.int().min(1).max(NODES_MAX).default(5).describe('1 to 100.'),
   faults: z
-    .array(z.enum(FAULT_KINDS))
+    .array(z.enum(FAULT_NAMES))
     .max(FAULTS_MAX)
     .optional()
     .describe(
-      'In turns, aimed at the leader; each must take effect. Default by workload. kill: only for nodes that keep a disk.',
+      'E.g. partition, pause; aimed at the leader; each must take effect. Default by workload. kill needs durable nodes.',
     ),
   seconds: z
     .number()
@@ -93,20 +91,20 @@ export const trialRequestSchema = z.strictObject({
     .optional()
     .describe('After the first success; default up to 7, or as long as `faults` need.'),
   clients: unlisted(
-    z.int().min(1).max(CLIENTS_MAX).optional().describe('At the same time; default 20, or 9 for client programs.'),
+    z.int().min(1).max(CLIENTS_MAX).optional().describe('Concurrent clients; default 20, or 9 for client programs.'),
   ),
-  rate: unlisted(z.number().min(0.1).max(RATE_MAX).default(200).describe('Operations a second, all clients together.')),
+  rate: unlisted(z.number().min(0.1).max(RATE_MAX).default(200).describe('Total operations per second.')),
   latency_ms: unlisted(
     z
       .number()
       .min(0)
       .max(LATENCY_MS_MAX)
       .optional()
-      .describe('Between nodes, mean, e.g. 100; default 0, or 10 between servers.'),
+      .describe('Mean latency between nodes, e.g. 100; default 0, or 10 between servers.'),
   ),
-  latency_distribution: unlisted(z.enum(DISTRIBUTIONS).default('constant').describe('Of the latency.')),
+  latency_distribution: unlisted(z.enum(DISTRIBUTIONS).default('constant').describe('Distribution of the latency.')),
   topology: unlisted(
-    z.enum(TOPOLOGIES).default('grid').describe('Of broadcast: the neighbours that nodes are told, as a suggestion.'),
+    z.enum(TOPOLOGIES).default('grid').describe('For broadcast: the neighbors suggested to the nodes.'),
   ),
   clock_speed: unlisted(
     z
@@ -114,14 +112,14 @@ export const trialRequestSchema = z.strictObject({
       .min(1)
       .max(CLOCK_SPEED_MAX)
       .default(1)
-      .describe('Faster clocks for programs that wait by timers, e.g. 4; needs libfaketime. Not for Go or Java.'),
+      .describe('Clock speedup for timer-driven programs, e.g. 4; needs libfaketime. Not for Go or Java.'),
   ),
   majority_for: unlisted(
     z
       .enum(['all', 'writes', 'none'])
       .default('all')
       .describe(
-        'Answers that a majority has to know of: writes if leases allow local reads, none for a single primary.',
+        'Operations that must reach a majority: writes if leases allow local reads, none for a single primary.',
       ),
   ),
   expect_failover: unlisted(
@@ -129,7 +127,7 @@ export const trialRequestSchema = z.strictObject({
       .boolean()
       .optional()
       .describe(
-        'false if the system is not meant to serve while its leader is cut off; default true, except for a single primary.',
+        'false if the system is not expected to serve while its leader is partitioned; default true, except for a single primary.',
       ),
   ),
   expect_traffic: unlisted(
@@ -139,99 +137,109 @@ export const trialRequestSchema = z.strictObject({
       .describe('false if the nodes need not communicate, so that network faults may hit nothing; default true.'),
   ),
   availability: unlisted(
-    z.number().min(0).max(1).default(0).describe('Share of the requests that must succeed, e.g. 1 for all.'),
+    z.number().min(0).max(1).default(0).describe('Fraction of requests that must succeed, e.g. 1 for all.'),
   ),
-  runs: z.int().min(1).max(RUNS_MAX).default(1).describe('Trials with different seeds; tells how many failed.'),
-  shrink: z.boolean().default(false).describe('Look for the fewest faults and links that still break it.'),
+  runs: z.int().min(1).max(RUNS_MAX).default(1).describe('Runs with different seeds; counts the failures.'),
+  shrink: z.boolean().default(false).describe('Minimize the faults and links of a failing run.'),
   replay: unlisted(
     z
       .strictObject({
         seed: z.int().min(0).max(Number.MAX_SAFE_INTEGER).describe('Seed.'),
-        faults: z.array(repeatedFaultSchema).max(FAULTS_MAX).describe('Faults.'),
+        faults: z.array(replayedFaultSchema).max(FAULTS_MAX).describe('Faults.'),
       })
       .optional()
-      .describe('The `replay` of an earlier answer: the same faults again.'),
+      .describe('The `replay` field of an earlier result, to inject the same faults.'),
   ),
   include: unlisted(
     z
       .array(z.enum(['history', 'log', 'page_html', 'timeline_svg']))
       .max(4)
       .default([])
-      .describe('Further output.'),
+      .describe('Additional output.'),
   ),
-  keys: unlisted(z.int().min(1).max(1_000).optional().describe('Keys in use at the same time.')),
-  transaction_length_max: unlisted(z.int().min(1).max(100).optional().describe('Operations in a transaction.')),
-  writes_per_key_max: unlisted(z.int().min(1).max(10_000).optional().describe('For transactions.')),
+  keys: unlisted(z.int().min(1).max(1_000).optional().describe('Number of keys in use at a time.')),
+  transaction_length_max: unlisted(z.int().min(1).max(100).optional().describe('Maximum operations per transaction.')),
+  writes_per_key_max: unlisted(
+    z.int().min(1).max(10_000).optional().describe('Maximum writes per key, for transactions.'),
+  ),
   first_node: unlisted(z.int().min(0).max(1).default(0).describe('Number in the name of the first node: n0 or n1.')),
   seed: seedField,
   response_format: responseFormatField,
 });
 
 const count = z.int().min(0).max(Number.MAX_SAFE_INTEGER);
-const figure = z.number().min(0);
+const measurement = z.number().min(0);
 
-export const trialReportSchema = z.object({
+export const testResultSchema = z.object({
   summary: summaryField,
   verdict: verdictSchema.describe(
     'holds: these runs exercised the program and showed no violation; that proves nothing about other schedules.',
   ),
   ...basisFields,
-  history: verdictSchema.describe('What the answers alone say, without the findings about messages and processes.'),
+  history: verdictSchema.describe('The verdict on the history alone, without findings about messages and processes.'),
   findings: z
     .array(
       z.object({
         kind: z.string().describe('acknowledged-by-few, history-violated, lost, node-ended, …'),
-        blame: z.enum(['program', 'client', 'surroundings']).describe('Who has to change.'),
-        text: z.string().describe('What happened.'),
-        at_ms: count.describe('When, since the clients began.'),
+        blame: z
+          .enum(['program', 'client', 'surroundings'])
+          .describe('The responsible component; surroundings is the test environment.'),
+        text: z.string().describe('Description of the finding.'),
+        at_ms: count.describe('Time since the clients started.'),
         operation: z.string().optional().describe('The first operation that shows it.'),
-        nodes: z.array(z.string()).describe('Nodes concerned.'),
-        fault: z.int().min(0).optional().describe('Which of `faults` was active, or the last one before.'),
-        others: count.describe('More of the same kind.'),
-        log_lines: z.array(z.string()).describe("The nodes' own last lines before it."),
+        nodes: z.array(z.string()).describe('Affected nodes.'),
+        fault: z.int().min(0).optional().describe('Index in `faults` of the active or most recent fault.'),
+        others: count.describe('Number of further findings of this kind.'),
+        log_lines: z.array(z.string()).describe("The nodes' last log lines before the finding."),
       }),
     )
-    .describe('What is wrong, the most telling first.'),
+    .describe('The findings, most significant first.'),
   faults: z
     .array(
       z.object({
-        what: z.string().describe('What happened to whom.'),
-        from_ms: count.describe('Since the clients began.'),
-        to_ms: count.describe('End.'),
-        messages_struck: count.describe('Lost, delayed or repeated: 0 means that it met nothing.'),
-        answers: count.describe('To requests made during it.'),
-        acknowledged_by: z.array(z.string()).describe('Who acknowledged changes before it, and at its end.'),
+        what: z.string().describe('The fault and its target nodes.'),
+        from_ms: count.describe('Start time, since the clients started.'),
+        to_ms: count.describe('End time.'),
+        messages_struck: count.describe(
+          'Messages dropped, delayed or duplicated; 0 means that the fault hit no traffic.',
+        ),
+        answers: count.describe('Requests that succeeded during the fault.'),
+        acknowledged_by: z
+          .array(z.string())
+          .describe('The last node to acknowledge a write before the fault, and at its end.'),
       }),
     )
-    .describe('In order.'),
+    .describe('The injected faults, in order.'),
   statistics: z
     .object({
-      ok: count.describe('Answered.'),
-      failed: count.describe('Certainly without effect.'),
-      unknown: count.describe('Without a certain answer.'),
-      messages_per_operation: figure
+      ok: count.describe('Successful operations.'),
+      failed: count.describe('Operations that definitely had no effect.'),
+      unknown: count.describe('Operations with an indeterminate outcome.'),
+      messages_per_operation: measurement
         .optional()
-        .describe('Between nodes and with services; absent for servers, whose messages nobody counts.'),
-      latency_ms: z.object({ p50: figure.describe('Median.'), p99: figure.describe('99%.') }).describe('Of answers.'),
+        .describe('Messages between nodes and with services; absent for servers, whose messages are not counted.'),
+      latency_ms: z
+        .object({ p50: measurement.describe('Median.'), p99: measurement.describe('99th percentile.') })
+        .describe('Response latency.'),
       stable_latency_ms: z
-        .object({ p50: figure.describe('Median.'), max: figure.describe('Longest.') })
+        .object({ p50: measurement.describe('Median.'), max: measurement.describe('Longest.') })
         .optional()
-        .describe('Until no read misses an acknowledged element.'),
+        .describe('Time until all reads include an acknowledged element.'),
     })
-    .describe('Of the run that is reported.'),
+    .describe('Statistics of the reported run.'),
   repeats: z
-    .object({ failed: count.describe('Runs that broke something.'), runs: count.describe('All runs.') })
-    .describe('How often it happens.'),
+    .object({ failed: count.describe('Runs with a violation.'), runs: count.describe('All runs.') })
+    .describe('The failure rate across runs.'),
   replay: z
-    .object({ seed: count.describe('Seed.'), faults: z.array(repeatedFaultSchema).describe('Faults.') })
-    .describe('Repeats these faults.'),
+    .object({ seed: count.describe('Seed.'), faults: z.array(replayedFaultSchema).describe('Faults.') })
+    .describe('Pass this as `replay` to inject the same faults again.'),
   recorded: z.string().optional().describe('The history, as JSON lines for check_history.'),
   log: z.string().optional().describe("The nodes' standard error."),
-  timeline_svg: z.string().optional().describe('The verdict and the history as a drawing.'),
-  page_html: z.string().optional().describe('The verdict, the findings and the history as a page, to zoom and search.'),
+  timeline_svg: z.string().optional().describe('The verdict and the history as an SVG timeline.'),
+  page_html: z.string().optional().describe('The verdict, the findings and the history as an interactive HTML page.'),
   ...closingFields,
 });
 
-export type TrialRequest = z.output<typeof trialRequestSchema>;
-/** What is computed; the registry adds how to repeat it. */
-export type TrialReport = WithVerdict<Omit<z.input<typeof trialReportSchema>, 'reproduce'>>;
+export type TestRequest = z.output<typeof trialRequestSchema>;
+/** The handler's result. The registry adds `reproduce`. */
+export type TrialReport = WithVerdict<Omit<z.input<typeof testResultSchema>, 'reproduce'>>;

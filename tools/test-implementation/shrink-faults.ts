@@ -1,37 +1,38 @@
 /**
- * Looks for the fewest faults, and then the fewest cut links, with which the program still breaks the same promise, by
- * trying again with fewer.
+ * Shrinks a failing fault schedule: reruns the test with fewer faults, then with fewer blocked links, as long as the
+ * same kind of violation occurs.
  *
- * A program that keeps its own time does not fail in every run, so a smaller schedule is given up only after several
- * tries; one that has failed each time it could is believed at once.
+ * Real programs are nondeterministic, so a smaller schedule is discarded only after several attempts. A program that
+ * has always failed on the first attempt gets only one attempt per schedule.
  */
 import type { Link, PlannedFault } from '../../src/engines/harness/faults.ts';
-import type { TrialPlan } from '../../src/engines/harness/test-plan.ts';
-import type { JudgedTrial } from './judge-trial.ts';
+import type { TestPlan } from '../../src/engines/harness/test-plan.ts';
+import type { CheckedRun } from './check-run.ts';
 
-const TRIALS_MAX = 40;
-const TRIES_EACH = 3;
-/** With as many schedules that fail at the first try, a program is taken to fail whenever it can. */
-const FAILURES_TO_BELIEVE = 2;
+const RUNS_MAX = 40;
+const ATTEMPTS_PER_SCHEDULE = 3;
+/** After this many schedules fail on the first attempt, the failure is assumed to be deterministic. */
+const DETERMINISTIC_AFTER = 2;
 
-type TryOnce = (plan: TrialPlan, done: number, total: number) => Promise<JudgedTrial>;
+type RunOnce = (plan: TestPlan, done: number, total: number) => Promise<CheckedRun>;
 
-export async function shrinkFaults(failing: JudgedTrial, tryOnce: TryOnce, signal: AbortSignal): Promise<JudgedTrial> {
-  const broken = new Set(failing.findings.map(({ kind }) => kind));
+export async function shrinkFaults(failing: CheckedRun, runOnce: RunOnce, signal: AbortSignal): Promise<CheckedRun> {
+  const violatedKinds = new Set(failing.findings.map(({ kind }) => kind));
   let best = failing;
-  let trials = 0;
-  let failedAtOnce = 0;
-  let failedLater = 0;
+  let runs = 0;
+  let firstAttemptFailures = 0;
+  let laterFailures = 0;
   const stillFails = async (faults: readonly PlannedFault[]): Promise<boolean> => {
-    const tries = failedLater === 0 && failedAtOnce >= FAILURES_TO_BELIEVE ? 1 : TRIES_EACH;
-    for (let attempt = 0; attempt < tries && trials < TRIALS_MAX && !signal.aborted; attempt++) {
+    const tries = laterFailures === 0 && firstAttemptFailures >= DETERMINISTIC_AFTER ? 1 : ATTEMPTS_PER_SCHEDULE;
+    for (let attempt = 0; attempt < tries && runs < RUNS_MAX && !signal.aborted; attempt++) {
       // Only a violation matters here, so no time is allowed for extending faults.
-      const judged = await tryOnce({ ...failing.plan, faults, deadlineMs: 0 }, trials, TRIALS_MAX);
-      trials += 1;
-      if (judged.verdict !== 'violated' || !judged.findings.some(({ kind }) => broken.has(kind))) continue;
-      if (attempt === 0) failedAtOnce += 1;
-      else failedLater += 1;
-      best = judged;
+      const checkedRun = await runOnce({ ...failing.plan, faults, deadlineMs: 0 }, runs, RUNS_MAX);
+      runs += 1;
+      if (checkedRun.verdict !== 'violated' || !checkedRun.findings.some(({ kind }) => violatedKinds.has(kind)))
+        continue;
+      if (attempt === 0) firstAttemptFailures += 1;
+      else laterFailures += 1;
+      best = checkedRun;
       return true;
     }
     return false;
@@ -43,7 +44,7 @@ export async function shrinkFaults(failing: JudgedTrial, tryOnce: TryOnce, signa
     if (await stillFails(fewer)) faults = fewer;
   }
   for (const fault of faults) {
-    const fewer = await fewestPairs(fault, (smaller) =>
+    const fewer = await minimizeLinks(fault, (smaller) =>
       stillFails(faults.map((each) => (each === fault ? smaller : each))),
     );
     faults = faults.map((each) => (each === fault ? fewer : each));
@@ -51,12 +52,12 @@ export async function shrinkFaults(failing: JudgedTrial, tryOnce: TryOnce, signa
   return best;
 }
 
-/** Leaves out halves, quarters, … of the pairs of nodes between which messages are lost. */
-async function fewestPairs(
+/** Delta debugging: removes halves, quarters, … of the node pairs whose links the fault affects. */
+async function minimizeLinks(
   fault: PlannedFault,
   stillFails: (fault: PlannedFault) => Promise<boolean>,
 ): Promise<PlannedFault> {
-  // Succession cuts other links at other times.
+  // Leader churn blocks different links in each phase.
   if (fault.target === undefined || fault.kind === 'succession') return fault;
   const { target } = fault;
   let pairs = pairsOf(target.links);
@@ -75,7 +76,7 @@ async function fewestPairs(
   return { ...fault, target: { ...target, links: pairs.flat() } };
 }
 
-/** Both directions of a link belong together. */
+/** Groups the two directions of each link. */
 function pairsOf(links: readonly Link[]): (readonly Link[])[] {
   const pairs = new Map<string, Link[]>();
   for (const link of links) {

@@ -4,7 +4,7 @@ import { exitCodeOf } from '../../src/app/cli/exit-code.ts';
 import { renderTrialJunit } from '../../src/app/cli/render/trial-junit.ts';
 import { createSharedStore } from '../../src/engines/harness/testdata/shared-store.ts';
 import { type NodeProgram, SimulatedPrograms } from '../../src/engines/harness/testdata/simulated-programs.ts';
-import { WORKLOADS } from '../../src/engines/harness/workloads/catalogue.ts';
+import { WORKLOADS } from '../../src/engines/harness/workloads/catalog.ts';
 import { type AnswerFormat, answeringIn } from '../../src/runtime/runs/answer-format.ts';
 import { createInProcessExecutor } from '../../src/runtime/runs/in-process-executor.ts';
 import { createMemoryRunStore } from '../../src/runtime/runs/memory-run-store.ts';
@@ -28,9 +28,9 @@ async function call(
 }
 
 test.each(['brief', 'concise', 'detailed'] as const)('a server with --answers %s runs the test', async (format) => {
-  const answer = await call({ workload: 'echo', include: ['log'] }, format);
-  expect(answer).toMatchObject({ verdict: 'holds', basis: 'observed', findings: [], log: '' });
-  expect('replay' in answer).toBe(format !== 'brief');
+  const result = await call({ workload: 'echo', include: ['log'] }, format);
+  expect(result).toMatchObject({ verdict: 'holds', basis: 'observed', findings: [], log: '' });
+  expect('replay' in result).toBe(format !== 'brief');
 });
 
 const EXPECTED = {
@@ -43,16 +43,16 @@ const bannersOf = (page = ''): string[] =>
   [...page.matchAll(/<p class="verdict (\w+)">/g)].map((match) => match[1] ?? '');
 
 async function expectAgreement(verdict: keyof typeof EXPECTED, input: object, node: NodeProgram) {
-  const answer = await trySimulated({ ...SHORT, include: ['page_html', 'timeline_svg'], ...input }, { node });
-  const opening = answer.summary.split(/[:("]/)[0] ?? '';
-  expect(answer.verdict).toBe(verdict);
-  expect(exitCodeOf({ ok: true, value: { ...answer } })).toBe(EXPECTED[verdict].exitCode);
-  expect(renderTrialJunit({ ...answer }, 'test', 1)).toMatch(EXPECTED[verdict].junit);
-  expect(bannersOf(answer.page_html)).toEqual([verdict]);
-  expect(answer.page_html).toContain(`</b> ${opening}`);
-  for (const { kind } of answer.findings) expect(answer.page_html).toContain(`<td>${kind}</td>`);
-  expect(answer.timeline_svg).toContain(`Verdict: ${verdict}. ${opening.slice(0, 20)}`);
-  return answer;
+  const result = await trySimulated({ ...SHORT, include: ['page_html', 'timeline_svg'], ...input }, { node });
+  const opening = result.summary.split(/[:("]/)[0] ?? '';
+  expect(result.verdict).toBe(verdict);
+  expect(exitCodeOf({ ok: true, value: { ...result } })).toBe(EXPECTED[verdict].exitCode);
+  expect(renderTrialJunit({ ...result }, 'test', 1)).toMatch(EXPECTED[verdict].junit);
+  expect(bannersOf(result.page_html)).toEqual([verdict]);
+  expect(result.page_html).toContain(`</b> ${opening}`);
+  for (const { kind } of result.findings) expect(result.page_html).toContain(`<td>${kind}</td>`);
+  expect(result.timeline_svg).toContain(`Verdict: ${verdict}. ${opening.slice(0, 20)}`);
+  return result;
 }
 
 describe.each(Object.keys(WORKLOADS))('all outputs agree on %s', (workload) => {
@@ -63,41 +63,41 @@ describe.each(Object.keys(WORKLOADS))('all outputs agree on %s', (workload) => {
   });
 
   test('unknown, although the history is correct', async () => {
-    const answer = await expectAgreement(
+    const result = await expectAgreement(
       'unknown',
       { ...input, faults: ['kill', 'pause'] },
       createSharedStore(workload),
     );
-    expect(answer.page_html).toContain('The history alone shows no violation.');
+    expect(result.page_html).toContain('The history alone shows no violation.');
   });
 
   test('violated, although the history is correct', async () => {
     const store = createSharedStore(workload);
-    const misaddressing: NodeProgram = (surroundings) => {
-      surroundings.send('nobody', { type: 'hello' });
-      return store(surroundings);
+    const misaddressing: NodeProgram = (environment) => {
+      environment.send('nobody', { type: 'hello' });
+      return store(environment);
     };
-    const answer = await expectAgreement('violated', input, misaddressing);
-    expect(answer.page_html).toContain('The history alone shows no violation.');
+    const result = await expectAgreement('violated', input, misaddressing);
+    expect(result.page_html).toContain('The history alone shows no violation.');
   });
 });
 
 test('all outputs agree on a violated history, whose witness is shown', async () => {
-  const separate: NodeProgram = (surroundings) => createSharedStore('lin-kv')(surroundings);
-  const answer = await expectAgreement('violated', { majority_for: 'none' }, separate);
-  expect(answer.page_html).toContain('The history shows a violation.');
-  expect(answer.page_html).toContain('which has no place in any order');
+  const separate: NodeProgram = (environment) => createSharedStore('lin-kv')(environment);
+  const result = await expectAgreement('violated', { majority_for: 'none' }, separate);
+  expect(result.page_html).toContain('The history shows a violation.');
+  expect(result.page_html).toContain('which has no place in any order');
 });
 
 test('all outputs agree on a finding that is not blamed on the program', async () => {
   const input = { workload: 'broadcast', clock_speed: 2 };
   const store = createSharedStore('broadcast');
-  const writeOnly: NodeProgram = (surroundings) => {
-    const handle = store(surroundings);
+  const writeOnly: NodeProgram = (environment) => {
+    const handle = store(environment);
     return (from, body: { type: string }) => body.type === 'read' || handle(from, body as never);
   };
-  const answer = await expectAgreement('unknown', input, writeOnly);
-  expect(answer.findings).toMatchObject([{ blame: 'surroundings' }]);
+  const result = await expectAgreement('unknown', input, writeOnly);
+  expect(result.findings).toMatchObject([{ blame: 'surroundings' }]);
 });
 
 test('a run without any operation has a page too', async () => {
@@ -116,8 +116,8 @@ test('a run without any operation has a page too', async () => {
 
 test('the page that a host shows has the verdict of the test', async () => {
   const pages: string[] = [];
-  const answer = await call({}, 'concise', (html) => pages.push(html));
-  expect(answer).toMatchObject({ verdict: 'violated', history: 'holds' });
+  const result = await call({}, 'concise', (html) => pages.push(html));
+  expect(result).toMatchObject({ verdict: 'violated', history: 'holds' });
   expect(pages.map(bannersOf)).toEqual([['violated']]);
 });
 

@@ -1,7 +1,4 @@
-/**
- * Real processes: started, stopped, paused and judged. What a trial finds is tested in simulated time, see
- * `tools/design/trials/answer-trials.test.ts`.
- */
+/** Tests with real processes. `handler.test.ts` tests the findings in simulated time. */
 import { execFileSync, spawn } from 'node:child_process';
 import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -20,9 +17,9 @@ afterAll(() => rmSync(directory, { recursive: true }));
 async function tryProgram(
   program: readonly string[] | undefined,
   input: object = {},
-  place = { directory: NODES, isConfined: false },
+  location = { directory: NODES, isConfined: false },
 ) {
-  const programs = createPrograms({ ...place, path: process.env.PATH ?? '' });
+  const programs = createPrograms({ ...location, path: process.env.PATH ?? '' });
   const executor = createInProcessExecutor({
     registry,
     programs,
@@ -41,7 +38,7 @@ async function tryProgram(
   return outcome;
 }
 
-/** An executable file with this text. */
+/** Writes an executable script. */
 function script(name: string, text: string): string {
   const path = join(directory, name);
   writeFileSync(path, text);
@@ -50,17 +47,17 @@ function script(name: string, text: string): string {
 }
 
 describe('programs', () => {
-  test('a right node in Python holds, also while its leader is paused', async () => {
+  test('a correct Python node holds, even while its leader is paused', async () => {
     const outcome = await tryProgram(['./single_leader.py'], { faults: ['pause'], seconds: 3 });
     expect(outcome).toMatchObject({ ok: true, value: { verdict: 'holds', findings: [] } });
   });
 
-  test('one that answers reads from its own copy is caught', async () => {
+  test('catches a node that serves reads from its local replica', async () => {
     const outcome = await tryProgram(['./single_leader.py', 'local-reads'], { faults: ['cut'], seconds: 3 });
     expect(outcome).toMatchObject({ ok: true, value: { verdict: 'violated' } });
   });
 
-  test('one that ends at once is a finding, with its last words', async () => {
+  test('reports a node that exits immediately, with its last log lines', async () => {
     const program = script('ends', '#!/bin/sh\necho "no configuration found" >&2\nexit 3\n');
     expect(await tryProgram([program])).toMatchObject({
       ok: true,
@@ -72,32 +69,32 @@ describe('programs', () => {
     expect(JSON.stringify(await tryProgram([program]))).toContain('no configuration found');
   });
 
-  test('one that prints text is told so', async () => {
+  test('reports a node that prints plain text', async () => {
     const program = script('talks', '#!/bin/sh\necho "listening on 8080"\nsleep 30\n');
     const outcome = tryProgram([program]);
     expect(await outcome).toMatchObject({ ok: true, value: { verdict: 'violated' } });
-    expect(JSON.stringify(await outcome)).toContain('it printed a line that is not JSON: listening on 8080');
+    expect(JSON.stringify(await outcome)).toContain('printed a line that is not JSON: listening on 8080');
   }, 30_000);
 
   test.each([
-    ['there is none', ['./no-such-node'], 'program/not_started', /there is no such program/],
+    ['it does not exist', ['./no-such-node'], 'program/not_started', /there is no such program/],
     ['it is not executable', ['gossip.mjs'], 'program/not_started', /not executable/],
     ['its options are in the same word', ['gossip.mjs --fast'], 'program/not_started', /no such program/],
-  ])('refused: %s', async (_, program, code, message) => {
+  ])('rejects a program if %s', async (_, program, code, message) => {
     const outcome = await tryProgram(program);
     if (program[0]?.includes(' ')) expect(JSON.stringify(outcome)).toContain('quorate test -- gossip.mjs --fast');
     expect(outcome).toMatchObject({ ok: false, failure: { code, message: expect.stringMatching(message) } });
   });
 
-  test('in a folder that an operator named, nothing else can be started', async () => {
-    const place = { directory: NODES, isConfined: true };
+  test('starts only programs inside the directory that the operator allowed', async () => {
+    const location = { directory: NODES, isConfined: true };
     for (const program of ['python3', '/bin/sh', '../../../package.json']) {
-      expect(await tryProgram([program], {}, place)).toMatchObject({
+      expect(await tryProgram([program], {}, location)).toMatchObject({
         ok: false,
         failure: { code: 'program/not_allowed' },
       });
     }
-    expect(await tryProgram(['./single_leader.py'], {}, place)).toMatchObject({
+    expect(await tryProgram(['./single_leader.py'], {}, location)).toMatchObject({
       ok: true,
       value: { verdict: 'holds' },
     });
@@ -115,7 +112,7 @@ describe('servers with a client program', () => {
     expect(outcome).toMatchObject({ ok: true, value: { verdict: 'holds', findings: [] } });
   });
 
-  test('two that never talk to each other do not', async () => {
+  test('two servers that do not replicate are a violation', async () => {
     const outcome = await tryProgram(undefined, { ...commands, nodes: 2, clients: 4, seconds: 3 });
     expect(outcome).toMatchObject({ ok: true, value: { verdict: 'violated', history: 'violated' } });
   });
@@ -126,7 +123,7 @@ describe('servers with a client program', () => {
   });
 });
 
-test('no process outlives the one that started it, even after SIGKILL', async () => {
+test('no child process outlives its parent, even after SIGKILL', async () => {
   const mark = `mark-${process.pid}`;
   const program = script('sleeps', `#!/bin/sh\nsh -c 'sleep 61 # ${mark}' &\nsleep 62 # ${mark}\n`);
   const parent = spawn(process.execPath, [
@@ -140,11 +137,11 @@ test('no process outlives the one that started it, even after SIGKILL', async ()
      setTimeout(() => console.log('started'), 500);`,
   ]);
   await new Promise((resolve) => parent.stdout.once('data', resolve));
-  const left = () =>
+  const survivors = () =>
     execFileSync('sh', ['-c', `ps -eo args | grep -c '[m]ark-${process.pid}' || true`])
       .toString()
       .trim();
-  expect(Number(left())).toBeGreaterThan(0);
+  expect(Number(survivors())).toBeGreaterThan(0);
   parent.kill('SIGKILL');
-  await expect.poll(left, { timeout: 5_000 }).toBe('0');
+  await expect.poll(survivors, { timeout: 5_000 }).toBe('0');
 }, 30_000);

@@ -2,18 +2,18 @@ import { defineTool } from '../../src/runtime/registry/define-tool.ts';
 import { DRAWN_PAGE } from '../../src/runtime/registry/person-page.ts';
 import { answerTrials } from './handler.ts';
 import { ignoredArguments } from './ignored-arguments.ts';
-import { trialReportSchema, trialRequestSchema } from './schema.ts';
+import { testResultSchema, trialRequestSchema } from './schema.ts';
 
 export const testImplementation = defineTool({
   name: 'test_implementation',
   title: 'Test an implementation under faults',
   description:
-    "Starts the user's own program as a cluster, cuts, delays and pauses its nodes while clients work, and says which promise " +
-    'broke, by which fault. Takes about 10 s a run, more if the faults need it.',
+    "Jepsen-style test: runs the user's program as a cluster, injects partitions, delays and pauses under load, and reports " +
+    'the violated guarantee and the fault. About 10 s per run, or more.',
   useWhen: 'distributed code was written or changed, before saying that it works',
   notFor: 'recorded histories (check_history) or designs (check_model)',
   input: trialRequestSchema,
-  output: trialReportSchema,
+  output: testResultSchema,
   // It starts the user's program, which may do anything.
   annotations: { readOnlyHint: false, destructiveHint: false, idempotentHint: false, openWorldHint: true },
   takesLong: true,
@@ -22,8 +22,8 @@ export const testImplementation = defineTool({
   drawn: DRAWN_PAGE,
   examples: [
     {
-      title: 'A Raft node, where the operator allowed no programs',
-      input: { program: ['./raft.py'], nodes: 5, faults: ['cut', 'pause'] },
+      title: 'A Raft node, when the operator has not allowed running programs',
+      input: { program: ['./raft.py'], nodes: 5, faults: ['partition', 'pause'] },
       fails: 'program/not_allowed',
     },
   ],
@@ -39,7 +39,7 @@ export const testImplementation = defineTool({
       nodes,
       log_lines: lines.slice(-2),
     })),
-    faults: faults.map(({ what, messages_struck: struck }) => ({ what, messages_struck: struck })),
+    faults: faults.map(({ what, messages_struck: affected }) => ({ what, messages_struck: affected })),
     statistics: { ok: statistics.ok, failed: statistics.failed, unknown: statistics.unknown },
     repeats,
     // Present only if `include` names them.

@@ -1,22 +1,22 @@
 /**
- * The clients: each asks one request at a time, and writes down what it was told and when. Half of them stay with their
- * node whatever it says; the others go on to the next one when they are refused, and so end up with the leader.
+ * The workload's clients. Each sends one request at a time and records the response and its timing. Half of them are
+ * pinned to their node; the others move to the next node after a failure, and so end up at the leader.
  *
- * As soon as a change is acknowledged, a client of another node reads it: a node that answers by itself does not have it yet.
+ * As soon as a write is acknowledged, a client of another node reads the key, to catch stale local reads.
  *
- * A request without an answer in time may still take effect, so its client goes on as a new process. If the answer comes
- * later, it counts with its true time.
+ * A request that times out may still take effect, so its client continues as a new process, as in Jepsen. A late
+ * response is recorded with its actual time.
  */
 
 import type { Prng } from '../../kernel/prng.ts';
 import type { Programs } from '../../kernel/programs.ts';
 import type { Outcome, Value } from '../histories/history.ts';
-import type { Answer, Cluster } from './cluster.ts';
-import { type Body, isCertain, KEY_ALREADY_EXISTS, KEY_DOES_NOT_EXIST, PRECONDITION_FAILED } from './message.ts';
+import type { Cluster, NodeResponse } from './cluster.ts';
+import { type Body, isDefiniteError, KEY_ALREADY_EXISTS, KEY_DOES_NOT_EXIST, PRECONDITION_FAILED } from './message.ts';
 import type { Request, RequestSource } from './workloads/workload.ts';
 
-export interface TrialOperation {
-  /** `c3`, or `c3.2` after two requests without an answer. */
+export interface ClientOperation {
+  /** `c3`, or `c3.2` after two indeterminate requests. */
   readonly process: string;
   readonly node: number;
   readonly f: string;
@@ -27,12 +27,12 @@ export interface TrialOperation {
   output?: Value;
   endMs?: number;
   error?: string;
-  /** The node decided, and did not do it: a compare-and-set that found another value. */
-  isRefused?: true;
-  /** Not the node that was asked, if that one passed the request on. */
-  answeredBy?: number;
-  /** The nodes that can have known of it when it was answered. */
-  knownBy?: readonly number[];
+  /** The node processed the request and rejected it, e.g. a compare-and-set that found another value. */
+  isRejected?: true;
+  /** The responding node, which differs from `node` if the request was forwarded. */
+  respondedBy?: number;
+  /** The nodes that the request could have reached before the response was sent. */
+  reachedNodes?: readonly number[];
 }
 
 export interface ClientsOptions {
@@ -43,41 +43,41 @@ export interface ClientsOptions {
   readonly clients: number;
   readonly ratePerSecond: number;
   readonly timeoutMs: number;
-  readonly random: Prng;
-  readonly onSuccess: (operation: TrialOperation) => void;
+  readonly rng: Prng;
+  readonly onSuccess: (operation: ClientOperation) => void;
 }
 
-/** Answers that are neither what the request asks for nor an error. */
-export interface OddAnswer {
-  readonly operation: TrialOperation;
+/** A response that is neither the expected type nor an error. */
+export interface InvalidResponse {
+  readonly operation: ClientOperation;
   readonly text: string;
 }
 
-const REFUSALS: ReadonlySet<unknown> = new Set([KEY_DOES_NOT_EXIST, KEY_ALREADY_EXISTS, PRECONDITION_FAILED]);
-const MOMENT_MS = 0.001;
-const ODD_ANSWERS_MAX = 100;
+const REJECTION_CODES: ReadonlySet<unknown> = new Set([KEY_DOES_NOT_EXIST, KEY_ALREADY_EXISTS, PRECONDITION_FAILED]);
+const TICK_MS = 0.001;
+const INVALID_RESPONSES_MAX = 100;
 const QUOTED_LENGTH_MAX = 200;
 
-interface Waiting {
+interface IdleClient {
   readonly untilMs: number;
   readonly cancel: () => void;
 }
 
 export class Clients {
-  readonly operations: TrialOperation[] = [];
-  readonly oddAnswers: OddAnswer[] = [];
-  /** By client: how many of its requests got no answer in time. */
+  readonly operations: ClientOperation[] = [];
+  readonly invalidResponses: InvalidResponse[] = [];
+  /** The number of indeterminate requests of each client. */
   private readonly lostSessions = new Map<number, number>();
   private readonly nodeOf: number[];
-  /** Clients that will ask, and when. */
-  private readonly waiting = new Map<number, Waiting>();
-  /** Who was asked last for what others had just acknowledged. */
+  /** Idle clients and the times of their next requests. */
+  private readonly waiting = new Map<number, IdleClient>();
+  /** The node that served the last read-back. */
   private lastChecked = 0;
-  private lastMomentMs = 0;
+  private lastTimestampMs = 0;
   private readonly options: ClientsOptions;
   private isStopped = false;
-  /** While true, clients ask nothing new. */
-  isQuiet = false;
+  /** While true, clients send no new requests. */
+  isPaused = false;
 
   constructor(options: ClientsOptions) {
     this.options = options;
@@ -85,16 +85,16 @@ export class Clients {
   }
 
   start(): void {
-    for (let client = 0; client < this.options.clients; client++) this.pauseThenAsk(client);
+    for (let client = 0; client < this.options.clients; client++) this.scheduleNext(client);
   }
 
-  /** Clients finish what they asked, and ask no more. */
+  /** Clients finish their pending requests and send no more. */
   stop(): void {
     this.isStopped = true;
   }
 
-  /** A request of any client, also of one that takes no part in the load. */
-  async ask(client: number, node: number, request: Request, timeoutMs?: number): Promise<TrialOperation> {
+  /** Sends a request as any client, including one that is not part of the workload. */
+  async send(client: number, node: number, request: Request, timeoutMs?: number): Promise<ClientOperation> {
     const lost = this.lostSessions.get(client) ?? 0;
     const process = lost === 0 ? `c${client + 1}` : `c${client + 1}.${lost}`;
     const operation = await this.request(process, node, request, timeoutMs);
@@ -102,110 +102,123 @@ export class Clients {
     return operation;
   }
 
-  private pauseThenAsk(client: number, fromMs = this.options.programs.nowMs()): void {
-    const { clients, ratePerSecond, random, programs } = this.options;
+  private scheduleNext(client: number, fromMs = this.options.programs.nowMs()): void {
+    const { clients, ratePerSecond, rng, programs } = this.options;
     const meanMs = (1_000 * clients) / ratePerSecond;
-    const untilMs = fromMs - meanMs * Math.log(1 - random.nextFloat());
+    const untilMs = fromMs - meanMs * Math.log(1 - rng.nextFloat());
     const cancel = programs.after(Math.max(0, untilMs - programs.nowMs()), () => {
       this.waiting.delete(client);
       if (this.isStopped) return;
-      if (this.isQuiet) this.pauseThenAsk(client);
-      else void this.askNext(client, this.options.source.next(client));
+      if (this.isPaused) this.scheduleNext(client);
+      else void this.sendNext(client, this.options.source.next(client));
     });
     this.waiting.set(client, { untilMs, cancel });
   }
 
-  /** Lets a client of another node, each in its turn, read at once what was changed. */
-  private readBack(changed: TrialOperation): void {
+  /** Makes a client of another node, chosen round-robin, read the written key immediately. */
+  private readBack(write: ClientOperation): void {
     const { source, nodes } = this.options;
-    const request = source.readBack?.(changed);
-    if (request === undefined || this.isStopped || this.isQuiet) return;
+    const request = source.readBack?.(write);
+    if (request === undefined || this.isStopped || this.isPaused) return;
     for (let step = 1; step <= nodes; step++) {
       const node = (this.lastChecked + step) % nodes;
       const [client, waiting] = [...this.waiting].find(([each]) => this.nodeOf[each] === node) ?? [];
-      if (client === undefined || waiting === undefined || node === changed.answeredBy) continue;
+      if (client === undefined || waiting === undefined || node === write.respondedBy) continue;
       this.lastChecked = node;
       waiting.cancel();
       this.waiting.delete(client);
-      // What it was going to ask, it asks no more, so the rate stays as it is.
-      void this.askNext(client, request, waiting.untilMs);
+      // The read replaces the client's next request, so the rate is unchanged.
+      void this.sendNext(client, request, waiting.untilMs);
       return;
     }
   }
 
-  private async askNext(client: number, request: Request, dueMs?: number): Promise<void> {
+  private async sendNext(client: number, request: Request, dueMs?: number): Promise<void> {
     const { nodes } = this.options;
     const node = this.nodeOf[client] ?? 0;
-    const operation = await this.ask(client, node, request);
-    const isLoyal = Math.floor(client / nodes) % 2 === 0;
-    if (operation.outcome !== 'ok' && !isLoyal) this.nodeOf[client] = (node + 1) % nodes;
-    this.pauseThenAsk(client, Math.max(dueMs ?? 0, this.options.programs.nowMs()));
+    const operation = await this.send(client, node, request);
+    const isPinned = Math.floor(client / nodes) % 2 === 0;
+    if (operation.outcome !== 'ok' && !isPinned) this.nodeOf[client] = (node + 1) % nodes;
+    this.scheduleNext(client, Math.max(dueMs ?? 0, this.options.programs.nowMs()));
   }
 
-  /** Resolves with the answer, or when it is overdue. */
+  /** Resolves on the response or on the timeout. */
   private request(
     process: string,
     node: number,
     request: Request,
     timeoutMs = this.options.timeoutMs,
-  ): Promise<TrialOperation> {
+  ): Promise<ClientOperation> {
     const { cluster, programs } = this.options;
     const { f, key, input, body } = request;
-    const operation: TrialOperation = { process, node, f, key, input, startMs: this.momentMs(), outcome: 'open' };
+    const operation: ClientOperation = {
+      process,
+      node,
+      f,
+      key,
+      input,
+      startMs: this.nextTimestampMs(),
+      outcome: 'open',
+    };
     this.operations.push(operation);
     return new Promise((resolve) => {
       const cancel = programs.after(timeoutMs, () => {
-        operation.error = `no answer within ${timeoutMs} ms`;
+        operation.error = `no response within ${timeoutMs} ms`;
         resolve(operation);
       });
-      cluster.request(process, node, body, (answer) => {
+      cluster.request(process, node, body, (response) => {
         cancel();
-        this.settle(operation, request, answer);
+        this.complete(operation, request, response);
         resolve(operation);
       });
     });
   }
 
-  /** Later than the one before, so that what follows an answer is never taken for something at the same time. */
-  private momentMs(): number {
-    this.lastMomentMs = Math.max(this.options.programs.nowMs(), this.lastMomentMs + MOMENT_MS);
-    return this.lastMomentMs;
+  /** A strictly increasing timestamp, so that sequential events never appear concurrent. */
+  private nextTimestampMs(): number {
+    this.lastTimestampMs = Math.max(this.options.programs.nowMs(), this.lastTimestampMs + TICK_MS);
+    return this.lastTimestampMs;
   }
 
-  private settle(operation: TrialOperation, request: Request, { body, node, knownBy, error }: Answer): void {
-    const output = readAnswer(request, body);
+  private complete(
+    operation: ClientOperation,
+    request: Request,
+    { body, node, reachedNodes, error }: NodeResponse,
+  ): void {
+    const output = readResponse(request, body);
     if (output !== undefined) {
       delete operation.error;
       Object.assign(operation, {
         outcome: 'ok',
         output,
-        endMs: this.momentMs(),
-        answeredBy: node,
-        knownBy,
+        endMs: this.nextTimestampMs(),
+        respondedBy: node,
+        reachedNodes,
       });
       this.options.onSuccess(operation);
       this.readBack(operation);
       return;
     }
-    operation.error = (error ?? describeAnswer(body)).slice(0, QUOTED_LENGTH_MAX);
+    operation.error = (error ?? describeResponse(body)).slice(0, QUOTED_LENGTH_MAX);
     if (body.type === 'error') {
-      if (!isCertain(body)) return;
-      const isRefused = REFUSALS.has(body.code);
-      const endMs = this.momentMs();
-      Object.assign(operation, { outcome: 'failed', endMs, ...(isRefused && { isRefused }) });
-    } else if (this.oddAnswers.length < ODD_ANSWERS_MAX) this.oddAnswers.push({ operation, text: operation.error });
+      if (!isDefiniteError(body)) return;
+      const isRejected = REJECTION_CODES.has(body.code);
+      const endMs = this.nextTimestampMs();
+      Object.assign(operation, { outcome: 'failed', endMs, ...(isRejected && { isRejected }) });
+    } else if (this.invalidResponses.length < INVALID_RESPONSES_MAX)
+      this.invalidResponses.push({ operation, text: operation.error });
   }
 }
 
 /** An error is described without its message ids, so that equal errors can be counted. */
-function describeAnswer(body: Body): string {
+function describeResponse(body: Body): string {
   if (body.type !== 'error') return JSON.stringify(body);
   const { code = null, text } = body;
   return `error ${JSON.stringify(code)}${typeof text === 'string' && text !== '' ? `: ${text}` : ''}`;
 }
 
-/** What the request returned; undefined for an error, and for an answer that does not fit. */
-function readAnswer({ body, outputOf, outputWithoutKey }: Request, answer: Body): Value | undefined {
-  if (answer.type === 'error') return answer.code === KEY_DOES_NOT_EXIST ? outputWithoutKey : undefined;
-  return answer.type === `${body.type}_ok` ? outputOf(answer) : undefined;
+/** The output of the request; undefined for an error or a malformed response. */
+function readResponse({ body, outputOf, outputWithoutKey }: Request, response: Body): Value | undefined {
+  if (response.type === 'error') return response.code === KEY_DOES_NOT_EXIST ? outputWithoutKey : undefined;
+  return response.type === `${body.type}_ok` ? outputOf(response) : undefined;
 }

@@ -1,20 +1,18 @@
-/**
- * What a trial needs of the programs under test, whether they are nodes that speak our protocol or servers of a store.
- */
+/** The system under test: either nodes that speak the Maelstrom protocol or the servers of a store. */
 import type { Programs } from '../../kernel/programs.ts';
-import type { ClientHabit } from './client-habit.ts';
+import type { ClientBug } from './client-probe.ts';
 import type { Body } from './message.ts';
-import type { Disturbance } from './network.ts';
+import type { NetworkFault } from './network.ts';
 
 export interface Cluster {
   readonly journal: Journal;
-  /** Whether `start` waits until the nodes say that they are ready. */
+  /** Whether `start` waits until the nodes report that they are ready. */
   readonly isReadyOnceStarted: boolean;
-  /** Between nodes; undefined where nobody counts them. */
+  /** The number of messages between nodes; undefined if they are not counted. */
   readonly messages: number | undefined;
   /** Messages between nodes, or connections to the relays between servers. */
   readonly peerTraffic: number;
-  /** The node that last acknowledged a change. */
+  /** The node that last acknowledged a write. */
   lastAcknowledged: number | undefined;
   /** Rejects with `NodeNotReady`. */
   start(): Promise<void>;
@@ -24,29 +22,29 @@ export interface Cluster {
   resume(node: number): void;
   kill(node: number): void;
   close(): void;
-  /** Returns what ends it. */
-  disturb(disturbance: Disturbance): () => void;
-  /** Messages or connections that an active disturbance has hit so far. */
-  struckBy(disturbance: Disturbance): number;
-  /** The node that leads the others, judging by what they send, or else by who acknowledged the last change. */
-  leads(): number | undefined;
-  /** What clients do when an answer is lost; absent where the clients are our own. */
-  habitOfClients?(): Promise<ClientHabit | undefined>;
-  /** Sends a client's request; a late answer still counts. */
-  request(client: string, node: number, body: Body, answered: (answer: Answer) => void): void;
+  /** Injects a network fault and returns a function that heals it. */
+  inject(networkFault: NetworkFault): () => void;
+  /** The number of messages or connections that an active fault has affected so far. */
+  affectedBy(networkFault: NetworkFault): number;
+  /** The leader as inferred from the messages, or else the node that acknowledged the last write. */
+  currentLeader(): number | undefined;
+  /** Probes how the client program handles a lost response. Absent for the built-in clients. */
+  detectClientBug?(): Promise<ClientBug | undefined>;
+  /** Sends a client's request. A late response is still delivered. */
+  request(client: string, node: number, body: Body, onResponse: (response: NodeResponse) => void): void;
 }
 
-export interface Answer {
+export interface NodeResponse {
   readonly body: Body;
   readonly node: number;
-  /** The error in the words of a client program, whose outcome was translated into `body`. */
+  /** The client program's own error message, if its outcome was translated into `body`. */
   readonly error?: string;
-  /** The nodes that can have known of the request; absent where nobody can tell. */
-  readonly knownBy?: readonly number[] | undefined;
+  /** The nodes that the request could have reached; absent if messages are not traced. */
+  readonly reachedNodes?: readonly number[] | undefined;
 }
 
-/** Something that a node did which no schedule of faults excuses. */
-export interface Misstep {
+/** A node error that no injected fault can explain. */
+export interface NodeError {
   readonly kind: 'node-ended' | 'not-ready' | 'not-json' | 'unknown-receiver' | 'answers-late' | 'client-ended';
   readonly atMs: number;
   readonly node: number;
@@ -59,7 +57,7 @@ export interface LogLine {
   readonly text: string;
 }
 
-/** A node that cannot take part. */
+/** A node failed to start. */
 export class NodeNotReady extends Error {
   override readonly name = 'NodeNotReady';
   readonly node: number;
@@ -72,13 +70,13 @@ export class NodeNotReady extends Error {
 
 const LOG_LINES_MAX = 20_000;
 const LOG_LINE_LENGTH_MAX = 1_000;
-const MISSTEPS_MAX = 100;
-/** An escape sequence that changes the colour of what follows. */
-const COLOUR = new RegExp(`${String.fromCharCode(27)}\\[[\\d;]*m`, 'g');
+const NODE_ERRORS_MAX = 100;
+/** An ANSI color escape sequence. */
+const ANSI_COLOR = new RegExp(`${String.fromCharCode(27)}\\[[\\d;]*m`, 'g');
 
-/** The nodes' logs, and what none of them should do. */
+/** Collects the nodes' logs and errors. */
 export class Journal {
-  readonly missteps: Misstep[] = [];
+  readonly nodeErrors: NodeError[] = [];
   readonly log: LogLine[] = [];
   private readonly programs: Programs;
 
@@ -86,14 +84,18 @@ export class Journal {
     this.programs = programs;
   }
 
-  /** A line of a node's own log; of very many, the last are kept. */
-  keep(node: number, text: string): void {
+  /** Appends a line of a node's log. Only the most recent lines are kept. */
+  appendLog(node: number, text: string): void {
     if (this.log.length >= 2 * LOG_LINES_MAX) this.log.splice(0, LOG_LINES_MAX);
-    this.log.push({ atMs: this.programs.nowMs(), node, text: text.replace(COLOUR, '').slice(0, LOG_LINE_LENGTH_MAX) });
+    this.log.push({
+      atMs: this.programs.nowMs(),
+      node,
+      text: text.replace(ANSI_COLOR, '').slice(0, LOG_LINE_LENGTH_MAX),
+    });
   }
 
-  note(kind: Misstep['kind'], node: number, text: string): void {
-    if (this.missteps.length >= MISSTEPS_MAX) return;
-    this.missteps.push({ kind, node, text, atMs: this.programs.nowMs() });
+  recordError(kind: NodeError['kind'], node: number, text: string): void {
+    if (this.nodeErrors.length >= NODE_ERRORS_MAX) return;
+    this.nodeErrors.push({ kind, node, text, atMs: this.programs.nowMs() });
   }
 }

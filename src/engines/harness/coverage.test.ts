@@ -1,6 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { answeredDuring, answersNeeded, hasEnoughOperations, needsMoreTime, possibleSuccessors } from './coverage.ts';
-import { failures, fault, operations, recordedTrial, SERVERS, type TrialFields } from './testdata/recorded-trial.ts';
+import {
+  hasEnoughOperations,
+  needsMoreTime,
+  possibleSuccessors,
+  responsesNeeded,
+  successesDuring,
+} from './coverage.ts';
+import { failures, fault, operations, recordedRun, SERVERS, type TestRunFields } from './testdata/recorded-run.ts';
 
 test.each([
   [0, 10],
@@ -9,28 +15,28 @@ test.each([
   [783, 79],
   [1_000, 100],
   [50_000, 100],
-])('%i requests need %i answers', (requests, answers) => {
-  expect(answersNeeded(requests)).toBe(answers);
+])('%i requests need %i responses', (requests, responses) => {
+  expect(responsesNeeded(requests)).toBe(responses);
 });
 
 test('an operation counts for an interval only if it succeeded within it', () => {
   const all = [...operations(5, 9), ...failures(1, 11)];
-  expect(answeredDuring({ fromMs: 10, toMs: 13 }, all).map(({ startMs }) => startMs)).toEqual([10, 11, 12]);
+  expect(successesDuring({ fromMs: 10, toMs: 13 }, all).map(({ startMs }) => startMs)).toEqual([10, 11, 12]);
 });
 
-test.each<[string, TrialFields, boolean]>([
+test.each<[string, TestRunFields, boolean]>([
   ['ten writes', { operations: operations(10, 0) }, true],
   ['nine writes', { operations: operations(9, 0) }, false],
   ['only reads', { operations: operations(50, 0, { f: 'read' }) }, false],
-  ['nine answers since a fault', { faults: [fault('pause')], operations: operations(50, 959) }, false],
-  ['ten answers since a fault', { faults: [fault('pause')], operations: operations(50, 960) }, true],
+  ['nine responses since a fault', { faults: [fault('pause')], operations: operations(50, 959) }, false],
+  ['ten responses since a fault', { faults: [fault('pause')], operations: operations(50, 960) }, true],
   [
     'none since a fault that missed',
-    { faults: [fault('cut', { messagesStruck: 0 })], operations: operations(50, 0) },
+    { faults: [fault('cut', { messagesAffected: 0 })], operations: operations(50, 0) },
     true,
   ],
 ])('whether the clients may stop after %s', (_, fields, mayStop) => {
-  expect(hasEnoughOperations(recordedTrial(fields))).toBe(mayStop);
+  expect(hasEnoughOperations(recordedRun(fields))).toBe(mayStop);
 });
 
 test('a successor is a node that the fault separates from its target', () => {
@@ -42,42 +48,54 @@ test('a successor is a node that the fault separates from its target', () => {
     expect(possibleSuccessors(fault(kind), 3)).toEqual([]);
 });
 
-describe('a fault that has lasted its planned time', () => {
-  const missed = fault('cut', { messagesStruck: 0 });
+describe('a fault that has reached its planned duration', () => {
+  const missed = fault('cut', { messagesAffected: 0 });
   const silent = operations(20, 0);
   const earlier = { fromMs: 0, toMs: 100 };
   const servers = { command: SERVERS, faults: [fault('cut')] };
 
-  test.each<[string, TrialFields]>([
+  test.each<[string, TestRunFields]>([
     ['it was requested and has hit nothing', { faults: [missed], everyFault: true }],
     ['it has hit nothing between servers', { faults: [missed], command: SERVERS }],
     ['only another kind has hit traffic', { faults: [fault('loss', earlier), missed], everyFault: true }],
     ['nodes that need not communicate do', { faults: [missed], everyFault: true, traffic: false }],
-    ['nothing was answered', { faults: [fault('cut')], operations: silent }],
-    ['only an earlier pause had answers', { faults: [fault('pause', earlier), fault('cut')], operations: silent }],
-    ['only an earlier miss had answers', { faults: [{ ...missed, ...earlier }, fault('cut')], operations: silent }],
+    ['no request succeeded', { faults: [fault('cut')], operations: silent }],
+    [
+      'requests succeeded only during an earlier pause',
+      { faults: [fault('pause', earlier), fault('cut')], operations: silent },
+    ],
+    [
+      'requests succeeded only during an earlier fault that missed',
+      { faults: [{ ...missed, ...earlier }, fault('cut')], operations: silent },
+    ],
     ['only the isolated server acknowledges', servers],
     ['one of two servers is isolated', { ...servers, nodes: 2, faults: [fault('cut', {}, 2)] }],
-    ['the other side only reads', { ...servers, operations: operations(5, 2_000, { node: 1, f: 'read' }) }],
+    [
+      'the other side of the partition only reads',
+      { ...servers, operations: operations(5, 2_000, { node: 1, f: 'read' }) },
+    ],
     ['another server has only just taken over', { ...servers, operations: operations(5, 3_500, { node: 1 }) }],
   ])('continues if %s', (_, fields) => {
-    const trial = recordedTrial(fields);
-    expect(needsMoreTime(trial.record.faults.at(-1) ?? missed, trial)).toBe(true);
+    const testRun = recordedRun(fields);
+    expect(needsMoreTime(testRun.record.faults.at(-1) ?? missed, testRun)).toBe(true);
   });
 
-  test.each<[string, TrialFields]>([
+  test.each<[string, TestRunFields]>([
     ['it is a default that has hit nothing', { faults: [missed] }],
     ['an earlier one of its kind hit traffic', { faults: [fault('cut', earlier), missed], everyFault: true }],
     ['no traffic is expected', { faults: [missed], everyFault: true, traffic: false, peerTraffic: 0 }],
-    ['requests were answered', { faults: [fault('pause')] }],
-    ['an earlier network fault had answers', { faults: [fault('cut', earlier), fault('pause')], operations: silent }],
+    ['requests succeeded', { faults: [fault('pause')] }],
+    [
+      'requests succeeded during an earlier network fault',
+      { faults: [fault('cut', earlier), fault('pause')], operations: silent },
+    ],
     ['no failover is expected', { ...servers, failover: false }],
     ['all nodes are down', { faults: [fault('kill')], operations: silent }],
     ['no majority is left', { faults: [fault('cut', {}, 2)], nodes: 2, operations: silent }],
     ['it leaves the leader connected', { ...servers, faults: [fault('bridge')] }],
     ['another server took over', { ...servers, operations: operations(1, 3_499, { node: 1 }) }],
   ])('ends if %s', (_, fields) => {
-    const trial = recordedTrial(fields);
-    expect(needsMoreTime(trial.record.faults.at(-1) ?? missed, trial)).toBe(false);
+    const testRun = recordedRun(fields);
+    expect(needsMoreTime(testRun.record.faults.at(-1) ?? missed, testRun)).toBe(false);
   });
 });

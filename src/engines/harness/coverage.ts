@@ -2,73 +2,73 @@
  * Measures what a run has exercised. The same predicates decide whether a fault or a run continues, and whether a run
  * without a violation may be reported as `holds`, so a slow machine lengthens a run instead of weakening its verdict.
  */
-import type { TrialOperation } from './clients.ts';
+import type { ClientOperation } from './clients.ts';
 import { isNetworkFault } from './faults.ts';
-import type { TrialPlan } from './test-plan.ts';
-import type { StruckFault, TrialRecord } from './test-record.ts';
-import { WORKLOADS } from './workloads/catalogue.ts';
+import type { TestPlan } from './test-plan.ts';
+import type { InjectedFault, TestRecord } from './test-record.ts';
+import { WORKLOADS } from './workloads/catalog.ts';
 
-/** A finished or running trial. */
+/** A finished or running test run. */
 export interface Observed {
-  readonly plan: Pick<TrialPlan, 'command' | 'workload' | 'nodes' | 'expects'>;
-  readonly record: Pick<TrialRecord, 'operations' | 'faults' | 'peerTraffic'>;
+  readonly plan: Pick<TestPlan, 'command' | 'workload' | 'nodes' | 'expects'>;
+  readonly record: Pick<TestRecord, 'operations' | 'faults' | 'peerTraffic'>;
 }
 
-/** If only the leader of five nodes answers, one request in five succeeds; half of that share is still accepted. */
-const REQUESTS_PER_ANSWER_MAX = 10;
-const ANSWERS_MIN = 10;
-/** This many answers suffice however many requests failed. */
-const ANSWERS_SUFFICIENT = 100;
-/** A fault continues this long after a takeover, so that both sides can diverge. */
+/** If only the leader of five nodes responds, one request in five succeeds; half of that share is still accepted. */
+const REQUESTS_PER_SUCCESS_MAX = 10;
+const SUCCESSES_MIN = 10;
+/** This many successful responses suffice, regardless of the number of failed requests. */
+const SUCCESSES_SUFFICIENT = 100;
+/** A fault continues this long after a failover, so that both sides of the partition can diverge. */
 const AFTER_TAKEOVER_MS = 500;
 
-export function answersNeeded(requests: number): number {
-  return Math.min(ANSWERS_SUFFICIENT, Math.max(ANSWERS_MIN, Math.ceil(requests / REQUESTS_PER_ANSWER_MAX)));
+export function responsesNeeded(requests: number): number {
+  return Math.min(SUCCESSES_SUFFICIENT, Math.max(SUCCESSES_MIN, Math.ceil(requests / REQUESTS_PER_SUCCESS_MAX)));
 }
 
-export function answered(operations: readonly TrialOperation[]): TrialOperation[] {
+export function successes(operations: readonly ClientOperation[]): ClientOperation[] {
   return operations.filter(({ outcome }) => outcome === 'ok');
 }
 
-export function hasEnoughAnswers(operations: readonly TrialOperation[]): boolean {
-  return answered(operations).length >= answersNeeded(operations.length);
+export function hasEnoughSuccesses(operations: readonly ClientOperation[]): boolean {
+  return successes(operations).length >= responsesNeeded(operations.length);
 }
 
-export function writeRequests({ plan, record }: Observed): TrialOperation[] {
+export function writeRequests({ plan, record }: Observed): ClientOperation[] {
   const { isWrite } = WORKLOADS[plan.workload];
   return isWrite === undefined ? [] : record.operations.filter(isWrite);
 }
 
 /** True for workloads without writes. */
-export function hasAcknowledgedWrite(trial: Observed): boolean {
-  return WORKLOADS[trial.plan.workload].isWrite === undefined || answered(writeRequests(trial)).length > 0;
+export function hasAcknowledgedWrite(testRun: Observed): boolean {
+  return WORKLOADS[testRun.plan.workload].isWrite === undefined || successes(writeRequests(testRun)).length > 0;
 }
 
-export function tookEffect({ kind, messagesStruck }: StruckFault): boolean {
-  return messagesStruck > 0 || !isNetworkFault(kind);
+export function tookEffect({ kind, messagesAffected }: InjectedFault): boolean {
+  return messagesAffected > 0 || !isNetworkFault(kind);
 }
 
-/** Requests sent once a fault had taken effect; undefined if none has. */
-export function requestsSinceFirstFault({ record }: Observed): TrialOperation[] | undefined {
+/** The requests sent after the first effective fault began; undefined if no fault took effect. */
+export function requestsSinceFirstFault({ record }: Observed): ClientOperation[] | undefined {
   const first = record.faults.find(tookEffect);
   return first && record.operations.filter(({ startMs }) => startMs >= first.fromMs);
 }
 
 /** Successful operations that began and ended within the interval. */
-export function answeredDuring(
-  { fromMs, toMs }: Pick<StruckFault, 'fromMs' | 'toMs'>,
-  operations: readonly TrialOperation[],
-): TrialOperation[] {
-  return answered(operations).filter(({ startMs, endMs = Infinity }) => startMs >= fromMs && endMs <= toMs);
+export function successesDuring(
+  { fromMs, toMs }: Pick<InjectedFault, 'fromMs' | 'toMs'>,
+  operations: readonly ClientOperation[],
+): ClientOperation[] {
+  return successes(operations).filter(({ startMs, endMs = Infinity }) => startMs >= fromMs && endMs <= toMs);
 }
 
 /** Whether the clients may stop, once the faults are over. */
-export function hasEnoughOperations(trial: Observed): boolean {
-  const sinceFault = requestsSinceFirstFault(trial);
+export function hasEnoughOperations(testRun: Observed): boolean {
+  const sinceFault = requestsSinceFirstFault(testRun);
   return (
-    hasAcknowledgedWrite(trial) &&
-    hasEnoughAnswers(trial.record.operations) &&
-    (sinceFault === undefined || hasEnoughAnswers(sinceFault))
+    hasAcknowledgedWrite(testRun) &&
+    hasEnoughSuccesses(testRun.record.operations) &&
+    (sinceFault === undefined || hasEnoughSuccesses(sinceFault))
   );
 }
 
@@ -77,8 +77,8 @@ export function hasServers({ command }: Observed['plan']): boolean {
 }
 
 /**
- * Whether each kind of network fault must hit traffic. Maelstrom nodes have no network but ours, so a default fault may
- * miss. Servers can bypass the relays, and then even a default fault tests nothing.
+ * Whether each kind of network fault must hit traffic. Maelstrom nodes can only use the simulated network, so a default
+ * fault may miss. Servers can bypass the relays, and then even a default fault tests nothing.
  */
 export function requiresTraffic({ plan, record }: Observed): boolean {
   const isExcused = !plan.expects.traffic && record.peerTraffic === 0;
@@ -86,13 +86,13 @@ export function requiresTraffic({ plan, record }: Observed): boolean {
 }
 
 /** Whether a fault of this kind has taken effect. */
-export function hasKindTakenEffect(kind: StruckFault['kind'], faults: readonly StruckFault[]): boolean {
+export function hasKindTakenEffect(kind: InjectedFault['kind'], faults: readonly InjectedFault[]): boolean {
   return faults.some((fault) => fault.kind === kind && tookEffect(fault));
 }
 
-export function hasAnswerDuringNetworkFault({ record: { faults, operations } }: Observed): boolean {
+export function hasSuccessDuringNetworkFault({ record: { faults, operations } }: Observed): boolean {
   return faults.some(
-    (fault) => isNetworkFault(fault.kind) && tookEffect(fault) && answeredDuring(fault, operations).length > 0,
+    (fault) => isNetworkFault(fault.kind) && tookEffect(fault) && successesDuring(fault, operations).length > 0,
   );
 }
 
@@ -102,28 +102,28 @@ export function toleratesOneFailure({ nodes, expects }: Observed['plan']): boole
 }
 
 /** The nodes that the fault separates from its target, and that could therefore take over. */
-export function possibleSuccessors({ kind, target }: StruckFault, nodes: number): number[] {
-  const others = Array.from({ length: nodes }, (_, node) => node).filter((node) => node !== target.aimedAt);
+export function possibleSuccessors({ kind, target }: InjectedFault, nodes: number): number[] {
+  const others = Array.from({ length: nodes }, (_, node) => node).filter((node) => node !== target.targetNode);
   if (!isNetworkFault(kind)) return others.filter((node) => !target.processes.includes(node));
   // The other network faults leave the leader in contact with its followers.
   if (kind !== 'cut' && kind !== 'succession') return [];
-  return others.filter((node) => target.links.some(([from, to]) => from === target.aimedAt && to === node));
+  return others.filter((node) => target.links.some(([from, to]) => from === target.targetNode && to === node));
 }
 
-/** Whether a node on the other side acknowledged a write during the fault. */
-export function hasTakeover(fault: StruckFault, trial: Observed): boolean {
-  const successors = possibleSuccessors(fault, trial.plan.nodes.length);
-  return answeredDuring(fault, writeRequests(trial)).some(({ node }) => successors.includes(node));
+/** Whether a node that the fault separates from its target acknowledged a write during the fault. */
+export function hasTakeover(fault: InjectedFault, testRun: Observed): boolean {
+  const successors = possibleSuccessors(fault, testRun.plan.nodes.length);
+  return successesDuring(fault, writeRequests(testRun)).some(({ node }) => successors.includes(node));
 }
 
-/** Whether a fault that has lasted its planned time, until `fault.toMs`, should continue. */
-export function needsMoreTime(fault: StruckFault, trial: Observed): boolean {
-  const { plan, record } = trial;
-  if (!tookEffect(fault)) return requiresTraffic(trial) && !hasKindTakenEffect(fault.kind, record.faults);
+/** Whether a fault that has reached its planned end, `fault.toMs`, should be extended. */
+export function needsMoreTime(fault: InjectedFault, testRun: Observed): boolean {
+  const { plan, record } = testRun;
+  if (!tookEffect(fault)) return requiresTraffic(testRun) && !hasKindTakenEffect(fault.kind, record.faults);
   if (!plan.expects.failover || fault.target.processes.length === plan.nodes.length) return false;
   if (hasServers(plan) && possibleSuccessors(fault, plan.nodes.length).length > 0) {
-    return !hasTakeover({ ...fault, toMs: fault.toMs - AFTER_TAKEOVER_MS }, trial);
+    return !hasTakeover({ ...fault, toMs: fault.toMs - AFTER_TAKEOVER_MS }, testRun);
   }
-  const isSilent = answeredDuring(fault, record.operations).length === 0;
-  return toleratesOneFailure(plan) && isSilent && !hasAnswerDuringNetworkFault(trial);
+  const isSilent = successesDuring(fault, record.operations).length === 0;
+  return toleratesOneFailure(plan) && isSilent && !hasSuccessDuringNetworkFault(testRun);
 }

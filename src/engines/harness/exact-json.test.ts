@@ -15,9 +15,9 @@ function read(text: string) {
 
 test('digits, quotes and backslashes inside strings are left alone', () => {
   const pieces = [LARGE, '"', '\\', ':', ',', '[', ']', '}', ' ', '1e999', '\n'];
-  const random = createPrng(1);
+  const rng = createPrng(1);
   for (let round = 0; round < 500; round++) {
-    const text = Array.from({ length: 8 }, () => pieces[random.nextInt(pieces.length)]).join('');
+    const text = Array.from({ length: 8 }, () => pieces[rng.nextInt(pieces.length)]).join('');
     const json = `{${JSON.stringify(`k${text}`)}:${JSON.stringify(text)},"id":${LARGE}}`;
     expect(read(message('n1', json)).body).toEqual({ type: '', [`k${text}`]: text, id: LARGE });
     expect(stringifyExact(parseExact(json))).toBe(json);
@@ -33,7 +33,7 @@ test.each([
   expect(read(message('c1', `{"id":${number}}`)).body.id).toBe(value);
 });
 
-test('a large number does not make broken JSON readable', () => {
+test('a large number does not make invalid JSON parse', () => {
   expect(readMessage(message('n1', `{${LARGE}:1}`))).toBe('is not JSON');
 });
 
@@ -43,9 +43,9 @@ function lastReply(service: string, bodies: readonly string[]): string {
   const network = new Network({
     nodes: ['n0'],
     latency: { meanMs: 0, distribution: 'constant' },
-    random: createPrng(1),
+    rng: createPrng(1),
     programs: new SimulatedPrograms(1, {}),
-    isFollowed: false,
+    isTraced: false,
     toNode: (_, text) => {
       reply = text;
     },
@@ -59,15 +59,18 @@ const VALUES = [LARGE, `"${LARGE}"`, `[-${LARGE},{"at":${LARGE}}]`, '1e999', 'nu
 const write = (key: string, value: string): string => `{"type":"write","key":${key},"value":${value}}`;
 const readOf = (key: string): string => `{"type":"read","key":${key}}`;
 
-test.each(['lin-kv', 'seq-kv', 'lww-kv'])('%s returns values as they were written, and keeps keys apart', (service) => {
-  const keys = [...VALUES, '1766687155123456788'];
-  const writes = keys.map((key) => write(key, key));
-  // The replicas of lww-kv converge after some requests.
-  for (const key of keys) {
-    const reply = lastReply(service, [write(key, '7'), ...writes, ...Array(60).fill(readOf(key))]);
-    expect(reply).toContain(`{"type":"read_ok","value":${key}}`);
-  }
-});
+test.each(['lin-kv', 'seq-kv', 'lww-kv'])(
+  '%s returns values as they were written, and distinguishes similar keys',
+  (service) => {
+    const keys = [...VALUES, '1766687155123456788'];
+    const writes = keys.map((key) => write(key, key));
+    // The replicas of lww-kv converge after some requests.
+    for (const key of keys) {
+      const reply = lastReply(service, [write(key, '7'), ...writes, ...Array(60).fill(readOf(key))]);
+      expect(reply).toContain(`{"type":"read_ok","value":${key}}`);
+    }
+  },
+);
 
 test.each(['lin-kv', 'seq-kv'])('a compare-and-set in %s succeeds only from the same value', (service) => {
   for (const current of VALUES) {

@@ -4,7 +4,7 @@
  */
 
 const MAY_BE_LARGE = /\d{16}|\d[eE]\+?\d{3}/;
-/** An escape, a quote or a number. Strings are not matched whole, because long ones overflow the stack of the engine. */
+/** An escape, a quote or a number. Strings are not matched whole, because long strings overflow the regex stack. */
 const TOKEN = /\\.|"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?/g;
 
 /** `JSON.parse`, except that each large number outside a string is read as `substitute(its text)`. */
@@ -25,7 +25,7 @@ function isLarge(number: string): boolean {
   return /^-?\d+$/.test(number) ? !Number.isSafeInteger(Number(number)) : !Number.isFinite(Number(number));
 }
 
-/** The only key of an object that stands for a large number. */
+/** The only key of a wrapper object for a large number. */
 const NUMBER_KEY = '\u0000number';
 const NUMBER_OBJECT = /\{"\\u0000number":"([-+.\deE]+)"\}/g;
 

@@ -3,12 +3,12 @@ import { createPrng } from '../../kernel/prng.ts';
 import { durationOf, durationToFit, FAULT_KINDS, planFaults } from './faults.ts';
 
 test.each([true, false])(
-  'every kind is scheduled in the duration that is named for it (requested: %s)',
+  'every kind is scheduled within the duration from durationToFit (requested: %s)',
   (isRequested) => {
-    const random = createPrng(1);
+    const rng = createPrng(1);
     for (let round = 0; round < 300; round++) {
-      const kinds = Array.from({ length: 1 + random.nextInt(6) }, () => FAULT_KINDS[random.nextInt(9)] ?? 'cut');
-      const durationMs = durationToFit(kinds, isRequested) + (round % 2) * random.nextInt(20_000);
+      const kinds = Array.from({ length: 1 + rng.nextInt(6) }, () => FAULT_KINDS[rng.nextInt(9)] ?? 'cut');
+      const durationMs = durationToFit(kinds, isRequested) + (round % 2) * rng.nextInt(20_000);
       const planned = planFaults(kinds, durationMs, isRequested);
       expect(new Set(planned.map(({ kind }) => kind))).toEqual(new Set(kinds));
       for (const [index, { afterMs }] of planned.entries()) {
@@ -18,7 +18,7 @@ test.each([true, false])(
   },
 );
 
-test('a succession leaves time for other kinds only if they were requested', () => {
+test('leader churn leaves time for other kinds only if they were requested', () => {
   const kinds = ['succession', 'pause', 'cut'] as const;
   expect(planFaults(kinds, 15_150, false)).toEqual([{ kind: 'succession', afterMs: 500, forMs: 13_850 }]);
   expect(durationToFit(kinds, true)).toBe(15_150);

@@ -1,12 +1,12 @@
 /**
- * What goes wrong during a trial, when, and whom it meets.
+ * The nemesis's fault schedule: kind, time and target nodes.
  *
- * Faults that strike anywhere find little: a wrong program passes by luck. So they are aimed at the leader, or where there
- * is none at the node that last acknowledged a change, and a cut lasts longer than an election takes.
+ * Randomly placed faults rarely expose bugs. Faults therefore target the leader, or else the node that last
+ * acknowledged a write, and a partition lasts longer than an election.
  */
 import type { Prng } from '../../kernel/prng.ts';
-import type { Disturbance } from './network.ts';
-import { type Stage, Succession } from './succession.ts';
+import { type ChurnEnvironment, LeaderChurn } from './leader-churn.ts';
+import type { NetworkFault } from './network.ts';
 
 export const FAULT_KINDS = [
   'cut',
@@ -21,28 +21,45 @@ export const FAULT_KINDS = [
 ] as const;
 export type FaultKind = (typeof FAULT_KINDS)[number];
 
-/** From one node to another, by their numbers. */
+/** The preferred input names of two fault kinds. Results and replays keep the original names. */
+export const FAULT_ALIASES = { partition: 'cut', 'leader-churn': 'succession' } as const;
+export type FaultName = FaultKind | keyof typeof FAULT_ALIASES;
+
+/** All accepted input names, with the aliases first. */
+export const FAULT_NAMES = [...Object.keys(FAULT_ALIASES), ...FAULT_KINDS] as readonly FaultName[];
+
+export function resolveFaultName(name: FaultName): FaultKind {
+  const aliases: Partial<Record<FaultName, FaultKind>> = FAULT_ALIASES;
+  return aliases[name] ?? (name as FaultKind);
+}
+
+/** The name that messages use for a fault kind. */
+export function preferredFaultName(kind: FaultKind): FaultName {
+  return FAULT_NAMES.find((name) => resolveFaultName(name) === kind) ?? kind;
+}
+
+/** A directed link between two node indexes. */
 export type Link = readonly [from: number, to: number];
 
 export interface PlannedFault {
   readonly kind: FaultKind;
-  /** Since the first success. */
+  /** The start time, relative to the first successful request. */
   readonly afterMs: number;
   readonly forMs: number;
-  /** Given when a fault is repeated; otherwise drawn when it strikes. */
+  /** Set in a replay; otherwise chosen when the fault is injected. */
   readonly target?: Target;
 }
 
 export interface Target {
-  /** The leader, at the time. A repeated fault follows whoever leads then. */
-  readonly aimedAt: number;
-  /** Of faults of the network. */
+  /** The leader at injection time. A replay retargets the fault to its own current leader. */
+  readonly targetNode: number;
+  /** The links that a network fault affects. */
   readonly links: readonly Link[];
-  /** Of faults that strike processes. */
+  /** The nodes that a process fault pauses or kills. */
   readonly processes: readonly number[];
 }
 
-const HOLDS_MS: Readonly<Record<FaultKind, number>> = {
+const DURATION_MS: Readonly<Record<FaultKind, number>> = {
   cut: 3_500,
   'one-way': 3_500,
   bridge: 3_500,
@@ -53,14 +70,14 @@ const HOLDS_MS: Readonly<Record<FaultKind, number>> = {
   pause: 1_750,
   kill: 1_000,
 };
-/** Of the first fault, however little time there is. */
-const HOLDS_MIN_MS = 1_750;
+/** Minimum duration of the first fault, even in a very short run. */
+const DURATION_MIN_MS = 1_750;
 const QUIET_BEFORE_MS = 500;
-/** Enough for a leader that was cut off to notice, and to do something wrong about it. */
+/** Long enough for a formerly isolated leader to notice the healed network and expose a bug. */
 const QUIET_AFTER_MS = 800;
 
-/** A succession that must leave time for other requested kinds still gets this long. */
-const SUCCESSION_MIN_MS = HOLDS_MS.succession / 2;
+/** Minimum duration of leader churn when it must leave time for other requested kinds. */
+const LEADER_CHURN_MIN_MS = DURATION_MS.succession / 2;
 
 export const NODES_MIN: Readonly<Record<FaultKind, number>> = {
   cut: 2,
@@ -74,8 +91,8 @@ export const NODES_MIN: Readonly<Record<FaultKind, number>> = {
   kill: 1,
 };
 
-/** With fewer nodes, the fault would do nothing. */
-export function canStrike(kind: FaultKind, nodes: number): boolean {
+/** Whether the cluster is large enough for the fault to have an effect. */
+export function canInject(kind: FaultKind, nodes: number): boolean {
   return nodes >= NODES_MIN[kind];
 }
 
@@ -84,8 +101,8 @@ export function isNetworkFault(kind: FaultKind): boolean {
 }
 
 /**
- * Schedules the kinds in rotation, with a quiet period between faults, until the time is used up. With `isEveryKindNeeded`,
- * a succession is shortened to leave time for the kinds after it.
+ * Schedules the kinds in rotation, with a quiet period between faults, until the time is used up. With
+ * `isEveryKindNeeded`, leader churn is shortened to leave time for the kinds after it.
  */
 export function planFaults(
   kinds: readonly FaultKind[],
@@ -98,9 +115,9 @@ export function planFaults(
   for (let index = 0; kinds.length > 0; index++) {
     const kind = kinds[index % kinds.length] ?? 'cut';
     const leftMs = durationMs - QUIET_AFTER_MS - atMs;
-    if (leftMs < HOLDS_MS[kind] / 2 && faults.length > 0) return faults;
-    const unreservedMs = Math.max(SUCCESSION_MIN_MS, leftMs - timeFor(needed.slice(index + 1), true));
-    const forMs = Math.min(HOLDS_MS[kind], unreservedMs, Math.max(HOLDS_MIN_MS, leftMs));
+    if (leftMs < DURATION_MS[kind] / 2 && faults.length > 0) return faults;
+    const unreservedMs = Math.max(LEADER_CHURN_MIN_MS, leftMs - timeFor(needed.slice(index + 1), true));
+    const forMs = Math.min(DURATION_MS[kind], unreservedMs, Math.max(DURATION_MIN_MS, leftMs));
     faults.push({ kind, afterMs: atMs, forMs });
     atMs += forMs + QUIET_AFTER_MS;
   }
@@ -124,50 +141,58 @@ function firstRotation(kinds: readonly FaultKind[]): readonly FaultKind[] {
 
 function timeFor(kinds: readonly FaultKind[], isShortened: boolean): number {
   const lengthOf = (kind: FaultKind): number =>
-    kind === 'succession' && isShortened ? SUCCESSION_MIN_MS : HOLDS_MS[kind];
+    kind === 'succession' && isShortened ? LEADER_CHURN_MIN_MS : DURATION_MS[kind];
   return kinds.reduce((sum, kind) => sum + lengthOf(kind) + QUIET_AFTER_MS, 0);
 }
 
-/** Replaces default faults of which none took effect. */
+/** The fallback when none of the default faults took effect. */
 export function fallbackPause(afterMs: number): PlannedFault {
-  return { kind: 'pause', afterMs, forMs: HOLDS_MS.pause };
+  return { kind: 'pause', afterMs, forMs: DURATION_MS.pause };
 }
 
-export interface Aim {
+export interface Targeting {
   readonly nodes: number;
   /** The leader. */
   readonly at: number;
-  /** How many faults of any kind came before. */
+  /** The number of earlier faults of any kind. */
   readonly before: number;
-  readonly random: Prng;
+  readonly rng: Prng;
 }
 
-export function chooseTarget(kind: FaultKind, aim: Aim): Target {
+export function chooseTarget(kind: FaultKind, targeting: Targeting): Target {
   const others = shuffled(
-    Array.from({ length: aim.nodes }, (_, node) => node).filter((node) => node !== aim.at),
-    aim.random,
+    Array.from({ length: targeting.nodes }, (_, node) => node).filter((node) => node !== targeting.at),
+    targeting.rng,
   );
-  if (kind === 'pause') return { aimedAt: aim.at, links: [], processes: [aim.at] };
-  // Alternates between all nodes at once and the target alone.
-  const killed = aim.before % 2 === 0 ? [aim.at, ...others] : [aim.at];
-  if (kind === 'kill') return { aimedAt: aim.at, links: [], processes: killed };
-  return { aimedAt: aim.at, links: allLinks(aim.nodes).filter(linkChooser(kind, aim, others)), processes: [] };
+  if (kind === 'pause') return { targetNode: targeting.at, links: [], processes: [targeting.at] };
+  // Alternates between killing all nodes and killing only the target.
+  const killed = targeting.before % 2 === 0 ? [targeting.at, ...others] : [targeting.at];
+  if (kind === 'kill') return { targetNode: targeting.at, links: [], processes: killed };
+  return {
+    targetNode: targeting.at,
+    links: allLinks(targeting.nodes).filter(linkChooser(kind, targeting, others)),
+    processes: [],
+  };
 }
 
-function linkChooser(kind: FaultKind, { nodes, at, before }: Aim, others: readonly number[]): (link: Link) => boolean {
-  const isTurned = before % 2 === 1;
+function linkChooser(
+  kind: FaultKind,
+  { nodes, at, before }: Targeting,
+  others: readonly number[],
+): (link: Link) => boolean {
+  const isAlternate = before % 2 === 1;
   if (kind === 'cut') {
-    // In turns the largest minority, which can fool a wrong quorum, and the node alone.
-    const size = isTurned ? 1 : Math.max(1, Math.floor((nodes - 1) / 2));
+    // Alternates between the largest minority, which exposes a wrong quorum size, and the target alone.
+    const size = isAlternate ? 1 : Math.max(1, Math.floor((nodes - 1) / 2));
     const side = new Set([at, ...others.slice(0, size - 1)]);
     return ([from, to]) => side.has(from) !== side.has(to);
   }
-  if (kind === 'one-way') return ([from, to]) => (isTurned ? from : to) === at;
+  if (kind === 'one-way') return ([from, to]) => (isAlternate ? from : to) === at;
   if (kind === 'bridge') {
-    // The leader is in one of the halves: as the one that both can talk to, it would lose no follower.
-    const [middle, ...rest] = others;
+    // The leader is in one of the halves. As the bridge node, it would lose no follower.
+    const [bridge, ...rest] = others;
     const side = new Set([at, ...rest.slice(0, Math.floor((rest.length - 1) / 2))]);
-    return ([from, to]) => from !== middle && to !== middle && side.has(from) !== side.has(to);
+    return ([from, to]) => from !== bridge && to !== bridge && side.has(from) !== side.has(to);
   }
   return () => true;
 }
@@ -177,20 +202,20 @@ function allLinks(nodes: number): Link[] {
   return numbers.flatMap((from) => numbers.flatMap((to): Link[] => (from === to ? [] : [[from, to]])));
 }
 
-function shuffled(numbers: readonly number[], random: Prng): number[] {
+function shuffled(numbers: readonly number[], rng: Prng): number[] {
   const result = [...numbers];
   for (let last = result.length - 1; last > 0; last--) {
-    const other = random.nextInt(last + 1);
+    const other = rng.nextInt(last + 1);
     [result[last], result[other]] = [result[other] ?? 0, result[last] ?? 0];
   }
   return result;
 }
 
-/** A repeated fault meets whoever plays the part now: the two nodes change places. */
-export function aimAgain({ aimedAt, links, processes }: Target, at: number): Target {
-  const swapped = (node: number): number => (node === aimedAt ? at : node === at ? aimedAt : node);
+/** Retargets a replayed fault to the current leader by swapping it with the original target. */
+export function retarget({ targetNode, links, processes }: Target, at: number): Target {
+  const swapped = (node: number): number => (node === targetNode ? at : node === at ? targetNode : node);
   return {
-    aimedAt: at,
+    targetNode: at,
     links: links.map(([from, to]) => [swapped(from), swapped(to)]),
     processes: processes.map(swapped),
   };
@@ -200,29 +225,34 @@ const LOSS_PROBABILITY = 0.3;
 const DUPLICATE_PROBABILITY = 0.3;
 const DELAY_MS = 200;
 
-export interface Strike {
-  readonly disturbance: Disturbance;
-  /** Faults that change while they last: what changes, and when next. */
+export interface Injection {
+  readonly networkFault: NetworkFault;
+  /** For a fault with several phases: advances it and returns the delay until the next call. */
   readonly change?: () => number;
 }
 
-/** What the fault does to messages; undefined for those that strike a process. */
-export function strikeLinks(kind: FaultKind, { links }: Target, random: Prng, stage: Stage): Strike | undefined {
+/** Builds the network fault for a kind; undefined for process faults. */
+export function createInjection(
+  kind: FaultKind,
+  { links }: Target,
+  rng: Prng,
+  environment: ChurnEnvironment,
+): Injection | undefined {
   if (!isNetworkFault(kind)) return undefined;
   if (kind === 'succession') {
     const nodes = [...new Set(links.flat())];
-    const succession = new Succession(shuffled(nodes, random), stage);
-    return { disturbance: succession.disturbance, change: () => succession.change() };
+    const churn = new LeaderChurn(shuffled(nodes, rng), environment);
+    return { networkFault: churn.networkFault, change: () => churn.change() };
   }
   const isPartial = kind === 'loss' || kind === 'delay' || kind === 'duplicate';
-  const concerned = new Set(links.map(([from, to]) => `${from} ${to}`));
+  const affectedLinks = new Set(links.map(([from, to]) => `${from} ${to}`));
   return {
-    disturbance: {
-      concerns: (from, to) => concerned.has(`${from} ${to}`),
+    networkFault: {
+      affects: (from, to) => affectedLinks.has(`${from} ${to}`),
       lossProbability: isPartial ? (kind === 'loss' ? LOSS_PROBABILITY : 0) : 1,
       duplicateProbability: kind === 'duplicate' ? DUPLICATE_PROBABILITY : 0,
       delayMs: kind === 'delay' ? DELAY_MS : 0,
-      struck: 0,
+      affected: 0,
     },
   };
 }

@@ -1,7 +1,5 @@
-/**
- * Stores that a trial can start by itself, if they are installed.
- */
-import type { ServerCommands, ServerPlace } from './server-group.ts';
+/** Stores that the harness can start if they are installed. */
+import type { ServerCommands, ServerConfig } from './server-group.ts';
 
 export const STORE_NAMES = ['etcd', 'etcd-serializable-reads', 'redis'] as const;
 
@@ -18,7 +16,7 @@ export const KNOWN_STORES: Readonly<Record<StoreName, ServerCommands>> = {
 };
 
 /** The first server is the primary, the others replicate it. */
-function redis({ name, folder, port, relays }: ServerPlace): readonly string[] {
+function redis({ name, folder, port, relays }: ServerConfig): readonly string[] {
   const [[primary, relay] = ['', 0]] = relays;
   const replica = name === primary ? [] : ['--replicaof', '127.0.0.1', `${relay}`];
   return [
@@ -37,7 +35,7 @@ function redis({ name, folder, port, relays }: ServerPlace): readonly string[] {
   ];
 }
 
-function etcd({ name, folder, port, peerPort, relays }: ServerPlace): readonly string[] {
+function etcd({ name, folder, port, peerPort, relays }: ServerConfig): readonly string[] {
   const own = `http://127.0.0.1:${port}`;
   const cluster = [...relays].map(([each, relay]) => `${each}=http://127.0.0.1:${relay}`).join(',');
   const options = {

@@ -1,13 +1,13 @@
 /**
- * Who leads the nodes, judging by their messages alone: some type of message comes only from the leader, such as the
- * entries of its log. While nothing fails, one node therefore sends long runs of it:
+ * Infers the leader from the messages alone. Some message type, such as log replication, is sent only by the leader, so
+ * without faults one node sends long runs of that type:
  *
  *     append n2, append n2, appended n1, append n2, appended n4, appended n3, append n2, …
  *
- * Once that type is known, the first message of it from another node tells of a new leader.
+ * Once that type is identified, the first such message from another node indicates a new leader.
  */
 
-/** A candidate that tries again sends runs too, but short ones. */
+/** A candidate that retries also sends runs, but they are shorter. */
 const RUN_MIN = 20;
 
 interface Run {
@@ -16,16 +16,16 @@ interface Run {
 }
 
 export class Leadership {
-  /** Who sent the last message of the leaders' type. */
+  /** The sender of the last leader-only message. */
   leader: number | undefined;
   private readonly runs = new Map<string, Run>();
-  private typeOfLeaders: string | undefined;
+  private leaderMessageType: string | undefined;
   private longest = RUN_MIN - 1;
 
-  /** Takes a message between nodes, and says whether only leaders send such. `isCalm`: no message is being lost. */
-  sent(type: string, from: number, isCalm: boolean): boolean {
-    if (isCalm) this.learn(type, from);
-    if (type !== this.typeOfLeaders) return false;
+  /** Records a message between nodes and returns whether its type is leader-only. `isFaultFree`: no fault is active. */
+  sent(type: string, from: number, isFaultFree: boolean): boolean {
+    if (isFaultFree) this.learn(type, from);
+    if (type !== this.leaderMessageType) return false;
     this.leader = from;
     return true;
   }
@@ -39,6 +39,6 @@ export class Leadership {
     run.length += 1;
     if (run.length <= this.longest) return;
     this.longest = run.length;
-    this.typeOfLeaders = type;
+    this.leaderMessageType = type;
   }
 }

@@ -1,7 +1,7 @@
 /**
- * Messages of Maelstrom's protocol: a JSON object a line, with `src`, `dest` and `body`.
+ * Maelstrom protocol messages: one JSON object per line, with `src`, `dest` and `body`.
  *
- * A message is passed on as the text that its sender wrote, so no number is rounded on the way.
+ * A message is forwarded verbatim, so no number is rounded in transit.
  */
 import type { Value } from '../histories/history.ts';
 import { parseLargeNumbersAs } from './exact-json.ts';
@@ -28,21 +28,21 @@ export function envelope(message: Message): Envelope {
   return { ...message, text: JSON.stringify(message) };
 }
 
-/** Reads what a node printed; a text says what is wrong with it. */
+/** Parses a line of a node's output. Returns an error description if it is invalid. */
 export function readMessage(text: string): Envelope | string {
-  const message = parsed(text);
+  const message = parseJson(text);
   if (message === undefined) return 'is not JSON';
   if (!isRecord(message)) return 'is not a JSON object';
   const { src, dest, body } = message;
   if (typeof src !== 'string' || typeof dest !== 'string') return 'has no "src" and "dest"';
   if (!isRecord(body)) return 'has no "body"';
-  // Nodes may say to each other what they like, also without a type.
+  // Messages between nodes are free-form and need no type.
   const { type = '' } = body;
   return { src, dest, body: { ...body, type: typeof type === 'string' ? type : '' }, text };
 }
 
 /** From 2^53 on, JavaScript rounds integers, and two ids could become one. Such numbers are read as strings. */
-function parsed(text: string): unknown {
+function parseJson(text: string): unknown {
   try {
     return parseLargeNumbersAs(text, (digits) => digits);
   } catch {
@@ -54,16 +54,16 @@ function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** Errors after which a request has certainly not taken effect; after all others, nobody knows. */
-const CERTAIN_ERRORS: ReadonlySet<unknown> = new Set([1, 10, 11, 12, 14, 20, 21, 22, 30]);
+/** Maelstrom's definite errors: the request did not take effect. All other errors are indeterminate. */
+const DEFINITE_ERRORS: ReadonlySet<unknown> = new Set([1, 10, 11, 12, 14, 20, 21, 22, 30]);
 
 export const KEY_DOES_NOT_EXIST = 20;
 export const KEY_ALREADY_EXISTS = 21;
 export const PRECONDITION_FAILED = 22;
 export const NOT_SUPPORTED = 10;
 
-export function isCertain(error: Body): boolean {
-  return CERTAIN_ERRORS.has(error.code);
+export function isDefiniteError(error: Body): boolean {
+  return DEFINITE_ERRORS.has(error.code);
 }
 
 export function errorBody(code: number, text: string): Body {

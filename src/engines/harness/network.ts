@@ -1,13 +1,13 @@
 /**
- * The network between the nodes: delays, loses and repeats their messages as asked, and follows who can know of what.
+ * The simulated network between the nodes. It delays, drops and duplicates messages, and tracks causality.
  *
- * Each link has random numbers of its own, so one more message on one link changes nothing on the others. Clients are on
- * no link: they reach every node at once.
+ * Each link has its own random stream, so an extra message on one link does not affect the others. Clients reach every
+ * node directly, without latency or faults.
  */
 import type { Prng } from '../../kernel/prng.ts';
 import type { Programs } from '../../kernel/programs.ts';
+import { type CausalContext, CausalityTracker, NODES_TRACKED_MAX } from './causality.ts';
 import { parseExact, stringifyExact } from './exact-json.ts';
-import { Knowledge, type Known, NODES_TRACKED_MAX } from './knowledge.ts';
 import { Leadership } from './leadership.ts';
 import type { Envelope, Message } from './message.ts';
 import { createServices, type Service } from './services.ts';
@@ -19,31 +19,31 @@ export interface Latency {
   readonly distribution: (typeof LATENCY_DISTRIBUTIONS)[number];
 }
 
-export function drawLatencyMs({ meanMs, distribution }: Latency, random: Prng): number {
+export function sampleLatencyMs({ meanMs, distribution }: Latency, rng: Prng): number {
   if (meanMs === 0 || distribution === 'constant') return meanMs;
-  const draw = random.nextFloat();
-  return distribution === 'uniform' ? 2 * meanMs * draw : -meanMs * Math.log(1 - draw);
+  const sample = rng.nextFloat();
+  return distribution === 'uniform' ? 2 * meanMs * sample : -meanMs * Math.log(1 - sample);
 }
 
-const REPEATED_AFTER_MS = 500;
+const DUPLICATE_DELAY_MS = 500;
 
-/** What a fault does to messages between nodes while it lasts. */
-export interface Disturbance {
-  readonly concerns: (from: number, to: number, isOfLeader: boolean) => boolean;
+/** The effect of an active fault on messages between nodes. */
+export interface NetworkFault {
+  readonly affects: (from: number, to: number, isLeaderMessage: boolean) => boolean;
   readonly lossProbability: number;
   readonly duplicateProbability: number;
   readonly delayMs: number;
-  /** Messages that it lost, repeated or delayed. */
-  struck: number;
+  /** The number of messages that the fault dropped, duplicated or delayed. */
+  affected: number;
 }
 
 export interface NetworkOptions {
   readonly nodes: readonly string[];
   readonly latency: Latency;
-  readonly random: Prng;
+  readonly rng: Prng;
   readonly programs: Programs;
-  /** Whether to keep track of who can know of what, which takes time. */
-  readonly isFollowed: boolean;
+  /** Whether to track causality, which costs time. */
+  readonly isTraced: boolean;
   readonly toNode: (node: number, text: string) => void;
   readonly toClient: (message: Envelope, node: number) => void;
 }
@@ -53,9 +53,9 @@ export class Network {
   messages = 0;
   /** Messages from one node to another: the only ones that faults can hit. */
   peerMessages = 0;
-  readonly knowledge: Knowledge | undefined;
+  readonly causality: CausalityTracker | undefined;
   readonly leadership = new Leadership();
-  private readonly disturbances = new Set<Disturbance>();
+  private readonly networkFaults = new Set<NetworkFault>();
   private readonly numbers: ReadonlyMap<string, number>;
   private readonly services: ReadonlyMap<string, Service>;
   private readonly links = new Map<string, Prng>();
@@ -64,18 +64,18 @@ export class Network {
   constructor(options: NetworkOptions) {
     this.options = options;
     this.numbers = new Map(options.nodes.map((name, index) => [name, index]));
-    this.services = createServices(options.random.fork('services'));
-    const { isFollowed, nodes } = options;
-    this.knowledge = isFollowed && nodes.length <= NODES_TRACKED_MAX ? new Knowledge(nodes.length) : undefined;
+    this.services = createServices(options.rng.fork('services'));
+    const { isTraced, nodes } = options;
+    this.causality = isTraced && nodes.length <= NODES_TRACKED_MAX ? new CausalityTracker(nodes.length) : undefined;
   }
 
-  /** Returns what ends it. */
-  disturb(disturbance: Disturbance): () => void {
-    this.disturbances.add(disturbance);
-    return () => this.disturbances.delete(disturbance);
+  /** Injects a network fault and returns a function that heals it. */
+  inject(networkFault: NetworkFault): () => void {
+    this.networkFaults.add(networkFault);
+    return () => this.networkFaults.delete(networkFault);
   }
 
-  /** Takes a message from a node; false if there is nobody of that name. */
+  /** Routes a message from a node. Returns false if the destination is unknown. */
   send(message: Envelope, from: number): boolean {
     const { dest, src } = message;
     const to = this.numbers.get(dest);
@@ -87,67 +87,66 @@ export class Network {
     }
     this.messages += 1;
     if (to !== undefined && to !== from) this.peerMessages += 1;
-    const known = this.knowledge?.of(from);
-    if (to !== undefined) this.carry(message, from, to, known);
+    const context = this.causality?.of(from);
+    if (to !== undefined) this.deliver(message, from, to, context);
     else if (service !== undefined) {
-      const random = this.link(src, dest);
-      this.after(this.latencyMs(random), () => this.serve(service, message, from, known));
+      const rng = this.link(src, dest);
+      this.after(this.latencyMs(rng), () => this.serve(service, message, from, context));
     }
     return true;
   }
 
-  private carry(message: Envelope, from: number, to: number, known: Known | undefined): void {
-    const random = this.link(message.src, message.dest);
-    let delayMs = from === to ? 0 : this.latencyMs(random);
+  private deliver(message: Envelope, from: number, to: number, context: CausalContext | undefined): void {
+    const rng = this.link(message.src, message.dest);
+    let delayMs = from === to ? 0 : this.latencyMs(rng);
     let copies = 1;
-    const isOfLeader = this.leadership.sent(message.body.type, from, this.disturbances.size === 0);
-    for (const each of this.disturbances) {
-      if (from === to || !each.concerns(from, to, isOfLeader)) continue;
-      const isLost =
-        each.lossProbability === 1 || (each.lossProbability > 0 && random.nextFloat() < each.lossProbability);
-      const isRepeated = each.duplicateProbability > 0 && random.nextFloat() < each.duplicateProbability;
-      if (isLost || isRepeated || each.delayMs > 0) each.struck += 1;
+    const isLeaderMessage = this.leadership.sent(message.body.type, from, this.networkFaults.size === 0);
+    for (const each of this.networkFaults) {
+      if (from === to || !each.affects(from, to, isLeaderMessage)) continue;
+      const isLost = each.lossProbability === 1 || (each.lossProbability > 0 && rng.nextFloat() < each.lossProbability);
+      const isDuplicated = each.duplicateProbability > 0 && rng.nextFloat() < each.duplicateProbability;
+      if (isLost || isDuplicated || each.delayMs > 0) each.affected += 1;
       if (isLost) copies = 0;
-      else if (isRepeated) copies += 1;
-      if (each.delayMs > 0) delayMs += -each.delayMs * Math.log(1 - random.nextFloat());
+      else if (isDuplicated) copies += 1;
+      if (each.delayMs > 0) delayMs += -each.delayMs * Math.log(1 - rng.nextFloat());
     }
     for (let copy = 0; copy < copies; copy++) {
-      // Half of the repetitions come late, as when a sender that heard nothing sends again.
-      if (copy > 0 && random.nextFloat() < 0.5) delayMs += -REPEATED_AFTER_MS * Math.log(1 - random.nextFloat());
+      // Half of the duplicates arrive late, like a retransmission after a timeout.
+      if (copy > 0 && rng.nextFloat() < 0.5) delayMs += -DUPLICATE_DELAY_MS * Math.log(1 - rng.nextFloat());
       this.after(delayMs, () => {
-        if (known !== undefined) this.knowledge?.learns(to, known);
+        if (context !== undefined) this.causality?.merge(to, context);
         this.options.toNode(to, message.text);
       });
     }
   }
 
-  private serve(service: Service, request: Envelope, caller: number, known: Known | undefined): void {
+  private serve(service: Service, request: Envelope, caller: number, context: CausalContext | undefined): void {
     // A service returns values as they were written, so it needs numbers that are neither rounded nor quoted.
     const { body: exact } = parseExact(request.text) as Message;
-    const answer = service({ ...exact, type: request.body.type }, request.src);
+    const response = service({ ...exact, type: request.body.type }, request.src);
     const { msg_id: replyTo } = exact;
     this.messages += 1;
     this.after(this.latencyMs(this.link(request.dest, request.src)), () => {
-      if (known !== undefined) this.knowledge?.learns(caller, this.knowledge.throughService(known));
-      const body = replyTo === undefined ? answer : { ...answer, in_reply_to: replyTo };
+      if (context !== undefined) this.causality?.merge(caller, this.causality.throughService(context));
+      const body = replyTo === undefined ? response : { ...response, in_reply_to: replyTo };
       this.options.toNode(caller, stringifyExact({ src: request.dest, dest: request.src, body }));
     });
   }
 
-  private after(delayMs: number, act: () => void): void {
-    if (delayMs <= 0) act();
-    else this.options.programs.after(delayMs, act);
+  private after(delayMs: number, callback: () => void): void {
+    if (delayMs <= 0) callback();
+    else this.options.programs.after(delayMs, callback);
   }
 
-  private latencyMs(random: Prng): number {
-    return drawLatencyMs(this.options.latency, random);
+  private latencyMs(rng: Prng): number {
+    return sampleLatencyMs(this.options.latency, rng);
   }
 
   private link(from: string, to: string): Prng {
     const name = `${from} to ${to}`;
-    const known = this.links.get(name);
-    if (known !== undefined) return known;
-    const created = this.options.random.fork(name);
+    const existing = this.links.get(name);
+    if (existing !== undefined) return existing;
+    const created = this.options.rng.fork(name);
     this.links.set(name, created);
     return created;
   }

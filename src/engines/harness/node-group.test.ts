@@ -5,29 +5,29 @@ import { NodeGroup } from './node-group.ts';
 import { SimulatedPrograms } from './testdata/simulated-programs.ts';
 
 const latency = { meanMs: 0, distribution: 'constant' } as const;
-const OPTIONS = { names: ['n1', 'n2'], command: ['node'], latency, isFollowed: false };
+const OPTIONS = { names: ['n1', 'n2'], command: ['node'], latency, isTraced: false };
 
-test('a node may start slowly, but not for ever', async () => {
+test('a node may start slowly, but startup has a timeout', async () => {
   const programs = new SimulatedPrograms(1, {});
   const readyMs = [15_000, Infinity];
   programs.start = (_, listener) => {
     const delayMs = readyMs.shift() ?? 0;
     const write = (line: string) => {
       const { src, dest, body } = JSON.parse(line);
-      const answer = { src: dest, dest: src, body: { type: 'init_ok', in_reply_to: body.msg_id } };
-      if (delayMs < Infinity) programs.after(delayMs, () => listener.line(JSON.stringify(answer)));
+      const response = { src: dest, dest: src, body: { type: 'init_ok', in_reply_to: body.msg_id } };
+      if (delayMs < Infinity) programs.after(delayMs, () => listener.line(JSON.stringify(response)));
     };
     return { write, pause: () => {}, resume: () => {}, kill: () => {} };
   };
-  const group = new NodeGroup({ ...OPTIONS, programs, random: createPrng(1) });
+  const group = new NodeGroup({ ...OPTIONS, programs, rng: createPrng(1) });
   await expect(programs.run(group.start())).rejects.toThrow(NodeNotReady);
-  expect(group.journal.missteps).toMatchObject([{ kind: 'not-ready', node: 1 }]);
+  expect(group.journal.nodeErrors).toMatchObject([{ kind: 'not-ready', node: 1 }]);
 });
 
-test('a node reads what others send it only once it knows its own name', async () => {
+test('a node receives peer messages only after it has been initialized', async () => {
   const programs = new SimulatedPrograms(1, {});
   const seen: string[][] = [];
-  /** The first node answers at once and greets the second, which takes a second to start. */
+  /** The first node responds immediately and greets the second, which takes a second to start. */
   programs.start = (_, listener) => {
     const events: string[] = [];
     const node = seen.push(events) - 1;
@@ -44,7 +44,7 @@ test('a node reads what others send it only once it knows its own name', async (
     };
     return { write, pause: () => {}, resume: () => {}, kill: () => {} };
   };
-  await programs.run(new NodeGroup({ ...OPTIONS, programs, random: createPrng(1) }).start());
+  await programs.run(new NodeGroup({ ...OPTIONS, programs, rng: createPrng(1) }).start());
   expect(seen).toEqual([
     ['init', 'ready'],
     ['init', 'ready', 'greet'],

@@ -1,23 +1,21 @@
-/**
- * The nodes under test: starts them, passes their messages on, and notes what none of them should do.
- */
+/** Runs Maelstrom nodes: starts them, routes their messages and records their protocol errors. */
 import type { Programs, RunningProgram } from '../../kernel/programs.ts';
-import { type Answer, type Cluster, Journal, NodeNotReady } from './cluster.ts';
+import { type Cluster, Journal, NodeNotReady, type NodeResponse } from './cluster.ts';
 import { type Body, type Envelope, envelope, readMessage } from './message.ts';
-import { type Disturbance, Network, type NetworkOptions } from './network.ts';
+import { Network, type NetworkFault, type NetworkOptions } from './network.ts';
 
 const QUOTED_LENGTH_MAX = 200;
 const LATE_MS = 100;
-const WOKEN_MS_MAX = 20;
-/** Interpreters and virtual machines that start all at once share the processors. */
-const FIRST_ANSWER_MAX_MS = 20_000;
+const WAKEUP_MS_MAX = 20;
+/** Generous, because interpreters and virtual machines that start together compete for the CPU. */
+const INIT_TIMEOUT_MS = 20_000;
 
 interface Pending {
-  readonly askedMs: number;
-  readonly answered: (answer: Answer) => void;
+  readonly sentMs: number;
+  readonly onResponse: (response: NodeResponse) => void;
 }
 
-export interface NodeGroupOptions extends Pick<NetworkOptions, 'latency' | 'random' | 'isFollowed'> {
+export interface NodeGroupOptions extends Pick<NetworkOptions, 'latency' | 'rng' | 'isTraced'> {
   readonly programs: Programs;
   readonly command: readonly string[];
   readonly names: readonly string[];
@@ -28,13 +26,13 @@ export class NodeGroup implements Cluster {
   readonly isReadyOnceStarted = true;
   lastAcknowledged: number | undefined;
   private readonly network: Network;
-  /** What nodes keep there stays when they are killed, and no other trial sees it. */
+  /** The nodes' data directory. It survives a kill and is private to this run. */
   private readonly disk: string;
   private readonly running: (RunningProgram | undefined)[];
   private readonly pending = new Map<number, Pending>();
-  /** Lines for nodes that have printed nothing yet: until they have read `init`, they do not know their names. */
+  /** Buffered input for nodes that have printed nothing yet, because a node has no id until it has read `init`. */
   private readonly unready: (string[] | undefined)[] = [];
-  /** When each node last got a line, how long it had got none before, and when it last printed one. */
+  /** Per node: the time of its last input, the idle time before that input, and the time of its last output. */
   private readonly lastRead: number[] = [];
   private readonly silenceMs: number[] = [];
   private readonly lastPrinted: number[] = [];
@@ -43,7 +41,7 @@ export class NodeGroup implements Cluster {
   private isClosed = false;
 
   constructor(options: NodeGroupOptions) {
-    const { names, programs, latency, random, isFollowed } = options;
+    const { names, programs, latency, rng, isTraced } = options;
     this.options = options;
     this.journal = new Journal(programs);
     this.disk = programs.folder('nodes');
@@ -51,11 +49,11 @@ export class NodeGroup implements Cluster {
     this.network = new Network({
       nodes: names,
       latency,
-      random,
+      rng,
       programs,
-      isFollowed,
+      isTraced,
       toNode: (node, text) => this.write(node, text),
-      toClient: (message, node) => this.settle(message, node),
+      toClient: (message, node) => this.handleResponse(message, node),
     });
   }
 
@@ -67,26 +65,26 @@ export class NodeGroup implements Cluster {
     return this.network.peerMessages;
   }
 
-  struckBy({ struck }: Disturbance): number {
-    return struck;
+  affectedBy({ affected }: NetworkFault): number {
+    return affected;
   }
 
-  disturb(disturbance: Disturbance): () => void {
-    return this.network.disturb(disturbance);
+  inject(networkFault: NetworkFault): () => void {
+    return this.network.inject(networkFault);
   }
 
-  leads(): number | undefined {
+  currentLeader(): number | undefined {
     return this.network.leadership.leader ?? this.lastAcknowledged;
   }
 
-  /** Starts all nodes; rejects with the reason if one does not answer to `init`. */
+  /** Starts all nodes. Rejects if a node does not respond to `init`. */
   async start(): Promise<void> {
     await Promise.all(this.options.names.map((_, node) => this.startNode(node)));
   }
 
   async startNode(node: number): Promise<void> {
     const { programs, command, names } = this.options;
-    let ended: (how: string) => void = () => {};
+    let ended: (reason: string) => void = () => {};
     const end = new Promise<string>((resolve) => {
       ended = resolve;
     });
@@ -94,12 +92,12 @@ export class NodeGroup implements Cluster {
       command,
       {
         line: (text) => this.running[node] === program && this.receive(node, text),
-        log: (text) => this.journal.keep(node, text),
-        ended: (how) => {
-          ended(how);
+        log: (text) => this.journal.appendLog(node, text),
+        ended: (reason) => {
+          ended(reason);
           if (this.running[node] !== program || this.isClosed) return;
           this.running[node] = undefined;
-          this.journal.note('node-ended', node, how);
+          this.journal.recordError('node-ended', node, reason);
         },
       },
       this.disk,
@@ -107,27 +105,27 @@ export class NodeGroup implements Cluster {
     this.running[node] = program;
     this.unready[node] = undefined;
     const init: Body = { type: 'init', node_id: names[node] ?? '', node_ids: names };
-    const answer = new Promise<undefined>((resolve) => {
+    const response = new Promise<undefined>((resolve) => {
       this.request('c0', node, init, () => resolve(undefined));
     });
     this.unready[node] = [];
     let cancel = (): void => {};
-    const late = new Promise<string>((resolve) => {
-      const text = `it did not answer "init" within ${FIRST_ANSWER_MAX_MS / 1_000} s: it keeps its output in a buffer, hangs, or starts slowly`;
-      // No program starts faster because its clock does.
-      cancel = programs.after(FIRST_ANSWER_MAX_MS * programs.clockSpeed, () => resolve(text));
+    const timeout = new Promise<string>((resolve) => {
+      const text = `did not respond to "init" within ${INIT_TIMEOUT_MS / 1_000} s; it may buffer its output, hang or start slowly`;
+      // A faster clock does not speed up process startup.
+      cancel = programs.after(INIT_TIMEOUT_MS * programs.clockSpeed, () => resolve(text));
     });
-    const problem = await Promise.race([answer, end, late]);
+    const problem = await Promise.race([response, end, timeout]);
     cancel();
-    if (problem !== undefined && this.running[node] === program) this.journal.note('not-ready', node, problem);
+    if (problem !== undefined && this.running[node] === program) this.journal.recordError('not-ready', node, problem);
     if (problem !== undefined) throw new NodeNotReady(node, problem);
   }
 
-  request(client: string, node: number, body: Body, answered: (answer: Answer) => void): void {
+  request(client: string, node: number, body: Body, onResponse: (response: NodeResponse) => void): void {
     this.lastRequest += 1;
     const number = this.lastRequest;
-    this.pending.set(number, { answered, askedMs: this.options.programs.nowMs() });
-    this.network.knowledge?.requested(number, node);
+    this.pending.set(number, { onResponse, sentMs: this.options.programs.nowMs() });
+    this.network.causality?.requested(number, node);
     const { text } = envelope({
       src: client,
       dest: this.options.names[node] ?? '',
@@ -173,40 +171,48 @@ export class NodeGroup implements Cluster {
 
   private receive(node: number, text: string): void {
     if (text.trim() === '') return;
-    const kept = this.unready[node] ?? [];
+    const buffered = this.unready[node] ?? [];
     this.unready[node] = undefined;
     const message = readMessage(text);
-    if (typeof message !== 'string') this.noteLateAnswer(node, message);
+    if (typeof message !== 'string') this.detectLateResponse(node, message);
     this.lastPrinted[node] = this.options.programs.nowMs();
     if (typeof message === 'string') {
-      this.journal.note('not-json', node, `it printed a line that ${message}: ${text.slice(0, QUOTED_LENGTH_MAX)}`);
+      this.journal.recordError('not-json', node, `printed a line that ${message}: ${text.slice(0, QUOTED_LENGTH_MAX)}`);
     } else if (!this.network.send(message, node)) {
-      this.journal.note('unknown-receiver', node, `it sent a message to ${message.dest.slice(0, QUOTED_LENGTH_MAX)}`);
+      this.journal.recordError(
+        'unknown-receiver',
+        node,
+        `sent a message to the unknown node ${message.dest.slice(0, QUOTED_LENGTH_MAX)}`,
+      );
     }
-    for (const line of kept) this.write(node, line);
+    for (const line of buffered) this.write(node, line);
   }
 
   /**
-   * A program that asks the system whether there is input, and then reads a line from a buffer, leaves the other lines
-   * of the buffer there until more input comes. It prints nothing meanwhile, and answers as soon as it is woken. Where
-   * input never stops for long, it may just as well have waited for the processor.
+   * Detects a buffering bug: a program that polls stdin and then reads one line through a buffer leaves the other lines
+   * unread until more input arrives. It is silent meanwhile and responds immediately after the next input. Without a
+   * long gap in the input, CPU starvation would look the same, so nothing is reported.
    */
-  private noteLateAnswer(node: number, { body }: Envelope): void {
-    const askedMs = this.pending.get(body.in_reply_to ?? 0)?.askedMs;
+  private detectLateResponse(node: number, { body }: Envelope): void {
+    const sentMs = this.pending.get(body.in_reply_to ?? 0)?.sentMs;
     const readMs = this.lastRead[node] ?? 0;
-    if (askedMs === undefined || readMs - askedMs < LATE_MS || (this.lastPrinted[node] ?? 0) > askedMs) return;
-    if ((this.silenceMs[node] ?? 0) < LATE_MS || this.options.programs.nowMs() - readMs > WOKEN_MS_MAX) return;
-    const waitedMs = Math.round(readMs - askedMs);
-    this.journal.note('answers-late', node, `it answered only when the next message came, ${waitedMs} ms later`);
+    if (sentMs === undefined || readMs - sentMs < LATE_MS || (this.lastPrinted[node] ?? 0) > sentMs) return;
+    if ((this.silenceMs[node] ?? 0) < LATE_MS || this.options.programs.nowMs() - readMs > WAKEUP_MS_MAX) return;
+    const waitedMs = Math.round(readMs - sentMs);
+    this.journal.recordError(
+      'answers-late',
+      node,
+      `responded only when the next message arrived, ${waitedMs} ms later`,
+    );
   }
 
-  private settle(message: Envelope, node: number): void {
+  private handleResponse(message: Envelope, node: number): void {
     const { in_reply_to: request } = message.body;
     if (request === undefined) return;
     const pending = this.pending.get(request);
     if (pending === undefined) return;
     this.pending.delete(request);
-    const knownBy = this.network.knowledge?.answered(request, node);
-    pending.answered({ body: message.body, node, knownBy });
+    const reachedNodes = this.network.causality?.complete(request, node);
+    pending.onResponse({ body: message.body, node, reachedNodes });
   }
 }

@@ -1,11 +1,11 @@
-/** Servers behind relays, with stand-ins for the processes and the sockets. */
+/** Servers behind relays, with fake processes and sockets. */
 import { expect, test } from 'vitest';
 import { createPrng } from '../../kernel/prng.ts';
 import type { Programs, RunningProgram } from '../../kernel/programs.ts';
 import { KNOWN_STORES } from './known-stores.ts';
 import { commandsOf, ServerGroup, unknownPlaceholders } from './server-group.ts';
 
-const PLACE = { name: 'n0', folder: '/data', port: 7, peerPort: 8, relays: new Map([['n0', 9]]) };
+const CONFIG = { name: 'n0', folder: '/data', port: 7, peerPort: 8, relays: new Map([['n0', 9]]) };
 
 /** `closed` receives the links that are closed at each refresh of the relays; `?` is a sender that cannot be identified. */
 async function startGroup() {
@@ -16,8 +16,8 @@ async function startGroup() {
     nowMs: () => 0,
     calledMs: 0,
     clockSpeed: 1,
-    after: (_, act) => {
-      act();
+    after: (_, callback) => {
+      callback();
       return () => {};
     },
     freePort: () => Promise.resolve(1),
@@ -40,15 +40,15 @@ async function startGroup() {
   };
   const latency = { meanMs: 0, distribution: 'constant' } as const;
   const command = commandsOf(['server'], ['client']);
-  const group = new ServerGroup({ programs, names: ['n0', 'n1', 'n2'], command, latency, random: createPrng(1) });
+  const group = new ServerGroup({ programs, names: ['n0', 'n1', 'n2'], command, latency, rng: createPrng(1) });
   await group.start();
   return { group, closed };
 }
 
 test('a partition closes its links, and unidentified connections to any server that it affects', async () => {
   const { group, closed } = await startGroup();
-  const concerns = (from: number, to: number): boolean => (from === 0) !== (to === 0);
-  group.disturb({ concerns, lossProbability: 1, duplicateProbability: 0, delayMs: 0, struck: 0 })();
+  const affects = (from: number, to: number): boolean => (from === 0) !== (to === 0);
+  group.inject({ affects, lossProbability: 1, duplicateProbability: 0, delayMs: 0, affected: 0 })();
   expect(closed).toEqual(['1>0', '2>0', '?>0', '0>1', '?>1', '0>2', '?>2']);
   expect(group.peerTraffic).toBe(6);
 });
@@ -61,10 +61,10 @@ test('a kill drops the data in flight to and from that server only', async () =>
 
 test('only known placeholders are replaced, and the others are reported', () => {
   const words = ['--port={port}', '{constructor}', '{peer}', '$'.concat('{HOME}')];
-  expect(commandsOf(words, []).server(PLACE)).toEqual(['--port=7', ...words.slice(1)]);
+  expect(commandsOf(words, []).server(CONFIG)).toEqual(['--port=7', ...words.slice(1)]);
   expect(unknownPlaceholders(words)).toEqual(['{constructor}', '{peer}']);
 });
 
 test('redis-server listens on the loopback interface only', () => {
-  expect(KNOWN_STORES.redis.server(PLACE).join(' ')).toContain('--bind 127.0.0.1');
+  expect(KNOWN_STORES.redis.server(CONFIG).join(' ')).toContain('--bind 127.0.0.1');
 });

@@ -1,46 +1,46 @@
 /**
- * Servers of a store, with client programs that put one operation a line to them and answer one outcome a line:
+ * Runs the servers of a store, and client programs that read one operation per line and print one outcome per line:
  *
  *     {"id": 7, "f": "cas", "key": 3, "from": 5, "to": 6}
- *     {"id": 7, "outcome": "ok"}      or "failed", which is certain, or "unknown"; reads add "value"
+ *     {"id": 7, "outcome": "ok"} or "failed" (definite) or "unknown" (indeterminate); reads add "value"
  *
- * Servers reach each other through relays, so that links can be cut.
+ * Servers connect to each other through relays, so that the nemesis can partition them.
  */
 
 import type { Programs, Relay, RunningProgram } from '../../kernel/programs.ts';
 import type { Value } from '../histories/history.ts';
-import { type ClientHabit, findClientHabit } from './client-habit.ts';
-import { type Answer, type Cluster, Journal } from './cluster.ts';
+import { type ClientBug, probeClient } from './client-probe.ts';
+import { type Cluster, Journal, type NodeResponse } from './cluster.ts';
 import { type Body, errorBody } from './message.ts';
-import { type Disturbance, drawLatencyMs, type NetworkOptions } from './network.ts';
+import { type NetworkFault, type NetworkOptions, sampleLatencyMs } from './network.ts';
 
-/** Where a server finds itself and the others. */
-export interface ServerPlace {
+/** The name, data directory and ports of a server. */
+export interface ServerConfig {
   readonly name: string;
   readonly folder: string;
   /** For clients, and for the other servers unless `peerPort` is used. */
   readonly port: number;
   readonly peerPort: number;
-  /** By name, the ports by which the servers reach each other. */
+  /** The relay port of each server, by name. */
   readonly relays: ReadonlyMap<string, number>;
 }
 
 export interface ServerCommands {
-  readonly server: (place: ServerPlace) => readonly string[];
-  readonly client: (place: ServerPlace) => readonly string[];
-  /** Servers talk to each other on a port of their own. */
+  readonly server: (config: ServerConfig) => readonly string[];
+  readonly client: (config: ServerConfig) => readonly string[];
+  /** Whether servers use a separate port for peer traffic. */
   readonly hasPeerPort: boolean;
 }
 
-export interface ServerGroupOptions extends Pick<NetworkOptions, 'latency' | 'random'> {
+export interface ServerGroupOptions extends Pick<NetworkOptions, 'latency' | 'rng'> {
   readonly programs: Programs;
   readonly command: ServerCommands;
   readonly names: readonly string[];
 }
 
-const STARTING_MS = 300;
-/** Of the client that is watched: a library that tries again does so soon. */
-const ANSWER_MAX_MS = 1_500;
+const STARTUP_MS = 300;
+/** Response timeout for the probed client. Libraries that retry do so within this time. */
+const PROBE_TIMEOUT_MS = 1_500;
 
 export class ServerGroup implements Cluster {
   readonly journal: Journal;
@@ -49,14 +49,17 @@ export class ServerGroup implements Cluster {
   lastAcknowledged: number | undefined;
   private readonly servers: (RunningProgram | undefined)[];
   private readonly clients = new Map<string, RunningProgram>();
-  private readonly pending = new Map<number, { readonly f: string; readonly answered: (answer: Answer) => void }>();
-  /** The active disturbances, each with the number of connections that had been silenced before it. */
-  private readonly disturbances = new Map<Disturbance, number>();
+  private readonly pending = new Map<
+    number,
+    { readonly f: string; readonly onResponse: (response: NodeResponse) => void }
+  >();
+  /** The active network faults, each with the number of connections that had been silenced before it. */
+  private readonly networkFaults = new Map<NetworkFault, number>();
   private readonly programs: Programs;
   private readonly names: readonly string[];
   private readonly commands: ServerCommands;
   private readonly latencyMs: () => number;
-  private places: readonly ServerPlace[] = [];
+  private configs: readonly ServerConfig[] = [];
   private relays: readonly Relay[] = [];
   /** The server that is being killed. */
   private dying: number | undefined;
@@ -64,11 +67,11 @@ export class ServerGroup implements Cluster {
   private isClosed = false;
   private hasClientEnded = false;
 
-  constructor({ programs, names, command, latency, random }: ServerGroupOptions) {
+  constructor({ programs, names, command, latency, rng }: ServerGroupOptions) {
     this.programs = programs;
     this.names = names;
     this.commands = command;
-    this.latencyMs = () => drawLatencyMs(latency, random);
+    this.latencyMs = () => sampleLatencyMs(latency, rng);
     this.journal = new Journal(programs);
     this.servers = names.map(() => undefined);
   }
@@ -81,7 +84,7 @@ export class ServerGroup implements Cluster {
       peerPorts.map((port, to) => programs.relay(port, (from) => this.isOpen(from, to), this.latencyMs)),
     );
     const relays = new Map(names.map((name, node) => [name, this.relays[node]?.port ?? 0]));
-    this.places = names.map((name, node) => ({
+    this.configs = names.map((name, node) => ({
       name,
       relays,
       folder: programs.folder(name),
@@ -89,31 +92,31 @@ export class ServerGroup implements Cluster {
       peerPort: peerPorts[node] ?? 0,
     }));
     await Promise.all(names.map((_, node) => this.startNode(node)));
-    // Says at once if there is no such program.
+    // Fail early if the client program does not exist.
     this.clientOf('c1', 0);
   }
 
-  /** A server says nothing when it is ready; the first success tells. */
+  /** Servers have no readiness signal. The first successful request shows that they are ready. */
   async startNode(node: number): Promise<void> {
-    const place = this.places[node];
-    if (place === undefined) return;
+    const config = this.configs[node];
+    if (config === undefined) return;
     const program: RunningProgram = this.programs.start(
-      this.commands.server(place),
+      this.commands.server(config),
       {
-        line: (text) => this.journal.keep(node, text),
-        log: (text) => this.journal.keep(node, text),
-        ended: (how) => {
+        line: (text) => this.journal.appendLog(node, text),
+        log: (text) => this.journal.appendLog(node, text),
+        ended: (reason) => {
           if (this.servers[node] !== program || this.isClosed) return;
           this.servers[node] = undefined;
-          const hint = how === 'exit code 0' ? ', though a server has to stay in the foreground' : '';
-          this.journal.note('node-ended', node, `${how}${hint}`);
+          const hint = reason === 'exit code 0' ? ', though a server has to stay in the foreground' : '';
+          this.journal.recordError('node-ended', node, `${reason}${hint}`);
         },
       },
-      place.folder,
+      config.folder,
     );
     this.servers[node] = program;
     await new Promise<void>((resolve) => {
-      this.programs.after(STARTING_MS, resolve);
+      this.programs.after(STARTUP_MS, resolve);
     });
   }
 
@@ -147,25 +150,25 @@ export class ServerGroup implements Cluster {
   }
 
   get peerTraffic(): number {
-    // Later relays lead from a client to a server.
+    // Any further relays connect a client to a server.
     return this.relays.slice(0, this.names.length).reduce((sum, { accepted }) => sum + accepted, 0);
   }
 
-  disturb(disturbance: Disturbance): () => void {
-    this.disturbances.set(disturbance, this.silenced());
+  inject(networkFault: NetworkFault): () => void {
+    this.networkFaults.set(networkFault, this.silenced());
     this.refresh();
     return () => {
-      this.disturbances.delete(disturbance);
+      this.networkFaults.delete(networkFault);
       this.refresh();
     };
   }
 
-  struckBy(disturbance: Disturbance): number {
-    return this.silenced() - (this.disturbances.get(disturbance) ?? 0);
+  affectedBy(networkFault: NetworkFault): number {
+    return this.silenced() - (this.networkFaults.get(networkFault) ?? 0);
   }
 
-  /** What servers send each other is theirs; who acknowledges changes is known. */
-  leads(): number | undefined {
+  /** Traffic between servers is opaque, so the leader is assumed to be the last server to acknowledge a write. */
+  currentLeader(): number | undefined {
     return this.lastAcknowledged;
   }
 
@@ -173,33 +176,33 @@ export class ServerGroup implements Cluster {
     client: string,
     node: number,
     { type: f, key, value, from, to }: Body,
-    answered: (answer: Answer) => void,
+    onResponse: (response: NodeResponse) => void,
   ): void {
     this.lastRequest += 1;
     const id = this.lastRequest;
-    this.pending.set(id, { f, answered });
+    this.pending.set(id, { f, onResponse });
     this.clientOf(client, node)?.write(JSON.stringify({ id, f, key, value, from, to }));
   }
 
-  async habitOfClients(): Promise<ClientHabit | undefined> {
+  async detectClientBug(): Promise<ClientBug | undefined> {
     const { programs, lastAcknowledged: node = -1 } = this;
-    const place = this.places[node];
-    if (place === undefined || !this.isRunning(node)) return undefined;
+    const config = this.configs[node];
+    if (config === undefined || !this.isRunning(node)) return undefined;
     const relay = await programs.relay(
-      place.port,
+      config.port,
       () => true,
       () => 0,
     );
     this.relays = [...this.relays, relay];
-    this.startClient('watched', node, { ...place, port: relay.port });
-    return findClientHabit({
+    this.startClient('watched', node, { ...config, port: relay.port });
+    return probeClient({
       relay,
-      ask: (client, body, withinMs = ANSWER_MAX_MS) =>
+      send: (client, body, timeoutMs = PROBE_TIMEOUT_MS) =>
         new Promise((resolve) => {
-          const cancel = programs.after(withinMs, () => resolve(undefined));
-          this.request(client, node, body, (answer) => {
+          const cancel = programs.after(timeoutMs, () => resolve(undefined));
+          this.request(client, node, body, (response) => {
             cancel();
-            resolve(answer.body);
+            resolve(response.body);
           });
         }),
       sleep: (forMs) =>
@@ -209,19 +212,19 @@ export class ServerGroup implements Cluster {
     });
   }
 
-  /** Where nobody can tell who opened a connection, a server with any cut link is cut off from all. */
+  /** If the sender of a connection cannot be identified, a server with any blocked link is isolated from all peers. */
   private isOpen(owner: () => RunningProgram | undefined, to: number): boolean {
     if (to === this.dying) return false;
-    const disturbances = [...this.disturbances.keys()];
-    const isCut = (from: number): boolean =>
-      from === this.dying || disturbances.some(({ concerns }) => concerns(from, to, false));
+    const networkFaults = [...this.networkFaults.keys()];
+    const isBlocked = (from: number): boolean =>
+      from === this.dying || networkFaults.some(({ affects }) => affects(from, to, false));
     const senders = this.names.flatMap((_, node) => (node === to ? [] : [node]));
-    const cut = senders.filter(isCut);
+    const blocked = senders.filter(isBlocked);
     // Finding the owner is slow, so it is skipped where it cannot change the result.
-    if (cut.length === 0) return true;
+    if (blocked.length === 0) return true;
     const program = owner();
     const from = program === undefined ? -1 : this.servers.indexOf(program);
-    return from >= 0 ? !isCut(from) : cut.every((node) => node === this.dying);
+    return from >= 0 ? !isBlocked(from) : blocked.every((node) => node === this.dying);
   }
 
   private refresh(): void {
@@ -232,47 +235,47 @@ export class ServerGroup implements Cluster {
     return this.relays.reduce((sum, { silenced }) => sum + silenced, 0);
   }
 
-  /** One program for each client and server; one that has ended is replaced. */
+  /** There is one client process per client and server. A process that has exited is restarted. */
   private clientOf(client: string, node: number): RunningProgram | undefined {
-    const place = this.places[node];
-    return this.clients.get(`${client.split('.')[0]} ${node}`) ?? (place && this.startClient(client, node, place));
+    const config = this.configs[node];
+    return this.clients.get(`${client.split('.')[0]} ${node}`) ?? (config && this.startClient(client, node, config));
   }
 
-  private startClient(client: string, node: number, place: ServerPlace): RunningProgram {
+  private startClient(client: string, node: number, config: ServerConfig): RunningProgram {
     const name = `${client.split('.')[0]} ${node}`;
     const started = this.programs.start(
-      this.commands.client(place),
+      this.commands.client(config),
       {
-        line: (text) => this.settle(node, text),
-        log: (text) => this.journal.keep(node, `client ${client}: ${text}`),
-        ended: (how) => {
+        line: (text) => this.handleOutcome(node, text),
+        log: (text) => this.journal.appendLog(node, `client ${client}: ${text}`),
+        ended: (reason) => {
           this.clients.delete(name);
-          if (!this.isClosed && !this.hasClientEnded) this.journal.note('client-ended', node, how);
+          if (!this.isClosed && !this.hasClientEnded) this.journal.recordError('client-ended', node, reason);
           this.hasClientEnded = true;
         },
       },
-      place.folder,
+      config.folder,
     );
     this.clients.set(name, started);
     return started;
   }
 
-  private settle(node: number, text: string): void {
+  private handleOutcome(node: number, text: string): void {
     const outcome = outcomeOf(text);
-    const asked = this.pending.get(outcome?.id ?? 0);
-    if (outcome === undefined) this.journal.keep(node, `a client printed what is no outcome: ${text}`);
-    if (outcome === undefined || asked === undefined) return;
+    const request = this.pending.get(outcome?.id ?? 0);
+    if (outcome === undefined) this.journal.appendLog(node, `a client printed an invalid outcome: ${text}`);
+    if (outcome === undefined || request === undefined) return;
     this.pending.delete(outcome.id);
     const { body, error = '' } = outcome;
-    if (body.type === 'ok') asked.answered({ node, body: { ...body, type: `${asked.f}_ok` } });
-    else asked.answered({ node, body, error });
+    if (body.type === 'ok') request.onResponse({ node, body: { ...body, type: `${request.f}_ok` } });
+    else request.onResponse({ node, body, error });
   }
 }
 
 const TEMPORARILY_UNAVAILABLE = 11;
 const CRASH = 13;
 
-/** As a node of our own protocol would say it. */
+/** Translates a client's outcome line to a Maelstrom response body. */
 function outcomeOf(text: string): { readonly id: number; readonly body: Body; readonly error?: string } | undefined {
   try {
     const { id, outcome, value = null, error = '' } = JSON.parse(text) as Record<string, Value>;
@@ -286,7 +289,7 @@ function outcomeOf(text: string): { readonly id: number; readonly body: Body; re
   }
 }
 
-const PLACEHOLDERS: Readonly<Record<string, (place: ServerPlace) => string>> = {
+const PLACEHOLDERS: Readonly<Record<string, (config: ServerConfig) => string>> = {
   name: ({ name }) => name,
   folder: ({ folder }) => folder,
   port: ({ port }) => `${port}`,
@@ -297,19 +300,19 @@ const PLACEHOLDERS: Readonly<Record<string, (place: ServerPlace) => string>> = {
   cluster: ({ relays }) => [...relays].map(([name, port]) => `${name}=127.0.0.1:${port}`).join(','),
 };
 
-/** `${name}` belongs to a shell. */
+/** Ignores `${name}`, which is shell syntax. */
 export function unknownPlaceholders(words: readonly string[]): string[] {
   const found = words.flatMap((word) => word.match(/(?<!\$)\{\w+\}/g) ?? []);
   return [...new Set(found)].filter((text) => !Object.hasOwn(PLACEHOLDERS, text.slice(1, -1)));
 }
 
-/** Commands of the user, with names in braces for what differs from server to server: `./kv --port {port}`. */
+/** Builds commands from the user's templates, which have per-server placeholders: `./kv --port {port}`. */
 export function commandsOf(server: readonly string[], client: readonly string[]): ServerCommands {
   const placeholder = new RegExp(`\\{(${Object.keys(PLACEHOLDERS).join('|')})\\}`, 'g');
   const filled =
     (words: readonly string[]) =>
-    (place: ServerPlace): readonly string[] =>
-      words.map((word) => word.replace(placeholder, (text, name: string) => PLACEHOLDERS[name]?.(place) ?? text));
+    (config: ServerConfig): readonly string[] =>
+      words.map((word) => word.replace(placeholder, (text, name: string) => PLACEHOLDERS[name]?.(config) ?? text));
   return { server: filled(server), client: filled(client), hasPeerPort: server.join(' ').includes('{peer_port}') };
 }
 

@@ -1,6 +1,6 @@
 /**
- * The services that nodes may call like other nodes: three key-value stores that differ in what a read may return, and a
- * source of timestamps.
+ * The Maelstrom services that nodes can call: three key-value stores with different consistency models, and a timestamp
+ * oracle.
  */
 
 import { canonicalJson } from '../../kernel/canonical-json.ts';
@@ -9,46 +9,46 @@ import type { Value } from '../histories/history.ts';
 import { stringifyExact } from './exact-json.ts';
 import { type Body, errorBody, KEY_DOES_NOT_EXIST, NOT_SUPPORTED, PRECONDITION_FAILED } from './message.ts';
 
-/** Answers a request; the answer's `in_reply_to` is set by the network. */
+/** Handles a request. The network sets `in_reply_to` on the response. */
 export type Service = (request: Body, caller: string) => Body;
 
-export function createServices(random: Prng): ReadonlyMap<string, Service> {
+export function createServices(rng: Prng): ReadonlyMap<string, Service> {
   return new Map<string, Service>([
     ['lin-kv', linearizableStore()],
-    ['seq-kv', sequentialStore(random.fork('seq-kv'))],
-    ['lww-kv', lastWriterWinsStore(random.fork('lww-kv'))],
+    ['seq-kv', sequentialStore(rng.fork('seq-kv'))],
+    ['lww-kv', lastWriterWinsStore(rng.fork('lww-kv'))],
     ['lin-tso', timestamps()],
   ]);
 }
 
 interface Decision {
-  readonly answer: Body;
+  readonly response: Body;
   /** The key's new value, if the request changes it. */
   readonly written?: Value;
 }
 
-/** Answers a request about a key that holds `current`; undefined if there is no such key. */
+/** Applies a request to a key's value. `current` is undefined if the key does not exist. */
 function decide(request: Body, current: Value | undefined): Decision {
   switch (request.type) {
     case 'read':
-      return { answer: current === undefined ? noSuchKey(request) : { type: 'read_ok', value: current } };
+      return { response: current === undefined ? noSuchKey(request) : { type: 'read_ok', value: current } };
     case 'write':
-      return { answer: { type: 'write_ok' }, written: request.value ?? null };
+      return { response: { type: 'write_ok' }, written: request.value ?? null };
     case 'cas':
       return compareAndSet(request, current);
     default:
-      return { answer: errorBody(NOT_SUPPORTED, `there is no request "${request.type}"`) };
+      return { response: errorBody(NOT_SUPPORTED, `unsupported request type "${request.type}"`) };
   }
 }
 
 function compareAndSet(request: Body, current: Value | undefined): Decision {
   const { from = null, to = null, create_if_not_exists: mayCreate } = request;
-  if (current === undefined && mayCreate !== true) return { answer: noSuchKey(request) };
+  if (current === undefined && mayCreate !== true) return { response: noSuchKey(request) };
   if (current === undefined || canonicalJson(current) === canonicalJson(from)) {
-    return { answer: { type: 'cas_ok' }, written: to };
+    return { response: { type: 'cas_ok' }, written: to };
   }
   const text = `expected ${stringifyExact(from)}, but had ${stringifyExact(current)}`;
-  return { answer: errorBody(PRECONDITION_FAILED, text) };
+  return { response: errorBody(PRECONDITION_FAILED, text) };
 }
 
 function noSuchKey({ key = null }: Body): Body {
@@ -63,17 +63,17 @@ function linearizableStore(): Service {
   const values = new Map<string, Value>();
   return (request) => {
     const key = keyOf(request);
-    const { answer, written } = decide(request, values.get(key));
+    const { response, written } = decide(request, values.get(key));
     if (written !== undefined) values.set(key, written);
-    return answer;
+    return response;
   };
 }
 
-/** How many changes a read may be behind. */
+/** Maximum staleness of a read, in writes. */
 const CHANGES_BEHIND_MAX = 32;
 
-/** What changes nothing may see an old state, but no caller ever goes back. */
-function sequentialStore(random: Prng): Service {
+/** Read-only requests may see a stale state, but each caller's view is monotonic. */
+function sequentialStore(rng: Prng): Service {
   /** The state before `recent`, the latest changes. */
   const values = new Map<string, Value>();
   const recent: { readonly key: string; readonly value: Value }[] = [];
@@ -87,14 +87,14 @@ function sequentialStore(random: Prng): Service {
   return (request, caller) => {
     const key = keyOf(request);
     const oldest = Math.max(seen.get(caller) ?? 0, changes - recent.length);
-    const change = oldest + random.nextInt(changes - oldest + 1);
+    const change = oldest + rng.nextInt(changes - oldest + 1);
     const past = decide(request, valueAfter(change, key));
     if (past.written === undefined) {
       seen.set(caller, change);
-      return past.answer;
+      return past.response;
     }
-    // It changes something, so it comes after all others.
-    const { answer, written } = decide(request, valueAfter(changes, key));
+    // A write is ordered after all earlier writes.
+    const { response, written } = decide(request, valueAfter(changes, key));
     if (written !== undefined) {
       recent.push({ key, value: written });
       changes += 1;
@@ -102,12 +102,12 @@ function sequentialStore(random: Prng): Service {
       if (oldestChange !== undefined) values.set(oldestChange.key, oldestChange.value);
     }
     seen.set(caller, changes);
-    return answer;
+    return response;
   };
 }
 
 const REPLICAS = 2;
-/** Replicas tell each other what they have after so many requests, on average. */
+/** Mean number of requests between anti-entropy exchanges. */
 const REQUESTS_PER_EXCHANGE = 8;
 
 interface Written {
@@ -115,18 +115,18 @@ interface Written {
   readonly order: number;
 }
 
-/** Each request goes to any replica; of two values, the one written later stays. */
-function lastWriterWinsStore(random: Prng): Service {
+/** Each request goes to a random replica. The last write wins. */
+function lastWriterWinsStore(rng: Prng): Service {
   const replicas = Array.from({ length: REPLICAS }, () => new Map<string, Written>());
   let order = 0;
   return (request) => {
     order += 1;
     const key = keyOf(request);
-    const replica = replicas[random.nextInt(REPLICAS)];
-    const { answer, written } = decide(request, replica?.get(key)?.value);
+    const replica = replicas[rng.nextInt(REPLICAS)];
+    const { response, written } = decide(request, replica?.get(key)?.value);
     if (written !== undefined) replica?.set(key, { value: written, order });
-    if (random.nextInt(REQUESTS_PER_EXCHANGE) === 0) exchange(replicas);
-    return answer;
+    if (rng.nextInt(REQUESTS_PER_EXCHANGE) === 0) exchange(replicas);
+    return response;
   };
 }
 
@@ -139,5 +139,5 @@ function exchange(replicas: readonly Map<string, Written>[]): void {
 function timestamps(): Service {
   let next = 0;
   return ({ type }) =>
-    type === 'ts' ? { type: 'ts_ok', ts: next++ } : errorBody(NOT_SUPPORTED, `there is no request "${type}"`);
+    type === 'ts' ? { type: 'ts_ok', ts: next++ } : errorBody(NOT_SUPPORTED, `unsupported request type "${type}"`);
 }

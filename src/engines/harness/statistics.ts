@@ -1,22 +1,20 @@
-/**
- * Figures of a trial: what was answered, how fast, and how many messages it took.
- */
-import type { TrialOperation } from './clients.ts';
-import type { TrialRecord } from './test-record.ts';
+/** Statistics of a test run: outcomes, latencies and message counts. */
+import type { ClientOperation } from './clients.ts';
+import type { TestRecord } from './test-record.ts';
 
-export interface TrialStatistics {
+export interface TestStatistics {
   readonly ok: number;
   readonly failed: number;
   readonly unknown: number;
-  /** Messages between nodes, and with services, for each operation of a client, reads too. */
+  /** Messages between nodes and with services, per client operation including reads. */
   readonly messagesPerOperation?: number;
   readonly latencyMs: { readonly p50: number; readonly p99: number };
-  /** From the acknowledgement of an element until no read misses it any more. */
+  /** The time from the acknowledgment of an element until all reads include it. */
   readonly stableLatencyMs?: { readonly p50: number; readonly max: number };
 }
 
-export function statisticsOf({ operations, messages }: TrialRecord): TrialStatistics {
-  const count = (outcome: TrialOperation['outcome']): number =>
+export function statisticsOf({ operations, messages }: TestRecord): TestStatistics {
+  const count = (outcome: ClientOperation['outcome']): number =>
     operations.reduce((sum, each) => sum + (each.outcome === outcome ? 1 : 0), 0);
   const latencies = operations.flatMap(({ outcome, startMs, endMs = 0 }) =>
     outcome === 'ok' ? [endMs - startMs] : [],
@@ -32,16 +30,16 @@ export function statisticsOf({ operations, messages }: TrialRecord): TrialStatis
   };
 }
 
-/** Of elements that were added, where reads show them all. */
-function stableLatencies(operations: readonly TrialOperation[]): number[] {
+/** The stable latency of each added element, for workloads whose reads return the whole set. */
+function stableLatencies(operations: readonly ClientOperation[]): number[] {
   const added = operations.filter(({ f, outcome }) => (f === 'broadcast' || f === 'add') && outcome === 'ok');
   const reads = operations.flatMap(({ f, outcome, output, startMs }) =>
-    f === 'read' && outcome === 'ok' && Array.isArray(output) ? [{ startMs, shown: new Set(output) }] : [],
+    f === 'read' && outcome === 'ok' && Array.isArray(output) ? [{ startMs, elements: new Set(output) }] : [],
   );
   if (reads.length === 0) return [];
   reads.sort((a, b) => b.startMs - a.startMs);
   return added.map(({ input, endMs = 0 }) => {
-    const missing = reads.find(({ shown }) => !shown.has(input));
+    const missing = reads.find(({ elements }) => !elements.has(input));
     return Math.max(0, (missing?.startMs ?? endMs) - endMs);
   });
 }

@@ -3,30 +3,30 @@ import type { FaultKind, PlannedFault } from './faults.ts';
 import type { Latency } from './network.ts';
 import type { ServerCommands } from './server-group.ts';
 import type { Topology } from './topology.ts';
-import type { WorkloadName } from './workloads/catalogue.ts';
+import type { WorkloadName } from './workloads/catalog.ts';
 import type { WorkloadOptions } from './workloads/workload.ts';
 
-export interface TrialPlan extends Pick<WorkloadOptions, 'keys' | 'operationsPerTransactionMax' | 'writesPerKeyMax'> {
-  /** Of a node that speaks our protocol; or else the commands of a store's servers and clients. */
+export interface TestPlan extends Pick<WorkloadOptions, 'keys' | 'operationsPerTransactionMax' | 'writesPerKeyMax'> {
+  /** The command of a Maelstrom node, or the commands of a store's servers and clients. */
   readonly command: readonly string[] | ServerCommands;
   readonly workload: WorkloadName;
   readonly nodes: readonly string[];
   readonly clients: number;
   readonly ratePerSecond: number;
-  /** How long clients work after the first success. */
+  /** The duration of the workload after the first success. */
   readonly durationMs: number;
-  /** Less, if their work would otherwise end later than this after the start of the programs. */
+  /** Shortens the workload so that it ends within this time after the programs start. */
   readonly endsWithinMs?: number | undefined;
   /** `endsWithinMs` does not shorten the run below this. */
   readonly durationMinMs?: number;
   /** The run is not extended beyond this time. */
   readonly deadlineMs?: number | undefined;
   readonly expects: Expectations;
-  /** Kinds to draw faults of, or the faults of an earlier trial. */
+  /** The fault kinds to schedule, or the faults of an earlier run to replay. */
   readonly faults: readonly FaultKind[] | readonly PlannedFault[];
   readonly latency: Latency;
   readonly majorityFor: MajorityFor;
-  /** Told to the nodes where the workload has one; default a grid. */
+  /** The topology sent to the nodes, if the workload has one. Defaults to a grid. */
   readonly topology?: Topology;
   readonly seed: number;
 }
@@ -40,5 +40,5 @@ export interface Expectations {
   readonly failover: boolean;
 }
 
-/** Leases allow local reads, and a single primary decides alone. */
+/** The operations that need a majority: `writes` if leases allow local reads, `none` for a single primary. */
 export type MajorityFor = 'all' | 'writes' | 'none';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { neighboursIn } from './topology.ts';
+import { neighborsIn } from './topology.ts';
 
 const NAMES = ['n0', 'n1', 'n2', 'n3', 'n4', 'n5', 'n6'];
 
@@ -13,11 +13,11 @@ test.each([
   ['tree', { n0: 'n1 n2', n1: 'n0 n3 n4', n2: 'n0 n5 n6', n6: 'n2' }],
   ['tree4', { n0: 'n1 n2 n3 n4', n1: 'n0 n5 n6', n2: 'n0' }],
 ] as const)('%s', (topology, expected) => {
-  const told = neighboursIn(topology, NAMES);
-  expect(Object.keys(told)).toEqual(NAMES);
-  for (const [name, neighbours] of Object.entries(expected)) expect(told[name]).toEqual(neighbours.split(' '));
+  const actual = neighborsIn(topology, NAMES);
+  expect(Object.keys(actual)).toEqual(NAMES);
+  for (const [name, neighbors] of Object.entries(expected)) expect(actual[name]).toEqual(neighbors.split(' '));
 });
 
-test('one node has no neighbours', () => {
-  expect(neighboursIn('tree', ['n0'])).toEqual({ n0: [] });
+test('one node has no neighbors', () => {
+  expect(neighborsIn('tree', ['n0'])).toEqual({ n0: [] });
 });

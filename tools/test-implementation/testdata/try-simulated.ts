@@ -1,4 +1,4 @@
-/** Tries programs of our own in simulated time. */
+/** Runs the test programs in simulated time. */
 import { stepBudget } from '../../../src/kernel/budget.ts';
 import { type TrialReport, trialRequestSchema } from '../schema.ts';
 import { createGossip } from '../../../src/engines/harness/testdata/gossip.mjs';
@@ -13,13 +13,13 @@ export function trySimulated(
   programs: Readonly<Record<string, NodeProgram>> = PROGRAMS,
 ): Promise<TrialReport> {
   const request = trialRequestSchema.parse({ seed: 1, program: Object.keys(programs), ...input });
-  const surroundings = new SimulatedPrograms(request.seed, programs);
+  const environment = new SimulatedPrograms(request.seed, programs);
   const files = {
     list: () => [],
     read: () => {
       throw new Error('no file is read');
     },
   };
-  const context = { programs: surroundings, signal: new AbortController().signal, progress: () => {}, files };
-  return surroundings.run(answerTrials(request, { ...context, budget: stepBudget(1_000_000_000) }));
+  const context = { programs: environment, signal: new AbortController().signal, progress: () => {}, files };
+  return environment.run(answerTrials(request, { ...context, budget: stepBudget(1_000_000_000) }));
 }

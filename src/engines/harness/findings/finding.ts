@@ -1,12 +1,10 @@
-/**
- * What a trial found out about the program.
- */
+/** The findings of a test run. */
 
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import { listed } from '../../../kernel/format.ts';
-import type { TrialOperation } from '../clients.ts';
-import type { TrialPlan } from '../test-plan.ts';
-import type { TrialRecord } from '../test-record.ts';
+import type { ClientOperation } from '../clients.ts';
+import type { TestPlan } from '../test-plan.ts';
+import type { TestRecord } from '../test-record.ts';
 
 export const FINDING_KINDS = [
   'acknowledged-by-few',
@@ -30,48 +28,48 @@ export const FINDING_KINDS = [
   'client-denies-writes',
 ] as const;
 
-/** Who has to change. */
-export type Blamed = 'program' | 'client' | 'surroundings';
+/** The component that is responsible for a finding. "surroundings" means the test environment. */
+export type Blame = 'program' | 'client' | 'surroundings';
 
-/** What a program that gets no processor does as well. */
-const KINDS_OF_SLOW: ReadonlySet<string> = new Set(['no-progress', 'unavailable', 'answers-late']);
+/** Findings that CPU starvation can also cause. */
+const TIMING_KINDS: ReadonlySet<string> = new Set(['no-progress', 'unavailable', 'answers-late']);
 const LATENESS_MS_MAX = 250;
 
-export function blamedFor({ kind }: Pick<Finding, 'kind'>, { latenessMs = 0, clockSpeed = 1 }: TrialRecord): Blamed {
+export function blameOf({ kind }: Pick<Finding, 'kind'>, { latenessMs = 0, clockSpeed = 1 }: TestRecord): Blame {
   if (kind.startsWith('client-')) return 'client';
-  // It may hang, or start slowly where many start at once.
+  // The node may hang, or may just start slowly because many nodes start at the same time.
   if (kind === 'not-ready') return 'surroundings';
   const isUncertain = latenessMs > LATENESS_MS_MAX || clockSpeed !== 1;
-  return KINDS_OF_SLOW.has(kind) && isUncertain ? 'surroundings' : 'program';
+  return TIMING_KINDS.has(kind) && isUncertain ? 'surroundings' : 'program';
 }
 
 export interface Finding {
   readonly kind: (typeof FINDING_KINDS)[number];
   readonly atMs: number;
-  /** One clause that begins in lower case, unless with a name. */
+  /** One clause that starts in lowercase, unless it starts with a name. */
   readonly text: string;
-  readonly operation?: TrialOperation | undefined;
-  /** Numbers of the nodes that it is about. */
+  readonly operation?: ClientOperation | undefined;
+  /** The indexes of the affected nodes. */
   readonly nodes: readonly number[];
-  /** How many more there are of this kind. */
+  /** The number of further findings of this kind. */
   readonly others: number;
 }
 
-export interface Trial {
-  readonly plan: TrialPlan;
-  readonly record: TrialRecord;
+export interface TestRun {
+  readonly plan: TestPlan;
+  readonly record: TestRecord;
 }
 
-export function namesOf({ plan }: Pick<Trial, 'plan'>, nodes: readonly number[]): string {
+export function namesOf({ plan }: Pick<TestRun, 'plan'>, nodes: readonly number[]): string {
   const names = nodes.map((node) => plan.nodes[node] ?? `node ${node}`);
   return names.length === 0 ? 'no node' : listed(names);
 }
 
-const SHOWN_LENGTH_MAX = 80;
+const VALUE_LENGTH_MAX = 80;
 
 /** `write 3=7 by c4`. */
-export function describeOperation({ f, key, input, process }: TrialOperation): string {
-  const place = key === undefined ? '' : ` ${canonicalJson(key)}`;
-  const value = input === null ? '' : `${place === '' ? ' ' : '='}${canonicalJson(input)}`;
-  return `${f}${place}${value.slice(0, SHOWN_LENGTH_MAX)} by ${process}`;
+export function describeOperation({ f, key, input, process }: ClientOperation): string {
+  const keyText = key === undefined ? '' : ` ${canonicalJson(key)}`;
+  const value = input === null ? '' : `${keyText === '' ? ' ' : '='}${canonicalJson(input)}`;
+  return `${f}${keyText}${value.slice(0, VALUE_LENGTH_MAX)} by ${process}`;
 }

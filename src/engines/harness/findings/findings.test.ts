@@ -1,35 +1,35 @@
-/** Each judge, on records just inside and just outside of what it reports. */
+/** Tests each check on records just inside and just outside its reporting threshold. */
 import { describe, expect, test } from 'vitest';
 import type { Value } from '../../histories/history.ts';
-import type { TrialOperation } from '../clients.ts';
-import { failures, fault, operations, recordedTrial, type TrialFields } from '../testdata/recorded-trial.ts';
-import { findWrongAnswers } from './answers.ts';
-import { blamedFor, describeOperation, type Finding, type Trial } from './finding.ts';
-import { findUnsafeAnswers } from './knowledge.ts';
-import { findInLastAnswers } from './last-answers.ts';
-import { findMissteps, findStandstill, findUnavailability } from './progress.ts';
+import type { ClientOperation } from '../clients.ts';
+import { failures, fault, operations, recordedRun, type TestRunFields } from '../testdata/recorded-run.ts';
+import { checkFinalReads } from './final-reads.ts';
+import { blameOf, describeOperation, type Finding, type TestRun } from './finding.ts';
+import { findMinorityResponses } from './minority-responses.ts';
+import { findNodeErrors, findStall, findUnavailability } from './progress.ts';
+import { findWrongResponses } from './responses.ts';
 
-type Case = [description: string, fields: TrialFields, findings: string[]];
+type Case = [description: string, fields: TestRunFields, findings: string[]];
 
-const one = (fields: Partial<TrialOperation>): TrialOperation => operations(1, 0, fields)[0]!;
+const one = (fields: Partial<ClientOperation>): ClientOperation => operations(1, 0, fields)[0]!;
 const lineOf = ({ kind, text, others }: Finding): string => `${kind}: ${text}${others === 0 ? '' : ` (+${others})`}`;
 
-function expectCases(judge: (trial: Trial) => Finding[], cases: Case[]): void {
+function expectCases(check: (testRun: TestRun) => Finding[], cases: Case[]): void {
   test.each(cases)('%s', (_, fields, findings) => {
-    expect(judge(recordedTrial(fields)).map(lineOf)).toEqual(findings);
+    expect(check(recordedRun(fields)).map(lineOf)).toEqual(findings);
   });
 }
 
-describe('wrong answers', () => {
-  const echoes = (...outputs: Value[]): TrialFields => ({
+describe('wrong responses', () => {
+  const echoes = (...outputs: Value[]): TestRunFields => ({
     workload: 'echo',
     operations: [...outputs.map((output) => one({ input: 'a', output })), ...failures(1, 0)],
   });
-  const ids = (...answers: [node: number, id: Value][]): TrialFields => ({
+  const ids = (...responses: [node: number, id: Value][]): TestRunFields => ({
     workload: 'unique-ids',
-    operations: answers.map(([node, output]) => one({ node, output })),
+    operations: responses.map(([node, output]) => one({ node, output })),
   });
-  const transactions = (writes: number, reads: number, empty: Value, last: Value = empty): TrialFields => ({
+  const transactions = (writes: number, reads: number, empty: Value, last: Value = empty): TestRunFields => ({
     workload: Array.isArray(empty) ? 'txn-list-append' : 'txn-rw-register',
     operations: [
       ...operations(writes, 0, { output: [['w', 1, 5]] }),
@@ -37,12 +37,12 @@ describe('wrong answers', () => {
       one({ output: [['r', 1, last]] }),
     ],
   });
-  expectCases(findWrongAnswers, [
+  expectCases(findWrongResponses, [
     ['correct echoes', echoes('a', 'a'), []],
     ['wrong echoes', echoes('a', 'b', 'c'), ['wrong-answer: an echo of "a" came back as "b" (+1)']],
     ['distinct ids', ids([0, 1], [0, '1'], [1, 2]), []],
-    ['an id from two nodes', ids([0, 1], [2, 7], [1, 1]), ['duplicate-id: the id 1 was given twice, by n0 and n1']],
-    ['an id twice from one node', ids([2, 1], [2, 1]), ['duplicate-id: the id 1 was given twice, by n2 alone']],
+    ['an id from two nodes', ids([0, 1], [2, 7], [1, 1]), ['duplicate-id: the id 1 was issued twice, by n0 and n1']],
+    ['an id twice from one node', ids([2, 1], [2, 1]), ['duplicate-id: the id 1 was issued twice, by n2 alone']],
     [
       'registers that always read empty',
       transactions(20, 20, null),
@@ -53,71 +53,71 @@ describe('wrong answers', () => {
       transactions(21, 22, []),
       ['reads-nothing: all 22 reads returned nothing, although 21 writes were acknowledged'],
     ],
-    ['too few writes to tell', transactions(19, 20, null), []],
-    ['too few reads to tell', transactions(20, 19, null), []],
+    ['too few writes for a finding', transactions(19, 20, null), []],
+    ['too few reads for a finding', transactions(20, 19, null), []],
     ['one register read with a value', transactions(20, 20, null, 5), []],
     ['one list read with a value', transactions(20, 20, [], [5]), []],
     [
       'a reply of the wrong type',
-      { oddAnswers: [{ operation: one({}), text: 'read_ok' }] },
-      ['wrong-answer: write was answered with something else: read_ok'],
+      { invalidResponses: [{ operation: one({}), text: 'read_ok' }] },
+      ['wrong-answer: write got an unexpected response: read_ok'],
     ],
   ]);
 });
 
 describe('final reads', () => {
-  const showing = (...outputs: Value[]): TrialOperation[] =>
+  const reads = (...outputs: Value[]): ClientOperation[] =>
     outputs.map((output, node) => one({ f: 'read', node, output }));
-  const add = (input: number, outcome: TrialOperation['outcome'] = 'ok'): TrialOperation =>
+  const add = (input: number, outcome: ClientOperation['outcome'] = 'ok'): ClientOperation =>
     one({ f: 'add', input, outcome });
-  const set = (...outputs: Value[]): TrialFields => ({
+  const set = (...outputs: Value[]): TestRunFields => ({
     workload: 'g-set',
-    operations: [add(1), add(2), add(3, 'open'), add(4, 'failed'), ...showing([])],
-    lastAnswers: showing(...outputs),
+    operations: [add(1), add(2), add(3, 'open'), add(4, 'failed'), ...reads([])],
+    finalReads: reads(...outputs),
   });
-  const counter = (adds: TrialOperation[], ...outputs: Value[]): TrialFields => ({
+  const counter = (adds: ClientOperation[], ...outputs: Value[]): TestRunFields => ({
     workload: 'pn-counter',
     operations: adds,
-    lastAnswers: showing(...outputs),
+    finalReads: reads(...outputs),
   });
-  const commits = (listed: Value): TrialFields => ({
+  const commits = (listed: Value): TestRunFields => ({
     workload: 'kafka',
     operations: [one({ f: 'commit', input: { a: 5 } })],
-    lastAnswers: [one({ f: 'poll', output: {} }), one({ f: 'list_committed', node: 1, output: listed })],
+    finalReads: [one({ f: 'poll', output: {} }), one({ f: 'list_committed', node: 1, output: listed })],
   });
-  expectCases(findInLastAnswers, [
+  expectCases(checkFinalReads, [
     ['every acknowledged element', set([1, 2], [3, 2, 1]), []],
     [
       'missing elements',
       set([1], [1, 2], []),
-      ['lost: n2 does not show 2 of 2 acknowledged elements, such as 1, which n0 acknowledged (+1)'],
+      ['lost: n2 is missing 2 of 2 acknowledged elements, such as 1, which n0 acknowledged (+1)'],
     ],
     ['sums with and without a timed-out add', counter([add(2), add(-5, 'open'), add(9, 'failed')], 2, -3), []],
     [
       'a sum between the possible ones',
       counter([add(2), add(5, 'open')], 3, 7, 3),
-      ['wrong-sum: n0 and n2 show 3, but the sum of what was added is from 2 to 7'],
+      ['wrong-sum: n0 and n2 read 3, but the sum of the additions is from 2 to 7'],
     ],
-    ['a sum as text', counter([add(2)], '2'), ['wrong-sum: n0 shows "2", but the sum of what was added is 2']],
+    ['a sum as text', counter([add(2)], '2'), ['wrong-sum: n0 read "2", but the sum of the additions is 2']],
     ['a commit that is kept', commits({ a: 5 }), []],
     [
-      'a commit that went back',
+      'a committed offset that regressed',
       commits({ a: 4 }),
-      ['commit-forgotten: offset 5 of log a was committed, but in the end n1 lists 4'],
+      ['commit-forgotten: offset 5 of log a was committed, but the final read on n1 lists 4'],
     ],
     [
-      'a node that does not answer',
-      { ...set(), lastAnswers: [...showing([1, 2]), one({ f: 'read', node: 1, outcome: 'open' })] },
-      ['no-progress: n1 did not answer the last read, when all faults were over: no answer'],
+      'a node that does not respond',
+      { ...set(), finalReads: [...reads([1, 2]), one({ f: 'read', node: 1, outcome: 'open' })] },
+      ['no-progress: n1 did not respond to the final read after all faults had healed: no response'],
     ],
   ]);
 });
 
-describe('answers without a majority', () => {
-  const answers = (knownBy: number[]): TrialOperation[] => [
-    one({ knownBy }),
-    one({ f: 'read', knownBy }),
-    one({ knownBy: [0], outcome: 'failed' }),
+describe('responses without a majority', () => {
+  const responses = (reachedNodes: number[]): ClientOperation[] => [
+    one({ reachedNodes }),
+    one({ f: 'read', reachedNodes }),
+    one({ reachedNodes: [0], outcome: 'failed' }),
     one({}),
   ];
 
@@ -128,83 +128,90 @@ describe('answers without a majority', () => {
     [3, [0, 1], 'all', []],
     [3, [0], 'writes', ['acknowledged-by-few']],
     [3, [0], 'none', []],
-  ] as const)('of %i nodes %j know, and a majority is needed for %s', (nodes, knownBy, majorityFor, kinds) => {
-    const plan = { ...recordedTrial({ nodes }).plan, majorityFor };
-    const findings = findUnsafeAnswers(plan, answers([...knownBy]));
-    expect(findings.map(({ kind, operation, others }) => [kind, operation?.f, others])).toEqual(
-      kinds.map((kind) => [kind, kind === 'answered-alone' ? 'read' : 'write', 0]),
-    );
-    for (const { text } of findings)
-      expect(text).toContain(knownBy.length === 1 ? 'no other node' : `only 2 of ${nodes}`);
-  });
+  ] as const)(
+    'a request in a cluster of %i reached %j, and a majority is needed for %s',
+    (nodes, reachedNodes, majorityFor, kinds) => {
+      const plan = { ...recordedRun({ nodes }).plan, majorityFor };
+      const findings = findMinorityResponses(plan, responses([...reachedNodes]));
+      expect(findings.map(({ kind, operation, others }) => [kind, operation?.f, others])).toEqual(
+        kinds.map((kind) => [kind, kind === 'answered-alone' ? 'read' : 'write', 0]),
+      );
+      for (const { text } of findings)
+        expect(text).toContain(reachedNodes.length === 1 ? 'no other node' : `only 2 of ${nodes}`);
+    },
+  );
 
-  test('a workload that needs no majority has none', () => {
-    expect(findUnsafeAnswers(recordedTrial({ workload: 'broadcast' }).plan, answers([0]))).toEqual([]);
+  test('a workload that needs no majority has no such findings', () => {
+    expect(findMinorityResponses(recordedRun({ workload: 'broadcast' }).plan, responses([0]))).toEqual([]);
   });
 });
 
 describe('protocol errors', () => {
-  const times = (count: number, kind: Trial['record']['missteps'][number]['kind']): TrialFields => ({
-    missteps: Array.from({ length: count }, () => ({ kind, atMs: 0, node: 1, text: 'details' })),
+  const times = (count: number, kind: TestRun['record']['nodeErrors'][number]['kind']): TestRunFields => ({
+    nodeErrors: Array.from({ length: count }, () => ({ kind, atMs: 0, node: 1, text: 'details' })),
   });
-  expectCases(findMissteps, [
-    ['a node that exits', times(2, 'node-ended'), ['node-ended: n1 ended by itself: details (+1)']],
+  expectCases(findNodeErrors, [
+    ['a node that exits', times(2, 'node-ended'), ['node-ended: n1 exited unexpectedly: details (+1)']],
     ['a client that exits after successes', times(1, 'client-ended'), []],
     [
       'a client that exits without a success',
       { ...times(1, 'client-ended'), operations: failures(2, 0) },
-      ['client-ended: the client ended by itself: details'],
+      ['client-ended: the client exited unexpectedly: details'],
     ],
-    ['two late answers', { ...times(2, 'answers-late'), workload: 'echo' }, []],
-    ['three late answers', { ...times(3, 'answers-late'), workload: 'echo' }, ['answers-late: n1: details (+2)']],
-    ['late answers of nodes that wait for a majority', times(3, 'answers-late'), []],
+    ['two late responses', { ...times(2, 'answers-late'), workload: 'echo' }, []],
+    ['three late responses', { ...times(3, 'answers-late'), workload: 'echo' }, ['answers-late: n1: details (+2)']],
+    ['late responses of nodes that wait for a majority', times(3, 'answers-late'), []],
   ]);
 });
 
-describe('a standstill', () => {
-  const unanswered = (startMs: number, nodes = [0, 1, 2]): TrialOperation[] =>
+describe('a stall', () => {
+  const timedOutRequests = (startMs: number, nodes = [0, 1, 2]): ClientOperation[] =>
     nodes.map((node) => one({ node, startMs, outcome: 'open' }));
   const success = one({ endMs: 1_000 });
-  const text = 'no-progress: the nodes stopped answering: no request succeeded for the last 10 s';
-  expectCases(findStandstill, [
-    ['10 s after the last success', { operations: [success, ...unanswered(11_000)] }, [`${text}, without any fault`]],
-    ['less than 10 s after it', { operations: [success, ...unanswered(10_999)] }, []],
+  const text = 'no-progress: the nodes stopped responding: no request succeeded for the last 10 s';
+  expectCases(findStall, [
+    [
+      '10 s after the last success',
+      { operations: [success, ...timedOutRequests(11_000)] },
+      [`${text}, without any fault`],
+    ],
+    ['less than 10 s after it', { operations: [success, ...timedOutRequests(10_999)] }, []],
     [
       '10 s after the last fault',
-      { operations: [success, ...unanswered(14_000)], faults: [fault('pause')] },
-      [`${text}, although no fault was left`],
+      { operations: [success, ...timedOutRequests(14_000)], faults: [fault('pause')] },
+      [`${text}, although all faults had healed`],
     ],
     [
       'less than 10 s after the last fault',
-      { operations: [success, ...unanswered(13_999)], faults: [fault('pause')] },
+      { operations: [success, ...timedOutRequests(13_999)], faults: [fault('pause')] },
       [],
     ],
-    ['without any success before', { operations: unanswered(20_000) }, []],
+    ['without any success before', { operations: timedOutRequests(20_000) }, []],
     [
-      'a node that was not asked since',
-      { operations: [success, ...unanswered(1_000), ...unanswered(20_000, [1, 2])] },
+      'a node that received no request since the last success',
+      { operations: [success, ...timedOutRequests(1_000), ...timedOutRequests(20_000, [1, 2])] },
       [],
     ],
   ]);
 });
 
 describe('an availability of 75%', () => {
-  const refused = one({ f: 'cas', outcome: 'failed', isRefused: true });
-  const underWay = one({ outcome: 'open' });
+  const rejected = one({ f: 'cas', outcome: 'failed', isRejected: true });
+  const pending = one({ outcome: 'open' });
   const timedOut = one({ f: 'read', outcome: 'open', error: 'timeout' });
   expectCases(
-    (trial) => findUnavailability(trial, 0.75),
+    (testRun) => findUnavailability(testRun, 0.75),
     [
-      ['exactly met', { operations: [...operations(2, 0), refused, underWay, timedOut] }, []],
+      ['exactly met', { operations: [...operations(2, 0), rejected, pending, timedOut] }, []],
       [
         'missed by a timeout',
-        { operations: [...operations(1, 0), refused, underWay, timedOut] },
-        ['unavailable: only 2 of 3 requests succeeded, first not read: timeout'],
+        { operations: [...operations(1, 0), rejected, pending, timedOut] },
+        ['unavailable: only 2 of 3 requests succeeded; the first failure was a read: timeout'],
       ],
       [
         'missed by an error',
         { operations: [...operations(2, 0), ...failures(1, 0, 'busy')] },
-        ['unavailable: only 2 of 3 requests succeeded, first not write: busy'],
+        ['unavailable: only 2 of 3 requests succeeded; the first failure was a write: busy'],
       ],
     ],
   );
@@ -217,8 +224,8 @@ test.each([
   ['no-progress', { latenessMs: 251 }, 'surroundings'],
   ['unavailable', { clockSpeed: 2 }, 'surroundings'],
   ['lost', { latenessMs: 900, clockSpeed: 2 }, 'program'],
-] as const)('%s with %j is blamed on the %s', (kind, fields, blamed) => {
-  expect(blamedFor({ kind }, recordedTrial(fields).record)).toBe(blamed);
+] as const)('%s with %j is blamed on the %s', (kind, fields, blame) => {
+  expect(blameOf({ kind }, recordedRun(fields).record)).toBe(blame);
 });
 
 test.each([

@@ -1,28 +1,28 @@
 import { expect, test } from 'vitest';
-import type { TrialOperation } from '../clients.ts';
+import type { ClientOperation } from '../clients.ts';
 import { findUnavailability } from './progress.ts';
 
-const asked = { process: 'c1', node: 0, f: 'read', key: 1, input: null, startMs: 0 };
-const answered: TrialOperation = { ...asked, outcome: 'ok', output: 2, endMs: 1 };
-const refused: TrialOperation = { ...asked, outcome: 'failed', endMs: 1, isRefused: true };
-const underWay: TrialOperation = { ...asked, outcome: 'open' };
-const overdue: TrialOperation = { ...underWay, error: 'no answer within 1000 ms' };
+const invocation = { process: 'c1', node: 0, f: 'read', key: 1, input: null, startMs: 0 };
+const succeeded: ClientOperation = { ...invocation, outcome: 'ok', output: 2, endMs: 1 };
+const rejected: ClientOperation = { ...invocation, outcome: 'failed', endMs: 1, isRejected: true };
+const pending: ClientOperation = { ...invocation, outcome: 'open' };
+const timedOut: ClientOperation = { ...pending, error: 'no response within 1000 ms' };
 
 test.each([
-  ['what was under way at the end', [answered, refused, underWay], []],
+  ['ignores a request that was still pending at the end', [succeeded, rejected, pending], []],
   [
-    'what got no answer',
-    [answered, underWay, overdue],
-    ['only 1 of 2 requests succeeded, first not read: no answer within 1000 ms'],
+    'counts a request that timed out',
+    [succeeded, pending, timedOut],
+    ['only 1 of 2 requests succeeded; the first failure was a read: no response within 1000 ms'],
   ],
-])('of the requests that must all succeed, %s', (_, operations, texts) => {
+])('an availability of 100%% %s', (_, operations, texts) => {
   const record = {
     operations,
     faults: [],
-    missteps: [],
-    oddAnswers: [],
+    nodeErrors: [],
+    invalidResponses: [],
     log: [],
-    lastAnswers: [],
+    finalReads: [],
     messages: 0,
     peerTraffic: 0,
     startMs: 0,

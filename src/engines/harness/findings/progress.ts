@@ -1,60 +1,58 @@
-/**
- * Nodes that stop working: they end, print what is no message, or answer nobody any more.
- */
+/** Finds nodes that stop working: they exit, print invalid messages, or stop responding. */
 import { groupBy } from '../../../kernel/group-by.ts';
-import type { TrialOperation } from '../clients.ts';
-import { WORKLOADS } from '../workloads/catalogue.ts';
-import { type Finding, namesOf, type Trial } from './finding.ts';
+import type { ClientOperation } from '../clients.ts';
+import { WORKLOADS } from '../workloads/catalog.ts';
+import { type Finding, namesOf, type TestRun } from './finding.ts';
 
-/** Once can be chance: the node was slow just then. */
-const LATE_ANSWERS_MIN = 3;
+/** A single late response can be a coincidence. */
+const LATE_RESPONSES_MIN = 3;
 
-export function findMissteps(trial: Trial): Finding[] {
-  // Where a majority decides, a node waits for the others' messages anyway.
-  const mayWait = WORKLOADS[trial.plan.workload].needsMajority;
-  const hasSuccess = trial.record.operations.some(({ outcome }) => outcome === 'ok');
-  return [...groupBy(trial.record.missteps, ({ kind }) => kind).values()].flatMap(([first, ...others]) => {
+export function findNodeErrors(testRun: TestRun): Finding[] {
+  // In a quorum workload, a node legitimately waits for messages from its peers.
+  const mayWait = WORKLOADS[testRun.plan.workload].needsMajority;
+  const hasSuccess = testRun.record.operations.some(({ outcome }) => outcome === 'ok');
+  return [...groupBy(testRun.record.nodeErrors, ({ kind }) => kind).values()].flatMap(([first, ...others]) => {
     if (first === undefined) return [];
-    if (first.kind === 'answers-late' && (mayWait || others.length + 1 < LATE_ANSWERS_MIN)) return [];
-    // A client may end when its connection does: another one goes on.
+    if (first.kind === 'answers-late' && (mayWait || others.length + 1 < LATE_RESPONSES_MIN)) return [];
+    // A client may exit when its connection drops, because it is restarted.
     if (first.kind === 'client-ended' && hasSuccess) return [];
     const { kind, atMs, node, text } = first;
-    const name = kind === 'client-ended' ? 'the client' : namesOf(trial, [node]);
-    const says = kind.endsWith('-ended') ? `${name} ended by itself: ${text}` : `${name}: ${text}`;
-    return [{ kind, atMs, text: says, nodes: [node], others: others.length }];
+    const name = kind === 'client-ended' ? 'the client' : namesOf(testRun, [node]);
+    const message = kind.endsWith('-ended') ? `${name} exited unexpectedly: ${text}` : `${name}: ${text}`;
+    return [{ kind, atMs, text: message, nodes: [node], others: others.length }];
   });
 }
 
 /** Votes may be split a few times before there is a leader. */
 const QUIET_MIN_MS = 10_000;
 
-/** Nobody got an answer at the end, although no fault was left. */
-export function findStandstill({ plan, record }: Trial): Finding[] {
+/** Reports a run in which no request succeeded at the end, although all faults had healed. */
+export function findStall({ plan, record }: TestRun): Finding[] {
   const { operations, faults } = record;
   const lastStart = Math.max(0, ...operations.map(({ startMs }) => startMs));
   const healed = Math.max(record.startMs, ...faults.map(({ toMs }) => toMs));
   const lastSuccess = Math.max(0, ...operations.map(({ endMs = 0, outcome }) => (outcome === 'ok' ? endMs : 0)));
   const quietMs = lastStart - Math.max(healed, lastSuccess);
   if (lastSuccess === 0 || quietMs < QUIET_MIN_MS) return [];
-  // At a low rate, the few requests may all have gone to nodes that never answer, such as followers.
-  const askedLately = operations.filter(({ startMs }) => startMs > Math.max(healed, lastSuccess));
-  if (nodesAsked(askedLately) < Math.min(plan.clients, plan.nodes.length)) return [];
-  const since = faults.length === 0 ? 'without any fault' : 'although no fault was left';
-  const text = `the nodes stopped answering: no request succeeded for the last ${Math.round(quietMs / 1_000)} s, ${since}`;
+  // At a low rate, the few requests may all have gone to nodes that never respond, such as followers.
+  const recentRequests = operations.filter(({ startMs }) => startMs > Math.max(healed, lastSuccess));
+  if (countTargetNodes(recentRequests) < Math.min(plan.clients, plan.nodes.length)) return [];
+  const since = faults.length === 0 ? 'without any fault' : 'although all faults had healed';
+  const text = `the nodes stopped responding: no request succeeded for the last ${Math.round(quietMs / 1_000)} s, ${since}`;
   return [{ kind: 'no-progress', atMs: Math.max(healed, lastSuccess), text, nodes: [], others: 0 }];
 }
 
-function nodesAsked(operations: readonly TrialOperation[]): number {
+function countTargetNodes(operations: readonly ClientOperation[]): number {
   return new Set(operations.map(({ node }) => node)).size;
 }
 
-/** Operations that were refused for a reason of their own, such as a compare-and-set, are no lack of availability. */
-export function findUnavailability({ record }: Pick<Trial, 'record'>, atLeast: number): Finding[] {
-  // Without an error, one was still under way when the trial ended.
+/** A valid rejection, such as a failed compare-and-set, does not count as unavailability. */
+export function findUnavailability({ record }: Pick<TestRun, 'record'>, atLeast: number): Finding[] {
+  // An open operation without an error was still pending when the run ended.
   const operations = record.operations.filter(({ outcome, error }) => outcome !== 'open' || error !== undefined);
-  const ok = operations.filter(({ outcome, isRefused }) => outcome === 'ok' || isRefused === true).length;
-  const missed = operations.find(({ outcome, isRefused }) => outcome !== 'ok' && isRefused !== true);
+  const ok = operations.filter(({ outcome, isRejected }) => outcome === 'ok' || isRejected === true).length;
+  const missed = operations.find(({ outcome, isRejected }) => outcome !== 'ok' && isRejected !== true);
   if (missed === undefined || ok >= atLeast * operations.length) return [];
-  const text = `only ${ok} of ${operations.length} requests succeeded, first not ${missed.f}: ${missed.error ?? 'no answer'}`;
+  const text = `only ${ok} of ${operations.length} requests succeeded; the first failure was ${/^[ae]/.test(missed.f) ? 'an' : 'a'} ${missed.f}: ${missed.error ?? 'no response'}`;
   return [{ kind: 'unavailable', atMs: missed.startMs, text, operation: missed, nodes: [missed.node], others: 0 }];
 }

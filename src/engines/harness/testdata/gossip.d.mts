@@ -1,4 +1,4 @@
 import type { NodeProgram } from './simulated-programs.ts';
 
-export const MISTAKES: Readonly<Record<string, string>>;
+export const SEEDED_BUGS: Readonly<Record<string, string>>;
 export const createGossip: NodeProgram;

@@ -1,14 +1,14 @@
-/** Messages that spread along a line of nodes; `no-retry` sends each only once. */
-export const MISTAKES = { 'no-retry': 'a message that the network loses is not sent again' };
+/** Gossip broadcast along a line of nodes. The seeded bug `no-retry` sends each message only once. */
+export const SEEDED_BUGS = { 'no-retry': 'a message that the network loses is not sent again' };
 
 const RETRY_MS = 200;
 
-export function createGossip({ id, ids, send, after, mistake }) {
+export function createGossip({ id, ids, send, after, bug }) {
   const seen = new Set();
-  const place = ids.indexOf(id);
-  const neighbours = [ids[place - 1], ids[place + 1]].filter((each) => each !== undefined);
-  const missing = new Map(neighbours.map((each) => [each, new Set()]));
-  const tell = (to) => {
+  const position = ids.indexOf(id);
+  const neighbors = [ids[position - 1], ids[position + 1]].filter((each) => each !== undefined);
+  const missing = new Map(neighbors.map((each) => [each, new Set()]));
+  const sendMissing = (to) => {
     const messages = [...missing.get(to)];
     if (messages.length > 0) send(to, { type: 'gossip', messages });
   };
@@ -17,15 +17,15 @@ export function createGossip({ id, ids, send, after, mistake }) {
     seen.add(message);
     for (const [to, unacknowledged] of missing) {
       if (to === from) continue;
-      if (mistake === 'no-retry') send(to, { type: 'gossip', messages: [message] });
+      if (bug === 'no-retry') send(to, { type: 'gossip', messages: [message] });
       else unacknowledged.add(message);
     }
   };
   const retry = () => {
-    for (const to of missing.keys()) tell(to);
+    for (const to of missing.keys()) sendMissing(to);
     after(RETRY_MS, retry);
   };
-  if (mistake !== 'no-retry') retry();
+  if (bug !== 'no-retry') retry();
   return (from, body) => {
     const reply = (answer) => send(from, { ...answer, in_reply_to: body.msg_id });
     if (body.type === 'topology') reply({ type: 'topology_ok' });

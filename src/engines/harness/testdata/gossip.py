@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Messages that spread along a line of nodes; `no-retry` sends each only once."""
+"""Gossip broadcast along a line of nodes. The seeded bug `no-retry` sends each message only once."""
 import sys
 
 from node import Node
@@ -8,12 +8,12 @@ RETRY_S = 0.2
 
 
 class Gossip:
-    def __init__(self, node, mistake):
-        self.node, self.mistake, self.seen = node, mistake, set()
-        place = node.ids.index(node.id)
-        neighbours = node.ids[max(0, place - 1) : place] + node.ids[place + 1 : place + 2]
-        self.missing = {each: set() for each in neighbours}
-        if mistake != "no-retry":
+    def __init__(self, node, bug):
+        self.node, self.bug, self.seen = node, bug, set()
+        position = node.ids.index(node.id)
+        neighbors = node.ids[max(0, position - 1) : position] + node.ids[position + 1 : position + 2]
+        self.missing = {each: set() for each in neighbors}
+        if bug != "no-retry":
             self.retry()
 
     def retry(self):
@@ -27,7 +27,7 @@ class Gossip:
             return
         self.seen.add(message)
         for to, messages in self.missing.items():
-            if to != src and self.mistake == "no-retry":
+            if to != src and self.bug == "no-retry":
                 self.node.send(to, {"type": "gossip", "messages": [message]})
             elif to != src:
                 messages.add(message)
@@ -43,8 +43,8 @@ class Gossip:
         else:
             if kind == "broadcast":
                 self.learn(body["message"], src)
-            shown = {"messages": list(self.seen)} if kind == "read" else {}
-            self.node.send(src, {"type": f"{kind}_ok", **shown, "in_reply_to": body["msg_id"]})
+            fields = {"messages": list(self.seen)} if kind == "read" else {}
+            self.node.send(src, {"type": f"{kind}_ok", **fields, "in_reply_to": body["msg_id"]})
 
 
 Node().run(lambda node: Gossip(node, sys.argv[1] if len(sys.argv) > 1 else None).receive)

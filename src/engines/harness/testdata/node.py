@@ -1,4 +1,4 @@
-"""Runs a node of Maelstrom's protocol: a JSON message a line in and out, and timers between them."""
+"""Runs a Maelstrom node: one JSON message per line on stdin and stdout, plus timers."""
 import json
 import os
 import select
@@ -15,13 +15,13 @@ class Node:
         sys.stdout.flush()
 
     def after(self, seconds, act):
-        """Returns what cancels it."""
+        """Returns a function that cancels the timer."""
         timer = [time.monotonic() + seconds, act]
         self.timers.append(timer)
         return lambda: self.timers.remove(timer) if timer in self.timers else None
 
     def run(self, create):
-        """`create` takes this node once it knows its name, and returns what receives messages."""
+        """Calls `create` with this node after `init`. `create` returns the message handler."""
         receive, rest = None, b""
         while True:
             wait = min((at for at, _ in self.timers), default=time.monotonic() + 1) - time.monotonic()

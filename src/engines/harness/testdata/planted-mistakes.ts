@@ -1,18 +1,18 @@
 /**
- * Mistakes that trials have to find, whichever language the program is written in. `raft` and `gossip` exist as JavaScript,
- * for simulated time too, and as Python.
+ * Seeded bugs that the harness must find, regardless of the program's language. `raft` and `gossip` exist in
+ * JavaScript, which also runs in simulated time, and in Python.
  */
-export interface PlantedMistake {
+export interface SeededBug {
   readonly program: 'raft' | 'gossip';
-  /** Absent for the right program, which has to hold in every run. */
+  /** Absent for the correct program, which must pass every run. */
   readonly mistake?: string;
-  /** Fields of the request that differ from the usual. */
+  /** Request fields that differ from the defaults. */
   readonly input: object;
 }
 
 const BROADCAST = { workload: 'broadcast', rate: 50 };
 
-export const PLANTED_MISTAKES: readonly PlantedMistake[] = [
+export const PLANTED_MISTAKES: readonly SeededBug[] = [
   { program: 'raft', input: {} },
   { program: 'raft', mistake: 'local-reads', input: {} },
   { program: 'raft', mistake: 'small-quorum', input: {} },

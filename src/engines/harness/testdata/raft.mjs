@@ -1,18 +1,17 @@
 /**
- * A small Raft with a key-value store, as a node of Maelstrom's protocol; and the mistakes that trials have to find.
+ * A small Raft with a key-value store, as a Maelstrom node, with seeded bugs that the harness must find.
  *
- * The node has no clock, disk or network of its own: `run-node.mjs` gives it those of the process, and tests give it
- * simulated ones.
+ * The clock, disk and network are injected: real ones by `run-node.mjs`, and simulated ones by tests.
  */
 
-/** What `--mistake` may name. */
-export const MISTAKES = {
-  'local-reads': 'the node that is asked answers reads from its own state',
+/** The seeded bugs, by name. */
+export const SEEDED_BUGS = {
+  'local-reads': 'any node serves reads from its local state',
   'small-quorum': 'one fewer than a majority is enough to commit',
-  'forgotten-vote': 'a restarted node does not remember whom it voted for, nor its log',
+  'forgotten-vote': 'a restarted node loses its vote and its log',
   'older-term': 'entries of older terms are committed by counting (figure 8 of the paper)',
   'any-log': 'a node with an older log can be elected',
-  'early-answer': 'the leader answers before anybody else has the entry',
+  'early-answer': 'the leader responds before the entry is replicated',
   'wrong-follower': 'every acknowledgement of a round counts for the last follower that something was sent to',
 };
 
@@ -20,10 +19,10 @@ export const MISTAKES = {
 const HEARTBEAT_MS = 50;
 const ELECTION_MIN_MS = 300;
 
-export function createRaft({ id, ids, send, after, random, disk, mistake, electionMinMs = ELECTION_MIN_MS }) {
+export function createRaft({ id, ids, send, after, random, disk, bug, electionMinMs = ELECTION_MIN_MS }) {
   const others = ids.filter((each) => each !== id);
-  const quorum = Math.floor(ids.length / 2) + 1 - (mistake === 'small-quorum' ? 1 : 0);
-  const kept = mistake === 'forgotten-vote' ? undefined : disk.load();
+  const quorum = Math.floor(ids.length / 2) + 1 - (bug === 'small-quorum' ? 1 : 0);
+  const kept = bug === 'forgotten-vote' ? undefined : disk.load();
   let { term, votedFor, log } = kept ?? { term: 0, votedFor: null, log: [] };
   let role = 'follower';
   let leader;
@@ -72,8 +71,8 @@ export function createRaft({ id, ids, send, after, random, disk, mistake, electi
     cancelElection();
     next = Object.fromEntries(others.map((each) => [each, log.length + 1]));
     match = Object.fromEntries(others.map((each) => [each, 0]));
-    // Without an entry of its own term, a leader may not commit what it inherited.
-    if (mistake !== 'older-term') append({ type: 'nothing' }, undefined);
+    // Without an entry of its own term, a leader may not commit entries of earlier terms.
+    if (bug !== 'older-term') append({ type: 'nothing' }, undefined);
     const led = term;
     const beat = () => {
       if (role !== 'leader' || term !== led) return;
@@ -96,11 +95,11 @@ export function createRaft({ id, ids, send, after, random, disk, mistake, electi
     advance();
   }
 
-  /** Commits what a quorum has. */
+  /** Commits the entries that a quorum has stored. */
   function advance() {
     for (let index = log.length; index > commit; index--) {
       const holders = 1 + others.filter((each) => match[each] >= index).length;
-      if (holders < quorum || (termAt(index) !== term && mistake !== 'older-term')) continue;
+      if (holders < quorum || (termAt(index) !== term && bug !== 'older-term')) continue;
       commit = index;
       break;
     }
@@ -112,8 +111,8 @@ export function createRaft({ id, ids, send, after, random, disk, mistake, electi
       const entry = log[applied];
       applied += 1;
       const answer = execute(store, entry.request);
-      const isAsked = role === 'leader' && entry.client !== undefined;
-      if (isAsked && mistake !== 'early-answer') reply(entry.client, answer);
+      const shouldReply = role === 'leader' && entry.client !== undefined;
+      if (shouldReply && bug !== 'early-answer') reply(entry.client, answer);
     }
   }
 
@@ -122,12 +121,12 @@ export function createRaft({ id, ids, send, after, random, disk, mistake, electi
   }
 
   function serve(request, client) {
-    if (mistake === 'local-reads' && request.type === 'read') return reply(client, execute(store, request));
+    if (bug === 'local-reads' && request.type === 'read') return reply(client, execute(store, request));
     if (role === 'leader') {
-      // The network can repeat what others passed on.
+      // The network can duplicate forwarded requests.
       if (log.some((entry) => entry.client?.name === client.name && entry.client.msg_id === client.msg_id)) return undefined;
       append(request, client);
-      if (mistake === 'early-answer') reply(client, execute(new Map(store), request));
+      if (bug === 'early-answer') reply(client, execute(new Map(store), request));
       return undefined;
     }
     if (leader === undefined) return reply(client, { type: 'error', code: 11, text: 'there is no leader' });
@@ -139,11 +138,11 @@ export function createRaft({ id, ids, send, after, random, disk, mistake, electi
       if (role === 'leader') serve(request, client);
       else reply(client, { type: 'error', code: 11, text: 'not the leader' });
     },
-    request_vote: ({ term: asked, last, last_term: lastTerm }, from) => {
-      if (asked > term) follow(asked);
+    request_vote: ({ term: candidateTerm, last, last_term: lastTerm }, from) => {
+      if (candidateTerm > term) follow(candidateTerm);
       const own = termAt(log.length);
       const isCurrent = lastTerm > own || (lastTerm === own && last >= log.length);
-      const granted = asked === term && (isCurrent || mistake === 'any-log') && (votedFor === null || votedFor === from);
+      const granted = candidateTerm === term && (isCurrent || bug === 'any-log') && (votedFor === null || votedFor === from);
       if (granted) {
         votedFor = from;
         save();
@@ -177,7 +176,7 @@ export function createRaft({ id, ids, send, after, random, disk, mistake, electi
     appended: ({ term: answered, success, last }, from) => {
       if (answered > term) follow(answered);
       if (role !== 'leader' || answered !== term) return;
-      const credited = success && mistake === 'wrong-follower' ? lastSentTo : from;
+      const credited = success && bug === 'wrong-follower' ? lastSentTo : from;
       if (success) match[credited] = Math.max(match[credited], last);
       next[credited] = success ? match[credited] + 1 : Math.max(1, last + 1);
       if (success) advance();

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""A small Raft with a key-value store, with the same mistakes as `raft.mjs`.
+"""A small Raft with a key-value store, with the same seeded bugs as `raft.mjs`.
 
-Its entries are tuples: term, request, client. The first one is there from the beginning.
+Log entries are tuples of term, request and client. The first entry is a sentinel.
 """
 import json
 import os
@@ -43,11 +43,11 @@ class Disk:
 
 
 class Raft:
-    def __init__(self, node, mistake):
-        self.node, self.mistake = node, mistake
+    def __init__(self, node, bug):
+        self.node, self.bug = node, bug
         self.others = [each for each in node.ids if each != node.id]
-        self.quorum = len(node.ids) // 2 + 1 - (mistake == "small-quorum")
-        self.disk = Disk(f"{node.id}-{random.random()}" if mistake == "forgotten-vote" else node.id)
+        self.quorum = len(node.ids) // 2 + 1 - (bug == "small-quorum")
+        self.disk = Disk(f"{node.id}-{random.random()}" if bug == "forgotten-vote" else node.id)
         self.term, self.voted_for, self.log = self.disk.load()
         self.role, self.leader, self.votes = "follower", None, set()
         self.commit = self.applied = 0
@@ -80,7 +80,7 @@ class Raft:
     def on_request_vote(self, src, body):
         if body["term"] > self.term:
             self.follow(body["term"])
-        is_current = body["last"] >= [self.log[-1][0], len(self.log) - 1] or self.mistake == "any-log"
+        is_current = body["last"] >= [self.log[-1][0], len(self.log) - 1] or self.bug == "any-log"
         granted = body["term"] == self.term and is_current and self.voted_for in (None, src)
         if granted:
             self.voted_for = src
@@ -101,7 +101,7 @@ class Raft:
         self.cancel_election()
         self.next = {each: len(self.log) for each in self.others}
         self.match = {each: 0 for each in self.others}
-        if self.mistake != "older-term":
+        if self.bug != "older-term":
             self.append({"type": "nothing"}, None)
         self.beat(self.term)
 
@@ -152,7 +152,7 @@ class Raft:
             self.next[src] = max(1, body["last"] + 1)
             self.replicate(src)
             return
-        credited = self.last_sent_to if self.mistake == "wrong-follower" else src
+        credited = self.last_sent_to if self.bug == "wrong-follower" else src
         self.match[credited] = max(self.match[credited], body["last"])
         self.next[credited] = self.match[credited] + 1
         self.advance()
@@ -163,9 +163,9 @@ class Raft:
         self.advance()
 
     def advance(self):
-        """Commits what a quorum has."""
+        """Commits the entries that a quorum has stored."""
         held = sorted([len(self.log) - 1, *self.match.values()], reverse=True)[self.quorum - 1]
-        if held > self.commit and (self.log[held][0] == self.term or self.mistake == "older-term"):
+        if held > self.commit and (self.log[held][0] == self.term or self.bug == "older-term"):
             self.commit = held
         self.apply()
 
@@ -174,22 +174,22 @@ class Raft:
             self.applied += 1
             _, request, client = self.log[self.applied]
             answer = self.execute(request, self.store)
-            if self.role == "leader" and client and self.mistake != "early-answer":
+            if self.role == "leader" and client and self.bug != "early-answer":
                 self.reply(client, answer)
 
     def reply(self, client, answer):
-        name, asked = client
-        self.node.send(name, {**answer, "in_reply_to": asked})
+        name, request_id = client
+        self.node.send(name, {**answer, "in_reply_to": request_id})
 
     def serve(self, request, client):
-        if self.mistake == "local-reads" and request["type"] == "read":
+        if self.bug == "local-reads" and request["type"] == "read":
             self.reply(client, self.execute(request, self.store))
         elif self.role == "leader":
-            # The network can repeat what others passed on.
+            # The network can duplicate forwarded requests.
             if any(each[2] == client for each in self.log):
                 return
             self.append(request, client)
-            if self.mistake == "early-answer":
+            if self.bug == "early-answer":
                 self.reply(client, self.execute(request, dict(self.store)))
         elif self.leader is None or self.leader == self.node.id:
             self.reply(client, {"type": "error", "code": 11, "text": "there is no leader"})

@@ -1,13 +1,13 @@
 #!/usr/bin/env node
 /**
- * Runs a node of this folder as a process: `run-node.mjs raft.mjs createRaft [MISTAKE]`.
+ * Runs a node of this folder as a process: `run-node.mjs raft.mjs createRaft [BUG]`.
  */
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 
-const [file, create, mistake] = process.argv.slice(2);
+const [file, create, bug] = process.argv.slice(2);
 const nodes = await import(new URL(file, import.meta.url).href);
 
 let id;
@@ -18,12 +18,12 @@ const after = (delayMs, act) => {
   return () => clearTimeout(timer);
 };
 
-/** The folder for temporary files stays as long as the trial. */
+/** The temporary directory lasts for the whole test run. */
 const diskOf = (name) => {
   const path = join(tmpdir(), `${name}.json`);
   return {
     load: () => (existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')) : undefined),
-    // Whoever is killed while writing still has the whole old file.
+    // Write and rename, so that a kill during the write leaves the old file intact.
     save: (state) => {
       writeFileSync(`${path}.new`, JSON.stringify(state));
       renameSync(`${path}.new`, path);
@@ -38,6 +38,6 @@ createInterface({ input: process.stdin }).on('line', (line) => {
     return;
   }
   id = body.node_id;
-  receive = nodes[create]({ id, ids: body.node_ids, send, after, random: Math.random, disk: diskOf(id), mistake });
+  receive = nodes[create]({ id, ids: body.node_ids, send, after, random: Math.random, disk: diskOf(id), bug });
   send(src, { type: 'init_ok', in_reply_to: body.msg_id });
 });

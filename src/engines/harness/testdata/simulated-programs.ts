@@ -1,24 +1,22 @@
-/**
- * `Programs` in simulated time: a trial of ten seconds takes a fraction of one, and the same seed gives the same run.
- */
+/** `Programs` in simulated time: a ten-second run takes a fraction of a second and is deterministic for a seed. */
 import { EventQueue } from '../../../kernel/event-queue.ts';
 import { createPrng, type Prng } from '../../../kernel/prng.ts';
 import type { ProgramListener, Programs, RunningProgram } from '../../../kernel/programs.ts';
 
-interface Surroundings {
+interface NodeEnvironment {
   readonly id: string;
   readonly ids: readonly string[];
   readonly send: (to: string, body: object) => void;
-  readonly after: (delayMs: number, act: () => void) => () => void;
+  readonly after: (delayMs: number, callback: () => void) => () => void;
   readonly random: () => number;
   readonly disk: { readonly load: () => unknown; readonly save: (state: unknown) => void };
-  readonly mistake: string | undefined;
+  readonly bug: string | undefined;
 }
 
-/** Handles a message; what it does not catch ends the program. */
-export type NodeProgram = (surroundings: Surroundings) => (from: string, body: never) => void;
+/** Creates a node's message handler. An uncaught exception ends the program. */
+export type NodeProgram = (environment: NodeEnvironment) => (from: string, body: never) => void;
 
-/** What a program needs at most for a message. */
+/** Maximum simulated processing time per message. */
 const WORK_MS_MAX = 0.4;
 
 export class SimulatedPrograms implements Programs {
@@ -39,11 +37,11 @@ export class SimulatedPrograms implements Programs {
     return this.timeMs;
   }
 
-  after(delayMs: number, act: () => void): () => void {
-    let isCancelled = false;
-    this.queue.push((this.timeMs + delayMs) * 1_000, 0, 0, 0, () => isCancelled || act());
+  after(delayMs: number, callback: () => void): () => void {
+    let isCanceled = false;
+    this.queue.push((this.timeMs + delayMs) * 1_000, 0, 0, 0, () => isCanceled || callback());
     return () => {
-      isCancelled = true;
+      isCanceled = true;
     };
   }
 
@@ -59,7 +57,7 @@ export class SimulatedPrograms implements Programs {
     throw new Error('simulated programs have no connections');
   }
 
-  /** Lets time pass until the work is done. */
+  /** Advances simulated time until `work` settles. */
   async run<Result>(work: Promise<Result>): Promise<Result> {
     let isDone = false;
     const end = work.finally(() => {
@@ -74,23 +72,23 @@ export class SimulatedPrograms implements Programs {
     }
   }
 
-  start([name = '', mistake]: readonly string[], listener: ProgramListener): RunningProgram {
+  start([name = '', bug]: readonly string[], listener: ProgramListener): RunningProgram {
     const create = this.nodes[name];
     if (create === undefined) throw new Error(`there is no program ${name}`);
     let isAlive = true;
     let waiting: (() => void)[] | undefined;
-    /** Runs at once, or when the program is no longer paused. */
-    const inside = (act: () => void): void => {
+    /** Runs immediately, or when the program is resumed. */
+    const runInProgram = (callback: () => void): void => {
       if (!isAlive) return;
-      if (waiting === undefined) act();
-      else waiting.push(act);
+      if (waiting === undefined) callback();
+      else waiting.push(callback);
     };
-    const after = (delayMs: number, act: () => void): (() => void) => this.after(delayMs, () => inside(act));
+    const after = (delayMs: number, callback: () => void): (() => void) => this.after(delayMs, () => runInProgram(callback));
     let receive: ((from: string, body: never) => void) | undefined;
     const read = (line: string): void => {
       const { src, dest, body } = JSON.parse(line);
-      const send = (to: string, answer: object): void => {
-        const text = JSON.stringify({ src: dest, dest: to, body: answer });
+      const send = (to: string, reply: object): void => {
+        const text = JSON.stringify({ src: dest, dest: to, body: reply });
         after(this.random.nextFloat() * WORK_MS_MAX, () => listener.line(text));
       };
       if (body.type !== 'init') {
@@ -102,7 +100,7 @@ export class SimulatedPrograms implements Programs {
         save: (state: unknown) => void this.disks.set(dest, state),
       };
       const random = (): number => this.random.nextFloat();
-      receive = create({ id: dest, ids: body.node_ids, send, after, random, disk, mistake });
+      receive = create({ id: dest, ids: body.node_ids, send, after, random, disk, bug });
       send(src, { type: 'init_ok', in_reply_to: body.msg_id });
     };
     return {
@@ -111,9 +109,9 @@ export class SimulatedPrograms implements Programs {
         waiting = [];
       },
       resume: () => {
-        const left = waiting ?? [];
+        const queued = waiting ?? [];
         waiting = undefined;
-        for (const act of left) inside(act);
+        for (const callback of queued) runInProgram(callback);
       },
       kill: () => {
         isAlive = false;

@@ -1,13 +1,13 @@
 #!/usr/bin/env python3
-"""A key-value store whose first node decides, as a node of Maelstrom's protocol.
+"""A key-value store whose first node is the primary, as a Maelstrom node.
 
-The others ask it, and so the store stops while that node is gone, but never lies. With `local-reads`, each node answers
-reads from a copy that arrives late.
+The other nodes forward to it, so the store is unavailable while it is down but stays linearizable. With the seeded bug
+`local-reads`, each node serves reads from an asynchronous replica.
 """
 import json
 import sys
 
-MISTAKE = sys.argv[1] if len(sys.argv) > 1 else None
+BUG = sys.argv[1] if len(sys.argv) > 1 else None
 
 
 class Node:
@@ -25,9 +25,9 @@ class Node:
         elif kind == "copy":
             self.store = dict(map(tuple, body["store"]))
         elif "in_reply_to" in body:
-            caller, asked = self.callers.pop(body["in_reply_to"])
-            self.send(caller, {**body, "in_reply_to": asked})
-        elif self.id == self.ids[0] or (MISTAKE == "local-reads" and kind == "read"):
+            caller, request_id = self.callers.pop(body["in_reply_to"])
+            self.send(caller, {**body, "in_reply_to": request_id})
+        elif self.id == self.ids[0] or (BUG == "local-reads" and kind == "read"):
             self.send(src, {**self.execute(body), "in_reply_to": body["msg_id"]})
         else:
             self.last += 1
@@ -43,7 +43,7 @@ class Node:
         if kind == "cas" and self.store[key] != body["from"]:
             return {"type": "error", "code": 22, "text": "another value"}
         self.store[key] = body["value"] if kind == "write" else body["to"]
-        if MISTAKE == "local-reads":
+        if BUG == "local-reads":
             for each in self.ids[1:]:
                 self.send(each, {"type": "copy", "store": list(self.store.items())})
         return {"type": f"{kind}_ok"}

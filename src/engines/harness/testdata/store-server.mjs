@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-/** A store on one port, with its data in a file: store-server.mjs PORT FOLDER. It does a request at once, and answers later. */
+/** A file-backed store: store-server.mjs PORT FOLDER. It applies each request immediately and responds after a delay. */
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';

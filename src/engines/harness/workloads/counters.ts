@@ -1,15 +1,12 @@
-/**
- * A counter on all nodes, which in the end show the sum of all that was added: one that only grows, and one that also
- * falls.
- */
-import { type Acknowledged, plainRequest, type Request, type Workload } from './workload.ts';
+/** Replicated counters, which must converge to the sum of all additions: a grow-only counter and a PN-counter. */
+import { type OperationSummary, plainRequest, type Request, type Workload } from './workload.ts';
 
 export const gCounter: Workload = counter('add to a counter and read it', 0);
 export const pnCounter: Workload = counter('add to a counter, subtract from it and read it', -5);
 
 const DELTA_MAX = 5;
 
-function counter(asks: string, deltaMin: number): Workload {
+function counter(activity: string, deltaMin: number): Workload {
   const read: Request = {
     f: 'read',
     input: null,
@@ -17,28 +14,28 @@ function counter(asks: string, deltaMin: number): Workload {
     outputOf: ({ value }) => (typeof value === 'number' ? value : undefined),
   };
   return {
-    asks,
+    activity,
     property: 'convergence to the sum of all additions',
     isWrite: ({ f }) => f === 'add',
     needsMajority: false,
     hasTopology: false,
-    create: ({ random }) => ({
+    create: ({ rng }) => ({
       next: () => {
-        if (random.nextInt(2) === 0) return read;
-        const delta = deltaMin + random.nextInt(DELTA_MAX - deltaMin + 1);
+        if (rng.nextInt(2) === 0) return read;
+        const delta = deltaMin + rng.nextInt(DELTA_MAX - deltaMin + 1);
         return plainRequest('add', delta, { type: 'add', delta });
       },
-      last: () => read,
-      isComplete: (answers, operations) => {
+      finalRead: () => read,
+      isComplete: (responses, operations) => {
         const sums = possibleSums(operations);
-        return answers.every((answer) => typeof answer === 'number' && sums.has(answer));
+        return responses.every((response) => typeof response === 'number' && sums.has(response));
       },
     }),
   };
 }
 
-/** What the counter may show in the end: additions without an answer count or not, each by itself. */
-export function possibleSums(operations: readonly Acknowledged[]): ReadonlySet<number> {
+/** The valid final values. Each indeterminate addition may or may not have taken effect. */
+export function possibleSums(operations: readonly OperationSummary[]): ReadonlySet<number> {
   let sums = new Set([0]);
   for (const { f, input, outcome } of operations) {
     if (f !== 'add' || typeof input !== 'number' || outcome === 'failed') continue;

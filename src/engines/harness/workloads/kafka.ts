@@ -1,22 +1,22 @@
 /**
- * Logs as Kafka has them: clients append messages, poll from where they stopped, and commit how far they got.
+ * Kafka-style logs: clients append messages, poll from their last position and commit their offsets.
  *
- * Only one client commits for a log, so a commit never goes back. A node may hear of it late, and list an older one
- * meanwhile: who starts there reads some messages again, and loses none.
+ * Only one client commits for each log, so committed offsets are monotonic. A node may temporarily list an older
+ * offset; a consumer that starts there reads some messages twice but loses none.
  */
 import type { Value } from '../../histories/history.ts';
-import type { Acknowledged, Request, Workload } from './workload.ts';
+import type { OperationSummary, Request, Workload } from './workload.ts';
 
 const LOGS = 4;
 
 export const kafka: Workload = {
-  asks: 'send messages to logs, poll them and commit offsets',
+  activity: 'send messages to logs, poll them and commit offsets',
   property: 'log integrity (no loss, duplication or reordering)',
   isWrite: ({ f }) => f === 'send',
   needsMajority: false,
   hasTopology: false,
-  create: ({ random, clients, keys = LOGS }) => {
-    // Numbers as texts, as Maelstrom has them: some programs share the logs out by number.
+  create: ({ rng, clients, keys = LOGS }) => {
+    // Keys are numeric strings, as in Maelstrom, because some programs shard the logs by number.
     const logs = Array.from({ length: keys }, (_, log) => String(log));
     const next = Array.from({ length: clients }, () => new Map(logs.map((log) => [log, 0])));
     let sent = 0;
@@ -33,33 +33,33 @@ export const kafka: Workload = {
       body: { type: 'send', key: log, msg: sent++ },
       outputOf: ({ offset }) => (typeof offset === 'number' ? { partition: log, offset } : undefined),
     });
-    const last = new Map<number, Map<string, number>>();
+    const finalPositions = new Map<number, Map<string, number>>();
     let hasReadAll = false;
     return {
       next: (client) => {
         const positions = next[client] ?? new Map<string, number>();
-        const draw = random.nextInt(10);
-        if (draw < 5) return send(logs[random.nextInt(keys)] ?? '0');
-        if (draw < 8) return poll(positions);
+        const choice = rng.nextInt(10);
+        if (choice < 5) return send(logs[rng.nextInt(keys)] ?? '0');
+        if (choice < 8) return poll(positions);
         const read = [...positions].flatMap(([log, offset], index) =>
           index % clients === client && offset > 0 ? [[log, offset - 1] as const] : [],
         );
-        return draw === 8 && read.length > 0 ? commit(Object.fromEntries(read)) : listCommitted(logs);
+        return choice === 8 && read.length > 0 ? commit(Object.fromEntries(read)) : listCommitted(logs);
       },
       isPaged: true,
       // All messages, page by page, and then the commits.
-      last: (node) => {
+      finalRead: (node) => {
         if (hasReadAll) return listCommitted(logs);
-        const positions = last.get(node) ?? new Map(logs.map((log) => [log, 0]));
-        last.set(node, positions);
+        const positions = finalPositions.get(node) ?? new Map(logs.map((log) => [log, 0]));
+        finalPositions.set(node, positions);
         return poll(positions);
       },
-      isComplete: (answers, operations) => {
+      isComplete: (responses, operations) => {
         if (hasReadAll) {
           const commits = lastCommits(operations);
-          return answers.every((listed) => forgottenCommit(commits, listed) === undefined);
+          return responses.every((listed) => forgottenCommit(commits, listed) === undefined);
         }
-        hasReadAll = answers.every((answer) => Array.isArray(answer) && answer.length === 0);
+        hasReadAll = responses.every((response) => Array.isArray(response) && response.length === 0);
         return false;
       },
     };
@@ -67,7 +67,7 @@ export const kafka: Workload = {
 };
 
 /** The highest offset of each log whose commit was acknowledged. */
-export function lastCommits(operations: readonly Acknowledged[]): ReadonlyMap<string, number> {
+export function lastCommits(operations: readonly OperationSummary[]): ReadonlyMap<string, number> {
   const commits = new Map<string, number>();
   for (const { f, input, outcome } of operations) {
     if (f !== 'commit' || outcome !== 'ok') continue;
@@ -78,7 +78,7 @@ export function lastCommits(operations: readonly Acknowledged[]): ReadonlyMap<st
   return commits;
 }
 
-/** A log for which less is listed than was committed. */
+/** Finds a log whose listed offset is below its committed offset. */
 export function forgottenCommit(commits: ReadonlyMap<string, number>, listed: Value): string | undefined {
   return [...commits].find(([log, offset]) => !(((listed as Offsets)[log] ?? -1) >= offset))?.[0];
 }
@@ -98,7 +98,7 @@ function listCommitted(logs: readonly string[]): Request {
   };
 }
 
-/** The messages with their places; the next poll goes on behind them. */
+/** The polled messages with their offsets. Advances `positions` past them. */
 function polled(logs: Value | undefined, positions: Map<string, number>): Value | undefined {
   if (!isRecord(logs)) return undefined;
   const messages: Value[] = [];

@@ -1,59 +1,57 @@
-/**
- * Elements that all nodes show in the end: messages that spread by gossip, and a set that only grows.
- */
+/** Workloads whose elements must eventually reach every node: gossip broadcast and a grow-only set. */
 import type { Value } from '../../histories/history.ts';
 import type { Body } from '../message.ts';
 import { plainRequest, type Request, type Workload } from './workload.ts';
 
 export const broadcast: Workload = growingSet({
-  asks: 'broadcast messages and read them',
+  activity: 'broadcast messages and read them',
   add: (message) => plainRequest('broadcast', message, { type: 'broadcast', message }),
   elements: ({ messages }) => messages,
   hasTopology: true,
 });
 
 export const gSet: Workload = growingSet({
-  asks: 'add elements to a set and read it',
+  activity: 'add elements to a set and read it',
   add: (element) => plainRequest('add', element, { type: 'add', element }),
   elements: ({ value }) => value,
   hasTopology: false,
 });
 
-/** What `null` means in place of a list: Go writes an empty slice so. */
+/** `null` is read as an empty list, because Go serializes a nil slice that way. */
 const EMPTY: Value = [];
 
 interface GrowingSet {
-  readonly asks: string;
+  readonly activity: string;
   readonly add: (element: number) => Request;
-  readonly elements: (answer: Body) => Value | undefined;
+  readonly elements: (response: Body) => Value | undefined;
   readonly hasTopology: boolean;
 }
 
-function growingSet({ asks, add, elements, hasTopology }: GrowingSet): Workload {
+function growingSet({ activity, add, elements, hasTopology }: GrowingSet): Workload {
   const read: Request = {
     f: 'read',
     input: null,
     body: { type: 'read' },
-    outputOf: (answer) => {
-      const shown = elements(answer);
-      return Array.isArray(shown) ? shown : shown === null ? EMPTY : undefined;
+    outputOf: (response) => {
+      const observed = elements(response);
+      return Array.isArray(observed) ? observed : observed === null ? EMPTY : undefined;
     },
   };
   return {
-    asks,
+    activity,
     property: 'eventual delivery to every node',
     isWrite: ({ f }) => f !== 'read',
     hasTopology,
     needsMajority: false,
-    create: ({ random }) => {
+    create: ({ rng }) => {
       let added = 0;
       return {
-        next: () => (random.nextInt(2) === 0 ? read : add(added++)),
-        last: () => read,
-        isComplete: (answers, operations) => {
-          const shown = answers.map((answer) => new Set(Array.isArray(answer) ? answer : []));
+        next: () => (rng.nextInt(2) === 0 ? read : add(added++)),
+        finalRead: () => read,
+        isComplete: (responses, operations) => {
+          const observed = responses.map((response) => new Set(Array.isArray(response) ? response : []));
           return operations.every(
-            ({ f, input, outcome }) => f === 'read' || outcome !== 'ok' || shown.every((each) => each.has(input)),
+            ({ f, input, outcome }) => f === 'read' || outcome !== 'ok' || observed.every((each) => each.has(input)),
           );
         },
       };

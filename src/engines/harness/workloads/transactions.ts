@@ -1,6 +1,6 @@
 /**
- * Transactions of a few reads and writes, or reads and appends, over keys that change after some writes: lists stay short
- * then, and registers get fresh first values.
+ * Transactions of a few reads and writes, or reads and appends. Each key is retired after a number of writes, which
+ * keeps lists short and gives registers fresh initial values.
  */
 import type { Value } from '../../histories/history.ts';
 import type { Request, Workload, WorkloadOptions } from './workload.ts';
@@ -14,15 +14,15 @@ export const txnRwRegister: Workload = transactions('w');
 
 function transactions(write: 'append' | 'w'): Workload {
   return {
-    asks: write === 'append' ? 'read and append to lists in transactions' : 'read and write keys in transactions',
+    activity: write === 'append' ? 'read and append to lists in transactions' : 'read and write keys in transactions',
     property: 'strict serializability',
     isWrite: ({ input }) => (input as readonly (readonly Value[])[]).some(([f]) => f === write),
     needsMajority: false,
     hasTopology: false,
     create: (options) => {
       const nextOperation = operations(write, options);
-      const { random, operationsPerTransactionMax: lengthMax = OPERATIONS_MAX } = options;
-      return { next: () => transaction(Array.from({ length: 1 + random.nextInt(lengthMax) }, nextOperation)) };
+      const { rng, operationsPerTransactionMax: lengthMax = OPERATIONS_MAX } = options;
+      return { next: () => transaction(Array.from({ length: 1 + rng.nextInt(lengthMax) }, nextOperation)) };
     },
   };
 }
@@ -37,14 +37,14 @@ function transaction(operations: readonly Value[]): Request {
 }
 
 function operations(write: 'append' | 'w', options: WorkloadOptions): () => Value {
-  const { random, keys = KEYS, writesPerKeyMax = WRITES_PER_KEY_MAX } = options;
+  const { rng, keys = KEYS, writesPerKeyMax = WRITES_PER_KEY_MAX } = options;
   const active = Array.from({ length: keys }, (_, key) => ({ key, writes: 0 }));
   let nextKey = keys;
   return () => {
-    const place = random.nextInt(keys);
-    const { key, writes } = active[place] ?? { key: 0, writes: 0 };
-    if (random.nextInt(2) === 0) return ['r', key, null];
-    active[place] = writes + 1 < writesPerKeyMax ? { key, writes: writes + 1 } : { key: nextKey++, writes: 0 };
+    const slot = rng.nextInt(keys);
+    const { key, writes } = active[slot] ?? { key: 0, writes: 0 };
+    if (rng.nextInt(2) === 0) return ['r', key, null];
+    active[slot] = writes + 1 < writesPerKeyMax ? { key, writes: writes + 1 } : { key: nextKey++, writes: 0 };
     return [write, key, writes + 1];
   };
 }

@@ -1,51 +1,51 @@
-/**
- * What clients ask of the nodes, and what the nodes promise by answering.
- */
+/** The workload interface: the requests that clients generate and the guarantee that is checked. */
 
 import type { Prng } from '../../../kernel/prng.ts';
 import type { Outcome, Value } from '../../histories/history.ts';
 import type { Body } from '../message.ts';
 
-/** A request, as the history names it and as the node gets it. */
+/** A request, both as a history operation and as a message body. */
 export interface Request {
   readonly f: string;
   readonly key?: Value;
   readonly input: Value;
   readonly body: Body;
-  /** What the node's answer says; undefined if a field is missing or has the wrong type. */
-  readonly outputOf: (answer: Body) => Value | undefined;
-  /** What it means that the key does not exist: an answer for a read, and otherwise a refusal. */
+  /** Extracts the output from a response; undefined if a field is missing or has the wrong type. */
+  readonly outputOf: (response: Body) => Value | undefined;
+  /** The output for a key-does-not-exist error. If absent, that error is a rejection. */
   readonly outputWithoutKey?: Value;
 }
 
-/** Remembers what its clients wrote and read, so that values are unique and compare-and-sets have a chance. */
+/**
+ * Generates requests. It tracks earlier writes and reads, so that values are unique and compare-and-sets can succeed.
+ */
 export interface RequestSource {
   next(client: number): Request;
-  /** Reads what was just changed; undefined for an operation that changed nothing. */
-  readonly readBack?: (changed: Changed) => Request | undefined;
-  /** Asked of each node when the load has ended. */
-  readonly last?: (node: number) => Request;
-  /** Each last answer goes on where the one before ended, so there is nothing to wait for. */
+  /** A read of the key that was just written; undefined if the operation wrote nothing. */
+  readonly readBack?: (write: AcknowledgedWrite) => Request | undefined;
+  /** The final read, which is sent to each node after the workload ends. */
+  readonly finalRead?: (node: number) => Request;
+  /** Each final read continues where the previous one ended, so no convergence delay is needed between them. */
   readonly isPaged?: true;
-  /** Whether the last answers, one a node, show all that they should. Until then, the nodes are asked again. */
-  readonly isComplete?: (answers: readonly Value[], operations: readonly Acknowledged[]) => boolean;
+  /** Whether the final reads, one per node, are complete. They are repeated until they are. */
+  readonly isComplete?: (responses: readonly Value[], operations: readonly OperationSummary[]) => boolean;
 }
 
 /** An operation that was acknowledged. */
-export interface Changed {
+export interface AcknowledgedWrite {
   readonly f: string;
   readonly key: Value | undefined;
 }
 
-/** What the history says of an operation, as far as workloads need it. */
-export interface Acknowledged {
+/** The fields of a history operation that workloads need. */
+export interface OperationSummary {
   readonly f: string;
   readonly input: Value;
   readonly outcome: Outcome;
 }
 
 export interface WorkloadOptions {
-  readonly random: Prng;
+  readonly rng: Prng;
   readonly clients: number;
   readonly keys?: number | undefined;
   readonly operationsPerTransactionMax?: number | undefined;
@@ -54,14 +54,14 @@ export interface WorkloadOptions {
 
 export interface Workload {
   /** Completes "the clients …". */
-  readonly asks: string;
+  readonly activity: string;
   /** Completes "no violation of …". */
   readonly property: string;
   /** Absent if the workload stores nothing. */
-  readonly isWrite?: (operation: Acknowledged) => boolean;
-  /** Whether an answer needs the knowledge of a majority of the nodes. */
+  readonly isWrite?: (operation: OperationSummary) => boolean;
+  /** Whether a request must reach a majority of the nodes before the response. */
   readonly needsMajority: boolean;
-  /** Nodes learn their neighbours. */
+  /** Whether the nodes receive a topology message. */
   readonly hasTopology: boolean;
   readonly create: (options: WorkloadOptions) => RequestSource;
 }

@@ -1,12 +1,12 @@
 import { gCounter, pnCounter } from './counters.ts';
+import { echo, uniqueIds } from './echo-and-ids.ts';
 import { kafka } from './kafka.ts';
 import { linKv } from './lin-kv.ts';
 import { broadcast, gSet } from './sets.ts';
-import { echo, uniqueIds } from './single-answers.ts';
 import { txnListAppend, txnRwRegister } from './transactions.ts';
 import type { Workload } from './workload.ts';
 
-/** By Maelstrom's names. */
+/** The workloads, under Maelstrom's names. */
 export const WORKLOADS = {
   'lin-kv': linKv,
   echo,

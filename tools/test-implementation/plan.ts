@@ -1,27 +1,27 @@
-/**
- * Turns the arguments of `test_implementation` into the plan of a run, and refuses those that contradict each other.
- */
+/** Builds the test plan from the arguments of `test_implementation`, and rejects conflicting arguments. */
 
 import {
-  canStrike,
+  canInject,
   durationToFit,
   type FaultKind,
   type Link,
   type PlannedFault,
+  resolveFaultName,
 } from '../../src/engines/harness/faults.ts';
 import { KNOWN_STORES } from '../../src/engines/harness/known-stores.ts';
 import { commandsOf } from '../../src/engines/harness/server-group.ts';
-import type { Expectations, TrialPlan } from '../../src/engines/harness/test-plan.ts';
-import { WORKLOADS } from '../../src/engines/harness/workloads/catalogue.ts';
+import type { Expectations, TestPlan } from '../../src/engines/harness/test-plan.ts';
+import { WORKLOADS } from '../../src/engines/harness/workloads/catalog.ts';
 import { fail } from '../../src/kernel/failure.ts';
-import { PROMISES } from './judge-recorded.ts';
-import { SECONDS_MAX, type TrialRequest } from './schema.ts';
+import { GUARANTEES } from './check-recorded-history.ts';
+import { SECONDS_MAX, type TestRequest } from './schema.ts';
 
-/** `spentMs` have passed since the call began. */
-export function planOf(request: TrialRequest, spentMs: number): TrialPlan {
+/** `spentMs` is the time since the call began. */
+export function planOf(request: TestRequest, spentMs: number): TestPlan {
   const { nodes, first_node: first, replay, seconds } = request;
   const isProgram = request.program !== undefined;
-  const requested = replay === undefined ? (request.faults ?? []).filter((kind) => canStrike(kind, nodes)) : [];
+  const faults = request.faults?.map(resolveFaultName);
+  const requested = replay === undefined ? (faults ?? []).filter((kind) => canInject(kind, nodes)) : [];
   const durationMinMs = Math.min(durationToFit(requested, true), SECONDS_MAX * 1_000);
   const addedMs = Math.max(0, durationMinMs - DURATION_DEFAULT_MS);
   return {
@@ -36,8 +36,8 @@ export function planOf(request: TrialRequest, spentMs: number): TrialPlan {
     expects: expectationsOf(request),
     faults:
       replay === undefined
-        ? (request.faults ?? usualFaults(request))
-        : replay.faults.map((fault) => repeatedFault(fault, nodes)),
+        ? (faults ?? defaultFaults(request))
+        : replay.faults.map((fault) => replayedFault(fault, nodes)),
     latency: {
       meanMs: meanLatencyMs(request),
       distribution: request.latency_distribution,
@@ -52,21 +52,21 @@ export function planOf(request: TrialRequest, spentMs: number): TrialPlan {
 }
 
 const DURATION_DEFAULT_MS = 7_000;
-/** Since the command or the call began. Together with what comes after, the usual run takes less than ten seconds. */
+/** Measured from the start of the command or call, so that a default run takes less than ten seconds in total. */
 const ENDS_WITHIN_MS = 8_000;
 const CLIENTS_DEFAULT = 20;
 const CLIENT_PROGRAMS_DEFAULT = 9;
 /**
- * Nobody sees what servers tell each other, so a member that answers by itself has to be caught with an old value. On one
- * machine it would hear of the new one too soon.
+ * Traffic between servers is opaque, so a replica that serves local reads can only be caught returning a stale value.
+ * Without added latency, replication on one machine would be too fast for that.
  */
-const LATENCY_OF_SERVERS_MS = 10;
+const SERVER_LATENCY_MS = 10;
 
-export function meanLatencyMs({ latency_ms: latencyMs, program }: TrialRequest): number {
-  return latencyMs ?? (program === undefined ? LATENCY_OF_SERVERS_MS : 0);
+export function meanLatencyMs({ latency_ms: latencyMs, program }: TestRequest): number {
+  return latencyMs ?? (program === undefined ? SERVER_LATENCY_MS : 0);
 }
 
-function expectationsOf(request: TrialRequest): Expectations {
+function expectationsOf(request: TestRequest): Expectations {
   const { program, store, faults, replay } = request;
   const hasMajorityWaiver = WORKLOADS[request.workload].needsMajority && request.majority_for === 'none';
   const isSinglePrimary = program === undefined ? store === 'redis' : hasMajorityWaiver;
@@ -78,8 +78,8 @@ function expectationsOf(request: TrialRequest): Expectations {
   };
 }
 
-/** A majority is best fooled by leaders that take over from each other, which can only be seen in messages. */
-function usualFaults({ program, workload }: TrialRequest): readonly FaultKind[] {
+/** Leader churn is best at exposing quorum bugs, but it needs to see the messages to identify the leader. */
+function defaultFaults({ program, workload }: TestRequest): readonly FaultKind[] {
   const hasLeaders = program !== undefined && WORKLOADS[workload].needsMajority;
   return hasLeaders ? ['succession', 'pause', 'cut'] : ['cut', 'pause'];
 }
@@ -87,22 +87,22 @@ function usualFaults({ program, workload }: TrialRequest): readonly FaultKind[] 
 /** Faults on single messages. Servers exchange byte streams, so these do not apply to them. */
 const MESSAGE_FAULTS: ReadonlySet<string> = new Set(['loss', 'delay', 'duplicate']);
 
-function commandOf(request: TrialRequest): TrialPlan['command'] {
+function commandOf(request: TestRequest): TestPlan['command'] {
   const { program, server, client, store, workload, consistency } = request;
   const faults = request.replay?.faults.map(({ kind }) => kind) ?? request.faults ?? [];
-  if (consistency !== undefined && PROMISES[workload] === undefined) {
+  if (consistency !== undefined && GUARANTEES[workload] === undefined) {
     return fail('input/conflict', {
-      message: `${workload} promises no consistency model`,
+      message: `${workload} has no consistency model`,
       path: 'consistency',
       received: consistency,
-      expected: `one of the workloads ${Object.keys(PROMISES).join(', ')}`,
-      nextStep: 'Leave it out.',
+      expected: `one of the workloads ${Object.keys(GUARANTEES).join(', ')}`,
+      nextStep: 'Remove this argument.',
     });
   }
-  const given = [program, server, store].filter((each) => each !== undefined);
-  if (given.length !== 1 || (server === undefined) !== (client === undefined)) {
+  const targets = [program, server, store].filter((each) => each !== undefined);
+  if (targets.length !== 1 || (server === undefined) !== (client === undefined)) {
     return fail('input/conflict', {
-      message: 'it takes a program, or a server with its client, or a store',
+      message: 'exactly one of program, server with client, or store is required',
       path: 'program',
       received: JSON.stringify({ program, server, client, store }),
       expected: 'one of them',
@@ -113,19 +113,19 @@ function commandOf(request: TrialRequest): TrialPlan['command'] {
   if (program !== undefined) return program;
   if (workload !== 'lin-kv' || faults.some((kind) => MESSAGE_FAULTS.has(kind))) {
     return fail('input/conflict', {
-      message: 'servers are tested with the workload lin-kv, and their links can only be cut',
+      message: 'servers support only the workload lin-kv, and no faults on individual messages',
       path: workload === 'lin-kv' ? 'faults' : 'workload',
       received: workload === 'lin-kv' ? faults.join(', ') : workload,
-      expected: 'lin-kv, with the faults cut, one-way, bridge, succession, pause or kill',
-      nextStep: 'Leave it out.',
+      expected: 'lin-kv, with the faults partition, one-way, bridge, leader-churn, pause or kill',
+      nextStep: 'Remove this argument.',
     });
   }
   return store === undefined ? commandsOf(server ?? [], client ?? []) : KNOWN_STORES[store];
 }
 
-type RepeatedFault = NonNullable<TrialRequest['replay']>['faults'][number];
+type ReplayedFault = NonNullable<TestRequest['replay']>['faults'][number];
 
-function repeatedFault({ kind, links, processes, ...fault }: RepeatedFault, nodes: number): PlannedFault {
+function replayedFault({ kind, links, processes, ...fault }: ReplayedFault, nodes: number): PlannedFault {
   const needed = [...links.flat(), ...processes].reduce((most, node) => Math.max(most, node), fault.aimed_at) + 1;
   if (needed > nodes) {
     return fail('input/conflict', {
@@ -136,6 +136,6 @@ function repeatedFault({ kind, links, processes, ...fault }: RepeatedFault, node
       nextStep: 'Use the number of nodes of the saved test, or run without replay.',
     });
   }
-  const target = { aimedAt: fault.aimed_at, processes, links: links.map(([from = 0, to = 0]): Link => [from, to]) };
+  const target = { targetNode: fault.aimed_at, processes, links: links.map(([from = 0, to = 0]): Link => [from, to]) };
   return { kind, afterMs: fault.after_ms, forMs: fault.for_ms, target };
 }

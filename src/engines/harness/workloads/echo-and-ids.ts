@@ -1,28 +1,26 @@
-/**
- * Requests that are judged answer by answer: an echo, and identifiers that nobody else ever gets.
- */
+/** Workloads that need no history checker: echo and unique ids. */
 import type { Workload } from './workload.ts';
 
 export const echo: Workload = {
-  asks: 'ask for an echo',
+  activity: 'send echo requests',
   property: 'echo correctness',
   needsMajority: false,
   hasTopology: false,
-  create: ({ random }) => ({
+  create: ({ rng }) => ({
     next: () => {
-      const text = `Please echo ${random.nextInt(1000)}`;
+      const text = `Please echo ${rng.nextInt(1000)}`;
       return {
         f: 'echo',
         input: text,
         body: { type: 'echo', echo: text },
-        outputOf: ({ echo: said }) => said,
+        outputOf: ({ echo: echoed }) => echoed,
       };
     },
   }),
 };
 
 export const uniqueIds: Workload = {
-  asks: 'ask for unique ids',
+  activity: 'request unique ids',
   property: 'id uniqueness',
   needsMajority: false,
   hasTopology: false,

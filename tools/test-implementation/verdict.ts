@@ -2,10 +2,10 @@
  * The verdict of `test_implementation`: for one run, and for all runs together.
  */
 
-import { answered, answeredDuring, tookEffect, writeRequests } from '../../src/engines/harness/coverage.ts';
+import { successes, successesDuring, tookEffect, writeRequests } from '../../src/engines/harness/coverage.ts';
 import { describeFault } from '../../src/engines/harness/describe-fault.ts';
-import { blamedFor, type Finding, type Trial } from '../../src/engines/harness/findings/finding.ts';
-import { WORKLOADS } from '../../src/engines/harness/workloads/catalogue.ts';
+import { blameOf, type Finding, type TestRun } from '../../src/engines/harness/findings/finding.ts';
+import { WORKLOADS } from '../../src/engines/harness/workloads/catalog.ts';
 import { plural } from '../../src/kernel/format.ts';
 import {
   type Exercised,
@@ -15,21 +15,28 @@ import {
   violated,
   withNotes,
 } from '../../src/kernel/verdict.ts';
-import { PROMISES } from './judge-recorded.ts';
-import type { JudgedTrial } from './judge-trial.ts';
+import { GUARANTEES } from './check-recorded-history.ts';
+import type { CheckedRun } from './check-run.ts';
 import { coverageNotes, requirementsOf } from './requirements.ts';
 
-export function verdictOfRun(judged: JudgedTrial): Verdict {
-  const evidence = { basis: 'observed', exercised: exercisedBy(judged) } as const;
-  const [first] = judged.findings;
+export function verdictOfRun(checkedRun: CheckedRun): Verdict {
+  const evidence = { basis: 'observed', exercised: exercisedBy(checkedRun) } as const;
+  const [first] = checkedRun.findings;
   if (first !== undefined) {
-    const construct = judged.verdict === 'violated' ? violated : unknown;
-    return construct({ ...evidence, summary: findingsSummary(first, judged) });
+    const construct = checkedRun.verdict === 'violated' ? violated : unknown;
+    return construct({ ...evidence, summary: findingsSummary(first, checkedRun) });
   }
-  const verdict = holdsIfExercised({ ...evidence, summary: holdsSummary(judged), requires: requirementsOf(judged) });
+  const verdict = holdsIfExercised({
+    ...evidence,
+    summary: holdsSummary(checkedRun),
+    requires: requirementsOf(checkedRun),
+  });
   if (verdict.verdict !== 'holds') return verdict;
-  if (judged.history === 'holds') return withNotes(verdict, coverageNotes(judged));
-  return unknown({ ...evidence, summary: `The history checker reached no verdict. ${judged.historyReport?.summary}` });
+  if (checkedRun.history === 'holds') return withNotes(verdict, coverageNotes(checkedRun));
+  return unknown({
+    ...evidence,
+    summary: `The history checker reached no verdict. ${checkedRun.historyReport?.summary}`,
+  });
 }
 
 export interface Runs {
@@ -68,39 +75,39 @@ function sumOf(verdicts: readonly Verdict[]): Exercised {
   return sums;
 }
 
-function exercisedBy(trial: Trial): Exercised {
-  const { operations } = trial.record;
-  const faults = trial.record.faults.filter(tookEffect);
+function exercisedBy(testRun: TestRun): Exercised {
+  const { operations } = testRun.record;
+  const faults = testRun.record.faults.filter(tookEffect);
   return {
-    answers: answered(operations).length,
-    acknowledged_writes: answered(writeRequests(trial)).length,
+    answers: successes(operations).length,
+    acknowledged_writes: successes(writeRequests(testRun)).length,
     faults: faults.length,
-    answers_during_faults: new Set(faults.flatMap((fault) => answeredDuring(fault, operations))).size,
+    answers_during_faults: new Set(faults.flatMap((fault) => successesDuring(fault, operations))).size,
   };
 }
 
-function holdsSummary({ plan, record: { operations, faults }, historyReport }: JudgedTrial): string {
+function holdsSummary({ plan, record: { operations, faults }, historyReport }: CheckedRun): string {
   const checked = historyReport?.consistency;
-  const isDefault = checked === PROMISES[plan.workload]?.consistency;
+  const isDefault = checked === GUARANTEES[plan.workload]?.consistency;
   const property = isDefault ? WORKLOADS[plan.workload].property : `the consistency model ${checked}`;
   const effect =
     faults.length === 0
       ? 'without faults'
       : `and ${faults.filter(tookEffect).length} of ${plural(faults.length, 'fault')} took effect`;
   return (
-    `No violation of ${property} was observed: ${answered(operations).length} of ` +
+    `No violation of ${property} was observed: ${successes(operations).length} of ` +
     `${plural(operations.length, 'request')} succeeded on ${plural(plan.nodes.length, 'node')}, ${effect}.`
   );
 }
 
-function findingsSummary(first: Finding, { findings: [, second, ...others], record, plan }: JudgedTrial): string {
+function findingsSummary(first: Finding, { findings: [, second, ...others], record, plan }: CheckedRun): string {
   const active = record.faults.filter(tookEffect).find(({ fromMs, toMs }) => fromMs <= first.atMs && first.atMs < toMs);
   const during =
     active === undefined ? '' : ` Fault at that time: ${describeFault(active.kind, active.target, plan.nodes)}.`;
-  const isBusy = blamedFor(first, record) === 'surroundings' && first.kind !== 'not-ready';
+  const isBusy = blameOf(first, record) === 'surroundings' && first.kind !== 'not-ready';
   const reason = (record.clockSpeed ?? 1) === 1 ? 'this machine was too busy' : 'the clock ran too fast';
-  const doubt = isBusy ? `, but ${reason} to tell whose fault that is` : '';
-  // The second finding often explains the first: a stale read, and the node that answered it alone.
+  const doubt = isBusy ? `, but ${reason} to blame the program` : '';
+  // The second finding often explains the first, e.g. a stale read and the node that served it locally.
   const also = second === undefined ? '' : ` Also: ${second.text}.`;
   const more = others.length === 0 ? '' : ` ${plural(others.length, 'more finding')}.`;
   return `${asSentence(first.text, plan.nodes)}${doubt}.${during}${also}${more}`;

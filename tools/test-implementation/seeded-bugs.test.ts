@@ -1,6 +1,6 @@
 /**
- * How often each planted mistake is caught, in simulated time: a run of ten seconds takes half of one. With real
- * processes, `scripts/judge-trials.ts` prints the same table.
+ * Measures how often each seeded bug is caught, in simulated time, where a ten-second run takes half a second.
+ * `scripts/judge-trials.ts` prints the same table for real processes.
  */
 import { describe, expect, test } from 'vitest';
 import { PLANTED_MISTAKES } from '../../src/engines/harness/testdata/planted-mistakes.ts';
@@ -15,14 +15,14 @@ async function failedSeeds(program: readonly string[], input: object, runs: numb
   return failed;
 }
 
-describe.each(PLANTED_MISTAKES)('$program $input', ({ program, mistake, input }) => {
-  if (mistake === undefined) {
-    test('the right one holds in 20 of 20 runs', async () => {
+describe.each(PLANTED_MISTAKES)('$program $input', ({ program, mistake: bug, input }) => {
+  if (bug === undefined) {
+    test('the correct program holds in 20 of 20 runs', async () => {
       expect(await failedSeeds([program], input, 20)).toEqual([]);
     });
   } else {
-    test(`${mistake} is caught in at least 9 of 10 runs`, async () => {
-      expect((await failedSeeds([program, mistake], input, 10)).length).toBeGreaterThanOrEqual(9);
+    test(`${bug} is caught in at least 9 of 10 runs`, async () => {
+      expect((await failedSeeds([program, bug], input, 10)).length).toBeGreaterThanOrEqual(9);
     });
   }
 });

@@ -1,90 +1,90 @@
 /**
- * One trial of a program: its nodes are started, clients work with them while faults strike, and all that was said and
- * done is written down. Judging it is somebody else's job.
+ * One test run: starts the nodes, runs the workload while the nemesis injects faults, and records the history. The
+ * caller checks the record.
  */
 
 import { createPrng, type Prng } from '../../kernel/prng.ts';
 import type { Programs } from '../../kernel/programs.ts';
 import type { Value } from '../histories/history.ts';
-import type { ClientHabit } from './client-habit.ts';
-import { Clients, type TrialOperation } from './clients.ts';
+import type { ClientBug } from './client-probe.ts';
+import { type ClientOperation, Clients } from './clients.ts';
 import { type Cluster, NodeNotReady } from './cluster.ts';
 import { hasEnoughOperations, hasServers, needsMoreTime, type Observed, tookEffect } from './coverage.ts';
 import {
-  aimAgain,
-  canStrike,
+  canInject,
   chooseTarget,
+  createInjection,
   durationOf,
   type FaultKind,
   fallbackPause,
+  type Injection,
   type PlannedFault,
   planFaults,
-  type Strike,
-  strikeLinks,
+  retarget,
 } from './faults.ts';
-import { findUnsafeAnswers } from './findings/knowledge.ts';
+import { findMinorityResponses } from './findings/minority-responses.ts';
+import type { ChurnEnvironment } from './leader-churn.ts';
 import { NodeGroup } from './node-group.ts';
 import { ServerGroup } from './server-group.ts';
-import type { Stage } from './succession.ts';
-import type { TrialPlan } from './test-plan.ts';
-import type { StruckFault, TrialRecord } from './test-record.ts';
-import { neighboursIn } from './topology.ts';
-import { WORKLOADS } from './workloads/catalogue.ts';
+import type { TestPlan } from './test-plan.ts';
+import type { InjectedFault, TestRecord } from './test-record.ts';
+import { neighborsIn } from './topology.ts';
+import { WORKLOADS } from './workloads/catalog.ts';
 import type { RequestSource } from './workloads/workload.ts';
 
-export interface TrialServices {
+export interface RunnerServices {
   readonly programs: Programs;
   readonly signal: AbortSignal;
   readonly progress: (doneMs: number, totalMs: number, message: string) => void;
-  /** Whether what clients were told so far breaks a promise for certain, whatever comes. Then the trial need not go on. */
-  readonly isBroken?: ((operations: readonly TrialOperation[]) => boolean) | undefined;
+  /** Whether the history so far definitely violates the guarantee, so that the run can stop early. */
+  readonly isViolated?: ((operations: readonly ClientOperation[]) => boolean) | undefined;
 }
 
-/** Real clusters elect their first leader in this time; without any success, there is nothing to judge. */
+/** Real clusters elect their first leader within this time. Without any success, there is nothing to check. */
 const FIRST_SUCCESS_MAX_MS = 10_000;
-/** Longer than several elections take, should votes be split. */
+/** Long enough for several elections with split votes. */
 const RECOVERY_MAX_MS = 12_000;
 /** Faults of one run are extended by this much in total, or by the duration of the run if that is longer. */
 const EXTENSION_MAX_MS = 10_000;
-/** However late the first success comes. */
+/** Minimum duration of the workload, even if the first success is late. */
 const DURATION_MIN_MS = 4_000;
-/** A fault has to last until the next leader has answered. */
+/** A fault must last until the next leader has responded. */
 const DURATION_MIN_ELECTIONS = 2;
 const STEP_MS = 50;
-const LATE_LOOK_EVERY_MS = 500;
-/** How long nodes may take to show everything once the faults are over: some tell each other only every 5 seconds. */
-const SETTLING_MAX_MS = 8_000;
-const SETTLING_STEP_MS = 250;
-/** Some nodes fetch all that they show from a service, one element after the other. */
-const LAST_TIMEOUT_MS = 5_000;
+const OVERTIME_CHECK_INTERVAL_MS = 500;
+/** Time for the nodes to converge after the faults heal. Some programs gossip only every 5 seconds. */
+const CONVERGENCE_MAX_MS = 8_000;
+const CONVERGENCE_POLL_MS = 250;
+/** Timeout of a final read. Some nodes fetch their state from a service one element at a time. */
+const FINAL_READ_TIMEOUT_MS = 5_000;
 const PAGING_STEP_MS = 10;
 const TIMEOUT_MIN_MS = 1_000;
-/** Of the mean latency: what an answer may take. */
+/** The request timeout as a multiple of the mean latency. */
 const TIMEOUT_LATENCIES = 20;
 
-export async function runTrial(plan: TrialPlan, services: TrialServices): Promise<TrialRecord> {
+export async function runTest(plan: TestPlan, services: RunnerServices): Promise<TestRecord> {
   const { programs } = services;
-  const random = createPrng(plan.seed);
+  const rng = createPrng(plan.seed);
   const { command, nodes: names, latency } = plan;
-  const surroundings = { programs, names, latency, random: random.fork('network') };
-  const isFollowed = WORKLOADS[plan.workload].needsMajority;
+  const environment = { programs, names, latency, rng: rng.fork('network') };
+  const isTraced = WORKLOADS[plan.workload].needsMajority;
   const cluster =
     'server' in command
-      ? new ServerGroup({ ...surroundings, command })
-      : new NodeGroup({ ...surroundings, command, isFollowed });
+      ? new ServerGroup({ ...environment, command })
+      : new NodeGroup({ ...environment, command, isTraced });
   try {
-    return await new Trial(plan, services, cluster, random).run();
+    return await new TestRunner(plan, services, cluster, rng).run();
   } catch (error) {
     if (!(error instanceof NodeNotReady)) throw error;
-    const { missteps, log } = cluster.journal;
+    const { nodeErrors, log } = cluster.journal;
     return {
       operations: [],
       faults: [],
-      oddAnswers: [],
-      lastAnswers: [],
+      invalidResponses: [],
+      finalReads: [],
       messages: 0,
       startMs: programs.nowMs(),
-      missteps,
+      nodeErrors,
       log,
       peerTraffic: 0,
     };
@@ -93,36 +93,36 @@ export async function runTrial(plan: TrialPlan, services: TrialServices): Promis
   }
 }
 
-class Trial {
-  private readonly faults: StruckFault[] = [];
+class TestRunner {
+  private readonly faults: InjectedFault[] = [];
   private readonly clients: Clients;
   private readonly source: RequestSource;
   private firstSuccessMs: number | undefined;
   private lastSuccessMs = 0;
   private latenessMs = 0;
-  private clientHabit: Promise<ClientHabit | undefined> | undefined;
-  private isBroken = false;
+  private clientBug: Promise<ClientBug | undefined> | undefined;
+  private isViolated = false;
   private isStalled = false;
   /** The time by which faults have been extended. Later faults and the end of the run move by as much. */
   private extensionMs = 0;
   private extension: Promise<void> | undefined;
-  private faultsUnderWay = 0;
-  private faultsJudged = 0;
-  private nextLookMs = Infinity;
-  /** Ends what waits for its time, such as faults. */
+  private activeFaults = 0;
+  private faultsChecked = 0;
+  private nextCheckMs = Infinity;
+  /** Wake-up callbacks of pending sleeps, such as scheduled faults. */
   private readonly sleeping = new Set<() => void>();
-  private readonly plan: TrialPlan;
-  private readonly services: TrialServices;
+  private readonly plan: TestPlan;
+  private readonly services: RunnerServices;
   private readonly cluster: Cluster;
-  private readonly random: Prng;
+  private readonly rng: Prng;
 
-  constructor(plan: TrialPlan, services: TrialServices, cluster: Cluster, random: Prng) {
+  constructor(plan: TestPlan, services: RunnerServices, cluster: Cluster, rng: Prng) {
     this.plan = plan;
     this.services = services;
     this.cluster = cluster;
-    this.random = random;
+    this.rng = rng;
     const { clients, ratePerSecond, nodes, latency } = plan;
-    this.source = WORKLOADS[plan.workload].create({ ...plan, random: random.fork('requests') });
+    this.source = WORKLOADS[plan.workload].create({ ...plan, rng: rng.fork('requests') });
     this.clients = new Clients({
       cluster,
       clients,
@@ -130,21 +130,21 @@ class Trial {
       source: this.source,
       programs: services.programs,
       nodes: nodes.length,
-      random: random.fork('clients'),
+      rng: rng.fork('clients'),
       timeoutMs: Math.max(TIMEOUT_MIN_MS, TIMEOUT_LATENCIES * latency.meanMs),
-      onSuccess: ({ f, answeredBy }) => {
+      onSuccess: ({ f, respondedBy }) => {
         this.lastSuccessMs = services.programs.nowMs();
         this.firstSuccessMs ??= this.lastSuccessMs;
-        if (f !== 'read') cluster.lastAcknowledged = answeredBy;
+        if (f !== 'read') cluster.lastAcknowledged = respondedBy;
       },
     });
   }
 
-  async run(): Promise<TrialRecord> {
+  async run(): Promise<TestRecord> {
     const { cluster, clients, services } = this;
     const startedMs = services.programs.nowMs();
     await cluster.start();
-    if (WORKLOADS[this.plan.workload].hasTopology) await this.tellTopology();
+    if (WORKLOADS[this.plan.workload].hasTopology) await this.sendTopology();
     const startMs = services.programs.nowMs();
     clients.start();
     const isRunning = (): boolean => this.plan.nodes.some((_, node) => cluster.isRunning(node));
@@ -153,27 +153,27 @@ class Trial {
       () => FIRST_SUCCESS_MAX_MS,
     );
     if (this.firstSuccessMs !== undefined) {
-      // Until then, nodes that were ready have elected a leader.
+      // If the nodes were ready at the start, the time to the first success approximates one election.
       const electionMs = cluster.isReadyOnceStarted ? this.firstSuccessMs - startMs : 0;
-      await this.work(startedMs, electionMs);
-      await this.recovery();
+      await this.runWorkload(startedMs, electionMs);
+      await this.awaitRecovery();
     }
     clients.stop();
     const { messages } = cluster;
-    const lastAnswers = this.firstSuccessMs === undefined ? [] : await this.askForLast();
-    const clientHabit = await this.clientHabit;
-    const { missteps, log } = cluster.journal;
-    const { operations, oddAnswers } = clients;
+    const finalReads = this.firstSuccessMs === undefined ? [] : await this.runFinalReads();
+    const clientBug = await this.clientBug;
+    const { nodeErrors, log } = cluster.journal;
+    const { operations, invalidResponses } = clients;
     const { faults, latenessMs } = this;
     return {
       operations,
-      oddAnswers,
-      missteps,
+      invalidResponses,
+      nodeErrors,
       log,
       messages,
       startMs,
-      lastAnswers,
-      clientHabit,
+      finalReads,
+      clientBug,
       faults,
       latenessMs,
       peerTraffic: cluster.peerTraffic,
@@ -182,49 +182,49 @@ class Trial {
     };
   }
 
-  private async tellTopology(): Promise<void> {
+  private async sendTopology(): Promise<void> {
     const { nodes, clients, topology = 'grid' } = this.plan;
-    const body = { type: 'topology', topology: neighboursIn(topology, nodes) };
+    const body = { type: 'topology', topology: neighborsIn(topology, nodes) };
     const request = { f: 'topology', input: null, body, outputOf: () => null };
-    await Promise.all(nodes.map((_, node) => this.clients.ask(clients + node, node, request)));
+    await Promise.all(nodes.map((_, node) => this.clients.send(clients + node, node, request)));
     this.clients.operations.length = 0;
     this.firstSuccessMs = undefined;
   }
 
-  /** The load, with faults that strike one after the other. */
-  private async work(startedMs: number, electionMs: number): Promise<void> {
+  /** Runs the workload while the nemesis injects the scheduled faults in sequence. */
+  private async runWorkload(startedMs: number, electionMs: number): Promise<void> {
     const { endsWithinMs = Infinity, faults, nodes, expects } = this.plan;
     const workStartMs = this.services.programs.nowMs();
-    this.nextLookMs = startedMs + endsWithinMs;
-    const leftMs = this.nextLookMs - workStartMs;
+    this.nextCheckMs = startedMs + endsWithinMs;
+    const leftMs = this.nextCheckMs - workStartMs;
     const durationMinMs = Math.max(DURATION_MIN_MS, DURATION_MIN_ELECTIONS * electionMs, this.plan.durationMinMs ?? 0);
     const durationMs = Math.min(this.plan.durationMs, Math.max(durationMinMs, leftMs));
     const planned = faults.some((fault) => typeof fault === 'string')
       ? planFaults(
-          faults.filter(isKind).filter((kind) => canStrike(kind, nodes.length)),
+          faults.filter(isKind).filter((kind) => canInject(kind, nodes.length)),
           durationMs,
           expects.everyFault,
         )
       : faults.filter((fault): fault is PlannedFault => typeof fault !== 'string');
     const replayedMs = faults.some(isKind) ? 0 : durationOf(planned);
-    const strikes = planned.map(async (fault) => {
+    const injections = planned.map(async (fault) => {
       await this.sleepUntilDue(fault);
-      if (!this.services.signal.aborted && !this.isBroken) await this.strike(fault);
+      if (!this.services.signal.aborted && !this.isViolated) await this.runFault(fault);
     });
-    // In the quiet time at the end.
-    this.clientHabit = Promise.all(strikes).then(() =>
-      this.services.signal.aborted ? undefined : this.cluster.habitOfClients?.(),
+    // Probe the client in the quiet period after the last fault.
+    this.clientBug = Promise.all(injections).then(() =>
+      this.services.signal.aborted ? undefined : this.cluster.detectClientBug?.(),
     );
     await this.until(
-      () => this.looksBroken(),
+      () => this.checkForViolation(),
       () => Math.max(durationMs, replayedMs) + this.extensionMs,
     );
-    if (this.isBroken) for (const wake of this.sleeping) wake();
-    await Promise.all(strikes);
-    if (this.needsFallback()) await this.strike(fallbackPause(this.services.programs.nowMs() - workStartMs));
+    if (this.isViolated) for (const wake of this.sleeping) wake();
+    await Promise.all(injections);
+    if (this.needsFallback()) await this.runFault(fallbackPause(this.services.programs.nowMs() - workStartMs));
   }
 
-  /** A fault is postponed by the extensions of earlier ones, and never begins during one. */
+  /** A fault is postponed by the extensions of earlier faults, and never begins during an extension. */
   private async sleepUntilDue({ afterMs }: PlannedFault): Promise<void> {
     let sleptMs = 0;
     while (sleptMs < afterMs + this.extensionMs) {
@@ -237,40 +237,40 @@ class Trial {
 
   /** Default faults that all missed, because the nodes exchange no messages, would leave the run without any fault. */
   private needsFallback(): boolean {
-    const { plan, faults, isBroken, services } = this;
+    const { plan, faults, isViolated, services } = this;
     const hasMissed = faults.length > 0 && !faults.some(tookEffect);
     const isDefault = !plan.expects.everyFault && plan.faults.some(isKind);
-    return hasMissed && isDefault && !hasServers(plan) && !isBroken && !services.signal.aborted;
+    return hasMissed && isDefault && !hasServers(plan) && !isViolated && !services.signal.aborted;
   }
 
   /**
-   * Looks once after each fault, and not during one: judging takes a tenth of a second, in which a fault would miss its
-   * aim. Once the trial should be over, it looks again and again.
+   * Checks the history once after each fault, but not during a fault: a check takes about 100 ms, which would disturb
+   * the fault's timing. After the run's target end time, it checks periodically.
    */
-  private looksBroken(): boolean {
-    const { faults, faultsUnderWay, faultsJudged, clients, services } = this;
+  private checkForViolation(): boolean {
+    const { faults, activeFaults, faultsChecked, clients, services } = this;
     const nowMs = services.programs.nowMs();
-    const isLate = nowMs >= this.nextLookMs;
-    if (!isLate && (faultsUnderWay > 0 || faults.length === faultsJudged)) return false;
-    if (isLate) this.nextLookMs = nowMs + LATE_LOOK_EVERY_MS;
-    this.faultsJudged = faults.length;
-    this.isBroken = services.isBroken?.(clients.operations) === true;
-    return this.isBroken;
+    const isLate = nowMs >= this.nextCheckMs;
+    if (!isLate && (activeFaults > 0 || faults.length === faultsChecked)) return false;
+    if (isLate) this.nextCheckMs = nowMs + OVERTIME_CHECK_INTERVAL_MS;
+    this.faultsChecked = faults.length;
+    this.isViolated = services.isViolated?.(clients.operations) === true;
+    return this.isViolated;
   }
 
   /**
-   * Keeps the clients working until the program has answered after the faults and the load, and until there are enough
-   * answers for a verdict. A program that has already violated its guarantee is not waited for.
+   * Keeps the workload running until a request has succeeded after the faults, and until there are enough responses for
+   * a verdict. Skipped if the program has already violated its guarantee.
    */
-  private async recovery(): Promise<void> {
+  private async awaitRecovery(): Promise<void> {
     const { operations } = this.clients;
-    if (this.isBroken || findUnsafeAnswers(this.plan, operations).length > 0) return;
+    if (this.isViolated || findMinorityResponses(this.plan, operations).length > 0) return;
     const healedMs = Math.max(0, ...this.faults.map(({ toMs }) => toMs));
     const endMs = this.services.programs.nowMs();
-    const isAnswering = (): boolean =>
+    const isResponding = (): boolean =>
       this.lastSuccessMs > Math.max(healedMs, Math.min(endMs, operations.at(-1)?.startMs ?? 0));
-    await this.until(isAnswering, () => RECOVERY_MAX_MS);
-    this.isStalled = !isAnswering();
+    await this.until(isResponding, () => RECOVERY_MAX_MS);
+    this.isStalled = !isResponding();
     const untilMs = Math.min(endMs + RECOVERY_MAX_MS, this.plan.deadlineMs ?? Infinity);
     const leftMs = untilMs - this.services.programs.nowMs();
     await this.until(
@@ -279,56 +279,56 @@ class Trial {
     );
   }
 
-  private async strike(fault: PlannedFault): Promise<void> {
-    const { cluster, random, plan, services } = this;
-    const at = cluster.leads() ?? random.nextInt(plan.nodes.length);
-    const aim = {
+  private async runFault(fault: PlannedFault): Promise<void> {
+    const { cluster, rng, plan, services } = this;
+    const at = cluster.currentLeader() ?? rng.nextInt(plan.nodes.length);
+    const targeting = {
       nodes: plan.nodes.length,
       at,
       before: this.faults.length,
-      random: random.fork(`fault ${fault.afterMs}`),
+      rng: rng.fork(`fault ${fault.afterMs}`),
     };
     const target =
       fault.target === undefined
-        ? chooseTarget(fault.kind, aim)
+        ? chooseTarget(fault.kind, targeting)
         : WORKLOADS[plan.workload].needsMajority
-          ? aimAgain(fault.target, at)
+          ? retarget(fault.target, at)
           : fault.target;
     const fromMs = services.programs.nowMs();
-    const struck: StruckFault = {
+    const injected: InjectedFault = {
       ...fault,
       afterMs: Math.round(fault.afterMs + this.extensionMs),
       target,
       fromMs,
       toMs: fromMs,
-      messagesStruck: 0,
+      messagesAffected: 0,
       acknowledgedBefore: cluster.lastAcknowledged,
       acknowledgedAfter: undefined,
     };
-    this.faults.push(struck);
-    this.faultsUnderWay += 1;
-    const strike = strikeLinks(fault.kind, target, aim.random, this.stageUntil(fromMs + fault.forMs));
-    const end = strike === undefined ? this.stopNodes(fault.kind, target.processes) : this.disturb(strike);
+    this.faults.push(injected);
+    this.activeFaults += 1;
+    const injection = createInjection(fault.kind, target, targeting.rng, this.churnEnvironment(fromMs + fault.forMs));
+    const end = injection === undefined ? this.stopNodes(fault.kind, target.processes) : this.inject(injection);
     await this.sleepOrEnd(fault.forMs);
-    this.extension = this.extend(struck, strike);
+    this.extension = this.extend(injected, injection);
     await this.extension;
     await end();
-    struck.toMs = services.programs.nowMs();
-    struck.acknowledgedAfter = cluster.lastAcknowledged;
-    this.faultsUnderWay -= 1;
+    injected.toMs = services.programs.nowMs();
+    injected.acknowledgedAfter = cluster.lastAcknowledged;
+    this.activeFaults -= 1;
   }
 
   /** Keeps a fault active until it has exercised the program, within the run's allowance, and updates its record. */
-  private async extend(fault: StruckFault, strike: Strike | undefined): Promise<void> {
+  private async extend(fault: InjectedFault, injection: Injection | undefined): Promise<void> {
     const { programs, signal } = this.services;
     const { durationMs, deadlineMs = Infinity } = this.plan;
-    // The rest of the run moves too, and has to end before the deadline.
+    // The rest of the run is postponed too, and must end before the deadline.
     const restMs = Math.max(0, durationMs + this.extensionMs - fault.afterMs - fault.forMs);
     for (;;) {
       fault.toMs = programs.nowMs();
-      fault.messagesStruck = strike === undefined ? 0 : this.cluster.struckBy(strike.disturbance);
+      fault.messagesAffected = injection === undefined ? 0 : this.cluster.affectedBy(injection.networkFault);
       const hasTime = this.extensionMs < Math.max(EXTENSION_MAX_MS, durationMs) && fault.toMs + restMs < deadlineMs;
-      if (!hasTime || this.isBroken || signal.aborted || !needsMoreTime(fault, this.observed())) return;
+      if (!hasTime || this.isViolated || signal.aborted || !needsMoreTime(fault, this.observed())) return;
       await this.sleep(STEP_MS);
       const addedMs = Math.round(programs.nowMs() - fault.toMs);
       fault.forMs += addedMs;
@@ -341,34 +341,34 @@ class Trial {
     return { plan, record: { faults, operations: clients.operations, peerTraffic: cluster.peerTraffic } };
   }
 
-  private stageUntil(untilMs: number): Stage {
+  private churnEnvironment(untilMs: number): ChurnEnvironment {
     return {
       untilMs,
       nowMs: () => this.services.programs.nowMs(),
-      leads: () => this.cluster.leads(),
+      currentLeader: () => this.cluster.currentLeader(),
       lastSuccessMs: () => this.lastSuccessMs,
-      quiet: (isQuiet) => {
-        this.clients.isQuiet = isQuiet;
+      pauseClients: (isPaused) => {
+        this.clients.isPaused = isPaused;
       },
     };
   }
 
-  private disturb({ disturbance, change }: Strike): () => Promise<unknown> {
-    const end = this.cluster.disturb(disturbance);
+  private inject({ networkFault, change }: Injection): () => Promise<unknown> {
+    const end = this.cluster.inject(networkFault);
     let hasEnded = false;
-    const goOn = (): void => {
-      if (change !== undefined && !hasEnded) this.services.programs.after(change(), goOn);
+    const advance = (): void => {
+      if (change !== undefined && !hasEnded) this.services.programs.after(change(), advance);
     };
-    goOn();
+    advance();
     return () => {
       hasEnded = true;
-      this.clients.isQuiet = false;
+      this.clients.isPaused = false;
       end();
       return Promise.resolve();
     };
   }
 
-  /** Returns what lets them go on. */
+  /** Pauses or kills the nodes, and returns a function that resumes or restarts them. */
   private stopNodes(kind: FaultKind, nodes: readonly number[]): () => Promise<unknown> {
     const { cluster } = this;
     for (const node of nodes) {
@@ -381,29 +381,29 @@ class Trial {
     };
   }
 
-  /** Asks each node until the answers show everything, or for as long as that may take. */
-  private async askForLast(): Promise<readonly TrialOperation[]> {
+  /** Repeats the final read on every node until the results are complete or the convergence timeout expires. */
+  private async runFinalReads(): Promise<readonly ClientOperation[]> {
     const { source, clients, cluster, plan, services } = this;
-    const { last, isComplete, isPaged } = source;
-    if (last === undefined) {
-      await this.sleep(SETTLING_STEP_MS);
+    const { finalRead, isComplete, isPaged } = source;
+    if (finalRead === undefined) {
+      await this.sleep(CONVERGENCE_POLL_MS);
       return [];
     }
-    const untilMs = services.programs.nowMs() + SETTLING_MAX_MS;
+    const untilMs = services.programs.nowMs() + CONVERGENCE_MAX_MS;
     for (;;) {
       const running = plan.nodes.flatMap((_, node) => (cluster.isRunning(node) ? [node] : []));
-      const answers = await Promise.all(
-        running.map((node) => clients.ask(plan.clients + node, node, last(node), LAST_TIMEOUT_MS)),
+      const reads = await Promise.all(
+        running.map((node) => clients.send(plan.clients + node, node, finalRead(node), FINAL_READ_TIMEOUT_MS)),
       );
-      const outputs = answers.map(({ output = null }): Value => output);
+      const outputs = reads.map(({ output = null }): Value => output);
       const isDone =
-        answers.every(({ outcome }) => outcome === 'ok') && isComplete?.(outputs, clients.operations) !== false;
-      if (isDone || services.programs.nowMs() >= untilMs || services.signal.aborted) return answers;
-      await this.sleep(isPaged ? PAGING_STEP_MS : SETTLING_STEP_MS);
+        reads.every(({ outcome }) => outcome === 'ok') && isComplete?.(outputs, clients.operations) !== false;
+      if (isDone || services.programs.nowMs() >= untilMs || services.signal.aborted) return reads;
+      await this.sleep(isPaged ? PAGING_STEP_MS : CONVERGENCE_POLL_MS);
     }
   }
 
-  /** Waits until `isReached`, at most so long, and reports how far the trial is. */
+  /** Waits until `isReached` or the time limit, and reports progress. */
   private async until(isReached: () => boolean, limitMs: () => number): Promise<void> {
     const { programs, signal, progress } = this.services;
     const startMs = programs.nowMs();
@@ -417,9 +417,9 @@ class Trial {
     }
   }
 
-  /** Until the time has passed, or the trial ends early. */
+  /** Sleeps for the given time, or until the run ends early. */
   private sleepOrEnd(forMs: number): Promise<void> {
-    if (this.isBroken) return Promise.resolve();
+    if (this.isViolated) return Promise.resolve();
     return new Promise((resolve) => {
       const wake = (): void => {
         cancel();
@@ -447,7 +447,7 @@ function isKind(fault: FaultKind | PlannedFault): fault is FaultKind {
   return typeof fault === 'string';
 }
 
-/** The cluster has noted that the node did not come back. */
+/** The cluster's journal has already recorded that the node failed to restart. */
 function ignoreNotReady(error: unknown): void {
   if (!(error instanceof NodeNotReady)) throw error;
 }

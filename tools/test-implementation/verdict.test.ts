@@ -5,28 +5,28 @@ import {
   failures,
   fault,
   operations,
-  recordedTrial,
+  recordedRun,
   SERVERS,
-  type TrialFields,
-} from '../../src/engines/harness/testdata/recorded-trial.ts';
+  type TestRunFields,
+} from '../../src/engines/harness/testdata/recorded-run.ts';
 import type { Verdict } from '../../src/kernel/verdict.ts';
-import type { JudgedTrial } from './judge-trial.ts';
-import { isWorse, verdictOfRun, verdictOfRuns } from './trial-verdict.ts';
+import type { CheckedRun } from './check-run.ts';
+import { isWorse, verdictOfRun, verdictOfRuns } from './verdict.ts';
 
-function verdictOf(fields: TrialFields, judged: Partial<JudgedTrial> = {}): Verdict {
+function verdictOf(fields: TestRunFields, checkedRun: Partial<CheckedRun> = {}): Verdict {
   const consistency = (fields.workload ?? 'lin-kv') === 'lin-kv' ? 'linearizable' : undefined;
-  const historyReport = consistency && ({ consistency, summary: 'Out of time.' } as JudgedTrial['historyReport']);
+  const historyReport = consistency && ({ consistency, summary: 'Out of time.' } as CheckedRun['historyReport']);
   return verdictOfRun({
-    ...recordedTrial(fields),
+    ...recordedRun(fields),
     findings: [],
     verdict: 'holds',
     history: 'holds',
     historyReport,
-    ...judged,
+    ...checkedRun,
   });
 }
 
-const missed = fault('cut', { messagesStruck: 0 });
+const missed = fault('cut', { messagesAffected: 0 });
 const reads = operations(20, 0, { f: 'read' });
 const aroundFault = [...operations(20, 0), ...failures(20, 2_000), ...operations(20, 5_000)];
 const servers = { command: SERVERS, faults: [fault('cut')] };
@@ -40,10 +40,10 @@ const transactions = (f: string) =>
   });
 
 describe('a run without a violation', () => {
-  test.each<[TrialFields, string]>([
+  test.each<[TestRunFields, string]>([
     [
       { operations: failures(3, 0, 'busy'), kinds: ['cut'], everyFault: true },
-      'Nothing was checked, because no request succeeded (3 × "busy"): look for the cause in the log of the nodes.',
+      'Nothing was checked, because no request succeeded (3 × "busy"): look for the cause in the node logs.',
     ],
     [{ operations: [] }, 'Nothing was checked, because no request succeeded: look'],
     [
@@ -64,21 +64,24 @@ describe('a run without a violation', () => {
     ],
     [
       { nodes: 1, faults: [fault('kill', {}, 1)], kinds: ['kill', 'cut', 'bridge', 'pause'], everyFault: true },
-      'The requested faults cut and bridge cannot run on 1 node: set nodes to at least 3. The requested fault pause did not fit into the run: set seconds to at least 5.',
+      'The requested faults partition and bridge cannot run on 1 node: set nodes to at least 3. The requested fault pause did not fit into the run: set seconds to at least 5.',
     ],
-    [{ faults: [missed, fault('loss')], everyFault: true }, 'The fault cut hit no traffic: raise seconds or rate.'],
-    [{ faults: [missed], everyFault: true, traffic: false }, 'The fault cut hit no traffic: raise'],
+    [
+      { faults: [missed, fault('loss')], everyFault: true },
+      'The fault partition hit no traffic: raise seconds or rate.',
+    ],
+    [{ faults: [missed], everyFault: true, traffic: false }, 'The fault partition hit no traffic: raise'],
     [
       { faults: [missed], everyFault: true, peerTraffic: 0 },
-      'The fault cut hit no traffic, because the nodes sent each other no messages: limit faults to pause and kill, or set expect_traffic',
+      'The fault partition hit no traffic, because the nodes sent each other no messages: limit faults to pause and kill, or set expect_traffic',
     ],
     [
       { ...servers, faults: [missed], peerTraffic: 0 },
-      'The fault cut hit no traffic, because no server connected to a relay; they probably announce their own addresses: make them use',
+      'The fault partition hit no traffic, because no server connected to a relay; they probably announce their own addresses: make them use',
     ],
     [
       { operations: [...operations(7, 0), ...failures(776, 10)] },
-      'Only 7 of 783 requests succeeded, and a verdict needs 79 (776 × "timeout"): check the log',
+      'Only 7 of 783 requests succeeded, and a verdict needs 79 (776 × "timeout"): check the node logs',
     ],
     [{ operations: operations(9, 0) }, 'Only 9 of 9 requests succeeded, and a verdict needs 10:'],
     [
@@ -88,7 +91,7 @@ describe('a run without a violation', () => {
       },
       'Only 5 of 205 requests succeeded after the first fault began, and a verdict needs 21',
     ],
-    [{ isStalled: true }, 'The nodes stopped answering before the end of the run: check the log'],
+    [{ isStalled: true }, 'The nodes stopped responding before the end of the run: check the node logs'],
     [
       { ...servers, faults: [fault('pause', { toMs: 2_000 }), fault('cut'), fault('bridge', { toMs: 9_000 })] },
       'Failover was not tested, because n0 acknowledged every write and no other server took over during a fault of 3 s: raise seconds',
@@ -108,9 +111,9 @@ describe('a run without a violation', () => {
   });
 
   const NO_FAILOVER = 'No other server took over during a fault, so failover was not tested.';
-  const SILENT = 'Nothing was answered during 1 fault.';
+  const SILENT = 'No request succeeded during 1 fault.';
 
-  test.each<[TrialFields, string]>([
+  test.each<[TestRunFields, string]>([
     [{ operations: operations(10, 0) }, ''],
     [{ operations: [...operations(100, 0), ...failures(5_000, 0)] }, ''],
     [{ workload: 'echo', operations: operations(10, 0, { f: 'echo' }) }, ''],
@@ -121,16 +124,16 @@ describe('a run without a violation', () => {
     [{ faults: [missed, fault('cut')], everyFault: true }, ''],
     [
       { faults: [fault('succession')], kinds: ['succession', 'pause', 'cut'] },
-      'The default faults pause and cut did not fit into the run: set seconds to at least 23.',
+      'The default faults pause and partition did not fit into the run: set seconds to at least 23.',
     ],
     [
       { nodes: 1, faults: [fault('pause', {}, 1)], kinds: ['cut', 'pause'], operations: aroundFault },
-      'The default fault cut cannot run on 1 node: set nodes to at least 2.',
+      'The default fault partition cannot run on 1 node: set nodes to at least 2.',
     ],
-    [{ faults: [missed], operations: aroundFault }, 'The fault cut hit no traffic.'],
+    [{ faults: [missed], operations: aroundFault }, 'The fault partition hit no traffic.'],
     [
       { faults: [missed], everyFault: true, traffic: false, peerTraffic: 0 },
-      'The fault cut hit no traffic, because the nodes sent each other no messages.',
+      'The fault partition hit no traffic, because the nodes sent each other no messages.',
     ],
     [{ faults: [fault('cut')], operations: aroundFault }, SILENT],
     [
@@ -167,7 +170,7 @@ describe('a run without a violation', () => {
         'No violation of linearizability was observed: 35 of 40 requests succeeded on 3 nodes, and 2 of 3 faults took effect.',
       exercised: { answers: 35, acknowledged_writes: 15, faults: 2, answers_during_faults: 15 },
     });
-    const historyReport = { consistency: 'sequential' } as JudgedTrial['historyReport'];
+    const historyReport = { consistency: 'sequential' } as CheckedRun['historyReport'];
     expect(verdictOf({}, { historyReport }).summary).toBe(
       'No violation of the consistency model sequential was observed: 60 of 60 requests succeeded on 3 nodes, without faults.',
     );
@@ -190,11 +193,11 @@ describe('a run with findings', () => {
     others: 0,
   });
 
-  test('is violated however little was exercised', () => {
+  test('is violated regardless of how little was exercised', () => {
     const findings = [finding('lost', 'a write was lost', 1_000), finding('not-json', 'b'), finding('lost', 'c')];
     expect(
       verdictOf(
-        { operations: [], faults: [fault('loss', { messagesStruck: 0 }), fault('pause')] },
+        { operations: [], faults: [fault('loss', { messagesAffected: 0 }), fault('pause')] },
         { findings, verdict: 'violated' },
       ),
     ).toMatchObject({
@@ -203,13 +206,13 @@ describe('a run with findings', () => {
     });
   });
 
-  test.each<[TrialFields, Finding['kind'], string]>([
-    [{ latenessMs: 900 }, 'no-progress', 'n1 hangs, but this machine was too busy to tell whose fault that is.'],
-    [{ clockSpeed: 4 }, 'no-progress', 'n1 hangs, but the clock ran too fast to tell whose fault that is.'],
+  test.each<[TestRunFields, Finding['kind'], string]>([
+    [{ latenessMs: 900 }, 'no-progress', 'n1 hangs, but this machine was too busy to blame the program.'],
+    [{ clockSpeed: 4 }, 'no-progress', 'n1 hangs, but the clock ran too fast to blame the program.'],
     [{ faults: [fault('pause')] }, 'not-ready', 'n1 hangs.'],
   ])('is unknown if the program is not to blame, case %#', (fields, kind, summary) => {
-    const judged = { findings: [finding(kind, 'n1 hangs', 4_000)], verdict: 'unknown' } as const;
-    expect(verdictOf(fields, judged)).toMatchObject({ verdict: 'unknown', summary });
+    const checkedRun = { findings: [finding(kind, 'n1 hangs', 4_000)], verdict: 'unknown' } as const;
+    expect(verdictOf(fields, checkedRun)).toMatchObject({ verdict: 'unknown', summary });
   });
 });
 

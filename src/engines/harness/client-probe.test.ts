@@ -1,4 +1,4 @@
-/** With real processes: what a client does when its connection ends is seen in the store. */
+/** Uses real processes: the store's contents reveal what a client does when its connection drops. */
 import { fileURLToPath } from 'node:url';
 import { afterEach, expect, test } from 'vitest';
 import { createPrng } from '../../kernel/prng.ts';
@@ -18,16 +18,16 @@ function groupWith(client: readonly string[]): ServerGroup {
     programs,
     names: ['n1'],
     latency: { meanMs: 0, distribution: 'constant' },
-    random: createPrng(1),
+    rng: createPrng(1),
     command: commandsOf(['./store-server.mjs', '{port}', '{folder}'], client),
   });
 }
 
-test('a client that cannot work is named', async () => {
+test('reports a client that exits or cannot be started', async () => {
   const group = groupWith(['node', '--eval', 'process.exit(7)']);
   await group.start();
   await expect
-    .poll(() => group.journal.missteps, { timeout: 20_000 })
+    .poll(() => group.journal.nodeErrors, { timeout: 20_000 })
     .toMatchObject([{ kind: 'client-ended', text: 'exit code 7' }]);
   group.close();
   await expect(groupWith(['./no-such-client']).start()).rejects.toThrow('program/not_started');
@@ -37,8 +37,8 @@ test.each([
   ['none', undefined],
   ['again', 'repeats-writes'],
   ['deny', 'denies-writes'],
-])('a client with the mistake "%s": %s', async (mistake, habit) => {
-  const group = groupWith(['./store-client.mjs', '{address}', mistake]);
+])('a client with the seeded bug "%s": %s', async (bug, clientBug) => {
+  const group = groupWith(['./store-client.mjs', '{address}', bug]);
   await group.start();
   const write = (): Promise<string> =>
     new Promise((resolve) => {
@@ -46,6 +46,6 @@ test.each([
     });
   await expect.poll(write, { timeout: 20_000 }).toBe('write_ok');
   group.lastAcknowledged = 0;
-  expect(await group.habitOfClients()).toBe(habit);
+  expect(await group.detectClientBug()).toBe(clientBug);
   group.close();
 });

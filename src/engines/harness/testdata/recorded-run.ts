@@ -1,16 +1,16 @@
 /** Builds the records of runs without running anything, for tests of the verdict. */
 import { createPrng } from '../../../kernel/prng.ts';
-import type { TrialOperation } from '../clients.ts';
+import type { ClientOperation } from '../clients.ts';
 import { chooseTarget, type FaultKind, isNetworkFault } from '../faults.ts';
-import type { Trial } from '../findings/finding.ts';
+import type { TestRun } from '../findings/finding.ts';
 import { KNOWN_STORES } from '../known-stores.ts';
-import type { StruckFault, TrialRecord } from '../test-record.ts';
-import type { Expectations, TrialPlan } from '../test-plan.ts';
+import type { InjectedFault, TestRecord } from '../test-record.ts';
+import type { Expectations, TestPlan } from '../test-plan.ts';
 
 export const SERVERS = KNOWN_STORES.etcd;
 
-/** Successful writes at node 0 by default, one per millisecond, each taking one. */
-export function operations(count: number, fromMs: number, fields: Partial<TrialOperation> = {}): TrialOperation[] {
+/** By default, successful writes at node 0, one per millisecond, each taking 1 ms. */
+export function operations(count: number, fromMs: number, fields: Partial<ClientOperation> = {}): ClientOperation[] {
   return Array.from({ length: count }, (_, index) => ({
     process: 'c1',
     node: 0,
@@ -24,36 +24,36 @@ export function operations(count: number, fromMs: number, fields: Partial<TrialO
   }));
 }
 
-export function failures(count: number, fromMs: number, error = 'timeout'): TrialOperation[] {
+export function failures(count: number, fromMs: number, error = 'timeout'): ClientOperation[] {
   return operations(count, fromMs, { outcome: 'failed', error });
 }
 
-/** Aimed at node 0 of `nodes`, from 1 s to 4 s. */
-export function fault(kind: FaultKind, fields: Partial<StruckFault> = {}, nodes = 3): StruckFault {
+/** A fault that targets node 0 from 1 s to 4 s. */
+export function fault(kind: FaultKind, fields: Partial<InjectedFault> = {}, nodes = 3): InjectedFault {
   return {
     kind,
     afterMs: 1_000,
     forMs: 3_000,
     fromMs: 1_000,
     toMs: 4_000,
-    target: chooseTarget(kind, { nodes, at: 0, before: 0, random: createPrng(1) }),
-    messagesStruck: isNetworkFault(kind) ? 1 : 0,
+    target: chooseTarget(kind, { nodes, at: 0, before: 0, rng: createPrng(1) }),
+    messagesAffected: isNetworkFault(kind) ? 1 : 0,
     acknowledgedBefore: 0,
     acknowledgedAfter: 0,
     ...fields,
   };
 }
 
-export interface TrialFields extends Partial<TrialRecord>, Partial<Expectations> {
-  readonly command?: TrialPlan['command'];
-  readonly workload?: TrialPlan['workload'];
+export interface TestRunFields extends Partial<TestRecord>, Partial<Expectations> {
+  readonly command?: TestPlan['command'];
+  readonly workload?: TestPlan['workload'];
   readonly nodes?: number;
   /** The planned kinds; by default those that ran. */
   readonly kinds?: readonly FaultKind[];
 }
 
 /** By default three Maelstrom nodes, default faults, and 20 writes each before, during and after the time of `fault`. */
-export function recordedTrial(fields: TrialFields = {}): Trial {
+export function recordedRun(fields: TestRunFields = {}): TestRun {
   const { command = ['node'], workload = 'lin-kv', nodes = 3, kinds, ...rest } = fields;
   const { everyFault = false, traffic = true, failover = true, ...record } = rest;
   return {
@@ -73,10 +73,10 @@ export function recordedTrial(fields: TrialFields = {}): Trial {
     record: {
       operations: [...operations(20, 0), ...operations(20, 2_000), ...operations(20, 5_000)],
       faults: [],
-      missteps: [],
-      oddAnswers: [],
+      nodeErrors: [],
+      invalidResponses: [],
       log: [],
-      lastAnswers: [],
+      finalReads: [],
       messages: 1,
       peerTraffic: 1,
       startMs: 0,

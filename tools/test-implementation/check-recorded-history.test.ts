@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest';
-import { operations, recordedTrial } from '../../src/engines/harness/testdata/recorded-trial.ts';
+import { operations, recordedRun } from '../../src/engines/harness/testdata/recorded-run.ts';
 import { stepBudget } from '../../src/kernel/budget.ts';
-import { breachDetector } from './judge-recorded.ts';
+import { violationDetector } from './check-recorded-history.ts';
 
 const files = { list: () => [], read: () => expect.unreachable() };
 const context = { budget: stepBudget(1e6), progress: () => undefined, files };
 
 test('a run ends early only under a model that later operations cannot repair', () => {
-  const { plan } = recordedTrial();
-  expect(breachDetector(plan, 'sequential', context)).toBeUndefined();
-  expect(breachDetector({ ...plan, workload: 'broadcast' }, undefined, context)).toBeUndefined();
-  const isViolated = breachDetector(plan, undefined, context)!;
+  const { plan } = recordedRun();
+  expect(violationDetector(plan, 'sequential', context)).toBeUndefined();
+  expect(violationDetector({ ...plan, workload: 'broadcast' }, undefined, context)).toBeUndefined();
+  const isViolated = violationDetector(plan, undefined, context)!;
   const thenRead = (output: number) => [
     ...operations(1, 0, { input: 5 }),
     ...operations(1, 5, { f: 'read', input: null, output }),
   ];
   expect([isViolated(thenRead(5)), isViolated(thenRead(6))]).toEqual([false, true]);
-  expect(isViolated(operations(1, 0, { knownBy: [0] }))).toBe(true);
+  expect(isViolated(operations(1, 0, { reachedNodes: [0] }))).toBe(true);
 });

@@ -1,23 +1,21 @@
-/**
- * The page and the picture of a test, rendered from the finished report so that they cannot disagree with it.
- */
+/** Renders the HTML page and the timeline of a test from the finished report, so that they cannot disagree with it. */
 import type { DrawnHistory, DrawnOperation } from '../../src/render/diagrams/drawn-history.ts';
 import { type DrawnTrial, renderTrialPage, renderTrialTimeline } from '../../src/render/diagrams/trial-page.ts';
-import { NS_PER_MS } from './judge-recorded.ts';
-import type { JudgedTrial } from './judge-trial.ts';
-import type { TrialReport, TrialRequest } from './schema.ts';
+import { NS_PER_MS } from './check-recorded-history.ts';
+import type { CheckedRun } from './check-run.ts';
+import type { TestRequest, TrialReport } from './schema.ts';
 
-export function drawTrial(
+export function renderRun(
   { verdict, summary, findings, faults }: TrialReport,
-  judged: JudgedTrial,
-  include: TrialRequest['include'],
+  checkedRun: CheckedRun,
+  include: TestRequest['include'],
 ): Pick<TrialReport, 'page_html' | 'timeline_svg'> {
   if (!include.includes('page_html') && !include.includes('timeline_svg')) return {};
-  const checked = judged.drawHistory?.();
-  // Findings in the answers can overrule the history checker, whose sentence then no longer applies.
-  const history = checked?.finding.verdict === judged.history ? checked : plainHistory(judged);
-  const trial: DrawnTrial = {
-    title: `Fault test: ${judged.plan.workload}`,
+  const checked = checkedRun.renderHistory?.();
+  // Other findings can override the history checker's verdict, and then its explanation no longer applies.
+  const history = checked?.finding.verdict === checkedRun.history ? checked : plainHistory(checkedRun);
+  const testRun: DrawnTrial = {
+    title: `Fault test: ${checkedRun.plan.workload}`,
     verdict,
     summary,
     findings,
@@ -25,20 +23,20 @@ export function drawTrial(
     history,
   };
   return {
-    ...(include.includes('timeline_svg') && { timeline_svg: renderTrialTimeline(trial) }),
-    ...(include.includes('page_html') && { page_html: renderTrialPage(trial) }),
+    ...(include.includes('timeline_svg') && { timeline_svg: renderTrialTimeline(testRun) }),
+    ...(include.includes('page_html') && { page_html: renderTrialPage(testRun) }),
   };
 }
 
 /** The operations as they were recorded, without a witness. */
-function plainHistory({ record: { operations, startMs }, history }: JudgedTrial): DrawnHistory {
+function plainHistory({ record: { operations, startMs }, history }: CheckedRun): DrawnHistory {
   const processes = [...new Set(operations.map(({ process }) => process))];
   const processNumbers = new Map(processes.map((name, index) => [name, index]));
-  // The clients give every invocation and completion a time of its own.
+  // Every invocation and completion has a unique timestamp.
   const times = operations.flatMap((operation) => [operation.startMs, operation.endMs ?? []].flat());
   const events = new Map(times.sort((a, b) => a - b).map((ms, index) => [ms, index]));
   const inNs = (ms: number): number => Math.round((ms - startMs) * NS_PER_MS);
-  const drawn = operations.map(
+  const rendered = operations.map(
     ({ process, f, key = null, input, output = null, outcome, startMs: invokedMs, endMs }, id): DrawnOperation => ({
       id,
       process: processNumbers.get(process) ?? 0,
@@ -56,7 +54,7 @@ function plainHistory({ record: { operations, startMs }, history }: JudgedTrial)
   );
   return {
     processes,
-    operations: drawn,
+    operations: rendered,
     finding: {
       verdict: history,
       sentence: '',

@@ -1,6 +1,6 @@
 /**
- * The same programs, with all clocks running faster: ours, and theirs as far as they ask the system's C library for the
- * time. What only waits for timers then takes a fraction of the time; what computes does not.
+ * Speeds up the harness's clock and the programs' clocks, provided that they read the time through the C library.
+ * Timers fire sooner, but computation is not faster.
  */
 import type { Programs } from '../../kernel/programs.ts';
 
@@ -11,7 +11,7 @@ export function withFasterClock(programs: Programs, clockSpeed: number): Program
     calledMs: programs.calledMs * clockSpeed,
     deadlineMs: programs.deadlineMs && programs.deadlineMs * clockSpeed,
     nowMs: () => programs.nowMs() * clockSpeed,
-    after: (delayMs, act) => programs.after(delayMs / clockSpeed, act),
+    after: (delayMs, callback) => programs.after(delayMs / clockSpeed, callback),
     start: (command, listener, folder) => programs.start(command, listener, folder, clockSpeed),
     freePort: () => programs.freePort(),
     folder: (name) => programs.folder(name),

@@ -1,0 +1,91 @@
+/** Checks one test run: the history, the message causality and the behavior of the processes. */
+
+import { checkFinalReads } from '../../src/engines/harness/findings/final-reads.ts';
+import { blameOf, type Finding, type TestRun } from '../../src/engines/harness/findings/finding.ts';
+import { findMinorityResponses } from '../../src/engines/harness/findings/minority-responses.ts';
+import { findNodeErrors, findStall, findUnavailability } from '../../src/engines/harness/findings/progress.ts';
+import { findWrongResponses } from '../../src/engines/harness/findings/responses.ts';
+import type { VerdictStatus } from '../../src/kernel/verdict.ts';
+import type { DrawnHistory } from '../../src/render/diagrams/drawn-history.ts';
+import type { HistoryContext } from '../check-history/history-case.ts';
+import type { HistoryReport, HistoryRequest } from '../check-history/schema.ts';
+import { checkRecordedHistory, recordedOperations } from './check-recorded-history.ts';
+import { explainByClient } from './explain-by-client.ts';
+
+export interface CheckedRun extends TestRun {
+  readonly findings: readonly Finding[];
+  /** Whether a violation by the program was found. `verdictOfRun` decides whether the run exercised enough to hold. */
+  readonly verdict: VerdictStatus;
+  readonly history: VerdictStatus;
+  readonly historyReport: HistoryReport | undefined;
+  /** Absent where no history checker ran. */
+  readonly renderHistory?: (() => DrawnHistory) | undefined;
+}
+
+export interface CheckOptions {
+  readonly consistency: HistoryRequest['consistency'];
+  /** The fraction of requests that must succeed. */
+  readonly availability: number;
+}
+
+/** Root causes, which are reported first: a node that exits or addresses an unknown node causes other violations. */
+const ROOT_CAUSES: ReadonlySet<Finding['kind']> = new Set(['node-ended', 'not-ready', 'unknown-receiver']);
+
+export function checkRun(testRun: TestRun, checkOptions: CheckOptions, context: HistoryContext): CheckedRun {
+  const { report, draw: render } = checkRecordedHistory(testRun, checkOptions.consistency, context) ?? {};
+  const responseFindings = [...checkFinalReads(testRun), ...findWrongResponses(testRun)];
+  const nodeErrors = findNodeErrors(testRun);
+  const findings = [
+    ...nodeErrors.filter(({ kind }) => ROOT_CAUSES.has(kind)),
+    ...(violationOfClient(testRun, report, checkOptions, context) ?? violation(testRun, report)),
+    ...responseFindings,
+    ...findMinorityResponses(testRun.plan, testRun.record.operations),
+    ...nodeErrors.filter(({ kind }) => !ROOT_CAUSES.has(kind)),
+    ...findStall(testRun),
+    ...findUnavailability(testRun, checkOptions.availability),
+  ];
+  const hasSuccess = testRun.record.operations.some(({ outcome }) => outcome === 'ok');
+  const verdictFor = (subset: readonly Finding[], otherwise: VerdictStatus): VerdictStatus => {
+    if (subset.length === 0) return otherwise;
+    return subset.some((finding) => blameOf(finding, testRun.record) === 'program') ? 'violated' : 'unknown';
+  };
+  const history = verdictFor(responseFindings, report?.verdict ?? (hasSuccess ? 'holds' : 'unknown'));
+  const verdict = verdictFor(findings, history);
+  return { ...testRun, findings, verdict, history, historyReport: report, renderHistory: render };
+}
+
+/** Returns undefined unless a client bug explains the violation. */
+function violationOfClient(
+  testRun: TestRun,
+  report: HistoryReport | undefined,
+  { consistency }: CheckOptions,
+  context: HistoryContext,
+): Finding[] | undefined {
+  const { record } = testRun;
+  if (report?.verdict !== 'violated' || record.clientBug === undefined) return undefined;
+  const finding = explainByClient(
+    testRun,
+    record.clientBug,
+    (operations) =>
+      checkRecordedHistory({ ...testRun, record: { ...record, operations } }, consistency, context)?.report.verdict,
+  );
+  return finding && [finding];
+}
+
+/** The finding for a violated history, with the operation that the checker's witness points to. */
+function violation(testRun: TestRun, report: HistoryReport | undefined): Finding[] {
+  if (report?.verdict !== 'violated') return [];
+  const { witness, anomalies, summary } = report;
+  const line = witness?.culprit?.line ?? witness?.minimal_history[0]?.line;
+  const operation = line === undefined ? undefined : recordedOperations(testRun)[line - 1];
+  return [
+    {
+      kind: 'history-violated',
+      text: summary.replace(/\.$/, ''),
+      operation,
+      atMs: operation?.endMs ?? operation?.startMs ?? testRun.record.startMs,
+      nodes: operation === undefined ? [] : [operation.node],
+      others: Math.max(0, anomalies.reduce((sum, { count, forbidden }) => sum + (forbidden ? count : 0), 0) - 1),
+    },
+  ];
+}

@@ -1,0 +1,175 @@
+/** Builds the result from the overall verdict and the record of the worst run. */
+
+import { successesDuring, tookEffect } from '../../src/engines/harness/coverage.ts';
+import { describeFault } from '../../src/engines/harness/describe-fault.ts';
+import { blameOf, describeOperation, type Finding } from '../../src/engines/harness/findings/finding.ts';
+import { statisticsOf } from '../../src/engines/harness/statistics.ts';
+import type { InjectedFault } from '../../src/engines/harness/test-record.ts';
+import { WORKLOADS } from '../../src/engines/harness/workloads/catalog.ts';
+import { plural } from '../../src/kernel/format.ts';
+import type { Verdict } from '../../src/kernel/verdict.ts';
+import { recordedHistory } from './check-recorded-history.ts';
+import type { CheckedRun } from './check-run.ts';
+import type { TestRequest, TrialReport } from './schema.ts';
+
+export function reportRuns(
+  verdict: Verdict,
+  checkedRun: CheckedRun,
+  repeats: TrialReport['repeats'],
+  request: TestRequest,
+): TrialReport {
+  const { findings, history, plan, record } = checkedRun;
+  const { nodes } = plan;
+  const statistics = statisticsOf(record);
+  const inMs = (ms: number): number => Math.max(0, Math.round(ms - record.startMs));
+  return {
+    ...verdict,
+    history,
+    repeats,
+    findings: findings.map((finding) => ({
+      kind: finding.kind,
+      blame: blameOf(finding, record),
+      text: finding.text,
+      others: finding.others,
+      at_ms: inMs(finding.atMs),
+      nodes: finding.nodes.map((node) => nodes[node] ?? ''),
+      ...(finding.operation !== undefined && { operation: describeOperation(finding.operation) }),
+      ...faultAt(record.faults, finding.atMs),
+      log_lines: logLines(checkedRun, finding),
+    })),
+    faults: record.faults.map((fault) => ({
+      what: describeFault(fault.kind, fault.target, nodes),
+      from_ms: inMs(fault.fromMs),
+      to_ms: inMs(fault.toMs),
+      messages_struck: fault.messagesAffected,
+      answers: successesDuring(fault, record.operations).length,
+      acknowledged_by: [fault.acknowledgedBefore, fault.acknowledgedAfter].flatMap((node) => nodes[node ?? -1] ?? []),
+    })),
+    statistics: {
+      ok: statistics.ok,
+      failed: statistics.failed,
+      unknown: statistics.unknown,
+      ...(statistics.messagesPerOperation !== undefined && {
+        messages_per_operation: rounded(statistics.messagesPerOperation),
+      }),
+      latency_ms: { p50: rounded(statistics.latencyMs.p50), p99: rounded(statistics.latencyMs.p99) },
+      ...(statistics.stableLatencyMs !== undefined && {
+        stable_latency_ms: {
+          p50: rounded(statistics.stableLatencyMs.p50),
+          max: rounded(statistics.stableLatencyMs.max),
+        },
+      }),
+    },
+    replay: { seed: plan.seed, faults: record.faults.map(replayed) },
+    ...(request.include.includes('history') && { recorded: recordedHistory(checkedRun) }),
+    ...(request.include.includes('log') && { log: fullLog(checkedRun) }),
+    evidence: [
+      {
+        kind: 'history',
+        claim: `The clients ${WORKLOADS[plan.workload].activity}.`,
+        method: `the program ran on ${plural(nodes.length, 'node')}, with ${plural(record.faults.length, 'fault')}`,
+        result: `${statistics.ok} operations succeeded, ${statistics.failed} failed, ${statistics.unknown} were indeterminate`,
+      },
+    ],
+    assumptions: assumptionsOf(checkedRun),
+    references: [],
+    next_steps: [...stepsForEnvironment(checkedRun), ...nextSteps(verdict, checkedRun, repeats)],
+  };
+}
+
+/** The limitations of this run. */
+function assumptionsOf({ plan, record }: CheckedRun): string[] {
+  const isTraced = record.operations.some(({ reachedNodes }) => reachedNodes !== undefined);
+  return [
+    'the program uses real time, so the same faults may not reproduce the same run',
+    ...(WORKLOADS[plan.workload].needsMajority && !isTraced
+      ? ['only the responses were checked, not whether each request reached a majority']
+      : []),
+    ...(record.faults.some(({ kind }) => kind === 'kill')
+      ? [
+          'kill ends processes, not the machine: writes that were never synced to disk survive, so a missing fsync goes unnoticed',
+        ]
+      : []),
+    ...((record.clockSpeed ?? 1) === 1
+      ? []
+      : ['clock_speed affects only programs that read the time through the C library, which Go programs do not']),
+  ];
+}
+
+/** The last effective fault that began at or before `atMs`. */
+function faultAt(faults: readonly InjectedFault[], atMs: number): { readonly fault?: number } {
+  const index = faults.findLastIndex((fault) => tookEffect(fault) && fault.fromMs <= atMs);
+  return index < 0 ? {} : { fault: index };
+}
+
+const LOG_LINES_MAX = 5;
+/** Indented lines continue the previous entry, as in a stack trace, whose first line has the error message. */
+const BEGINS_ENTRY = /^\S/;
+
+function logLines({ record, plan }: CheckedRun, { nodes, atMs }: Finding): string[] {
+  return record.log
+    .filter(({ node, text, atMs: at }) => nodes.includes(node) && at <= atMs && BEGINS_ENTRY.test(text))
+    .slice(-LOG_LINES_MAX)
+    .map(({ node, text }) => `${plan.nodes[node]}: ${text}`);
+}
+
+function fullLog({ record, plan }: CheckedRun): string {
+  return record.log
+    .map(({ node, text, atMs }) => `${((atMs - record.startMs) / 1_000).toFixed(3)} ${plan.nodes[node]} ${text}`)
+    .join('\n');
+}
+
+function replayed({ kind, afterMs, forMs, target }: InjectedFault): TrialReport['replay']['faults'][number] {
+  const links = target.links.map(([from, to]) => [from, to]);
+  return {
+    kind,
+    after_ms: afterMs,
+    for_ms: forMs,
+    aimed_at: target.targetNode,
+    links,
+    processes: [...target.processes],
+  };
+}
+
+/** Settings that disable automatic retries in common client libraries. */
+const RETRY_SETTINGS =
+  'ioredis: autoResendUnfulfilledCommands false and maxRetriesPerRequest 0; redis-py: retry=None; MongoDB: retryWrites=false; ' +
+  'gRPC: grpc.enable_retries 0; OkHttp: retryOnConnectionFailure(false)';
+
+/** Next steps for findings that are blamed on the client or the environment. */
+function stepsForEnvironment({ record, findings, plan }: CheckedRun): string[] {
+  const { clientBug, latenessMs = 0, clockSpeed = 1 } = record;
+  if (findings.some(({ kind }) => kind === 'not-ready')) {
+    return [
+      'Respond to "init" with "init_ok", and flush the output after each line.',
+      `If the program only starts slowly, try fewer nodes than ${plan.nodes.length}.`,
+    ];
+  }
+  const isBusy = findings.some((finding) => blameOf(finding, record) === 'surroundings');
+  const lateness = `even the test harness's timers were ${Math.round(latenessMs)} ms late`;
+  const retryAdvice = `Try again when the machine is less busy, or with fewer nodes than ${plan.nodes.length}: ${lateness}.`;
+  const advice = clockSpeed === 1 ? retryAdvice : 'Try again without clock_speed.';
+  return [...(isBusy ? [advice] : []), ...stepsForClient(clientBug)];
+}
+
+function stepsForClient(clientBug: CheckedRun['record']['clientBug']): string[] {
+  if (clientBug === undefined) return [];
+  const fix = 'when the connection drops before the response, the client must report "unknown"';
+  if (clientBug === 'denies-writes') return [`Fix the client: ${fix}, not "failed".`];
+  return [`Disable the client's automatic write retries: ${fix}. For example ${RETRY_SETTINGS}.`];
+}
+
+function nextSteps({ verdict }: Verdict, { record, findings }: CheckedRun, { runs }: TrialReport['repeats']): string[] {
+  if (verdict === 'unknown' && findings.length > 0) return [];
+  const hasSuccess = record.operations.some(({ outcome }) => outcome === 'ok');
+  if (verdict === 'unknown' || !hasSuccess) return ['Check the node logs: include ["log"].'];
+  if (verdict === 'holds') return runs < 5 ? ['Try more schedules: runs 5.'] : [];
+  return [
+    ...(runs === 1 ? ['See how often it happens: runs 5.'] : []),
+    ...(record.faults.length > 0 ? ['Minimize the fault schedule: shrink true.'] : []),
+  ];
+}
+
+function rounded(value: number): number {
+  return Math.round(value * 10) / 10;
+}
