@@ -49,8 +49,8 @@ const DESCRIPTION =
   'Starts your program as a cluster, injects faults while clients use it, and reports which guarantee ' +
   'was violated, and under which fault. The program is a node that implements the Maelstrom protocol: one JSON message per line on ' +
   'standard input and output. Put -- before the program if it takes options.\n\n' +
-  'The default faults are succession,pause,partition for lin-kv nodes and partition,pause otherwise, as many as fit in the run. ' +
-  'A default lin-kv run has time only for succession (repeated leader changes); the summary names the faults that were skipped.\n\n' +
+  'The default faults are leader-churn,pause,partition for lin-kv nodes and partition,pause otherwise, as many as fit in the run. ' +
+  'A default lin-kv run has time only for leader-churn; the summary names the faults that were skipped.\n\n' +
   'Exit codes: 0 no violation, 1 violation, 2 bad input, 3 no verdict (e.g. too little was exercised), 70 internal error.';
 
 const EXAMPLES: Examples = [
@@ -80,7 +80,7 @@ export function addTestCommand(program: Command, cli: CommandContext): void {
     .option('-n, --nodes <count>', 'number of nodes; default 5')
     .option(
       '--faults <kinds>',
-      'none, or a list of partition,one-way,bridge,succession,loss,delay,duplicate,pause,kill; each must take effect',
+      'none, or a list of partition,one-way,bridge,leader-churn,loss,delay,duplicate,pause,kill; each must take effect',
     )
     .option(
       '--seconds <count>',
