@@ -80,7 +80,7 @@ describe('files', () => {
   }
 
   const UNREADABLE: readonly (readonly [string, (path: string) => void])[] = [
-    ['outside the folders', (path) => symlinkSync(join(base, 'outside'), path)],
+    ['outside the directories', (path) => symlinkSync(join(base, 'outside'), path)],
     ['a broken symbolic link', (path) => symlinkSync('missing', path)],
     ['a directory', (path) => mkdirSync(path)],
     ['compressed but', (path) => writeFileSync(path, Uint8Array.of(0x1f, 0x8b, 8, 0))],

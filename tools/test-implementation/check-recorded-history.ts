@@ -25,18 +25,18 @@ const BOOKKEEPING: ReadonlySet<string> = new Set(['commit', 'list_committed']);
 export const NS_PER_MS = 1_000_000;
 
 /** The parts of a run that make up its history. */
-interface Recorded {
+interface RecordedHistory {
   readonly plan: Pick<TestPlan, 'workload'>;
   readonly record: Pick<TestRecord, 'operations' | 'startMs'>;
 }
 
 /** The operations of the history, in line order. */
-export function recordedOperations({ record }: Recorded): readonly ClientOperation[] {
+export function recordedOperations({ record }: RecordedHistory): readonly ClientOperation[] {
   return record.operations.filter(({ f }) => !BOOKKEEPING.has(f));
 }
 
 /** The history as JSON lines, one operation per line. */
-export function recordedHistory(testRun: Recorded): string {
+export function recordedHistory(testRun: RecordedHistory): string {
   const lines = recordedOperations(testRun).map((operation) => historyLine(operation, testRun.record.startMs));
   return lines.map((line) => JSON.stringify(line)).join('\n');
 }
@@ -60,7 +60,7 @@ function historyLine(
 
 /** Returns undefined if the workload has no consistency model or no request succeeded. */
 export function checkRecordedHistory(
-  testRun: Recorded,
+  testRun: RecordedHistory,
   consistency: HistoryRequest['consistency'],
   context: HistoryContext,
 ): Assessment | undefined {

@@ -9,7 +9,7 @@ import type { InjectedFault, TestRecord } from './test-record.ts';
 import { WORKLOADS } from './workloads/catalog.ts';
 
 /** A finished or running test run. */
-export interface Observed {
+export interface RunSnapshot {
   readonly plan: Pick<TestPlan, 'command' | 'workload' | 'nodes' | 'expects'>;
   readonly record: Pick<TestRecord, 'operations' | 'faults' | 'peerTraffic'>;
 }
@@ -34,13 +34,13 @@ export function hasEnoughSuccesses(operations: readonly ClientOperation[]): bool
   return successes(operations).length >= responsesNeeded(operations.length);
 }
 
-export function writeRequests({ plan, record }: Observed): ClientOperation[] {
+export function writeRequests({ plan, record }: RunSnapshot): ClientOperation[] {
   const { isWrite } = WORKLOADS[plan.workload];
   return isWrite === undefined ? [] : record.operations.filter(isWrite);
 }
 
 /** True for workloads without writes. */
-export function hasAcknowledgedWrite(testRun: Observed): boolean {
+export function hasAcknowledgedWrite(testRun: RunSnapshot): boolean {
   return WORKLOADS[testRun.plan.workload].isWrite === undefined || successes(writeRequests(testRun)).length > 0;
 }
 
@@ -49,7 +49,7 @@ export function tookEffect({ kind, messagesAffected }: InjectedFault): boolean {
 }
 
 /** The requests sent after the first effective fault began; undefined if no fault took effect. */
-export function requestsSinceFirstFault({ record }: Observed): ClientOperation[] | undefined {
+export function requestsSinceFirstFault({ record }: RunSnapshot): ClientOperation[] | undefined {
   const first = record.faults.find(tookEffect);
   return first && record.operations.filter(({ startMs }) => startMs >= first.fromMs);
 }
@@ -63,7 +63,7 @@ export function successesDuring(
 }
 
 /** Whether the clients may stop, once the faults are over. */
-export function hasEnoughOperations(testRun: Observed): boolean {
+export function hasEnoughOperations(testRun: RunSnapshot): boolean {
   const sinceFault = requestsSinceFirstFault(testRun);
   return (
     hasAcknowledgedWrite(testRun) &&
@@ -72,7 +72,7 @@ export function hasEnoughOperations(testRun: Observed): boolean {
   );
 }
 
-export function hasServers({ command }: Observed['plan']): boolean {
+export function hasServers({ command }: RunSnapshot['plan']): boolean {
   return 'server' in command;
 }
 
@@ -80,7 +80,7 @@ export function hasServers({ command }: Observed['plan']): boolean {
  * Whether each kind of network fault must hit traffic. Maelstrom nodes can only use the simulated network, so a default
  * fault may miss. Servers can bypass the relays, and then even a default fault tests nothing.
  */
-export function requiresTraffic({ plan, record }: Observed): boolean {
+export function requiresTraffic({ plan, record }: RunSnapshot): boolean {
   const isExcused = !plan.expects.traffic && record.peerTraffic === 0;
   return (plan.expects.everyFault || hasServers(plan)) && !isExcused;
 }
@@ -90,14 +90,14 @@ export function hasKindTakenEffect(kind: InjectedFault['kind'], faults: readonly
   return faults.some((fault) => fault.kind === kind && tookEffect(fault));
 }
 
-export function hasSuccessDuringNetworkFault({ record: { faults, operations } }: Observed): boolean {
+export function hasSuccessDuringNetworkFault({ record: { faults, operations } }: RunSnapshot): boolean {
   return faults.some(
     (fault) => isNetworkFault(fault.kind) && tookEffect(fault) && successesDuring(fault, operations).length > 0,
   );
 }
 
 /** Two nodes have no majority without each other. */
-export function toleratesOneFailure({ nodes, expects }: Observed['plan']): boolean {
+export function toleratesOneFailure({ nodes, expects }: RunSnapshot['plan']): boolean {
   return expects.failover && nodes.length > 2;
 }
 
@@ -111,13 +111,13 @@ export function possibleSuccessors({ kind, target }: InjectedFault, nodes: numbe
 }
 
 /** Whether a node that the fault separates from its target acknowledged a write during the fault. */
-export function hasTakeover(fault: InjectedFault, testRun: Observed): boolean {
+export function hasTakeover(fault: InjectedFault, testRun: RunSnapshot): boolean {
   const successors = possibleSuccessors(fault, testRun.plan.nodes.length);
   return successesDuring(fault, writeRequests(testRun)).some(({ node }) => successors.includes(node));
 }
 
 /** Whether a fault that has reached its planned end, `fault.toMs`, should be extended. */
-export function needsMoreTime(fault: InjectedFault, testRun: Observed): boolean {
+export function needsMoreTime(fault: InjectedFault, testRun: RunSnapshot): boolean {
   const { plan, record } = testRun;
   if (!tookEffect(fault)) return requiresTraffic(testRun) && !hasKindTakenEffect(fault.kind, record.faults);
   if (!plan.expects.failover || fault.target.processes.length === plan.nodes.length) return false;

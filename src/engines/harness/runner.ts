@@ -9,7 +9,7 @@ import type { Value } from '../histories/history.ts';
 import type { ClientBug } from './client-probe.ts';
 import { type ClientOperation, Clients } from './clients.ts';
 import { type Cluster, NodeNotReady } from './cluster.ts';
-import { hasEnoughOperations, hasServers, needsMoreTime, type Observed, tookEffect } from './coverage.ts';
+import { hasEnoughOperations, hasServers, needsMoreTime, type RunSnapshot, tookEffect } from './coverage.ts';
 import {
   canInject,
   chooseTarget,
@@ -274,7 +274,7 @@ class TestRunner {
     const untilMs = Math.min(endMs + RECOVERY_MAX_MS, this.plan.deadlineMs ?? Infinity);
     const leftMs = untilMs - this.services.programs.nowMs();
     await this.until(
-      () => hasEnoughOperations(this.observed()),
+      () => hasEnoughOperations(this.snapshot()),
       () => leftMs,
     );
   }
@@ -328,7 +328,7 @@ class TestRunner {
       fault.toMs = programs.nowMs();
       fault.messagesAffected = injection === undefined ? 0 : this.cluster.affectedBy(injection.networkFault);
       const hasTime = this.extensionMs < Math.max(EXTENSION_MAX_MS, durationMs) && fault.toMs + restMs < deadlineMs;
-      if (!hasTime || this.isViolated || signal.aborted || !needsMoreTime(fault, this.observed())) return;
+      if (!hasTime || this.isViolated || signal.aborted || !needsMoreTime(fault, this.snapshot())) return;
       await this.sleep(STEP_MS);
       const addedMs = Math.round(programs.nowMs() - fault.toMs);
       fault.forMs += addedMs;
@@ -336,7 +336,7 @@ class TestRunner {
     }
   }
 
-  private observed(): Observed {
+  private snapshot(): RunSnapshot {
     const { plan, faults, clients, cluster } = this;
     return { plan, record: { faults, operations: clients.operations, peerTraffic: cluster.peerTraffic } };
   }

@@ -110,14 +110,14 @@ const REPLICAS = 2;
 /** Mean number of requests between anti-entropy exchanges. */
 const REQUESTS_PER_EXCHANGE = 8;
 
-interface Written {
+interface Version {
   readonly value: Value;
   readonly order: number;
 }
 
 /** Each request goes to a random replica. The last write wins. */
 function lastWriterWinsStore(rng: Prng): Service {
-  const replicas = Array.from({ length: REPLICAS }, () => new Map<string, Written>());
+  const replicas = Array.from({ length: REPLICAS }, () => new Map<string, Version>());
   let order = 0;
   return (request) => {
     order += 1;
@@ -130,7 +130,7 @@ function lastWriterWinsStore(rng: Prng): Service {
   };
 }
 
-function exchange(replicas: readonly Map<string, Written>[]): void {
+function exchange(replicas: readonly Map<string, Version>[]): void {
   for (const [key, entry] of replicas.flatMap((replica) => [...replica])) {
     for (const replica of replicas) if ((replica.get(key)?.order ?? 0) < entry.order) replica.set(key, entry);
   }

@@ -98,7 +98,7 @@ function processSet({ algorithm, at }: Translation): Expression {
 }
 
 /** [self \in S |-> value]. */
-function forEach(at: Span, set: Expression, value: Expression): Expression {
+function perProcessFunction(at: Span, set: Expression, value: Expression): Expression {
   return { kind: 'function', at, binders: [{ variables: [boundSelf(at)], isTuple: false, set }], value };
 }
 
@@ -110,7 +110,9 @@ function initialPredicate(translation: Translation): Expression {
   const context = { ...translation, self: nameNode(at, 'self') };
   const plain = (declared: VariableDeclaration): Expression => initialValue(declared, context);
   const procedureVariables = algorithm.procedures.flatMap(({ parameters, variables }) => [...parameters, ...variables]);
-  const start = isMultiprocess ? forEach(at, all, firstLabels(translation)) : text(at, firstLabel(algorithm.body));
+  const start = isMultiprocess
+    ? perProcessFunction(at, all, firstLabels(translation))
+    : text(at, firstLabel(algorithm.body));
   const empty: Expression = { kind: 'tuple', at, items: [] };
   return junction(at, 'and', [
     ...algorithm.variables.map(plain),
@@ -121,7 +123,7 @@ function initialPredicate(translation: Translation): Expression {
     }),
     ...(algorithm.procedures.length === 0
       ? []
-      : [equal(at, nameNode(at, 'stack'), isMultiprocess ? forEach(at, all, empty) : empty)]),
+      : [equal(at, nameNode(at, 'stack'), isMultiprocess ? perProcessFunction(at, all, empty) : empty)]),
     ...(hasPc ? [equal(at, nameNode(at, 'pc'), start)] : []),
   ]);
 }
@@ -136,7 +138,7 @@ function initialFunction(declared: VariableDeclaration, set: Expression, transla
   const { at, name, value, isElement } = declared;
   const context = { ...translation, self: nameNode(at, 'self') };
   const each = value === undefined ? nameNode(at, DEFAULT) : expressionInStep(context, value, new Set());
-  if (!isElement) return equal(at, nameNode(at, name), forEach(at, set, each));
+  if (!isElement) return equal(at, nameNode(at, name), perProcessFunction(at, set, each));
   const right: Expression = { kind: 'function-set', at, domain: set, range: each };
   return { kind: 'binary', at, operator: '\\in', left: nameNode(at, name), right };
 }

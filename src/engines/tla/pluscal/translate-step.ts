@@ -8,7 +8,7 @@ import { definition, equal, junction, quantified, text } from './nodes.ts';
 import type { Step } from './steps.ts';
 import { type Context, expressionInStep, variableNode } from './variables.ts';
 
-interface Translated {
+interface TranslatedBlock {
   readonly items: readonly Expression[];
   /** The variables assigned so far in the step. */
   readonly changed: ReadonlySet<string>;
@@ -31,7 +31,7 @@ export function translateStep(
   return definition(at, label.name, parameters, junction(at, 'and', all));
 }
 
-function translateAll(context: Context, body: readonly Statement[], before: ReadonlySet<string>): Translated {
+function translateAll(context: Context, body: readonly Statement[], before: ReadonlySet<string>): TranslatedBlock {
   const items: Expression[] = [];
   let changed = before;
   for (const statement of body) {
@@ -42,10 +42,10 @@ function translateAll(context: Context, body: readonly Statement[], before: Read
   return { items, changed };
 }
 
-function translate(context: Context, statement: Statement, before: ReadonlySet<string>): Translated {
+function translate(context: Context, statement: Statement, before: ReadonlySet<string>): TranslatedBlock {
   const { at } = statement;
   const translateExpression = (expression: Expression): Expression => expressionInStep(context, expression, before);
-  const one = (item: Expression): Translated => ({ items: [item], changed: before });
+  const one = (item: Expression): TranslatedBlock => ({ items: [item], changed: before });
   switch (statement.kind) {
     case 'assign':
       return translateAssignment(context, statement, before);
@@ -83,7 +83,7 @@ function translateBranches(
   at: Span,
   branches: readonly (readonly Statement[])[],
   before: ReadonlySet<string>,
-): Translated {
+): TranslatedBlock {
   const translated = branches.map((branch) => translateAll(context, branch, before));
   const changed = new Set(translated.flatMap((each) => [...each.changed]));
   const items = translated.map((each) => {
@@ -95,7 +95,7 @@ function translateBranches(
 }
 
 /** Nests one \E per `x \in S` and one LET per `x = e`. */
-function translateWith(context: Context, statement: StatementOf<'with'>, before: ReadonlySet<string>): Translated {
+function translateWith(context: Context, statement: StatementOf<'with'>, before: ReadonlySet<string>): TranslatedBlock {
   const { at, variables, body } = statement;
   const inner = translateAll(context, body, before);
   const formula = variables.reduceRight<Expression>(
@@ -116,7 +116,7 @@ function translateAssignment(
   context: Context,
   statement: StatementOf<'assign'>,
   before: ReadonlySet<string>,
-): Translated {
+): TranslatedBlock {
   const { at, targets } = statement;
   const byName = groupBy(targets, ({ name }) => name);
   const names = [...byName.keys()].sort();
