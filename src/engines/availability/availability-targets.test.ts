@@ -1,6 +1,6 @@
 /**
- * Every figure of testdata/availability-targets.json, with the constructions written out by hand: independently of
- * `src/engines/quorum/constructions/constructions.ts`, which has tests of its own.
+ * Checks every value in testdata/availability-targets.json. The constructions are written out explicitly, independently
+ * of `src/engines/quorum/constructions/constructions.ts`, which has its own tests.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -8,17 +8,17 @@ import { stepBudget } from '../../kernel/budget.ts';
 import { allOf, anyOf, choose, type Expression, majority, node, weighted } from '../quorum/expressions/expression.ts';
 import { expressionAvailability } from './testdata/expression-availability.ts';
 
-type Figures = Record<string, number>;
+type Targets = Record<string, number>;
 const targets = JSON.parse(
   readFileSync(new URL('testdata/availability-targets.json', import.meta.url), 'utf8'),
-) as Record<string, Figures> & { 'gifford blocking (a=.99)': Record<string, Figures> };
+) as Record<string, Targets> & { 'gifford blocking (a=.99)': Record<string, Targets> };
 
 const visited = new Set<string>();
-const figures = (title: string): Figures => {
+const targetGroup = (title: string): Targets => {
   visited.add(title);
-  const found = targets[title];
-  if (found === undefined) throw new Error(`no figures called ${title}`);
-  return found;
+  const group = targets[title];
+  if (group === undefined) throw new Error(`no target group named ${title}`);
+  return group;
 };
 
 const nodes = (count: number): Expression[] => Array.from({ length: count }, (_, index) => node(index));
@@ -45,22 +45,22 @@ function solve(expression: Expression, { zones = [], zone = 1, node: availabilit
   return result;
 }
 
-/** To 1e-9, as far as the target's own digits go; its smallest ones come from 1 - x and have some 1e-16 of noise. */
+/** An absolute tolerance, because the smallest targets were computed as 1 - x and carry about 1e-16 of noise. */
 function expectClose(actual: number, expected: number): void {
   expect(Math.abs(actual - expected)).toBeLessThan(1e-12);
 }
 
 describe('majorities of independent nodes', () => {
-  test.each([0.9, 0.95, 0.99, 0.999])('1 to 9 nodes, each up %s', (availability) => {
-    const rows = Object.entries(figures(`majority node_a=${availability}`));
+  test.each([0.9, 0.95, 0.99, 0.999])('1 to 9 nodes with availability %s', (availability) => {
+    const rows = Object.entries(targetGroup(`majority node_a=${availability}`));
     expect(rows).toHaveLength(9);
     for (const [count, expected] of rows) {
       expectClose(solve(majority(nodes(Number(count))), { node: availability }).value, expected);
     }
   });
 
-  test('the unavailability of nine nodes at 99.9% keeps its digits', () => {
-    // Sum over k of 5 or more failures of C(9,k) 0.001^k 0.999^(9-k), in exact fractions by hand: BigInt below.
+  test('the unavailability of nine nodes at 99.9% keeps full precision', () => {
+    // The sum of C(9,k) 0.001^k 0.999^(9-k) over k >= 5 failures, computed exactly with BigInt.
     const choose9 = [1n, 9n, 36n, 84n, 126n, 126n, 84n, 36n, 9n, 1n];
     const exact = [5, 6, 7, 8, 9].reduce((total, k) => total + (choose9[k] ?? 0n) * 999n ** BigInt(9 - k), 0n);
     const { unavailability } = solve(majority(nodes(9)), { node: 0.999 });
@@ -92,8 +92,8 @@ test.each([
   [0.99, '0.999', 0.999],
   [0.999, '0.9995', 0.9995],
   [0.99, '0.99', 0.99],
-])('Aurora: six copies in three zones, nodes up %s, zones up %s', (availability, zoneText, zone) => {
-  const expected = figures(`aurora 6 copies 3 AZ node_a=${availability} zone_a=${zoneText}`);
+])('Aurora: six replicas in three zones, nodes up %s, zones up %s', (availability, zoneText, zone) => {
+  const expected = targetGroup(`aurora 6 copies 3 AZ node_a=${availability} zone_a=${zoneText}`);
   const six = { node: availability, zone, zones: [0, 0, 1, 1, 2, 2] };
   expectClose(solve(choose(4, nodes(6)), six).value, expected.write4of6 ?? Number.NaN);
   expectClose(solve(choose(3, nodes(6)), six).value, expected.read3of6 ?? Number.NaN);
@@ -119,7 +119,7 @@ test.each([
   [0.99, 0.999],
   [0.999, 0.9999],
 ])('majority layouts, nodes up %s, zones up %s', (availability, zone) => {
-  const rows = Object.entries(figures(`majority layouts node_a=${availability} zone_a=${zone}`));
+  const rows = Object.entries(targetGroup(`majority layouts node_a=${availability} zone_a=${zone}`));
   expect(rows.map(([layout]) => layout)).toEqual(Object.keys(LAYOUTS));
   for (const [layout, expected] of rows) {
     const zones = LAYOUTS[layout] ?? [];
@@ -145,12 +145,12 @@ const SYSTEMS: Record<string, Expression> = {
 
 function treeOf(root: string, subtrees: Expression[]): Expression {
   const [top] = letters(root);
-  if (top === undefined) throw new Error('a tree has a root');
+  if (top === undefined) throw new Error('a tree must have a root');
   return anyOf([allOf([top, anyOf(subtrees)]), allOf(subtrees)]);
 }
 
 test.each([0.3, 0.1, 0.01])('failure probabilities of the classic constructions, p = %s', (p) => {
-  const rows = Object.entries(figures(`failure probability Fp, p=${p}`));
+  const rows = Object.entries(targetGroup(`failure probability Fp, p=${p}`));
   expect(rows.map(([name]) => name)).toEqual(Object.keys(SYSTEMS));
   for (const [name, expected] of rows) {
     const system = SYSTEMS[name];
@@ -159,9 +159,9 @@ test.each([0.3, 0.1, 0.01])('failure probabilities of the classic constructions,
   }
 });
 
-test('small failure probabilities have six digits and more', () => {
-  // Enumerated as 1 - x in the file: 3.4e-7 has nine digits there, 1.2e-8 eight.
-  const expected = figures('failure probability Fp, p=0.01');
+test('small failure probabilities are accurate to at least six digits', () => {
+  // The targets were computed as 1 - x, so 3.4e-7 has only nine significant digits and 1.2e-8 eight.
+  const expected = targetGroup('failure probability Fp, p=0.01');
   for (const name of ['majority-7', 'hier-maj 3x3', 'majority-9']) {
     const system = SYSTEMS[name];
     if (system === undefined) throw new Error(name);
@@ -177,15 +177,15 @@ test('joint consensus from {a, b, c} to {c, d, e} is as available as four nodes'
 });
 
 test('Flexible Paxos: phase-1 and phase-2 quorums of ten and of four nodes', () => {
-  const ten = figures('fpaxos-10 a=.9');
+  const ten = targetGroup('fpaxos-10 a=.9');
   expectClose(solve(choose(8, nodes(10)), { node: 0.9 }).value, ten.q1_8 ?? Number.NaN);
   expectClose(solve(choose(3, nodes(10)), { node: 0.9 }).value, ten.q2_3 ?? Number.NaN);
   expectClose(solve(choose(6, nodes(10)), { node: 0.9 }).value, ten.maj6 ?? Number.NaN);
-  const four = figures('fpaxos n=4 a=.99');
+  const four = targetGroup('fpaxos n=4 a=.99');
   expectClose(solve(choose(3, nodes(4)), { node: 0.99 }).value, four.q1_3 ?? Number.NaN);
   expectClose(solve(choose(2, nodes(4)), { node: 0.99 }).value, four.q2_2 ?? Number.NaN);
 });
 
-test('no figure of the file is left out', () => {
+test('every target group is covered', () => {
   expect([...visited].sort()).toEqual(Object.keys(targets).sort());
 });

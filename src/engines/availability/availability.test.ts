@@ -15,23 +15,26 @@ import {
 } from '../quorum/expressions/expression.ts';
 import { createQuorumSystem, type QuorumNodeSpec, type ZoneSpec } from '../quorum/quorum-system.ts';
 import { availability } from './availability.ts';
-import { type Chance, type Components, chainOf, componentsOf, type FailureModel } from './components.ts';
-import { chanceByDiagram } from './diagram-chance.ts';
+import { type Components, chainOf, componentsOf, type FailureModel, type StateProbability } from './components.ts';
+import { probabilityByDiagram } from './diagram-probability.ts';
 import { factor } from './factoring.ts';
-import { enclose } from './gate-chances.ts';
+import { computeBounds } from './gate-probability.ts';
 import { gatesOf } from './gates.ts';
 import { expressionAvailability } from './testdata/expression-availability.ts';
 
 const range = (count: number): number[] => Array.from({ length: count }, (_, index) => index);
 const nodes = (count: number): Expression[] => range(count).map(node);
-const ample = (): Budget => stepBudget(20_000_000);
+const largeBudget = (): Budget => stepBudget(20_000_000);
 
-/** The definition: the sum over all states of all nodes and zones. */
-function bruteForce(expression: Expression, components: Components): Chance {
+/** Reference implementation: sums over all states of all nodes and zones. */
+function bruteForce(expression: Expression, components: Components): StateProbability {
   const total = { up: 0, down: 0 };
-  for (let state = 0; state < 2 ** components.chances.length; state++) {
+  for (let state = 0; state < 2 ** components.probabilities.length; state++) {
     const isUp = (component: number): boolean => ((state >> component) & 1) === 1;
-    const mass = components.chances.reduce((product, { up, down }, index) => product * (isUp(index) ? up : down), 1);
+    const mass = components.probabilities.reduce(
+      (product, { up, down }, index) => product * (isUp(index) ? up : down),
+      1,
+    );
     const serves = isSatisfied(expression, (index) => chainOf(components, index).every(isUp));
     total[serves ? 'up' : 'down'] += mass;
   }
@@ -79,28 +82,31 @@ const failureModels: fc.Arbitrary<FailureModel> = fc.record({
     ),
 });
 
-function expectChance(actual: Chance, expected: Chance): void {
+function expectProbability(actual: StateProbability, expected: StateProbability): void {
   expect(actual.up).toBeCloseTo(expected.up, 12);
   expect(actual.down).toBeCloseTo(expected.down, 12);
 }
 
-describe('every method agrees with enumeration of all states, for any expression and any nesting of zones', () => {
-  const check = (method: (expression: Expression, components: Components) => Chance): void => {
+describe('every method matches brute force for any expression and zone hierarchy', () => {
+  const check = (method: (expression: Expression, components: Components) => StateProbability): void => {
     fc.assert(
       fc.property(expressions, failureModels, (expression, model) => {
         const components = componentsOf(model);
-        expectChance(method(expression, components), bruteForce(expression, components));
+        expectProbability(method(expression, components), bruteForce(expression, components));
       }),
       { seed: 42, numRuns: 300 },
     );
   };
 
-  test('the method that is picked', () => {
+  test('automatic method selection', () => {
     fc.assert(
       fc.property(expressions, failureModels, (expression, model) => {
-        const { value, unavailability, exact } = expressionAvailability(expression, { ...model, budget: ample() });
+        const { value, unavailability, exact } = expressionAvailability(expression, {
+          ...model,
+          budget: largeBudget(),
+        });
         expect(exact).toBe(true);
-        expectChance({ up: value, down: unavailability }, bruteForce(expression, componentsOf(model)));
+        expectProbability({ up: value, down: unavailability }, bruteForce(expression, componentsOf(model)));
       }),
       { seed: 42, numRuns: 300 },
     );
@@ -108,7 +114,7 @@ describe('every method agrees with enumeration of all states, for any expression
 
   test('factoring', () => {
     check((expression, components) => {
-      const { worst, best } = factor(gatesOf(expression, components), components, ample());
+      const { worst, best } = factor(gatesOf(expression, components), components, largeBudget());
       expect(best).toBe(worst);
       return worst;
     });
@@ -116,24 +122,24 @@ describe('every method agrees with enumeration of all states, for any expression
 
   test('decision diagrams', () => {
     check((expression, components) => {
-      const chance = chanceByDiagram(expression, components, ample());
-      if (chance === undefined) throw new Error('budget spent');
-      return chance;
+      const result = probabilityByDiagram(expression, components, largeBudget());
+      if (result === undefined) throw new Error('budget exhausted');
+      return result;
     });
   });
 });
 
 describe('bounds', () => {
-  test('enclose the truth however early factoring stops', () => {
+  test('contain the exact value however early factoring stops', () => {
     fc.assert(
       fc.property(expressions, failureModels, fc.nat({ max: 200 }), (expression, model, steps) => {
         const components = componentsOf(model);
-        const truth = bruteForce(expression, components);
+        const exactValue = bruteForce(expression, components);
         const { worst, best } = factor(gatesOf(expression, components), components, stepBudget(steps));
-        expect(worst.up).toBeLessThanOrEqual(truth.up + 1e-14);
-        expect(best.up).toBeGreaterThanOrEqual(truth.up - 1e-14);
-        expect(worst.down).toBeGreaterThanOrEqual(truth.down - 1e-14);
-        expect(best.down).toBeLessThanOrEqual(truth.down + 1e-14);
+        expect(worst.up).toBeLessThanOrEqual(exactValue.up + 1e-14);
+        expect(best.up).toBeGreaterThanOrEqual(exactValue.up - 1e-14);
+        expect(worst.down).toBeGreaterThanOrEqual(exactValue.down - 1e-14);
+        expect(best.down).toBeLessThanOrEqual(exactValue.down + 1e-14);
       }),
       { seed: 43, numRuns: 500 },
     );
@@ -141,12 +147,15 @@ describe('bounds', () => {
 
   test('are exact when nothing is shared', () => {
     const components = componentsOf({ availabilityOf: [0.9, 0.8, 0.7] });
-    const { worst, best } = enclose(gatesOf(anyOf([allOf(nodes(2)), node(2)]), components).root, components.chances);
+    const { worst, best } = computeBounds(
+      gatesOf(anyOf([allOf(nodes(2)), node(2)]), components).root,
+      components.probabilities,
+    );
     expect(best).toBe(worst);
     expect(worst.up).toBeCloseTo(1 - (1 - 0.72) * 0.3, 15);
   });
 
-  test('of a grid whose columns are zones hold the value on both sides, and are not called exact', () => {
+  test('of a grid whose columns are zones contain the exact value and are marked inexact', () => {
     const side = 30;
     const row = (index: number): Expression[] => range(side).map((column) => node(index * side + column));
     const rowCover = allOf(range(side).map((index) => anyOf(row(index))));
@@ -159,17 +168,17 @@ describe('bounds', () => {
     expect(result.exact).toBe(false);
     expect(result.method).toContain('bounds');
     expect(result.upper).toBeGreaterThan(result.value);
-    // By itself: given z zones up, a row is covered with probability 1 - 0.7^z, independently of the other rows.
-    const truth = range(side + 1).reduce(
+    // Independent check: with z zones up, each row is covered with probability 1 - 0.7^z, independently of the others.
+    const exactValue = range(side + 1).reduce(
       (total, up) => total + binomial(side, up) * 0.9 ** up * 0.1 ** (side - up) * (1 - 0.7 ** up) ** side,
       0,
     );
-    expect(result.value).toBeLessThan(truth);
-    expect(result.upper).toBeGreaterThan(truth);
-    expect(result.unavailability).toBeGreaterThan(1 - truth);
+    expect(result.value).toBeLessThan(exactValue);
+    expect(result.upper).toBeGreaterThan(exactValue);
+    expect(result.unavailability).toBeGreaterThan(1 - exactValue);
   });
 
-  test('enclose the truth whenever the counting of votes stops, in nested zones too', () => {
+  test('contain the exact value wherever vote counting stops, including in nested zones', () => {
     const votes = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: NODES, maxLength: NODES });
     fc.assert(
       fc.property(
@@ -177,23 +186,23 @@ describe('bounds', () => {
         fc.double({ min: 0, max: 1, noNaN: true }),
         failureModels,
         fc.nat({ max: NODES }),
-        (...given) => {
-          const [votesOfNode, share, model, steps] = given;
+        (...args) => {
+          const [votesOfNode, share, model, steps] = args;
           const total = votesOfNode.reduce((sum, each) => sum + each, 0);
           const needed = Math.max(1, Math.round(share * total));
-          const ballot = weighted(needed, nodes(NODES), votesOfNode);
+          const threshold = weighted(needed, nodes(NODES), votesOfNode);
           const components = componentsOf(model);
-          for (const expression of [ballot, anyOf([allOf([ballot, ballot]), ballot])]) {
-            const truth = bruteForce(expression, components);
-            const { worst, best } = enclose(
+          for (const expression of [threshold, anyOf([allOf([threshold, threshold]), threshold])]) {
+            const exactValue = bruteForce(expression, components);
+            const { worst, best } = computeBounds(
               gatesOf(expression, components).root,
-              components.chances,
+              components.probabilities,
               stepBudget(steps),
             );
-            expect(worst.up).toBeLessThanOrEqual(truth.up + 1e-14);
-            expect(best.up).toBeGreaterThanOrEqual(truth.up - 1e-14);
-            expect(worst.down).toBeGreaterThanOrEqual(truth.down - 1e-14);
-            expect(best.down).toBeLessThanOrEqual(truth.down + 1e-14);
+            expect(worst.up).toBeLessThanOrEqual(exactValue.up + 1e-14);
+            expect(best.up).toBeGreaterThanOrEqual(exactValue.up - 1e-14);
+            expect(worst.down).toBeGreaterThanOrEqual(exactValue.down - 1e-14);
+            expect(best.down).toBeLessThanOrEqual(exactValue.down + 1e-14);
           }
         },
       ),
@@ -201,28 +210,28 @@ describe('bounds', () => {
     );
   });
 
-  test('are what is said of 1,000 nodes with many votes each when the budget does not suffice to count them', () => {
+  test('are returned for 1,000 weighted nodes when the budget is too small to count their votes', () => {
     const votesOfNode = range(1000).map((index) => 501 + ((index * 271) % 500));
     const total = votesOfNode.reduce((sum, each) => sum + each, 0);
-    const ballot = weighted(Math.floor(total / 2) + 1, nodes(1000), votesOfNode);
+    const threshold = weighted(Math.floor(total / 2) + 1, nodes(1000), votesOfNode);
     const budget = stepBudget(50_000);
-    const result = expressionAvailability(ballot, { availabilityOf: votesOfNode.map(() => 0.99), budget });
+    const result = expressionAvailability(threshold, { availabilityOf: votesOfNode.map(() => 0.99), budget });
     expect(budget.exhausted).toBe('step limit of 50000 reached');
     expect(budget.stepsSpent).toBeLessThan(70_000);
-    expect(result).toMatchObject({ exact: false, method: expect.stringContaining('counting of votes cut short') });
-    // It is 1 but for less than 1e-100 (Hoeffding): above what Markov says, below the bound.
+    expect(result).toMatchObject({ exact: false, method: expect.stringContaining('vote counting stopped') });
+    // The exact value is within 1e-100 of 1 (Hoeffding), so it lies between the Markov bound and the upper bound.
     expect(result.value).toBeGreaterThan(0.9);
     expect(result.value).toBeLessThan(1);
     expect(result.upper).toBe(1);
   });
 
-  test('without any budget there is still an answer', () => {
+  test('are returned even with a zero budget', () => {
     const ring = anyOf(range(6).map((index) => allOf([node(index), node((index + 1) % 6)])));
     const result = expressionAvailability(ring, { availabilityOf: range(6).map(() => 0.9), budget: stepBudget(0) });
     expect(result.exact).toBe(false);
-    const truth = bruteForce(ring, componentsOf({ availabilityOf: range(6).map(() => 0.9) })).up;
-    expect(result.value).toBeLessThanOrEqual(truth);
-    expect(result.upper).toBeGreaterThanOrEqual(truth);
+    const exactValue = bruteForce(ring, componentsOf({ availabilityOf: range(6).map(() => 0.9) })).up;
+    expect(result.value).toBeLessThanOrEqual(exactValue);
+    expect(result.upper).toBeGreaterThanOrEqual(exactValue);
   });
 });
 
@@ -230,15 +239,15 @@ function binomial(n: number, k: number): number {
   return range(k).reduce((product, index) => (product * (n - index)) / (index + 1), 1);
 }
 
-const spec = (count: number, node_a: number, zoneOf?: (index: number) => string): QuorumNodeSpec[] =>
+const spec = (count: number, nodeAvailability: number, zoneOf?: (index: number) => string): QuorumNodeSpec[] =>
   range(count).map((index) => ({
     id: `n${index}`,
-    availability: node_a,
+    availability: nodeAvailability,
     ...(zoneOf === undefined ? {} : { zone: zoneOf(index) }),
   }));
 
 describe('read, write and both', () => {
-  test('both is the conjunction with shared nodes, for random systems', () => {
+  test('`both` is the availability of the conjunction, for random systems', () => {
     fc.assert(
       fc.property(expressions, expressions, failureModels, (reads, writes, model) => {
         const { availabilityOf, zoneOf = [], zones = [] } = model;
@@ -256,7 +265,7 @@ describe('read, write and both', () => {
           reads,
           writes,
         };
-        const report = availability({ system, budget: ample() });
+        const report = availability({ system, budget: largeBudget() });
         const components = componentsOf(model);
         expect(report.exact).toBe(true);
         expect(report.read).toBeCloseTo(bruteForce(reads, components).up, 12);
@@ -269,13 +278,13 @@ describe('read, write and both', () => {
     );
   });
 
-  test('the dual serves exactly when the original does not, with up and down swapped', () => {
+  test('the dual is available exactly when the original is not, with up and down swapped', () => {
     fc.assert(
       fc.property(expressions, fc.array(probability, { minLength: NODES, maxLength: NODES }), (expression, ups) => {
-        const read = expressionAvailability(expression, { availabilityOf: ups, budget: ample() });
+        const read = expressionAvailability(expression, { availabilityOf: ups, budget: largeBudget() });
         const write = expressionAvailability(dual(expression), {
           availabilityOf: ups.map((up) => 1 - up),
-          budget: ample(),
+          budget: largeBudget(),
         });
         expect(read.value).toBeCloseTo(write.unavailability, 12);
       }),
@@ -283,8 +292,8 @@ describe('read, write and both', () => {
     );
   });
 
-  test('thresholds over the same nodes: the larger one decides, as with reads of 3 and writes of 4 in Aurora', () => {
-    // Verbitski et al., SIGMOD 2017, 10.1145/3035918.3056101; figures by enumeration.
+  test('the larger of two thresholds over the same nodes determines `both`, as in Aurora', () => {
+    // Verbitski et al., SIGMOD 2017, 10.1145/3035918.3056101; expected values by enumeration.
     const zones: ZoneSpec[] = ['a', 'b', 'c'].map((id) => ({ id, availability: 0.999 }));
     const aurora = createQuorumSystem({
       nodes: spec(6, 0.99, (index) => 'abc'[index % 3] ?? ''),
@@ -292,14 +301,14 @@ describe('read, write and both', () => {
       reads: choose(3, nodes(6)),
       writes: choose(4, nodes(6)),
     });
-    const report = availability({ system: aurora, budget: ample() });
+    const report = availability({ system: aurora, budget: largeBudget() });
     expect(report.write).toBeCloseTo(0.9998595313478567, 14);
     expect(report.read).toBeCloseTo(0.9999950822927911, 14);
     expect(report.both).toBe(report.write);
     expect(Math.round(report.downtimeSecondsPerYear.write)).toBe(4430);
   });
 
-  test('four of six copies can be worse than two of three, when zones fail as often as nodes', () => {
+  test('four of six replicas can be worse than two of three, when zones fail as often as nodes', () => {
     const zones: ZoneSpec[] = ['a', 'b', 'c'].map((id) => ({ id, availability: 0.99 }));
     const layout = (count: number, quorum: number) =>
       availability({
@@ -309,27 +318,27 @@ describe('read, write and both', () => {
           reads: choose(quorum, nodes(count)),
           writes: choose(quorum, nodes(count)),
         }),
-        budget: ample(),
+        budget: largeBudget(),
       }).write;
     expect(layout(6, 4)).toBeLessThan(layout(3, 2));
   });
 
-  test('nodes that state no availability take the default, and are always up without one', () => {
+  test('nodes without an availability use the default, which is 1 if unset', () => {
     const system = createQuorumSystem({ nodes: [{ id: 'a' }, { id: 'b', availability: 0.5 }], reads: allOf(nodes(2)) });
-    expect(availability({ system, budget: ample() }).read).toBe(0.5);
-    expect(availability({ system, defaultAvailability: 0.8, budget: ample() }).read).toBeCloseTo(0.4, 15);
+    expect(availability({ system, budget: largeBudget() }).read).toBe(0.5);
+    expect(availability({ system, defaultAvailability: 0.8, budget: largeBudget() }).read).toBeCloseTo(0.4, 15);
   });
 });
 
 describe('zones', () => {
-  test('a second zone never helps a majority: some zone of the two is needed whatever the split', () => {
-    const zoned = (counts: readonly number[], node_a: number, zone_a: number): number => {
+  test('a second zone never helps a majority, because one of the two zones is always required', () => {
+    const zoned = (counts: readonly number[], nodeAvailability: number, zoneAvailability: number): number => {
       const zoneOf = counts.flatMap((count, zone) => range(count).map(() => zone));
       return expressionAvailability(majority(nodes(zoneOf.length)), {
-        availabilityOf: zoneOf.map(() => node_a),
+        availabilityOf: zoneOf.map(() => nodeAvailability),
         zoneOf,
-        zones: counts.map(() => ({ availability: zone_a })),
-        budget: ample(),
+        zones: counts.map(() => ({ availability: zoneAvailability })),
+        budget: largeBudget(),
       }).value;
     };
     fc.assert(
@@ -338,9 +347,9 @@ describe('zones', () => {
         fc.integer({ min: 1, max: 6 }),
         probability,
         probability,
-        (first, second, node_a, zone_a) => {
-          expect(zoned([first, second], node_a, zone_a)).toBeLessThanOrEqual(
-            zoned([first + second], node_a, zone_a) + 1e-14,
+        (first, second, nodeAvailability, zoneAvailability) => {
+          expect(zoned([first, second], nodeAvailability, zoneAvailability)).toBeLessThanOrEqual(
+            zoned([first + second], nodeAvailability, zoneAvailability) + 1e-14,
           );
         },
       ),
@@ -359,22 +368,22 @@ describe('zones', () => {
         { availability: 0.7, within: 3 },
         { availability: 0.6 },
       ],
-      budget: ample(),
+      budget: largeBudget(),
     });
     expect(value).toBeCloseTo(0.9 * 0.8 * 0.7 * 0.6, 15);
   });
 
-  test('a majority of 1,000 nodes in 100 racks of 10 regions is exact: as ten equal regions, convolved', () => {
+  test('a majority of 1,000 nodes in 100 racks and 10 regions matches a direct convolution', () => {
     const regions = range(10).map(() => ({ availability: 0.9 }));
     const racks = range(100).map((index) => ({ availability: 0.95, within: 100 + (index % 10) }));
     const report = expressionAvailability(majority(nodes(1000)), {
       availabilityOf: range(1000).map(() => 0.98),
       zoneOf: range(1000).map((index) => index % 100),
       zones: [...racks, ...regions],
-      budget: ample(),
+      budget: largeBudget(),
     });
     expect(report.exact).toBe(true);
-    // The same by hand: distribution of one region, convolved ten times.
+    // Reference: the vote distribution of one region, convolved ten times.
     const nodeVotes = range(11).map((k) => binomial(10, k) * 0.98 ** k * 0.02 ** (10 - k));
     const rack = nodeVotes.map((mass, k) => 0.95 * mass + (k === 0 ? 0.05 : 0));
     const region = power(rack, 10).map((mass, k) => 0.9 * mass + (k === 0 ? 0.1 : 0));
@@ -399,11 +408,11 @@ function power(distribution: readonly number[], times: number): number[] {
   );
 }
 
-describe('digits', () => {
-  test('the unavailability of a majority of nine at 99.999% is right to ten digits, though 1 - x has none of them', () => {
+describe('numerical precision', () => {
+  test('the unavailability of a majority of nine at 99.999% is accurate to ten digits, where 1 - x would give 0', () => {
     const { value, unavailability } = expressionAvailability(majority(nodes(9)), {
       availabilityOf: range(9).map(() => 0.99999),
-      budget: ample(),
+      budget: largeBudget(),
     });
     const p = 1 - 0.99999;
     const expected = [5, 6, 7, 8, 9].reduce((sum, k) => sum + binomial(9, k) * p ** k * 0.99999 ** (9 - k), 0);
@@ -412,15 +421,19 @@ describe('digits', () => {
     expect(value).toBe(1);
   });
 
-  test('a decision diagram keeps them too: two overlapping majorities', () => {
+  test('a decision diagram keeps the precision for two overlapping majorities', () => {
     const joint = allOf([majority([0, 1, 2, 3, 4].map(node)), majority([4, 5, 6, 7, 8].map(node))]);
-    const chance = chanceByDiagram(joint, componentsOf({ availabilityOf: range(9).map(() => 0.999999) }), ample());
-    // Three of five fail, on either side; to first order 2 C(5,3) p^3.
-    expect((chance?.down ?? 0) / 2e-17).toBeCloseTo(1, 5);
+    const result = probabilityByDiagram(
+      joint,
+      componentsOf({ availabilityOf: range(9).map(() => 0.999999) }),
+      largeBudget(),
+    );
+    // Three of five nodes fail in either majority: 2 C(5,3) p^3 to first order.
+    expect((result?.down ?? 0) / 2e-17).toBeCloseTo(1, 5);
   });
 });
 
-describe('sizes', () => {
+describe('large expressions', () => {
   test('a sum of 12,000 products: three racks of 40 nodes, one of each', () => {
     const products = range(12_000).map((index) => {
       const a = index % 40;
@@ -430,7 +443,7 @@ describe('sizes', () => {
     });
     const report = expressionAvailability(anyOf(products), {
       availabilityOf: range(120).map(() => 0.01),
-      budget: ample(),
+      budget: largeBudget(),
     });
     expect(report.exact || (report.upper ?? 0) >= report.value).toBe(true);
     // Products combine every a and b with the first seven and a half nodes of the third rack.
@@ -439,16 +452,16 @@ describe('sizes', () => {
     expect(report.upper ?? report.value).toBeGreaterThanOrEqual(rack * rack * (1 - 0.99 ** 7));
   });
 
-  test('nesting a thousand deep', () => {
+  test('nesting of depth 1,000', () => {
     const nested = range(1000).reduce<Expression>(
       (inner, index) => (index % 2 === 0 ? anyOf([inner, node(index)]) : allOf([inner, node(index)])),
       node(1000),
     );
     const report = expressionAvailability(allOf([nested, node(0)]), {
       availabilityOf: range(1001).map(() => 0.5),
-      budget: ample(),
+      budget: largeBudget(),
     });
-    // Given that node 0 is up, what is below the second level is up for certain.
+    // If node 0 is up, the innermost OR is certainly true.
     let up = 1;
     for (const index of range(1000).slice(1)) up = index % 2 === 0 ? 1 - (1 - up) * 0.5 : up * 0.5;
     expect(report.exact).toBe(true);
@@ -457,28 +470,31 @@ describe('sizes', () => {
 });
 
 describe('bad input', () => {
-  test.each([-0.1, 1.1, 99.9, Number.NaN, Number.POSITIVE_INFINITY])('a probability of %s names the node', (value) => {
-    const result = attempt(() =>
-      expressionAvailability(majority(nodes(3)), { availabilityOf: [0.9, value, 0.9], budget: ample() }),
-    );
-    expect(result).toMatchObject({
-      ok: false,
-      failure: { code: 'availability/invalid_probability', path: 'nodes[1].availability', received: String(value) },
-    });
-  });
+  test.each([-0.1, 1.1, 99.9, Number.NaN, Number.POSITIVE_INFINITY])(
+    'rejects a node availability of %s and names the node',
+    (value) => {
+      const result = attempt(() =>
+        expressionAvailability(majority(nodes(3)), { availabilityOf: [0.9, value, 0.9], budget: largeBudget() }),
+      );
+      expect(result).toMatchObject({
+        ok: false,
+        failure: { code: 'availability/invalid_probability', path: 'nodes[1].availability', received: String(value) },
+      });
+    },
+  );
 
-  test('a probability of a zone names the zone', () => {
+  test('rejects an invalid zone availability and names the zone', () => {
     const result = attempt(() =>
-      expressionAvailability(node(0), { availabilityOf: [1], zones: [{ availability: 2 }], budget: ample() }),
+      expressionAvailability(node(0), { availabilityOf: [1], zones: [{ availability: 2 }], budget: largeBudget() }),
     );
     expect(result).toMatchObject({ ok: false, failure: { path: 'zones[0].availability' } });
   });
 
-  test('votes beyond the limit fail, but not where they have a common divisor', () => {
+  test('rejects votes beyond the limit, unless a common divisor reduces them', () => {
     const voting = (votes: readonly number[]) =>
       expressionAvailability(weighted(2 * (votes[0] ?? 0), nodes(3), votes), {
         availabilityOf: [0.9, 0.9, 0.9],
-        budget: ample(),
+        budget: largeBudget(),
       });
     expect(attempt(() => voting([1e9, 1e9 + 1, 1e9 + 3]))).toMatchObject({
       ok: false,

@@ -1,10 +1,10 @@
 /**
- * How often a quorum system can serve: the probability that a read quorum, a write quorum, or both are up, when nodes
- * and failure domains fail independently of each other and a domain takes everything in it down.
+ * Availability of a quorum system: the probability that a read quorum, a write quorum, or both are up. Nodes and
+ * failure domains fail independently, and a failed domain takes down everything in it.
  *
  * M. Naor, A. Wool, "The Load, Capacity, and Availability of Quorum Systems", SIAM J. Comput. 27(2), 1998,
- * 10.1137/S0097539795281232, section 4 (their F_p is `unavailability`). It is the steady state of a moment: how long an
- * outage lasts, and whether a leader is elected in it, is not decided here.
+ * 10.1137/S0097539795281232, section 4 (their F_p is `unavailability`). This is a steady-state probability; outage
+ * duration and leader election are not modeled.
  */
 import type { Budget } from '../../kernel/budget.ts';
 import { allOf, type Expression, type Threshold, votesOf } from '../quorum/expressions/expression.ts';
@@ -14,25 +14,25 @@ import { availabilityOver, type ExpressionAvailability } from './expression-avai
 
 export interface AvailabilityProblem {
   readonly system: Pick<QuorumSystem, 'nodes' | 'zones' | 'reads' | 'writes'>;
-  /** Of nodes that state none; 1 when absent. */
+  /** Default for nodes without an availability; 1 if unset. */
   readonly defaultAvailability?: number;
   readonly budget: Budget;
 }
 
-export interface Sides {
+export interface PerOperation {
   readonly read: number;
   readonly write: number;
   readonly both: number;
 }
 
-/** Probabilities; when not exact, `read`, `write` and `both` are lower bounds and `unavailability` is upper bounds. */
-export interface AvailabilityReport extends Sides {
-  readonly unavailability: Sides;
+/** If not exact, `read`, `write` and `both` are lower bounds and `unavailability` holds upper bounds. */
+export interface AvailabilityReport extends PerOperation {
+  readonly unavailability: PerOperation;
   readonly exact: boolean;
   /** Present when not exact. */
-  readonly upper?: Sides;
-  /** Of a year of 365 days; an upper bound when not exact. */
-  readonly downtimeSecondsPerYear: Sides;
+  readonly upper?: PerOperation;
+  /** Per 365-day year; an upper bound if not exact. */
+  readonly downtimeSecondsPerYear: PerOperation;
   readonly method: string;
 }
 
@@ -70,12 +70,12 @@ function isSame(a: Expression, b: Expression): boolean {
 function haveSameChildren(a: Threshold, b: Threshold): boolean {
   if (a.children.length !== b.children.length) return false;
   return a.children.every((child, index) => {
-    const twin = b.children[index];
-    return twin !== undefined && isSame(child, twin) && votesOf(a, index) === votesOf(b, index);
+    const counterpart = b.children[index];
+    return counterpart !== undefined && isSame(child, counterpart) && votesOf(a, index) === votesOf(b, index);
   });
 }
 
-/** Both are up at most as often as each, and at least as often as if reads and writes were independent. */
+/** Joint availability is at most that of either side, and at least their product. */
 function tighten(
   both: ExpressionAvailability,
   read: ExpressionAvailability,
@@ -84,12 +84,12 @@ function tighten(
   if (both.exact) return both;
   const value = Math.max(both.value, read.value * write.value);
   const upper = Math.min(both.upper ?? 1, read.upper ?? read.value, write.upper ?? write.value);
-  // Bounds that meet may cross by a rounding error.
+  // Nearly equal bounds may cross due to rounding error.
   return { ...both, value: Math.min(value, upper), upper };
 }
 
-function reportOf(sides: Record<keyof Sides, ExpressionAvailability>): AvailabilityReport {
-  const pick = (choose: (side: ExpressionAvailability) => number): Sides => ({
+function reportOf(sides: Record<keyof PerOperation, ExpressionAvailability>): AvailabilityReport {
+  const pick = (choose: (side: ExpressionAvailability) => number): PerOperation => ({
     read: choose(sides.read),
     write: choose(sides.write),
     both: choose(sides.both),
@@ -105,7 +105,7 @@ function reportOf(sides: Record<keyof Sides, ExpressionAvailability>): Availabil
   };
 }
 
-function methodOf({ read, write, both }: Record<keyof Sides, ExpressionAvailability>): string {
+function methodOf({ read, write, both }: Record<keyof PerOperation, ExpressionAvailability>): string {
   if (read.method === write.method && write.method === both.method) return read.method;
   return `reads: ${read.method}; writes: ${write.method}; both: ${both.method}`;
 }

@@ -50,7 +50,7 @@ describe('decision diagrams', () => {
     );
   });
 
-  test('a fold that takes the branch of an assignment evaluates the formula', () => {
+  test('a fold along the branches of an assignment evaluates the formula', () => {
     fc.assert(
       fc.property(formulas, fc.nat({ max: 2 ** VARIABLES - 1 }), (formula, assignment) => {
         const diagrams = new DecisionDiagrams(stepBudget(100_000));
@@ -63,7 +63,7 @@ describe('decision diagrams', () => {
     );
   });
 
-  test('growing keeps what was built: parity of 3,000 variables has two nodes a level', () => {
+  test('growing the tables preserves existing nodes: parity of 3,000 variables', () => {
     const diagrams = new DecisionDiagrams(stepBudget(1_000_000));
     let parity = FALSE;
     for (let level = 2999; level >= 0; level--) {
@@ -75,7 +75,7 @@ describe('decision diagrams', () => {
     expect(diagrams.stopped).toBe(false);
   });
 
-  test('a spent budget stops the work and says so', () => {
+  test('an exhausted budget sets `stopped`', () => {
     const diagrams = new DecisionDiagrams(stepBudget(1));
     const [a, b, c] = [0, 1, 2].map((level) => diagrams.variable(level));
     diagrams.ifThenElse(a ?? 0, b ?? 0, c ?? 0);

@@ -4,7 +4,7 @@
  * R. Bryant, "Graph-Based Algorithms for Boolean Function Manipulation", IEEE Trans. Computers 35(8), 1986,
  * 10.1109/TC.1986.1676819; if-then-else with a unique table and a computed table as in K. Brace, R. Rudell, R. Bryant,
  * "Efficient Implementation of a BDD Package", DAC 1990. A diagram is an index; children have smaller indices than
- * their parents. Nothing is ever freed: a manager lives as long as one question.
+ * their parents. Nodes are never freed, because a manager is used for a single computation.
  */
 import type { Budget } from '../../kernel/budget.ts';
 
@@ -19,13 +19,13 @@ const NODES_MAX = 2_000_000;
 const NODES_INITIAL = 1 << 10;
 const TERMINAL_LEVEL = 0x7fffffff;
 
-/** Mutable on purpose: this is the hot structure. */
+/** Mutable for performance: this structure is on the hot path. */
 export class DecisionDiagrams {
   #size = 2;
   #level = new Int32Array(NODES_INITIAL);
   #low = new Int32Array(NODES_INITIAL);
   #high = new Int32Array(NODES_INITIAL);
-  /** Open addressing, at most half full; 0 is empty, for no node is the constant FALSE. */
+  /** Open addressing, at most half full. 0 marks an empty slot, because FALSE is never stored. */
   #unique = new Int32Array(2 * NODES_INITIAL);
   /** Direct-mapped and lossy: condition, then, else, result. */
   #computed = new Int32Array(4 * NODES_INITIAL);
@@ -41,7 +41,7 @@ export class DecisionDiagrams {
     return this.#size;
   }
 
-  /** Once true, results are meaningless: the budget or the space is spent. */
+  /** Whether the budget or the node limit was exhausted. If so, all results are invalid. */
   get stopped(): boolean {
     return this.#stopped;
   }
@@ -74,13 +74,13 @@ export class DecisionDiagrams {
       this.#highAt(level, otherwise),
     );
     const result = this.#node(level, low, high);
-    this.#remember(condition, then, otherwise, result);
+    this.#cacheResult(condition, then, otherwise, result);
     return result;
   }
 
   /**
-   * Folds a value over the diagram from the constants upwards, each node once: `combine(level, low, high)`. Sums of
-   * products of probabilities, in one of two directions, are what it is for.
+   * Folds over the diagram bottom up, calling `combine(level, low, high)` once per node. Used to sum the probability of
+   * reaching TRUE or FALSE.
    */
   fold(
     root: Diagram,
@@ -117,11 +117,11 @@ export class DecisionDiagrams {
     this.#level[index] = level;
     this.#low[index] = low;
     this.#high[index] = high;
-    this.#enter(index);
+    this.#insert(index);
     return index;
   }
 
-  #enter(index: Diagram): void {
+  #insert(index: Diagram): void {
     const mask = this.#unique.length - 1;
     let slot = mix(this.#levelOf(index), this.#low[index] ?? 0, this.#high[index] ?? 0) & mask;
     while (this.#unique[slot] !== 0) slot = (slot + 1) & mask;
@@ -134,11 +134,11 @@ export class DecisionDiagrams {
     this.#low = enlarged(this.#low, capacity);
     this.#high = enlarged(this.#high, capacity);
     this.#unique = new Int32Array(2 * capacity);
-    for (let index = 2; index < this.#size - 1; index++) this.#enter(index);
+    for (let index = 2; index < this.#size - 1; index++) this.#insert(index);
     this.#computed = new Int32Array(4 * capacity);
   }
 
-  #remember(condition: Diagram, then: Diagram, otherwise: Diagram, result: Diagram): void {
+  #cacheResult(condition: Diagram, then: Diagram, otherwise: Diagram, result: Diagram): void {
     const slot = 4 * (mix(condition, then, otherwise) & (this.#computed.length / 4 - 1));
     this.#computed[slot] = condition;
     this.#computed[slot + 1] = then;

@@ -3,13 +3,13 @@ import { describe, expect, test } from 'vitest';
 import { attempt } from '../../kernel/failure.ts';
 import { type DurabilityProblem, durability } from './durability.ts';
 
-const problem = (given: Partial<DurabilityProblem>): DurabilityProblem => ({
+const problem = (overrides: Partial<DurabilityProblem>): DurabilityProblem => ({
   copies: 2,
   copiesNeeded: 1,
   meanTimeToFailureHours: 100_000,
   meanTimeToRepairHours: 24,
   repair: 'parallel',
-  ...given,
+  ...overrides,
 });
 
 const DIGITS = 120n;
@@ -18,7 +18,7 @@ const HOURS_PER_YEAR = 8760;
 
 type FixedPoint = bigint;
 
-/** Exactly the double that is given. */
+/** Converts the exact value of the double. */
 function toFixedPoint(value: number): FixedPoint {
   return (BigInt(value * 2 ** 200) * ONE) / 2n ** 200n;
 }
@@ -28,8 +28,8 @@ function fromFixedPoint(value: FixedPoint): number {
 }
 
 /**
- * The model once more, as a full matrix of rates between the numbers of lost copies, absorbing at the last. Diagonals
- * are exact: rounded to doubles they would leak more than what is to be found.
+ * Reference model: the full generator matrix over the number of lost copies, with the last state absorbing. The
+ * diagonal is exact, because rounding it to doubles would leak more probability than the value being computed.
  */
 function generator({ copies, copiesNeeded, repair, ...times }: DurabilityProblem): FixedPoint[][] {
   const loss = copies - copiesNeeded + 1;
@@ -61,7 +61,7 @@ function denseMeanTime(rates: readonly (readonly FixedPoint[])[]): number {
   return fromFixedPoint(((rows[0]?.[size] ?? 0n) * ONE) / (rows[0]?.[0] ?? ONE));
 }
 
-/** Loss within a year by the Taylor series of the matrix exponential, signs and all. */
+/** Annual loss probability from the alternating Taylor series of the matrix exponential. */
 function taylorLoss(rates: readonly (readonly FixedPoint[])[]): number {
   let term = rates.map((_, index) => (index === 0 ? ONE : 0n));
   let sum = term.at(-1) ?? 0n;
@@ -71,7 +71,7 @@ function taylorLoss(rates: readonly (readonly FixedPoint[])[]): number {
     sum += term.at(-1) ?? 0n;
     if (term.every((entry) => entry === 0n)) return fromFixedPoint(sum);
   }
-  throw new Error('the series did not end');
+  throw new Error('the series did not converge');
 }
 
 describe('closed forms', () => {
@@ -83,7 +83,7 @@ describe('closed forms', () => {
   });
 
   test('two copies: loss within a year from the two eigenvalues', () => {
-    // Rates of a year, near enough to each other for the closed form to keep its digits.
+    // The annual rates are close enough together for the closed form to stay accurate.
     const { annualLossProbability } = durability(
       problem({ meanTimeToFailureHours: 8760, meanTimeToRepairHours: 4380 }),
     );
@@ -95,13 +95,13 @@ describe('closed forms', () => {
     expect(annualLossProbability).toBeCloseTo(1 - survival, 14);
   });
 
-  test('one copy is lost after its own mean time, exponentially', () => {
+  test('a single copy has an exponentially distributed lifetime', () => {
     const alone = durability(problem({ copies: 1 }));
     expect(alone.meanTimeToDataLossHours).toBeCloseTo(100_000, 9);
     expect(alone.annualLossProbability).toBeCloseTo(-Math.expm1(-0.0876), 15);
   });
 
-  test('without repair in sight, n copies last the sum of 1 / (i lambda)', () => {
+  test('without repair, the mean lifetime of n copies is the sum of 1 / (i lambda)', () => {
     const { meanTimeToDataLossHours } = durability(problem({ copies: 4, meanTimeToRepairHours: 1e15 }));
     expect(meanTimeToDataLossHours / (100_000 * (1 + 1 / 2 + 1 / 3 + 1 / 4))).toBeCloseTo(1, 9);
   });
@@ -117,7 +117,7 @@ const problems = fc
   })
   .map(({ spare, ...rest }) => ({ ...rest, copies: rest.copiesNeeded + spare }));
 
-describe('against other ways to compute the same', () => {
+describe('reference implementations', () => {
   test('the mean time agrees with a dense linear solve in 120 digits', () => {
     fc.assert(
       fc.property(problems, (given) => {
@@ -138,7 +138,7 @@ describe('against other ways to compute the same', () => {
     );
   });
 
-  test('a loss of 1e-20 a year keeps its digits', () => {
+  test('an annual loss probability of 1e-20 keeps full precision', () => {
     const given = problem({ copies: 9, copiesNeeded: 3, meanTimeToFailureHours: 2e6, meanTimeToRepairHours: 100 });
     const { annualLossProbability, nines } = durability(given);
     expect(annualLossProbability).toBeLessThan(1e-20);
@@ -147,17 +147,17 @@ describe('against other ways to compute the same', () => {
   });
 });
 
-describe('what must hold', () => {
-  test('rare loss happens once in a mean time: the year over the mean time, for 1e30 hours as well', () => {
+describe('invariants', () => {
+  test('a rare loss has annual probability year / MTTDL, even for an MTTDL of 1e30 hours', () => {
     const { meanTimeToDataLossHours, annualLossProbability } = durability(
       problem({ copies: 12, copiesNeeded: 3, meanTimeToFailureHours: 1e6, meanTimeToRepairHours: 10 }),
     );
     expect(meanTimeToDataLossHours).toBeGreaterThan(1e30);
-    // The start with all copies is worth a few repair times.
+    // Starting with all copies intact adds a few repair times, hence the loose tolerance.
     expect((annualLossProbability * meanTimeToDataLossHours) / HOURS_PER_YEAR).toBeCloseTo(1, 2);
   });
 
-  test('more copies, faster repair and fewer needed never lose more', () => {
+  test('more copies, parallel repair and faster repair never increase the loss probability', () => {
     fc.assert(
       fc.property(problems, (given) => {
         const { annualLossProbability: loss } = durability(given);
@@ -172,7 +172,7 @@ describe('what must hold', () => {
     );
   });
 
-  test('certain loss is certain, and has no nines', () => {
+  test('certain loss has probability 1 and zero nines', () => {
     const { annualLossProbability, nines } = durability(
       problem({ meanTimeToFailureHours: 1, meanTimeToRepairHours: 1e6 }),
     );
@@ -182,12 +182,12 @@ describe('what must hold', () => {
 });
 
 describe('bad input', () => {
-  test('more copies needed than there are', () => {
+  test('rejects needing more copies than are stored', () => {
     const failure = { code: 'input/invalid', path: 'durability.copies_needed' };
     expect(attempt(() => durability(problem({ copiesNeeded: 3 })))).toMatchObject({ ok: false, failure });
   });
 
-  test('a loss too rare for a double is refused, not called impossible', () => {
+  test('rejects a loss probability that underflows instead of reporting zero', () => {
     const result = attempt(() => durability(problem({ copies: 100, meanTimeToRepairHours: 0.001 })));
     expect(result).toMatchObject({ ok: false, failure: { code: 'availability/too_large' } });
   });

@@ -1,14 +1,15 @@
 /**
- * Durability of data kept in n copies (or erasure-coded fragments) of which k suffice: a Markov chain over the number
- * of lost copies, absorbed when fewer than k are left. Copies fail independently at a constant rate; repair takes an
- * exponential time, for all lost copies at once (parallel) or for one after another (serial). Correlated loss (a site,
- * a bad batch, an operator), latent sector errors and age are not in the model: real durability is lower.
+ * Durability of data stored in n copies (or erasure-coded fragments), of which k are needed. The model is a Markov
+ * chain over the number of lost copies, absorbed when fewer than k remain. Copies fail independently at a constant
+ * rate. Repair times are exponential, and lost copies are rebuilt in parallel or one at a time (serial). Correlated
+ * loss (a site, a bad batch, operator error), latent sector errors and aging are not modeled, so real durability is
+ * lower.
  *
- * Mean time to data loss: the mean first-passage times from j to j + 1 lost copies, a recurrence of positive terms (W.
- * Grassmann, M. Taksar, D. Heyman, Operations Research 33(5), 1985, for why that keeps all digits). Loss within a year:
- * the matrix exponential by uniformisation (A. Jensen, 1953) over a slice of the year so short that less than one event
- * is expected, squared until the year is full. All matrices are stochastic and no term is ever subtracted, so that
- * 1e-20 is as accurate as 0.1. O(m^3 log(rate x year)) for m = n - k + 1 losses.
+ * Mean time to data loss sums the mean first-passage times from j to j + 1 lost copies. The recurrence has only
+ * positive terms, which preserves precision (W. Grassmann, M. Taksar, D. Heyman, Operations Research 33(5), 1985). The
+ * annual loss probability uses uniformization (A. Jensen, 1953) to compute the matrix exponential over an interval with
+ * less than one expected event, then squares the matrix up to a full year. All matrices are stochastic and nothing is
+ * subtracted, so 1e-20 is as accurate as 0.1. O(m^3 log(rate x year)) for m = n - k + 1 losses.
  *
  * K. Rao, J. Hafner, R. Golding, "Reliability for Networked Storage Nodes", IEEE TDSC 8(3), 2011, section 4.
  */
@@ -17,9 +18,9 @@ import { fail, renderReceived } from '../../kernel/failure.ts';
 export interface DurabilityProblem {
   /** Copies or fragments stored. */
   readonly copies: number;
-  /** How many of them suffice to read the data: 1 for replicas, the data fragments for an erasure code. */
+  /** Copies needed to read the data: 1 for replication, or the number of data fragments for an erasure code. */
   readonly copiesNeeded: number;
-  /** Of one copy. */
+  /** Per copy. */
   readonly meanTimeToFailureHours: number;
   readonly meanTimeToRepairHours: number;
   readonly repair: 'parallel' | 'serial';
@@ -27,9 +28,9 @@ export interface DurabilityProblem {
 
 export interface Durability {
   readonly meanTimeToDataLossHours: number;
-  /** Probability of loss within 8760 hours of having all copies. */
+  /** Probability of data loss within 8760 hours, starting with all copies intact. */
   readonly annualLossProbability: number;
-  /** -log10 of the annual loss probability: 11 means one object in 10^11 a year. */
+  /** -log10 of the annual loss probability: 11 means one object in 10^11 is lost per year. */
   readonly nines: number;
 }
 
@@ -40,7 +41,7 @@ export function durability(problem: DurabilityProblem): Durability {
   const chain = chainOf(problem);
   const meanTimeToDataLossHours = meanTimeToAbsorption(chain);
   const annualLossProbability = absorbedWithin(chain, HOURS_PER_YEAR);
-  if (!Number.isFinite(meanTimeToDataLossHours) || annualLossProbability === 0) failOnRarity();
+  if (!Number.isFinite(meanTimeToDataLossHours) || annualLossProbability === 0) failOnUnderflow();
   return { meanTimeToDataLossHours, annualLossProbability, nines: Math.abs(Math.log10(annualLossProbability)) };
 }
 
@@ -60,7 +61,9 @@ function chainOf({ copies, copiesNeeded, repair, ...times }: DurabilityProblem):
   };
 }
 
-/** Sum of the mean times from each number of lost copies to the next; a repair costs the way back again. */
+/**
+ * Sums the mean times from each number of lost copies to the next; each repair adds the time to return to that state.
+ */
 function meanTimeToAbsorption({ failureRates, repairRates }: LossChain): number {
   let toNext = 0;
   let total = 0;
@@ -71,7 +74,9 @@ function meanTimeToAbsorption({ failureRates, repairRates }: LossChain): number 
   return total;
 }
 
-/** Row i, column j: probability of being in j some time after being in i. The last state is data loss. */
+/**
+ * Entry (i, j) is the probability of moving from state i to state j within an interval. The last state is data loss.
+ */
 type TransitionMatrix = Float64Array[];
 
 function absorbedWithin(chain: LossChain, hours: number): number {
@@ -82,11 +87,11 @@ function absorbedWithin(chain: LossChain, hours: number): number {
   return Math.min(1, transitions[0]?.at(-1) ?? 0);
 }
 
-/** Beyond the jumps that a loss needs, terms shrink at least as 1/k!, and 1/30! is out of sight. */
+/** Beyond the jumps needed for a loss, terms shrink at least as fast as 1/k!, and 1/30! is negligible. */
 const EXTRA_JUMPS = 30;
 
 /**
- * The exponential of rates x hours, where less than one event is expected: Poisson-weighted powers of the jump chain.
+ * The matrix exponential for an interval with less than one expected event: Poisson-weighted powers of the jump chain.
  */
 function overSlice(chain: LossChain, exitRate: number, hours: number): TransitionMatrix {
   const size = chain.failureRates.length + 1;
@@ -104,7 +109,7 @@ function overSlice(chain: LossChain, exitRate: number, hours: number): Transitio
   return normalizeRows(total);
 }
 
-/** One event of the uniformised chain: a failure, a repair, or nothing. */
+/** One event of the uniformized chain: a failure, a repair, or nothing. */
 function jump(before: Float64Array, { failureRates, repairRates }: LossChain, exitRate: number): Float64Array {
   const after = new Float64Array(before.length);
   failureRates.forEach((failureRate, lost) => {
@@ -154,19 +159,20 @@ function at(row: Float64Array | undefined, index: number): number {
 function failOnCopies(copies: number, needed: number): never {
   const expected = `an integer from 1 to the number of copies, ${copies}`;
   return fail('input/invalid', {
-    message: 'copies needed is out of range',
+    message: 'copies_needed is out of range',
     path: 'durability.copies_needed',
     received: renderReceived(needed),
     expected,
-    nextStep: `Give durability.copies_needed as ${expected}.`,
+    nextStep: `Set durability.copies_needed to ${expected}.`,
   });
 }
 
-function failOnRarity(): never {
+function failOnUnderflow(): never {
   return fail('availability/too_large', {
     message: 'data loss is so rare in this model that its probability underflows 1e-300',
     path: 'durability',
-    expected: 'a loss probability that a double can hold',
-    nextStep: 'Consider correlated failures instead: at this level independent ones are not what loses data.',
+    expected: 'a loss probability representable as a double',
+    nextStep:
+      'Consider correlated failures instead: at this level they dominate independent failures as a cause of data loss.',
   });
 }

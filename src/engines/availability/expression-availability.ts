@@ -1,22 +1,23 @@
 /**
- * The probability that a quorum of one expression is up.
+ * Computes the probability that a quorum of an expression is up.
  *
- * One pass over the tree is exact where children are independent: for thresholds over distinct nodes in nested zones,
- * and for duplicate-free expressions over independent nodes. Otherwise few shared components are factored out, then a
- * decision diagram is tried, and when that grows too large, factoring stops with bounds. A bound is never called exact.
+ * A single pass over the tree is exact if children are independent: for thresholds over distinct nodes in nested zones,
+ * and for duplicate-free expressions over independent nodes. Otherwise, factoring is used if few components are shared,
+ * and a decision diagram if many are. If the diagram grows too large, partial factoring yields bounds, which are never
+ * reported as exact.
  */
 import { type Budget, shareOf } from '../../kernel/budget.ts';
 import type { Expression } from '../quorum/expressions/expression.ts';
-import type { Chance, Components } from './components.ts';
-import { chanceByDiagram } from './diagram-chance.ts';
+import type { Components, StateProbability } from './components.ts';
+import { probabilityByDiagram } from './diagram-probability.ts';
 import { factor } from './factoring.ts';
-import { type Enclosure, enclose, isExact } from './gate-chances.ts';
+import { type Bounds, computeBounds, isExact } from './gate-probability.ts';
 import { type GateTree, gatesOf } from './gates.ts';
 
 export interface ExpressionAvailability {
   /** Probability that a quorum is up; a lower bound when not exact. */
   readonly value: number;
-  /** Probability that none is, added up by itself; an upper bound when not exact. */
+  /** Probability that no quorum is up, summed separately for precision; an upper bound when not exact. */
   readonly unavailability: number;
   readonly exact: boolean;
   /** The upper bound, when not exact. */
@@ -26,9 +27,9 @@ export interface ExpressionAvailability {
 }
 
 const SECONDS_PER_YEAR = 365 * 24 * 3600;
-/** Work, in steps, up to which factoring goes before the decision diagram. */
+/** Factoring is preferred to a decision diagram up to this many steps. */
 const FACTORING_FIRST_STEPS = 200_000;
-/** Some hundredths of a second. */
+/** A few tens of milliseconds. */
 const SHORT_PASS_STEPS_MAX = 100_000;
 const DIAGRAM_STEPS_MAX = 2_000_000;
 const BOUNDING_STEPS_MAX = 1_000_000;
@@ -39,51 +40,51 @@ export function availabilityOver(
   budget: Budget,
 ): ExpressionAvailability {
   const tree = gatesOf(expression, components);
-  const atOnce = onePass(tree, components, budget);
-  if (isExact(atOnce)) return exactResult(atOnce.worst, 'distribution of the votes that are up, zone by zone');
-  // Nothing is shared: only the budget can have kept the pass from being exact.
-  if (tree.shared.length === 0) return boundedResult(atOnce, 'counting of votes');
+  const firstPass = onePass(tree, components, budget);
+  if (isExact(firstPass)) return exactResult(firstPass.worst, 'distribution of available votes, zone by zone');
+  // With no shared components, the pass can only be inexact because the budget ran out.
+  if (tree.shared.length === 0) return boundedResult(firstPass, 'vote counting');
   const factored = (limited: Budget): ExpressionAvailability => {
-    const enclosure = factor(tree, components, limited, atOnce);
+    const bounds = factor(tree, components, limited, firstPass);
     const method = `factoring on ${tree.shared.length} shared components`;
-    return isExact(enclosure) ? exactResult(enclosure.worst, method) : boundedResult(enclosure, method);
+    return isExact(bounds) ? exactResult(bounds.worst, method) : boundedResult(bounds, method);
   };
   if (2 ** tree.shared.length * tree.cost <= FACTORING_FIRST_STEPS) return factored(budget);
-  const byDiagram = chanceByDiagram(expression, components, shareOf(budget, DIAGRAM_STEPS_MAX));
+  const byDiagram = probabilityByDiagram(expression, components, shareOf(budget, DIAGRAM_STEPS_MAX));
   if (byDiagram === undefined) return factored(shareOf(budget, BOUNDING_STEPS_MAX));
   return exactResult(byDiagram, `decision diagrams, ${byDiagram.diagramNodes} nodes`);
 }
 
 /**
- * A short pass is made whatever the budget, for it is what there is to say when that is spent; a long one may be cut
- * short.
+ * A short pass ignores the budget, so that there is a result even if the budget is exhausted. A long pass may stop
+ * early.
  */
-function onePass({ root, cost }: GateTree, { chances }: Components, budget: Budget): Enclosure {
-  if (cost > SHORT_PASS_STEPS_MAX) return enclose(root, chances, budget);
+function onePass({ root, cost }: GateTree, { probabilities }: Components, budget: Budget): Bounds {
+  if (cost > SHORT_PASS_STEPS_MAX) return computeBounds(root, probabilities, budget);
   budget.spend(cost);
-  return enclose(root, chances);
+  return computeBounds(root, probabilities);
 }
 
-function exactResult(chance: Chance, method: string): ExpressionAvailability {
-  const { up, down } = complete(chance);
+function exactResult(probability: StateProbability, method: string): ExpressionAvailability {
+  const { up, down } = normalize(probability);
   return { value: up, unavailability: down, exact: true, downtimeSecondsPerYear: down * SECONDS_PER_YEAR, method };
 }
 
-function boundedResult(enclosure: Enclosure, method: string): ExpressionAvailability {
-  const worst = complete(enclosure.worst);
-  const best = complete(enclosure.best);
+function boundedResult(bounds: Bounds, method: string): ExpressionAvailability {
+  const worst = normalize(bounds.worst);
+  const best = normalize(bounds.best);
   return {
     value: worst.up,
     unavailability: worst.down,
     exact: false,
-    // Bounds that meet may cross by a rounding error.
+    // Nearly equal bounds may cross due to rounding error.
     upper: Math.max(worst.up, best.up),
     downtimeSecondsPerYear: worst.down * SECONDS_PER_YEAR,
-    method: `bounds by association and Markov, ${method} cut short by the budget`,
+    method: `bounds from association and Markov's inequality; ${method} stopped when the budget ran out`,
   };
 }
 
-/** The side that is small has all its digits; the other is better taken from it than from a long sum. */
-function complete({ up, down }: Chance): Chance {
+/** Derives the larger probability from the smaller one, which is more accurate than a long sum. */
+function normalize({ up, down }: StateProbability): StateProbability {
   return up < down ? { up, down: 1 - up } : { up: 1 - down, down };
 }

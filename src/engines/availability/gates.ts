@@ -1,55 +1,54 @@
 /**
- * An expression made ready for computing probabilities: equal leaves of a threshold are merged into one with all their
- * votes, votes are divided by their greatest common divisor, thresholds of distinct nodes become ballots that know
- * their zone tree, and every other threshold knows which components its children share.
+ * Compiles an expression into gates for probability computation. Duplicate leaves of a threshold are merged and their
+ * votes summed, and votes are divided by their greatest common divisor. A threshold over distinct nodes becomes a flat
+ * gate with its zone tree; any other threshold becomes a composite gate with the components that its children share.
  *
- * Where nothing is shared, children are independent. Linear in the tree but for the shared sets, which cost its depth.
+ * Children that share nothing are independent. Runs in linear time, times the tree depth for the shared sets.
  */
 import { fail } from '../../kernel/failure.ts';
 import { groupBy } from '../../kernel/group-by.ts';
 import { type Expression, type Threshold, votesOf } from '../quorum/expressions/expression.ts';
-import { type Components, chainOf, chanceOf, isSettled, NOWHERE } from './components.ts';
+import { type Components, chainOf, isCertain, NO_ZONE, probabilityOf } from './components.ts';
 
-/** A node with the domains around it. */
 export interface Leaf {
   readonly kind: 'leaf';
-  /** The node and the domains around it, innermost first. */
+  /** The node and its enclosing domains, innermost first. */
   readonly chain: readonly number[];
 }
 
 /** A threshold over distinct nodes. */
-export interface Ballot {
-  readonly kind: 'ballot';
+export interface FlatGate {
+  readonly kind: 'flat';
   readonly needed: number;
-  /** Voters outside of any zone that can fail, and the outermost zones. */
-  readonly outside: Electorate;
+  /** The voters outside any zone that can fail, and the outermost zones. */
+  readonly root: VoterGroup;
 }
 
-export interface Electorate {
+export interface VoterGroup {
   readonly voters: readonly { readonly component: number; readonly votes: number }[];
-  readonly zones: readonly { readonly component: number; readonly inside: Electorate }[];
+  readonly zones: readonly { readonly component: number; readonly inside: VoterGroup }[];
 }
 
 /** Any other threshold. */
-export interface Junction {
-  readonly kind: 'junction';
+export interface CompositeGate {
+  readonly kind: 'composite';
   readonly needed: number;
   readonly children: readonly { readonly gate: Gate; readonly votes: number }[];
-  /** Components that bear on more than one child. */
+  /** Components on which more than one child depends. */
   readonly shared: readonly number[];
 }
 
-export type Gate = Leaf | Ballot | Junction;
+export type Gate = Leaf | FlatGate | CompositeGate;
 
 export interface GateTree {
   readonly root: Gate;
-  /** Components shared at some junction, those on which most leaves depend first. */
+  /** Components shared at any composite gate, by descending number of dependent leaves. */
   readonly shared: readonly number[];
   /** Work of one pass over the tree, in budget steps. */
   readonly cost: number;
 }
 
-/** 1,000 nodes of up to 1,000 votes each, with room to spare. */
+/** Enough for 1,000 nodes with up to 1,000 votes each. */
 const VOTES_MAX = 4_000_000;
 /** Multiply-adds that count as one budget step. */
 export const CELLS_PER_STEP = 32;
@@ -59,26 +58,26 @@ export function gatesOf(expression: Expression, components: Components): GateTre
   const dependents = new Map<number, number>();
   let cost = 0;
 
-  const build = (part: Expression): Built => {
+  const build = (part: Expression): BuiltGate => {
     if (part.kind === 'node') return leaf(part.node);
     const children = mergeLeaves(part);
     cost += 1 + Math.ceil((children.length * Math.min(part.needed, VOTES_MAX)) / CELLS_PER_STEP);
     const divisor = children.reduce((common, { votes }) => greatestCommonDivisor(common, votes), 0);
     const needed = checkVotes(Math.ceil(part.needed / divisor));
     const gates = children.map(({ child, votes }) => ({ ...build(child), votes: votes / divisor }));
-    const bearing = new Set(gates.flatMap((gate) => [...gate.bearing]));
+    const dependencies = new Set(gates.flatMap((gate) => [...gate.dependencies]));
     const leaves = gates.flatMap(({ gate, votes }) => (gate.kind === 'leaf' ? [{ chain: gate.chain, votes }] : []));
-    if (leaves.length === gates.length) return { gate: ballot(needed, leaves), bearing };
-    const common = sharedBy(gates.map((gate) => gate.bearing));
+    if (leaves.length === gates.length) return { gate: flatGate(needed, leaves), dependencies };
+    const common = sharedBy(gates.map((gate) => gate.dependencies));
     for (const component of common) shared.add(component);
-    return { gate: { kind: 'junction', needed, children: gates, shared: common }, bearing };
+    return { gate: { kind: 'composite', needed, children: gates, shared: common }, dependencies };
   };
 
-  const leaf = (node: number): Built => {
+  const leaf = (node: number): BuiltGate => {
     const chain = chainOf(components, node);
-    const bearing = chain.filter((component) => !isSettled(chanceOf(components.chances, component)));
-    for (const component of bearing) dependents.set(component, (dependents.get(component) ?? 0) + 1);
-    return { gate: { kind: 'leaf', chain }, bearing: new Set(bearing) };
+    const dependencies = chain.filter((component) => !isCertain(probabilityOf(components.probabilities, component)));
+    for (const component of dependencies) dependents.set(component, (dependents.get(component) ?? 0) + 1);
+    return { gate: { kind: 'leaf', chain }, dependencies: new Set(dependencies) };
   };
 
   const { gate } = build(expression);
@@ -86,50 +85,50 @@ export function gatesOf(expression: Expression, components: Components): GateTre
   return { root: gate, shared: [...shared].sort((a, b) => weight(b) - weight(a) || a - b), cost: cost + 1 };
 }
 
-interface Built {
+interface BuiltGate {
   readonly gate: Gate;
   /** The components that can fail and on which the gate depends. */
-  readonly bearing: ReadonlySet<number>;
+  readonly dependencies: ReadonlySet<number>;
 }
 
-/** `choose(3, [a, a, b])` gives two votes to `a`: duplicates are how expressions without votes say so. */
+/** `choose(3, [a, a, b])` gives two votes to `a`: repetition expresses weights in expressions without votes. */
 function mergeLeaves(threshold: Threshold): { child: Expression; votes: number }[] {
   const merged: { child: Expression; votes: number }[] = [];
-  const at = new Map<number, { child: Expression; votes: number }>();
+  const byNode = new Map<number, { child: Expression; votes: number }>();
   threshold.children.forEach((child, index) => {
     const votes = votesOf(threshold, index);
-    const twin = child.kind === 'node' ? at.get(child.node) : undefined;
-    if (twin !== undefined) {
-      twin.votes += votes;
+    const existing = child.kind === 'node' ? byNode.get(child.node) : undefined;
+    if (existing !== undefined) {
+      existing.votes += votes;
       return;
     }
     const entry = { child, votes };
-    if (child.kind === 'node') at.set(child.node, entry);
+    if (child.kind === 'node') byNode.set(child.node, entry);
     merged.push(entry);
   });
   return merged;
 }
 
-function ballot(needed: number, leaves: readonly Ballotable[]): Ballot {
-  return { kind: 'ballot', needed, outside: electorate(leaves, 1) };
+function flatGate(needed: number, leaves: readonly WeightedLeaf[]): FlatGate {
+  return { kind: 'flat', needed, root: groupVoters(leaves, 1) };
 }
 
-interface Ballotable {
+interface WeightedLeaf {
   readonly chain: readonly number[];
   readonly votes: number;
 }
 
-/** Voters whose chains agree on all but the innermost components; `depth` counts from the outermost end. */
-function electorate(leaves: readonly Ballotable[], depth: number): Electorate {
-  const isVoter = ({ chain }: Ballotable): boolean => chain.length === depth;
-  const componentOf = ({ chain }: Ballotable): number => chain.at(-depth) ?? NOWHERE;
+/** Groups leaves by zone, recursively. `depth` is the chain position to group by, counted from the outermost domain. */
+function groupVoters(leaves: readonly WeightedLeaf[], depth: number): VoterGroup {
+  const isVoter = ({ chain }: WeightedLeaf): boolean => chain.length === depth;
+  const componentOf = ({ chain }: WeightedLeaf): number => chain.at(-depth) ?? NO_ZONE;
   const voters = leaves.filter(isVoter);
   const others = leaves.filter((leaf) => !isVoter(leaf));
   return {
     voters: voters.map((leaf) => ({ component: componentOf(leaf), votes: leaf.votes })),
     zones: [...groupBy(others, componentOf)].map(([component, within]) => ({
       component,
-      inside: electorate(within, depth + 1),
+      inside: groupVoters(within, depth + 1),
     })),
   };
 }

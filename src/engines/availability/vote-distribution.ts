@@ -1,13 +1,14 @@
 /**
- * The distribution of the votes that are up: the Poisson binomial distribution with weights, one voter at a time. Votes
- * from the threshold on are counted together, for nothing more is asked of them.
+ * The distribution of available votes: a weighted Poisson binomial distribution, built one voter at a time. Totals at
+ * or above the threshold share one entry, because they need not be distinguished.
  *
  * Y. Hong, "On computing the distribution function for the Poisson binomial distribution", Computational Statistics and
- * Data Analysis 59, 2013, section 2. A voter costs O(threshold). Every term is positive: no digits cancel.
+ * Data Analysis 59, 2013, section 2. Each voter costs O(threshold). All terms are positive, so there is no
+ * cancellation.
  */
-import type { Chance } from './components.ts';
+import type { StateProbability } from './components.ts';
 
-/** Entry v is the probability of exactly v votes; the last entry, once it is the threshold, of that many or more. */
+/** Entry v is the probability of exactly v votes. The entry at the threshold also covers all higher totals. */
 export type VoteDistribution = Float64Array;
 
 /** The distribution without any voter. */
@@ -17,23 +18,27 @@ export function noVotes(): VoteDistribution {
 
 export function addVoter(
   before: VoteDistribution,
-  { up, down }: Chance,
+  { up, down }: StateProbability,
   votes: number,
   needed: number,
 ): VoteDistribution {
   const after = new Float64Array(Math.min(before.length - 1 + votes, needed) + 1);
   // Plain loops: this is the hot path of systems with many votes.
-  for (let had = 0; had < before.length; had++) {
-    const mass = before[had] ?? 0;
-    const has = Math.min(had + votes, needed);
-    after[had] = (after[had] ?? 0) + mass * down;
-    after[has] = (after[has] ?? 0) + mass * up;
+  for (let previous = 0; previous < before.length; previous++) {
+    const mass = before[previous] ?? 0;
+    const next = Math.min(previous + votes, needed);
+    after[previous] = (after[previous] ?? 0) + mass * down;
+    after[next] = (after[next] ?? 0) + mass * up;
   }
   return after;
 }
 
-/** `then` when the condition is up, `otherwise` (never the longer one) when it is down. */
-export function mix({ up, down }: Chance, then: VoteDistribution, otherwise: VoteDistribution): VoteDistribution {
+/** The mixture of `then` (condition up) and `otherwise` (condition down), which must not be longer than `then`. */
+export function mix(
+  { up, down }: StateProbability,
+  then: VoteDistribution,
+  otherwise: VoteDistribution,
+): VoteDistribution {
   const mixed = new Float64Array(then.length);
   for (let votes = 0; votes < then.length; votes++) mixed[votes] = (then[votes] ?? 0) * up;
   for (let votes = 0; votes < otherwise.length; votes++) {
@@ -43,7 +48,7 @@ export function mix({ up, down }: Chance, then: VoteDistribution, otherwise: Vot
 }
 
 /** Probability of at least `needed` votes, and of fewer. */
-export function atLeast(votes: VoteDistribution, needed: number): Chance {
+export function atLeast(votes: VoteDistribution, needed: number): StateProbability {
   const sum = (part: VoteDistribution): number =>
     Math.min(
       1,

@@ -1,40 +1,41 @@
 /**
- * The probability that an expression is satisfied, by its decision diagram: exact whatever nodes, zones and
- * sub-expressions share. Components are the variables, each domain just above what is in it; a threshold is expanded
- * child by child, once per number of votes still missing.
+ * Computes the probability that an expression is satisfied from its binary decision diagram, which is exact even if
+ * nodes, zones and subexpressions are shared. The variables are the components, with each domain ordered just before
+ * its contents. A threshold is expanded child by child, once per number of missing votes.
  *
- * Size: O(nodes x threshold) for one threshold, whatever the zones; exponential at worst, hence the budget.
+ * The diagram has size O(nodes x threshold) for a single threshold, regardless of zones, and is exponential in the
+ * worst case, hence the budget.
  */
 import type { Budget } from '../../kernel/budget.ts';
 import { type Expression, type Threshold, totalVotes, votesOf } from '../quorum/expressions/expression.ts';
-import { type Chance, type Components, chainOf, chanceOf, isSettled } from './components.ts';
+import { type Components, chainOf, isCertain, probabilityOf, type StateProbability } from './components.ts';
 import { DecisionDiagrams, type Diagram, FALSE, TRUE } from './decision-diagram.ts';
 
-export interface DiagramChance extends Chance {
+export interface DiagramProbability extends StateProbability {
   readonly diagramNodes: number;
 }
 
-/** Undefined when the budget or the space for nodes did not suffice. */
-export function chanceByDiagram(
+/** Returns undefined if the budget or the node limit is exceeded. */
+export function probabilityByDiagram(
   expression: Expression,
   components: Components,
   budget: Budget,
-): DiagramChance | undefined {
+): DiagramProbability | undefined {
   const order = variableOrder(expression, components);
   const levelOf = new Map(order.map((component, level) => [component, level]));
   const diagrams = new DecisionDiagrams(budget);
   const root = build(expression, { components, levelOf, diagrams, budget });
   if (diagrams.stopped || budget.exhausted !== undefined) return undefined;
-  const chances = order.map((component) => chanceOf(components.chances, component));
-  const expect = (atTrue: number): number =>
+  const probabilities = order.map((component) => probabilityOf(components.probabilities, component));
+  const expectation = (atTrue: number): number =>
     diagrams.fold(root, { atFalse: 1 - atTrue, atTrue }, (level, low, high) => {
-      const { up, down } = chanceOf(chances, level);
+      const { up, down } = probabilityOf(probabilities, level);
       return up * high + down * low;
     });
-  return { up: Math.min(1, expect(1)), down: Math.min(1, expect(0)), diagramNodes: diagrams.size };
+  return { up: Math.min(1, expectation(1)), down: Math.min(1, expectation(0)), diagramNodes: diagrams.size };
 }
 
-interface Building {
+interface BuildContext {
   readonly components: Components;
   readonly levelOf: ReadonlyMap<number, number>;
   readonly diagrams: DecisionDiagrams;
@@ -44,7 +45,7 @@ interface Building {
 /** Components that can fail: outer domains first, each followed by its contents, in order of first mention. */
 function variableOrder(expression: Expression, components: Components): number[] {
   const contents = new Map<number | undefined, Set<number>>();
-  const place = (node: number): void => {
+  const addNode = (node: number): void => {
     const chain = chainOf(components, node);
     chain.forEach((component, index) => {
       const outer = chain[index + 1];
@@ -52,10 +53,10 @@ function variableOrder(expression: Expression, components: Components): number[]
       contents.set(outer, inside.add(component));
     });
   };
-  forEachNode(expression, place);
+  forEachNode(expression, addNode);
   const order: number[] = [];
   const visit = (component: number): void => {
-    if (!isSettled(chanceOf(components.chances, component))) order.push(component);
+    if (!isCertain(probabilityOf(components.probabilities, component))) order.push(component);
     for (const inner of contents.get(component) ?? []) visit(inner);
   };
   for (const outermost of contents.get(undefined) ?? []) visit(outermost);
@@ -67,16 +68,16 @@ function forEachNode(expression: Expression, visit: (node: number) => void): voi
   else for (const child of expression.children) forEachNode(child, visit);
 }
 
-function build(expression: Expression, building: Building): Diagram {
-  return expression.kind === 'node' ? buildLeaf(expression.node, building) : buildThreshold(expression, building);
+function build(expression: Expression, context: BuildContext): Diagram {
+  return expression.kind === 'node' ? buildLeaf(expression.node, context) : buildThreshold(expression, context);
 }
 
-/** The conjunction of a node and the domains around it. */
-function buildLeaf(node: number, { components, levelOf, diagrams }: Building): Diagram {
+/** The conjunction of a node and its enclosing domains. */
+function buildLeaf(node: number, { components, levelOf, diagrams }: BuildContext): Diagram {
   let leaf = TRUE;
   for (const component of chainOf(components, node)) {
     const level = levelOf.get(component);
-    const { up } = chanceOf(components.chances, component);
+    const { up } = probabilityOf(components.probabilities, component);
     const isUp = level === undefined ? (up === 1 ? TRUE : FALSE) : diagrams.variable(level);
     leaf = diagrams.ifThenElse(isUp, leaf, FALSE);
   }
@@ -84,13 +85,13 @@ function buildLeaf(node: number, { components, levelOf, diagrams }: Building): D
 }
 
 /**
- * Forwards, the numbers of votes that may be missing before each child; backwards, the diagram of each of them. Not by
- * recursion: a sum of 10,000 products has as many children.
+ * A forward pass finds the possible numbers of missing votes before each child, and a backward pass builds a diagram
+ * for each. Iterative, because a sum of 10,000 products has 10,000 children.
  */
-function buildThreshold(threshold: Threshold, building: Building): Diagram {
-  const { diagrams, budget } = building;
+function buildThreshold(threshold: Threshold, context: BuildContext): Diagram {
+  const { diagrams, budget } = context;
   const children = threshold.children
-    .map((child, index) => ({ child, votes: votesOf(threshold, index), first: firstLevel(child, building) }))
+    .map((child, index) => ({ child, votes: votesOf(threshold, index), first: firstLevel(child, context) }))
     .sort((a, b) => a.first - b.first);
   const stages: { child: Expression; votes: number; possible: number; missing: Set<number> }[] = [];
   let possible = totalVotes(threshold);
@@ -103,9 +104,9 @@ function buildThreshold(threshold: Threshold, building: Building): Diagram {
   }
   let after = new Map<number, Diagram>();
   for (const stage of stages.reverse()) {
-    const child = build(stage.child, building);
-    const known = after;
-    const diagramOf = (count: number): Diagram => (count <= 0 ? TRUE : (known.get(count) ?? FALSE));
+    const child = build(stage.child, context);
+    const nextStage = after;
+    const diagramOf = (count: number): Diagram => (count <= 0 ? TRUE : (nextStage.get(count) ?? FALSE));
     const entries = [...stage.missing]
       .filter((count) => count <= stage.possible)
       .map((count) => [count, diagrams.ifThenElse(child, diagramOf(count - stage.votes), diagramOf(count))] as const);
@@ -114,8 +115,8 @@ function buildThreshold(threshold: Threshold, building: Building): Diagram {
   return after.get(threshold.needed) ?? FALSE;
 }
 
-/** Where in the order the first of the expression's nodes stands. */
-function firstLevel(expression: Expression, { levelOf }: Building): number {
+/** The lowest variable level among the expression's nodes. */
+function firstLevel(expression: Expression, { levelOf }: BuildContext): number {
   let first = Number.MAX_SAFE_INTEGER;
   forEachNode(expression, (node) => {
     first = Math.min(first, levelOf.get(node) ?? Number.MAX_SAFE_INTEGER);
