@@ -1,13 +1,14 @@
 /**
- * The brief form of a quorum report: the figures that the request asks for, each once.
+ * The brief form of a quorum report: only the requested values, without repetition.
  *
- * Where reads and writes are alike, only writes are shown. Quorums are listed where the request shapes them: among
- * nodes that only count, any set of that size is one. The strategy is for callers who say what the work is.
+ * If reads and writes are identical, only writes are included. Quorums are listed only if the request customizes them,
+ * because among identical nodes any set of the right size is a quorum. The strategy is included only if the request
+ * describes a workload.
  */
 import { defined } from '../../src/kernel/defined.ts';
 import { roundFigures } from '../../src/kernel/figures.ts';
-import { asksForLoad, asksForStrategy, HALF_READS, statesCapacities, UNIT_CAPACITY } from './describe-strategy.ts';
-import { OFFERS } from './next-steps.ts';
+import { asksForLoad, asksForStrategy, HALF_READS, hasCapacities, UNIT_CAPACITY } from './describe-strategy.ts';
+import { HINTS } from './next-steps.ts';
 import type { QuorumReport, QuorumRequest } from './schema.ts';
 
 type Quorums = QuorumReport['read_quorums'];
@@ -16,15 +17,15 @@ type Brief<Value> = Value extends readonly unknown[] | string | number | boolean
   ? Value
   : { readonly [Key in keyof Value]?: Brief<Value[Key]> | undefined };
 
-/** Names of nodes in a list of quorums: enough to see a pattern. */
+/** Maximum number of node names in a quorum list; enough to show the pattern. */
 const NAMES_MAX = 16;
 const EXPRESSION_CHARACTERS_MAX = 200;
 
 export function briefQuorumReport(report: QuorumReport, request: QuorumRequest): Brief<QuorumReport> {
   const { feasible, resilience, certificate, search, durability, membership, strategy, availability } = report;
-  const areAlike = report.read_quorums.expression === report.write_quorums.expression;
-  const mattersNot = [UNIT_CAPACITY, ...(areAlike && !statesCapacities(request) ? [HALF_READS] : [])];
-  const offers: readonly string[] = Object.values(OFFERS);
+  const areIdentical = report.read_quorums.expression === report.write_quorums.expression;
+  const irrelevant = [UNIT_CAPACITY, ...(areIdentical && !hasCapacities(request) ? [HALF_READS] : [])];
+  const hints: readonly string[] = Object.values(HINTS);
   return {
     feasible: feasible === true ? undefined : feasible,
     node_count: report.node_count,
@@ -40,8 +41,8 @@ export function briefQuorumReport(report: QuorumReport, request: QuorumRequest):
     search: search && defined({ exhaustive: search.exhaustive, stopped_by: search.stopped_by }),
     availability: availability && briefAvailability(availability),
     durability: durability && roundFigures(durability),
-    assumptions: report.assumptions.filter((text) => !mattersNot.includes(text) && !report.summary.includes(text)),
-    next_steps: report.next_steps.filter((text) => !offers.includes(text)),
+    assumptions: report.assumptions.filter((text) => !irrelevant.includes(text) && !report.summary.includes(text)),
+    next_steps: report.next_steps.filter((text) => !hints.includes(text)),
   };
 }
 
@@ -56,15 +57,17 @@ function briefQuorums(
   };
 }
 
-/** The quorums themselves if they are few, else an expression; a search answers with one. */
+/**
+ * Lists the quorums if there are few, otherwise gives the expression. A search result always includes the expression.
+ */
 function briefSide({ expression, count, smallest, minimal }: Quorums, request: QuorumRequest): Brief<Quorums> {
   if (request.list_limit !== undefined) return defined({ count, smallest, minimal });
-  const isShaped = asksForLoad(request) || request.nodes?.some(({ votes = 1 }) => votes !== 1) === true;
-  if (!isShaped) return defined({ count, smallest });
-  const listed = few(minimal, (quorum) => quorum);
+  const isCustomized = asksForLoad(request) || request.nodes?.some(({ votes = 1 }) => votes !== 1) === true;
+  if (!isCustomized) return defined({ count, smallest });
+  const listed = truncateByNames(minimal, (quorum) => quorum);
   const isListed = listed.length === count;
   const isShort = expression.length <= EXPRESSION_CHARACTERS_MAX;
-  // One side was given, and the other follows from it.
+  // Only one side was given; the other is its dual.
   const isDerived = (request.reads === undefined) !== (request.writes === undefined);
   return defined({
     expression: isShort && (request.search || isDerived || !isListed) ? expression : undefined,
@@ -74,7 +77,7 @@ function briefSide({ expression, count, smallest, minimal }: Quorums, request: Q
   });
 }
 
-/** Reads that meet writes are the point; another pair is worth its place only where it says something else. */
+/** Always includes read-write intersection, and the other pairs only if their outcome differs. */
 function briefIntersection({
   read_write: main,
   write_write: writes,
@@ -92,15 +95,15 @@ function briefStrategy(strategy: Strategy, request: QuorumRequest): Brief<Strate
   const { value, exact, load, capacity, reads, writes, node_load: loads } = strategy;
   if (!asksForLoad(request)) return { load };
   if (!asksForStrategy(request)) return defined({ load, exact });
-  const most = Math.max(...loads.map((node) => node.load));
-  const busiest = loads.filter((node) => node.load === most);
+  const maxLoad = Math.max(...loads.map((node) => node.load));
+  const busiest = loads.filter((node) => node.load === maxLoad);
   return defined({
     objective: strategy.objective,
     value,
     exact,
     load,
     ...roundFigures({ network_load: strategy.network_load, latency_ms: strategy.latency_ms }),
-    capacity: statesCapacities(request) ? roundFigures(capacity) : undefined,
+    capacity: hasCapacities(request) ? roundFigures(capacity) : undefined,
     reads: JSON.stringify(reads) === JSON.stringify(writes) ? undefined : mostUsed(reads),
     writes: mostUsed(writes),
     node_load: busiest.length === loads.length ? undefined : roundFigures(busiest),
@@ -108,7 +111,7 @@ function briefStrategy(strategy: Strategy, request: QuorumRequest): Brief<Strate
 }
 
 function mostUsed(quorums: Strategy['reads']): Strategy['reads'] | undefined {
-  const listed = few(quorums, ({ quorum }) => quorum);
+  const listed = truncateByNames(quorums, ({ quorum }) => quorum);
   return listed.length === 0 ? undefined : roundFigures(listed);
 }
 
@@ -118,17 +121,17 @@ function briefAvailability({
   exact,
   ...sides
 }: NonNullable<QuorumReport['availability']>): Brief<NonNullable<QuorumReport['availability']>> {
-  const areAlike = sides.read === sides.write;
+  const areIdentical = sides.read === sides.write;
   return defined({
     ...sides,
     exact: exact ? undefined : exact,
-    unavailability: areAlike ? { write: unavailability.write } : unavailability,
-    downtime_seconds_per_year: roundFigures(areAlike ? { write: downtime.write } : downtime),
+    unavailability: areIdentical ? { write: unavailability.write } : unavailability,
+    downtime_seconds_per_year: roundFigures(areIdentical ? { write: downtime.write } : downtime),
   });
 }
 
-/** The first items, until their nodes are too many to read. */
-function few<Item>(items: readonly Item[], nodesOf: (item: Item) => readonly string[]): Item[] {
+/** The longest prefix of `items` with at most NAMES_MAX node names. */
+function truncateByNames<Item>(items: readonly Item[], nodesOf: (item: Item) => readonly string[]): Item[] {
   let names = 0;
   const end = items.findIndex((item) => {
     names += nodesOf(item).length;

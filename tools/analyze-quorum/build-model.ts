@@ -1,6 +1,6 @@
 /**
- * From a request to the quorum system it means: by sizes, by votes, by expressions, by a named construction, or for a
- * membership change. Assumptions made for missing input are written down.
+ * Builds the quorum system of a request from sizes, votes, expressions, a named construction or a membership change,
+ * and records the assumptions made for missing input.
  */
 
 import type { ReferenceId } from '../../src/catalog/knowledge/knowledge.generated.ts';
@@ -19,7 +19,7 @@ import { rejectContradictions } from './contradictions.ts';
 import { faultsOf } from './faults.ts';
 import { countedNodes, namedNodes, nodesOfRequest, requireNodeCount } from './nodes.ts';
 import { modelOfProduct } from './product-model.ts';
-import { BARE, type QuorumModel } from './quorum-model.ts';
+import { MODEL_DEFAULTS, type QuorumModel } from './quorum-model.ts';
 import type { QuorumRequest } from './schema.ts';
 
 export function modelOf(request: QuorumRequest): QuorumModel {
@@ -34,16 +34,16 @@ export function modelOf(request: QuorumRequest): QuorumModel {
   return modelOfSizes(request);
 }
 
-/** The system follows from how many nodes there are and what failed ones may do. */
+/** Derives a threshold system from the node count and the fault model. */
 function modelOfSizes(request: QuorumRequest): QuorumModel {
   const listed = nodesOfRequest(request);
   const copies = request.durability?.copies;
   if (listed === undefined && request.failure_tolerance === undefined && copies === undefined) {
     return fail('input/missing', {
-      message: 'nothing says which quorum system is meant',
+      message: 'the request does not specify a quorum system',
       path: 'node_count',
       expected: `node_count, nodes, failure_tolerance, reads, writes, construction or membership_change`,
-      nextStep: 'A call that works: analyze_quorum {"node_count":5}',
+      nextStep: 'Example: analyze_quorum {"node_count":5}',
     });
   }
   const onlyCopies = listed === undefined && request.failure_tolerance === undefined;
@@ -62,28 +62,28 @@ function modelOfSizes(request: QuorumRequest): QuorumModel {
   return {
     system: systemOf(request, nodes, quorums, quorums),
     formula: sizes.formula,
-    toleranceWanted: request.failure_tolerance,
+    requestedTolerance: request.failure_tolerance,
     byzantineFaults: sizes.byzantineFaults,
     requiredIntersection: sizes.requiredIntersection,
     toleranceOf: () => sizes.failureTolerance,
     membership: undefined,
     assumptions: [
-      ...(onlyCopies ? ['node_count was not given; there is one node for each copy.'] : []),
+      ...(onlyCopies ? ['node_count was not given; one node per copy is assumed.'] : []),
       ...witnessAssumptions(nodes),
     ],
     references: referencesOfFaults(request),
   };
 }
 
-/** Weighted majority: more than half of all votes, for reads and writes alike. */
+/** Weighted majority: reads and writes both need more than half of all votes. */
 function modelOfVotes(request: QuorumRequest, listed: NonNullable<QuorumRequest['nodes']>): QuorumModel {
   if (request.fault_model !== 'crash') {
     fail('input/conflict', {
-      message: 'weighted votes are analysed for crash failures only',
+      message: 'weighted votes are analyzed for crash failures only',
       path: 'fault_model',
       received: renderReceived(request.fault_model),
       expected: '"crash", or nodes with one vote each',
-      nextStep: 'Remove votes, or state the quorums with reads and writes.',
+      nextStep: 'Remove votes, or define the quorums with reads and writes.',
     });
   }
   const nodes = nodesOfRequest(request) ?? [];
@@ -97,10 +97,10 @@ function modelOfVotes(request: QuorumRequest, listed: NonNullable<QuorumRequest[
     voters.map((voter) => voter.votes),
   );
   return {
-    ...BARE,
+    ...MODEL_DEFAULTS,
     system: systemOf(request, nodes, quorums, quorums),
-    formula: `${total} votes: a quorum has more than half, ${needed}`,
-    toleranceWanted: request.failure_tolerance,
+    formula: `${total} votes: a quorum needs more than half, ${needed}`,
+    requestedTolerance: request.failure_tolerance,
     assumptions: witnessAssumptions(nodes),
     references: ['gifford1979', 'garciamolina1985'],
   };
@@ -111,7 +111,7 @@ function failOnNoVotes(): never {
     message: 'no node has a vote',
     path: 'nodes',
     expected: 'at least one node with votes above 0',
-    nextStep: 'Give a node votes, or leave votes out: each node then has one.',
+    nextStep: 'Give at least one node a vote, or omit votes to default to one each.',
   });
 }
 
@@ -122,22 +122,22 @@ function modelOfExpressions(request: QuorumRequest): QuorumModel {
     const text = request[path];
     return text === undefined ? undefined : parseExpression(text, { path, names });
   };
-  const readsGiven = parse('reads');
+  const explicitReads = parse('reads');
   const writes = parse('writes');
-  const reads = readsGiven ?? (writes === undefined ? undefined : dual(writes));
-  invariant(reads !== undefined, 'reads or writes were given');
+  const reads = explicitReads ?? (writes === undefined ? undefined : dual(writes));
+  invariant(reads !== undefined, 'reads or writes must be set');
   const nodes = listed ?? namedNodes(names.names, request);
   const faults = faultsOf(request);
   return {
-    ...BARE,
+    ...MODEL_DEFAULTS,
     system: systemOf(request, nodes, reads, writes),
     formula:
       request.reads === undefined
-        ? 'reads are the dual of writes: the smallest sets that meet every write quorum'
+        ? 'reads are the dual of writes: the minimal sets that intersect every write quorum'
         : writes === undefined
-          ? 'writes are the dual of reads: the smallest sets that meet every read quorum'
+          ? 'writes are the dual of reads: the minimal sets that intersect every read quorum'
           : 'reads and writes as given',
-    toleranceWanted: request.failure_tolerance,
+    requestedTolerance: request.failure_tolerance,
     ...faults,
     assumptions: [...faults.assumptions, ...witnessAssumptions(nodes)],
     references: ['whittaker2021', 'naor1998', ...(request.fault_model === 'crash' ? [] : (['malkhi1998'] as const))],
@@ -159,31 +159,31 @@ function modelOfConstruction(
   const nodes = listed ?? countedNodes(built.nodeCount, request);
   const faults = faultsOf(request);
   return {
-    ...BARE,
+    ...MODEL_DEFAULTS,
     system: systemOf(request, nodes, built.reads, built.writes),
     formula: built.formula,
-    toleranceWanted: request.failure_tolerance,
+    requestedTolerance: request.failure_tolerance,
     ...faults,
     assumptions: [...built.assumptions, ...faults.assumptions, ...witnessAssumptions(nodes)],
     references: [built.reference, 'naor1998'],
   };
 }
 
-/** During the change a decision needs a majority of the old members and one of the new. */
+/** During the change, a decision needs a majority of both the old and the new members. */
 function modelOfMembershipChange(
   request: QuorumRequest,
   change: NonNullable<QuorumRequest['membership_change']>,
 ): QuorumModel {
   const { joint, members, oneStepIsSafe, disjointMajorities, rule, jointQuorum } = analyzeMembershipChange(change);
-  const known = new Map((request.nodes ?? []).map((spec) => [spec.id, spec]));
-  rejectStrangers([...known.keys()], members);
-  const details = nodesOfRequest({ ...request, nodes: members.map((id) => known.get(id) ?? { id }) }) ?? [];
+  const specs = new Map((request.nodes ?? []).map((spec) => [spec.id, spec]));
+  rejectNonMembers([...specs.keys()], members);
+  const details = nodesOfRequest({ ...request, nodes: members.map((id) => specs.get(id) ?? { id }) }) ?? [];
   const faults = faultsOf(request);
   return {
-    ...BARE,
+    ...MODEL_DEFAULTS,
     system: systemOf(request, details, joint, joint),
     formula: 'during the change: a majority of the old members and a majority of the new',
-    toleranceWanted: request.failure_tolerance,
+    requestedTolerance: request.failure_tolerance,
     ...faults,
     assumptions: [...faults.assumptions, ...witnessAssumptions(details)],
     membership: {
@@ -198,13 +198,13 @@ function modelOfMembershipChange(
   };
 }
 
-function rejectStrangers(listed: readonly string[], members: readonly string[]): void {
-  const stranger = listed.find((id) => !members.includes(id));
-  if (stranger === undefined) return;
+function rejectNonMembers(listed: readonly string[], members: readonly string[]): void {
+  const nonMember = listed.find((id) => !members.includes(id));
+  if (nonMember === undefined) return;
   fail('input/conflict', {
-    message: 'a listed node is a member neither before nor after the change',
+    message: 'a listed node is in neither the old nor the new configuration',
     path: 'nodes',
-    received: renderReceived(stranger),
+    received: renderReceived(nonMember),
     expected: `only ${members.slice(0, 20).join(', ')}`,
     nextStep: 'Remove the node, or add it to membership_change.from or .to.',
   });
@@ -219,14 +219,14 @@ function systemOf(
   return createQuorumSystem({ nodes, zones, reads: withData(reads, nodes), writes: withData(writes, nodes) });
 }
 
-/** A quorum of votes can decide only with a copy of the data in it: witnesses alone hold none. */
+/** Requires a data node in every quorum, because witnesses hold no data. */
 function withData(votes: Expression, nodes: readonly QuorumNodeSpec[]): Expression {
   const holders = nodes.flatMap(({ witness }, index) => (witness === true ? [] : [index]));
   if (holders.length > 0) return withDataHolder(votes, holders);
   return fail('quorum/infeasible', {
     message: 'every node is a witness, so none holds data',
     path: 'nodes',
-    expected: 'at least one node that is no witness',
+    expected: 'at least one node that is not a witness',
     nextStep: 'Remove "witness" from the nodes that hold data.',
   });
 }
@@ -234,7 +234,7 @@ function withData(votes: Expression, nodes: readonly QuorumNodeSpec[]): Expressi
 function witnessAssumptions(nodes: readonly QuorumNodeSpec[]): string[] {
   return nodes.some(({ witness }) => witness === true)
     ? [
-        'A witness votes but holds no data; each quorum also needs a node that does, and its copy is taken to be current.',
+        'A witness votes but holds no data; each quorum also needs a data node, whose replica is assumed to be up to date.',
       ]
     : [];
 }

@@ -1,17 +1,15 @@
-/**
- * Requests that contradict themselves, and arguments that would have no effect: each is refused, never ignored.
- */
+/** Rejects contradictory requests, and arguments that require another argument, instead of silently ignoring them. */
 
 import { nodesAtSites } from '../../src/catalog/products/nodes-at-sites.ts';
 import { fail, renderReceived } from '../../src/kernel/failure.ts';
 import type { QuorumRequest } from './schema.ts';
 
 export function rejectContradictions(request: QuorumRequest): void {
-  rejectMiscount(request);
+  rejectConflictingCounts(request);
   rejectSeveralSources(request);
   rejectUnknownZones(request);
   for (const rule of RULES) {
-    if (rule.isBroken(request)) {
+    if (rule.isViolated(request)) {
       fail('input/conflict', {
         message: `${rule.argument} has no effect without ${rule.needs}`,
         path: rule.argument,
@@ -22,13 +20,13 @@ export function rejectContradictions(request: QuorumRequest): void {
   }
 }
 
-function rejectMiscount({ nodes, node_count: nodeCount, sites }: QuorumRequest): void {
+function rejectConflictingCounts({ nodes, node_count: nodeCount, sites }: QuorumRequest): void {
   if (nodes !== undefined && sites !== undefined) {
     fail('input/conflict', {
-      message: 'nodes and sites both say which nodes there are',
+      message: 'nodes and sites both define the nodes',
       path: 'sites',
       expected: 'one of the two',
-      nextStep: 'Remove sites, and give each node its zone.',
+      nextStep: 'Remove sites, and set a zone on each node.',
     });
   }
   nodesAtSites(sites, nodeCount, 'node_count');
@@ -38,11 +36,11 @@ function rejectMiscount({ nodes, node_count: nodeCount, sites }: QuorumRequest):
     path: 'node_count',
     received: renderReceived(nodeCount),
     expected: String(nodes.length),
-    nextStep: 'Give nodes or node_count, not both.',
+    nextStep: 'Set either nodes or node_count, not both.',
   });
 }
 
-/** What can define the quorums; at most one of them may be given, else sizes or votes do. */
+/** The arguments that define the quorums. At most one may be set; with none, the quorums follow from sizes or votes. */
 const SOURCES = {
   search: (request: QuorumRequest) => request.search,
   system: (request: QuorumRequest) => request.system !== undefined && request.membership_change === undefined,
@@ -52,13 +50,13 @@ const SOURCES = {
 };
 
 function rejectSeveralSources(request: QuorumRequest): void {
-  const given = sourcesOf(request);
-  if (given.length <= 1) return;
+  const sources = sourcesOf(request);
+  if (sources.length <= 1) return;
   fail('input/conflict', {
-    message: `${given.join(' and ')} each define the quorums`,
-    path: given[1] ?? '',
+    message: `${sources.join(' and ')} each define the quorums`,
+    path: sources[1] ?? '',
     expected: `only one of ${Object.keys(SOURCES).join(', ')}`,
-    nextStep: `Remove ${given.slice(1).join(', ')}.`,
+    nextStep: `Remove ${sources.slice(1).join(', ')}.`,
   });
 }
 
@@ -66,17 +64,17 @@ function sourcesOf(request: QuorumRequest): string[] {
   return Object.entries(SOURCES).flatMap(([name, isGiven]) => (isGiven(request) ? [name] : []));
 }
 
-/** Once zones are listed, another name in a node is a misspelt one. */
+/** If zones are listed, any other zone name in a node is treated as a typo. */
 function rejectUnknownZones({ nodes = [], zones }: QuorumRequest): void {
   if (zones === undefined) return;
-  const known = zones.map(({ id }) => id);
-  const index = nodes.findIndex(({ zone }) => zone !== undefined && !known.includes(zone));
+  const zoneIds = zones.map(({ id }) => id);
+  const index = nodes.findIndex(({ zone }) => zone !== undefined && !zoneIds.includes(zone));
   if (index < 0) return;
   fail('input/conflict', {
-    message: 'the node lies in a zone that is not among the zones',
+    message: 'the node is in an unknown zone',
     path: `nodes[${index}].zone`,
     received: renderReceived(nodes[index]?.zone),
-    expected: `one of ${known.slice(0, 20).join(', ')}`,
+    expected: `one of ${zoneIds.slice(0, 20).join(', ')}`,
     nextStep: 'Correct the name, or add the zone to zones.',
   });
 }
@@ -84,65 +82,65 @@ function rejectUnknownZones({ nodes = [], zones }: QuorumRequest): void {
 interface Rule {
   readonly argument: string;
   readonly needs: string;
-  readonly isBroken: (request: QuorumRequest) => boolean;
+  readonly isViolated: (request: QuorumRequest) => boolean;
 }
 
 const RULES: readonly Rule[] = [
   {
     argument: 'node_count',
-    needs: 'a system that it can size: the members of membership_change are listed there',
-    isBroken: ({ node_count: count, membership_change: change }) => count !== undefined && change !== undefined,
+    needs: 'a cluster to size (membership_change lists its own members)',
+    isViolated: ({ node_count: count, membership_change: change }) => count !== undefined && change !== undefined,
   },
   {
     argument: 'settings',
-    needs: 'the system whose settings they are',
-    isBroken: ({ settings, system }) => settings !== undefined && system === undefined,
+    needs: 'system',
+    isViolated: ({ settings, system }) => settings !== undefined && system === undefined,
   },
   {
     argument: 'fault_model',
-    needs: 'a system whose nodes may lie: these products only survive crashes',
-    isBroken: ({ fault_model: model, system }) => system !== undefined && model !== 'crash',
+    needs: 'a system that tolerates Byzantine faults (these products tolerate only crashes)',
+    isViolated: ({ fault_model: model, system }) => system !== undefined && model !== 'crash',
   },
   {
     argument: 'shape',
     needs: 'construction',
-    isBroken: ({ shape, construction }) => shape !== undefined && construction === undefined,
+    isViolated: ({ shape, construction }) => shape !== undefined && construction === undefined,
   },
   {
     argument: 'minimum_resilience',
     needs: '"search":true',
-    isBroken: ({ minimum_resilience: minimum, search }) => minimum > 0 && !search,
+    isViolated: ({ minimum_resilience: minimum, search }) => minimum > 0 && !search,
   },
   {
     argument: 'byzantine_failures',
     needs: '"fault_model":"hybrid"',
-    isBroken: ({ byzantine_failures: lying, fault_model: model }) => lying !== undefined && model !== 'hybrid',
+    isViolated: ({ byzantine_failures: count, fault_model: model }) => count !== undefined && model !== 'hybrid',
   },
   {
     argument: 'byzantine_quorums',
     needs: '"fault_model":"byzantine"',
-    isBroken: ({ byzantine_quorums: kind, fault_model: model }) => kind !== 'dissemination' && model !== 'byzantine',
+    isViolated: ({ byzantine_quorums: kind, fault_model: model }) => kind !== 'dissemination' && model !== 'byzantine',
   },
   {
     argument: 'fault_model',
-    needs: 'a system that is given: a search is for crash failures only',
-    isBroken: ({ fault_model: model, search }) => search && model !== 'crash',
+    needs: 'explicit quorums (search supports crash failures only)',
+    isViolated: ({ fault_model: model, search }) => search && model !== 'crash',
   },
   {
     argument: 'nodes[].votes',
     needs:
-      'vote-based quorums: leave out reads, writes, search and membership_change, or use the construction weighted_voting',
-    isBroken: (request) => hasVotes(request) && !mayUseVotes(request),
+      'vote-based quorums (omit reads, writes, search and membership_change, or use the weighted_voting construction)',
+    isViolated: (request) => hasVotes(request) && !mayUseVotes(request),
   },
   {
     argument: 'nodes[].witness',
-    needs: 'a system that is given: a search does not place witnesses',
-    isBroken: ({ nodes, search }) => search && nodes?.some(({ witness }) => witness === true) === true,
+    needs: 'explicit quorums (search does not support witnesses)',
+    isViolated: ({ nodes, search }) => search && nodes?.some(({ witness }) => witness === true) === true,
   },
   {
     argument: 'zones',
-    needs: 'nodes that lie in them: {"id":"a","zone":"…"}',
-    isBroken: ({ zones, nodes, sites }) =>
+    needs: 'nodes assigned to them, e.g. {"id":"a","zone":"…"}',
+    isViolated: ({ zones, nodes, sites }) =>
       zones !== undefined && sites === undefined && nodes?.some(({ zone }) => zone !== undefined) !== true,
   },
 ];

@@ -10,11 +10,11 @@ import { defined } from '../../src/kernel/defined.ts';
 import type { QuorumReport, QuorumRequest } from './schema.ts';
 import { withoutNoise } from './without-noise.ts';
 
-/** Nothing is said about availability when nothing is known about it. */
+/** Returns undefined unless the request gives an availability for a node or zone. */
 export function availabilityOf(system: QuorumSystem, budget: Budget): AvailabilityReport | undefined {
-  const known =
+  const hasAvailability =
     system.nodes.some((node) => node.availability !== undefined) || system.zones.some((zone) => zone.availability < 1);
-  return known ? availability({ system, defaultAvailability: 1, budget }) : undefined;
+  return hasAvailability ? availability({ system, defaultAvailability: 1, budget }) : undefined;
 }
 
 export function describeAvailability(report: AvailabilityReport): NonNullable<QuorumReport['availability']> {

@@ -1,6 +1,4 @@
-/**
- * The strategy half of a quorum report: the workload and limits that a request means, and the optimum with its proof.
- */
+/** The strategy part of a quorum report: the requested workload and limits, and the optimum with its certificate. */
 
 import type { QuorumSystem } from '../../src/engines/quorum/quorum-system.ts';
 import {
@@ -21,12 +19,12 @@ const READ_FRACTION_DEFAULT = 0.5;
 
 export type StrategyGoal = Omit<StrategyProblem, 'system' | 'budget'>;
 
-/** What the request wants minimised, under which workload and limits. */
+/** The objective, workload and limits of a request. */
 export function goalOf(request: QuorumRequest): StrategyGoal {
   const { workload, read_fraction: fraction } = request;
   if (workload !== undefined && fraction !== undefined) {
     fail('input/conflict', {
-      message: 'read_fraction and workload both state the share of reads',
+      message: 'read_fraction and workload both set the fraction of reads',
       path: 'read_fraction',
       expected: 'one of the two',
       nextStep: 'Remove read_fraction, or use it as the only entry of workload.',
@@ -44,7 +42,7 @@ export function goalOf(request: QuorumRequest): StrategyGoal {
   };
 }
 
-/** Latency can be optimised or limited only if every node states its own. */
+/** Latency can be optimized or limited only if every node has a latency. */
 export function requireLatencies(
   nodes: readonly { readonly latencyMs?: number | undefined }[],
   goal: StrategyGoal,
@@ -53,11 +51,11 @@ export function requireLatencies(
   const missing = nodes.findIndex(({ latencyMs }) => latencyMs === undefined);
   if (missing < 0) return;
   fail('input/missing', {
-    message: 'optimising or limiting latency takes the latency of every node',
+    message: 'optimizing or limiting latency requires a latency for every node',
     path: `nodes[${missing}].latency_ms`,
     expected: 'latency_ms on every node',
     nextStep:
-      'A call that works: analyze_quorum {"nodes":[{"id":"a","latency_ms":1},{"id":"b","latency_ms":2}],"optimize":"latency"}',
+      'Example: analyze_quorum {"nodes":[{"id":"a","latency_ms":1},{"id":"b","latency_ms":2}],"optimize":"latency"}',
   });
 }
 
@@ -67,7 +65,7 @@ export function strategyOf(system: QuorumSystem, request: QuorumRequest, budget:
   return optimizeStrategy({ system, ...goal, budget });
 }
 
-/** The strategy as it is answered: concise leaves out the rarest quorums and the nodes that bound nothing. */
+/** Formats the strategy for the report. The concise format omits the least used quorums and nodes with a zero price. */
 export function describeStrategy(
   system: QuorumSystem,
   result: StrategyResult,
@@ -76,7 +74,7 @@ export function describeStrategy(
   if (result.feasible !== true)
     return {
       ...defined({ feasible: result.feasible }),
-      no_strategy_because: whyNoStrategy(result),
+      no_strategy_because: describeNoStrategy(result),
     };
   const detailed = format === 'detailed';
   const named = (quorums: typeof result.reads): { quorum: string[]; probability: number }[] =>
@@ -101,7 +99,7 @@ export function describeStrategy(
     certificate: {
       method: certificate.method,
       bound: certificate.bound,
-      // Rounding may put the bound a hair above the value.
+      // Rounding error may put the bound slightly above the value.
       gap: Math.max(0, certificate.gap),
       verified: certificate.verified,
       node_prices: system.nodes
@@ -113,53 +111,53 @@ export function describeStrategy(
 
 const LIMIT_NAMES = { loadLimit: 'load_limit', networkLimit: 'network_limit', latencyLimitMs: 'latency_limit_ms' };
 
-/** The limit that stands in the way, in the words of the request. */
-export function whyNoStrategy(result: Exclude<StrategyResult, { feasible: true }>): string {
+/** Describes the infeasible limit using the request's argument names. */
+export function describeNoStrategy(result: Exclude<StrategyResult, { feasible: true }>): string {
   if (result.feasible === undefined || result.limit === undefined) return result.because;
-  const { name, given, least } = result.limit;
-  return `${LIMIT_NAMES[name]} ${formatNumber(given)} cannot be met; the lowest possible value is ${formatNumber(least)}`;
+  const { name, requested, minimum } = result.limit;
+  return `${LIMIT_NAMES[name]} ${formatNumber(requested)} cannot be met; the lowest possible value is ${formatNumber(minimum)}`;
 }
 
-/** Decides a figure only where reads and writes differ. */
+/** Affects the results only if reads and writes differ. */
 export const HALF_READS = 'Half of the operations are reads: read_fraction was not given.';
-/** Decides operations per second, and not which share of them a node takes part in. */
+/** Affects throughput, but not the fraction of operations that a node serves. */
 export const UNIT_CAPACITY = 'Every node serves 1 operation per second: no capacity was given.';
 
-/** What the request leaves open about the work to be done. */
+/** The defaults assumed for the workload and capacities. */
 export function goalAssumptions({ workload, read_fraction: fraction, nodes = [] }: QuorumRequest): string[] {
-  const silent = nodes.filter((node) => !statesCapacity(node)).length;
+  const withoutCapacity = nodes.filter((node) => !hasCapacity(node)).length;
   const assumptions = workload === undefined && fraction === undefined ? [HALF_READS] : [];
-  if (silent === nodes.length) return [...assumptions, UNIT_CAPACITY];
-  if (silent === 0) return assumptions;
-  return [...assumptions, `${plural(silent, 'node')} without a capacity: counted as 1 operation per second.`];
+  if (withoutCapacity === nodes.length) return [...assumptions, UNIT_CAPACITY];
+  if (withoutCapacity === 0) return assumptions;
+  return [...assumptions, `${plural(withoutCapacity, 'node')} without a capacity: counted as 1 operation per second.`];
 }
 
-/** Without any capacity a load is a share of the operations, and a number of operations per second would be made up. */
-export function statesCapacities({ nodes = [] }: QuorumRequest): boolean {
-  return nodes.some(statesCapacity);
+/** Without capacities, load is a fraction of the operations and a throughput figure would be meaningless. */
+export function hasCapacities({ nodes = [] }: QuorumRequest): boolean {
+  return nodes.some(hasCapacity);
 }
 
-function statesCapacity(node: NonNullable<QuorumRequest['nodes']>[number]): boolean {
+function hasCapacity(node: NonNullable<QuorumRequest['nodes']>[number]): boolean {
   return (node.capacity ?? node.read_capacity ?? node.write_capacity) !== undefined;
 }
 
-/** Whether the request is about how operations are spread over the quorums. */
+/** Whether the request concerns the distribution of operations over quorums. */
 export function asksForStrategy(request: QuorumRequest): boolean {
   const { load_limit: load, network_limit: network, latency_limit_ms: latencyMs } = request;
-  const given = [request.read_fraction, request.workload, load, network, latencyMs].some((each) => each !== undefined);
-  return (
-    given || request.search || request.optimize !== 'load' || request.resilient_to > 0 || statesCapacities(request)
+  const hasGoal = [request.read_fraction, request.workload, load, network, latencyMs].some(
+    (each) => each !== undefined,
   );
+  return hasGoal || request.search || request.optimize !== 'load' || request.resilient_to > 0 || hasCapacities(request);
 }
 
-/** Whether it is about load at all: who shapes quorums by hand or by name does so for their load. */
+/** Whether load is of interest. Custom quorums and named constructions are usually chosen for their load. */
 export function asksForLoad(request: QuorumRequest): boolean {
   const { reads, writes, construction } = request;
   return asksForStrategy(request) || [reads, writes, construction].some((each) => each !== undefined);
 }
 
-/** Whether a concise answer leaves out quorums that the strategy uses. */
-export function hasRarerQuorums(
+/** Whether the concise format omits quorums that the strategy uses. */
+export function omitsQuorums(
   { response_format: format, list_limit: limit = QUORUMS_LISTED }: QuorumRequest,
   { reads, writes }: Extract<StrategyResult, { feasible: true }>,
 ): boolean {

@@ -1,6 +1,6 @@
 /**
- * The structural half of a quorum report: minimal quorums, intersections, resilience. Each part has its own share of
- * the budget, so that a family too large to list still gets its intersections and its resilience.
+ * The structural part of a quorum report: minimal quorums, intersection and resilience. Each has its own share of the
+ * budget, so intersection and resilience are still computed for a family that is too large to list.
  */
 
 import type { Expression, NodeSet } from '../../src/engines/quorum/expressions/expression.ts';
@@ -33,26 +33,32 @@ export function describeStructure(model: QuorumModel, listLimit: number, budget:
   const { system } = model;
   const list = (side: Expression): QuorumReport['read_quorums'] => describeQuorums(system, side, listLimit, budget);
   const writes = list(system.writes);
-  const survived = describeResilience(system, budget);
+  const resilienceReport = describeResilience(system, budget);
   const intersection = describeIntersections(model, budget);
   return {
     quorum_size: writes.smallest,
-    ...defined({ failure_tolerance: failureTolerance(model, survived.overall, intersection.byzantine.smallest) }),
+    ...defined({
+      failure_tolerance: failureTolerance(model, resilienceReport.overall, intersection.byzantine.smallest),
+    }),
     read_quorums: list(system.reads),
     write_quorums: writes,
     intersection,
-    resilience: survived,
+    resilience: resilienceReport,
   };
 }
 
-/** Losing a node that stopped is one thing, outvoting one that lies another: the smaller number counts. */
+/**
+ * With Byzantine faults, the tolerance is the lower of the crash resilience and the limit set by the quorum overlap.
+ */
 function failureTolerance(
   { toleranceOf, byzantineFaults }: QuorumModel,
-  survived: number | undefined,
+  crashResilience: number | undefined,
   shared: number | undefined,
 ): number | undefined {
-  if (byzantineFaults === 0) return survived;
-  return survived === undefined || shared === undefined ? undefined : Math.min(survived, toleranceOf(shared));
+  if (byzantineFaults === 0) return crashResilience;
+  return crashResilience === undefined || shared === undefined
+    ? undefined
+    : Math.min(crashResilience, toleranceOf(shared));
 }
 
 function describeQuorums(
@@ -66,7 +72,7 @@ function describeQuorums(
   const smallest = listed.quorums[0]?.length ?? smallestQuorum(side, () => 1, budget)?.nodes.length ?? 0;
   const exact = count !== undefined && count > BigInt(Number.MAX_SAFE_INTEGER);
   return {
-    expression: shorten(renderExpression(side, idsOf(system))),
+    expression: truncate(renderExpression(side, idsOf(system))),
     ...defined({ count: count === undefined ? undefined : Number(count) }),
     ...(exact ? { count_exact: String(count) } : {}),
     smallest,
@@ -75,14 +81,14 @@ function describeQuorums(
   };
 }
 
-/** Quorums that need no node in common. */
-const ANY_WILL_DO = { required: 0, holds: true } as const;
+/** The result for quorums that are not required to intersect. */
+const NOT_REQUIRED = { required: 0, holds: true } as const;
 
 function describeIntersections(
   { system, requiredIntersection, byzantineFaults, isLed }: QuorumModel,
   budget: Budget,
 ): QuorumReport['intersection'] {
-  if (isLed === true) return { read_write: ANY_WILL_DO, write_write: ANY_WILL_DO, byzantine: ANY_WILL_DO };
+  if (isLed === true) return { read_write: NOT_REQUIRED, write_write: NOT_REQUIRED, byzantine: NOT_REQUIRED };
   const { readWrite, writeWrite, byzantine } = intersections(system, {
     byzantineFaults,
     requiredByzantine: requiredIntersection,
@@ -119,8 +125,8 @@ function describeResilience(system: QuorumSystem, budget: Budget): QuorumReport[
   const zones =
     system.zones.length > 0 ? zoneResilience(system, { budget: shareOf(budget, STEPS_PER_PART) }) : undefined;
   const outer = outerZoneResilience(system, { budget: shareOf(budget, STEPS_PER_PART) });
-  const namesOf = (found: ZoneResilience | undefined): string[] | undefined =>
-    found?.fatal.map((zone) => system.zones[zone]?.id ?? '');
+  const namesOf = (result: ZoneResilience | undefined): string[] | undefined =>
+    result?.fatal.map((zone) => system.zones[zone]?.id ?? '');
   return {
     ...defined({ read: read.failures, write: write.failures, zones: zones?.failures }),
     ...weakerSide(system, read, write),
@@ -128,7 +134,7 @@ function describeResilience(system: QuorumSystem, budget: Budget): QuorumReport[
   };
 }
 
-/** The side that fewer failures stop; unknown as long as one side is. */
+/** The resilience of the less resilient side; undefined if either side is undecided. */
 function weakerSide(
   system: QuorumSystem,
   read: Resilience,
@@ -147,8 +153,7 @@ export function idsOf({ nodes }: QuorumSystem): string[] {
   return nodes.map(({ id }) => id);
 }
 
-/** A long expression says less than its beginning. */
-function shorten(text: string): string {
+function truncate(text: string): string {
   return text.length <= EXPRESSION_CHARACTERS_MAX
     ? text
     : `${text.slice(0, EXPRESSION_CHARACTERS_MAX)}… (${text.length} characters)`;

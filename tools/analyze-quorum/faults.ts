@@ -1,47 +1,46 @@
 /**
- * How many nodes may lie in a system whose quorums are given, and how much two quorums must then share.
+ * Fault parameters for explicit quorums: the number of Byzantine nodes and the quorum overlap that they require.
  * D. Malkhi, M. Reiter, "Byzantine Quorum Systems", Distributed Computing 11(4), 1998, 10.1007/s004460050050.
  */
 import { fail } from '../../src/kernel/failure.ts';
 import type { QuorumRequest } from './schema.ts';
 
-export interface GivenFaults {
+export interface FaultParameters {
   readonly byzantineFaults: number;
-  /** Nodes that two quorums must share. */
+  /** Required overlap of two quorums, in nodes. */
   readonly requiredIntersection: number;
-  /** Most failures that quorums with so many nodes in common allow for. */
+  /** Maximum number of failures tolerated with the given overlap. */
   readonly toleranceOf: (sharedNodes: number) => number;
   readonly assumptions: readonly string[];
 }
 
 const UNLIMITED = (): number => Number.POSITIVE_INFINITY;
 
-const CRASH: GivenFaults = { byzantineFaults: 0, requiredIntersection: 1, toleranceOf: UNLIMITED, assumptions: [] };
+const CRASH: FaultParameters = { byzantineFaults: 0, requiredIntersection: 1, toleranceOf: UNLIMITED, assumptions: [] };
 
-export function faultsOf(request: QuorumRequest): GivenFaults {
+export function faultsOf(request: QuorumRequest): FaultParameters {
   const { fault_model: model, byzantine_quorums: kind } = request;
   if (model === 'crash') return CRASH;
   if (kind === 'opaque') return failOnOpaque();
   const argument = model === 'byzantine' ? 'failure_tolerance' : 'byzantine_failures';
-  const given = request[argument];
-  const lying = given ?? 1;
-  const sharedPerLiar = kind === 'masking' ? 2 : 1;
+  const requested = request[argument];
+  const byzantineFaults = requested ?? 1;
+  const overlapPerFault = kind === 'masking' ? 2 : 1;
   return {
-    byzantineFaults: lying,
-    requiredIntersection: sharedPerLiar * lying + 1,
-    // In the hybrid model only some of the failed lie, so the overlap limits those and not the failures.
-    toleranceOf: model === 'hybrid' ? UNLIMITED : (shared) => Math.max(0, Math.floor((shared - 1) / sharedPerLiar)),
-    assumptions: given === undefined ? [`${argument} was not given; one lying node is assumed.`] : [],
+    byzantineFaults,
+    requiredIntersection: overlapPerFault * byzantineFaults + 1,
+    // In the hybrid model the overlap limits only the Byzantine failures, not the total.
+    toleranceOf: model === 'hybrid' ? UNLIMITED : (shared) => Math.max(0, Math.floor((shared - 1) / overlapPerFault)),
+    assumptions: requested === undefined ? [`${argument} was not given; one Byzantine node is assumed.`] : [],
   };
 }
 
 function failOnOpaque(): never {
   return fail('input/conflict', {
-    message: 'opaque quorum systems are sized from their nodes, not judged when they are given',
+    message: 'opaque quorums can be sized from a node count, but explicit opaque quorums cannot be checked',
     path: 'byzantine_quorums',
     received: '"opaque"',
     expected: '"dissemination" or "masking"',
-    nextStep:
-      'A call that works: analyze_quorum {"node_count":6,"fault_model":"byzantine","byzantine_quorums":"opaque"}',
+    nextStep: 'Example: analyze_quorum {"node_count":6,"fault_model":"byzantine","byzantine_quorums":"opaque"}',
   });
 }

@@ -4,7 +4,7 @@ import type { QuorumStructure } from './describe-structure.ts';
 import type { QuorumModel } from './quorum-model.ts';
 import type { QuorumReport } from './schema.ts';
 
-/** All that one request computes, before it is put into words. */
+/** The results computed for a request, before formatting. */
 export interface QuorumFindings {
   readonly model: QuorumModel;
   readonly structure: QuorumStructure;
@@ -12,6 +12,6 @@ export interface QuorumFindings {
   readonly availability: AvailabilityReport | undefined;
   readonly durability: QuorumReport['durability'];
   readonly search: QuorumReport['search'];
-  /** Where nodes are down. */
+  /** Present if the request lists nodes that are down. */
   readonly now: QuorumReport['now'];
 }

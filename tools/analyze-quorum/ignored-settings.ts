@@ -1,6 +1,6 @@
 /**
- * Finds the settings of a product that cannot affect one tool's answer, such as a read concern in a question about
- * quorum sizes. A setting has no effect if the outcome is the same for every value that is tried.
+ * Finds product settings that cannot affect a tool's result, such as a read concern in a request for quorum sizes. A
+ * setting has no effect if the outcome is the same for every value tried.
  */
 
 import { systemNamed } from '../../src/catalog/products/catalogue.ts';
@@ -18,7 +18,7 @@ interface ProductChoice {
   readonly settings?: SettingValues | undefined;
 }
 
-/** Sentences for the summary. `outcomeOf` returns everything that the answer derives from the settings, as plain data. */
+/** Returns sentences for the summary. `outcomeOf` returns, as plain data, everything that depends on the settings. */
 export function ignoredSettingNotes(
   { system, settings = {} }: ProductChoice,
   outcomeOf: (settings: SettingValues) => unknown,

@@ -1,4 +1,4 @@
-/** The arguments of `analyze_quorum` that the resulting quorum system leaves without effect. */
+/** Reports the arguments of `analyze_quorum` that have no effect on the resulting quorum system. */
 
 import type { ConstructionName } from '../../src/engines/quorum/constructions/constructions.ts';
 import { nodesOf } from '../../src/engines/quorum/expressions/expression.ts';
@@ -25,27 +25,27 @@ export function withIgnoredArguments<Report extends { readonly summary: string }
   model: QuorumModel,
 ): Report {
   const isChange = request.membership_change !== undefined;
-  const named = withIgnored(report, request, [
+  const annotated = withIgnored(report, request, [
     ...ignoredWhen(
       isChange,
       ['system', 'settings', 'sites'],
       'a membership change is analyzed for plain majorities of its members',
     ),
     ...ignoredWhen(WITHOUT_SHAPE.has(request.construction), ['shape'], `${request.construction} takes no shape`),
-    ...ignoredOfNodes(request, model),
+    ...ignoredNodeFields(request, model),
     ...ignoredWhen(true, unusedZones(request, model.system), 'no node is in that zone'),
   ]);
-  if (isChange) return named;
+  if (isChange) return annotated;
   return withNotes(
-    named,
+    annotated,
     ignoredSettingNotes(request, (settings) => modelOf({ ...request, settings }), 'the quorums'),
   );
 }
 
-function ignoredOfNodes(request: QuorumRequest, model: QuorumModel): IgnoredArgument[] {
+function ignoredNodeFields(request: QuorumRequest, model: QuorumModel): IgnoredArgument[] {
   const { nodes } = request;
   if (nodes === undefined) return [];
-  const having = (field: keyof (typeof nodes)[number]): string[] =>
+  const pathsWith = (field: keyof (typeof nodes)[number]): string[] =>
     itemPaths('nodes', nodes, (node) => node[field] !== undefined, `.${field}`);
   const inQuorums = new Set([...nodesOf(model.system.reads), ...nodesOf(model.system.writes)]);
   const overridden = itemPaths(
@@ -62,7 +62,7 @@ function ignoredOfNodes(request: QuorumRequest, model: QuorumModel): IgnoredArgu
     ),
     ...ignoredWhen(
       nodes.some((node) => node.latency_ms === undefined),
-      having('latency_ms'),
+      pathsWith('latency_ms'),
       'latency is computed only if every node has one',
     ),
     ...ignoredWhen(true, overridden, 'read_capacity and write_capacity override it'),
@@ -87,10 +87,10 @@ function areVotesIgnored(request: QuorumRequest, { system }: QuorumModel): boole
   return plain.ok && quorumsOf(plain.value) === quorumsOf(system);
 }
 
-function unusedZones({ zones: given = [] }: QuorumRequest, { nodes, zones }: QuorumSystem): string[] {
+function unusedZones({ zones: requested = [] }: QuorumRequest, { nodes, zones }: QuorumSystem): string[] {
   const used = new Set<string | undefined>();
   for (const node of nodes) {
     for (let zone = node.zone; zone !== undefined; zone = zones[zone]?.within) used.add(zones[zone]?.id);
   }
-  return itemPaths('zones', given, ({ id }) => !used.has(id));
+  return itemPaths('zones', requested, ({ id }) => !used.has(id));
 }

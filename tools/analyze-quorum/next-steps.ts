@@ -1,30 +1,28 @@
-/**
- * What to do or ask after a quorum report.
- */
+/** Suggested next steps for a quorum report. */
 
-import { hasRarerQuorums } from './describe-strategy.ts';
+import { omitsQuorums } from './describe-strategy.ts';
 import type { QuorumFindings } from './findings.ts';
 import type { QuorumRequest } from './schema.ts';
 
-/** What else the tool can do. Nothing in the answer depends on it. */
-export const OFFERS = {
+/** Hints about optional features; they do not affect the result. */
+export const HINTS = {
   list: 'Raise list_limit (up to 10000) to list more minimal quorums.',
   strategy: 'Add "response_format":"detailed" to see every quorum that the strategy uses.',
-  availability: 'Give node_availability, e.g. 0.99, to get availability and downtime per year.',
+  availability: 'Set node_availability, e.g. 0.99, to get availability and downtime per year.',
   search: 'Add "search":true to look for a better quorum system on these nodes.',
 } as const;
 
-/** A search over more nodes seldom ends in time. */
+/** A search over more nodes rarely finishes in time. */
 const SEARCHED_NODES_MAX = 7;
 
 export function nextSteps(request: QuorumRequest, findings: QuorumFindings): string[] {
   const { structure, strategy, availability } = findings;
   const steps = remarks(findings);
-  if (!structure.read_quorums.complete || !structure.write_quorums.complete) steps.push(OFFERS.list);
-  if (strategy.feasible === true && hasRarerQuorums(request, strategy)) steps.push(OFFERS.strategy);
-  if (availability === undefined) steps.push(OFFERS.availability);
+  if (!structure.read_quorums.complete || !structure.write_quorums.complete) steps.push(HINTS.list);
+  if (strategy.feasible === true && omitsQuorums(request, strategy)) steps.push(HINTS.strategy);
+  if (availability === undefined) steps.push(HINTS.availability);
   const isSmall = request.nodes !== undefined && request.nodes.length <= SEARCHED_NODES_MAX;
-  if (isSmall && !request.search) steps.push(OFFERS.search);
+  if (isSmall && !request.search) steps.push(HINTS.search);
   return steps;
 }
 
@@ -33,8 +31,8 @@ function remarks({ structure, availability, strategy }: QuorumFindings): string[
   const steps: string[] = [];
   if (writeWrite.holds === false && readWrite.holds !== false) {
     steps.push(
-      'Two write quorums can miss each other. That is enough where a single leader writes (phase 2 of Flexible Paxos), but ' +
-        'not for several writers.',
+      'Two write quorums can be disjoint. That is safe with a single leader (phase 2 of Flexible Paxos), but ' +
+        'not with multiple writers.',
     );
   }
   if (strategy.feasible === false) steps.push('Relax the limit that cannot be met, or add nodes or capacity.');

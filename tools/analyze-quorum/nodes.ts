@@ -1,13 +1,11 @@
-/**
- * The nodes a request is about: listed one by one, counted, or named only in its expressions.
- */
+/** Resolves the nodes of a request, which may be listed, given as a count, or named only in expressions. */
 
 import type { QuorumNodeSpec } from '../../src/engines/quorum/quorum-system.ts';
 import { fail, renderReceived } from '../../src/kernel/failure.ts';
 import { SYSTEM_NODES_MAX as NODES_MAX } from '../../src/kernel/limits.ts';
 import type { QuorumRequest } from './schema.ts';
 
-/** The nodes that the request lists or counts; undefined when it does neither. */
+/** The nodes from `nodes`, `sites` or `node_count`; undefined if none of these is set. */
 export function nodesOfRequest(request: QuorumRequest): QuorumNodeSpec[] | undefined {
   if (request.nodes !== undefined) return request.nodes.map((node) => specOf(node, request));
   if (request.sites !== undefined) return nodesAtSites(request.sites, request);
@@ -21,7 +19,7 @@ function nodesAtSites(sites: NonNullable<QuorumRequest['sites']>, request: Quoru
   return countedNodes(zones.length, request).map((node, index) => ({ ...node, zone: zones[index] }));
 }
 
-/** `count` nodes n1, n2, … that differ in nothing. */
+/** `count` identical nodes n1, n2, …. */
 export function countedNodes(count: number, request: QuorumRequest): QuorumNodeSpec[] {
   if (count > NODES_MAX) failOnCount(count, request);
   return namedNodes(
@@ -30,30 +28,30 @@ export function countedNodes(count: number, request: QuorumRequest): QuorumNodeS
   );
 }
 
-/** Nodes of which only the names are known. */
+/** Nodes with the given names and default attributes. */
 export function namedNodes(ids: readonly string[], request: QuorumRequest): QuorumNodeSpec[] {
   return ids.map((id) => specOf({ id }, request));
 }
 
-/** Fails unless `nodes` are exactly as many as `needed`. */
-export function requireNodeCount(nodes: readonly QuorumNodeSpec[], needed: number, why: string): void {
+/** Fails unless there are exactly `needed` nodes. */
+export function requireNodeCount(nodes: readonly QuorumNodeSpec[], needed: number, construction: string): void {
   if (nodes.length === needed) return;
   fail('input/conflict', {
-    message: `${why} has ${needed} nodes, but ${nodes.length} are given`,
+    message: `${construction} has ${needed} nodes, but ${nodes.length} are given`,
     path: 'nodes',
     received: renderReceived(nodes.length),
     expected: String(needed),
-    nextStep: `List ${needed} nodes, or leave out nodes and node_count.`,
+    nextStep: `List ${needed} nodes, or omit nodes and node_count.`,
   });
 }
 
-/** Only a tolerance can ask for so many: counts and lists have the limit in the schema. */
+/** Only `failure_tolerance` can imply too many nodes; the schema already limits counts and lists. */
 function failOnCount(needed: number, { failure_tolerance: tolerance }: QuorumRequest): never {
   return fail('input/too_large', {
-    message: `surviving that many failures takes ${needed} nodes`,
+    message: `tolerating that many failures requires ${needed} nodes`,
     path: 'failure_tolerance',
     received: renderReceived(tolerance),
-    expected: `a tolerance that at most ${NODES_MAX} nodes reach`,
+    expected: `a tolerance that needs at most ${NODES_MAX} nodes`,
     nextStep: 'Lower failure_tolerance, for example to 2.',
   });
 }

@@ -1,6 +1,4 @@
-/**
- * The quorum system of a product: its own rules about who votes and who acknowledges (`src/catalog/products`).
- */
+/** Builds the quorum system of a product from its voting and acknowledgment rules (`src/catalog/products`). */
 
 import { releaseOf, settingsOf, systemNamed } from '../../src/catalog/products/catalogue.ts';
 import type { Member } from '../../src/catalog/products/replication.ts';
@@ -8,22 +6,22 @@ import type { Known } from '../../src/catalog/products/system.ts';
 import { createQuorumSystem, type QuorumNodeSpec } from '../../src/engines/quorum/quorum-system.ts';
 import { fail, renderReceived } from '../../src/kernel/failure.ts';
 import { countedNodes, nodesOfRequest } from './nodes.ts';
-import { BARE, type QuorumModel } from './quorum-model.ts';
+import { MODEL_DEFAULTS, type QuorumModel } from './quorum-model.ts';
 import type { QuorumRequest } from './schema.ts';
 
-const NODES_ASSUMED = 3;
+const DEFAULT_NODE_COUNT = 3;
 
 const SCOPES: Readonly<Record<string, string>> = {
   cassandra:
-    'All nodes are taken as the replicas of one partition: for a larger cluster, give its replication factor as the number of nodes.',
+    'All nodes are treated as replicas of one partition: for a larger cluster, use the replication factor as the node count.',
 };
 
 export function modelOfProduct(request: QuorumRequest, name: string): QuorumModel {
   const product = systemNamed(name, 'replication');
   const { failure_tolerance: failures } = request;
   const listed = nodesOfRequest(request);
-  const nodes = listed ?? countedNodes(failures === undefined ? NODES_ASSUMED : 2 * failures + 1, request);
-  refuseMembers(product, nodes);
+  const nodes = listed ?? countedNodes(failures === undefined ? DEFAULT_NODE_COUNT : 2 * failures + 1, request);
+  validateMembers(product, nodes);
   const members = nodes.map(asMember);
   const {
     reads,
@@ -34,10 +32,10 @@ export function modelOfProduct(request: QuorumRequest, name: string): QuorumMode
     isLed,
   } = product.quorums(members, settingsOf(product, request.settings));
   return {
-    ...BARE,
+    ...MODEL_DEFAULTS,
     system: createQuorumSystem({ nodes, zones: request.zones, reads, writes }),
     formula: `${releaseOf(product)}: ${formula}`,
-    toleranceWanted: failures,
+    requestedTolerance: failures,
     remarks,
     scope: SCOPES[product.id],
     ...(isLed === true ? { isLed } : {}),
@@ -53,22 +51,22 @@ function asMember({ votes = 1, witness = false, zone }: QuorumNodeSpec, index: n
   return { index, votes, holdsData: !witness, site: zone };
 }
 
-function refuseMembers({ title, votersMax, witness }: Known<'replication'>, nodes: readonly QuorumNodeSpec[]): void {
+function validateMembers({ title, votersMax, witness }: Known<'replication'>, nodes: readonly QuorumNodeSpec[]): void {
   const voting = nodes.filter(({ votes = 1 }) => votes > 0).length;
   if (votersMax !== undefined && voting > votersMax) {
     fail('input/conflict', {
-      message: `${title} has at most ${votersMax} members that vote`,
+      message: `${title} allows at most ${votersMax} voting members`,
       path: 'nodes',
       received: renderReceived(voting),
       expected: `1 to ${votersMax}`,
-      nextStep: `Give ${votersMax} nodes, or list them with "votes":0 for the others.`,
+      nextStep: `Use ${votersMax} nodes, or set "votes":0 on the others.`,
     });
   }
   const arbiter = nodes.findIndex((node) => node.witness === true);
   if (arbiter === -1) return;
   if (witness === undefined) {
     fail('input/conflict', {
-      message: `${title} has no members that vote without data`,
+      message: `${title} does not support witnesses (voting members without data)`,
       path: `nodes[${arbiter}].witness`,
       expected: 'members that hold data',
       nextStep: 'Remove "witness".',

@@ -1,6 +1,4 @@
-/**
- * What backs each claim of a quorum report.
- */
+/** Builds the evidence for each claim of a quorum report. */
 
 import { formatNumber, formatProbability, plural } from '../../src/kernel/format.ts';
 import type { Evidence } from '../../src/runtime/schemas/answer.ts';
@@ -20,8 +18,8 @@ export function gatherQuorumEvidence(findings: QuorumFindings): Evidence[] {
 function intersectionEvidence({ structure, model }: QuorumFindings): Evidence[] {
   const { read_write: readWrite, write_write: writeWrite, byzantine } = structure.intersection;
   const pairs = [
-    { claim: 'every read quorum meets every write quorum', pair: readWrite },
-    { claim: 'every two write quorums meet', pair: writeWrite },
+    { claim: 'every read quorum intersects every write quorum', pair: readWrite },
+    { claim: 'any two write quorums intersect', pair: writeWrite },
     ...(model.byzantineFaults > 0
       ? [
           {
@@ -33,7 +31,7 @@ function intersectionEvidence({ structure, model }: QuorumFindings): Evidence[] 
   ];
   return pairs.map(({ claim, pair }) => ({
     kind: pair.holds === undefined ? 'computation' : 'certificate',
-    claim: pair.holds === undefined ? `undecided: ${claim}` : pair.holds ? claim : `not so: ${claim}`,
+    claim: pair.holds === undefined ? `undecided: ${claim}` : pair.holds ? claim : `violated: ${claim}`,
     method: 'smallest intersection over all pairs of quorums',
     result: resultOf(pair),
   }));
@@ -50,7 +48,7 @@ function resultOf({
     return `{${listNames(left)}} and {${listNames(right)}} share ${common.length}, ${required} needed`;
   }
   if (smallest !== undefined) return `smallest intersection ${smallest}, ${required} needed`;
-  return holds === true ? `at least ${required}, by duality` : 'budget spent before it was decided';
+  return holds === true ? `at least ${required}, by duality` : 'the budget ran out before it was decided';
 }
 
 function resilienceEvidence({ structure }: QuorumFindings): Evidence {
@@ -58,15 +56,15 @@ function resilienceEvidence({ structure }: QuorumFindings): Evidence {
   if (overall === undefined) {
     return {
       kind: 'computation',
-      claim: 'undecided: how many failures always leave a quorum',
-      method: 'smallest set of nodes that meets every quorum',
-      result: 'budget spent before it was decided',
+      claim: 'undecided: the number of failures that always leave a quorum',
+      method: 'smallest set of nodes that intersects every quorum',
+      result: 'the budget ran out before it was decided',
     };
   }
   return {
     kind: 'certificate',
-    claim: `reads and writes go on whichever ${plural(overall, 'node')} fail; some ${plural(overall + 1, 'node')} stop them`,
-    method: 'smallest set of nodes that meets every quorum, less one',
+    claim: `reads and writes survive the failure of any ${plural(overall, 'node')}, but not of ${plural(overall + 1, 'node')} in the worst case`,
+    method: 'size of the smallest set of nodes that intersects every quorum, minus one',
     result: `losing {${listNames(fatal)}} leaves no quorum`,
   };
 }
@@ -102,7 +100,7 @@ function durabilityEvidence({ durability }: QuorumFindings): Evidence[] {
   return [
     {
       kind: 'computation',
-      claim: `the copies needed are lost within a year with probability ${durability.annual_loss_probability.toPrecision(6)}`,
+      claim: `data is lost within a year with probability ${durability.annual_loss_probability.toPrecision(6)}`,
       method: 'continuous-time Markov chain of failures and repairs, solved exactly',
       result: `mean time to data loss ${durability.mean_time_to_data_loss_hours.toPrecision(6)} hours`,
     },
@@ -115,15 +113,15 @@ function searchEvidence({ search }: QuorumFindings): Evidence[] {
     {
       kind: 'exploration',
       claim: search.exhaustive ? 'no system in the searched space is better' : 'the best system found so far',
-      method: 'enumeration of duplicate-free expressions, symmetric ones once',
+      method: 'enumeration of duplicate-free expressions, up to symmetry',
       result: `${search.candidates} systems examined${search.stopped_by === undefined ? '' : `; stopped by ${search.stopped_by}`}`,
     },
   ];
 }
 
-const NAMES_SHOWN_MAX = 12;
+const LISTED_NAMES_MAX = 12;
 
 function listNames(names: readonly string[]): string {
-  const shown = names.slice(0, NAMES_SHOWN_MAX).join(', ');
-  return names.length > NAMES_SHOWN_MAX ? `${shown}, … ${names.length} nodes` : shown;
+  const head = names.slice(0, LISTED_NAMES_MAX).join(', ');
+  return names.length > LISTED_NAMES_MAX ? `${head}, … ${names.length} nodes` : head;
 }

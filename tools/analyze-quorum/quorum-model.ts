@@ -5,28 +5,27 @@ import type { QuorumReport } from './schema.ts';
 
 export interface QuorumModel {
   readonly system: QuorumSystem;
-  /** How sizes or quorums follow, in one line. */
+  /** One-line derivation of the sizes or quorums. */
   readonly formula: string;
-  /** Failures that were asked for. */
-  readonly toleranceWanted: number | undefined;
+  readonly requestedTolerance: number | undefined;
   readonly byzantineFaults: number;
-  /** Nodes that two quorums must share, so that enough of them are correct. */
+  /** Overlap that two quorums need so that enough shared nodes are correct. */
   readonly requiredIntersection: number;
-  /** Most failures that quorums with so many nodes in common allow for, when some of the failed may lie. */
+  /** Maximum number of failures, possibly Byzantine, tolerated with the given overlap. */
   readonly toleranceOf: (sharedNodes: number) => number;
   readonly membership: QuorumReport['membership'];
   readonly assumptions: readonly string[];
   readonly references: readonly ReferenceId[];
-  /** Where a product is meant: what its members and settings bring with them, worst first. */
+  /** For a product: caveats about its members and settings, most severe first. */
   readonly remarks?: readonly string[];
-  /** For a product: what the nodes stand for, where that is less than its whole cluster. */
+  /** For a product: a note on the part of the cluster that the nodes represent, if not all of it. */
   readonly scope?: string | undefined;
-  /** Whether a leader that has every acknowledged write serves all reads, so that quorums need not meet. */
+  /** Whether a leader with every acknowledged write serves all reads, so that quorums need not intersect. */
   readonly isLed?: boolean;
 }
 
-/** What most sources of a system leave open. */
-export const BARE = {
+/** Defaults for the fields that most model builders do not set. */
+export const MODEL_DEFAULTS = {
   byzantineFaults: 0,
   requiredIntersection: 1,
   toleranceOf: () => Number.POSITIVE_INFINITY,

@@ -1,6 +1,4 @@
-/**
- * The answer of `analyze_quorum`: from a request to everything that is computed about the quorum system it means.
- */
+/** Handler for `analyze_quorum`: builds the quorum system of a request, analyzes it and assembles the report. */
 
 import { reference } from '../../src/catalog/knowledge/bibliography.ts';
 import { QUORUMS_LISTED } from '../../src/kernel/assumed.ts';
@@ -9,51 +7,51 @@ import { defined } from '../../src/kernel/defined.ts';
 import { plural } from '../../src/kernel/format.ts';
 import type { WithVerdict } from '../../src/kernel/verdict.ts';
 import { modelOf } from './build-model.ts';
+import { currentState } from './current-state.ts';
 import { availabilityOf, describeAvailability, describeDurability } from './describe-availability.ts';
 import { describeStrategy, goalAssumptions, strategyOf } from './describe-strategy.ts';
 import { describeStructure } from './describe-structure.ts';
 import type { QuorumFindings } from './findings.ts';
 import { withIgnoredArguments } from './ignored.ts';
 import { nextSteps } from './next-steps.ts';
-import { presentState } from './present-state.ts';
 import { gatherQuorumEvidence } from './quorum-evidence.ts';
 import type { QuorumReport, QuorumRequest } from './schema.ts';
 import { modelOfSearch } from './searched-model.ts';
 import { verdictOf } from './verdict.ts';
 
-type QuorumAnswer = WithVerdict<Omit<QuorumReport, 'reproduce'>>;
+type QuorumResult = WithVerdict<Omit<QuorumReport, 'reproduce'>>;
 
 const AVAILABILITY_STEPS = 25_000_000;
 const STEPS_AFTER_SEARCH = 2_000_000;
 
-export function reportOnQuorums(request: QuorumRequest, budget: Budget, progress: Progress): QuorumAnswer {
-  const searched = request.search ? modelOfSearch(request, budget, searchPart(progress)) : undefined;
+export function reportOnQuorums(request: QuorumRequest, budget: Budget, progress: Progress): QuorumResult {
+  const searched = request.search ? modelOfSearch(request, budget, searchProgress(progress)) : undefined;
   const model = searched?.model ?? modelOf(request);
-  // A search may spend all of the budget; what it found is small enough to be analysed all the same.
-  const rest = searched === undefined ? budget : stepBudget(STEPS_AFTER_SEARCH);
+  // A search may use up the budget, but the system that it finds is small enough to analyze with a fixed allowance.
+  const analysisBudget = searched === undefined ? budget : stepBudget(STEPS_AFTER_SEARCH);
   progress(60, 100, 'quorums');
-  const structure = describeStructure(model, request.list_limit ?? QUORUMS_LISTED, rest);
+  const structure = describeStructure(model, request.list_limit ?? QUORUMS_LISTED, analysisBudget);
   progress(70, 100, 'strategy');
-  const strategy = searched?.strategy ?? strategyOf(model.system, request, rest);
+  const strategy = searched?.strategy ?? strategyOf(model.system, request, analysisBudget);
   progress(90, 100, 'availability');
   const findings: QuorumFindings = {
     model,
     structure,
     strategy,
-    availability: availabilityOf(model.system, shareOf(rest, AVAILABILITY_STEPS)),
+    availability: availabilityOf(model.system, shareOf(analysisBudget, AVAILABILITY_STEPS)),
     durability: request.durability === undefined ? undefined : describeDurability(request.durability),
     search: searched?.search,
-    now: presentState(model, request, rest),
+    now: currentState(model, request, analysisBudget),
   };
   return withIgnoredArguments(assemble(request, findings), request, model);
 }
 
-/** A search is the longest part where there is one. */
-function searchPart(progress: Progress): Progress {
+/** Maps search progress to the first 60%, because the search is the longest phase. */
+function searchProgress(progress: Progress): Progress {
   return (done, total, message) => progress(Math.floor((60 * done) / total), 100, message);
 }
 
-function assemble(request: QuorumRequest, findings: QuorumFindings): QuorumAnswer {
+function assemble(request: QuorumRequest, findings: QuorumFindings): QuorumResult {
   const { model, structure, strategy, availability, durability, search, now } = findings;
   const { membership } = model;
   return {
@@ -80,8 +78,9 @@ function assumptionsOf(request: QuorumRequest, { model, availability }: QuorumFi
         ? 'Failures are independent, except that a failed zone takes down everything in it.'
         : 'Nodes fail independently of each other.',
     );
-    const silent = system.nodes.filter((node) => node.availability === undefined).length;
-    if (silent > 0) assumptions.push(`${plural(silent, 'node')} without an availability: counted as always up.`);
+    const withoutAvailability = system.nodes.filter((node) => node.availability === undefined).length;
+    if (withoutAvailability > 0)
+      assumptions.push(`${plural(withoutAvailability, 'node')} without an availability: counted as always up.`);
   }
   return assumptions;
 }

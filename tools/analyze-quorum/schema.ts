@@ -1,6 +1,4 @@
-/**
- * What `analyze_quorum` takes and answers.
- */
+/** Input and output schemas of `analyze_quorum`. */
 import * as z from 'zod';
 import { CONSTRUCTIONS } from '../../src/engines/quorum/constructions/constructions.ts';
 import { QUORUMS_LISTED } from '../../src/kernel/assumed.ts';
@@ -28,7 +26,7 @@ const expression = z.string().min(1).max(EXPRESSION_LENGTH_MAX);
 const nodeSchema = z.strictObject({
   id: nodeId.describe('Name of the node, e.g. "a".'),
   votes: z.int().min(0).max(1_000).optional().describe('Votes, 0 to 1000, default 1; 0 is a learner, e.g. 2.'),
-  capacity: amount.optional().describe('Operations per second, reads and writes alike, default 1, e.g. 1000.'),
+  capacity: amount.optional().describe('Operations per second, for reads and writes, default 1, e.g. 1000.'),
   read_capacity: unlisted(amount.optional().describe('Reads per second, e.g. 4000.')),
   write_capacity: unlisted(amount.optional().describe('Writes per second, e.g. 2000.')),
   latency_ms: z.number().min(0).max(1e9).optional().describe('Response time, milliseconds, e.g. 12.5.'),
@@ -59,29 +57,29 @@ const copies = z.int().min(1).max(100);
 
 const durabilityInput = z.strictObject({
   copies: copies.describe('Replicas or fragments stored, e.g. 3.'),
-  copies_needed: copies.default(1).describe('How many of them suffice to read the data, default 1, e.g. 4.'),
+  copies_needed: copies.default(1).describe('Copies needed to read the data, default 1, e.g. 4.'),
   mean_time_to_failure_hours: amount.describe('Mean time to failure of one copy, hours, e.g. 100000.'),
   mean_time_to_repair_hours: amount.describe('Mean time to rebuild one copy, hours, e.g. 24.'),
   repair: unlisted(
     z
       .enum(['parallel', 'serial'])
       .default('parallel')
-      .describe('Whether lost copies are rebuilt all at once (default) or one after another.'),
+      .describe('Whether lost copies are rebuilt in parallel (default) or one at a time.'),
   ),
 });
 
-/** `["a", "b"]` are nodes of which nothing but the name is known, and `5` is n1 to n5. */
-function namesAsNodes(given: unknown): unknown {
-  if (typeof given === 'number' && Number.isInteger(given) && given >= 1) {
-    // One more than the limit is enough for the schema to refuse it.
-    return Array.from({ length: Math.min(given, NODES_MAX + 1) }, (_, index) => ({ id: `n${index + 1}` }));
+/** Expands shorthand: `["a", "b"]` lists nodes by name, and `5` means n1 to n5. */
+function namesAsNodes(input: unknown): unknown {
+  if (typeof input === 'number' && Number.isInteger(input) && input >= 1) {
+    // One node over the limit is enough for the schema to reject the input.
+    return Array.from({ length: Math.min(input, NODES_MAX + 1) }, (_, index) => ({ id: `n${index + 1}` }));
   }
-  return Array.isArray(given) ? given.map((node) => (typeof node === 'string' ? { id: node } : node)) : given;
+  return Array.isArray(input) ? input.map((node) => (typeof node === 'string' ? { id: node } : node)) : input;
 }
 
 export const quorumRequestSchema = z.strictObject({
-  node_count: z.int().min(1).max(NODES_MAX).optional().describe('Of equal nodes.'),
-  nodes: z.preprocess(namesAsNodes, z.array(nodeSchema).min(1).max(NODES_MAX)).optional().describe('Or each node.'),
+  node_count: z.int().min(1).max(NODES_MAX).optional().describe('Identical nodes.'),
+  nodes: z.preprocess(namesAsNodes, z.array(nodeSchema).min(1).max(NODES_MAX)).optional().describe('Or a list.'),
   system: systemField,
   settings: systemSettingsField,
   sites: sitesField,
@@ -121,9 +119,9 @@ export const quorumRequestSchema = z.strictObject({
       .default('load')
       .describe('Default load. Bounds: load_limit, network_limit, latency_limit_ms.'),
   ),
-  load_limit: unlisted(amount.optional().describe('Highest load of a node, in seconds per operation, e.g. 0.001.')),
-  network_limit: unlisted(amount.optional().describe('Most nodes contacted per operation, e.g. 3.')),
-  latency_limit_ms: unlisted(amount.optional().describe('Highest mean latency, e.g. 20.')),
+  load_limit: unlisted(amount.optional().describe('Maximum load of a node, in seconds per operation, e.g. 0.001.')),
+  network_limit: unlisted(amount.optional().describe('Maximum nodes contacted per operation, e.g. 3.')),
+  latency_limit_ms: unlisted(amount.optional().describe('Maximum mean latency, e.g. 20.')),
   resilient_to: unlisted(
     z.int().min(0).max(20).default(0).describe('Contact enough nodes to finish despite this many failures, e.g. 1.'),
   ),
@@ -136,7 +134,7 @@ export const quorumRequestSchema = z.strictObject({
   durability: listedAs('object', durabilityInput)
     .optional()
     .describe('E.g. {"copies":3,"mean_time_to_failure_hours":1e5,"mean_time_to_repair_hours":24}.'),
-  // Absent means the default, but tells a brief answer that no list was asked for.
+  // Optional rather than defaulted, so that the brief format can detect that no list was requested.
   list_limit: unlisted(
     z
       .int()
@@ -144,7 +142,7 @@ export const quorumRequestSchema = z.strictObject({
       .max(10_000)
       .optional()
       .meta({ default: QUORUMS_LISTED })
-      .describe('Most minimal quorums to list, default 20.'),
+      .describe('Maximum number of minimal quorums to list, default 20.'),
   ),
   time_limit_ms: timeLimitField,
   response_format: responseFormatField,
@@ -154,22 +152,22 @@ const sets = z.array(z.string());
 
 const quorumsSchema = z.object({
   expression: z.string().describe('The quorums as an expression.'),
-  count: z.number().min(0).optional().describe('Number of minimal quorums; absent when it was not reached.'),
-  count_exact: z.string().optional().describe('The same as decimal digits, when it exceeds 2^53.'),
+  count: z.number().min(0).optional().describe('Number of minimal quorums; absent if there are too many to count.'),
+  count_exact: z.string().optional().describe('The count as a decimal string, if it exceeds 2^53.'),
   smallest: z.int().min(0).max(NODES_MAX).describe('Nodes in the smallest quorum.'),
   minimal: z.array(sets).describe('Minimal quorums, smallest first.'),
   complete: z.boolean().describe('Whether all minimal quorums are listed.'),
 });
 
 const intersectionSchema = z.object({
-  holds: z.boolean().optional().describe('Whether every pair intersects enough; absent when it was not decided.'),
+  holds: z.boolean().optional().describe('Whether every pair has the required overlap; absent if undecided.'),
   required: z.int().min(0).max(NODES_MAX).describe('Nodes that two quorums must share.'),
-  smallest: z.int().min(0).max(NODES_MAX).optional().describe('Fewest nodes that two of them share.'),
+  smallest: z.int().min(0).max(NODES_MAX).optional().describe('Minimum overlap of any two quorums, in nodes.'),
   counterexample: z
     .object({
       left: sets.describe('A quorum.'),
-      right: sets.describe('Another.'),
-      common: sets.describe('What they share.'),
+      right: sets.describe('Another quorum.'),
+      common: sets.describe('Nodes in both quorums.'),
     })
     .optional()
     .describe('Two quorums that share too few nodes.'),
@@ -178,91 +176,91 @@ const intersectionSchema = z.object({
 const weighted = z.array(
   z.object({
     quorum: sets.describe('Nodes to contact.'),
-    probability: z.number().min(0).max(1).describe('How often.'),
+    probability: z.number().min(0).max(1).describe('Probability of choosing this quorum.'),
   }),
 );
 
 const strategySchema = z.object({
-  objective: z.enum(['load', 'network', 'latency']).describe('What was minimised.'),
-  value: z.number().describe('Its optimum: load in seconds per operation, network in nodes, latency in milliseconds.'),
+  objective: z.enum(['load', 'network', 'latency']).describe('The quantity that was minimized.'),
+  value: z.number().describe('The optimum: load in seconds per operation, network in nodes, latency in milliseconds.'),
   exact: z.string().optional().describe('The optimum as a fraction.'),
   load: z.number().describe('Mean load of the busiest node, seconds per operation.'),
   capacity: z.number().describe('Operations per second; over a workload the mean of 1/load.'),
   capacity_at_mean_load: z.number().describe('1 / mean load; equals capacity for a single read fraction.'),
   network_load: z.number().describe('Nodes contacted per operation.'),
-  latency_ms: z.number().optional().describe('Mean latency, when nodes state theirs.'),
+  latency_ms: z.number().optional().describe('Mean latency, if every node has a latency.'),
   reads: weighted.describe('Read strategy.'),
   writes: weighted.describe('Write strategy.'),
   node_load: z
-    .array(z.object({ node: z.string().describe('Node.'), load: z.number().describe('Its mean load.') }))
+    .array(z.object({ node: z.string().describe('Node.'), load: z.number().describe('Mean load of the node.') }))
     .describe('Load by node.'),
 });
 
 const certificateSchema = z.object({
-  method: z.string().describe('What proves the optimum.'),
+  method: z.string().describe('Method that proves the optimum.'),
   bound: z.number().describe('Lower bound that the certificate proves.'),
   gap: z.number().describe('Relative difference between value and bound.'),
-  verified: z.boolean().describe('Whether the bound was recomputed from the prices alone and meets the value.'),
+  verified: z.boolean().describe('Whether the bound, recomputed from the prices alone, matches the value.'),
   node_prices: z
-    .array(z.object({ node: z.string().describe('Node.'), price: z.number().describe('Its dual price.') }))
-    .describe('Dual prices: the nodes that limit the system.'),
+    .array(z.object({ node: z.string().describe('Node.'), price: z.number().describe('Dual price of the node.') }))
+    .describe('Dual prices; nodes with a positive price are the bottlenecks.'),
 });
 
 const sideAvailability = z.object({
   read: z.number().min(0).max(1).describe('Probability that a read quorum is up.'),
   write: z.number().min(0).max(1).describe('Probability that a write quorum is up.'),
-  both: z.number().min(0).max(1).describe('Probability that both are.'),
+  both: z.number().min(0).max(1).describe('Probability that both a read and a write quorum are up.'),
 });
 
 const availabilitySchema = sideAvailability.extend({
-  exact: z.boolean().describe('False if only bounds were reached; then the values are lower bounds.'),
-  unavailability: sideAvailability.describe('One minus each, computed without cancellation.'),
+  exact: z.boolean().describe('False if only bounds were computed; the values are then lower bounds.'),
+  unavailability: sideAvailability.describe('One minus each availability, computed without loss of precision.'),
   upper: sideAvailability.optional().describe('Upper bounds, when not exact.'),
   downtime_seconds_per_year: z
     .object({
       read: z.number().describe('Seconds per 365 days without a read quorum.'),
       write: z.number().describe('Seconds per 365 days without a write quorum.'),
-      both: z.number().describe('Seconds per 365 days without one of the two.'),
+      both: z.number().describe('Seconds per 365 days without a read quorum or without a write quorum.'),
     })
-    .describe('The same as expected downtime.'),
+    .describe('Expected downtime.'),
 });
 
 const durabilitySchema = z.object({
-  mean_time_to_data_loss_hours: z.number().describe('Mean time until fewer copies are left than are needed, hours.'),
-  annual_loss_probability: z.number().describe('Probability of that within 8760 hours.'),
+  mean_time_to_data_loss_hours: z.number().describe('Mean time until too few copies remain, in hours.'),
+  annual_loss_probability: z.number().describe('Probability of data loss within 8760 hours.'),
   nines: z.number().describe('Durability per year as a number of nines, -log10 of the loss probability.'),
 });
 
 const resilienceSchema = z.object({
   read: z.int().min(0).max(NODES_MAX).optional().describe('Node failures that always leave a read quorum.'),
   write: z.int().min(0).max(NODES_MAX).optional().describe('Node failures that always leave a write quorum.'),
-  overall: z.int().min(0).max(NODES_MAX).optional().describe('The smaller of the two; absent when not decided.'),
+  overall: z.int().min(0).max(NODES_MAX).optional().describe('The lower of read and write; absent if undecided.'),
   fatal: sets.describe('A smallest set of nodes whose loss stops reads or writes.'),
-  zones: z.int().min(0).max(NODES_MAX).optional().describe('Whole zones that may be lost.'),
+  zones: z.int().min(0).max(NODES_MAX).optional().describe('Number of zone failures tolerated.'),
   fatal_zones: sets.optional().describe('A smallest set of zones whose loss stops reads or writes.'),
   outer_zones: z
     .int()
     .min(0)
     .max(NODES_MAX)
     .optional()
-    .describe('Where zones nest: outermost zones, such as regions, that may be lost.'),
-  fatal_outer_zones: sets.optional().describe('A smallest set of those whose loss stops reads or writes.'),
+    .describe('For nested zones: number of failures of outermost zones, such as regions, tolerated.'),
+  fatal_outer_zones: sets.optional().describe('A smallest set of outermost zones whose loss stops reads or writes.'),
 });
 
 const membershipSchema = z.object({
-  one_step_is_safe: z.boolean().describe('Whether every old majority meets every new one.'),
+  one_step_is_safe: z.boolean().describe('Whether every old majority intersects every new one.'),
   disjoint_majorities: z
     .object({
       old: sets.describe('A majority of the old members.'),
       new: sets.describe('A majority of the new members.'),
     })
     .optional()
-    .describe('Two majorities that do not meet.'),
+    .describe('Two disjoint majorities.'),
   joint_quorum: z.string().describe('Quorum to use during the change.'),
   rule: z.string().describe('The rule that makes the change safe.'),
 });
 
-const presentSchema = z.object({
+const currentStateSchema = z.object({
   down: sets.describe('Nodes that are down, and new members that have not caught up.'),
   reads: z.boolean().describe('Whether reads succeed.'),
   writes: z.boolean().describe('Whether writes succeed.'),
@@ -271,13 +269,13 @@ const presentSchema = z.object({
     .min(0)
     .max(NODES_MAX)
     .optional()
-    .describe('Any so many more nodes may fail before reads or writes stop; absent when not decided.'),
+    .describe('Additional node failures tolerated before reads or writes stop; absent if undecided.'),
 });
 
 export const quorumReportSchema = z.object({
   summary: summaryField,
   verdict: verdictSchema.describe(
-    'Whether quorums intersect as they must, the failures asked for are survived, and a strategy proven optimal is within the limits.',
+    'Whether the quorums intersect, the requested failures are tolerated, and a provably optimal strategy meets the limits.',
   ),
   ...basisFields,
   feasible: z
@@ -287,26 +285,28 @@ export const quorumReportSchema = z.object({
   no_strategy_because: z
     .string()
     .optional()
-    .describe('Why there is no strategy: the limit that cannot be met and what could, or what was too large.'),
+    .describe(
+      'Why there is no strategy: the infeasible limit and its best achievable value, or the size limit that was exceeded.',
+    ),
   node_count: z.int().min(1).max(NODES_MAX).describe('Nodes in the system.'),
   failure_tolerance: z
     .int()
     .min(0)
     .max(NODES_MAX)
     .optional()
-    .describe('Failures survived by reads and writes; absent when not decided.'),
+    .describe('Failures survived by reads and writes; absent if undecided.'),
   quorum_size: z.int().min(0).max(NODES_MAX).describe('Nodes in the smallest write quorum.'),
-  formula: z.string().describe('How the sizes follow.'),
-  now: presentSchema.optional().describe('The state with the given nodes down.'),
+  formula: z.string().describe('Derivation of the quorum sizes.'),
+  now: currentStateSchema.optional().describe('The state with the given nodes down.'),
   read_quorums: quorumsSchema.describe('Read quorums.'),
   write_quorums: quorumsSchema.describe('Write quorums.'),
   intersection: z
     .object({
       read_write: intersectionSchema.describe('Reads see the latest write.'),
       write_write: intersectionSchema.describe('Two writes are ordered; needed for versioned registers and leaders.'),
-      byzantine: intersectionSchema.describe('Enough correct nodes in common when some lie.'),
+      byzantine: intersectionSchema.describe('The overlap contains enough correct nodes under Byzantine faults.'),
     })
-    .describe('Which quorums meet, with a counterexample where they do not.'),
+    .describe('Quorum intersection, with a counterexample for each violation.'),
   resilience: resilienceSchema.describe('Failures survived.'),
   membership: membershipSchema.optional().describe('The membership change.'),
   strategy: strategySchema.optional().describe('The optimal strategy.'),
@@ -318,9 +318,9 @@ export const quorumReportSchema = z.object({
       stopped_by: z.string().optional().describe('The limit that ended the search.'),
     })
     .optional()
-    .describe('How the search went.'),
+    .describe('Search statistics.'),
   availability: availabilitySchema.optional().describe('Availability, when probabilities are given.'),
-  durability: durabilitySchema.optional().describe('Durability, when asked for.'),
+  durability: durabilitySchema.optional().describe('Durability, if requested.'),
   ...closingFields,
 });
 

@@ -1,6 +1,4 @@
-/**
- * The model of a request that leaves the quorum system to be found.
- */
+/** Builds the model for a search request, where the quorum system is the best one found. */
 
 import { searchQuorumSystems } from '../../src/engines/quorum/search/search.ts';
 import type { StrategyResult } from '../../src/engines/quorum/strategies/strategy.ts';
@@ -10,7 +8,7 @@ import { fail } from '../../src/kernel/failure.ts';
 import { rejectContradictions } from './contradictions.ts';
 import { goalOf, requireLatencies } from './describe-strategy.ts';
 import { nodesOfRequest } from './nodes.ts';
-import { BARE, type QuorumModel } from './quorum-model.ts';
+import { MODEL_DEFAULTS, type QuorumModel } from './quorum-model.ts';
 import type { QuorumReport, QuorumRequest } from './schema.ts';
 
 export interface SearchedModel {
@@ -36,11 +34,13 @@ export function modelOfSearch(request: QuorumRequest, budget: Budget, progress: 
   if (best === undefined) return failOnNothingFound(exhaustive, candidates, stoppedBy);
   return {
     model: {
-      ...BARE,
+      ...MODEL_DEFAULTS,
       system: best.system,
-      formula: `best of ${exhaustive ? 'all ' : ''}${candidates} systems that name each node at most once; writes are the dual of reads`,
-      toleranceWanted: minimumResilience,
-      assumptions: ['The search covers systems whose reads name each node at most once; writes are their dual.'],
+      formula: `best of ${exhaustive ? 'all ' : ''}${candidates} systems that use each node at most once; writes are the dual of reads`,
+      requestedTolerance: minimumResilience,
+      assumptions: [
+        'The search covers systems whose read expression uses each node at most once; writes are their dual.',
+      ],
       references: ['whittaker2021', 'naor1998'],
     },
     strategy: best.strategy,
@@ -50,10 +50,10 @@ export function modelOfSearch(request: QuorumRequest, budget: Budget, progress: 
 
 function failOnMissingNodes(): never {
   return fail('input/missing', {
-    message: 'a search needs nodes to search over',
+    message: 'a search requires nodes',
     path: 'nodes',
     expected: 'nodes or node_count',
-    nextStep: 'A call that works: analyze_quorum {"search":true,"node_count":5,"minimum_resilience":1}',
+    nextStep: 'Example: analyze_quorum {"search":true,"node_count":5,"minimum_resilience":1}',
   });
 }
 
@@ -65,8 +65,8 @@ function failOnNothingFound(exhaustive: boolean, candidates: number, stoppedBy: 
         nextStep: 'Loosen load_limit, network_limit, latency_limit_ms or minimum_resilience, or add nodes.',
       })
     : fail('time/exceeded', {
-        message: `the search ended before any system met the limits: ${stoppedBy ?? 'budget spent'}`,
+        message: `the search ended before any system met the limits: ${stoppedBy ?? 'budget exhausted'}`,
         expected: 'a longer search or a smaller problem',
-        nextStep: 'Raise time_limit_ms (up to 45000), or give fewer nodes.',
+        nextStep: 'Raise time_limit_ms (up to 45000), or use fewer nodes.',
       });
 }

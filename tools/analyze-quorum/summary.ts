@@ -1,12 +1,12 @@
 /**
- * A quorum report in a few sentences: what was asked first, and a figure only if somebody asked for it or it is
- * a warning.
+ * Summarizes a quorum report in a few sentences. The requested result comes first; other values appear only if
+ * requested or as a warning.
  */
 import { roundFigure } from '../../src/kernel/figures.ts';
 import { formatAvailability, formatNumber, plural } from '../../src/kernel/format.ts';
-import { asksForLoad, statesCapacities, whyNoStrategy } from './describe-strategy.ts';
+import { asksForLoad, describeNoStrategy, hasCapacities } from './describe-strategy.ts';
 import type { QuorumFindings } from './findings.ts';
-import { presentSentence, siteSentence } from './outlook.ts';
+import { outageSentence, siteSentence } from './outage-summary.ts';
 import type { QuorumRequest } from './schema.ts';
 
 const UNITS = [
@@ -17,7 +17,7 @@ const UNITS = [
 
 export function summarize(request: QuorumRequest, findings: QuorumFindings): string {
   return [
-    presentSentence(request, findings),
+    outageSentence(request, findings),
     durabilitySentence(findings),
     membershipSentence(findings),
     siteSentence(request, findings),
@@ -39,57 +39,58 @@ function sizesSentence({ model, structure }: QuorumFindings): string {
       ? `quorums of ${writes.smallest}${haveOneSize(reads) && haveOneSize(writes) ? '' : ' or more'}`
       : `reads need at least ${reads.smallest}, writes at least ${writes.smallest}`;
   const { read_write: readWrite, byzantine } = intersection;
-  const crossing =
+  const intersectionClause =
     readWrite.holds === false
       ? 'read and write quorums do NOT always intersect'
       : model.byzantineFaults > 0 && byzantine.holds === false
-        ? `two quorums may share fewer than ${byzantine.required} nodes, too few if ${plural(model.byzantineFaults, 'node')} may lie`
+        ? `two quorums may share fewer than ${byzantine.required} nodes, too few for ${plural(model.byzantineFaults, 'Byzantine node')}`
         : readWrite.holds === undefined
           ? 'intersection undecided'
           : model.isLed === true
             ? 'a leader serves both'
             : 'read and write quorums always intersect';
   const during = model.membership === undefined ? '' : 'During the change, ';
-  return `${during}${plural(n, 'node')}: ${sizes}; ${survival(model, structure)}; ${crossing}.`;
+  return `${during}${plural(n, 'node')}: ${sizes}; ${describeTolerance(model, structure)}; ${intersectionClause}.`;
 }
 
-/** Judged by those listed, the smallest first. */
+/** Checks only the listed quorums, which are the smallest. */
 function haveOneSize({ smallest, minimal }: QuorumFindings['structure']['read_quorums']): boolean {
   return minimal.every((quorum) => quorum.length === smallest);
 }
 
-function survival(
-  { toleranceWanted: wanted }: QuorumFindings['model'],
+function describeTolerance(
+  { requestedTolerance: requested }: QuorumFindings['model'],
   { failure_tolerance: tolerance, resilience }: QuorumFindings['structure'],
 ): string {
   if (tolerance === undefined) return 'failure tolerance undecided';
-  const short = wanted !== undefined && tolerance < wanted ? `, not the requested ${wanted}` : '';
+  const shortfall = requested !== undefined && tolerance < requested ? `, not the requested ${requested}` : '';
   const crashes = resilience.overall ?? tolerance;
-  const silent = crashes > tolerance ? ` (${crashes} if they only crash)` : '';
-  return `survives ${plural(tolerance, 'failure')}${silent}${short}`;
+  const crashOnly = crashes > tolerance ? ` (${crashes} if they only crash)` : '';
+  return `survives ${plural(tolerance, 'failure')}${crashOnly}${shortfall}`;
 }
 
 function membershipSentence({ model }: QuorumFindings): string {
   const { membership } = model;
   if (membership === undefined) return '';
-  if (membership.one_step_is_safe) return 'The change is safe in one step: every old majority meets every new one.';
-  const { old = [], new: fresh = [] } = membership.disjoint_majorities ?? {};
-  return `The change is NOT safe in one step: {${old.join(', ')}} and {${fresh.join(', ')}} are majorities that do not meet.`;
+  if (membership.one_step_is_safe)
+    return 'The change is safe in one step: every old majority intersects every new one.';
+  const { old = [], new: next = [] } = membership.disjoint_majorities ?? {};
+  return `The change is NOT safe in one step: {${old.join(', ')}} and {${next.join(', ')}} are disjoint majorities.`;
 }
 
 function strategySentence(request: QuorumRequest, { strategy }: QuorumFindings): string {
-  if (strategy.feasible !== true) return `No strategy: ${whyNoStrategy(strategy)}.`;
+  if (strategy.feasible !== true) return `No strategy: ${describeNoStrategy(strategy)}.`;
   const isProved = strategy.certificate.verified;
   if (isProved && !asksForLoad(request)) return '';
   const { objective, value, exact, capacity } = strategy;
   const amount = formatNumber(roundFigure(value));
-  const capacities = statesCapacities(request) ? [`${formatNumber(roundFigure(capacity))} operations per second`] : [];
-  const figures = {
-    load: capacities.length > 0 ? [] : [`the busiest node takes part in ${exact ?? amount} of all operations`],
+  const capacities = hasCapacities(request) ? [`${formatNumber(roundFigure(capacity))} operations per second`] : [];
+  const metrics = {
+    load: capacities.length > 0 ? [] : [`the busiest node serves ${exact ?? amount} of all operations`],
     network: [`${amount} nodes contacted per operation`],
     latency: [`mean latency ${amount} ms`],
   }[objective];
-  return `${isProved ? 'Optimal strategy' : 'Best strategy found, NOT proven optimal'}: ${[...figures, ...capacities].join(', ')}.`;
+  return `${isProved ? 'Optimal strategy' : 'Best strategy found, NOT proven optimal'}: ${[...metrics, ...capacities].join(', ')}.`;
 }
 
 function availabilitySentence({ availability }: QuorumFindings): string {
@@ -100,7 +101,7 @@ function availabilitySentence({ availability }: QuorumFindings): string {
   const writes = formatAvailability(roundFigure(write), unavailability.write);
   const sides = reads === writes ? writes : `${reads} for reads, ${bound}${writes} for writes`;
   const kind = reads === writes ? 'downtime' : 'write downtime';
-  return `Available ${bound}${sides} (${exact ? '' : 'up to '}${durationText(downtime.write)} of ${kind} a year).`;
+  return `Available ${bound}${sides} (${exact ? '' : 'up to '}${durationText(downtime.write)} of ${kind} per year).`;
 }
 
 function durationText(seconds: number): string {
@@ -111,5 +112,5 @@ function durationText(seconds: number): string {
 function durabilitySentence({ durability }: QuorumFindings): string {
   if (durability === undefined) return '';
   const { annual_loss_probability: loss, mean_time_to_data_loss_hours: hours, nines } = durability;
-  return `The data is lost with probability ${loss.toPrecision(3)} a year (${nines.toFixed(1)} nines); mean time to data loss ${hours.toPrecision(3)} hours.`;
+  return `Annual data loss probability ${loss.toPrecision(3)} (${nines.toFixed(1)} nines); mean time to data loss ${hours.toPrecision(3)} hours.`;
 }

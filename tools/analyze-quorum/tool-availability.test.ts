@@ -6,7 +6,7 @@ import { quorumRequestSchema } from './schema.ts';
 
 type Input = Record<string, unknown>;
 
-/** Exact enumerations by an independent program; the source stands in the file beside the engine's test. */
+/** Exact values from an independent enumeration; the README next to the file gives the source. */
 const targets = JSON.parse(
   readFileSync(new URL('../../src/engines/availability/testdata/availability-targets.json', import.meta.url), 'utf8'),
 ) as Record<string, Record<string, unknown> | number>;
@@ -23,15 +23,15 @@ function availabilityOf(input: Input): {
 }
 
 function target(group: string, key: string): number {
-  const found = targets[group];
-  const value = typeof found === 'object' ? found[key] : found;
+  const entry = targets[group];
+  const value = typeof entry === 'object' ? entry[key] : entry;
   expect(value, `${group}/${key}`).toBeTypeOf('number');
   return value as number;
 }
 
 const ids = (count: number): string[] => Array.from('abcdefghi').slice(0, count);
 
-describe.each([0.9, 0.95, 0.99, 0.999])('majorities of nodes that are up %d of the time', (node) => {
+describe.each([0.9, 0.95, 0.99, 0.999])('majorities of nodes with availability %d', (node) => {
   test.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('%d nodes', (count) => {
     const { write } = availabilityOf({ node_count: count, node_availability: node });
     expect(Math.abs(write - target(`majority node_a=${node}`, String(count)))).toBeLessThan(1e-9);
@@ -55,7 +55,7 @@ test.each([
   [0.99, 0.999, '0.999'],
   [0.999, 0.9995, '0.9995'],
   [0.99, 0.99, '0.99'],
-])('six copies in three zones, nodes %d, zones %d', (node, zone, label) => {
+])('six replicas in three zones, nodes %d, zones %d', (node, zone, label) => {
   const group = `aurora 6 copies 3 AZ node_a=${node} zone_a=${label}`;
   const zones = ['x', 'y', 'z'].map((id) => ({ id, availability: zone }));
   const spread = (count: number): Input[] => ids(count).map((id, index) => ({ id, zone: zones[index % 3]?.id }));

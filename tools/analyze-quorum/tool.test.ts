@@ -24,7 +24,7 @@ async function analyze(input: Input): Promise<QuorumReport> {
 
 async function failureOf(input: Input): Promise<Failure> {
   const outcome = await call(input);
-  invariant(!outcome.ok, 'the call fails');
+  invariant(!outcome.ok, 'the call must fail');
   return outcome.failure;
 }
 
@@ -32,7 +32,7 @@ function call(input: Input): ReturnType<typeof callTool> {
   return callTool(analyzeQuorum, input, contextOf);
 }
 
-/** Answers too large for the limit are kept nowhere: the lists that were cut are not looked at here. */
+/** Oversized results are not stored, because these tests do not inspect truncated lists. */
 function contextOf(): ToolContext {
   const runs = {
     save: async () => ({ id: '0'.repeat(32), uri: `quorate://runs/${'0'.repeat(32)}` }),
@@ -91,7 +91,7 @@ const { cases } = JSON.parse(
   readFileSync(new URL('../../src/engines/quorum/testdata/quoracle-cases.json', import.meta.url), 'utf8'),
 ) as { readonly cases: readonly QuoracleCase[] };
 
-/** A case in the words of the tool: seconds become milliseconds. */
+/** Converts a case to tool input, with seconds as milliseconds. */
 function inputOf({ nodes, reads, writes, read_fraction: fraction, query }: QuoracleCase): Input {
   return {
     nodes: nodes.map(({ latency_s: seconds, ...node }) => ({
@@ -112,7 +112,7 @@ function workloadOf(fractions: Readonly<Record<string, number>>): Input[] {
   return Object.entries(fractions).map(([fraction, weight]) => ({ read_fraction: Number(fraction), weight }));
 }
 
-describe('the cases of quoracle', () => {
+describe('quoracle cases', () => {
   test.each(cases.map((c) => [`${c.id} ${c.title}`, c] as const))('%s', async (_, c) => {
     const { expected, query } = c;
     const report = await analyze(inputOf(c));
@@ -150,7 +150,7 @@ const caseStudy = {
   minimum_resilience: 1,
 };
 
-describe('the searches of the case study', () => {
+describe('case study searches', () => {
   test('the best capacity is 5005.19', async () => {
     const { search, strategy } = await analyze(caseStudy);
     expect(search?.exhaustive).toBe(true);
@@ -170,8 +170,8 @@ describe('the searches of the case study', () => {
   });
 });
 
-describe('defects that quoracle has', () => {
-  test('a load above 1 is a load like any other', async () => {
+describe('regression tests for quoracle defects', () => {
+  test('supports a load above 1', async () => {
     const nodes = ['a', 'b', 'c'].map((id) => ({ id, capacity: 0.5 }));
     const { strategy } = await analyze({ nodes, reads: 'majority(a, b, c)' });
     expect(strategy?.exact).toBe('4/3');
@@ -190,7 +190,7 @@ describe('defects that quoracle has', () => {
     expect(report.resilience.read).toBe(0);
   });
 
-  test.each([1e-8, 1, 1e4, 1e8])('capacities of 300 times %d scale the load and nothing else', async (factor) => {
+  test.each([1e-8, 1, 1e4, 1e8])('scaling capacities by %d scales the throughput proportionally', async (factor) => {
     const nodes = ['a', 'b', 'c', 'd', 'e'].map((id, index) => ({ id, capacity: (100 + 100 * index) * factor }));
     const scaled = await analyze({ nodes });
     const plain = await analyze({ nodes: nodes.map((node) => ({ ...node, capacity: node.capacity / factor })) });
@@ -198,7 +198,7 @@ describe('defects that quoracle has', () => {
     expect(scaled.certificate?.verified).toBe(true);
   });
 
-  test('the fastest 1-resilient reads take 2 s, every time', async () => {
+  test('the fastest 1-resilient reads take 2 s in any node order', async () => {
     const latencies = { x: 1000, a: 2000, y: 4000, z: 5000 };
     const nodes = Object.entries(latencies).map(([id, latency_ms]) => ({ id, latency_ms }));
     for (const order of [nodes, [...nodes].reverse()]) {
@@ -215,7 +215,7 @@ describe('defects that quoracle has', () => {
 });
 
 describe('large systems', () => {
-  test('a majority of 1,000 nodes is analysed in closed form', async () => {
+  test('a majority of 1,000 nodes is analyzed in closed form', async () => {
     const report = await analyze({ node_count: 1000, node_availability: 0.9 });
     expect(report).toMatchObject({ quorum_size: 501, failure_tolerance: 499, verdict: 'holds' });
     expect(report.write_quorums.count_exact).toMatch(/^\d{299,301}$/);
@@ -224,7 +224,7 @@ describe('large systems', () => {
     expect(report.availability?.exact).toBe(true);
   });
 
-  test('an expansion of a million quorums stops at the limit and says so', async () => {
+  test('a listing of a million quorums stops at the limit and is marked incomplete', async () => {
     const groups = Array.from(
       { length: 6 },
       (_, g) => `(${Array.from({ length: 10 }, (_, i) => `g${g}n${i}`).join(' + ')})`,
@@ -237,7 +237,7 @@ describe('large systems', () => {
 });
 
 describe('faults', () => {
-  test('a membership change among nodes that may lie needs the larger intersection', async () => {
+  test('a membership change with Byzantine nodes needs a larger intersection', async () => {
     const change = { from: ['a', 'b', 'c', 'd'], to: ['a', 'b', 'c', 'd', 'e'] };
     const report = await analyze({ membership_change: change, fault_model: 'byzantine', failure_tolerance: 1 });
     expect(report.intersection.byzantine).toMatchObject({ required: 2, holds: true });
@@ -252,21 +252,21 @@ describe('faults', () => {
     expect(masking.intersection.byzantine).toMatchObject({ required: 3, smallest: 2, holds: false });
   });
 
-  test('a witness alone is no quorum, whatever the expression says', async () => {
+  test('a witness alone is not a quorum, even if the expression allows it', async () => {
     const nodes = [{ id: 'a' }, { id: 'w', witness: true }];
     const { read_quorums: reads } = await analyze({ nodes, reads: 'a + w' });
     expect(reads.minimal).toEqual([['a']]);
   });
 
-  test('failures that nobody asked about do not violate anything', async () => {
+  test('low failure tolerance is a violation only if a tolerance was requested', async () => {
     const nodes = [{ id: 'a' }, { id: 'v', witness: true }, { id: 'w', witness: true }];
     expect(await analyze({ nodes })).toMatchObject({ verdict: 'holds', failure_tolerance: 0 });
     expect(await analyze({ nodes, failure_tolerance: 1 })).toMatchObject({ verdict: 'violated' });
   });
 });
 
-describe('what counts as an answer', () => {
-  test('liars are outvoted by fewer nodes than may stop: the smaller number is the tolerance', async () => {
+describe('verdicts', () => {
+  test('reports the Byzantine tolerance when it is below the crash resilience', async () => {
     const byzantine = { fault_model: 'byzantine' };
     expect(await analyze({ node_count: 6, ...byzantine })).toMatchObject({
       failure_tolerance: 1,
@@ -277,11 +277,11 @@ describe('what counts as an answer', () => {
     expect(await analyze({ node_count: 8, ...byzantine, byzantine_quorums: 'masking' })).toMatchObject({
       failure_tolerance: 1,
     });
-    const given = await analyze({ reads: 'majority(a, b, c)', ...byzantine, failure_tolerance: 1 });
-    expect(given).toMatchObject({ verdict: 'violated', failure_tolerance: 0 });
+    const explicit = await analyze({ reads: 'majority(a, b, c)', ...byzantine, failure_tolerance: 1 });
+    expect(explicit).toMatchObject({ verdict: 'violated', failure_tolerance: 0 });
   });
 
-  test('a limit that cannot be met violates what was asked', async () => {
+  test('an infeasible limit is a violation', async () => {
     expect(await analyze({ node_count: 3, load_limit: 0.1 })).toMatchObject({ verdict: 'violated', feasible: false });
   });
 
@@ -290,7 +290,7 @@ describe('what counts as an answer', () => {
     expect(await analyze({ durability })).toMatchObject({ node_count: 3, verdict: 'holds' });
   });
 
-  test('a search that runs out of time still analyses what it found', async () => {
+  test('a search that runs out of budget still analyzes the best system found', async () => {
     const nodes = Array.from({ length: 9 }, (_, index) => ({ id: `n${index}`, capacity: index + 1 }));
     const request = quorumRequestSchema.parse({ nodes, search: true, minimum_resilience: 2 });
     const report = reportOnQuorums(request, stepBudget(200_000), () => {});
@@ -299,25 +299,25 @@ describe('what counts as an answer', () => {
     expect(report.failure_tolerance).toBeGreaterThanOrEqual(2);
   });
 
-  test('an availability of nothing but nines shows what is missing', async () => {
+  test('an availability that rounds to 1 is shown as 1 minus the unavailability', async () => {
     expect((await analyze({ node_count: 101, node_availability: 0.99 })).summary).toMatch(/Available 1 - \d\.\de-\d+/);
   });
 });
 
-describe('a summary and a brief answer', () => {
+describe('summary and brief result', () => {
   const brief = (input: Input): Promise<QuorumReport> => analyze({ ...input, response_format: 'brief' });
   const capacities = [2000, 1000, 1000].map((capacity, index) => ({ id: `n${index}`, capacity }));
 
-  test('name a capacity only where the caller gives some', async () => {
+  test('mention throughput only if the request gives capacities', async () => {
     const without = await brief({ node_count: 3, read_fraction: 0.9 });
     expect(without.summary).not.toContain('per second');
     expect(without.strategy?.capacity).toBeUndefined();
-    const given = await brief({ nodes: capacities });
-    expect(given.summary).toContain('operations per second');
-    expect(given.strategy?.capacity).toBe(2000);
+    const withCapacities = await brief({ nodes: capacities });
+    expect(withCapacities.summary).toContain('operations per second');
+    expect(withCapacities.strategy?.capacity).toBe(2000);
   });
 
-  test('show quorums to contact where the request is about the work', async () => {
+  test('include the strategy’s quorums only if the request describes a workload', async () => {
     expect((await brief({ node_count: 5 })).strategy?.writes).toBeUndefined();
     expect((await brief({ node_count: 5, read_fraction: 0.9 })).strategy?.writes.length).toBeGreaterThan(0);
   });
@@ -330,7 +330,7 @@ describe('a summary and a brief answer', () => {
     expect(zones.summary).toContain('does not survive the loss of zone x');
   });
 
-  test('cut no set of nodes in two', async () => {
+  test('omit large node sets instead of truncating them', async () => {
     const { resilience, write_quorums: writes } = await brief({ node_count: 101, construction: 'majority' });
     expect(resilience.fatal).toBeUndefined();
     expect(writes.minimal).toBeUndefined();
@@ -352,32 +352,42 @@ describe('bad input', () => {
     ['too few nodes', { node_count: 4, failure_tolerance: 2 }, 'quorum/infeasible', /5/],
     ['latency without latencies', { node_count: 3, optimize: 'latency' }, 'input/missing', /latency_ms/],
     ['a zone within itself', { node_count: 1, zones: [{ id: 'z', within: 'z' }] }, 'input/conflict', /z/],
-    ['a shape of nothing', { node_count: 9, shape: [3, 3] }, 'input/conflict', /construction/],
+    ['a shape without a construction', { node_count: 9, shape: [3, 3] }, 'input/conflict', /construction/],
     [
-      'votes beside expressions',
+      'votes combined with expressions',
       { nodes: [{ id: 'a', votes: 2 }, { id: 'b' }], reads: 'a' },
       'input/conflict',
       /votes/,
     ],
-    ['a search among liars', { search: true, node_count: 4, fault_model: 'byzantine' }, 'input/conflict', /search/],
-    ['resilience without a search', { node_count: 3, minimum_resilience: 1 }, 'input/conflict', /search/],
-    ['masking without liars', { node_count: 5, byzantine_quorums: 'masking' }, 'input/conflict', /byzantine/],
-    ['empty zones', { node_count: 3, zones: [{ id: 'z' }] }, 'input/conflict', /zone/],
-    ['a misspelt zone', { nodes: [{ id: 'a', zone: 'zz' }], zones: [{ id: 'z' }] }, 'input/conflict', /zz/],
     [
-      'a count beside members',
+      'a search with Byzantine faults',
+      { search: true, node_count: 4, fault_model: 'byzantine' },
+      'input/conflict',
+      /search/,
+    ],
+    ['resilience without a search', { node_count: 3, minimum_resilience: 1 }, 'input/conflict', /search/],
+    [
+      'masking without Byzantine faults',
+      { node_count: 5, byzantine_quorums: 'masking' },
+      'input/conflict',
+      /byzantine/,
+    ],
+    ['empty zones', { node_count: 3, zones: [{ id: 'z' }] }, 'input/conflict', /zone/],
+    ['a misspelled zone', { nodes: [{ id: 'a', zone: 'zz' }], zones: [{ id: 'z' }] }, 'input/conflict', /zz/],
+    [
+      'a node count combined with a membership change',
       { node_count: 3, membership_change: { from: ['a'], to: ['b'] } },
       'input/conflict',
       /membership_change/,
     ],
     [
-      'a stranger among members',
+      'a node that is not a member',
       { nodes: [{ id: 'x' }], membership_change: { from: ['a'], to: ['b'] } },
       'input/conflict',
       /x/,
     ],
     ['only witnesses', { nodes: [{ id: 'w', witness: true }] }, 'quorum/infeasible', /witness/],
-    ['nesting without end', { reads: `${'('.repeat(49_000)}a${')'.repeat(49_000)}` }, 'input/too_large', /nest/],
+    ['excessive nesting', { reads: `${'('.repeat(49_000)}a${')'.repeat(49_000)}` }, 'input/too_large', /nest/],
   ])('%s fails clearly', async (_, input, code, mention) => {
     const failure = await failureOf(input);
     expect(failure.code).toBe(code);
@@ -385,14 +395,14 @@ describe('bad input', () => {
     expect(failure.nextStep.length).toBeGreaterThan(10);
   });
 
-  test('quorums that miss each other are an answer with a counterexample', async () => {
+  test('disjoint quorums yield a violation with a counterexample, not an error', async () => {
     const report = await analyze({ reads: 'a*b', writes: 'c + d' });
     expect(report.verdict).toBe('violated');
     expect(report.intersection.read_write).toMatchObject({ holds: false, smallest: 0, counterexample: { common: [] } });
   });
 });
 
-test('nodes may be names alone', async () => {
+test('accepts nodes as plain names', async () => {
   const names = ['etcd-1', 'etcd-2', 'etcd-3'];
   const system = { system: 'etcd', down: ['etcd-1'] };
   const { now } = await analyze({ ...system, nodes: names });

@@ -28,11 +28,11 @@ export const analyzeQuorum = defineTool({
       },
     },
     {
-      title: 'Reads and writes that miss each other: a counterexample',
+      title: 'Disjoint read and write quorums: a counterexample',
       input: { reads: 'a*b', writes: 'c + d' },
     },
     {
-      title: 'Six copies in three zones, Aurora style',
+      title: 'Six replicas in three zones, Aurora style',
       input: {
         nodes: ['a', 'b', 'c', 'd', 'e', 'f'].map((id, index) => ({ id, zone: `z${Math.floor(index / 2) + 1}` })),
         zones: [1, 2, 3].map((zone) => ({ id: `z${zone}`, availability: 0.999 })),
@@ -42,7 +42,7 @@ export const analyzeQuorum = defineTool({
       },
     },
     {
-      title: 'A misspelt node',
+      title: 'A misspelled node',
       input: { nodes: [{ id: 'alpha' }, { id: 'beta' }], reads: 'alpha * betta' },
       fails: 'quorum/unknown_node',
     },

@@ -1,6 +1,6 @@
 /**
- * The verdict on a quorum system: do quorums intersect as they must, are the failures asked for survived, do reads and
- * writes go on with what is down, and is there a strategy within the limits, with a proof that none is better?
+ * The verdict on a quorum system: whether the quorums intersect, the requested failures are tolerated, reads and writes
+ * are available during the given outage, and a provably optimal strategy meets the limits.
  *
  * Each property is decided by an exact computation, so the basis is `proof`.
  */
@@ -15,13 +15,13 @@ import { summarize } from './summary.ts';
 interface Property {
   /** A noun phrase, e.g. "quorum intersection". */
   readonly name: string;
-  /** Undefined where the budget ran out first. */
+  /** Undefined if the budget ran out first. */
   readonly holds: boolean | undefined;
-  /** True for a property that the caller did not ask about; the summary names it only if it does not hold. */
+  /** True if the caller did not request this property; the summary then mentions it only if it does not hold. */
   readonly isImplicit?: boolean;
 }
 
-/** One violated property decides; otherwise one undecided property does. */
+/** Any violated property makes the verdict "violated"; otherwise any undecided property makes it inconclusive. */
 export function verdictOf(request: QuorumRequest, findings: QuorumFindings): Verdict {
   const properties = propertiesOf(request, findings);
   const summary = summarize(request, findings);
@@ -35,14 +35,14 @@ export function verdictOf(request: QuorumRequest, findings: QuorumFindings): Ver
 
 function propertiesOf(request: QuorumRequest, { model, structure, strategy, now }: QuorumFindings): Property[] {
   const { read_write: readWrite, byzantine } = structure.intersection;
-  const { toleranceWanted: wanted = 0 } = model;
+  const { requestedTolerance: requested = 0 } = model;
   const { failure_tolerance: tolerance } = structure;
   const properties: readonly (Property | false)[] = [
     { name: intersectionName(model), holds: readWrite.holds },
     model.byzantineFaults > 0 && { name: 'Byzantine quorum intersection', holds: byzantine.holds },
-    wanted > 0 && {
-      name: `tolerance of ${plural(wanted, 'failure')}`,
-      holds: tolerance === undefined ? undefined : tolerance >= wanted,
+    requested > 0 && {
+      name: `tolerance of ${plural(requested, 'failure')}`,
+      holds: tolerance === undefined ? undefined : tolerance >= requested,
     },
     now !== undefined && { name: 'reads and writes with the given nodes down', holds: now.reads && now.writes },
     { name: 'optimality of the strategy', holds: isOptimal(strategy), isImplicit: !asksForStrategy(request) },
@@ -55,7 +55,7 @@ function intersectionName({ isLed, membership }: QuorumFindings['model']): strin
   return membership === undefined ? 'quorum intersection' : 'intersection of the joint quorums';
 }
 
-/** A strategy that is not proved optimal is no answer to "the best". */
+/** Without a verified certificate, optimality is undecided. */
 function isOptimal(strategy: QuorumFindings['strategy']): Property['holds'] {
   if (strategy.feasible !== true) return strategy.feasible;
   return strategy.certificate.verified ? true : undefined;
@@ -65,12 +65,12 @@ function requireDecided(properties: readonly Property[]): Requirement {
   const undecided = properties.filter(({ holds }) => holds === undefined).map(({ name }) => name);
   return {
     isMet: undecided.length === 0,
-    missing: `The computation ended before it decided ${listed(undecided)}`,
+    missing: `The computation stopped before deciding ${listed(undecided)}`,
     remedy: 'raise time_limit_ms, or analyze a smaller system',
   };
 }
 
-/** Says what holds, and which bad news in the summary the verdict does not cover. */
+/** Lists the properties that hold, and the warnings in the summary that the verdict does not cover. */
 function scopeSentence(
   properties: readonly Property[],
   { sites }: QuorumRequest,
@@ -81,7 +81,7 @@ function scopeSentence(
   const uncovered = [
     zones === 0 && `the loss of a ${sites === undefined ? 'zone' : 'site'}`,
     zones !== 0 && outerZones === 0 && 'the loss of an outer zone',
-    model.membership?.one_step_is_safe === false && 'a change in one step',
+    model.membership?.one_step_is_safe === false && 'a single-step change',
     model.isLed === true && 'data loss in a failover',
     search?.exhaustive === false && 'systems that the search did not reach',
   ].filter((each) => each !== false);

@@ -1,10 +1,10 @@
-/** Beyond them stands what floating-point arithmetic leaves behind: 0.20000000000000007 for a fifth. */
+/** Further digits are floating-point noise, such as 0.20000000000000007 for one fifth. */
 const DIGITS = 12;
 
-/** A copy of `value` in which every number ends where rounding errors begin. */
+/** A deep copy of `value` with every number rounded to DIGITS significant digits. */
 export function withoutNoise<Value>(value: Value): Value {
   if (typeof value === 'number') return Number(value.toPrecision(DIGITS)) as Value;
   if (Array.isArray(value)) return value.map(withoutNoise) as Value;
   if (typeof value !== 'object' || value === null) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, withoutNoise(member)])) as Value;
+  return Object.fromEntries(Object.entries(value).map(([key, field]) => [key, withoutNoise(field)])) as Value;
 }

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { attempt } from '../../kernel/failure.ts';
 import { type ByzantineQuorums, type FaultModel, quorumSizes } from './fault-model.ts';
 
-describe('sizes of the literature', () => {
+describe('published sizes', () => {
   it.each<[FaultModel, ByzantineQuorums | undefined, number, number, number, number]>([
     // Nodes, quorum, failures, intersection: etcd's table of cluster sizes.
     ['crash', undefined, 1, 1, 0, 1],
@@ -46,7 +46,7 @@ describe('sizes of the literature', () => {
   });
 });
 
-describe('every size that is given out', () => {
+describe('computed sizes', () => {
   const requests = fc.record({
     faultModel: fc.constantFrom<FaultModel>('crash', 'byzantine', 'hybrid'),
     byzantineQuorums: fc.constantFrom<ByzantineQuorums>('dissemination', 'masking', 'opaque'),
@@ -55,7 +55,7 @@ describe('every size that is given out', () => {
     extraNodes: fc.integer({ min: 0, max: 40 }),
   });
 
-  it('is live without the failed nodes, and safe by its intersection', () => {
+  it('are live without the failed nodes, and have the required intersection', () => {
     fc.assert(
       fc.property(requests, ({ faultModel, byzantineQuorums, failures, byzantine, extraNodes }) => {
         const byzantineFailures = Math.min(byzantine, failures);
@@ -69,7 +69,7 @@ describe('every size that is given out', () => {
           expect(quorumSize).toBeLessThanOrEqual(nodeCount - failureTolerance);
           expect(2 * quorumSize - nodeCount).toBeGreaterThanOrEqual(requiredIntersection);
           expect(byzantineFaults).toBeLessThanOrEqual(failureTolerance);
-          // One node less in every quorum would share too few.
+          // With one node fewer per quorum, the intersection would be too small.
           if (byzantineQuorums !== 'opaque' || faultModel !== 'byzantine') {
             expect(2 * (quorumSize - 1) - nodeCount).toBeLessThan(requiredIntersection);
           }
@@ -80,7 +80,7 @@ describe('every size that is given out', () => {
     );
   });
 
-  it('takes the fewest nodes: one less does not tolerate as many failures', () => {
+  it('use the minimum node count for the failure tolerance', () => {
     for (const byzantineQuorums of ['dissemination', 'masking', 'opaque'] as const) {
       for (let failures = 1; failures <= 10; failures++) {
         const { nodeCount } = quorumSizes({ faultModel: 'byzantine', byzantineQuorums, failureTolerance: failures });
@@ -90,7 +90,7 @@ describe('every size that is given out', () => {
     }
   });
 
-  it('lets current, correct replies outnumber all others in opaque quorums, whichever nodes lie', () => {
+  it('let correct, up-to-date replies outnumber all others in opaque quorums, whichever nodes are Byzantine', () => {
     for (let nodeCount = 1; nodeCount <= 40; nodeCount++) {
       const { quorumSize: q, byzantineFaults: f } = quorumSizes({
         faultModel: 'byzantine',
@@ -98,19 +98,19 @@ describe('every size that is given out', () => {
         nodeCount,
       });
       const shared = 2 * q - nodeCount;
-      // Malkhi, Reiter 1998, definition 5.1, all liars inside the intersection.
+      // Malkhi, Reiter 1998, definition 5.1, with all Byzantine nodes in the intersection.
       expect(shared - f).toBeGreaterThan(f + (q - shared));
     }
   });
 });
 
-describe('both numbers given', () => {
-  it('sizes Byzantine quorums for the failures asked for, not for the most possible', () => {
+describe('with both node count and failure tolerance', () => {
+  it('sizes Byzantine quorums for the requested tolerance, not the maximum', () => {
     const sizes = quorumSizes({ faultModel: 'byzantine', nodeCount: 10, failureTolerance: 1 });
     expect(sizes).toMatchObject({ quorumSize: 6, failureTolerance: 1, requiredIntersection: 2 });
   });
 
-  it('reports what a majority survives, even if less was asked for', () => {
+  it('reports the actual tolerance of a majority, even if less was requested', () => {
     expect(quorumSizes({ faultModel: 'crash', nodeCount: 7, failureTolerance: 1 }).failureTolerance).toBe(3);
   });
 
@@ -125,14 +125,14 @@ describe('both numbers given', () => {
       { faultModel: 'hybrid', nodeCount: 5, failureTolerance: 2, byzantineFailures: 1 },
       '2u+r+1 = 6 nodes; 5 nodes tolerate 1',
     ],
-  ] as const)('that do not go together fail with what would do: %o', (request, offer) => {
+  ] as const)('rejects an infeasible combination and suggests alternatives: %o', (request, suggestion) => {
     const result = attempt(() => quorumSizes(request));
     expect(result).toMatchObject({ ok: false, failure: { code: 'quorum/infeasible' } });
-    expect(!result.ok && result.failure.message).toContain(offer);
+    expect(!result.ok && result.failure.message).toContain(suggestion);
   });
 });
 
-describe('what it refuses', () => {
+describe('invalid requests', () => {
   it.each([
     [{ faultModel: 'crash' }, 'input/missing'],
     [{ faultModel: 'crash', nodeCount: 0 }, 'input/invalid'],
@@ -147,7 +147,7 @@ describe('what it refuses', () => {
     expect(attempt(() => quorumSizes(request))).toMatchObject({ ok: false, failure: { code } });
   });
 
-  it('names the nodes that the Byzantine failures need', () => {
+  it('reports the node count required for the Byzantine failures', () => {
     const result = attempt(() => quorumSizes({ faultModel: 'hybrid', nodeCount: 3, byzantineFailures: 1 }));
     expect(!result.ok && result.failure.expected).toBe('at least 4');
   });

@@ -1,9 +1,9 @@
 /**
- * Sizes of symmetric quorum systems: how many nodes tolerate f failures, and how many of them make a quorum.
+ * Sizes of symmetric quorum systems: the node count that tolerates f failures, and the quorum size.
  *
- * Given the number of nodes, the tolerance is the largest that they allow; given the tolerance, the nodes are the
- * fewest that do. A quorum must leave f nodes out (liveness: q <= n - f) and share enough nodes with any other (safety:
- * 2q - n >= required intersection); every formula below is the smallest q that does both.
+ * Given the node count, computes the maximum tolerance; given the tolerance, the minimum node count. A quorum must be
+ * available with f nodes down (liveness: q <= n - f) and overlap any other quorum sufficiently (safety:
+ * 2q - n >= required intersection). Each formula below is the smallest q that satisfies both.
  *
  * | model                   | nodes         | quorum              | two quorums share    | source                        |
  * |-------------------------|---------------|---------------------|----------------------|-------------------------------|
@@ -17,7 +17,7 @@
  * "more", n = 5f would do; the strict variant is safe under both readings.
  * In the hybrid model at most u nodes fail for liveness, and at most r <= u of them are Byzantine.
  *
- * Not decided here: anything about nodes that differ.
+ * Heterogeneous nodes are out of scope.
  */
 import { fail, renderReceived } from '../../kernel/failure.ts';
 
@@ -29,7 +29,7 @@ export type ByzantineQuorums = 'dissemination' | 'masking' | 'opaque';
 export interface QuorumSizesRequest {
   readonly faultModel: FaultModel;
   readonly nodeCount?: number | undefined;
-  /** Failures of any kind to survive. */
+  /** Number of failures of any kind to tolerate. */
   readonly failureTolerance?: number | undefined;
   /** Hybrid only: how many of the failures may be Byzantine. */
   readonly byzantineFailures?: number | undefined;
@@ -40,13 +40,13 @@ export interface QuorumSizesRequest {
 export interface QuorumSizes {
   readonly nodeCount: number;
   readonly quorumSize: number;
-  /** Failures of any kind that are survived. */
+  /** Number of tolerated failures of any kind. */
   readonly failureTolerance: number;
-  /** How many of those may be Byzantine. */
+  /** Number of tolerated failures that may be Byzantine. */
   readonly byzantineFaults: number;
-  /** Nodes that any two quorums share. */
+  /** Minimum overlap of any two quorums. */
   readonly requiredIntersection: number;
-  /** The formulas with the numbers put in. */
+  /** The formulas with the values substituted. */
   readonly formula: string;
 }
 
@@ -57,29 +57,29 @@ export function quorumSizes(request: QuorumSizesRequest): QuorumSizes {
   const model = modelOf(request);
   const { nodeCount, failureTolerance } = resolveCounts(request, model);
   const quorumSize = model.quorum(nodeCount, failureTolerance);
-  const given = model.quorumDependsOnFailures ? `f = ${failureTolerance}, ` : '';
+  const failuresClause = model.quorumDependsOnFailures ? `f = ${failureTolerance}, ` : '';
   return {
     nodeCount,
     quorumSize,
     failureTolerance,
     byzantineFaults: model.byzantineFaults(failureTolerance),
     requiredIntersection: model.intersection(quorumSize, failureTolerance),
-    formula: `${model.name}: n = ${nodeCount} >= ${model.nodesFormula}; ${given}${model.quorumFormula} = ${quorumSize}`,
+    formula: `${model.name}: n = ${nodeCount} >= ${model.nodesFormula}; ${failuresClause}${model.quorumFormula} = ${quorumSize}`,
   };
 }
 
 interface SizeModel {
   readonly name: string;
   readonly nodesFormula: string;
-  /** Fewest nodes that tolerate `failures`. */
+  /** Minimum node count that tolerates `failures`. */
   readonly nodes: (failures: number) => number;
-  /** Most failures that `nodes` tolerate; negative when not even none. */
+  /** Maximum failures that `nodes` tolerate; negative if the node count is too small for the model. */
   readonly failures: (nodes: number) => number;
   readonly quorum: (nodes: number, failures: number) => number;
   readonly quorumFormula: string;
   readonly intersection: (quorum: number, failures: number) => number;
   readonly byzantineFaults: (failures: number) => number;
-  /** Whether a quorum depends on how many failures were asked for, and not on the nodes alone. */
+  /** Whether the quorum size depends on the requested tolerance as well as on the node count. */
   readonly quorumDependsOnFailures: boolean;
 }
 
@@ -141,12 +141,12 @@ function hybrid({ byzantineFailures: byzantine, failureTolerance }: QuorumSizesR
       message: 'the hybrid fault model needs the number of failures that may be Byzantine',
       path: 'byzantine_failures',
       expected: 'an integer from 0 to the failure tolerance',
-      nextStep: 'A call that works: {"fault_model":"hybrid","failure_tolerance":2,"byzantine_failures":1}',
+      nextStep: 'Example: {"fault_model":"hybrid","failure_tolerance":2,"byzantine_failures":1}',
     });
   }
   if (failureTolerance !== undefined && byzantine > failureTolerance) {
     return fail('input/conflict', {
-      message: 'more Byzantine failures than failures of any kind',
+      message: 'byzantine_failures exceeds the total failure tolerance',
       path: 'byzantine_failures',
       received: renderReceived(byzantine),
       expected: `at most failure_tolerance, ${failureTolerance}`,
@@ -166,7 +166,7 @@ function hybrid({ byzantineFailures: byzantine, failureTolerance }: QuorumSizesR
   };
 }
 
-/** Byzantine failures count as failures too, so that fewer than 3r + 1 nodes tolerate none of this kind. */
+/** Byzantine failures count toward the total, so fewer than 3r + 1 nodes are infeasible. */
 function hybridTolerance(nodes: number, byzantine: number): number {
   const failures = Math.floor((nodes - byzantine - 1) / 2);
   return failures >= byzantine ? failures : -1;
@@ -177,47 +177,50 @@ function resolveCounts(
   model: SizeModel,
 ): { nodeCount: number; failureTolerance: number } {
   if (nodeCount === undefined) {
-    if (failureTolerance === undefined) return failOnNothingGiven();
+    if (failureTolerance === undefined) return failOnMissingCounts();
     return { nodeCount: model.nodes(failureTolerance), failureTolerance };
   }
-  const most = model.failures(nodeCount);
-  if (most < (failureTolerance ?? 0)) return failOnTooFew(nodeCount, failureTolerance, most, model);
-  // When the quorum follows from the nodes alone, so does what it survives, even if less was asked for.
-  return { nodeCount, failureTolerance: model.quorumDependsOnFailures ? (failureTolerance ?? most) : most };
+  const maxFailures = model.failures(nodeCount);
+  if (maxFailures < (failureTolerance ?? 0)) return failOnTooFew(nodeCount, failureTolerance, maxFailures, model);
+  // If the quorum size depends only on the node count, report the actual tolerance even if less was requested.
+  return {
+    nodeCount,
+    failureTolerance: model.quorumDependsOnFailures ? (failureTolerance ?? maxFailures) : maxFailures,
+  };
 }
 
-function failOnNothingGiven(): never {
+function failOnMissingCounts(): never {
   return fail('input/missing', {
-    message: 'neither the number of nodes nor the failures to tolerate are given',
+    message: 'either a node count or a failure tolerance is required',
     path: 'node_count',
     expected: 'node_count or failure_tolerance',
-    nextStep: 'A call that works: {"node_count":5}',
+    nextStep: 'Example: {"node_count":5}',
   });
 }
 
-function failOnTooFew(nodes: number, asked: number | undefined, most: number, model: SizeModel): never {
-  const failures = asked ?? model.byzantineFaults(0);
+function failOnTooFew(nodes: number, requested: number | undefined, maxFailures: number, model: SizeModel): never {
+  const failures = requested ?? model.byzantineFaults(0);
   const needed = model.nodes(failures);
-  const offer = most >= 0 ? `; ${nodes} nodes tolerate ${most}` : '';
+  const alternative = maxFailures >= 0 ? `; ${nodes} nodes tolerate ${maxFailures}` : '';
   return fail('quorum/infeasible', {
-    message: `${model.name}: tolerating ${failures} takes ${model.nodesFormula} = ${needed} nodes${offer}`,
+    message: `${model.name}: tolerating ${failures} requires ${model.nodesFormula} = ${needed} nodes${alternative}`,
     path: 'node_count',
     received: renderReceived(nodes),
     expected: `at least ${needed}`,
     nextStep:
-      most >= 0
-        ? `Use ${needed} nodes, or lower failure_tolerance to ${most}.`
+      maxFailures >= 0
+        ? `Use ${needed} nodes, or lower failure_tolerance to ${maxFailures}.`
         : `Use ${needed} nodes, or lower byzantine_failures.`,
   });
 }
 
-function checkCount(value: number | undefined, least: number, path: string): void {
-  if (value === undefined || (Number.isInteger(value) && value >= least && value <= COUNT_MAX)) return;
+function checkCount(value: number | undefined, min: number, path: string): void {
+  if (value === undefined || (Number.isInteger(value) && value >= min && value <= COUNT_MAX)) return;
   fail('input/invalid', {
     message: `${path} is out of range`,
     path,
     received: renderReceived(value),
-    expected: `an integer from ${least} to ${COUNT_MAX}`,
+    expected: `an integer from ${min} to ${COUNT_MAX}`,
     nextStep: 'Correct the number.',
   });
 }

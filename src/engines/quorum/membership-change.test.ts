@@ -24,16 +24,16 @@ describe('membership changes', () => {
     expect(analyzeMembershipChange({ from: from.split(''), to: to.split('') }).oneStepIsSafe).toBe(oneStepIsSafe);
   });
 
-  it('agree with all pairs of majorities, and show two that are disjoint', () => {
+  it('agree with brute force over all pairs of majorities, and report a disjoint pair', () => {
     const members = fc.subarray(IDS, { minLength: 1 });
     fc.assert(
       fc.property(members, members, (from, to) => {
         const { oneStepIsSafe, disjointMajorities } = analyzeMembershipChange({ from, to });
-        const meets = majorities(from).every((old) =>
+        const intersects = majorities(from).every((old) =>
           majorities(to).every((next) => next.some((id) => old.includes(id))),
         );
-        expect(oneStepIsSafe).toBe(meets);
-        expect(disjointMajorities === undefined).toBe(meets);
+        expect(oneStepIsSafe).toBe(intersects);
+        expect(disjointMajorities === undefined).toBe(intersects);
         if (disjointMajorities === undefined) return;
         expect(majorities(from).map(sorted)).toContain(sorted(disjointMajorities.old));
         expect(majorities(to).map(sorted)).toContain(sorted(disjointMajorities.new));
@@ -43,7 +43,7 @@ describe('membership changes', () => {
     );
   });
 
-  it('decide jointly by a majority of the old and one of the new, never by one alone', () => {
+  it('require both an old and a new majority under joint consensus', () => {
     fc.assert(
       fc.property(
         fc.subarray(IDS, { minLength: 1 }),
@@ -61,20 +61,20 @@ describe('membership changes', () => {
     );
   });
 
-  it('write the joint quorum in the language of expressions', () => {
+  it('render the joint quorum as an expression', () => {
     const { jointQuorum, joint, members } = analyzeMembershipChange({ from: ['a', 'b', 'c'], to: ['c', 'd', 'e'] });
     expect(jointQuorum).toBe('majority(a, b, c)*majority(c, d, e)');
     expect(parseExpression(jointQuorum, { path: 'reads', names: knownNames(members) })).toEqual(joint);
   });
 
-  it('warn of the single-server error of 2015', () => {
+  it('warn about the single-server change bug found in 2015', () => {
     expect(analyzeMembershipChange({ from: ['a', 'b', 'c'], to: ['a', 'b', 'c', 'd'] }).rule).toContain(
       'entry of its own term',
     );
     expect(analyzeMembershipChange({ from: ['a', 'b', 'c'], to: ['c', 'd', 'e'] }).rule).toContain('joint consensus');
   });
 
-  it('refuse a member that is listed twice', () => {
+  it('reject a duplicate member', () => {
     const change = attempt(() => analyzeMembershipChange({ from: ['a', 'a'], to: ['a'] }));
     expect(change).toMatchObject({ ok: false, failure: { code: 'input/conflict' } });
   });

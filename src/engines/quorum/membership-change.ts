@@ -1,10 +1,11 @@
 /**
- * Changing the voting members: whether one step from the old to the new is safe, and the quorums of the change.
+ * Membership change: whether a single-step switch to the new voters is safe, and the quorums during the change.
  *
- * In one step some members may already decide by the new configuration while others still decide by the old, so every
- * old majority must meet every new one. Joint consensus instead needs a majority of both, and both steps (old to joint,
- * joint to new) are safe. D. Ongaro, "Consensus: Bridging Theory and Practice", 2014, chapter 4: single-server changes
- * in 4.1, joint consensus in 4.3. Single-server changes have a known error of 2015: see the rule.
+ * In a single-step change some members may already use the new configuration while others still use the old, so every
+ * old majority must intersect every new majority. Joint consensus instead requires a majority of both, which makes both
+ * steps (old to joint, joint to new) safe. D. Ongaro, "Consensus: Bridging Theory and Practice", 2014, chapter 4:
+ * single-server changes in 4.1, joint consensus in 4.3. A bug in single-server changes was found in 2015; see
+ * `ruleFor`.
  */
 import { fail, renderReceived } from '../../kernel/failure.ts';
 import { allOf, type Expression, majority, node } from './expressions/expression.ts';
@@ -17,16 +18,16 @@ export interface MembershipChangeRequest {
 }
 
 export interface MembershipChange {
-  /** Whether every old majority meets every new one. */
+  /** Whether every old majority intersects every new majority. */
   readonly oneStepIsSafe: boolean;
-  /** Two majorities that share nobody, when they exist. */
+  /** An old and a new majority that are disjoint, if such a pair exists. */
   readonly disjointMajorities?: { readonly old: readonly string[]; readonly new: readonly string[] };
-  /** Old members in their order, then those that are new: node i of `joint` is members[i]. */
+  /** The old members in order, then the added members. Node i of `joint` is members[i]. */
   readonly members: readonly string[];
-  /** A majority of the old and a majority of the new. */
+  /** A majority of the old members and a majority of the new members. */
   readonly joint: Expression;
   readonly jointQuorum: string;
-  /** What makes the change safe. */
+  /** Advice on how to make the change safely. */
   readonly rule: string;
 }
 
@@ -52,7 +53,7 @@ function jointConsensus(members: readonly string[], from: readonly string[], to:
   return isSameSet(from, to) ? majorityOf(from) : allOf([majorityOf(from), majorityOf(to)]);
 }
 
-/** Each side takes first the members that only it has; the shared ones go to the old side from the front. */
+/** Each majority uses its exclusive members first, then shared members from opposite ends of the list. */
 function findDisjointMajorities(
   from: readonly string[],
   to: readonly string[],
@@ -61,9 +62,9 @@ function findDisjointMajorities(
   const inTo = new Set(to);
   const shared = from.filter((id) => inTo.has(id));
   const old = [...from.filter((id) => !inTo.has(id)), ...shared].slice(0, majoritySize(from));
-  const fresh = [...to.filter((id) => !inFrom.has(id)), ...shared.toReversed()].slice(0, majoritySize(to));
+  const next = [...to.filter((id) => !inFrom.has(id)), ...shared.toReversed()].slice(0, majoritySize(to));
   const inOld = new Set(old);
-  return fresh.some((id) => inOld.has(id)) ? undefined : { old, new: fresh };
+  return next.some((id) => inOld.has(id)) ? undefined : { old, new: next };
 }
 
 function majoritySize(members: readonly string[]): number {
@@ -75,15 +76,15 @@ function ruleFor(from: readonly string[], to: readonly string[], oneStepIsSafe: 
   const changed = from.filter((id) => !to.includes(id)).length + to.filter((id) => !from.includes(id)).length;
   if (changed === 1) {
     return (
-      'One server is added or removed, so every old majority meets every new one. The leader must commit an entry of ' +
-      'its own term before it starts the change (the error found in 2015), and only one change may be under way.'
+      'One server is added or removed, so every old majority intersects every new one. The leader must commit an ' +
+      'entry of its own term before starting the change (a bug found in 2015), and only one change may be in progress.'
     );
   }
   const joint =
     'Use joint consensus: commit C_old,new with a majority of the old and of the new members, then commit C_new with a ' +
     'majority of the new.';
   return oneStepIsSafe
-    ? `Every old majority meets every new one, but implementations check only changes of a single server. ${joint}`
+    ? `Every old majority intersects every new one, but implementations only check single-server changes. ${joint}`
     : `An old majority and a new one can be disjoint and elect two leaders in one term. ${joint}`;
 }
 
@@ -99,7 +100,7 @@ function checkMembers(ids: readonly string[], path: string): void {
     message: 'a voting member is listed twice',
     path,
     received: renderReceived(repeated),
-    expected: 'ids that differ',
-    nextStep: 'Remove one of them.',
+    expected: 'unique ids',
+    nextStep: 'Remove the duplicate.',
   });
 }

@@ -1,19 +1,17 @@
-/**
- * What is left of a quorum system while some nodes are down.
- */
+/** The state of a quorum system while some nodes are down. */
 import type { Budget } from '../../kernel/budget.ts';
 import { type Expression, isSatisfied, node, replaceLeaves } from './expressions/expression.ts';
 import { resilience } from './resilience.ts';
 
-export interface Rest {
-  /** Whether the nodes that are up hold a quorum. */
+export interface OutageState {
+  /** Whether the live nodes contain a quorum. */
   readonly isUp: boolean;
-  /** Any so many more may fail; undefined when the budget did not suffice. */
+  /** Number of additional failures tolerated; undefined if the budget ran out. */
   readonly failures: number | undefined;
 }
 
-export function restOf(quorums: Expression, isDown: (node: number) => boolean, budget: Budget): Rest {
+export function analyzeOutage(quorums: Expression, isDown: (node: number) => boolean, budget: Budget): OutageState {
   if (!isSatisfied(quorums, (node) => !isDown(node))) return { isUp: false, failures: 0 };
-  const left = replaceLeaves(quorums, (index) => (isDown(index) ? undefined : node(index)));
-  return { isUp: true, failures: left === undefined ? 0 : resilience(left, { budget }).failures };
+  const remaining = replaceLeaves(quorums, (index) => (isDown(index) ? undefined : node(index)));
+  return { isUp: true, failures: remaining === undefined ? 0 : resilience(remaining, { budget }).failures };
 }

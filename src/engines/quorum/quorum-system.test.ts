@@ -7,19 +7,19 @@ const reads = anyOf([node(0), node(1)]);
 const nodes = [{ id: 'a' }, { id: 'b' }];
 
 describe('quorum systems', () => {
-  it('fill in one vote, capacity one, data, and the dual of reads as writes', () => {
+  it('default to data nodes with one vote and capacity 1, and to the dual of reads for writes', () => {
     const system = createQuorumSystem({ nodes, reads });
     expect(system.nodes[0]).toEqual({ id: 'a', votes: 1, readCapacity: 1, writeCapacity: 1, witness: false });
     expect(system.writes).toEqual(allOf([node(0), node(1)]));
     expect(system.zones).toEqual([]);
   });
 
-  it('let the capacity of one direction override that of both', () => {
+  it('let a read or write capacity override the general capacity', () => {
     const system = createQuorumSystem({ nodes: [{ id: 'a', capacity: 10, writeCapacity: 5 }, { id: 'b' }], reads });
     expect(system.nodes[0]).toMatchObject({ readCapacity: 10, writeCapacity: 5 });
   });
 
-  it('have zones that only nodes mention, after those that are listed', () => {
+  it('append zones that only nodes mention after the listed zones', () => {
     const system = createQuorumSystem({
       nodes: [
         { id: 'a', zone: 'z' },
@@ -37,9 +37,9 @@ describe('quorum systems', () => {
   });
 
   it.each<[string, Partial<QuorumSystemSpec>, string]>([
-    ['two nodes of one id', { nodes: [{ id: 'a' }, { id: 'a' }] }, 'input/conflict'],
-    ['two zones of one id', { zones: [{ id: 'z' }, { id: 'z' }] }, 'input/conflict'],
-    ['a zone within an unknown one', { zones: [{ id: 'z', within: 'x' }] }, 'input/invalid'],
+    ['duplicate node ids', { nodes: [{ id: 'a' }, { id: 'a' }] }, 'input/conflict'],
+    ['duplicate zone ids', { zones: [{ id: 'z' }, { id: 'z' }] }, 'input/conflict'],
+    ['a zone within an unknown zone', { zones: [{ id: 'z', within: 'x' }] }, 'input/invalid'],
     ['a zone within itself', { zones: [{ id: 'z', within: 'z' }] }, 'input/conflict'],
     [
       'zones within each other',
@@ -51,7 +51,7 @@ describe('quorum systems', () => {
       },
       'input/conflict',
     ],
-  ])('refuse %s', (_, change, code) => {
+  ])('reject %s', (_, change, code) => {
     expect(attempt(() => createQuorumSystem({ nodes, reads, ...change }))).toMatchObject({
       ok: false,
       failure: { code },

@@ -1,6 +1,6 @@
 /**
- * A read-write quorum system: nodes with what they can do and where they stand, and the two families of quorums over
- * them. It holds what was asked for; whether reads and writes intersect is decided in `intersection.ts`.
+ * A read-write quorum system: nodes with their capacity and location, and the read and write quorums over them. The
+ * quorums are stored as requested; `intersection.ts` checks whether they intersect.
  */
 import { fail, renderReceived } from '../../kernel/failure.ts';
 import type { Milliseconds, NodeId, Probability } from '../../kernel/units.ts';
@@ -14,7 +14,7 @@ export interface QuorumNode {
   /** Operations per second. */
   readonly readCapacity: number;
   readonly writeCapacity: number;
-  /** Time to answer. */
+  /** Response time. */
   readonly latencyMs?: Milliseconds;
   /** Index into the system's zones: the innermost failure domain that holds the node. */
   readonly zone?: number;
@@ -47,7 +47,7 @@ export interface QuorumNodeSpec {
   readonly readCapacity?: number | undefined;
   readonly writeCapacity?: number | undefined;
   readonly latencyMs?: number | undefined;
-  /** Id of the zone. */
+  /** Zone id. */
   readonly zone?: string | undefined;
   readonly availability?: number | undefined;
   readonly witness?: boolean | undefined;
@@ -56,7 +56,7 @@ export interface QuorumNodeSpec {
 export interface ZoneSpec {
   readonly id: string;
   readonly availability?: number | undefined;
-  /** Id of the zone around it. */
+  /** Id of the enclosing zone. */
   readonly within?: string | undefined;
 }
 
@@ -64,11 +64,11 @@ export interface QuorumSystemSpec {
   readonly nodes: readonly QuorumNodeSpec[];
   readonly zones?: readonly ZoneSpec[] | undefined;
   readonly reads: Expression;
-  /** The dual of the reads when absent. */
+  /** Defaults to the dual of `reads`. */
   readonly writes?: Expression | undefined;
 }
 
-/** Fills in defaults and resolves names. Zones that only nodes mention exist and never fail by themselves. */
+/** Applies defaults and resolves names. A zone that only nodes mention is created with availability 1. */
 export function createQuorumSystem({ nodes, zones = [], reads, writes = dual(reads) }: QuorumSystemSpec): QuorumSystem {
   checkUnique(nodes, 'nodes');
   checkUnique(zones, 'zones');
@@ -100,7 +100,7 @@ function resolveZone({ id, availability = 1, within }: ZoneSpec, zones: Readonly
   const outer = zones.get(within);
   if (outer !== undefined) return { id, availability, within: outer };
   return fail('input/invalid', {
-    message: `the zone ${JSON.stringify(id)} lies within a zone that is not listed`,
+    message: `the zone ${JSON.stringify(id)} is nested in an unknown zone`,
     path: 'zones',
     received: renderReceived(within),
     expected: `one of ${[...zones.keys()].slice(0, 20).join(', ')}`,
@@ -116,7 +116,7 @@ function checkUnique(entries: readonly { readonly id: string }[], path: string):
         message: 'two entries have the same id',
         path: `${path}[${index}].id`,
         received: renderReceived(id),
-        expected: 'ids that differ',
+        expected: 'unique ids',
         nextStep: 'Rename one of them.',
       });
     }
@@ -124,14 +124,14 @@ function checkUnique(entries: readonly { readonly id: string }[], path: string):
   });
 }
 
-/** A zone inside itself would make every node in it fail forever. */
+/** Rejects cycles in the zone hierarchy. */
 function checkNesting(zones: readonly Zone[]): void {
   zones.forEach((zone, start) => {
     let outer = zone.within;
     for (let depth = 0; outer !== undefined && depth <= zones.length; depth++) {
       if (outer === start) {
         fail('input/conflict', {
-          message: `the zone ${JSON.stringify(zone.id)} lies within itself`,
+          message: `the zone ${JSON.stringify(zone.id)} is nested in itself`,
           path: 'zones',
           expected: 'zones that nest like host, rack, zone, region',
           nextStep: 'Remove "within" from the outermost zone.',

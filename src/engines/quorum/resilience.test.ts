@@ -14,16 +14,16 @@ import {
 } from './testdata/brute-force.ts';
 
 const NODES = 7;
-const PLENTY = 10_000_000;
+const LARGE_BUDGET = 10_000_000;
 
 describe('resilience', () => {
   it.each([
     ['with repeated nodes', expressions(NODES)],
-    ['without', duplicateFreeExpressions(NODES)],
+    ['without repeated nodes', duplicateFreeExpressions(NODES)],
   ])('of expressions %s is one less than the smallest hitting set of all minimal quorums', (_, arbitrary) => {
     fc.assert(
       fc.property(arbitrary, (expression) => {
-        const { failures, fatal } = resilience(expression, { budget: stepBudget(PLENTY) });
+        const { failures, fatal } = resilience(expression, { budget: stepBudget(LARGE_BUDGET) });
         expect(failures).toBe(smallestHittingSet(allMinimalQuorums(expression, NODES), NODES) - 1);
         expect(fatal).toHaveLength((failures ?? 0) + 1);
         expect(isSatisfied(expression, (index) => !fatal.includes(index))).toBe(false);
@@ -47,16 +47,16 @@ describe('resilience', () => {
       293,
     ],
   ])('of %s', (_, expression, failures) => {
-    expect(resilience(expression, { budget: stepBudget(PLENTY) }).failures).toBe(failures);
+    expect(resilience(expression, { budget: stepBudget(LARGE_BUDGET) }).failures).toBe(failures);
   });
 
-  it('of a crumbling wall is one less than its lightest way down', () => {
-    // Rows of 1 to 12 and of 22 nodes: one node of each of the 13 rows meets every full row, and no 12 nodes do.
+  it('of a crumbling wall is one less than its smallest hitting set', () => {
+    // Rows of 1 to 12 nodes and one of 22: one node from each of the 13 rows hits every quorum, and no 12 nodes do.
     const { reads } = construct({ construction: 'crumbling_wall', nodeCount: 100 });
     expect(resilience(reads, { budget: stepBudget(100_000) }).failures).toBe(12);
   });
 
-  it('is undecided without budget', () => {
+  it('is undefined when the budget runs out', () => {
     expect(resilience(majority(range(9).map(node)), { budget: stepBudget(3) })).toEqual({
       failures: undefined,
       fatal: [],
@@ -78,34 +78,34 @@ describe('resilience to the loss of zones', () => {
     { id: 'z3', within: 'z1' },
   ];
 
-  it('is what losing every set of occupied zones shows', () => {
+  it('matches brute force over all sets of occupied zones', () => {
     fc.assert(
       fc.property(expressions(NODES), expressions(NODES), zoneOf, (reads, writes, placement) => {
         const nodes = ids.map((id, index) => ({ id, zone: placement[index] }));
         const system = createQuorumSystem({ nodes, zones, reads, writes });
-        const { failures, fatal } = zoneResilience(system, { budget: stepBudget(PLENTY) });
-        expect(failures).toBe(zonesThatMayBeLost(system));
+        const { failures, fatal } = zoneResilience(system, { budget: stepBudget(LARGE_BUDGET) });
+        expect(failures).toBe(bruteForceZoneResilience(system));
         if (fatal.length > 0) expect(survives(system, fatal)).toBe(false);
       }),
       { seed: 42, numRuns: 200 },
     );
   });
 
-  it('counts availability zones, not the region around them', () => {
+  it('counts availability zones, not the enclosing region', () => {
     const placed = range(6).map((index) => ({ id: ids[index] ?? '', zone: `az${index % 3}` }));
-    const around = [{ id: 'region' }, ...range(3).map((zone) => ({ id: `az${zone}`, within: 'region' }))];
+    const nestedZones = [{ id: 'region' }, ...range(3).map((zone) => ({ id: `az${zone}`, within: 'region' }))];
     // Aurora: writes 4 of 6 survive one availability zone, reads 3 of 6 do too.
     const system = createQuorumSystem({
       nodes: placed,
-      zones: around,
+      zones: nestedZones,
       reads: choose(3, range(6).map(node)),
       writes: choose(4, range(6).map(node)),
     });
-    expect(zoneResilience(system, { budget: stepBudget(PLENTY) })).toEqual({ failures: 1, fatal: [1, 2] });
-    expect(outerZoneResilience(system, { budget: stepBudget(PLENTY) })).toBeUndefined();
+    expect(zoneResilience(system, { budget: stepBudget(LARGE_BUDGET) })).toEqual({ failures: 1, fatal: [1, 2] });
+    expect(outerZoneResilience(system, { budget: stepBudget(LARGE_BUDGET) })).toBeUndefined();
   });
 
-  it('is also that of the regions, where there are several', () => {
+  it('is also computed for regions if there are several', () => {
     const nodes = range(7).map((index) => ({ id: ids[index] ?? '', zone: `az${index}` }));
     const zones = [
       ...['r0', 'r1', 'r2'].map((id) => ({ id })),
@@ -113,22 +113,22 @@ describe('resilience to the loss of zones', () => {
     ];
     const four = choose(4, range(7).map(node));
     const system = createQuorumSystem({ nodes, zones, reads: four, writes: four });
-    expect(zoneResilience(system, { budget: stepBudget(PLENTY) }).failures).toBe(3);
-    expect(outerZoneResilience(system, { budget: stepBudget(PLENTY) })).toEqual({ failures: 0, fatal: [0] });
+    expect(zoneResilience(system, { budget: stepBudget(LARGE_BUDGET) }).failures).toBe(3);
+    expect(outerZoneResilience(system, { budget: stepBudget(LARGE_BUDGET) })).toEqual({ failures: 0, fatal: [0] });
   });
 
-  it('is all zones when nodes outside suffice', () => {
+  it('equals the zone count when nodes outside any zone form a quorum', () => {
     const system = createQuorumSystem({
       nodes: [{ id: 'a', zone: 'z' }, { id: 'b' }],
       reads: choose(1, [node(0), node(1)]),
       writes: choose(1, [node(0), node(1)]),
     });
-    expect(zoneResilience(system, { budget: stepBudget(PLENTY) })).toEqual({ failures: 1, fatal: [] });
+    expect(zoneResilience(system, { budget: stepBudget(LARGE_BUDGET) })).toEqual({ failures: 1, fatal: [] });
   });
 });
 
 /** Tries all sets of zones that directly contain nodes. */
-function zonesThatMayBeLost(system: QuorumSystem): number {
+function bruteForceZoneResilience(system: QuorumSystem): number {
   const occupied = [...new Set(system.nodes.flatMap(({ zone }) => (zone === undefined ? [] : [zone])))];
   const sizes = range(2 ** occupied.length)
     .map((set) => occupied.filter((_, index) => ((set >> index) & 1) === 1))

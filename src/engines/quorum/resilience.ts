@@ -1,8 +1,8 @@
 /**
- * How many failures a quorum system survives wherever they strike: one less than the smallest set of nodes, or of
- * zones, that meets every quorum. Those sets are the quorums of the dual, so this is its smallest quorum; minimum
- * hitting set in general, one pass over the tree where no node repeats (Naor, Wool 1998, definition 2.4; Whittaker et
- * al. 2021, section 3).
+ * Worst-case fault tolerance of a quorum system: one less than the size of the smallest set of nodes, or zones, that
+ * intersects every quorum. Such sets are the quorums of the dual, so the problem is to find the dual's smallest quorum.
+ * That is minimum hitting set in general, and one pass over the tree if no node repeats (Naor, Wool 1998, definition
+ * 2.4; Whittaker et al. 2021, section 3).
  */
 import type { Budget } from '../../kernel/budget.ts';
 import { dual } from './expressions/dual.ts';
@@ -11,16 +11,16 @@ import type { QuorumSystem } from './quorum-system.ts';
 import { smallestQuorum } from './quorums/smallest-quorum.ts';
 
 export interface Resilience {
-  /** Any so many failures leave a quorum; undefined when the budget did not suffice. */
+  /** Number of arbitrary failures that always leave a quorum; undefined if the budget ran out. */
   readonly failures: number | undefined;
-  /** A smallest set whose loss leaves none; empty when unknown. */
+  /** A smallest set whose loss leaves no quorum; empty if unknown. */
   readonly fatal: NodeSet;
 }
 
 export interface ZoneResilience {
-  /** Any so many zones may be lost; undefined when the budget did not suffice. */
+  /** Number of arbitrary zone failures tolerated; undefined if the budget ran out. */
   readonly failures: number | undefined;
-  /** Indices of a smallest set of zones whose loss stops reads or writes; empty when none does, or when unknown. */
+  /** Indices of a smallest set of zones whose loss blocks reads or writes; empty if there is none or it is unknown. */
   readonly fatal: readonly number[];
 }
 
@@ -34,51 +34,54 @@ export function resilience(expression: Expression, { budget }: ResilienceOptions
 }
 
 /**
- * The zones that may fail are those that directly contain nodes, e.g. the availability zones and not the one region
- * around them: losing the outermost zone loses everything, which nobody needs to compute. Losing a zone loses what
- * nests inside. Nodes outside every zone never fail here.
+ * Only zones that directly contain nodes count as failures, e.g. the availability zones but not the enclosing region,
+ * whose loss trivially takes down everything. Losing a zone also loses the zones nested in it. Nodes outside every zone
+ * never fail here.
  */
 export function zoneResilience(system: QuorumSystem, { budget }: ResilienceOptions): ZoneResilience {
   const occupied = new Set(system.nodes.flatMap(({ zone }) => (zone === undefined ? [] : [zone])));
   const zonesOf = system.nodes.map(({ zone }) =>
     enclosing(system, zone).filter((candidate) => occupied.has(candidate)),
   );
-  return weakerSide(system, zonesOf, { budget });
+  return minZoneResilience(system, zonesOf, { budget });
 }
 
-/** The same of the outermost zones, such as regions; undefined unless zones nest in several of them. */
+/**
+ * Resilience to the loss of outermost zones, such as regions. Undefined unless zones nest and there are several
+ * outermost zones.
+ */
 export function outerZoneResilience(system: QuorumSystem, options: ResilienceOptions): ZoneResilience | undefined {
   const zonesOf = system.nodes.map(({ zone }) => enclosing(system, zone).slice(-1));
-  const doNest = system.nodes.some(({ zone }, index) => zone !== zonesOf[index]?.[0]);
-  return doNest && new Set(zonesOf.flat()).size > 1 ? weakerSide(system, zonesOf, options) : undefined;
+  const isNested = system.nodes.some(({ zone }, index) => zone !== zonesOf[index]?.[0]);
+  return isNested && new Set(zonesOf.flat()).size > 1 ? minZoneResilience(system, zonesOf, options) : undefined;
 }
 
-/** `zonesOf` each node: those whose loss loses it. */
-function weakerSide(
+/** The lower of read and write resilience. `zonesOf[i]` lists the zones whose loss takes down node i. */
+function minZoneResilience(
   system: QuorumSystem,
   zonesOf: readonly (readonly number[])[],
   { budget }: ResilienceOptions,
 ): ZoneResilience {
   let weakest: ZoneResilience = { failures: new Set(zonesOf.flat()).size, fatal: [] };
   for (const side of [system.reads, system.writes]) {
-    const stoppers = losing(dual(side), zonesOf);
-    if (stoppers === undefined) continue;
-    const fatal = smallestQuorum(stoppers, () => 1, budget);
+    const blockingZones = overZones(dual(side), zonesOf);
+    if (blockingZones === undefined) continue;
+    const fatal = smallestQuorum(blockingZones, () => 1, budget);
     if (fatal === undefined) return { failures: undefined, fatal: [] };
     if (fatal.weight - 1 < (weakest.failures ?? 0)) weakest = { failures: fatal.weight - 1, fatal: fatal.nodes };
   }
   return weakest;
 }
 
-/** The zone and those around it. */
+/** The zone and its ancestors. */
 function enclosing({ zones }: QuorumSystem, zone: number | undefined): number[] {
-  const around: number[] = [];
-  for (let at = zone; at !== undefined; at = zones[at]?.within) around.push(at);
-  return around;
+  const ancestors: number[] = [];
+  for (let current = zone; current !== undefined; current = zones[current]?.within) ancestors.push(current);
+  return ancestors;
 }
 
-/** The zones whose loss satisfies `expression`, a condition on lost nodes: a node is lost with any zone around it. */
-function losing(expression: Expression, zonesOf: readonly (readonly number[])[]): Expression | undefined {
+/** Rewrites a condition on lost nodes as a condition on lost zones: a node is lost with any zone that encloses it. */
+function overZones(expression: Expression, zonesOf: readonly (readonly number[])[]): Expression | undefined {
   return replaceLeaves(expression, (index) => {
     const zones = zonesOf[index] ?? [];
     return zones.length === 0 ? undefined : anyOf(zones.map(node));

@@ -6,11 +6,11 @@ import { withDataHolder } from './witness.ts';
 describe('quorums with witnesses', () => {
   const three = majority([node(0), node(1), node(2)]);
 
-  it('of two copies and a witness are plain majorities: no majority is without a copy', () => {
+  it('of two data nodes and a witness are plain majorities, because every majority has a data node', () => {
     expect(withDataHolder(three, [0, 1])).toBe(three);
   });
 
-  it('of one copy and two witnesses need the copy', () => {
+  it('of one data node and two witnesses require the data node', () => {
     const quorums = withDataHolder(three, [0]);
     expect(quorums).toEqual(allOf([three, anyOf([node(0)])]));
     expect(allMinimalQuorums(quorums, 3)).toEqual([

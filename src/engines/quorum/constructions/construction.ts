@@ -1,12 +1,10 @@
-/**
- * What every named construction takes and gives, and how it refuses sizes that do not fit.
- */
+/** Request and result types shared by the named constructions, and validation of their sizes. */
 
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import { SYSTEM_NODES_MAX as NODES_MAX } from '../../../kernel/limits.ts';
 import { type Expression, node } from '../expressions/expression.ts';
 
-/** Ids in the bibliography. */
+/** Bibliography ids. */
 export type ConstructionReference =
   | 'agrawal1991'
   | 'cheung1992'
@@ -20,7 +18,7 @@ export type ConstructionReference =
   | 'thomas1979';
 
 export interface ConstructionRequest {
-  /** At least one of nodeCount, shape and votes says how many nodes there are. */
+  /** At least one of nodeCount, shape and votes must determine the number of nodes. */
   readonly nodeCount: number | undefined;
   readonly shape: readonly number[] | undefined;
   readonly votes: readonly number[] | undefined;
@@ -30,13 +28,13 @@ export interface Construction {
   readonly nodeCount: number;
   readonly reads: Expression;
   readonly writes: Expression;
-  /** How sizes follow, in one line. */
+  /** One-line derivation of the quorum sizes. */
   readonly formula: string;
   readonly reference: ConstructionReference;
   readonly assumptions: readonly string[];
 }
 
-/** Writes are like reads unless given. */
+/** `writes` defaults to `reads`. */
 export type BuiltConstruction = Omit<Construction, 'writes' | 'assumptions'> &
   Partial<Pick<Construction, 'writes' | 'assumptions'>>;
 
@@ -44,24 +42,25 @@ export function leavesFrom(start: number, count: number): Expression[] {
   return Array.from({ length: count }, (_, index) => node(start + index));
 }
 
-/** The node count that a shape implies; fails when another one is asked for. */
-export function agreedNodeCount(asked: number | undefined, implied: number, why: string): number {
-  if (implied > NODES_MAX) infeasible(`${why} needs ${implied} nodes`, 'shape', implied, `at most ${NODES_MAX} nodes`);
-  if (asked === undefined || asked === implied) return implied;
-  return infeasible(`${why} has ${implied} nodes, not ${asked}`, 'node_count', asked, String(implied));
+/** Returns the node count implied by a shape; fails if the request specifies a different count. */
+export function checkNodeCount(requested: number | undefined, implied: number, description: string): number {
+  if (implied > NODES_MAX)
+    infeasible(`${description} needs ${implied} nodes`, 'shape', implied, `at most ${NODES_MAX} nodes`);
+  if (requested === undefined || requested === implied) return implied;
+  return infeasible(`${description} has ${implied} nodes, not ${requested}`, 'node_count', requested, String(implied));
 }
 
 export function requiredNodeCount(nodeCount: number | undefined, construction: string, example: string): number {
   if (nodeCount !== undefined) return nodeCount;
   return fail('input/missing', {
-    message: `the construction ${construction} needs to know how many nodes there are`,
+    message: `the ${construction} construction requires a node count`,
     path: 'node_count',
     expected: 'node_count or nodes',
-    nextStep: `A call that works: ${example}`,
+    nextStep: `Example: ${example}`,
   });
 }
 
-/** The one or two numbers of a shape; undefined when no shape is given. */
+/** Validates the length of a shape; returns undefined if no shape is given. */
 export function shapeOf(
   shape: readonly number[] | undefined,
   length: number,
@@ -69,11 +68,11 @@ export function shapeOf(
 ): readonly number[] | undefined {
   if (shape === undefined || shape.length === length) return shape;
   return fail('input/invalid', {
-    message: `the shape of this construction is ${meaning}`,
+    message: `the shape of this construction must be ${meaning}`,
     path: 'shape',
     received: renderReceived(shape),
     expected: `${length} ${length === 1 ? 'number' : 'numbers'}`,
-    nextStep: `Give shape as ${meaning}.`,
+    nextStep: `Set shape to ${meaning}.`,
   });
 }
 

@@ -11,31 +11,31 @@ import { allMinimalQuorums, range } from '../testdata/brute-force.ts';
 import { type ConstructionName, construct, type NamedConstructionRequest } from './constructions.ts';
 import { FIELD_ORDERS, finiteField } from './finite-field.ts';
 
-const PLENTY = 20_000_000;
+const LARGE_BUDGET = 20_000_000;
 
-interface Figures {
+interface Metrics {
   readonly nodeCount: number;
-  /** Minimal quorums, their smallest and largest size, and resilience, of reads and of writes. */
+  /** Number of minimal quorums, their minimum and maximum size, and resilience. */
   readonly reads: readonly [count: number, smallest: number, largest: number, resilience: number];
   readonly writes: readonly [count: number, smallest: number, largest: number, resilience: number];
 }
 
-const same = (nodeCount: number, ...figures: Figures['reads']): Figures => ({
+const symmetric = (nodeCount: number, ...metrics: Metrics['reads']): Metrics => ({
   nodeCount,
-  reads: figures,
-  writes: figures,
+  reads: metrics,
+  writes: metrics,
 });
 
-describe('figures of the literature', () => {
-  it.each<[NamedConstructionRequest, Figures]>([
-    [{ construction: 'majority', nodeCount: 5 }, same(5, 10, 3, 3, 2)],
-    [{ construction: 'majority', nodeCount: 1 }, same(1, 1, 1, 1, 0)],
+describe('published results', () => {
+  it.each<[NamedConstructionRequest, Metrics]>([
+    [{ construction: 'majority', nodeCount: 5 }, symmetric(5, 10, 3, 3, 2)],
+    [{ construction: 'majority', nodeCount: 1 }, symmetric(1, 1, 1, 1, 0)],
     [
       { construction: 'read_one_write_all', nodeCount: 3 },
       { nodeCount: 3, reads: [3, 1, 1, 2], writes: [1, 3, 3, 0] },
     ],
     // Gifford 1979, examples 1 and 2.
-    [{ construction: 'weighted_voting', votes: [1, 0, 0], shape: [1, 1] }, same(3, 1, 1, 1, 0)],
+    [{ construction: 'weighted_voting', votes: [1, 0, 0], shape: [1, 1] }, symmetric(3, 1, 1, 1, 0)],
     [
       { construction: 'weighted_voting', votes: [2, 1, 1], shape: [2, 3] },
       { nodeCount: 3, reads: [2, 1, 2, 1], writes: [2, 2, 2, 0] },
@@ -62,28 +62,28 @@ describe('figures of the literature', () => {
       { nodeCount: 6, reads: [9, 2, 2, 2], writes: [6, 4, 4, 1] },
     ],
     // Maekawa 1985: 2 sqrt(n) - 1.
-    [{ construction: 'maekawa_grid', shape: [3, 3] }, same(9, 9, 5, 5, 2)],
-    [{ construction: 'maekawa_grid', nodeCount: 16 }, same(16, 16, 7, 7, 3)],
+    [{ construction: 'maekawa_grid', shape: [3, 3] }, symmetric(9, 9, 5, 5, 2)],
+    [{ construction: 'maekawa_grid', nodeCount: 16 }, symmetric(16, 16, 7, 7, 3)],
     // Agrawal, El Abbadi 1991.
-    [{ construction: 'tree', nodeCount: 3 }, same(3, 3, 2, 2, 1)],
-    [{ construction: 'tree', nodeCount: 7 }, same(7, 15, 3, 4, 2)],
+    [{ construction: 'tree', nodeCount: 3 }, symmetric(3, 3, 2, 2, 1)],
+    [{ construction: 'tree', nodeCount: 7 }, symmetric(7, 15, 3, 4, 2)],
     // Kumar 1991.
-    [{ construction: 'hierarchical', shape: [3, 3] }, same(9, 27, 4, 4, 3)],
-    [{ construction: 'hierarchical', nodeCount: 9 }, same(9, 27, 4, 4, 3)],
+    [{ construction: 'hierarchical', shape: [3, 3] }, symmetric(9, 27, 4, 4, 3)],
+    [{ construction: 'hierarchical', nodeCount: 9 }, symmetric(9, 27, 4, 4, 3)],
     // Peleg, Wool 1997.
-    [{ construction: 'crumbling_wall', shape: [1, 2, 3] }, same(6, 10, 3, 3, 2)],
-    [{ construction: 'crumbling_wall', nodeCount: 6 }, same(6, 10, 3, 3, 2)],
-    [{ construction: 'wheel', nodeCount: 6 }, same(6, 6, 2, 5, 1)],
-    [{ construction: 'crumbling_wall', shape: [1, 5] }, same(6, 6, 2, 5, 1)],
-    // Maekawa 1985; the plane of order 2 is Fano's.
-    [{ construction: 'projective_plane', nodeCount: 7 }, same(7, 7, 3, 3, 2)],
-    [{ construction: 'projective_plane', shape: [3] }, same(13, 13, 4, 4, 3)],
-  ])('%o', (request, figures) => {
+    [{ construction: 'crumbling_wall', shape: [1, 2, 3] }, symmetric(6, 10, 3, 3, 2)],
+    [{ construction: 'crumbling_wall', nodeCount: 6 }, symmetric(6, 10, 3, 3, 2)],
+    [{ construction: 'wheel', nodeCount: 6 }, symmetric(6, 6, 2, 5, 1)],
+    [{ construction: 'crumbling_wall', shape: [1, 5] }, symmetric(6, 6, 2, 5, 1)],
+    // Maekawa 1985; the plane of order 2 is the Fano plane.
+    [{ construction: 'projective_plane', nodeCount: 7 }, symmetric(7, 7, 3, 3, 2)],
+    [{ construction: 'projective_plane', shape: [3] }, symmetric(13, 13, 4, 4, 3)],
+  ])('%o', (request, metrics) => {
     const { nodeCount, reads, writes } = construct(request);
-    expect({ nodeCount, reads: figuresOf(reads), writes: figuresOf(writes) }).toEqual(figures);
+    expect({ nodeCount, reads: metricsOf(reads), writes: metricsOf(writes) }).toEqual(metrics);
   });
 
-  it('grids: a read takes one of every row, a write one full row and one of every other', () => {
+  it('grid: a read takes one node per row, a write one full row and one node of every other row', () => {
     const { reads, writes } = construct({ construction: 'grid', shape: [2, 2] });
     expect(allMinimalQuorums(reads, 4)).toEqual([
       [0, 2],
@@ -99,7 +99,7 @@ describe('figures of the literature', () => {
     ]);
   });
 
-  it('walls: one full row and one of every row below it', () => {
+  it('crumbling wall: a quorum is one full row and one node of every row below it', () => {
     const { reads } = construct({ construction: 'crumbling_wall', shape: [1, 2, 2] });
     const expected = [
       [1, 2, 3],
@@ -136,15 +136,15 @@ describe('every construction', () => {
     ...[2, 3, 4, 5, 7, 8, 9].map((order) => ({ construction: 'projective_plane' as const, shape: [order] })),
   ];
 
-  it.each(requests)('has reads that meet writes, and states its sizes: %o', (request) => {
+  it.each(requests)('has intersecting read and write quorums, and a size formula: %o', (request) => {
     const { nodeCount, reads, writes, formula } = construct(request);
     const nodes = range(nodeCount).map((index) => ({ id: `n${index}` }));
-    const found = intersections(createQuorumSystem({ nodes, reads, writes }), {
+    const result = intersections(createQuorumSystem({ nodes, reads, writes }), {
       byzantineFaults: 0,
-      budget: stepBudget(PLENTY),
+      budget: stepBudget(LARGE_BUDGET),
     });
-    expect(found.readWrite.holds).toBe(true);
-    if (request.construction !== 'flexible_paxos') expect(found.writeWrite.holds).toBe(true);
+    expect(result.readWrite.holds).toBe(true);
+    if (request.construction !== 'flexible_paxos') expect(result.writeWrite.holds).toBe(true);
     expect(nodesOf(reads).every((index) => index < nodeCount)).toBe(true);
     expect(nodesOf(writes)).toEqual(range(nodeCount));
     expect(formula).not.toBe('');
@@ -152,21 +152,21 @@ describe('every construction', () => {
 
   it.each([16, 25, 27, 31])('planes of order %i have lines that pairwise share exactly one point', (order) => {
     const { nodeCount, reads } = construct({ construction: 'projective_plane', shape: [order] });
-    const lines = minimalQuorums(reads, { limit: 2_000, budget: stepBudget(PLENTY) }).quorums.map(
+    const lines = minimalQuorums(reads, { limit: 2_000, budget: stepBudget(LARGE_BUDGET) }).quorums.map(
       (line) => new Set(line),
     );
     expect(lines).toHaveLength(nodeCount);
     const sharesOne = (left: ReadonlySet<number>, right: ReadonlySet<number>): boolean =>
       [...left].filter((point) => right.has(point)).length === 1;
-    const strays = lines
+    const violations = lines
       .slice(0, 20)
       .flatMap((left) => lines.filter((right) => left !== right && !sharesOne(left, right)));
-    expect(strays).toEqual([]);
+    expect(violations).toEqual([]);
   });
 });
 
 describe('finite fields', () => {
-  it.each(FIELD_ORDERS)('of order %i have an inverse for every element but 0', (order) => {
+  it.each(FIELD_ORDERS)('of order %i have an inverse for every nonzero element', (order) => {
     const field = finiteField(order);
     for (let element = 1; element < order; element++) {
       const products = range(order).map((other) => field?.multiply(element, other));
@@ -176,7 +176,7 @@ describe('finite fields', () => {
   });
 });
 
-describe('sizes that do not fit are refused with sizes that do', () => {
+describe('invalid sizes are rejected with a valid alternative', () => {
   it.each<[NamedConstructionRequest, string]>([
     [{ construction: 'weighted_voting', votes: [2, 1, 1], shape: [1, 3] }, '[2,3]'],
     [{ construction: 'weighted_voting', votes: [2, 1, 1], shape: [3, 2] }, '[2,3]'],
@@ -204,7 +204,7 @@ describe('sizes that do not fit are refused with sizes that do', () => {
   });
 
   it.each<ConstructionName>(['majority', 'grid', 'tree', 'hierarchical', 'crumbling_wall', 'wheel', 'flexible_paxos'])(
-    '%s asks for the number of nodes',
+    '%s requires a node count',
     (construction) => {
       expect(attempt(() => construct({ construction }))).toMatchObject({
         ok: false,
@@ -213,17 +213,17 @@ describe('sizes that do not fit are refused with sizes that do', () => {
     },
   );
 
-  it('asks for as many numbers as the shape has', () => {
+  it('rejects a shape of the wrong length', () => {
     const result = attempt(() => construct({ construction: 'grid', nodeCount: 9, shape: [3] }));
     expect(result).toMatchObject({ ok: false, failure: { code: 'input/invalid', path: 'shape' } });
   });
 });
 
-function figuresOf(side: Expression): Figures['reads'] {
-  const { quorums, complete } = minimalQuorums(side, { limit: 10_000, budget: stepBudget(PLENTY) });
+function metricsOf(expression: Expression): Metrics['reads'] {
+  const { quorums, complete } = minimalQuorums(expression, { limit: 10_000, budget: stepBudget(LARGE_BUDGET) });
   expect(complete).toBe(true);
-  expect(countMinimalQuorums(side)).toBe(BigInt(quorums.length));
+  expect(countMinimalQuorums(expression)).toBe(BigInt(quorums.length));
   const sizes = quorums.map((quorum: NodeSet) => quorum.length);
-  const { failures } = resilience(side, { budget: stepBudget(PLENTY) });
+  const { failures } = resilience(expression, { budget: stepBudget(LARGE_BUDGET) });
   return [quorums.length, Math.min(...sizes), Math.max(...sizes), failures ?? Number.NaN];
 }

@@ -1,6 +1,6 @@
 /**
- * The quorum systems of the literature by name. Each is an expression for reads and one for writes over nodes 0 to n -
- * 1, with the formula its sizes follow from and its paper. Sizes that do not fit are refused with sizes that would.
+ * Published quorum constructions by name. Each yields a read and a write expression over nodes 0 to n - 1, a size
+ * formula and a reference. Invalid sizes are rejected with a suggestion of valid sizes.
  */
 import type { BuiltConstruction, Construction, ConstructionRequest } from './construction.ts';
 import { crumblingWall, gridQuorums, maekawaGrid, wheelQuorums } from './grid-constructions.ts';
@@ -28,7 +28,7 @@ export const CONSTRUCTIONS = Object.keys(BUILDERS) as ConstructionName[];
 export interface NamedConstructionRequest {
   readonly construction: ConstructionName;
   readonly nodeCount?: number | undefined;
-  /** Sizes; what they mean depends on the construction. */
+  /** Dimensions; their meaning depends on the construction. */
   readonly shape?: readonly number[] | undefined;
   /** Votes of each node, for weighted voting. */
   readonly votes?: readonly number[] | undefined;

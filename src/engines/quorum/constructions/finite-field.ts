@@ -1,6 +1,6 @@
 /**
- * Arithmetic in the finite fields GF(p) and GF(p^k) whose order is at most 31: as many as projective planes of up to
- * 1,000 points need. Elements of GF(p^k) are polynomials over GF(p), written as the digits of a number to base p.
+ * Arithmetic in the finite fields GF(p) and GF(p^k) of order at most 31, enough for projective planes of up to 1,000
+ * points. Elements of GF(p^k) are polynomials over GF(p), encoded as base-p numbers.
  */
 export interface FiniteField {
   readonly order: number;
@@ -63,7 +63,7 @@ function extensionField(order: number, extension: Extension): FiniteField {
 
 type Operation = (left: number, right: number) => number;
 
-/** A plane of n points needs some n^2 sums of products: look them up. */
+/** Precomputes both operations, because a plane of n points needs about n^2 dot products. */
 function tabulated(order: number, add: Operation, multiply: Operation): FiniteField {
   const table = (operation: Operation): Operation => {
     const results = Array.from({ length: order * order }, (_, cell) =>
@@ -84,7 +84,7 @@ function convolution(left: readonly number[], right: readonly number[]): number[
   return result;
 }
 
-/** Replaces the powers from x^k on by lower ones, the highest first. */
+/** Reduces modulo the irreducible polynomial, starting with the highest power. */
 function reduced(polynomial: readonly number[], reduction: readonly number[], prime: number): number[] {
   const rest = [...polynomial];
   while (rest.length > reduction.length) {

@@ -6,9 +6,9 @@
 
 import { allOf, anyOf, type Expression, node } from '../expressions/expression.ts';
 import {
-  agreedNodeCount,
   type BuiltConstruction,
   type ConstructionRequest,
+  checkNodeCount,
   infeasible,
   leavesFrom,
   requiredNodeCount,
@@ -21,7 +21,7 @@ interface Grid {
   readonly columns: readonly (readonly Expression[])[];
 }
 
-/** A read takes one node of every row; a write takes that and one full row, so that it meets reads and writes. */
+/** A read takes one node per row. A write also takes one full row, so it intersects both reads and writes. */
 export function gridQuorums(request: ConstructionRequest): BuiltConstruction {
   const { nodeCount, rows, columns } = gridOf(request, 'grid');
   const cover = allOf(rows.map(anyOf));
@@ -31,7 +31,7 @@ export function gridQuorums(request: ConstructionRequest): BuiltConstruction {
     writes: allOf([anyOf(rows.map(allOf)), cover]),
     formula: `${rows.length} rows of ${columns.length}: a read has ${rows.length} nodes, a write ${rows.length + columns.length - 1}`,
     reference: 'cheung1992',
-    assumptions: ['Nodes fill the grid row by row. The paper has columns where this has rows.'],
+    assumptions: ['Nodes fill the grid row by row. Rows and columns are swapped relative to the paper.'],
   };
 }
 
@@ -48,11 +48,11 @@ export function maekawaGrid(request: ConstructionRequest): BuiltConstruction {
   };
 }
 
-function gridOf({ nodeCount: asked, shape }: ConstructionRequest, name: string): Grid {
-  const given = shapeOf(shape, 2, '[rows, columns]');
+function gridOf({ nodeCount: requested, shape }: ConstructionRequest, name: string): Grid {
+  const dimensions = shapeOf(shape, 2, '[rows, columns]');
   const example = `{"construction":"${name}","shape":[3,3]}`;
-  const [height = 0, width = 0] = given ?? squarest(requiredNodeCount(asked, name, example));
-  const nodeCount = agreedNodeCount(asked, height * width, `a grid of ${height} x ${width}`);
+  const [height = 0, width = 0] = dimensions ?? mostSquareShape(requiredNodeCount(requested, name, example));
+  const nodeCount = checkNodeCount(requested, height * width, `a grid of ${height} x ${width}`);
   const cell = (row: number, column: number): Expression => node(row * width + column);
   const range = (count: number): number[] => Array.from({ length: count }, (_, index) => index);
   return {
@@ -62,15 +62,15 @@ function gridOf({ nodeCount: asked, shape }: ConstructionRequest, name: string):
   };
 }
 
-/** The sides that are closest to each other; a prime has none but 1 and itself. */
-function squarest(nodeCount: number): readonly [number, number] {
+/** The most nearly square dimensions; fails for a prime above 3. */
+function mostSquareShape(nodeCount: number): readonly [number, number] {
   const height = largestDivisorUpToRoot(nodeCount);
   if (height > 1 || nodeCount <= 3) return [height, nodeCount / height];
-  const around = [nodeCount - 1, nodeCount + 1].map((count) => {
+  const alternatives = [nodeCount - 1, nodeCount + 1].map((count) => {
     const divisor = largestDivisorUpToRoot(count);
     return `${count} nodes (${divisor} x ${count / divisor})`;
   });
-  return infeasible(`${nodeCount} nodes do not fill a grid`, 'node_count', nodeCount, around.join(' or '));
+  return infeasible(`${nodeCount} nodes do not fill a grid`, 'node_count', nodeCount, alternatives.join(' or '));
 }
 
 function largestDivisorUpToRoot(value: number): number {
@@ -79,11 +79,11 @@ function largestDivisorUpToRoot(value: number): number {
 }
 
 /** shape: row sizes from the top. A quorum is one full row and one node of every row below it. */
-export function crumblingWall({ nodeCount: asked, shape }: ConstructionRequest): BuiltConstruction {
+export function crumblingWall({ nodeCount: requested, shape }: ConstructionRequest): BuiltConstruction {
   const example = '{"construction":"crumbling_wall","shape":[1,2,3]}';
-  const sizes = shape ?? triangle(requiredNodeCount(asked, 'crumbling_wall', example));
+  const sizes = shape ?? triangle(requiredNodeCount(requested, 'crumbling_wall', example));
   const total = sizes.reduce((sum, size) => sum + size, 0);
-  const nodeCount = agreedNodeCount(asked, total, `a wall with rows ${sizes.join(', ')}`);
+  const nodeCount = checkNodeCount(requested, total, `a wall with rows ${sizes.join(', ')}`);
   const quorums = wall(sizes);
   return {
     nodeCount,
@@ -94,22 +94,22 @@ export function crumblingWall({ nodeCount: asked, shape }: ConstructionRequest):
   };
 }
 
-/** The hub and a spoke, or all of the rim. */
+/** A quorum is the hub and one spoke, or the entire rim. */
 export function wheelQuorums(request: ConstructionRequest): BuiltConstruction {
   const nodeCount = requiredNodeCount(request.nodeCount, 'wheel', '{"construction":"wheel","node_count":6}');
   if (nodeCount < 3)
-    infeasible('a wheel has a hub and at least two on the rim', 'node_count', nodeCount, '3 nodes or more');
+    infeasible('a wheel needs a hub and at least two rim nodes', 'node_count', nodeCount, '3 nodes or more');
   const quorums = wall([1, nodeCount - 1]);
   return {
     nodeCount,
     reads: quorums,
-    formula: `the hub and one of ${nodeCount - 1}, or all ${nodeCount - 1} of the rim`,
+    formula: `the hub and one of ${nodeCount - 1} rim nodes, or all ${nodeCount - 1} rim nodes`,
     reference: 'holzman1997',
     assumptions: ['The first node is the hub.'],
   };
 }
 
-/** From the top: the rows so far have a quorum and this row adds one node, or this row is full. */
+/** Built top down: a quorum is either a quorum of the rows above plus one node of this row, or this entire row. */
 function wall(sizes: readonly number[]): Expression {
   let start = 0;
   let quorums: Expression | undefined;
@@ -121,14 +121,14 @@ function wall(sizes: readonly number[]): Expression {
   return quorums ?? infeasible('a wall needs rows', 'shape', sizes, 'at least one row');
 }
 
-/** Rows 1, 2, 3, …; what is left widens the last. */
+/** Rows of size 1, 2, 3, …; leftover nodes go to the last row. */
 function triangle(nodeCount: number): readonly number[] {
   const rows: number[] = [];
-  let left = nodeCount;
-  while (left > rows.length) {
+  let remaining = nodeCount;
+  while (remaining > rows.length) {
     rows.push(rows.length + 1);
-    left -= rows.length;
+    remaining -= rows.length;
   }
   const last = rows.length - 1;
-  return rows.map((size, index) => (index === last ? size + left : size));
+  return rows.map((size, index) => (index === last ? size + remaining : size));
 }

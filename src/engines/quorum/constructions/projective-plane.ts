@@ -8,17 +8,17 @@
 
 import { allOf, anyOf, node } from '../expressions/expression.ts';
 import {
-  agreedNodeCount,
   type BuiltConstruction,
   type ConstructionRequest,
+  checkNodeCount,
   infeasible,
   shapeOf,
 } from './construction.ts';
 import { FIELD_ORDERS, type FiniteField, finiteField } from './finite-field.ts';
 
-/** shape [order q]; follows from the node count when absent. */
-export function projectivePlane({ nodeCount: asked, shape }: ConstructionRequest): BuiltConstruction {
-  const [order = orderFor(asked)] = shapeOf(shape, 1, '[order]') ?? [];
+/** shape: [order q]; derived from the node count if absent. */
+export function projectivePlane({ nodeCount: requested, shape }: ConstructionRequest): BuiltConstruction {
+  const [order = orderFor(requested)] = shapeOf(shape, 1, '[order]') ?? [];
   const field = finiteField(order);
   if (field === undefined) {
     return infeasible(
@@ -28,12 +28,12 @@ export function projectivePlane({ nodeCount: asked, shape }: ConstructionRequest
       `an order of ${listOrders()}`,
     );
   }
-  const nodeCount = agreedNodeCount(asked, pointsOf(order), `the projective plane of order ${order}`);
+  const nodeCount = checkNodeCount(requested, pointsOf(order), `the projective plane of order ${order}`);
   const quorums = anyOf(linesOf(field).map((line) => allOf(line.map(node))));
   return {
     nodeCount,
     reads: quorums,
-    formula: `q = ${order}: n = q^2+q+1 = ${nodeCount} nodes, ${nodeCount} quorums of q+1 = ${order + 1} that pairwise share one`,
+    formula: `q = ${order}: n = q^2+q+1 = ${nodeCount} nodes, ${nodeCount} quorums of q+1 = ${order + 1} that pairwise share one node`,
     reference: 'maekawa1985',
   };
 }
@@ -61,7 +61,7 @@ function linesOf(field: FiniteField): number[][] {
   return points.map((line) => points.flatMap((point, index) => (isOrthogonal(field, line, point) ? [index] : [])));
 }
 
-/** One vector for every direction: the first coordinate that is not 0 is 1. */
+/** One vector per direction, scaled so that its first nonzero coordinate is 1. */
 function normalizedVectors(order: number): Vector[] {
   const elements = Array.from({ length: order }, (_, element) => element);
   return [

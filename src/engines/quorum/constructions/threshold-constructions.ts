@@ -5,9 +5,9 @@
 
 import { allOf, anyOf, choose, type Expression, majority, node, weighted } from '../expressions/expression.ts';
 import {
-  agreedNodeCount,
   type BuiltConstruction,
   type ConstructionRequest,
+  checkNodeCount,
   infeasible,
   leavesFrom,
   requiredNodeCount,
@@ -39,7 +39,7 @@ export function readOneWriteAll(request: ConstructionRequest): BuiltConstruction
   };
 }
 
-/** shape [r, w] in votes, by default both a majority of them. */
+/** shape: [r, w] in votes; both default to a majority of the votes. */
 export function weightedVoting(request: ConstructionRequest): BuiltConstruction {
   const votes = votesOfNodes(request);
   const total = votes.reduce((sum, vote) => sum + vote, 0);
@@ -53,13 +53,13 @@ export function weightedVoting(request: ConstructionRequest): BuiltConstruction 
     writes: votesNeeded(writeVotes, votes),
     formula: `V = ${total} votes, r = ${readVotes}, w = ${writeVotes}: r + w > V and 2w > V`,
     reference: 'gifford1979',
-    assumptions: votes.includes(0) ? ['Nodes without votes belong to no quorum.'] : [],
+    assumptions: votes.includes(0) ? ['Nodes without votes are not part of any quorum.'] : [],
   };
 }
 
 function votesOfNodes({ votes, nodeCount }: ConstructionRequest): readonly number[] {
   if (votes !== undefined) {
-    agreedNodeCount(nodeCount, votes.length, 'the list of votes');
+    checkNodeCount(nodeCount, votes.length, 'the list of votes');
     return votes;
   }
   const example =
@@ -70,25 +70,30 @@ function votesOfNodes({ votes, nodeCount }: ConstructionRequest): readonly numbe
 function checkVotes(reads: number, writes: number, total: number): void {
   const shape = [reads, writes];
   if (reads < 1 || writes < 1 || reads > total || writes > total) {
-    infeasible(`thresholds must lie between 1 and all ${total} votes`, 'shape', shape, `numbers from 1 to ${total}`);
-  }
-  if (reads + writes <= total) {
-    const repaired = `[${total - writes + 1},${writes}]`;
     infeasible(
-      `r + w > V is broken: ${reads} + ${writes} <= ${total}, so a read can miss a write`,
+      `thresholds must be between 1 and the total of ${total} votes`,
       'shape',
       shape,
-      repaired,
+      `numbers from 1 to ${total}`,
+    );
+  }
+  if (reads + writes <= total) {
+    const suggestion = `[${total - writes + 1},${writes}]`;
+    infeasible(
+      `r + w > V is violated: ${reads} + ${writes} <= ${total}, so a read can miss a write`,
+      'shape',
+      shape,
+      suggestion,
     );
   }
   if (2 * writes <= total) {
-    const least = Math.floor(total / 2) + 1;
-    const repaired = `[${Math.max(1, total - least + 1)},${least}]`;
+    const minimum = Math.floor(total / 2) + 1;
+    const suggestion = `[${Math.max(1, total - minimum + 1)},${minimum}]`;
     infeasible(
-      `2w > V is broken: 2 x ${writes} <= ${total}, so two writes can miss each other`,
+      `2w > V is violated: 2 x ${writes} <= ${total}, so two write quorums can be disjoint`,
       'shape',
       shape,
-      repaired,
+      suggestion,
     );
   }
 }
@@ -102,7 +107,7 @@ function votesNeeded(needed: number, votes: readonly number[]): Expression {
   );
 }
 
-/** shape [phase-1 size, phase-2 size]; by default a majority, and the fewest that meet it. */
+/** shape: [phase-1 size, phase-2 size]; defaults to a majority and the smallest size that intersects it. */
 export function flexiblePaxos(request: ConstructionRequest): BuiltConstruction {
   const example = '{"construction":"flexible_paxos","node_count":10,"shape":[8,3]}';
   const nodeCount = requiredNodeCount(request.nodeCount, 'flexible_paxos', example);
@@ -113,9 +118,9 @@ export function flexiblePaxos(request: ConstructionRequest): BuiltConstruction {
     infeasible(`quorums must have between 1 and ${nodeCount} nodes`, 'shape', shape, `sizes from 1 to ${nodeCount}`);
   }
   if (phase1 + phase2 <= nodeCount) {
-    const repaired = `[${nodeCount - phase2 + 1},${phase2}]`;
-    const broken = `|Q1| + |Q2| > N is broken: ${phase1} + ${phase2} <= ${nodeCount}`;
-    infeasible(`${broken}, so a new leader can miss a decision`, 'shape', shape, repaired);
+    const suggestion = `[${nodeCount - phase2 + 1},${phase2}]`;
+    const violation = `|Q1| + |Q2| > N is violated: ${phase1} + ${phase2} <= ${nodeCount}`;
+    infeasible(`${violation}, so a new leader can miss a decision`, 'shape', shape, suggestion);
   }
   const nodes = leavesFrom(0, nodeCount);
   return {
@@ -125,7 +130,7 @@ export function flexiblePaxos(request: ConstructionRequest): BuiltConstruction {
     formula: `|Q1| + |Q2| > N: ${phase1} + ${phase2} > ${nodeCount}`,
     reference: 'howard2016',
     assumptions: [
-      'Reads stand for phase 1 (leader election), writes for phase 2 (replication). Phase-2 quorums need not meet each other.',
+      'Reads represent phase 1 (leader election), writes phase 2 (replication). Phase-2 quorums need not intersect each other.',
     ],
   };
 }

@@ -5,17 +5,17 @@
 
 import { choose, type Expression, majority, node } from '../expressions/expression.ts';
 import {
-  agreedNodeCount,
   type BuiltConstruction,
   type ConstructionRequest,
+  checkNodeCount,
   infeasible,
   leavesFrom,
   requiredNodeCount,
 } from './construction.ts';
 
 /**
- * A path from the root to a leaf; a node that is down is replaced by paths from both its children. So a subtree has a
- * quorum when two of these three have: its root, its left and its right subtree.
+ * A quorum is a path from the root to a leaf, in which a failed node is replaced by paths from both its children.
+ * Equivalently, a subtree needs two out of its root, its left subtree and its right subtree.
  */
 export function treeQuorums(request: ConstructionRequest): BuiltConstruction {
   const nodeCount = requiredNodeCount(request.nodeCount, 'tree', '{"construction":"tree","node_count":7}');
@@ -35,26 +35,26 @@ export function treeQuorums(request: ConstructionRequest): BuiltConstruction {
   };
 }
 
-/** In heap order, counted from 0. */
+/** Nodes are numbered in zero-based heap order. */
 function subtree(root: number, nodeCount: number): Expression {
   const left = 2 * root + 1;
   if (left >= nodeCount) return node(root);
   return choose(2, [node(root), subtree(left, nodeCount), subtree(left + 1, nodeCount)]);
 }
 
-/** shape: children per level from the top. A group has a quorum when a majority of its subgroups have. */
-export function hierarchicalQuorums({ nodeCount: asked, shape }: ConstructionRequest): BuiltConstruction {
+/** shape: children per level from the top. A group has a quorum when a majority of its subgroups do. */
+export function hierarchicalQuorums({ nodeCount: requested, shape }: ConstructionRequest): BuiltConstruction {
   const example = '{"construction":"hierarchical","shape":[3,3]}';
-  const levels = shape ?? primeFactors(requiredNodeCount(asked, 'hierarchical', example));
+  const levels = shape ?? primeFactors(requiredNodeCount(requested, 'hierarchical', example));
   const product = levels.reduce((size, children) => size * children, 1);
-  const nodeCount = agreedNodeCount(asked, product, `a hierarchy of ${levels.join(' x ')}`);
+  const nodeCount = checkNodeCount(requested, product, `a hierarchy of ${levels.join(' x ')}`);
   const quorums = group(leavesFrom(0, nodeCount), levels);
   const majorities = levels.map((children) => Math.floor(children / 2) + 1);
   const size = majorities.reduce((sum, needed) => sum * needed, 1);
   return {
     nodeCount,
     reads: quorums,
-    formula: `${majorities.map((needed, level) => `${needed} of ${levels[level]}`).join(', each by ')}: ${size} of ${nodeCount} nodes`,
+    formula: `${majorities.map((needed, level) => `${needed} of ${levels[level]}`).join(', each with ')}: ${size} of ${nodeCount} nodes`,
     reference: 'kumar1991',
     assumptions: ['Nodes fill the groups in order.'],
   };
@@ -69,7 +69,7 @@ function group(leaves: readonly Expression[], levels: readonly number[]): Expres
   );
 }
 
-/** The finest hierarchy that the number of nodes allows. */
+/** Prime factors give the deepest hierarchy possible for a node count. */
 function primeFactors(value: number): readonly number[] {
   const factors: number[] = [];
   let rest = value;

@@ -10,7 +10,7 @@ const NODES = 7;
 const isIn = (set: number) => (index: number) => ((set >> index) & 1) === 1;
 
 describe('the dual', () => {
-  it('is true of a set exactly when the rest contains no quorum', () => {
+  it('is satisfied by a set exactly when its complement contains no quorum', () => {
     fc.assert(
       fc.property(expressions(NODES), (expression) => {
         const flipped = dual(expression);
@@ -22,7 +22,7 @@ describe('the dual', () => {
     );
   });
 
-  it('of the dual is the expression', () => {
+  it('is an involution', () => {
     fc.assert(
       fc.property(expressions(NODES), (expression) => {
         expect(dual(dual(expression))).toEqual(expression);
@@ -33,7 +33,7 @@ describe('the dual', () => {
 });
 
 describe('absorption', () => {
-  it('keeps what the expression means', () => {
+  it('preserves the meaning of the expression', () => {
     let applied = 0;
     fc.assert(
       fc.property(expressions(3), expressions(3), (left, right) => {

@@ -1,8 +1,8 @@
 /**
- * The dual of a quorum expression: its quorums are the sets that meet every quorum of the original. Or becomes and,
- * choose(k of n) becomes choose(n - k + 1 of n), and a threshold of k among V votes becomes V - k + 1 of them.
+ * The dual of a quorum expression: its quorums are the sets that intersect every quorum of the original. OR becomes
+ * AND, choose(k of n) becomes choose(n - k + 1 of n), and a threshold of k out of V votes becomes V - k + 1.
  *
- * The minimal quorums of the dual are the minimal hitting sets (transversals) of the original. Linear in the tree.
+ * The minimal quorums of the dual are the minimal hitting sets (transversals) of the original. Runs in linear time.
  */
 import { type Expression, totalVotes } from './expression.ts';
 

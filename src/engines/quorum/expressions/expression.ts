@@ -34,9 +34,9 @@ export function node(index: NodeIndex): NodeLeaf {
   return { kind: 'node', node: index };
 }
 
-/** True when at least `needed` of the children are. */
+/** True when at least `needed` children are true. */
 export function choose(needed: number, children: readonly Expression[]): Expression {
-  invariant(needed >= 1 && needed <= children.length, 'a threshold needs between one and all of its children');
+  invariant(needed >= 1 && needed <= children.length, 'a threshold must be between 1 and the number of children');
   const [only] = children;
   return children.length === 1 && only !== undefined ? only : { kind: 'threshold', needed, children };
 }
@@ -53,15 +53,15 @@ export function majority(children: readonly Expression[]): Expression {
   return choose(Math.floor(children.length / 2) + 1, children);
 }
 
-/** True when children worth at least `needed` votes are; children without votes must be left out. */
+/** True when the true children have at least `needed` votes. The caller must omit children with zero votes. */
 export function weighted(needed: number, children: readonly Expression[], votes: readonly number[]): Expression {
-  invariant(children.length === votes.length, 'every child has its votes');
+  invariant(children.length === votes.length, 'there must be one vote count per child');
   invariant(
     votes.every((vote) => Number.isInteger(vote) && vote > 0),
-    'votes are positive integers',
+    'votes must be positive integers',
   );
   const total = votes.reduce((sum, vote) => sum + vote, 0);
-  invariant(needed >= 1 && needed <= total, 'a threshold needs between one and all of the votes');
+  invariant(needed >= 1 && needed <= total, 'a threshold must be between 1 and the total votes');
   if (votes.every((vote) => vote === 1)) return choose(needed, children);
   return { kind: 'threshold', needed, children, votes };
 }
@@ -80,7 +80,7 @@ export function nodesOf(expression: Expression): NodeSet {
   return leavesOf(expression).filter((leaf, index, leaves) => leaf !== leaves[index - 1]);
 }
 
-/** Whether no node occurs twice: then most questions have an answer in one pass over the tree. */
+/** Whether no node occurs twice, in which case most analyses need only one pass over the tree. */
 export function isDuplicateFree(expression: Expression): boolean {
   return leavesOf(expression).every((leaf, index, leaves) => leaf !== leaves[index - 1]);
 }
@@ -96,23 +96,23 @@ export function isSatisfied(expression: Expression, isIn: (node: number) => bool
 }
 
 /**
- * The expression with another part, or nothing, in place of every leaf; undefined where too few votes are left for a
- * quorum.
+ * Replaces each leaf with an expression, or removes it if `replace` returns undefined. Returns undefined if too few
+ * votes remain for a quorum.
  */
 export function replaceLeaves(
   expression: Expression,
   replace: (node: number) => Expression | undefined,
 ): Expression | undefined {
   if (expression.kind === 'node') return replace(expression.node);
-  const left = expression.children.flatMap((child, index) => {
+  const remaining = expression.children.flatMap((child, index) => {
     const part = replaceLeaves(child, replace);
     return part === undefined ? [] : [{ part, votes: votesOf(expression, index) }];
   });
-  const votes = left.map((each) => each.votes);
+  const votes = remaining.map((each) => each.votes);
   if (votes.reduce((sum, each) => sum + each, 0) < expression.needed) return undefined;
   return weighted(
     expression.needed,
-    left.map(({ part }) => part),
+    remaining.map(({ part }) => part),
     votes,
   );
 }

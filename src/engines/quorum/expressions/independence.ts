@@ -1,14 +1,14 @@
 /**
- * Whether the children of a threshold share no nodes. Then they can be treated one by one, however often nodes repeat
- * inside each. Remembered per tree, because the same tree is asked about thousands of times.
+ * Checks whether the children of a threshold have disjoint node sets. Such children can be analyzed separately, even if
+ * nodes repeat within a child. Memoized, because the same tree is queried thousands of times.
  */
 import { nodesOf, type Threshold } from './expression.ts';
 
-const known = new WeakMap<Threshold, boolean>();
+const cache = new WeakMap<Threshold, boolean>();
 
 export function areIndependent(threshold: Threshold): boolean {
-  const remembered = known.get(threshold);
-  if (remembered !== undefined) return remembered;
+  const cached = cache.get(threshold);
+  if (cached !== undefined) return cached;
   const seen = new Set<number>();
   let total = 0;
   for (const child of threshold.children) {
@@ -16,6 +16,6 @@ export function areIndependent(threshold: Threshold): boolean {
     total += nodes.length;
     for (const node of nodes) seen.add(node);
   }
-  known.set(threshold, seen.size === total);
+  cache.set(threshold, seen.size === total);
   return seen.size === total;
 }

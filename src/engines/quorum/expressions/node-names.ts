@@ -1,12 +1,10 @@
-/**
- * Names of nodes, and their numbers in a system: known beforehand, or collected from expressions as they are read.
- */
+/** Maps node names to indices. The names are either fixed in advance or collected while parsing expressions. */
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 
 const COLLECTED_NAMES_MAX = 1_000;
 
 export interface NodeNames {
-  /** The node's index; undefined when there is none of that name. */
+  /** The node's index, or undefined for an unknown name. */
   readonly indexOf: (name: string) => number | undefined;
   readonly names: readonly string[];
 }
@@ -16,7 +14,7 @@ export function knownNames(ids: readonly string[]): NodeNames {
   return { indexOf: (name) => indices.get(name), names: ids };
 }
 
-/** Gives every new name the next number: for input that lists no nodes. */
+/** Assigns the next index to each new name; used when the input has no node list. */
 export function collectedNames(): NodeNames {
   const indices = new Map<string, number>();
   const names: string[] = [];

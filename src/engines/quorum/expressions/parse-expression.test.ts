@@ -17,7 +17,7 @@ const b = node(1);
 const c = node(2);
 const d = node(3);
 
-describe('the language', () => {
+describe('syntax', () => {
   it.each<[string, Expression]>([
     ['a', a],
     ['  a  ', a],
@@ -50,12 +50,12 @@ describe('the language', () => {
     [['n 1', 'a"b', '日本'], '"n 1" + "a\\"b"*"日本"'],
     [['choose', 'majority', 'votes'], 'choose + majority*votes'],
     [['a+b', 'a', 'b'], '"a+b" + a*b'],
-  ])('ids %j keep apart in %s', (ids, text) => {
+  ])('distinguishes the ids %j in %s', (ids, text) => {
     const expression = parseExpression(text, { path: 'reads', names: knownNames(ids) });
     expect(new Set(leavesOf(expression))).toEqual(new Set(ids.map((_, index) => index)));
   });
 
-  it('numbers names as they come when no nodes are listed, across expressions', () => {
+  it('numbers names in order of appearance across expressions when no nodes are listed', () => {
     const names = collectedNames();
     expect(parseExpression('b + a', { path: 'reads', names })).toEqual(anyOf([node(0), node(1)]));
     expect(parseExpression('a*c', { path: 'writes', names })).toEqual(allOf([node(1), node(2)]));
@@ -66,7 +66,7 @@ describe('the language', () => {
 describe('rendering', () => {
   const ids = ['a', 'n-1', 'n_1', 'with space', '"quoted"', 'choose', '7', 'é'];
 
-  it('reads back as the same tree', () => {
+  it('round-trips through the parser', () => {
     fc.assert(
       fc.property(expressions(ids.length), (expression) => {
         const text = renderExpression(expression, ids);
@@ -76,7 +76,7 @@ describe('rendering', () => {
     );
   });
 
-  it('is the notation of the literature', () => {
+  it('uses the standard notation', () => {
     const render = (text: string): string =>
       renderExpression(parseExpression(text, { path: 'reads', names: knownNames(['a', 'b', 'c', 'd', 'e']) }), [
         'a',
@@ -93,7 +93,7 @@ describe('rendering', () => {
   });
 });
 
-describe('mistakes', () => {
+describe('syntax errors', () => {
   it.each([
     ['', 'the expression is empty at column 1'],
     ['   ', 'the expression is empty at column 4'],
@@ -111,19 +111,19 @@ describe('mistakes', () => {
     ['choose(2, )', 'unexpected ")" at column 11'],
     ['choose(2, [a, b)', 'unexpected ")" at column 16'],
     ['choose(4 votes, 2 a, 1 b)', 'choose(4, …) of 3 votes is out of range at column 8'],
-    ['choose(1 votes, 0 a, 1 b)', 'a child without votes has no place in a threshold at column 17'],
+    ['choose(1 votes, 0 a, 1 b)', 'a child of a threshold must have votes at column 17'],
     ['choose(1 votes, a)', 'unexpected "a" at column 17'],
     ['choose(99999999999999999999 votes, 1 a)', 'a number is too large at column 8'],
     ['majority()', 'unexpected ")" at column 10'],
-    ['"a', 'a quoted name does not end at column 1'],
-    ['"\\x"', 'a quoted name has a wrong escape at column 1'],
+    ['"a', 'unterminated quoted name at column 1'],
+    ['"\\x"', 'invalid escape in a quoted name at column 1'],
     ['""', 'a quoted name is empty at column 1'],
     [`"${'x'.repeat(65)}"`, 'a name is too long at column 1'],
   ])('%j: %s', (text, message) => {
     expect(failureOf(text)).toMatchObject({ code: 'quorum/syntax', message, path: 'reads' });
   });
 
-  it('shows the place with a caret', () => {
+  it('marks the position with a caret', () => {
     expect(failureOf('a*b + )c').received).toBe('\n  a*b + )c\n        ^');
     const long = `${'a + '.repeat(100)})`;
     const [, line, caret] = failureOf(long).received?.split('\n') ?? [];
@@ -142,11 +142,14 @@ describe('mistakes', () => {
   });
 });
 
-describe('hostile input ends with a failure', () => {
+describe('oversized and malformed input', () => {
   it.each([
     ['100,000 opening parentheses', '('.repeat(100_000)],
     ['deep calls', 'majority('.repeat(10_000)],
-    ['nesting that closes', `${'('.repeat(EXPRESSION_DEPTH_MAX + 1)}a${')'.repeat(EXPRESSION_DEPTH_MAX + 1)}`],
+    [
+      'balanced but too deep nesting',
+      `${'('.repeat(EXPRESSION_DEPTH_MAX + 1)}a${')'.repeat(EXPRESSION_DEPTH_MAX + 1)}`,
+    ],
     ['too many characters', 'a'.repeat(EXPRESSION_CHARACTERS_MAX + 1)],
     ['too many leaves', Array.from({ length: EXPRESSION_LEAVES_MAX + 1 }, () => 'a').join('+')],
     ['too many names', Array.from({ length: 1_001 }, (_, index) => `n${index}`).join('+')],
@@ -160,7 +163,7 @@ describe('hostile input ends with a failure', () => {
     expect(parseExpression(text, { path: 'reads', names: collectedNames() })).toEqual(a);
   });
 
-  it('answers any text with an expression or a failure', () => {
+  it('returns an expression or a failure for any string', () => {
     const pieces = fc.constantFrom(
       'a',
       'b',

@@ -1,5 +1,5 @@
 /**
- * Reads quorum expressions.
+ * Parses quorum expressions.
  *
  *     sum      = product { "+" product }                     any of them
  *     product  = atom { "*" atom }                           all of them
@@ -7,13 +7,12 @@
  *     call     = "choose" "(" k "," list ")"                 at least k of them
  *              | "choose" "(" k "votes" "," votes ")"        children worth at least k votes
  *              | "majority" "(" list ")"                     more than half of them
- *     list     = sum { "," sum } | "[" sum { "," sum } "]"   the brackets are quoracle's spelling
+ *     list     = sum { "," sum } | "[" sum { "," sum } "]"   the brackets are quoracle's syntax
  *     votes    = integer sum { "," integer sum }             e.g. choose(3 votes, 2 a, 1 b, 1 c)
  *     id       = letters, digits, "_", "." and "-", or any text in double quotes with JSON escapes
  *
- * `choose` and `majority` are ids unless "(" follows. A digits-first id is fine wherever no number is expected.
- * Recursive descent, one pass; the nesting limit keeps it, and everything that walks the tree later, from overflowing
- * the stack.
+ * `choose` and `majority` are ids unless "(" follows. An id may start with a digit wherever no number is expected.
+ * Single-pass recursive descent; the nesting limit prevents stack overflows here and in later tree traversals.
  */
 import { closestName } from '../../../kernel/closest-name.ts';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
@@ -28,26 +27,26 @@ const VOTES_MAX = 1_000_000;
 const EXCERPT_CHARACTERS = 60;
 
 export interface ParseOptions {
-  /** Where the text stands in the input, for failures. */
+  /** Path of the expression in the input, for error messages. */
   readonly path: string;
   readonly names: NodeNames;
 }
 
 export function parseExpression(text: string, { path, names }: ParseOptions): Expression {
   if (text.length > EXPRESSION_CHARACTERS_MAX) failOnLimit(path, 'characters', EXPRESSION_CHARACTERS_MAX, text.length);
-  const parser: Parser = { text, path, names, at: 0, depth: 0, leaves: 0 };
+  const parser: Parser = { text, path, names, position: 0, depth: 0, leaves: 0 };
   const expression = parseSum(parser);
   skipSpace(parser);
-  if (parser.at < text.length) unexpected(parser, '"+", "*" or the end');
+  if (parser.position < text.length) unexpected(parser, '"+", "*" or the end');
   return expression;
 }
 
-/** The one mutable structure: a cursor over the text. */
+/** Mutable parser state. */
 interface Parser {
   readonly text: string;
   readonly path: string;
   readonly names: NodeNames;
-  at: number;
+  position: number;
   depth: number;
   leaves: number;
 }
@@ -73,7 +72,7 @@ function parseAtom(parser: Parser): Expression {
     });
   }
   skipSpace(parser);
-  const start = parser.at;
+  const start = parser.position;
   if (parser.text[start] === '"') return leaf(parser, readQuoted(parser), start);
   const word = readWord(parser);
   if (word === undefined) return unexpected(parser, 'a node, "(", choose(…) or majority(…)');
@@ -90,9 +89,9 @@ function nested(parser: Parser, parse: () => Expression): Expression {
   return expression;
 }
 
-/** After "choose(". */
+/** Parses the arguments after "choose(". */
 function parseChoose(parser: Parser): Expression {
-  const { value: needed, start } = readCount(parser, 'how many are needed, e.g. choose(2, a, b, c)');
+  const { value: needed, start } = readCount(parser, 'the threshold, e.g. choose(2, a, b, c)');
   const countsVotes = takeWord(parser, 'votes');
   expect(parser, ',');
   if (countsVotes) return parseVotes(parser, needed, start);
@@ -101,13 +100,13 @@ function parseChoose(parser: Parser): Expression {
   return choose(needed, children);
 }
 
-/** The rest of a weighted threshold: each child with its votes before it. */
+/** Parses the children of a weighted threshold, each preceded by its votes. */
 function parseVotes(parser: Parser, needed: number, start: number): Expression {
   const children: Expression[] = [];
   const votes: number[] = [];
   do {
     const vote = readCount(parser, 'the votes of a child, e.g. choose(3 votes, 2 a, 1 b, 1 c)');
-    if (vote.value < 1) failAt(parser, vote.start, 'a child without votes has no place in a threshold', 'at least 1');
+    if (vote.value < 1) failAt(parser, vote.start, 'a child of a threshold must have votes', 'at least 1');
     votes.push(vote.value);
     children.push(parseSum(parser));
   } while (take(parser, ','));
@@ -117,7 +116,7 @@ function parseVotes(parser: Parser, needed: number, start: number): Expression {
   return weighted(needed, children, votes);
 }
 
-/** Children up to and with the closing parenthesis. */
+/** Parses the children and the closing parenthesis. */
 function parseList(parser: Parser): Expression[] {
   const inBrackets = take(parser, '[');
   const children = [parseSum(parser)];
@@ -140,11 +139,11 @@ const WORD = /[A-Za-z0-9_][A-Za-z0-9_.-]*/y;
 const COUNT = /\d+(?![A-Za-z0-9_.-])/y;
 const QUOTED = /"(?:[^"\\]|\\.)*"/sy;
 
-/** The text that `pattern` (sticky) matches at the cursor, consumed. */
+/** Consumes and returns the match of the sticky `pattern` at the cursor. */
 function match(parser: Parser, pattern: RegExp): string | undefined {
-  pattern.lastIndex = parser.at;
+  pattern.lastIndex = parser.position;
   const found = pattern.exec(parser.text)?.[0];
-  if (found !== undefined) parser.at += found.length;
+  if (found !== undefined) parser.position += found.length;
   return found;
 }
 
@@ -154,8 +153,8 @@ function skipSpace(parser: Parser): void {
 
 function take(parser: Parser, token: string): boolean {
   skipSpace(parser);
-  if (parser.text[parser.at] !== token) return false;
-  parser.at += 1;
+  if (parser.text[parser.position] !== token) return false;
+  parser.position += 1;
   return true;
 }
 
@@ -170,15 +169,15 @@ function readWord(parser: Parser): string | undefined {
 
 function takeWord(parser: Parser, word: string): boolean {
   skipSpace(parser);
-  const start = parser.at;
+  const start = parser.position;
   if (match(parser, WORD) === word) return true;
-  parser.at = start;
+  parser.position = start;
   return false;
 }
 
 function readCount(parser: Parser, meaning: string): { value: number; start: number } {
   skipSpace(parser);
-  const start = parser.at;
+  const start = parser.position;
   const digits = match(parser, COUNT) ?? unexpected(parser, `a number: ${meaning}`);
   const value = Number(digits);
   if (value > VOTES_MAX) failAt(parser, start, 'a number is too large', `at most ${VOTES_MAX}`);
@@ -186,9 +185,9 @@ function readCount(parser: Parser, meaning: string): { value: number; start: num
 }
 
 function readQuoted(parser: Parser): string {
-  const start = parser.at;
-  const raw = match(parser, QUOTED) ?? failAt(parser, start, 'a quoted name does not end', 'a closing double quote');
-  const name = unquote(raw) ?? failAt(parser, start, 'a quoted name has a wrong escape', 'JSON escapes, e.g. \\"');
+  const start = parser.position;
+  const raw = match(parser, QUOTED) ?? failAt(parser, start, 'unterminated quoted name', 'a closing double quote');
+  const name = unquote(raw) ?? failAt(parser, start, 'invalid escape in a quoted name', 'JSON escapes, e.g. \\"');
   return name === '' ? failAt(parser, start, 'a quoted name is empty', 'a name') : name;
 }
 
@@ -203,42 +202,42 @@ function unquote(raw: string): string | undefined {
 
 function unexpected(parser: Parser, expected: string): never {
   skipSpace(parser);
-  const character = parser.text.slice(parser.at, parser.at + 2).match(/^./su)?.[0];
-  const what = character === undefined ? 'unexpected end' : `unexpected ${JSON.stringify(character)}`;
-  return failAt(parser, parser.at, parser.text.trim() === '' ? 'the expression is empty' : what, expected);
+  const character = parser.text.slice(parser.position, parser.position + 2).match(/^./su)?.[0];
+  const problem = character === undefined ? 'unexpected end' : `unexpected ${JSON.stringify(character)}`;
+  return failAt(parser, parser.position, parser.text.trim() === '' ? 'the expression is empty' : problem, expected);
 }
 
-function failOnRange(parser: Parser, start: number, needed: number, most: number, unit: string): never {
-  return failAt(parser, start, `choose(${needed}, …) of ${most} ${unit} is out of range`, `1 to ${most}`);
+function failOnRange(parser: Parser, start: number, needed: number, max: number, unit: string): never {
+  return failAt(parser, start, `choose(${needed}, …) of ${max} ${unit} is out of range`, `1 to ${max}`);
 }
 
-function failAt(parser: Parser, at: number, problem: string, expected: string): never {
+function failAt(parser: Parser, position: number, problem: string, expected: string): never {
   return fail('quorum/syntax', {
-    message: `${problem} at column ${at + 1}`,
+    message: `${problem} at column ${position + 1}`,
     path: parser.path,
-    received: excerpt(parser.text, at),
+    received: excerpt(parser.text, position),
     expected,
-    nextStep: 'An expression that works: "a*b + choose(2, c, d, e)".',
+    nextStep: 'Example: "a*b + choose(2, c, d, e)".',
   });
 }
 
-/** The text around the column on a line of its own, and a caret under it. */
-function excerpt(text: string, at: number): string {
-  const start = Math.max(0, at - EXCERPT_CHARACTERS / 2);
+/** The text around the position on its own line, with a caret below it. */
+function excerpt(text: string, position: number): string {
+  const start = Math.max(0, position - EXCERPT_CHARACTERS / 2);
   const end = Math.min(text.length, start + EXCERPT_CHARACTERS);
   const before = start > 0 ? '…' : '';
   const line = text.slice(start, end).replace(/[\s\p{Cc}]/gu, ' ');
-  return `\n  ${before}${line}${end < text.length ? '…' : ''}\n  ${' '.repeat(before.length + at - start)}^`;
+  return `\n  ${before}${line}${end < text.length ? '…' : ''}\n  ${' '.repeat(before.length + position - start)}^`;
 }
 
 function failOnUnknownNode({ path, names }: Parser, name: string): never {
   const closest = closestName(name, names.names);
-  const some = names.names.slice(0, 20).map((known) => JSON.stringify(known));
+  const sample = names.names.slice(0, 20).map((known) => JSON.stringify(known));
   return fail('quorum/unknown_node', {
-    message: 'the expression names a node that is not among the nodes',
+    message: 'the expression refers to an unknown node',
     path,
     received: renderReceived(name),
-    expected: `one of ${some.join(', ')}${names.names.length > some.length ? ', …' : ''}`,
+    expected: `one of ${sample.join(', ')}${names.names.length > sample.length ? ', …' : ''}`,
     nextStep:
       closest === undefined
         ? 'Add it to nodes, or correct the name.'
@@ -246,12 +245,12 @@ function failOnUnknownNode({ path, names }: Parser, name: string): never {
   });
 }
 
-function failOnLimit(path: string, unit: string, most: number, received?: number): never {
+function failOnLimit(path: string, unit: string, max: number, received?: number): never {
   return fail('input/too_large', {
-    message: `the expression has more than ${most} ${unit}`,
+    message: `the expression has more than ${max} ${unit}`,
     path,
     ...(received === undefined ? {} : { received: renderReceived(received) }),
-    expected: `at most ${most} ${unit}`,
+    expected: `at most ${max} ${unit}`,
     nextStep: 'Write it with choose(k, …) or majority(…), or name a construction.',
   });
 }

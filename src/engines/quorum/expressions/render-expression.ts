@@ -1,6 +1,4 @@
-/**
- * Writes a quorum expression in the language of `parse-expression.ts`, so that reading it back gives the same tree.
- */
+/** Renders a quorum expression in the syntax of `parse-expression.ts`; parsing the output yields the same tree. */
 import { type Expression, type Threshold, votesOf } from './expression.ts';
 
 const BARE_NAME = /^[A-Za-z0-9_][A-Za-z0-9_.-]*$/;
@@ -40,7 +38,7 @@ function isSum(child: Expression): boolean {
   return child.kind === 'threshold' && child.votes === undefined && child.needed === 1;
 }
 
-/** Written with "+" or "*". */
+/** Whether the expression is rendered with "+" or "*". */
 function isOperator(child: Expression): boolean {
   return (
     isSum(child) || (child.kind === 'threshold' && child.votes === undefined && child.needed === child.children.length)

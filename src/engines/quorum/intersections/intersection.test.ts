@@ -18,15 +18,15 @@ import {
   allMinimalQuorums,
   duplicateFreeExpressions,
   expressions,
-  fewestShared,
+  minOverlap,
   range,
 } from '../testdata/brute-force.ts';
-import { alwaysMeet } from './always-meet.ts';
+import { alwaysIntersect } from './always-intersect.ts';
 import { type Intersection, type Intersections, intersections } from './intersection.ts';
 import { pairedIntersection } from './paired-intersection.ts';
 
 const NODES = 7;
-const PLENTY = 10_000_000;
+const LARGE_BUDGET = 10_000_000;
 
 function intersect(
   reads: Expression,
@@ -37,11 +37,11 @@ function intersect(
   const system = createQuorumSystem({ nodes, reads, writes });
   return intersections(system, {
     byzantineFaults: options.byzantineFaults ?? 0,
-    budget: stepBudget(options.steps ?? PLENTY),
+    budget: stepBudget(options.steps ?? LARGE_BUDGET),
   });
 }
 
-const of = (count: number, start = 0): Expression[] => range(count).map((index) => node(start + index));
+const leaves = (count: number, start = 0): Expression[] => range(count).map((index) => node(start + index));
 
 describe('random systems', () => {
   const pairs = fc.oneof(
@@ -50,25 +50,25 @@ describe('random systems', () => {
     expressions(NODES).map((reads): [Expression, Expression] => [reads, dual(reads)]),
   );
 
-  it('share as few nodes as all pairs of their minimal quorums do', () => {
+  it('have the same minimum overlap as a brute-force comparison of all minimal quorums', () => {
     fc.assert(
       fc.property(pairs, fc.integer({ min: 0, max: 2 }), ([reads, writes], byzantineFaults) => {
         const readQuorums = allMinimalQuorums(reads, NODES);
         const writeQuorums = allMinimalQuorums(writes, NODES);
-        const found = intersect(reads, writes, { byzantineFaults });
-        const shared = fewestShared(readQuorums, writeQuorums);
-        check(found.readWrite, 1, shared, [reads, writes]);
-        check(found.byzantine, byzantineFaults + 1, shared, [reads, writes]);
-        check(found.writeWrite, 1, fewestShared(writeQuorums, writeQuorums), [writes, writes]);
+        const result = intersect(reads, writes, { byzantineFaults });
+        const shared = minOverlap(readQuorums, writeQuorums);
+        check(result.readWrite, 1, shared, [reads, writes]);
+        check(result.byzantine, byzantineFaults + 1, shared, [reads, writes]);
+        check(result.writeWrite, 1, minOverlap(writeQuorums, writeQuorums), [writes, writes]);
       }),
       { seed: 42, numRuns: 250 },
     );
   });
 
-  it('are never decided wrongly under a small budget', () => {
+  it('never get a wrong verdict under a small budget', () => {
     fc.assert(
       fc.property(pairs, fc.integer({ min: 0, max: 300 }), ([reads, writes], steps) => {
-        const shared = fewestShared(allMinimalQuorums(reads, NODES), allMinimalQuorums(writes, NODES));
+        const shared = minOverlap(allMinimalQuorums(reads, NODES), allMinimalQuorums(writes, NODES));
         const { holds, smallest, counterexample } = intersect(reads, writes, { steps }).readWrite;
         if (holds !== undefined) expect(holds).toBe(shared > 0);
         if (smallest !== undefined) expect(smallest).toBe(shared);
@@ -78,73 +78,75 @@ describe('random systems', () => {
     );
   });
 
-  it('meet when shape proves that they do', () => {
+  it('intersect whenever the structural proof succeeds', () => {
     fc.assert(
       fc.property(pairs, ([left, right]) => {
-        if (!alwaysMeet(left, right, stepBudget(PLENTY))) return;
-        expect(fewestShared(allMinimalQuorums(left, NODES), allMinimalQuorums(right, NODES))).toBeGreaterThan(0);
+        if (!alwaysIntersect(left, right, stepBudget(LARGE_BUDGET))) return;
+        expect(minOverlap(allMinimalQuorums(left, NODES), allMinimalQuorums(right, NODES))).toBeGreaterThan(0);
       }),
       { seed: 44, numRuns: 400 },
     );
   });
 
-  it('are proven to meet their dual by shape alone', () => {
+  it('are structurally proven to intersect their dual', () => {
     fc.assert(
-      fc.property(expressions(NODES), (expression) => alwaysMeet(expression, dual(expression), stepBudget(PLENTY))),
+      fc.property(expressions(NODES), (expression) =>
+        alwaysIntersect(expression, dual(expression), stepBudget(LARGE_BUDGET)),
+      ),
       { seed: 45, numRuns: 300 },
     );
   });
 
-  it('of the same shape have their overlap in closed form', () => {
+  it('of the same shape have a closed-form minimum overlap', () => {
     const needs = fc.array(fc.double({ min: 0, max: 0.999, noNaN: true }), { minLength: 20, maxLength: 20 });
     fc.assert(
       fc.property(duplicateFreeExpressions(NODES), needs, (left, fractions) => {
         const right = withOtherThresholds(left, [...fractions]);
-        const pair = pairedIntersection(left, right, stepBudget(PLENTY));
+        const pair = pairedIntersection(left, right, stepBudget(LARGE_BUDGET));
         expect(pair).toBeDefined();
         const shared = (pair?.left ?? []).filter((index) => pair?.right.includes(index));
-        expect(shared).toHaveLength(fewestShared(allMinimalQuorums(left, NODES), allMinimalQuorums(right, NODES)));
+        expect(shared).toHaveLength(minOverlap(allMinimalQuorums(left, NODES), allMinimalQuorums(right, NODES)));
       }),
       { seed: 46, numRuns: 300 },
     );
   });
 });
 
-describe('systems of the literature', () => {
+describe('published systems', () => {
   it.each([
-    ['1,000-node majorities share two', choose(501, of(1_000)), choose(501, of(1_000)), 2, 2],
-    ['999-node majorities share one', majority(of(999)), majority(of(999)), 1, 1],
-    // Verbitski et al. 2017: six copies, 3 of them for reads, 4 for writes.
-    ['Aurora', choose(3, of(6)), choose(4, of(6)), 1, 2],
-    ['read one, write all', choose(1, of(5)), choose(5, of(5)), 1, 5],
-    ['thresholds over other nodes', choose(3, of(4)), choose(3, of(4, 2)), 0, 2],
-    ['a majority and one node of it', majority(of(3)), node(0), 0, 1],
+    ['1,000-node majorities share two', choose(501, leaves(1_000)), choose(501, leaves(1_000)), 2, 2],
+    ['999-node majorities share one', majority(leaves(999)), majority(leaves(999)), 1, 1],
+    // Verbitski et al. 2017: six replicas, read quorum 3, write quorum 4.
+    ['Aurora', choose(3, leaves(6)), choose(4, leaves(6)), 1, 2],
+    ['read one, write all', choose(1, leaves(5)), choose(5, leaves(5)), 1, 5],
+    ['thresholds over different node sets', choose(3, leaves(4)), choose(3, leaves(4, 2)), 0, 2],
+    ['a majority and one of its nodes', majority(leaves(3)), node(0), 0, 1],
     ['nested majorities of 729', nestedMajority(6), nestedMajority(6), 1, 1],
-    ['votes 3, 1, 1', weighted(3, of(3), [3, 1, 1]), weighted(3, of(3), [3, 1, 1]), 1, 1],
+    ['votes 3, 1, 1', weighted(3, leaves(3), [3, 1, 1]), weighted(3, leaves(3), [3, 1, 1]), 1, 1],
   ])('%s', (_, reads, writes, readWrite, writeWrite) => {
-    const found = intersect(reads, writes);
-    expect(found.readWrite.smallest).toBe(readWrite);
-    expect(found.writeWrite.smallest).toBe(writeWrite);
-    expect(found.readWrite.holds).toBe(readWrite > 0);
+    const result = intersect(reads, writes);
+    expect(result.readWrite.smallest).toBe(readWrite);
+    expect(result.writeWrite.smallest).toBe(writeWrite);
+    expect(result.readWrite.holds).toBe(readWrite > 0);
   });
 
-  it('Flexible Paxos: phase 2 quorums need not meet, and a pair that does not is shown', () => {
+  it('Flexible Paxos: phase-2 quorums need not intersect, and a disjoint pair is reported', () => {
     const { reads, writes } = construct({ construction: 'flexible_paxos', nodeCount: 10, shape: [8, 3] });
     const { readWrite, writeWrite } = intersect(reads, writes);
     expect(readWrite).toEqual({ required: 1, holds: true, smallest: 1 });
     expect(writeWrite).toMatchObject({ required: 1, holds: false, smallest: 0, counterexample: { common: [] } });
   });
 
-  it('Byzantine quorums of 3 of 4 share two, one of them correct; of 2 of 4 they do not', () => {
-    const enough = intersect(choose(3, of(4)), choose(3, of(4)), { byzantineFaults: 1 });
+  it('3-of-4 Byzantine quorums share a correct node, but 3-of-5 quorums may not', () => {
+    const enough = intersect(choose(3, leaves(4)), choose(3, leaves(4)), { byzantineFaults: 1 });
     expect(enough.byzantine).toEqual({ required: 2, holds: true, smallest: 2 });
-    const few = intersect(choose(3, of(5)), choose(3, of(5)), { byzantineFaults: 1 });
+    const few = intersect(choose(3, leaves(5)), choose(3, leaves(5)), { byzantineFaults: 1 });
     expect(few.byzantine).toMatchObject({ required: 2, holds: false, smallest: 1 });
     expect(few.byzantine.counterexample?.common).toHaveLength(1);
   });
 
-  it('quoracle accepts writes "a + b" that miss each other; here it is reported', () => {
-    const { writeWrite } = intersect(allOf(of(2)), choose(1, of(2)));
+  it('reports the disjoint write quorums of "a + b", which quoracle accepts', () => {
+    const { writeWrite } = intersect(allOf(leaves(2)), choose(1, leaves(2)));
     expect(writeWrite).toEqual({
       required: 1,
       holds: false,
@@ -160,7 +162,7 @@ describe('systems of the literature', () => {
     ['wheel', 1_000],
     ['tree', 511],
   ] as const)(
-    'a %s of %i nodes is proven to meet though its quorums are too many to list',
+    'proves intersection for a %s of %i nodes, which has too many quorums to enumerate',
     (construction, nodeCount) => {
       const { reads, writes } = construct({ construction, nodeCount });
       const { readWrite, writeWrite } = intersect(reads, writes, { steps: 2_000_000 });
@@ -168,7 +170,7 @@ describe('systems of the literature', () => {
     },
   );
 
-  it('the 993 lines of a projective plane meet in one point each', () => {
+  it('the 993 lines of a projective plane pairwise intersect in one point', () => {
     const { reads, writes } = construct({ construction: 'projective_plane', shape: [31] });
     const { readWrite, writeWrite } = intersect(reads, writes, { steps: 2_000_000 });
     expect(readWrite).toEqual({ required: 1, holds: true, smallest: 1 });
@@ -177,24 +179,24 @@ describe('systems of the literature', () => {
 });
 
 function check(
-  found: Intersection,
+  result: Intersection,
   required: number,
   shared: number,
   [left, right]: readonly [Expression, Expression],
 ): void {
-  expect(found.required).toBe(required);
-  expect(found.smallest).toBe(shared);
-  expect(found.holds).toBe(shared >= required);
-  expect(found.counterexample === undefined).toBe(found.holds);
-  if (found.counterexample === undefined) return;
+  expect(result.required).toBe(required);
+  expect(result.smallest).toBe(shared);
+  expect(result.holds).toBe(shared >= required);
+  expect(result.counterexample === undefined).toBe(result.holds);
+  if (result.counterexample === undefined) return;
   const has = (set: NodeSet) => (index: number) => set.includes(index);
-  expect(isSatisfied(left, has(found.counterexample.left))).toBe(true);
-  expect(isSatisfied(right, has(found.counterexample.right))).toBe(true);
-  expect(found.counterexample.common).toEqual(found.counterexample.left.filter(has(found.counterexample.right)));
-  expect(found.counterexample.common).toHaveLength(shared);
+  expect(isSatisfied(left, has(result.counterexample.left))).toBe(true);
+  expect(isSatisfied(right, has(result.counterexample.right))).toBe(true);
+  expect(result.counterexample.common).toEqual(result.counterexample.left.filter(has(result.counterexample.right)));
+  expect(result.counterexample.common).toHaveLength(shared);
 }
 
-/** The same tree with other numbers needed. */
+/** The same tree with different thresholds. */
 function withOtherThresholds(expression: Expression, fractions: number[]): Expression {
   if (expression.kind === 'node') return expression;
   const votes = expression.votes?.reduce((sum, vote) => sum + vote, 0) ?? expression.children.length;

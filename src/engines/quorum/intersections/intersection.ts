@@ -1,21 +1,21 @@
 /**
- * How many nodes two quorums share: whether every read quorum meets every write quorum, every two write quorums meet,
- * and enough correct nodes remain in common when some lie.
+ * Quorum intersection: whether every read quorum intersects every write quorum, whether any two write quorums
+ * intersect, and whether the overlap contains enough correct nodes under Byzantine faults.
  *
  * Trees of the same shape over the same nodes are compared in closed form (`paired-intersection.ts`): r of n and w of n
- * share at least r + w - n. Otherwise shape may prove that all quorums meet (`always-meet.ts`; every dual does), and an
- * enumeration under the budget finds the fewest nodes they share, or two that share too few
- * (`enumerated-intersection.ts`).
+ * share at least r + w - n nodes. Otherwise a structural proof may show that all quorums intersect
+ * (`always-intersect.ts`; it always succeeds for duals), and a budgeted enumeration finds the minimum overlap or a
+ * counterexample (`enumerated-intersection.ts`).
  *
- * Write-write intersection is always answered. Versioned registers and leaders need it (Gifford's 2w > V); phase-2
- * quorums of Flexible Paxos do not. Byzantine intersection is between reads and writes: f + 1 nodes where data are
- * signed.
+ * Write-write intersection is always reported. Versioned registers and leader election need it (Gifford's 2w > V);
+ * phase-2 quorums of Flexible Paxos do not. Byzantine intersection is checked between reads and writes: f + 1 nodes for
+ * signed data.
  */
 import { type Budget, shareOf } from '../../../kernel/budget.ts';
 import type { Expression, NodeSet } from '../expressions/expression.ts';
 import type { QuorumSystem } from '../quorum-system.ts';
 import { commonNodes } from '../quorums/node-sets.ts';
-import { alwaysMeet } from './always-meet.ts';
+import { alwaysIntersect } from './always-intersect.ts';
 import { enumeratedIntersection } from './enumerated-intersection.ts';
 import { pairedIntersection } from './paired-intersection.ts';
 
@@ -29,11 +29,11 @@ export interface QuorumPair {
 }
 
 export interface Intersection {
-  /** Nodes that two quorums must share. */
+  /** Required overlap, in nodes. */
   readonly required: number;
-  /** Undefined when the budget ran out before it was decided. */
+  /** Undefined if the budget ran out first. */
   readonly holds?: boolean;
-  /** Fewest nodes that two of them share. */
+  /** Minimum overlap of any two quorums. */
   readonly smallest?: number;
   /** Present whenever `holds` is false. */
   readonly counterexample?: QuorumPair;
@@ -47,7 +47,7 @@ export interface Intersections {
 
 export interface IntersectionOptions {
   readonly byzantineFaults: number;
-  /** Nodes that quorums must share when some lie; by default one more than may lie. */
+  /** Required overlap under Byzantine faults; defaults to `byzantineFaults` + 1. */
   readonly requiredByzantine?: number;
   readonly budget: Budget;
 }
@@ -56,51 +56,51 @@ export function intersections(
   { reads, writes }: QuorumSystem,
   { byzantineFaults, requiredByzantine = byzantineFaults + 1, budget }: IntersectionOptions,
 ): Intersections {
-  // Both proofs come first: an enumeration may take all that is left of the budget.
-  const readWriteByShape = sharedByShape(reads, writes, budget);
-  const writeWriteByShape = reads === writes ? readWriteByShape : sharedByShape(writes, writes, budget);
-  const readWrite = enumerated(readWriteByShape, reads, writes, shareOf(budget, READ_WRITE_STEPS));
-  const writeWrite = reads === writes ? readWrite : enumerated(writeWriteByShape, writes, writes, budget);
+  // Run both proofs first, because an enumeration may use up the remaining budget.
+  const readWriteByShape = structuralOverlap(reads, writes, budget);
+  const writeWriteByShape = reads === writes ? readWriteByShape : structuralOverlap(writes, writes, budget);
+  const readWrite = refineByEnumeration(readWriteByShape, reads, writes, shareOf(budget, READ_WRITE_STEPS));
+  const writeWrite = reads === writes ? readWrite : refineByEnumeration(writeWriteByShape, writes, writes, budget);
   return {
-    readWrite: judge(readWrite, 1),
-    writeWrite: judge(writeWrite, 1),
-    byzantine: judge(readWrite, requiredByzantine),
+    readWrite: checkOverlap(readWrite, 1),
+    writeWrite: checkOverlap(writeWrite, 1),
+    byzantine: checkOverlap(readWrite, requiredByzantine),
   };
 }
 
-/** What is known about the overlaps of two families. */
+/** Bounds on the minimum overlap of two quorum families. */
 interface Overlap {
-  /** Two quorums found to share few nodes. */
+  /** The pair with the smallest overlap found so far. */
   readonly pair: QuorumPair | undefined;
-  /** Whether no two share fewer than `pair`. */
-  readonly isFewest: boolean;
-  /** Proven to be shared by any two. */
+  /** Whether no pair has a smaller overlap than `pair`. */
+  readonly isMinimum: boolean;
+  /** Proven lower bound. */
   readonly atLeast: number;
 }
 
-function judge({ pair, isFewest, atLeast }: Overlap, required: number): Intersection {
-  const found = pair?.common.length ?? Number.POSITIVE_INFINITY;
-  const smallest = isFewest && pair !== undefined ? { smallest: found } : {};
-  if (pair !== undefined && found < required) return { required, holds: false, ...smallest, counterexample: pair };
-  return { required, ...(isFewest || atLeast >= required ? { holds: true } : {}), ...smallest };
+function checkOverlap({ pair, isMinimum, atLeast }: Overlap, required: number): Intersection {
+  const overlap = pair?.common.length ?? Number.POSITIVE_INFINITY;
+  const smallest = isMinimum && pair !== undefined ? { smallest: overlap } : {};
+  if (pair !== undefined && overlap < required) return { required, holds: false, ...smallest, counterexample: pair };
+  return { required, ...(isMinimum || atLeast >= required ? { holds: true } : {}), ...smallest };
 }
 
-function sharedByShape(left: Expression, right: Expression, budget: Budget): Overlap {
+function structuralOverlap(left: Expression, right: Expression, budget: Budget): Overlap {
   const paired = pairedIntersection(left, right, budget);
   if (paired !== undefined) {
     const pair = pairOf(paired.left, paired.right);
-    return { pair, isFewest: true, atLeast: pair.common.length };
+    return { pair, isMinimum: true, atLeast: pair.common.length };
   }
-  const atLeast = alwaysMeet(left, right, shareOf(budget, PROOF_STEPS)) ? 1 : 0;
-  return { pair: undefined, isFewest: false, atLeast };
+  const atLeast = alwaysIntersect(left, right, shareOf(budget, PROOF_STEPS)) ? 1 : 0;
+  return { pair: undefined, isMinimum: false, atLeast };
 }
 
-function enumerated(byShape: Overlap, left: Expression, right: Expression, budget: Budget): Overlap {
-  if (byShape.isFewest) return byShape;
-  const found = enumeratedIntersection(left, right, byShape.atLeast, budget);
-  return found === undefined
+function refineByEnumeration(byShape: Overlap, left: Expression, right: Expression, budget: Budget): Overlap {
+  if (byShape.isMinimum) return byShape;
+  const witness = enumeratedIntersection(left, right, byShape.atLeast, budget);
+  return witness === undefined
     ? byShape
-    : { pair: pairOf(found.left, found.right), isFewest: found.isFewest, atLeast: byShape.atLeast };
+    : { pair: pairOf(witness.left, witness.right), isMinimum: witness.isMinimum, atLeast: byShape.atLeast };
 }
 
 function pairOf(left: NodeSet, right: NodeSet): QuorumPair {

@@ -1,33 +1,33 @@
 /**
- * The fewest nodes that a quorum of one tree shares with a quorum of another of the same shape, in closed form.
+ * Computes in closed form the minimum overlap between quorums of two trees of the same shape.
  *
- * Two leaves of the same node share it. Two thresholds with r and w needed over n children, each child of the one over
- * the same nodes as its counterpart in the other, must both take at least r + w - n children; they take those where the
- * overlap is least. With votes, a knapsack over both tallies decides which children both take. Flat thresholds over
- * different node sets first take the nodes that the other does not have.
+ * Two leaves of the same node overlap in that node. Two thresholds that need r and w of n children, where corresponding
+ * children cover the same nodes, must have at least r + w - n children in common; the children with the smallest
+ * overlap are chosen. With votes, a knapsack over both tallies selects the common children. Flat thresholds over
+ * different node sets use their exclusive nodes first.
  *
- * Linear in the tree, but for the sort and the knapsack.
+ * Runs in linear time, apart from the sort and the knapsack.
  */
 import type { Budget } from '../../../kernel/budget.ts';
 import { type Expression, isDuplicateFree, type NodeSet, nodesOf, votesOf } from '../expressions/expression.ts';
 import { sortedNodes } from '../quorums/node-sets.ts';
-import { smallestQuorum, withoutSuperfluous } from '../quorums/smallest-quorum.ts';
+import { minimizeQuorum, smallestQuorum } from '../quorums/smallest-quorum.ts';
 
 const KNAPSACK_CELLS_MAX = 2_000_000;
 const KNAPSACK_CELLS_PER_STEP = 4;
 
-/** A quorum of each; undefined when the trees differ in shape, a node repeats, or the budget does not suffice. */
+/** Returns one quorum of each tree, or undefined if the shapes differ, a node repeats, or the budget runs out. */
 export function pairedIntersection(
   left: Expression,
   right: Expression,
   budget: Budget,
 ): { readonly left: NodeSet; readonly right: NodeSet } | undefined {
   if (!isDuplicateFree(left) || !isDuplicateFree(right)) return undefined;
-  const pair = fewest(left, right, budget) ?? flat(left, right);
+  const pair = minOverlapPair(left, right, budget) ?? flatPair(left, right);
   if (pair === undefined) return undefined;
   return {
-    left: withoutSuperfluous(left, sortedNodes(pair.left)),
-    right: withoutSuperfluous(right, sortedNodes(pair.right)),
+    left: minimizeQuorum(left, sortedNodes(pair.left)),
+    right: minimizeQuorum(right, sortedNodes(pair.right)),
   };
 }
 
@@ -37,17 +37,17 @@ interface Pair {
   readonly shared: number;
 }
 
-function fewest(left: Expression, right: Expression, budget: Budget): Pair | undefined {
+function minOverlapPair(left: Expression, right: Expression, budget: Budget): Pair | undefined {
   if (!budget.spend()) return undefined;
   if (left.kind === 'node' || right.kind === 'node') {
     const isSame = left.kind === 'node' && right.kind === 'node' && left.node === right.node;
     return isSame ? { left: [left.node], right: [right.node], shared: 1 } : undefined;
   }
   if (left.children.length !== right.children.length) return undefined;
-  const members: Member[] = [];
+  const members: ChildPair[] = [];
   for (const [index, child] of left.children.entries()) {
     const counterpart = right.children[index];
-    const both = counterpart === undefined ? undefined : fewest(child, counterpart, budget);
+    const both = counterpart === undefined ? undefined : minOverlapPair(child, counterpart, budget);
     if (counterpart === undefined || both === undefined) return undefined;
     members.push({
       left: child,
@@ -57,112 +57,117 @@ function fewest(left: Expression, right: Expression, budget: Budget): Pair | und
       rightVotes: votesOf(right, index),
     });
   }
-  const takes =
+  const assignments =
     left.votes === undefined && right.votes === undefined
-      ? divide(members, left.needed, right.needed)
-      : divideVotes(members, left.needed, right.needed, budget);
-  return takes === undefined ? undefined : assemble(members, takes, budget);
+      ? assignChildren(members, left.needed, right.needed)
+      : assignWeightedChildren(members, left.needed, right.needed, budget);
+  return assignments === undefined ? undefined : assemble(members, assignments, budget);
 }
 
-interface Member {
+interface ChildPair {
   readonly left: Expression;
   readonly right: Expression;
-  /** Their quorums that share fewest nodes. */
+  /** The quorums of the two children with minimum overlap. */
   readonly both: Pair;
   readonly leftVotes: number;
   readonly rightVotes: number;
 }
 
-type Take = 'none' | 'left' | 'right' | 'both';
+type Assignment = 'none' | 'left' | 'right' | 'both';
 
-/** Both take the r + w - n members that share least; the others are divided between them. */
-function divide(members: readonly Member[], leftNeeded: number, rightNeeded: number): Take[] {
+/** Assigns the r + w - n children with the smallest overlap to both quorums, and splits the rest between the two. */
+function assignChildren(members: readonly ChildPair[], leftNeeded: number, rightNeeded: number): Assignment[] {
   const shared = Math.max(0, leftNeeded + rightNeeded - members.length);
   const order = [...members.keys()].sort((a, b) => (members[a]?.both.shared ?? 0) - (members[b]?.both.shared ?? 0));
-  const takes: Take[] = members.map(() => 'none');
+  const assignments: Assignment[] = members.map(() => 'none');
   for (const [rank, member] of order.entries()) {
-    if (rank < shared) takes[member] = 'both';
-    else if (rank < leftNeeded) takes[member] = 'left';
-    else if (rank < leftNeeded + rightNeeded - shared) takes[member] = 'right';
+    if (rank < shared) assignments[member] = 'both';
+    else if (rank < leftNeeded) assignments[member] = 'left';
+    else if (rank < leftNeeded + rightNeeded - shared) assignments[member] = 'right';
   }
-  return takes;
+  return assignments;
 }
 
-const TAKES: readonly Take[] = ['none', 'left', 'right', 'both'];
+const ASSIGNMENTS: readonly Assignment[] = ['none', 'left', 'right', 'both'];
 
-/** least[l][r]: fewest shared nodes with l votes still missing on the left and r on the right. */
-function divideVotes(
-  members: readonly Member[],
+/** minOverlap[l][r] is the minimum overlap with l votes still missing on the left and r on the right. */
+function assignWeightedChildren(
+  members: readonly ChildPair[],
   leftNeeded: number,
   rightNeeded: number,
   budget: Budget,
-): Take[] | undefined {
+): Assignment[] | undefined {
   const width = rightNeeded + 1;
   const cells = (leftNeeded + 1) * width;
   const work = cells * members.length;
   if (work > KNAPSACK_CELLS_MAX || !budget.spend(1 + Math.floor(work / KNAPSACK_CELLS_PER_STEP))) return undefined;
-  let least = new Float64Array(cells).fill(Number.POSITIVE_INFINITY);
-  least[cells - 1] = 0;
-  const arrivals = members.map(() => new Int32Array(cells).fill(-1));
+  let minOverlap = new Float64Array(cells).fill(Number.POSITIVE_INFINITY);
+  minOverlap[cells - 1] = 0;
+  const backPointers = members.map(() => new Int32Array(cells).fill(-1));
   for (const [index, member] of members.entries()) {
     const next = new Float64Array(cells).fill(Number.POSITIVE_INFINITY);
     for (let cell = 0; cell < cells; cell++) {
-      const before = least[cell] ?? Number.POSITIVE_INFINITY;
+      const before = minOverlap[cell] ?? Number.POSITIVE_INFINITY;
       if (before === Number.POSITIVE_INFINITY) continue;
-      for (const [code, take] of TAKES.entries()) {
-        const { cell: after, shared } = move(member, take, cell, width);
+      for (const [code, assignment] of ASSIGNMENTS.entries()) {
+        const { cell: after, shared } = move(member, assignment, cell, width);
         if (before + shared >= (next[after] ?? 0)) continue;
         next[after] = before + shared;
-        const arrival = arrivals[index];
-        if (arrival !== undefined) arrival[after] = cell * TAKES.length + code;
+        const backPointer = backPointers[index];
+        if (backPointer !== undefined) backPointer[after] = cell * ASSIGNMENTS.length + code;
       }
     }
-    least = next;
+    minOverlap = next;
   }
-  return retrace(arrivals);
+  return backtrack(backPointers);
 }
 
-function move(member: Member, take: Take, cell: number, width: number): { cell: number; shared: number } {
-  const takesLeft = take === 'left' || take === 'both';
-  const takesRight = take === 'right' || take === 'both';
+function move(
+  member: ChildPair,
+  assignment: Assignment,
+  cell: number,
+  width: number,
+): { cell: number; shared: number } {
+  const takesLeft = assignment === 'left' || assignment === 'both';
+  const takesRight = assignment === 'right' || assignment === 'both';
   const left = Math.max(0, Math.floor(cell / width) - (takesLeft ? member.leftVotes : 0));
   const right = Math.max(0, (cell % width) - (takesRight ? member.rightVotes : 0));
-  return { cell: left * width + right, shared: take === 'both' ? member.both.shared : 0 };
+  return { cell: left * width + right, shared: assignment === 'both' ? member.both.shared : 0 };
 }
 
-function retrace(arrivals: readonly Int32Array[]): Take[] {
-  const takes: Take[] = arrivals.map(() => 'none');
+function backtrack(backPointers: readonly Int32Array[]): Assignment[] {
+  const assignments: Assignment[] = backPointers.map(() => 'none');
   let cell = 0;
-  for (let index = arrivals.length - 1; index >= 0; index--) {
-    const arrival = arrivals[index]?.[cell] ?? 0;
-    takes[index] = TAKES[arrival % TAKES.length] ?? 'none';
-    cell = Math.floor(arrival / TAKES.length);
+  for (let index = backPointers.length - 1; index >= 0; index--) {
+    const backPointer = backPointers[index]?.[cell] ?? 0;
+    assignments[index] = ASSIGNMENTS[backPointer % ASSIGNMENTS.length] ?? 'none';
+    cell = Math.floor(backPointer / ASSIGNMENTS.length);
   }
-  return takes;
+  return assignments;
 }
 
-/** A member that only one side takes contributes any quorum of its own. */
-function assemble(members: readonly Member[], takes: readonly Take[], budget: Budget): Pair | undefined {
+/** A child that is assigned to only one side contributes any of its quorums. */
+function assemble(members: readonly ChildPair[], assignments: readonly Assignment[], budget: Budget): Pair | undefined {
   const left: number[] = [];
   const right: number[] = [];
   let shared = 0;
   for (const [index, member] of members.entries()) {
-    const take = takes[index];
-    if (take === 'both') {
+    const assignment = assignments[index];
+    if (assignment === 'both') {
       left.push(...member.both.left);
       right.push(...member.both.right);
       shared += member.both.shared;
-    } else if (take === 'left' || take === 'right') {
-      const alone = smallestQuorum(take === 'left' ? member.left : member.right, () => 1, budget);
+    } else if (assignment === 'left' || assignment === 'right') {
+      const alone = smallestQuorum(assignment === 'left' ? member.left : member.right, () => 1, budget);
       if (alone === undefined) return undefined;
-      (take === 'left' ? left : right).push(...alone.nodes);
+      (assignment === 'left' ? left : right).push(...alone.nodes);
     }
   }
   return { left, right, shared };
 }
 
-/** Thresholds directly over nodes, not necessarily the same: each first takes what the other does not have. */
-function flat(left: Expression, right: Expression): Omit<Pair, 'shared'> | undefined {
+/** For thresholds directly over nodes, possibly different sets: each quorum uses its exclusive nodes first. */
+function flatPair(left: Expression, right: Expression): Omit<Pair, 'shared'> | undefined {
   if (!isFlat(left) || !isFlat(right)) return undefined;
   const leftNodes = nodesOf(left);
   const rightNodes = nodesOf(right);

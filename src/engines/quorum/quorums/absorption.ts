@@ -1,12 +1,12 @@
 /**
- * The absorption law (x + y)*z = x*z + y where y implies z, applied where it turns an "and" of parts that share nodes
- * into an "or", which can be solved part by part. Duals of crumbling walls are built like this, row upon row.
+ * Applies the absorption law (x + y)*z = x*z + y, where y implies z, to turn an AND of overlapping parts into an OR
+ * whose parts can be solved separately. The dual of a crumbling wall has this form at every row.
  */
 import { allOf, anyOf, type Expression, isSatisfied, nodesOf, type Threshold } from '../expressions/expression.ts';
 
 const rewritten = new WeakMap<Threshold, Expression | undefined>();
 
-/** An equivalent "or"; undefined when the law does not apply. Remembered per tree. */
+/** Returns an equivalent OR, or undefined if the law does not apply. Memoized per tree. */
 export function absorb(expression: Threshold): Expression | undefined {
   if (!rewritten.has(expression)) rewritten.set(expression, rewrite(expression));
   return rewritten.get(expression);
@@ -25,7 +25,7 @@ function rewrite({ needed, children, votes }: Threshold): Expression | undefined
   return undefined;
 }
 
-/** Decided for parts with one quorum: a node, or all of some nodes. */
+/** Only handles parts with a single quorum: a node, or an AND of nodes. */
 function impliesAll(part: Expression, others: readonly Expression[]): boolean {
   const isOneQuorum =
     part.kind === 'node' ||

@@ -1,6 +1,6 @@
 /**
- * The cheapest children that satisfy a threshold, each at its own price: the `needed` cheapest, or, where children have
- * votes, a knapsack over votes. Of equal ones the first. No member of the answer is superfluous.
+ * Selects the cheapest set of children that satisfies a threshold: the `needed` cheapest children, or a knapsack
+ * solution if the children have votes. Ties go to the earlier child. The result has no redundant child.
  */
 import type { Budget } from '../../../kernel/budget.ts';
 import { type Threshold, votesOf } from '../expressions/expression.ts';
@@ -15,13 +15,13 @@ export interface Choice {
   readonly leaves: readonly number[];
 }
 
-/** `choices` are the prices of the threshold's children in their order. Undefined when the budget does not suffice. */
+/** `choices` holds the best choice for each child, in order. Returns undefined if the budget runs out. */
 export function cheapestCoalition(
   threshold: Threshold,
   choices: readonly Choice[],
   budget: Budget,
 ): Choice | undefined {
-  if (threshold.votes === undefined) return together(cheapestOf(choices, threshold.needed));
+  if (threshold.votes === undefined) return mergeChoices(cheapestOf(choices, threshold.needed));
   const members = choices
     .map((choice, index) => ({ choice, votes: votesOf(threshold, index) }))
     .sort((a, b) => b.votes - a.votes);
@@ -29,10 +29,10 @@ export function cheapestCoalition(
   prices.delete(0);
   const coalition =
     prices.size <= 1 ? greedyCoalition(threshold.needed, members) : knapsack(threshold.needed, members, budget);
-  return coalition === undefined ? undefined : together(coalition);
+  return coalition === undefined ? undefined : mergeChoices(coalition);
 }
 
-function together(choices: readonly Choice[]): Choice {
+function mergeChoices(choices: readonly Choice[]): Choice {
   const [only] = choices;
   if (choices.length === 1 && only !== undefined) return only;
   let total = 0;
@@ -50,7 +50,7 @@ function cheapestOf(choices: readonly Choice[], count: number): readonly Choice[
   return choices.toSorted((a, b) => compareWeights(a.weight, b.weight)).slice(0, count);
 }
 
-/** Also of infinite weights, whose difference is not a number. */
+/** Avoids subtraction, which yields NaN for two infinite weights. */
 function compareWeights(left: number, right: number): number {
   return left === right ? 0 : left < right ? -1 : 1;
 }
@@ -60,7 +60,7 @@ interface Member {
   readonly votes: number;
 }
 
-/** Optimal when members cost either nothing or all the same: free members first, then those with most votes. */
+/** Optimal if all nonzero weights are equal: takes zero-weight members first, then members by descending votes. */
 function greedyCoalition(needed: number, descending: readonly Member[]): readonly Choice[] {
   const order = descending.toSorted((a, b) => compareWeights(a.choice.weight, b.choice.weight));
   const taken: Member[] = [];
@@ -70,7 +70,7 @@ function greedyCoalition(needed: number, descending: readonly Member[]): readonl
     taken.push(member);
     votes += member.votes;
   }
-  // Of the free members taken, some may have become superfluous.
+  // Some zero-weight members may have become redundant.
   const kept = taken.filter((member) => {
     if (votes - member.votes < needed) return true;
     votes -= member.votes;
@@ -80,33 +80,33 @@ function greedyCoalition(needed: number, descending: readonly Member[]): readonl
 }
 
 /**
- * least[v]: the least weight of members with v < needed votes. By descending votes a coalition ends with the member
- * that brings it to `needed`, so that it is minimal.
+ * minWeight[v] is the minimum weight of a set of members with v < needed votes. Members are sorted by descending votes
+ * and a coalition ends with the member that reaches `needed`, so the coalition is minimal.
  */
 function knapsack(needed: number, members: readonly Member[], budget: Budget): readonly Choice[] | undefined {
   const cells = needed * members.length;
   if (cells > KNAPSACK_CELLS_MAX || !budget.spend(1 + Math.floor(cells / KNAPSACK_CELLS_PER_STEP))) return undefined;
-  const least = new Float64Array(needed).fill(Number.POSITIVE_INFINITY);
-  least[0] = 0;
+  const minWeight = new Float64Array(needed).fill(Number.POSITIVE_INFINITY);
+  minWeight[0] = 0;
   const tookMember = new Uint8Array(cells);
   let best = { weight: Number.POSITIVE_INFINITY, last: -1, before: 0 };
   members.forEach(({ choice, votes }, index) => {
     for (let before = needed - 1; before >= 0; before--) {
-      const weight = (least[before] ?? 0) + choice.weight;
+      const weight = (minWeight[before] ?? 0) + choice.weight;
       const after = before + votes;
       if (after >= needed) {
         if (weight < best.weight) best = { weight, last: index, before };
-      } else if (weight < (least[after] ?? 0)) {
-        least[after] = weight;
+      } else if (weight < (minWeight[after] ?? 0)) {
+        minWeight[after] = weight;
         tookMember[index * needed + after] = 1;
       }
     }
   });
-  // Every coalition has a member of infinite weight: then so has the one of all.
-  return best.last < 0 ? members.map(({ choice }) => choice) : retrace(members, needed, tookMember, best);
+  // If every coalition has infinite weight, return all members, whose total weight is also infinite.
+  return best.last < 0 ? members.map(({ choice }) => choice) : backtrack(members, needed, tookMember, best);
 }
 
-function retrace(
+function backtrack(
   members: readonly Member[],
   needed: number,
   tookMember: Uint8Array,

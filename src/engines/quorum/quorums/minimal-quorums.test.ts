@@ -18,13 +18,13 @@ import { compareSets } from './node-sets.ts';
 import { smallestQuorum } from './smallest-quorum.ts';
 
 const NODES = 7;
-const PLENTY = 10_000_000;
+const LARGE_BUDGET = 10_000_000;
 
 const leaves = (count: number, start = 0): Expression[] => range(count).map((index) => node(start + index));
 const list = (
   expression: Expression,
   limit: number,
-  steps = PLENTY,
+  steps = LARGE_BUDGET,
 ): { quorums: readonly NodeSet[]; complete: boolean } =>
   minimalQuorums(expression, { limit, budget: stepBudget(steps) });
 
@@ -32,7 +32,7 @@ describe.each([
   ['with repeated nodes', expressions(NODES)],
   ['without repeated nodes', duplicateFreeExpressions(NODES)],
 ])('expressions %s', (_, arbitrary) => {
-  it('have the minimal quorums that all 2^n sets have, in order', () => {
+  it('have the same minimal quorums as brute force, in order', () => {
     fc.assert(
       fc.property(arbitrary, (expression) => {
         const expected = allMinimalQuorums(expression, NODES);
@@ -43,7 +43,7 @@ describe.each([
     );
   });
 
-  it('list the first quorums under a limit, and say that there are more', () => {
+  it('list the first quorums up to a limit, and mark the list as incomplete', () => {
     fc.assert(
       fc.property(arbitrary, fc.integer({ min: 1, max: 4 }), (expression, limit) => {
         const expected = allMinimalQuorums(expression, NODES);
@@ -56,7 +56,7 @@ describe.each([
     );
   });
 
-  it('have the quorum of least weight that all minimal quorums have', () => {
+  it('have the same minimum-weight quorum as brute force', () => {
     const weights = fc.array(fc.oneof(fc.constantFrom(0, 1), fc.double({ min: 0.01, max: 5, noNaN: true })), {
       minLength: NODES,
       maxLength: NODES,
@@ -65,16 +65,16 @@ describe.each([
       fc.property(arbitrary, weights, (expression, weight) => {
         const weigh = (quorum: NodeSet): number => quorum.reduce((sum, index) => sum + (weight[index] ?? 0), 0);
         const minimal = allMinimalQuorums(expression, NODES);
-        const found = smallestQuorum(expression, (index) => weight[index] ?? 0, stepBudget(PLENTY));
-        expect(found?.weight).toBeCloseTo(Math.min(...minimal.map(weigh)), 9);
-        expect(minimal).toContainEqual(found?.nodes);
-        expect(weigh(found?.nodes ?? [])).toBeCloseTo(found?.weight ?? Number.NaN, 9);
+        const result = smallestQuorum(expression, (index) => weight[index] ?? 0, stepBudget(LARGE_BUDGET));
+        expect(result?.weight).toBeCloseTo(Math.min(...minimal.map(weigh)), 9);
+        expect(minimal).toContainEqual(result?.nodes);
+        expect(weigh(result?.nodes ?? [])).toBeCloseTo(result?.weight ?? Number.NaN, 9);
       }),
       { seed: 44, numRuns: 250 },
     );
   });
 
-  it('list minimal quorums whatever the budget, and never call them complete when they are not', () => {
+  it('list only minimal quorums under any budget, and never mark a partial list as complete', () => {
     fc.assert(
       fc.property(arbitrary, fc.integer({ min: 0, max: 200 }), (expression, steps) => {
         const expected = allMinimalQuorums(expression, NODES);
@@ -114,27 +114,27 @@ describe('large systems', () => {
     expect(quorums[0]).toEqual([...range(101), ...range(101).map((i) => 200 + i), ...range(101).map((i) => 400 + i)]);
   });
 
-  it('stop a million quorums of repeated nodes at the limit', () => {
-    // Six groups of ten, and a node that occurs in all of them: 10^6 quorums and one.
+  it('stop at the limit for a million quorums with repeated nodes', () => {
+    // Six groups of ten plus one node that is in every group: 10^6 + 1 quorums.
     const groups = allOf(range(6).map((group) => anyOf([...leaves(10, group * 10), node(60)])));
     const { quorums, complete } = list(groups, 50, 2_000_000);
     expect(complete).toBe(false);
     expect(quorums).toHaveLength(50);
     for (const quorum of quorums) {
       expect(isSatisfied(groups, (index) => quorum.includes(index))).toBe(true);
-      for (const left of quorum)
-        expect(isSatisfied(groups, (index) => index !== left && quorum.includes(index))).toBe(false);
+      for (const removed of quorum)
+        expect(isSatisfied(groups, (index) => index !== removed && quorum.includes(index))).toBe(false);
     }
     expect(countMinimalQuorums(groups)).toBeUndefined();
   });
 
-  it('list a million quorums of different nodes up to the limit, in order', () => {
+  it('list the first of a million duplicate-free quorums in order', () => {
     const { quorums, complete } = list(allOf(range(6).map((group) => anyOf(leaves(10, group * 10)))), 1_000);
     expect(complete).toBe(false);
     expect(quorums.at(-1)).toEqual([0, 10, 20, 39, 49, 59]);
   });
 
-  it('are weighed set by set where a full row must hold with something else', () => {
+  it('find the minimum-weight quorum when a full row is combined with another condition', () => {
     const rows = range(3).map((row) => leaves(3, row * 3));
     const columns = range(3).map((column) => rows.map((row) => row[column]!));
     const full = anyOf(rows.map(allOf));
@@ -144,44 +144,44 @@ describe('large systems', () => {
         fc.array(fc.nat(5), { minLength: 9, maxLength: 9 }),
         (expression, weights) => {
           const weightOf = (index: number): number => weights[index] ?? 0;
-          const found = smallestQuorum(expression, weightOf, stepBudget(PLENTY));
+          const result = smallestQuorum(expression, weightOf, stepBudget(LARGE_BUDGET));
           const totals = allMinimalQuorums(expression, 9).map((quorum) =>
             quorum.reduce((sum, index) => sum + weightOf(index), 0),
           );
-          expect(found?.weight).toBe(Math.min(...totals));
-          expect(found?.nodes.reduce((sum, index) => sum + weightOf(index), 0)).toBe(found?.weight);
-          expect(isSatisfied(expression, (index) => found?.nodes.includes(index) === true)).toBe(true);
+          expect(result?.weight).toBe(Math.min(...totals));
+          expect(result?.nodes.reduce((sum, index) => sum + weightOf(index), 0)).toBe(result?.weight);
+          expect(isSatisfied(expression, (index) => result?.nodes.includes(index) === true)).toBe(true);
         },
       ),
       { seed: 45, numRuns: 200 },
     );
   });
 
-  it('weigh votes by the thousand', () => {
+  it('handle a thousand weighted voters', () => {
     const votes = range(1_000).map((index) => 1 + (index % 1_000));
     const expression = weighted(250_251, leaves(1_000), votes);
-    const found = smallestQuorum(expression, () => 1, stepBudget(PLENTY));
+    const result = smallestQuorum(expression, () => 1, stepBudget(LARGE_BUDGET));
     // The k heaviest are worth k(2001 - k)/2; 294 are enough, 293 are not.
-    expect(found?.weight).toBe(294);
+    expect(result?.weight).toBe(294);
     expect(list(expression, 3, 100_000).quorums.length).toBeGreaterThan(0);
   });
 });
 
-describe('the quorum of least weight', () => {
+describe('the minimum-weight quorum', () => {
   it('avoids forbidden nodes', () => {
     const forbid = (nodes: NodeSet) => (index: number) => (nodes.includes(index) ? Number.POSITIVE_INFINITY : 1);
     const grid = anyOf([allOf(leaves(2)), allOf(leaves(3, 2))]);
-    expect(smallestQuorum(grid, forbid([0]), stepBudget(PLENTY))?.nodes).toEqual([2, 3, 4]);
-    expect(smallestQuorum(grid, forbid([0, 3]), stepBudget(PLENTY))).toBeUndefined();
+    expect(smallestQuorum(grid, forbid([0]), stepBudget(LARGE_BUDGET))?.nodes).toEqual([2, 3, 4]);
+    expect(smallestQuorum(grid, forbid([0, 3]), stepBudget(LARGE_BUDGET))).toBeUndefined();
     const repeated = allOf([anyOf([node(0), node(1)]), anyOf([node(0), node(2)])]);
-    expect(smallestQuorum(repeated, forbid([0]), stepBudget(PLENTY))?.nodes).toEqual([1, 2]);
-    expect(smallestQuorum(repeated, forbid([0, 1]), stepBudget(PLENTY))).toBeUndefined();
+    expect(smallestQuorum(repeated, forbid([0]), stepBudget(LARGE_BUDGET))?.nodes).toEqual([1, 2]);
+    expect(smallestQuorum(repeated, forbid([0, 1]), stepBudget(LARGE_BUDGET))).toBeUndefined();
     const votes = weighted(4, leaves(3), [3, 2, 2]);
-    expect(smallestQuorum(votes, forbid([0]), stepBudget(PLENTY))?.nodes).toEqual([1, 2]);
-    expect(smallestQuorum(votes, forbid([0, 1]), stepBudget(PLENTY))).toBeUndefined();
+    expect(smallestQuorum(votes, forbid([0]), stepBudget(LARGE_BUDGET))?.nodes).toEqual([1, 2]);
+    expect(smallestQuorum(votes, forbid([0, 1]), stepBudget(LARGE_BUDGET))).toBeUndefined();
   });
 
-  it('is undecided, not wrong, without budget', () => {
+  it('is undefined when the budget runs out', () => {
     expect(smallestQuorum(choose(3, leaves(9)), () => 1, stepBudget(5))).toBeUndefined();
   });
 });

@@ -1,9 +1,10 @@
 /**
- * The minimal quorums of an expression, and how many there are.
+ * Lists and counts the minimal quorums of an expression.
  *
- * Without repeated nodes they come from an ordered lazy enumeration (`quorum-stream.ts`) and are counted in closed
- * form: elementary symmetric sums of the children's counts, generalised to votes. With repeated nodes they are expanded
- * with absorption (`quorum-expansion.ts`); where that outgrows its limits, the answer is some of them and says so.
+ * Without repeated nodes, quorums come from an ordered lazy enumeration (`quorum-stream.ts`) and are counted in closed
+ * form: elementary symmetric sums of the children's counts, generalized to votes. With repeated nodes, they are
+ * expanded with absorption (`quorum-expansion.ts`); if the expansion exceeds its limits, the listing is partial and
+ * marked incomplete.
  */
 import { type Budget, shareOf, stepBudget } from '../../../kernel/budget.ts';
 import { type Expression, isDuplicateFree, type NodeSet, type Threshold, votesOf } from '../expressions/expression.ts';
@@ -11,9 +12,9 @@ import { areIndependent } from '../expressions/independence.ts';
 import { compareSets, sortedNodes } from './node-sets.ts';
 import { expandQuorums } from './quorum-expansion.ts';
 import { quorumStream } from './quorum-stream.ts';
-import { withoutSuperfluous } from './smallest-quorum.ts';
+import { minimizeQuorum } from './smallest-quorum.ts';
 
-/** Steps for multiplying out repeated nodes; what the budget has beyond that finds some quorums if it fails. */
+/** Step limit for the expansion. If the expansion fails, the remaining budget goes to a partial listing. */
 const EXPANSION_STEPS = 1_500_000;
 const COUNT_STEPS = 1_000_000;
 const COUNT_CELLS_MAX = 2_000_000;
@@ -21,17 +22,17 @@ const COUNT_CELLS_MAX = 2_000_000;
 export interface QuorumListing {
   /** Smallest first, then lexicographic. */
   readonly quorums: readonly NodeSet[];
-  /** Whether these are all. If not, they are the first, unless nodes repeat too often to tell. */
+  /** Whether the list is exhaustive. A partial list holds the first quorums in order, unless the expansion failed. */
   readonly complete: boolean;
 }
 
 export interface ListingOptions {
-  /** Most quorums to list. */
+  /** Maximum number of quorums to list. */
   readonly limit: number;
   readonly budget: Budget;
 }
 
-/** At least one quorum, whatever the budget. */
+/** Returns at least one quorum, regardless of the budget. */
 export function minimalQuorums(expression: Expression, { limit, budget }: ListingOptions): QuorumListing {
   if (isDuplicateFree(expression)) return listFromStream(expression, limit, budget);
   const all = expandQuorums(expression, shareOf(budget, EXPANSION_STEPS));
@@ -53,7 +54,7 @@ function listFromStream(expression: Expression, limit: number, budget: Budget): 
   }
 }
 
-/** Minimal quorums found by satisfying the tree as if its leaves were different nodes. */
+/** Finds minimal quorums by treating every leaf as a distinct node. */
 function someQuorums(expression: Expression, limit: number, budget: Budget): readonly NodeSet[] {
   const { tree, nodeOfLeaf } = separateLeaves(expression);
   const stream = quorumStream(tree, budget);
@@ -63,13 +64,13 @@ function someQuorums(expression: Expression, limit: number, budget: Budget): rea
     if (leaves === undefined) break;
     const nodes = sortedNodes(new Set(leaves.map((leaf) => nodeOfLeaf[leaf] ?? 0)));
     if (!budget.spend(nodes.length * nodeOfLeaf.length)) break;
-    const quorum = withoutSuperfluous(expression, nodes);
+    const quorum = minimizeQuorum(expression, nodes);
     found.set(quorum.join(), quorum);
   }
   return found.size === 0 ? [anyQuorum(expression)] : [...found.values()].sort(compareSets);
 }
 
-/** The same tree with a node of its own at every leaf. */
+/** Copies the tree with a distinct node at every leaf. */
 function separateLeaves(expression: Expression): { tree: Expression; nodeOfLeaf: readonly number[] } {
   const nodeOfLeaf: number[] = [];
   const separate = (part: Expression): Expression =>
@@ -79,9 +80,9 @@ function separateLeaves(expression: Expression): { tree: Expression; nodeOfLeaf:
   return { tree: separate(expression), nodeOfLeaf };
 }
 
-/** A minimal quorum, by taking the children with most votes. */
+/** Greedily builds a minimal quorum from the children with the most votes. */
 function anyQuorum(expression: Expression): NodeSet {
-  return withoutSuperfluous(expression, sortedNodes(new Set(greedyLeaves(expression))));
+  return minimizeQuorum(expression, sortedNodes(new Set(greedyLeaves(expression))));
 }
 
 function greedyLeaves(expression: Expression): readonly number[] {
@@ -99,7 +100,7 @@ function greedyLeaves(expression: Expression): readonly number[] {
   return leaves;
 }
 
-/** How many minimal quorums there are; undefined when that could not be found within fixed limits. */
+/** Returns undefined if counting exceeds a fixed step limit. */
 export function countMinimalQuorums(expression: Expression): bigint | undefined {
   return count(expression, stepBudget(COUNT_STEPS));
 }
@@ -112,16 +113,17 @@ function count(expression: Expression, budget: Budget): bigint | undefined {
   }
   const counts: bigint[] = [];
   for (const child of expression.children) {
-    const ofChild = count(child, budget);
-    if (ofChild === undefined) return undefined;
-    counts.push(ofChild);
+    const childCount = count(child, budget);
+    if (childCount === undefined) return undefined;
+    counts.push(childCount);
   }
   return countCoalitions(expression, counts);
 }
 
 /**
- * Sum over the minimal coalitions of the product of their members' counts. Members that agree in votes and count are
- * counted together, by a binomial coefficient; by descending votes each coalition ends when it has enough.
+ * Sums, over the minimal coalitions, the product of their members' counts. Members with equal votes and count are
+ * grouped with a binomial coefficient. Groups are taken by descending votes, so a coalition ends as soon as it reaches
+ * the threshold.
  */
 function countCoalitions(threshold: Threshold, counts: readonly bigint[]): bigint | undefined {
   const { needed } = threshold;
@@ -132,12 +134,12 @@ function countCoalitions(threshold: Threshold, counts: readonly bigint[]): bigin
   for (const { votes, count, size } of groups) {
     const next = new Map<number, bigint>();
     for (const [missing, before] of ways) {
-      const most = Math.min(size, Math.ceil(missing / votes));
+      const maxTaken = Math.min(size, Math.ceil(missing / votes));
       let chosen = before;
-      for (let j = 0; j <= most; j++) {
-        const left = missing - j * votes;
-        if (left <= 0) total += chosen;
-        else next.set(left, (next.get(left) ?? 0n) + chosen);
+      for (let j = 0; j <= maxTaken; j++) {
+        const remaining = missing - j * votes;
+        if (remaining <= 0) total += chosen;
+        else next.set(remaining, (next.get(remaining) ?? 0n) + chosen);
         chosen = (chosen * BigInt(size - j) * count) / BigInt(j + 1);
       }
     }

@@ -21,7 +21,7 @@ const WORDS = maskWords(NODES);
 const sets = fc.uniqueArray(fc.nat({ max: NODES - 1 }), { maxLength: 40 }).map((nodes) => sortedNodes(nodes));
 
 describe('masks', () => {
-  it('answer like sets, over several words', () => {
+  it('behave like sets across several words', () => {
     fc.assert(
       fc.property(sets, sets, (left, right) => {
         const a = maskOf(left, WORDS);
@@ -40,13 +40,13 @@ describe('masks', () => {
   });
 });
 
-describe('the order of sets', () => {
-  it('survives the union with a disjoint set, which lazy enumeration relies on', () => {
+describe('set ordering', () => {
+  it('is preserved by union with a disjoint set, which lazy enumeration relies on', () => {
     fc.assert(
       fc.property(sets, sets, sets, (left, right, other) => {
-        const apart = other.filter((node) => !left.includes(node) && !right.includes(node));
+        const disjoint = other.filter((node) => !left.includes(node) && !right.includes(node));
         const before = Math.sign(compareSets(left, right));
-        expect(Math.sign(compareSets(joinDisjoint(left, apart), joinDisjoint(right, apart)))).toBe(before);
+        expect(Math.sign(compareSets(joinDisjoint(left, disjoint), joinDisjoint(right, disjoint)))).toBe(before);
       }),
       { seed: 42, numRuns: 500 },
     );
@@ -54,7 +54,7 @@ describe('the order of sets', () => {
 });
 
 describe('the priority queue', () => {
-  it('sorts, also while entries come and go', () => {
+  it('pops in sorted order under interleaved pushes and pops', () => {
     fc.assert(
       fc.property(fc.array(fc.option(fc.nat({ max: 20 }), { nil: undefined })), (steps) => {
         const queue = createPriorityQueue<number>((a, b) => a - b);

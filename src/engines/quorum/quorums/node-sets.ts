@@ -1,9 +1,9 @@
 /**
- * Sets of nodes in the two forms that enumeration needs: sorted lists, in the order in which quorums are reported, and
- * bit masks, for the many subset tests of absorption.
+ * Two representations of node sets: sorted lists, for reporting quorums, and bit masks, for the many subset tests of
+ * absorption.
  *
- * A mask is an array of 32-bit words. Up to 32 nodes it is one small integer in one small array, which V8 keeps
- * unboxed; a thousand nodes are 32 words.
+ * A mask is an array of 32-bit words. Up to 32 nodes fit in one small integer, which V8 keeps unboxed; a thousand nodes
+ * take 32 words.
  */
 import type { NodeSet } from '../expressions/expression.ts';
 
@@ -17,13 +17,11 @@ export function compareSets(left: NodeSet, right: NodeSet): number {
   return 0;
 }
 
-/** The union of two sets without a common node. */
 export function joinDisjoint(left: NodeSet, right: NodeSet): NodeSet {
   if (left.length === 0) return right;
   return right.length === 0 ? left : sortedNodes([...left, ...right]);
 }
 
-/** The nodes that both sets have. */
 export function commonNodes(left: NodeSet, right: NodeSet): NodeSet {
   const inRight = new Set(right);
   return left.filter((node) => inRight.has(node));
@@ -70,14 +68,14 @@ export function maskNodes(mask: NodeMask): NodeSet {
   return nodes;
 }
 
-/** -1 in the empty set. */
+/** Returns -1 for the empty set. */
 export function firstNode(mask: NodeMask): number {
   const index = mask.findIndex((word) => word !== 0);
   const word = mask[index] ?? 0;
   return index < 0 ? -1 : index * 32 + 31 - Math.clz32(word & -word);
 }
 
-/** How many nodes both have. */
+/** Size of the intersection. */
 export function sharedNodes(left: NodeMask, right: NodeMask): number {
   let shared = 0;
   for (let index = 0; index < left.length; index++) shared += bitCount((left[index] ?? 0) & (right[index] ?? 0));

@@ -1,6 +1,4 @@
-/**
- * A binary heap: the smallest entry by `compare` comes out first.
- */
+/** A binary min-heap ordered by `compare`. */
 export interface PriorityQueue<T> {
   readonly push: (entry: T) => void;
   readonly pop: () => T | undefined;

@@ -1,7 +1,7 @@
 /**
- * All minimal quorums of an expression whose nodes repeat: the sets are multiplied out from the leaves up, and after
- * every step a set that contains another is absorbed (it is no longer minimal). This is the classical computation of
- * prime implicants of a monotone function; its intermediate families can be exponential, hence the limits.
+ * Computes all minimal quorums of an expression with repeated nodes. Sets are multiplied out from the leaves up, and
+ * after every step supersets are absorbed because they are not minimal. This is the classical computation of the prime
+ * implicants of a monotone function; intermediate families can be exponentially large, hence the limits.
  */
 import type { Budget } from '../../../kernel/budget.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
@@ -18,16 +18,16 @@ import {
   unionMask,
 } from './node-sets.ts';
 
-/** Sets in one family after absorption. */
+/** Maximum number of sets in a family after absorption. */
 const FAMILY_MAX = 100_000;
-/** Sets that may wait for absorption. */
+/** Maximum number of sets buffered before absorption. */
 const PENDING_MAX = 200_000;
 const WORDS_PER_STEP = 4;
 const TESTS_PER_STEP = 8;
 
 type Family = readonly NodeMask[];
 
-/** Smallest first, then lexicographic; undefined when the budget or a family's limit did not suffice. */
+/** Smallest first, then lexicographic. Returns undefined if the budget or the family size limit is exceeded. */
 export function expandQuorums(expression: Expression, budget: Budget): readonly NodeSet[] | undefined {
   const nodes = nodesOf(expression);
   const position = new Map(nodes.map((node, index) => [node, index]));
@@ -57,7 +57,7 @@ function expand(expression: Expression, expansion: Expansion): Family | undefine
     : expandThreshold(expression, expansion);
 }
 
-/** reached[v]: minimal sets that satisfy children worth v votes, those beyond `needed` counted as `needed`. */
+/** reached[v] holds the minimal sets that satisfy children with v votes in total, with v capped at `needed`. */
 function expandThreshold(threshold: Threshold, expansion: Expansion): Family | undefined {
   const { needed, children } = threshold;
   if (needed === 1) return expandAnyOf(children, expansion);
@@ -111,7 +111,9 @@ function takeChild(
   return next;
 }
 
-/** A hot mutable structure: sets that wait to be absorbed. The methods answer false when a limit was reached. */
+/**
+ * A mutable buffer of sets awaiting absorption, on the hot path. The add methods return false when a limit is reached.
+ */
 interface Pool {
   readonly addAll: (sets: Family) => boolean;
   readonly addProducts: (set: NodeMask, family: Family) => boolean;
@@ -138,18 +140,18 @@ function createPool({ words, budget }: Expansion): Pool {
 }
 
 /**
- * The sets that contain no other. Sets of the same size absorb each other only when equal; the smaller sets inside a
- * set are among those that start with one of its nodes.
+ * Keeps only the minimal sets. Sets of equal size absorb each other only if they are equal, and a smaller subset must
+ * start with one of the set's nodes, so kept sets are indexed by first node.
  */
 function absorb(sets: readonly NodeMask[], budget: Budget): Family | undefined {
-  const eachOnce = new Map(sets.map((mask) => [mask.join(), mask])).values();
-  const bySize = groupBy(eachOnce, maskSize);
+  const distinct = new Map(sets.map((mask) => [mask.join(), mask])).values();
+  const bySize = groupBy(distinct, maskSize);
   const keptByFirst = new Map<number, NodeMask[]>();
   const kept: NodeMask[] = [];
   for (const size of [...bySize.keys()].sort((a, b) => a - b)) {
     const minimal: NodeMask[] = [];
     for (const set of bySize.get(size) ?? []) {
-      const { isAbsorbed, tests } = findInside(set, keptByFirst);
+      const { isAbsorbed, tests } = findSubset(set, keptByFirst);
       if (!budget.spend(1 + Math.floor(tests / TESTS_PER_STEP))) return undefined;
       if (!isAbsorbed) minimal.push(set);
     }
@@ -161,7 +163,7 @@ function absorb(sets: readonly NodeMask[], budget: Budget): Family | undefined {
   return kept;
 }
 
-function findInside(
+function findSubset(
   set: NodeMask,
   keptByFirst: ReadonlyMap<number, readonly NodeMask[]>,
 ): { readonly isAbsorbed: boolean; readonly tests: number } {

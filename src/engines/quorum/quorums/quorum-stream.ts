@@ -1,21 +1,21 @@
 /**
- * The minimal quorums of a duplicate-free expression one after another, smallest first, then lexicographic, without
- * computing those that nobody asks for.
+ * Lazily enumerates the minimal quorums of a duplicate-free expression, smallest first, then lexicographic.
  *
- * That order survives the union with a disjoint set, so the k best sets of a product come from the k best of its
- * factors (the lazy k-best enumeration of Huang and Chiang, "Better k-best parsing", IWPT 2005, section 4.4). A
- * threshold is a choice among its children, taken by descending votes: then a coalition that stops as soon as it has
- * enough votes is minimal, and no set is made twice. Equal leaves are one choice of j among m, so that 501 of 1,000
- * nodes cost nothing before the first quorum.
+ * This order is preserved by union with a disjoint set, so the k best sets of a product come from the k best sets of
+ * its factors (the lazy k-best enumeration of Huang and Chiang, "Better k-best parsing", IWPT 2005, section 4.4). A
+ * threshold picks its children by descending votes, so a coalition that stops as soon as it has enough votes is minimal
+ * and no set is generated twice. Leaves with equal votes form a single choice of j out of m, so 501 of 1,000 nodes
+ * needs no work before the first quorum.
  *
- * Every set costs a step per node. A stream whose budget ran out ends; ask the budget whether it did.
+ * Each set costs one step per node. A stream ends early if the budget runs out; check `budget.exhausted` to detect
+ * this.
  */
 import type { Budget } from '../../../kernel/budget.ts';
 import { type Expression, type NodeSet, type Threshold, votesOf } from '../expressions/expression.ts';
 import { compareSets, joinDisjoint } from './node-sets.ts';
 import { createPriorityQueue } from './priority-queue.ts';
 
-/** What making one state of a threshold costs, in steps: memory counts too. */
+/** Step cost of creating one threshold state, which accounts for its memory. */
 const STATE_STEPS = 16;
 
 export interface QuorumStream {
@@ -28,7 +28,7 @@ export function quorumStream(expression: Expression, budget: Budget): QuorumStre
   return expression.kind === 'node' ? single([expression.node]) : thresholdStream(expression, budget);
 }
 
-const NOTHING: QuorumStream = { at: () => undefined };
+const EMPTY_STREAM: QuorumStream = { at: () => undefined };
 const EMPTY_SET = single([]);
 
 function single(set: NodeSet): QuorumStream {
@@ -36,26 +36,26 @@ function single(set: NodeSet): QuorumStream {
 }
 
 function memoize(next: () => NodeSet | undefined): QuorumStream {
-  const made: NodeSet[] = [];
+  const cache: NodeSet[] = [];
   let ended = false;
   return {
     at: (index) => {
-      while (!ended && made.length <= index) {
+      while (!ended && cache.length <= index) {
         const set = next();
         if (set === undefined) ended = true;
-        else made.push(set);
+        else cache.push(set);
       }
-      return made[index];
+      return cache[index];
     },
   };
 }
 
-/** Children with the same votes that are taken together: any j of some leaves, or one child with quorums of its own. */
+/** Children with equal votes that are chosen together: a set of leaves, or a single non-leaf child. */
 interface Group {
   readonly votes: number;
   readonly size: number;
-  /** The ways to take j members. */
-  readonly taking: (j: number) => QuorumStream;
+  /** Streams the ways to choose j members. */
+  readonly choose: (j: number) => QuorumStream;
 }
 
 function thresholdStream(threshold: Threshold, budget: Budget): QuorumStream {
@@ -63,20 +63,20 @@ function thresholdStream(threshold: Threshold, budget: Budget): QuorumStream {
   const votesFrom = suffixSums(groups.map(({ votes, size }) => votes * size));
   const states = new Map<number, QuorumStream>();
 
-  /** Coalitions of the groups from `index` on that bring `missing` votes. */
+  /** Coalitions of the groups from `index` on that supply `missing` votes. */
   const coalitions = (index: number, missing: number): QuorumStream => {
     if (missing <= 0) return EMPTY_SET;
     const group = groups[index];
-    if (group === undefined || (votesFrom[index] ?? 0) < missing) return NOTHING;
+    if (group === undefined || (votesFrom[index] ?? 0) < missing) return EMPTY_STREAM;
     const key = index * (threshold.needed + 1) + missing;
-    const known = states.get(key);
-    if (known !== undefined) return known;
-    if (!budget.spend(STATE_STEPS)) return NOTHING;
-    const most = Math.min(group.size, Math.ceil(missing / group.votes));
-    const least = Math.max(0, Math.ceil((missing - (votesFrom[index + 1] ?? 0)) / group.votes));
+    const cached = states.get(key);
+    if (cached !== undefined) return cached;
+    if (!budget.spend(STATE_STEPS)) return EMPTY_STREAM;
+    const maxTaken = Math.min(group.size, Math.ceil(missing / group.votes));
+    const minTaken = Math.max(0, Math.ceil((missing - (votesFrom[index + 1] ?? 0)) / group.votes));
     const ways: QuorumStream[] = [];
-    for (let j = least; j <= most; j++) {
-      ways.push(product(group.taking(j), () => coalitions(index + 1, missing - j * group.votes), budget));
+    for (let j = minTaken; j <= maxTaken; j++) {
+      ways.push(product(group.choose(j), () => coalitions(index + 1, missing - j * group.votes), budget));
     }
     const stream = merge(ways);
     states.set(key, stream);
@@ -85,7 +85,7 @@ function thresholdStream(threshold: Threshold, budget: Budget): QuorumStream {
   return coalitions(0, threshold.needed);
 }
 
-/** Groups by descending votes; within the same votes the leaves come first. */
+/** Groups by descending votes; for equal votes, leaves come first. */
 function groupChildren(threshold: Threshold, budget: Budget): Group[] {
   const byVotes = new Map<number, { leaves: number[]; others: Expression[] }>();
   threshold.children.forEach((child, index) => {
@@ -108,7 +108,7 @@ function leafGroup(votes: number, leaves: readonly number[], budget: Budget): Gr
   return {
     votes,
     size: sorted.length,
-    taking: (j) => {
+    choose: (j) => {
       const stream = streams.get(j) ?? subsets(sorted, j, budget);
       streams.set(j, stream);
       return stream;
@@ -118,7 +118,7 @@ function leafGroup(votes: number, leaves: readonly number[], budget: Budget): Gr
 
 function childGroup(votes: number, child: Expression, budget: Budget): Group {
   const stream = quorumStream(child, budget);
-  return { votes, size: 1, taking: (j) => (j === 0 ? EMPTY_SET : stream) };
+  return { votes, size: 1, choose: (j) => (j === 0 ? EMPTY_SET : stream) };
 }
 
 /** The subsets of `size` nodes in lexicographic order. */
@@ -128,13 +128,15 @@ function subsets(nodes: readonly number[], size: number, budget: Budget): Quorum
   return memoize(() => {
     if (!budget.spend(size)) return undefined;
     positions =
-      positions === undefined ? Array.from({ length: size }, (_, index) => index) : following(positions, nodes.length);
+      positions === undefined
+        ? Array.from({ length: size }, (_, index) => index)
+        : nextCombination(positions, nodes.length);
     return positions?.map((position) => nodes[position] ?? 0);
   });
 }
 
-/** The next combination: the last position that can move does, and those after it follow closely. */
-function following(positions: readonly number[], count: number): number[] | undefined {
+/** Increments the last position that can advance, and resets the later positions to follow it consecutively. */
+function nextCombination(positions: readonly number[], count: number): number[] | undefined {
   const size = positions.length;
   const moving = positions.findLastIndex((position, index) => position < count - size + index);
   if (moving < 0) return undefined;
@@ -142,11 +144,11 @@ function following(positions: readonly number[], count: number): number[] | unde
   return positions.map((position, index) => (index < moving ? position : base + 1 + index - moving));
 }
 
-/** Unions of a set of `left` and one of `right`, which share no nodes. `right` is made when first needed. */
+/** Unions of a set from `left` and a set from `right`, whose nodes are disjoint. `right` is created lazily. */
 function product(left: QuorumStream, makeRight: () => QuorumStream, budget: Budget): QuorumStream {
   let right: QuorumStream | undefined;
   const frontier = createPriorityQueue<Pair>((a, b) => compareSets(a.union, b.union));
-  const reach = (l: number, r: number): void => {
+  const enqueue = (l: number, r: number): void => {
     const first = left.at(l);
     right ??= makeRight();
     const second = first === undefined ? undefined : right.at(r);
@@ -155,12 +157,12 @@ function product(left: QuorumStream, makeRight: () => QuorumStream, budget: Budg
   };
   let started = false;
   return memoize(() => {
-    if (!started) reach(0, 0);
+    if (!started) enqueue(0, 0);
     started = true;
     const best = frontier.pop();
     if (best === undefined) return undefined;
-    reach(best.left, best.right + 1);
-    if (best.right === 0) reach(best.left + 1, 0);
+    enqueue(best.left, best.right + 1);
+    if (best.right === 0) enqueue(best.left + 1, 0);
     return best.union;
   });
 }
@@ -171,21 +173,21 @@ interface Pair {
   readonly right: number;
 }
 
-/** The sets of all streams, which share none, in order. */
+/** Merges sorted streams that have no set in common. */
 function merge(streams: readonly QuorumStream[]): QuorumStream {
-  if (streams.length === 1) return streams[0] ?? NOTHING;
+  if (streams.length === 1) return streams[0] ?? EMPTY_STREAM;
   const heads = createPriorityQueue<Head>((a, b) => compareSets(a.set, b.set));
-  const reach = (stream: QuorumStream, index: number): void => {
+  const enqueue = (stream: QuorumStream, index: number): void => {
     const set = stream.at(index);
     if (set !== undefined) heads.push({ set, stream, index });
   };
   let started = false;
   return memoize(() => {
-    if (!started) for (const stream of streams) reach(stream, 0);
+    if (!started) for (const stream of streams) enqueue(stream, 0);
     started = true;
     const best = heads.pop();
     if (best === undefined) return undefined;
-    reach(best.stream, best.index + 1);
+    enqueue(best.stream, best.index + 1);
     return best.set;
   });
 }

@@ -1,12 +1,12 @@
 /**
- * The quorum of least weight, e.g. with the fewest nodes (all weights 1), the cheapest at given prices, or the one that
- * meets a given set in the fewest nodes (weight 1 inside, 0 outside).
+ * Finds a minimum-weight quorum: for example the smallest (all weights 1), the cheapest at given prices, or the quorum
+ * with the least overlap with a set (weight 1 inside, 0 outside).
  *
- * Children that share no nodes are solved one by one and the cheapest are taken; an "or" is its cheapest child. Where
- * an "or" of node sets must hold together with something else (a full row and one node of every row), each set is
- * tried: its nodes are paid and then free. Only where children that share nodes remain is there a search: the pass over
- * the tree gives a lower bound (each occurrence bears its share of the node's weight) and a quorum (the nodes that the
- * pass chose), and a branch and bound on "the node is in" and "the node is out" closes the gap. That problem contains
+ * Children with disjoint nodes are solved separately and the cheapest are chosen; an OR takes its cheapest child. If an
+ * OR of node sets is ANDed with another condition (a full row and one node of every row), each set is tried in turn,
+ * with its nodes charged once and then weighted 0. Only the remaining overlapping children need a search: a pass over
+ * the tree yields a lower bound (a node's weight is split across its occurrences) and a feasible quorum (the nodes that
+ * the pass chose), and branch and bound on including or excluding a node closes the gap. The problem generalizes
  * minimum hitting set.
  *
  * Weights are non-negative; Infinity forbids a node.
@@ -26,7 +26,7 @@ import { absorb } from './absorption.ts';
 import { type Choice, cheapestCoalition } from './cheapest-coalition.ts';
 import { sortedNodes } from './node-sets.ts';
 
-const ROUNDING = 1e-9;
+const TOLERANCE = 1e-9;
 
 export interface WeightedQuorum {
   readonly nodes: NodeSet;
@@ -37,26 +37,23 @@ type WeightOf = (node: number) => number;
 
 /** Undefined when the budget ran out, or when every quorum needs a forbidden node. */
 export function smallestQuorum(expression: Expression, weightOf: WeightOf, budget: Budget): WeightedQuorum | undefined {
-  const isPlain = isDuplicateFree(expression);
-  const best = isPlain ? relax(expression, weightOf, budget) : solve(expression, weightOf, budget);
+  const hasNoDuplicates = isDuplicateFree(expression);
+  const best = hasNoDuplicates ? relax(expression, weightOf, budget) : solve(expression, weightOf, budget);
   if (best === undefined || best.weight === Number.POSITIVE_INFINITY) return undefined;
   const nodes = sortedNodes(new Set(best.leaves));
-  // Where nodes repeat, some that cost nothing may be superfluous.
-  const mayBeSuperfluous = !isPlain && nodes.some((node) => weightOf(node) === 0);
-  return { nodes: mayBeSuperfluous ? withoutSuperfluous(expression, nodes) : nodes, weight: best.weight };
+  // With repeated nodes, zero-weight nodes may be redundant.
+  const mayBeRedundant = !hasNoDuplicates && nodes.some((node) => weightOf(node) === 0);
+  return { nodes: mayBeRedundant ? minimizeQuorum(expression, nodes) : nodes, weight: best.weight };
 }
 
-/**
- * No quorum weighs less; found in one pass, and no further away than repeated nodes make it. Undefined when the budget
- * ran out.
- */
-export function leastWeightBound(expression: Expression, weightOf: WeightOf, budget: Budget): number | undefined {
+/** A one-pass lower bound on the quorum weight, exact if no node repeats. Returns undefined if the budget runs out. */
+export function weightLowerBound(expression: Expression, weightOf: WeightOf, budget: Budget): number | undefined {
   const occurrences = countOccurrences(expression);
   return relax(expression, (node) => weightOf(node) / (occurrences.get(node) ?? 1), budget)?.weight;
 }
 
-/** The quorum without the nodes that it can do without, the last of them first. */
-export function withoutSuperfluous(expression: Expression, quorum: NodeSet): NodeSet {
+/** Removes redundant nodes from a quorum, starting with the last. */
+export function minimizeQuorum(expression: Expression, quorum: NodeSet): NodeSet {
   const kept = new Set(quorum);
   for (const node of quorum.toReversed()) {
     kept.delete(node);
@@ -83,9 +80,9 @@ function solve(expression: Expression, weightOf: WeightOf, budget: Budget): Choi
 }
 
 interface Split {
-  /** One of these sets, */
+  /** Alternative node sets, one of which must be included. */
   readonly sets: readonly NodeSet[];
-  /** and this, in which no branches that must hold together share nodes. */
+  /** The remaining condition, in which branches that are required together have disjoint nodes. */
   readonly rest: Expression;
 }
 
@@ -95,20 +92,20 @@ function splitBySets({ needed, children, votes }: Threshold): Split | undefined 
     if (child.kind === 'node' || child.votes !== undefined || child.needed !== 1) continue;
     if (!child.children.every(isOneSet)) continue;
     const rest = allOf(children.toSpliced(index, 1));
-    if (canBeSolvedApart(rest)) return { sets: child.children.map(nodesOf), rest };
+    if (isSeparable(rest)) return { sets: child.children.map(nodesOf), rest };
   }
   return undefined;
 }
 
-/** A node, or all of some nodes. */
+/** Whether the expression is a node or an AND of nodes. */
 function isOneSet(part: Expression): boolean {
   if (part.kind === 'node') return true;
   return part.votes === undefined && part.needed === part.children.length && part.children.every(isOneSet);
 }
 
-function canBeSolvedApart(expression: Expression): boolean {
+function isSeparable(expression: Expression): boolean {
   if (expression.kind === 'node') return true;
-  return (expression.needed === 1 || areIndependent(expression)) && expression.children.every(canBeSolvedApart);
+  return (expression.needed === 1 || areIndependent(expression)) && expression.children.every(isSeparable);
 }
 
 function cheapestWithSet({ sets, rest }: Split, weightOf: WeightOf, budget: Budget): Choice | undefined {
@@ -140,17 +137,14 @@ function solveChildren(
   return choices;
 }
 
-/**
- * The cheapest way to satisfy the tree if every leaf is paid for separately; without repeated nodes, the cheapest at
- * all.
- */
+/** Solves the relaxation in which every leaf is charged separately. Exact if no node repeats. */
 function relax(expression: Expression, shareOf: WeightOf, budget: Budget): Choice | undefined {
   if (expression.kind === 'node') return solveLeaf(expression.node, shareOf, budget);
   const choices = solveChildren(expression, (child) => relax(child, shareOf, budget));
   return choices === undefined ? undefined : cheapestCoalition(expression, choices, budget);
 }
 
-/** Depth first; a node decided "in" is paid once and then free. */
+/** Depth-first search. An included node is charged once and then has weight 0. */
 function branchAndBound(expression: Expression, weightOf: WeightOf, budget: Budget): Choice | undefined {
   const occurrences = countOccurrences(expression);
   const decisions: Decisions = new Map();
@@ -161,18 +155,18 @@ function branchAndBound(expression: Expression, weightOf: WeightOf, budget: Budg
     return decision === 'in' ? 0 : Number.POSITIVE_INFINITY;
   };
   let best = IMPOSSIBLE;
-  let isCut = false;
+  let isOutOfBudget = false;
 
   const explore = (paid: number): void => {
     const relaxed = relax(expression, share, budget);
-    if (relaxed === undefined) isCut = true;
-    if (relaxed === undefined || isCut) return;
+    if (relaxed === undefined) isOutOfBudget = true;
+    if (relaxed === undefined || isOutOfBudget) return;
     const bound = tightened(paid + relaxed.weight, isInteger);
     if (!isBelow(bound, best.weight)) return;
     const nodes = sortedNodes(new Set(relaxed.leaves));
     const weight = nodes.reduce((sum, node) => sum + weightOf(node), 0);
     if (isBelow(weight, best.weight)) best = { weight, leaves: nodes };
-    const branching = mostUnderpaid(relaxed.leaves, weightOf, occurrences, decisions);
+    const branching = branchingNode(relaxed.leaves, weightOf, occurrences, decisions);
     if (branching === undefined || !isBelow(bound, best.weight)) return;
     decisions.set(branching, 'in');
     explore(paid + weightOf(branching));
@@ -181,29 +175,28 @@ function branchAndBound(expression: Expression, weightOf: WeightOf, budget: Budg
     decisions.delete(branching);
   };
   explore(0);
-  return isCut ? undefined : best;
+  return isOutOfBudget ? undefined : best;
 }
 
 type Decisions = Map<number, 'in' | 'out'>;
 
-/** How often each node occurs. */
 function countOccurrences(expression: Expression, counts: Map<number, number> = new Map()): Map<number, number> {
   if (expression.kind === 'node') counts.set(expression.node, (counts.get(expression.node) ?? 0) + 1);
   else for (const child of expression.children) countOccurrences(child, counts);
   return counts;
 }
 
-/** By more than rounding. */
+/** Whether `weight` is below `best` by more than rounding error. */
 function isBelow(weight: number, best: number): boolean {
-  return best === Number.POSITIVE_INFINITY ? weight < best : weight < best * (1 - ROUNDING);
+  return best === Number.POSITIVE_INFINITY ? weight < best : weight < best * (1 - TOLERANCE);
 }
 
 function tightened(bound: number, isInteger: boolean): number {
-  return isInteger ? Math.ceil(bound * (1 - ROUNDING)) : bound;
+  return isInteger ? Math.ceil(bound * (1 - TOLERANCE)) : bound;
 }
 
-/** The undecided node of which the relaxation paid the least of what it costs: deciding it moves the bound most. */
-function mostUnderpaid(
+/** The undecided node that the relaxation undercharges most; branching on it improves the bound most. */
+function branchingNode(
   leaves: readonly number[],
   weightOf: WeightOf,
   occurrences: ReadonlyMap<number, number>,
@@ -211,14 +204,14 @@ function mostUnderpaid(
 ): number | undefined {
   const used = new Map<number, number>();
   for (const node of leaves) if (!decisions.has(node)) used.set(node, (used.get(node) ?? 0) + 1);
-  let most: number | undefined;
-  let mostOwed = 0;
+  let bestNode: number | undefined;
+  let maxShortfall = 0;
   for (const [node, count] of used) {
-    const owed = weightOf(node) * (1 - count / (occurrences.get(node) ?? 1));
-    if (owed > mostOwed) {
-      most = node;
-      mostOwed = owed;
+    const shortfall = weightOf(node) * (1 - count / (occurrences.get(node) ?? 1));
+    if (shortfall > maxShortfall) {
+      bestNode = node;
+      maxShortfall = shortfall;
     }
   }
-  return most;
+  return bestNode;
 }

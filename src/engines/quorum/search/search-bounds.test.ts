@@ -15,7 +15,7 @@ function asExpression(shape: Shape): Expression {
   return shape.kind === 'leaf' ? node(shape.class) : choose(shape.needed, shape.children.map(asExpression));
 }
 
-/** Over all sets by definition: surviving the failures, priced by node and by when a quorum has answered. */
+/** Brute force: the minimum cost, from node prices and quorum latency, over all sets that tolerate the failures. */
 function cheapest(
   expression: Expression,
   failures: number,
@@ -37,17 +37,17 @@ function cheapest(
   return Math.min(...costs);
 }
 
-describe('bounds of shapes', () => {
+describe('shape bounds', () => {
   it.each([
     [0, false],
     [1, false],
     [2, false],
     [0, true],
     [1, true],
-  ])('with %i failures and latency %s are the cheapest sets, or below them', (failures, byLatency) => {
-    const prng = createPrng(failures);
+  ])('with %i failures and latency %s never exceed the cost of the cheapest sets', (failures, byLatency) => {
+    const rng = createPrng(failures);
     const latency = byLatency ? [1, 2, 2, 5] : [0, 0, 0, 0];
-    const prices = () => Array.from({ length: NODES }, () => prng.nextInt(10));
+    const prices = () => Array.from({ length: NODES }, () => rng.nextInt(10));
     const node = { reads: prices(), writes: prices() };
     const perMs = byLatency ? { reads: 2, writes: 1 } : { reads: 0, writes: 0 };
     const context = {
@@ -56,7 +56,7 @@ describe('bounds of shapes', () => {
       latenciesMs: [...new Set(latency)],
       classLatencyMs: latency,
     };
-    const bound = shapeBound({ ...context, sides: [...context.sides] }, { node, perMs, paidForLimits: 3 });
+    const bound = shapeBound({ ...context, sides: [...context.sides] }, { node, perMs, limitCost: 3 });
     let tight = 0;
     let total = 0;
     forEachShape([1, 1, 1, 1], { heightMin: 0, heightMax: 9 }, stepBudget(1e6), (shape) => {
@@ -65,13 +65,13 @@ describe('bounds of shapes', () => {
         cheapest(reads, failures, node.reads, perMs.reads, latency) +
         cheapest(dual(reads), failures, node.writes, perMs.writes, latency) -
         3;
-      const found = bound.of(shape);
-      expect(found).toBeLessThanOrEqual(expected);
-      if (found === expected) tight += 1;
+      const actual = bound.of(shape);
+      expect(actual).toBeLessThanOrEqual(expected);
+      if (actual === expected) tight += 1;
       total += 1;
       return true;
     });
-    // Only the two together, failures and latency, are bounded loosely.
+    // The bound is loose only when failures and latency are combined.
     if (failures === 0 || !byLatency) expect(tight).toBe(total);
   });
 });

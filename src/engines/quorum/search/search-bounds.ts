@@ -1,22 +1,23 @@
 /**
- * Lower bounds on the objective of a quorum system that is only a shape yet, from node prices of systems solved before.
+ * Lower bounds on the objective of a candidate shape, from the node prices (dual variables) of previously solved
+ * systems.
  *
- * Weak duality does not care which system the prices come from (`certificate.ts`): whatever they are, the cheapest sets
- * of a shape at these prices bound every strategy of that shape from below. One pass over the shape finds them,
- * children's results are kept, so ruling a candidate out costs microseconds where solving it costs a linear program.
- * Prices are averaged over alike nodes, which keeps them valid and makes the bound independent of who stands where.
+ * Weak duality holds for prices from any system (`certificate.ts`): the cheapest sets of a shape at those prices give a
+ * lower bound for every strategy of the shape. One pass over the shape finds these sets and the results for children
+ * are cached, so pruning a candidate takes microseconds, whereas solving it takes a linear program. Prices are averaged
+ * over equivalent nodes, which keeps them valid and makes the bound independent of how nodes are assigned to leaves.
  *
- * With f failures to survive, let level g of a branch be sets that need g removals to stop it. For "k of n branches" a
- * set has level g iff the n - k + 1 lowest levels of its branches add up to g; a knapsack over what each branch falls
- * short of some common level finds the cheapest.
+ * To tolerate f failures, define a set to have level g in a branch if g removals are needed to make the branch false.
+ * For "k of n branches", a set has level g iff the n - k + 1 lowest levels of its branches sum to g. A knapsack over
+ * each branch's shortfall from a common level finds the cheapest such set.
  */
 import type { Shape } from './search-shapes.ts';
 
-/** Prices of nodes by class and side, of a millisecond by side, and what the limits are worth. */
+/** Node prices by side and class, the price per millisecond by side, and the sum of each limit times its price. */
 export interface ShapePrices {
   readonly node: Readonly<Record<'reads' | 'writes', readonly number[]>>;
   readonly perMs: Readonly<Record<'reads' | 'writes', number>>;
-  readonly paidForLimits: number;
+  readonly limitCost: number;
 }
 
 export interface BoundContext {
@@ -27,24 +28,24 @@ export interface BoundContext {
   readonly classLatencyMs: readonly number[];
 }
 
-/** Cheapest sets by latency (any quorum that answers in time), then by level from 2 upwards. */
+/** Minimum set costs: one per latency (for any quorum within that latency), then one per level from 2 up. */
 type Costs = Float64Array;
 
 export interface ShapeBound {
-  /** No strategy of the shape, with the dual as the other side, has a smaller objective. */
+  /** A lower bound on the objective of any strategy with the shape as reads and its dual as writes. */
   readonly of: (shape: Shape) => number;
 }
 
 export function shapeBound(context: BoundContext, prices: ShapePrices): ShapeBound {
   const { sides, failures, latenciesMs } = context;
   const layers = latenciesMs.length;
-  const known = { reads: new Map<Shape, Costs>(), writes: new Map<Shape, Costs>() };
+  const cache = { reads: new Map<Shape, Costs>(), writes: new Map<Shape, Costs>() };
 
   const costsOf = (shape: Shape, side: 'reads' | 'writes'): Costs => {
-    const found = known[side].get(shape);
-    if (found !== undefined) return found;
+    const cached = cache[side].get(shape);
+    if (cached !== undefined) return cached;
     const costs = computeCosts(shape, side);
-    known[side].set(shape, costs);
+    cache[side].set(shape, costs);
     return costs;
   };
   const computeCosts = (shape: Shape, side: 'reads' | 'writes'): Costs => {
@@ -54,7 +55,7 @@ export function shapeBound(context: BoundContext, prices: ShapePrices): ShapeBou
     const needed = side === 'reads' ? shape.needed : children.length - shape.needed + 1;
     const parts = children.map((child) => costsOf(child, side));
     const costs = new Float64Array(layers + failures);
-    for (let layer = 0; layer < layers; layer++) costs[layer] = sumOfLeast(parts, layer, needed);
+    for (let layer = 0; layer < layers; layer++) costs[layer] = sumOfSmallest(parts, layer, needed);
     for (let level = 2; level <= failures + 1; level++) {
       costs[layers + level - 2] = cheapestAtLevel(parts, layers, children.length - needed + 1, level);
     }
@@ -64,23 +65,23 @@ export function shapeBound(context: BoundContext, prices: ShapePrices): ShapeBou
     const costs = computeCosts(shape, side);
     const floor = failures === 0 ? 0 : (costs[layers + failures - 1] ?? 0);
     return latenciesMs.reduce(
-      (least, latency, layer) => Math.min(least, Math.max(costs[layer] ?? 0, floor) + prices.perMs[side] * latency),
+      (min, latency, layer) => Math.min(min, Math.max(costs[layer] ?? 0, floor) + prices.perMs[side] * latency),
       Number.POSITIVE_INFINITY,
     );
   };
-  return { of: (shape) => sides.reduce((sum, side) => sum + cheapest(shape, side), -prices.paidForLimits) };
+  return { of: (shape) => sides.reduce((sum, side) => sum + cheapest(shape, side), -prices.limitCost) };
 }
 
 function leafCosts({ latenciesMs, failures, classLatencyMs }: BoundContext, price: number, nodeClass: number): Costs {
   const costs = new Float64Array(latenciesMs.length + failures).fill(Number.POSITIVE_INFINITY);
-  const own = classLatencyMs[nodeClass] ?? 0;
+  const classLatency = classLatencyMs[nodeClass] ?? 0;
   latenciesMs.forEach((latency, layer) => {
-    if (own <= latency) costs[layer] = price;
+    if (classLatency <= latency) costs[layer] = price;
   });
   return costs;
 }
 
-function sumOfLeast(parts: readonly Costs[], index: number, count: number): number {
+function sumOfSmallest(parts: readonly Costs[], index: number, count: number): number {
   const sorted = Float64Array.from(parts, (costs) => costs[index] ?? 0).sort();
   let total = 0;
   for (let i = 0; i < count; i++) total += sorted[i] ?? 0;
@@ -88,25 +89,25 @@ function sumOfLeast(parts: readonly Costs[], index: number, count: number): numb
 }
 
 /**
- * Cheapest levels of the branches whose `lowest` smallest add up to `level`. No branch needs more than the level v of
- * the last of those; falling short of v is allowed by lowest * v - level in all.
+ * Minimum cost of branch levels whose `lowest` smallest values sum to `level`. No branch needs a level above `top`, the
+ * largest of those values, and the total shortfall from `top` may be at most lowest * top - level.
  */
 function cheapestAtLevel(parts: readonly Costs[], layers: number, lowest: number, level: number): number {
   let best = Number.POSITIVE_INFINITY;
   for (let top = Math.ceil(level / lowest); top <= level; top++) {
     const allowed = lowest * top - level;
-    let least = new Float64Array(allowed + 1);
+    let min = new Float64Array(allowed + 1);
     for (const part of parts) {
       const next = new Float64Array(allowed + 1).fill(Number.POSITIVE_INFINITY);
-      for (let short = 0; short <= Math.min(top, allowed); short++) {
-        const cost = levelCost(part, layers, top - short);
-        for (let used = short; used <= allowed; used++) {
-          next[used] = Math.min(next[used] ?? 0, (least[used - short] ?? 0) + cost);
+      for (let shortfall = 0; shortfall <= Math.min(top, allowed); shortfall++) {
+        const cost = levelCost(part, layers, top - shortfall);
+        for (let used = shortfall; used <= allowed; used++) {
+          next[used] = Math.min(next[used] ?? 0, (min[used - shortfall] ?? 0) + cost);
         }
       }
-      least = next;
+      min = next;
     }
-    best = Math.min(best, least[allowed] ?? best);
+    best = Math.min(best, min[allowed] ?? best);
   }
   return best;
 }

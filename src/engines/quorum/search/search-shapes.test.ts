@@ -13,7 +13,7 @@ function shapes(classSizes: readonly number[], heights = ANY_HEIGHT): Shape[] {
   return found;
 }
 
-/** Hands out node numbers class by class and lists which sets of nodes satisfy the shape, as bits. */
+/** Numbers the nodes class by class and returns the shape's truth table as a bit string. */
 function truthTable(shape: Shape, classSizes: readonly number[]): string {
   const next = classSizes.map((_, index) => classSizes.slice(0, index).reduce((sum, size) => sum + size, 0));
   const count = classSizes.reduce((sum, size) => sum + size, 0);
@@ -56,7 +56,7 @@ function partitions(members: readonly number[]): number[][][] {
   if (first === undefined) return [[]];
   return partitions(rest).flatMap((blocks) => [
     [[first], ...blocks],
-    ...blocks.map((block, at) => [...blocks.slice(0, at), [first, ...block], ...blocks.slice(at + 1)]),
+    ...blocks.map((block, index) => [...blocks.slice(0, index), [first, ...block], ...blocks.slice(index + 1)]),
   ]);
 }
 
@@ -65,7 +65,7 @@ function permutations(items: readonly number[]): number[][] {
   return items.flatMap((item) => permutations(items.filter((other) => other !== item)).map((rest) => [item, ...rest]));
 }
 
-/** The truth table after node `from` took the place of node `order[from]`. */
+/** The truth table with the nodes permuted by `order`. */
 function permuted(table: string, order: readonly number[]): string {
   return table
     .split('')
@@ -74,18 +74,15 @@ function permuted(table: string, order: readonly number[]): string {
 }
 
 describe('shapes', () => {
-  it.each([2, 3, 4])(
-    'over %i different nodes are exactly the functions of duplicate-free expressions, each once',
-    (count) => {
-      const sizes = Array.from({ length: count }, () => 1);
-      const tables = shapes(sizes).map((shape) => truthTable(shape, sizes));
-      expect(new Set(tables).size).toBe(tables.length);
-      expect(new Set(tables)).toEqual(allFunctions([...Array(count).keys()], count));
-    },
-  );
+  it.each([2, 3, 4])('over %i distinct nodes cover each duplicate-free function exactly once', (count) => {
+    const sizes = Array.from({ length: count }, () => 1);
+    const tables = shapes(sizes).map((shape) => truthTable(shape, sizes));
+    expect(new Set(tables).size).toBe(tables.length);
+    expect(new Set(tables)).toEqual(allFunctions([...Array(count).keys()], count));
+  });
 
   it.each([[[4]], [[3, 1]], [[2, 2]], [[2, 1, 1]], [[3]]])(
-    'over classes of %j alike nodes are the functions up to swapping alike nodes, each once',
+    'over classes of %j equivalent nodes cover each function exactly once up to symmetry',
     (sizes) => {
       const count = sizes.reduce((sum, size) => sum + size, 0);
       const classOf = sizes.flatMap((size, index) => Array.from({ length: size }, () => index));
@@ -105,11 +102,11 @@ describe('shapes', () => {
     [[5], 53],
     [[3, 2], 181],
     [[1, 1, 1, 1, 1], 885],
-  ])('over classes of %j nodes number %i', (sizes, expected) => {
+  ])('over classes of %j nodes have a count of %i', (sizes, expected) => {
     expect(shapes(sizes).length).toBe(expected);
   });
 
-  it('come in passes by height that together are all, without repetition', () => {
+  it('are partitioned by the height passes', () => {
     const sizes = [2, 1, 1];
     const passes = [
       shapes(sizes, { heightMin: 0, heightMax: 1 }),
@@ -121,7 +118,7 @@ describe('shapes', () => {
     expect(passes.map((pass) => pass.length)).toEqual([4, 32, 14]);
   });
 
-  it('stop when the visitor or the budget says so', () => {
+  it('stop when the visitor returns false or the budget runs out', () => {
     expect(forEachShape([1, 1, 1], ANY_HEIGHT, stepBudget(1e6), () => false)).toBe(false);
     expect(forEachShape([1, 1, 1, 1], ANY_HEIGHT, stepBudget(5), () => true)).toBe(false);
   });

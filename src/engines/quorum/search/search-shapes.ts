@@ -1,11 +1,11 @@
 /**
- * Duplicate-free quorum expressions over nodes of which some are alike, each once up to swapping those.
+ * Enumerates duplicate-free quorum expressions, each once up to permutation of equivalent nodes.
  *
- * A shape is an expression whose leaves name classes of alike nodes. Children are unordered, so they are chosen in
- * ascending order; "or" directly inside "or" and "and" directly inside "and" are left out, because they are one wider
- * "or" or "and". Enumerated by height: one threshold over all nodes first, then thresholds of thresholds (what quoracle
- * tries first), then the rest. The number of shapes grows faster than exponentially: about 1,000 for five different
- * nodes, far fewer for alike ones.
+ * A shape is an expression whose leaves are classes of equivalent nodes. Children are unordered, so they are chosen in
+ * ascending order. An OR directly inside an OR, or an AND directly inside an AND, is skipped because it equals a single
+ * wider operator. Shapes are enumerated by height: one threshold over all nodes, then thresholds of thresholds (which
+ * quoracle tries first), then the rest. Their number grows superexponentially: about 1,000 for five distinct nodes, far
+ * fewer for equivalent nodes.
  */
 import type { Budget } from '../../../kernel/budget.ts';
 
@@ -24,18 +24,18 @@ export interface ThresholdShape {
   readonly height: number;
 }
 
-/** How many nodes of every class a shape has. */
+/** Number of nodes per class. */
 type Counts = readonly number[];
 
-interface Stock {
+interface ShapeCache {
   readonly shapesOver: (counts: Counts) => readonly Shape[];
-  /** By their first class: distinct sub-multisets of the nodes, smallest first. */
+  /** Distinct sub-multisets of the nodes, indexed by their first class, smallest first. */
   readonly partsFrom: readonly (readonly Counts[])[];
 }
 
 /**
- * Visits the shapes over `classSizes` nodes whose height is at most `heightMax` and, in later passes, above
- * `heightMin`. False when the visitor or the budget ended it.
+ * Visits the shapes over `classSizes` nodes with `heightMin` < height <= `heightMax`. Returns false if the visitor or
+ * the budget stopped the enumeration.
  */
 export function forEachShape(
   classSizes: Counts,
@@ -45,18 +45,18 @@ export function forEachShape(
 ): boolean {
   const nodeCount = sum(classSizes);
   if (nodeCount === 1) return heightMin >= 1 || shapesOfOne(classSizes).every(visit);
-  const stock = createStock(classSizes, heightMax - 1, budget);
-  return forEachThreshold(classSizes, stock, budget, (shape) => shape.height <= heightMin || visit(shape));
+  const cache = createShapeCache(classSizes, heightMax - 1, budget);
+  return forEachThreshold(classSizes, cache, budget, (shape) => shape.height <= heightMin || visit(shape));
 }
 
-/** Shapes over parts of the nodes, worked out when they are first needed. */
-function createStock(classSizes: Counts, heightMax: number, budget: Budget): Stock {
-  const known = new Map<string, readonly Shape[]>();
+/** Lazily computes and memoizes the shapes over subsets of the nodes. */
+function createShapeCache(classSizes: Counts, heightMax: number, budget: Budget): ShapeCache {
+  const memo = new Map<string, readonly Shape[]>();
   const partsFrom = partsOf(classSizes, heightMax === 0 ? 1 : sum(classSizes) - 1);
   const shapesOver = (counts: Counts): readonly Shape[] => {
     const key = counts.join();
-    const found = known.get(key);
-    if (found !== undefined) return found;
+    const cached = memo.get(key);
+    if (cached !== undefined) return cached;
     const shapes: Shape[] = sum(counts) === 1 ? shapesOfOne(counts) : [];
     if (shapes.length === 0 && heightMax > 0) {
       const inner =
@@ -66,7 +66,7 @@ function createStock(classSizes: Counts, heightMax: number, budget: Budget): Sto
         return true;
       });
     }
-    known.set(key, shapes);
+    memo.set(key, shapes);
     return shapes;
   };
   return { shapesOver, partsFrom };
@@ -82,7 +82,8 @@ function shapesOfOne(counts: Counts): Shape[] {
 
 /** Sub-multisets of at most `sizeMax` nodes, by first class. */
 function partsOf(classSizes: Counts, sizeMax: number): readonly (readonly Counts[])[] {
-  if (sizeMax === 1) return classSizes.map((_, at) => [classSizes.map((_size, index) => (index === at ? 1 : 0))]);
+  if (sizeMax === 1)
+    return classSizes.map((_, position) => [classSizes.map((_size, index) => (index === position ? 1 : 0))]);
   let parts: number[][] = [[]];
   for (const size of classSizes) {
     parts = parts.flatMap((part) => Array.from({ length: size + 1 }, (_, count) => [...part, count]));
@@ -93,41 +94,41 @@ function partsOf(classSizes: Counts, sizeMax: number): readonly (readonly Counts
 }
 
 function compareCounts(a: Counts, b: Counts): number {
-  const at = a.findIndex((count, index) => count !== b[index]);
-  return at < 0 ? 0 : (a[at] ?? 0) - (b[at] ?? 0);
+  const position = a.findIndex((count, index) => count !== b[index]);
+  return position < 0 ? 0 : (a[position] ?? 0) - (b[position] ?? 0);
 }
 
 /**
- * Chooses two or more children that use up `counts`, then every threshold over them. Each child takes from the first
- * class of which nodes are left, so no choice leaves them over; among children with the same first class the order
- * ascends.
+ * Chooses two or more children that use up `counts`, then visits every threshold over them. Each child takes a node
+ * from the first class that has nodes left, so no node is left unused. Children with the same first class are chosen in
+ * ascending order.
  */
 function forEachThreshold(
   counts: Counts,
-  { shapesOver, partsFrom }: Stock,
+  { shapesOver, partsFrom }: ShapeCache,
   budget: Budget,
   visit: (shape: Shape) => boolean,
 ): boolean {
   const children: Shape[] = [];
-  const choose = (left: Counts, leftSize: number, previous: Place): boolean => {
-    if (leftSize === 0) return thresholdsOver(children).every((shape) => budget.spend() && visit(shape));
-    const first = firstOf(left);
+  const choose = (remaining: Counts, remainingSize: number, previous: Cursor): boolean => {
+    if (remainingSize === 0) return thresholdsOver(children).every((shape) => budget.spend() && visit(shape));
+    const first = firstOf(remaining);
     const start = previous.first === first ? previous : { first, part: 0, shape: 0 };
     const candidates = partsFrom[first] ?? [];
     for (let part = start.part; part < candidates.length; part++) {
       const taken = candidates[part] ?? [];
       const size = sum(taken);
-      if (size > leftSize) break;
-      if (size === sum(counts) || taken.some((count, index) => count > (left[index] ?? 0))) continue;
-      const rest = left.map((count, index) => count - (taken[index] ?? 0));
+      if (size > remainingSize) break;
+      if (size === sum(counts) || taken.some((count, index) => count > (remaining[index] ?? 0))) continue;
+      const rest = remaining.map((count, index) => count - (taken[index] ?? 0));
       const shapes = shapesOver(taken);
       for (let shape = part === start.part ? start.shape : 0; shape < shapes.length; shape++) {
         const child = shapes[shape];
         if (child === undefined || !budget.spend()) return false;
         children.push(child);
-        const goesOn = choose(rest, leftSize - size, { first, part, shape });
+        const shouldContinue = choose(rest, remainingSize - size, { first, part, shape });
         children.pop();
-        if (!goesOn) return false;
+        if (!shouldContinue) return false;
       }
     }
     return true;
@@ -135,8 +136,8 @@ function forEachThreshold(
   return choose(counts, sum(counts), { first: -1, part: 0, shape: 0 });
 }
 
-/** Where the last child was taken from. */
-interface Place {
+/** Position of the previous child in the enumeration. */
+interface Cursor {
   readonly first: number;
   readonly part: number;
   readonly shape: number;
@@ -148,7 +149,7 @@ function firstOf(counts: Counts): number {
 
 function thresholdsOver(chosen: readonly Shape[]): readonly ThresholdShape[] {
   const children = [...chosen];
-  const height = 1 + children.reduce((most, child) => Math.max(most, child.height), 0);
+  const height = 1 + children.reduce((max, child) => Math.max(max, child.height), 0);
   const hasOr = children.some((child) => child.kind === 'threshold' && child.needed === 1);
   const hasAnd = children.some((child) => child.kind === 'threshold' && child.needed === child.children.length);
   const shapes = children.map(

@@ -7,9 +7,9 @@ import { createQuorumSystem } from '../quorum-system.ts';
 import { optimizeStrategy } from '../strategies/strategy.ts';
 import { type SearchProblem, type SearchResult, searchQuorumSystems } from './search.ts';
 
-type Wanted = Omit<SearchProblem, 'budget' | 'resilientTo' | 'minimumResilience'> & Partial<SearchProblem>;
+type SearchOptions = Omit<SearchProblem, 'budget' | 'resilientTo' | 'minimumResilience'> & Partial<SearchProblem>;
 
-function search(problem: Wanted): SearchResult {
+function search(problem: SearchOptions): SearchResult {
   return searchQuorumSystems({ resilientTo: 0, minimumResilience: 0, budget: stepBudget(20_000_000), ...problem });
 }
 
@@ -42,7 +42,7 @@ describe('the case study', () => {
     expect(result.best?.strategy.exact).toBe('379/1880000');
     expect(result.best?.strategy.certificate.verified).toBe(true);
     expect(result).toMatchObject({ exhaustive: true });
-    // The same system as (c + b*d)*(a + e): a and c are alike when latency does not matter.
+    // The same system as (c + b*d)*(a + e): a and c are equivalent when latency is ignored.
     expect(readsOf(result)).toBe('(a + c)*(e + b*d)');
   });
 
@@ -103,7 +103,7 @@ describe('the searches of the paper and the tutorial', () => {
 });
 
 describe('search', () => {
-  it('finds what solving every duplicate-free system finds', () => {
+  it('matches brute force over all duplicate-free systems', () => {
     const nodes = [90, 60, 60, 40].map((capacity, i) => ({ id: `n${i}`, capacity, latencyMs: [4, 1, 1, 2][i]! }));
     for (const [optimize, limits] of [
       ['load', {}],
@@ -123,14 +123,14 @@ describe('search', () => {
     }
   });
 
-  it('respects the resilience asked for: 2 of 5 leaves only the majority', () => {
+  it('honors the minimum resilience: tolerating 2 of 5 failures leaves only the majority', () => {
     const nodes = 'abcde'.split('').map((id) => ({ id }));
     const goal = { nodes, workload: [{ readFraction: 0.5, weight: 1 }], optimize: 'load' } as const;
     expect(readsOf(search({ ...goal, minimumResilience: 2 }))).toBe('majority(a, b, c, d, e)');
     expect(search({ ...goal, minimumResilience: 3 })).toEqual({ exhaustive: true, candidates: 53 });
   });
 
-  it('says what stopped it, with the best so far', () => {
+  it('reports the stop reason and the best system so far', () => {
     const nodes = Array.from({ length: 9 }, (_, i) => ({ id: `n${i}`, capacity: 10 + i }));
     const reports: number[] = [];
     const result = search({
@@ -161,7 +161,11 @@ function everyExpression(members: readonly number[]): Expression[] {
     (blocks, member) =>
       blocks.flatMap((split) => [
         [...split, [member]],
-        ...split.map((block, at) => [...split.slice(0, at), [...block, member], ...split.slice(at + 1)]),
+        ...split.map((block, position) => [
+          ...split.slice(0, position),
+          [...block, member],
+          ...split.slice(position + 1),
+        ]),
       ]),
     [[[first]]],
   );

@@ -1,21 +1,21 @@
 /**
- * Finds the quorum system over given nodes whose optimal strategy is best: reads are a duplicate-free expression over
- * all nodes, writes its dual.
+ * Searches for the quorum system over the given nodes with the best optimal strategy. Reads are a duplicate-free
+ * expression over all nodes, and writes are its dual.
  *
- * The space is that of M. Whittaker et al., "Read-Write Quorum Systems Made Practical", PaPoC 2021,
- * 10.1145/3447865.3457962, section 5, which solves a linear program for every member. Here nodes that are alike are
- * interchangeable (`search-shapes.ts`), resilience is two sums over the tree, and most candidates are ruled out by the
- * prices of candidates solved before (`search-bounds.ts`). Deterministic: of equally good systems the first in order is
- * kept.
+ * The search space is that of M. Whittaker et al., "Read-Write Quorum Systems Made Practical", PaPoC 2021,
+ * 10.1145/3447865.3457962, section 5, which solves a linear program for every candidate. This search treats equivalent
+ * nodes as interchangeable (`search-shapes.ts`), computes resilience with two sums over the tree, and prunes most
+ * candidates with the dual prices of earlier candidates (`search-bounds.ts`). The search is deterministic: ties go to
+ * the first system in enumeration order.
  *
- * Exhaustive over that space or stopped by the budget; says nothing about expressions that repeat nodes.
+ * The search is exhaustive unless the budget runs out. Expressions with repeated nodes are not considered.
  */
 import { type Budget, stepBudget } from '../../../kernel/budget.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
 import { dual } from '../expressions/dual.ts';
 import { choose, type Expression, node } from '../expressions/expression.ts';
 import { createQuorumSystem, type QuorumNodeSpec, type QuorumSystem, type ZoneSpec } from '../quorum-system.ts';
-import { contactPrices, worthOfLimits } from '../strategies/certificate.ts';
+import { contactPrices, limitCostOf } from '../strategies/certificate.ts';
 import {
   type Objective,
   proveStrategy,
@@ -24,7 +24,7 @@ import {
   type StrategyResult,
   solveStrategy,
 } from '../strategies/strategy.ts';
-import { normalizeWorkload, type WorkloadShare } from '../strategies/strategy-figures.ts';
+import { normalizeWorkload, type WorkloadShare } from '../strategies/strategy-coefficients.ts';
 import type { Prices } from '../strategies/strategy-problem.ts';
 import { type BoundContext, type ShapeBound, type ShapePrices, shapeBound } from './search-bounds.ts';
 import { forEachShape, type Shape } from './search-shapes.ts';
@@ -42,12 +42,12 @@ export interface SearchResult {
   readonly best?: { readonly system: QuorumSystem; readonly strategy: StrategyResult & { readonly feasible: true } };
   /** Whether every system of the space was examined. */
   readonly exhaustive: boolean;
-  /** Systems examined, counting those that differ only in alike nodes once. */
+  /** Number of systems examined, up to permutation of equivalent nodes. */
   readonly candidates: number;
   readonly stoppedBy?: string;
 }
 
-/** Heights of the expressions of each pass: quoracle's order. */
+/** Expression heights per pass, in quoracle's order. */
 const PASSES = [
   { heightMin: 0, heightMax: 1 },
   { heightMin: 1, heightMax: 2 },
@@ -56,19 +56,19 @@ const PASSES = [
 const PARTS_MAX = 100_000;
 const PRICES_KEPT_MAX = 48;
 const CANDIDATES_PER_PROGRESS = 2_000;
-/** A candidate must be better by more than rounding. */
+/** A candidate must improve on the best value by more than rounding error. */
 const IMPROVEMENT_MIN = 1e-9;
-/** Proving the best system found must not fail because the search used up the budget. */
+/** The best system is certified with a separate budget, because the search may use up its own. */
 const PROOF_STEPS = 1_000_000;
 
 export function searchQuorumSystems(problem: SearchProblem): SearchResult {
   const space = describeSpace(problem);
   const state = createState();
-  const ended = PASSES.findIndex((heights, pass) => !runPass(problem, space, state, heights, pass));
+  const stoppedPass = PASSES.findIndex((heights, pass) => !runPass(problem, space, state, heights, pass));
   const { best, candidates, undecided } = state;
   const stoppedBy =
-    ended >= 0
-      ? (problem.budget.exhausted ?? `more than ${PARTS_MAX} different parts to build systems from`)
+    stoppedPass >= 0
+      ? (problem.budget.exhausted ?? `more than ${PARTS_MAX} distinct parts (node subsets) to build systems from`)
       : undecided > 0
         ? `${undecided} systems were too large to solve`
         : undefined;
@@ -81,28 +81,28 @@ export function searchQuorumSystems(problem: SearchProblem): SearchResult {
 }
 
 interface SearchSpace {
-  /** Alike nodes. */
+  /** Classes of equivalent nodes. */
   readonly classes: readonly (readonly number[])[];
   readonly shares: readonly WorkloadShare[];
   readonly context: BoundContext;
 }
 
-interface Found {
+interface Candidate {
   readonly system: QuorumSystem;
   readonly solved: SolvedStrategy;
 }
 
 interface PriceTest {
   readonly bound: ShapeBound;
-  /** A bound above this rules a candidate out; undefined means above the best value so far. */
+  /** A bound above this value prunes a candidate; defaults to the best value so far. */
   readonly infeasibleAbove: number | undefined;
 }
 
 interface SearchState {
-  best: Found | undefined;
+  best: Candidate | undefined;
   candidates: number;
   undecided: number;
-  /** Most recently useful first. */
+  /** Ordered by most recent successful use. */
   readonly tests: PriceTest[];
 }
 
@@ -112,11 +112,11 @@ function createState(): SearchState {
 
 function describeSpace({ nodes, resilientTo, optimize, latencyLimitMs, workload }: SearchProblem): SearchSpace {
   const byLatency = optimize === 'latency' || latencyLimitMs !== undefined;
-  const likenessOf = (index: number): string => {
+  const classKeyOf = (index: number): string => {
     const { capacity, readCapacity = capacity, writeCapacity = capacity, latencyMs = 0 } = nodes[index] ?? {};
     return [readCapacity ?? 1, writeCapacity ?? 1, byLatency ? latencyMs : 0].join(' ');
   };
-  const members = [...groupBy(nodes.keys(), likenessOf).values()];
+  const members = [...groupBy(nodes.keys(), classKeyOf).values()];
   const classLatencyMs = members.map(([first]) => (byLatency ? (nodes[first ?? 0]?.latencyMs ?? 0) : 0));
   const shares = normalizeWorkload(workload);
   const uses = { reads: shares.some((s) => s.readFraction > 0), writes: shares.some((s) => s.readFraction < 1) };
@@ -132,7 +132,7 @@ function describeSpace({ nodes, resilientTo, optimize, latencyLimitMs, workload 
   };
 }
 
-/** False when the search has to end before the pass is through. */
+/** Returns false if the search must stop before the pass completes. */
 function runPass(
   problem: SearchProblem,
   space: SearchSpace,
@@ -145,7 +145,7 @@ function runPass(
   return forEachShape(sizes, heights, problem.budget, (shape) => {
     state.candidates += 1;
     if (state.candidates % CANDIDATES_PER_PROGRESS === 0) reportProgress(problem, state, pass);
-    if (isResilient(shape, problem.minimumResilience) && !isRuledOut(shape, state)) {
+    if (isResilient(shape, problem.minimumResilience) && !isPruned(shape, state)) {
       solveCandidate(problem, space, state, shape);
     }
     return problem.budget.exhausted === undefined;
@@ -153,13 +153,13 @@ function runPass(
 }
 
 function reportProgress({ progress, optimize }: SearchProblem, { candidates, best }: SearchState, pass: number): void {
-  // How many are left is not known beforehand: within a pass, approach its end ever more slowly.
+  // The total is unknown in advance, so progress approaches the end of the pass asymptotically.
   const done = pass + candidates / (candidates + 10 * CANDIDATES_PER_PROGRESS);
-  const found = best === undefined ? 'none feasible yet' : `best ${optimize} ${best.solved.value}`;
-  progress?.(done, PASSES.length, `${candidates} quorum systems examined, ${found}`);
+  const status = best === undefined ? 'none feasible yet' : `best ${optimize} ${best.solved.value}`;
+  progress?.(done, PASSES.length, `${candidates} quorum systems examined, ${status}`);
 }
 
-/** A side survives the failures if the smallest set that stops it, a quorum of the other side, has more nodes. */
+/** A side tolerates the failures if its smallest blocking set, which is a quorum of the other side, is larger. */
 function isResilient(shape: Shape, failures: number): boolean {
   return smallest(shape, 'reads') > failures && smallest(shape, 'writes') > failures;
 }
@@ -172,14 +172,16 @@ function smallest(shape: Shape, side: 'reads' | 'writes'): number {
   return sizes.slice(0, count).reduce((sum, size) => sum + size, 0);
 }
 
-function isRuledOut(shape: Shape, { tests, best }: SearchState): boolean {
+function isPruned(shape: Shape, { tests, best }: SearchState): boolean {
   const bestValue = best?.solved.value ?? Number.POSITIVE_INFINITY;
-  const at = tests.findIndex(({ bound, infeasibleAbove }) => {
-    const least = bound.of(shape);
-    return least > (infeasibleAbove ?? bestValue * (1 - IMPROVEMENT_MIN)) || least === Number.POSITIVE_INFINITY;
+  const index = tests.findIndex(({ bound, infeasibleAbove }) => {
+    const lowerBound = bound.of(shape);
+    return (
+      lowerBound > (infeasibleAbove ?? bestValue * (1 - IMPROVEMENT_MIN)) || lowerBound === Number.POSITIVE_INFINITY
+    );
   });
-  if (at > 0) tests.unshift(...tests.splice(at, 1));
-  return at >= 0;
+  if (index > 0) tests.unshift(...tests.splice(index, 1));
+  return index >= 0;
 }
 
 function solveCandidate(problem: SearchProblem, space: SearchSpace, state: SearchState, shape: Shape): void {
@@ -201,8 +203,8 @@ function solveCandidate(problem: SearchProblem, space: SearchSpace, state: Searc
   }
   if (solved.status === 'infeasible' && solved.prices !== undefined) {
     const bound = shapeBound(space.context, pricesOfShape(problem, space, system, solved.prices, undefined));
-    const own = bound.of(shape);
-    if (own > 0) keepTest(state, { bound, infeasibleAbove: own * 1e-3 });
+    const ownBound = bound.of(shape);
+    if (ownBound > 0) keepTest(state, { bound, infeasibleAbove: ownBound * 1e-3 });
   }
 }
 
@@ -211,7 +213,9 @@ function keepTest({ tests }: SearchState, test: PriceTest): void {
   if (tests.length > PRICES_KEPT_MAX) tests.pop();
 }
 
-/** Prices of a solved system, averaged over alike nodes; without `optimize` those that prove infeasibility. */
+/**
+ * Prices of a solved system, averaged over equivalent nodes. Without `optimize`, the prices that prove infeasibility.
+ */
 function pricesOfShape(
   problem: SearchProblem,
   { classes, shares }: SearchSpace,
@@ -226,11 +230,11 @@ function pricesOfShape(
   return {
     node: { reads: byClass(reads), writes: byClass(writes) },
     perMs: { reads: reads.perMs, writes: writes.perMs },
-    paidForLimits: worthOfLimits(problem, prices),
+    limitCost: limitCostOf(problem, prices),
   };
 }
 
-/** Puts nodes in for their classes, in order; simple parts first. */
+/** Assigns nodes to the leaves of their class in order, shallowest children first. */
 function expressionOf(shape: Shape, free: number[][]): Expression {
   if (shape.kind === 'leaf') return node(free[shape.class]?.shift() ?? 0);
   const children = [...shape.children].sort((a, b) => a.height - b.height);
@@ -240,6 +244,6 @@ function expressionOf(shape: Shape, free: number[][]): Expression {
   );
 }
 
-function prove(problem: SearchProblem, { system, solved }: Found): NonNullable<SearchResult['best']> {
+function prove(problem: SearchProblem, { system, solved }: Candidate): NonNullable<SearchResult['best']> {
   return { system, strategy: proveStrategy({ ...problem, system, budget: stepBudget(PROOF_STEPS) }, solved) };
 }

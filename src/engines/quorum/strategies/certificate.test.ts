@@ -5,7 +5,7 @@ import { allOf, anyOf, majority, node } from '../expressions/expression.ts';
 import { createQuorumSystem } from '../quorum-system.ts';
 import { certify, certifyBest, provesInfeasible } from './certificate.ts';
 import { optimizeStrategy } from './strategy.ts';
-import { normalizeWorkload } from './strategy-figures.ts';
+import { normalizeWorkload } from './strategy-coefficients.ts';
 import type { Prices } from './strategy-problem.ts';
 
 const readsOnly = [{ readFraction: 1, weight: 1 }];
@@ -32,31 +32,31 @@ function majorityOfThree(prices: Prices, value: number) {
 describe('certificate', () => {
   const equal: Prices = { ...NO_LIMITS, load: [[1 / 3, 1 / 3, 1 / 3]] };
 
-  it('proves the load 2/3 of a majority of three: every quorum holds two thirds of the price', () => {
+  it('proves load 2/3 for a majority of three, where every quorum carries two thirds of the price', () => {
     const { bound, gap, verified } = majorityOfThree(equal, 2 / 3);
     expect(bound).toBeCloseTo(2 / 3, 15);
     expect(gap).toBeCloseTo(0, 15);
     expect(verified).toBe(true);
   });
 
-  it.each([0.6, 0.666, 0.667, 0.7, 1])('refuses the wrong value %f', (value) => {
+  it.each([0.6, 0.666, 0.667, 0.7, 1])('rejects the wrong value %f', (value) => {
     expect(majorityOfThree(equal, value).verified).toBe(false);
   });
 
-  it('refuses the right value when the prices do not prove it', () => {
+  it('rejects the right value when the prices do not prove it', () => {
     const { bound, verified } = majorityOfThree({ ...NO_LIMITS, load: [[0.5, 0.4, 0.1]] }, 2 / 3);
     expect(bound).toBeCloseTo(0.5, 15);
     expect(verified).toBe(false);
   });
 
-  it('is not fooled by prices that are negative or too high, or by prices of limits that were not set', () => {
+  it('sanitizes negative prices, excessive prices, and prices of unset limits', () => {
     expect(majorityOfThree({ ...NO_LIMITS, load: [[9, 9, -9]] }, 2 / 3).bound).toBeCloseTo(0.5, 15);
     expect(
       majorityOfThree({ load: [[9, 9, 9]], loadLimit: 9, networkLimit: 9, latencyLimit: 9 }, 2 / 3).bound,
     ).toBeCloseTo(2 / 3, 15);
   });
 
-  it('never proves more than the optimum, whatever the prices', () => {
+  it('never gives a bound above the optimum, for any prices', () => {
     const reads = anyOf([allOf([node(0), node(1)]), allOf([node(2), node(3)])]);
     const system = createQuorumSystem({
       nodes: [4, 3, 2, 1].map((latencyMs, index) => ({ id: `n${index}`, capacity: 100 - 15 * index, latencyMs })),
@@ -84,8 +84,8 @@ describe('certificate', () => {
     const limit = fc.double({ min: 0, max: 0.02, noNaN: true });
     fc.assert(
       fc.property(prices, prices, limit, limit, (first, second, networkLimit, latencyLimit) => {
-        const given = { load: [first, second], loadLimit: 0, networkLimit, latencyLimit };
-        const { bound } = certify({ ...problem, budget: stepBudget(100_000) }, value, given);
+        const candidatePrices = { load: [first, second], loadLimit: 0, networkLimit, latencyLimit };
+        const { bound } = certify({ ...problem, budget: stepBudget(100_000) }, value, candidatePrices);
         expect(bound).toBeLessThanOrEqual(value * (1 + 1e-12));
       }),
       { seed: 42, numRuns: 200 },
@@ -93,8 +93,8 @@ describe('certificate', () => {
   });
 });
 
-describe('a certificate after the budget ended', () => {
-  const spent = () => {
+describe('a certificate with an exhausted budget', () => {
+  const exhaustedBudget = () => {
     const budget = stepBudget(1);
     budget.spend(2);
     return budget;
@@ -104,7 +104,7 @@ describe('a certificate after the budget ended', () => {
       Array.from({ length: size }, (_, column) => node(row * size + column)),
     );
     const columns = cells.map((_, column) => cells.map((row) => row[column] ?? node(0)));
-    // A row, a column and one node of every row: nothing splits this into independent parts.
+    // A row, a column and one node of every row: this cannot be split into independent parts.
     const reads = allOf([anyOf(cells.map(allOf)), anyOf(columns.map(allOf)), allOf(cells.map(anyOf))]);
     const nodes = cells.flat().map((_, index) => ({ id: `n${index}` }));
     const system = createQuorumSystem({ nodes, reads, writes: reads });
@@ -115,18 +115,18 @@ describe('a certificate after the budget ended', () => {
       optimize: 'load' as const,
       resilientTo: 0,
       contacts: { reads: { quorums: reads, expression: reads } },
-      budget: spent(),
+      budget: exhaustedBudget(),
     };
   };
 
-  it('still has a bound, of the cheapest sets themselves where those are found at once', () => {
+  it('has a tight bound when the cheapest sets are quick to find', () => {
     const problem = gridOf(3);
     const { bound, verified } = certify(problem, 5 / 9, { ...NO_LIMITS, load: [Array(9).fill(1)] });
     expect(bound).toBeCloseTo(5 / 9, 12);
     expect(verified).toBe(true);
   });
 
-  it('has a bound below the load, never above, and says how it came about, where they are not', () => {
+  it('falls back to a relaxed lower bound and reports the method', () => {
     const size = 12;
     const load = (2 * size - 1) / size ** 2;
     const even = { ...NO_LIMITS, load: [Array(size ** 2).fill(1)] };
@@ -138,7 +138,7 @@ describe('a certificate after the budget ended', () => {
     expect(method).toContain('bounded from below');
   });
 
-  it('takes equal prices where those given prove less', () => {
+  it('uses uniform prices when they give a better bound', () => {
     const uneven = { ...NO_LIMITS, load: [[1, ...Array(8).fill(0)]] };
     expect(certify(gridOf(3), 5 / 9, uneven).bound).toBe(0);
     expect(certifyBest(gridOf(3), 5 / 9, uneven)).toMatchObject({ verified: true });
@@ -164,12 +164,12 @@ describe('infeasibility', () => {
     );
   const load = { ...NO_LIMITS, load: [[1, 1, 1]], loadLimit: 1 };
 
-  it('is proved by prices at which every quorum costs more than the limits are worth', () => {
+  it('is proved by prices at which every quorum costs more than the priced limits', () => {
     expect(prove({ loadLimit: 0.66 }, load)).toBe(true);
     expect(prove({ networkLimit: 1.9 }, { ...NO_LIMITS, load: [[]], networkLimit: 1 })).toBe(true);
   });
 
-  it('is refused for limits that can be met, for prices that prove nothing, and without limits', () => {
+  it('is not proved for feasible limits, for uninformative prices, or without limits', () => {
     expect(prove({ loadLimit: 0.67 }, load)).toBe(false);
     expect(prove({ loadLimit: 0.66 }, { ...load, load: [[1, 0, 0]] })).toBe(false);
     expect(prove({}, load)).toBe(false);

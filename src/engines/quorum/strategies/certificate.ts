@@ -1,36 +1,36 @@
 /**
- * Proves a lower bound on the objective from prices alone, without trust in the solver that found them.
+ * Proves a lower bound on the objective from dual prices alone, independently of the solver that found them.
  *
  * Weak duality: let y_kx >= 0 be the price of node x's load at read fraction k, with sum_x y_kx <= the weight of l_k in
  * the objective and limits. Then no strategy costs less than
  *   cheapest read set + cheapest write set - (prices of the limits times the limits),
- * where a node's price on a side adds up its load prices and the network price, and the cheapest set is found by
- * `smallestQuorum` on the expression, not in the solver's columns. If a strategy attains the bound, both are optimal.
+ * where a node's price on a side is the sum of its load prices and the network price. `smallestQuorum` finds the
+ * cheapest set from the expression, not from the solver's columns. If a strategy attains the bound, both are optimal.
  * For one read fraction this is: load >= fr min_r y(r)/rcap + fw min_w y(w)/wcap with sum y = 1
  * (M. Naor, A. Wool, SIAM J. Comput. 27(2), 1998, section 3; weights on nodes bound the load).
  */
 import { type Budget, stepBudget } from '../../../kernel/budget.ts';
 import { nodesOf } from '../expressions/expression.ts';
 import type { QuorumSystem } from '../quorum-system.ts';
-import { leastWeightBound } from '../quorums/smallest-quorum.ts';
+import { weightLowerBound } from '../quorums/smallest-quorum.ts';
+import type { Side, WorkloadShare } from './strategy-coefficients.ts';
 import { cheapestSet, type SideContacts } from './strategy-contacts.ts';
-import type { Side, WorkloadShare } from './strategy-figures.ts';
 import type { Certificate, Objective, Prices, StrategyGoal } from './strategy-problem.ts';
 
 const GAP_MAX = 1e-9;
-/** For each attempt at a bound when the caller's budget is spent: a fraction of a second. */
+/** Extra steps for each attempt at a bound after the caller's budget is exhausted; a fraction of a second. */
 const STEPS_AFTER_BUDGET = 300_000;
 
 export interface CertificateProblem extends StrategyGoal {
   readonly system: QuorumSystem;
-  /** The workload, normalised; prices go by its entries. */
+  /** The normalized workload; load prices are indexed by its entries. */
   readonly shares: readonly WorkloadShare[];
-  /** What may be contacted; a side that no operation uses is left out. */
+  /** The sets that each side may contact. A side that the workload does not use is omitted. */
   readonly contacts: Readonly<Partial<Record<Side, SideContacts>>>;
   readonly budget: Budget;
 }
 
-/** What `prices` prove about `value`, wherever the two came from. */
+/** Checks `value` against the lower bound implied by `prices`. Neither is trusted. */
 export function certify(problem: CertificateProblem, value: number, prices: Prices): Certificate {
   const proof = boundFrom(problem, prices);
   const gap = proof.bound === undefined ? Number.POSITIVE_INFINITY : relativeGap(value, proof.bound);
@@ -46,16 +46,14 @@ export function certify(problem: CertificateProblem, value: number, prices: Pric
   };
 }
 
-/**
- * As `certify`; a solver that was stopped may leave worse prices than the same for every node, so those are tried too.
- */
+/** Like `certify`, but also tries uniform prices, which may beat the prices of a solver that stopped early. */
 export function certifyBest(problem: CertificateProblem, value: number, prices: Prices): Certificate {
-  const given = certify(problem, value, prices);
-  if (given.verified) return given;
+  const original = certify(problem, value, prices);
+  if (original.verified) return original;
   const used = new Set(Object.values(problem.contacts).flatMap(({ quorums }) => nodesOf(quorums)));
-  const evenLoad = problem.shares.map(() => problem.system.nodes.map((_, node) => (used.has(node) ? 1 : 0)));
-  const even = certify(problem, value, { ...prices, load: evenLoad });
-  return even.bound > given.bound ? even : given;
+  const uniformLoad = problem.shares.map(() => problem.system.nodes.map((_, node) => (used.has(node) ? 1 : 0)));
+  const uniform = certify(problem, value, { ...prices, load: uniformLoad });
+  return uniform.bound > original.bound ? uniform : original;
 }
 
 interface Proof {
@@ -66,17 +64,21 @@ interface Proof {
 }
 
 /**
- * With what is left of the budget, else with a little more, else with bounds on the cheapest sets: any bound is better
- * than none.
+ * Tries the remaining budget, then a small extra budget, then a relaxation of the cheapest sets, because a weak bound
+ * is better than none.
  */
 function boundFrom(problem: CertificateProblem, prices: Prices): Proof {
-  const safe = scaleToShares(problem, prices, problem.optimize);
+  const normalized = scaleToShares(problem, prices, problem.optimize);
   for (const budget of [problem.budget, stepBudget(STEPS_AFTER_BUDGET)]) {
-    const bound = lowerBound({ ...problem, budget }, safe, problem.optimize, cheapestSetCost);
-    if (bound !== undefined) return { bound, prices: safe, isRelaxed: false };
+    const bound = lowerBound({ ...problem, budget }, normalized, problem.optimize, cheapestSetCost);
+    if (bound !== undefined) return { bound, prices: normalized, isRelaxed: false };
   }
   const relaxed = { ...problem, budget: stepBudget(STEPS_AFTER_BUDGET) };
-  return { bound: lowerBound(relaxed, safe, problem.optimize, cheapestSetBound), prices: safe, isRelaxed: true };
+  return {
+    bound: lowerBound(relaxed, normalized, problem.optimize, cheapestSetBound),
+    prices: normalized,
+    isRelaxed: true,
+  };
 }
 
 function isClose(value: number, bound: number | undefined): boolean {
@@ -84,20 +86,20 @@ function isClose(value: number, bound: number | undefined): boolean {
 }
 
 /**
- * Whether `prices` prove that no strategy meets the limits: with no objective at all, the cheapest sets cost more than
- * the limits are worth (the lemma of J. Farkas, 1902).
+ * Whether `prices` prove that no strategy meets the limits: with a zero objective, the cheapest sets cost more than the
+ * priced limits (Farkas' lemma, 1902).
  */
 export function provesInfeasible(problem: CertificateProblem, prices: Prices): boolean {
-  const safe = scaleToShares(problem, prices, undefined);
-  const bound = lowerBound(problem, safe, undefined, cheapestSetCost);
-  return bound !== undefined && bound > GAP_MAX * worthOfLimits(problem, safe);
+  const normalized = scaleToShares(problem, prices, undefined);
+  const bound = lowerBound(problem, normalized, undefined, cheapestSetCost);
+  return bound !== undefined && bound > GAP_MAX * limitCostOf(problem, normalized);
 }
 
 function methodOf({ contacts }: CertificateProblem, { bound, isRelaxed }: Proof): string {
   if (bound === undefined)
-    return 'node prices (linear-programming dual); the budget ended before the bound was recomputed from them';
+    return 'node prices (linear-programming dual); the budget ran out before the bound was recomputed from them';
   if (isRelaxed)
-    return 'node prices (linear-programming dual); the budget ended before the cheapest sets were found, their costs are bounded from below';
+    return 'node prices (linear-programming dual); the budget ran out before the cheapest sets were found, so their costs are bounded from below';
   const isListed = Object.values(contacts).some(({ listed }) => listed !== undefined);
   const source = isListed ? 'looked up among all failure-resilient sets' : 'recomputed from the expressions';
   return `node prices (linear-programming dual), cheapest sets ${source}`;
@@ -107,7 +109,9 @@ function relativeGap(value: number, bound: number): number {
   return value === bound ? 0 : (value - bound) / Math.max(Math.abs(value), Number.MIN_VALUE);
 }
 
-/** Makes any prices usable: none negative, and the load prices of a read fraction summing to its weight. */
+/**
+ * Makes arbitrary prices dual feasible: non-negative, with the load prices of each read fraction summing to its weight.
+ */
 function scaleToShares(problem: CertificateProblem, prices: Prices, optimize: Objective | undefined): Prices {
   const priced = (price: number, limit: number | undefined): number => (limit === undefined ? 0 : Math.max(0, price));
   const loadLimit = priced(prices.loadLimit, problem.loadLimit);
@@ -125,7 +129,7 @@ function scaleToShares(problem: CertificateProblem, prices: Prices, optimize: Ob
   };
 }
 
-/** Of the sets that may be contacted, at a price a node and a price a millisecond; a lower bound on it will do. */
+/** The minimum cost of a contact set, or a lower bound on it, given a price per node and per millisecond. */
 type CheapestCost = (
   problem: CertificateProblem,
   contacts: SideContacts,
@@ -137,7 +141,7 @@ const cheapestSetCost: CheapestCost = ({ system, budget }, contacts, nodePrice, 
   cheapestSet(contacts, nodePrice, pricePerMs, system, budget)?.cost;
 
 const cheapestSetBound: CheapestCost = ({ budget }, { quorums, expression = quorums }, nodePrice) =>
-  leastWeightBound(expression, nodePrice, budget);
+  weightLowerBound(expression, nodePrice, budget);
 
 function lowerBound(
   problem: CertificateProblem,
@@ -149,14 +153,14 @@ function lowerBound(
   for (const side of ['reads', 'writes'] as const) {
     const contacts = problem.contacts[side];
     if (contacts === undefined) continue;
-    const least = cheapestOnSide(problem, prices, optimize, side, contacts, cheapestCost);
-    if (least === undefined) return undefined;
-    bound += least;
+    const minCost = cheapestOnSide(problem, prices, optimize, side, contacts, cheapestCost);
+    if (minCost === undefined) return undefined;
+    bound += minCost;
   }
-  return bound - worthOfLimits(problem, prices);
+  return bound - limitCostOf(problem, prices);
 }
 
-export function worthOfLimits({ loadLimit, networkLimit, latencyLimitMs }: StrategyGoal, prices: Prices): number {
+export function limitCostOf({ loadLimit, networkLimit, latencyLimitMs }: StrategyGoal, prices: Prices): number {
   return (
     prices.loadLimit * (loadLimit ?? 0) +
     prices.networkLimit * (networkLimit ?? 0) +
@@ -176,7 +180,7 @@ function cheapestOnSide(
   return cheapestCost(problem, contacts, (node) => byNode[node] ?? 0, perMs);
 }
 
-/** What it costs to contact each node for the operations of a side, and to wait a millisecond. */
+/** The price of contacting each node, and of one millisecond of latency, for the operations of a side. */
 export function contactPrices(
   { system, shares }: Pick<CertificateProblem, 'system' | 'shares'>,
   prices: Prices,

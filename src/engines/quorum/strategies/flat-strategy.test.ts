@@ -26,11 +26,11 @@ function optimum(system: QuorumSystem, readFraction: number, limit: { readonly l
   return result;
 }
 
-/** Scattered, with a few far ahead that are contacted always. */
+/** Varied capacities, with a few nodes so fast that they are always contacted. */
 const scattered = (count: number): number[] =>
   range(count).map((index) => 1_000 + ((index * 7_919) % 1_009) + (index % 10 === 0 ? 5_000 * index : 0));
 
-describe('k of n nodes of many capacities', () => {
+describe('k of n nodes with many distinct capacities', () => {
   it.each([
     [51, 51, 0.5],
     [60, 50, 0.9],
@@ -43,19 +43,19 @@ describe('k of n nodes of many capacities', () => {
     const result = optimum(system, fr);
     expect(result.certificate.verified).toBe(true);
     expect(result.load / result.value).toBeCloseTo(1, 9);
-    // A limit that binds nothing takes the linear program instead.
+    // A non-binding limit forces the use of the linear program.
     const byProgram = optimum(system, fr, { loadLimit: 1_000 });
     expect(result.value / byProgram.value).toBeCloseTo(1, 9);
     if (byProgram.exact !== undefined) expect(result.exact).toBe(byProgram.exact);
   });
 
-  it('have quorums of the size asked for', () => {
+  it('have quorums of the requested size', () => {
     const { reads, writes } = optimum(thresholds(scattered(120), 30, 100), 0.4);
     expect(new Set(reads.map(({ quorum }) => quorum.length))).toEqual(new Set([30]));
     expect(new Set(writes.map(({ quorum }) => quorum.length))).toEqual(new Set([100]));
   });
 
-  it('are a thousand: every node is busy, 501 contacts over a capacity of 1,499,500', () => {
+  it('use all of 1,000 nodes: 501 contacts over a total capacity of 1,499,500', () => {
     const result = optimum(
       thresholds(
         range(1_000).map((index) => 1_000 + index),
@@ -68,7 +68,7 @@ describe('k of n nodes of many capacities', () => {
     expect(result.certificate.verified).toBe(true);
   });
 
-  it('may be all nodes: the slowest decides', () => {
+  it('are limited by the slowest node when k = n', () => {
     const leaves = range(150).map(node);
     const nodes = leaves.map((_, index) => ({ id: `n${index}`, capacity: 7 + index }));
     const result = optimum(createQuorumSystem({ nodes, reads: allOf(leaves), writes: allOf(leaves) }), 0.25);

@@ -1,37 +1,37 @@
 /**
- * The optimal strategy of "k of n nodes" where many nodes differ in capacity, in closed form: their linear program has
- * a row for every capacity.
+ * Closed-form optimal strategy for "k of n nodes" with many distinct capacities, where the linear program would need
+ * one row per capacity.
  *
- * With r of n for a share a of the operations and w of n for the rest b, at most F(s) = a min(s, r) + b min(s, w)
- * contacts per operation fall on any s nodes, so at least F(n) - F(n - m) fall on the m slowest: the load is at least
- * that over their capacity, for every m. The contact rates that are possible are the bases of a polymatroid, so the
- * largest of these bounds is attained (J. Edmonds 1970). Reads take first what writes cannot use; both are then spread
- * over quorums by `strategy-spread.ts`.
+ * With r of n for a fraction a of the operations and w of n for the remaining fraction b, any s nodes receive at most
+ * F(s) = a min(s, r) + b min(s, w) contacts per operation. The m slowest nodes therefore receive at least F(n) - F(n -
+ * m), and for every m the load is at least that number divided by their total capacity. The feasible contact rates are
+ * the bases of a polymatroid, so the largest of these bounds is attained (J. Edmonds 1970). Reads first use the
+ * capacity that writes cannot use; `strategy-spread.ts` then turns both sets of rates into quorum probabilities.
  *
- * Sorting the nodes, and spreading. One read fraction, no limits, the same capacity for reads and writes; otherwise
- * undefined.
+ * The cost is one sort plus that last step. Requires a single read fraction, no limits, and equal read and write
+ * capacity per node; returns undefined otherwise.
  */
 import type { Expression, Threshold } from '../expressions/expression.ts';
 import type { QuorumSystem } from '../quorum-system.ts';
-import type { EvenStrategy } from './even-strategy.ts';
 import { RATIONALS } from './linear-program.ts';
 import { add, divide, multiply, type Rational, renderRational, toNumber } from './rational.ts';
+import type { Side, WorkloadShare } from './strategy-coefficients.ts';
 import type { SideContacts } from './strategy-contacts.ts';
-import type { Side, WorkloadShare } from './strategy-figures.ts';
 import type { QuorumProbability, StrategyProblem } from './strategy-problem.ts';
 import { spreadTree } from './strategy-spread.ts';
 import { type Branches, isPlainTree, treesOf } from './strategy-symmetry.ts';
 import type { Activation } from './strategy-tree.ts';
+import type { ClosedFormStrategy } from './uniform-strategy.ts';
 
-/** Fewer different capacities than this have a small program. */
+/** With fewer distinct capacities, the linear program is small enough. */
 const CAPACITIES_MIN = 100;
-/** The room in which rates are fitted, beyond the exact load: sums of rates are rounded. */
-const ROOM = 1 + 1e-12;
+/** Headroom above the exact load, to absorb rounding in sums of rates. */
+const HEADROOM = 1 + 1e-12;
 
 interface FlatSide {
   readonly side: Side;
   readonly expression: Threshold;
-  /** Share of the operations. */
+  /** Fraction of all operations. */
   readonly share: number;
 }
 
@@ -39,7 +39,7 @@ export function flatStrategy(
   problem: StrategyProblem,
   contacts: Readonly<Partial<Record<Side, SideContacts>>>,
   shares: readonly WorkloadShare[],
-): EvenStrategy | undefined {
+): ClosedFormStrategy | undefined {
   const { system, optimize, loadLimit, networkLimit, latencyLimitMs } = problem;
   const [only] = shares;
   if (only === undefined || shares.length > 1 || optimize !== 'load') return undefined;
@@ -47,20 +47,25 @@ export function flatStrategy(
   const sides = flatSides(contacts, only.readFraction);
   const slowestFirst = slowestNodes(sides, system);
   if (sides === undefined || slowestFirst === undefined) return undefined;
-  const { load, slow } = leastLoad(sides, slowestFirst, system);
+  const { load, slow } = minLoad(sides, slowestFirst, system);
   const capacity = (node: number): number => system.nodes[node]?.readCapacity ?? 0;
   const total = slowestFirst.slice(0, slow).reduce((sum, node) => sum + capacity(node), 0);
   const prices = system.nodes.map(() => 0);
   for (const node of slowestFirst.slice(0, slow)) prices[node] = capacity(node) / total;
   const rates = ratesOf(
     sides,
-    slowestFirst.map((node) => toNumber(load) * capacity(node) * ROOM),
+    slowestFirst.map((node) => toNumber(load) * capacity(node) * HEADROOM),
   );
   return {
     strategies: Object.fromEntries(
       sides.map(({ side, expression }, index) => [
         side,
-        spread(side, expression, system, new Map(slowestFirst.map((node, at) => [node, rates[index]?.[at] ?? 0]))),
+        spread(
+          side,
+          expression,
+          system,
+          new Map(slowestFirst.map((node, position) => [node, rates[index]?.[position] ?? 0])),
+        ),
       ]),
     ),
     prices: { load: [prices], loadLimit: 0, networkLimit: 0, latencyLimit: 0 },
@@ -91,7 +96,7 @@ function isFlat(expression: Expression): expression is Threshold {
   );
 }
 
-/** Undefined unless the sides have the same nodes, of many capacities. */
+/** The nodes by ascending capacity. Undefined unless both sides have the same nodes, with many distinct capacities. */
 function slowestNodes(sides: readonly FlatSide[] | undefined, { nodes }: QuorumSystem): readonly number[] | undefined {
   const [members, ...others] = (sides ?? []).map(({ expression }) =>
     expression.children.flatMap((child) => (child.kind === 'node' ? [child.node] : [])).sort((a, b) => a - b),
@@ -103,8 +108,8 @@ function slowestNodes(sides: readonly FlatSide[] | undefined, { nodes }: QuorumS
   return members.sort((a, b) => capacity(a) - capacity(b) || a - b);
 }
 
-/** The largest bound, and the number of slowest nodes that it is about. */
-function leastLoad(
+/** The largest lower bound on the load, and the number of slowest nodes that attain it. */
+function minLoad(
   sides: readonly FlatSide[],
   slowestFirst: readonly number[],
   { nodes }: QuorumSystem,
@@ -130,26 +135,33 @@ function leastLoad(
   return { load, slow };
 }
 
-/** How often each node is contacted on each side, where `room` is what its load allows per operation. */
-function ratesOf([first, second]: readonly FlatSide[], room: readonly number[]): readonly (readonly number[])[] {
+/**
+ * The contact rate of each node on each side. `maxRates` holds the contacts per operation that the load allows each
+ * node.
+ */
+function ratesOf([first, second]: readonly FlatSide[], maxRates: readonly number[]): readonly (readonly number[])[] {
   if (first === undefined) return [];
-  const most = room.map((rate) => Math.min(1, rate / first.share));
-  if (second === undefined) return [fill(first.expression.needed, [most])];
-  // Capacity that the second side could not use even if it always contacted the node costs it nothing.
-  const spare = room.map((rate, at) => Math.min(most[at] ?? 0, Math.max(0, (rate - second.share) / first.share)));
-  const rates = fill(first.expression.needed, [spare, most]);
-  const left = room.map((rate, at) => Math.min(1, Math.max(0, rate - first.share * (rates[at] ?? 0)) / second.share));
-  return [rates, fill(second.expression.needed, [left])];
+  const firstMax = maxRates.map((rate) => Math.min(1, rate / first.share));
+  if (second === undefined) return [fill(first.expression.needed, [firstMax])];
+  // The first side can freely use capacity that the second could not use even by always contacting the node.
+  const spare = maxRates.map((rate, position) =>
+    Math.min(firstMax[position] ?? 0, Math.max(0, (rate - second.share) / first.share)),
+  );
+  const rates = fill(first.expression.needed, [spare, firstMax]);
+  const remaining = maxRates.map((rate, position) =>
+    Math.min(1, Math.max(0, rate - first.share * (rates[position] ?? 0)) / second.share),
+  );
+  return [rates, fill(second.expression.needed, [remaining])];
 }
 
-/** Rates that sum to `needed`, raised to the first levels before the next. */
+/** Rates that sum to `needed`. Each level of upper bounds is filled before the next. */
 function fill(needed: number, levels: readonly (readonly number[])[]): readonly number[] {
   const rates = (levels[0] ?? []).map(() => 0);
   let missing = needed;
   for (const level of levels) {
-    level.forEach((rate, at) => {
-      const step = Math.max(0, Math.min(missing, rate - (rates[at] ?? 0)));
-      rates[at] = (rates[at] ?? 0) + step;
+    level.forEach((rate, position) => {
+      const step = Math.max(0, Math.min(missing, rate - (rates[position] ?? 0)));
+      rates[position] = (rates[position] ?? 0) + step;
       missing -= step;
     });
   }

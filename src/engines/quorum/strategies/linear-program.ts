@@ -1,7 +1,7 @@
 /**
- * Linear programs as data: minimise cost·x subject to rows that are `<=` or `=`, with every variable at least zero.
- * Columns are sparse. The numbers are doubles for the simplex, or rationals for the exact check of its answer; a
- * {@link Field} lets one builder write the same program in both, so that the two cannot drift apart.
+ * Linear programs as data: minimize cost·x subject to `<=` and `=` rows, with non-negative variables. Columns are
+ * sparse. Coefficients are doubles for the simplex solver, or rationals for the exact check of its solution. A {@link
+ * Field} lets one builder produce both versions, so they cannot diverge.
  */
 import { add, divide, multiply, type Rational, rational, rationalOf, toNumber } from './rational.ts';
 
@@ -20,7 +20,7 @@ export interface Column<T> {
   readonly entries: readonly Entry<T>[];
 }
 
-/** At most one entry a row. */
+/** A column has at most one entry per row. */
 export interface Entry<T> {
   readonly row: number;
   readonly value: T;

@@ -29,25 +29,26 @@ function majorityOfThree<T>(field: Field<T>): LinearProgram<T> {
 describe('the exact optimum of a basis', () => {
   const { basis, objective } = solveLinearProgram(majorityOfThree(DOUBLES), stepBudget(10_000));
 
-  it('is the fraction behind the double: with x of each node contacted, sum x = 2, x = capacity * load', () => {
-    // The largest node is contacted always (x = 1), the others share the rest: (1/10 + 1/7) load = 1, load = 70/17.
+  it('is the exact fraction of the floating-point objective', () => {
+    // With contact rates x, sum x = 2 and x = capacity * load. The largest node is always contacted (x = 1) and the
+    // others share the rest: (1/10 + 1/7) load = 1, so load = 70/17.
     const exact = exactOptimum(majorityOfThree(RATIONALS), basis);
     expect(exact && renderRational(exact)).toBe('70/17');
     expect(objective).toBeCloseTo(70 / 17, 12);
   });
 
-  it('is refused for a basis that is feasible but not optimal', () => {
+  it('is undefined for a feasible but suboptimal basis', () => {
     // Only the quorum without node 1 (the largest) is used: every slack but that of the busiest node is basic.
-    const poor = [
+    const suboptimal = [
       { kind: 'column', index: 2 },
       { kind: 'column', index: 0 },
       { kind: 'slack', index: 2 },
       { kind: 'slack', index: 3 },
     ] as const;
-    expect(exactOptimum(majorityOfThree(RATIONALS), poor)).toBeUndefined();
+    expect(exactOptimum(majorityOfThree(RATIONALS), suboptimal)).toBeUndefined();
   });
 
-  it('is refused for a basis that is not feasible', () => {
+  it('is undefined for an infeasible basis', () => {
     const infeasible = [
       { kind: 'column', index: 2 },
       { kind: 'column', index: 0 },

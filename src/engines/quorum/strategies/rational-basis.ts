@@ -1,10 +1,11 @@
 /**
- * Repeats the simplex's final basis without rounding: solves it over the integers, and checks primal and dual
- * feasibility of the whole program exactly. If both hold, the value is the optimum of the program as a fraction.
+ * Re-solves the final simplex basis in exact integer arithmetic and checks primal and dual feasibility for the entire
+ * program. If both hold, the value is the exact optimum.
  *
- * Rows are brought to integers; basic slacks drop out, which leaves a square system over the tight rows; fraction-free
- * elimination (E. Bareiss, Math. Comp. 22, 1968) keeps every intermediate an integer minor. Cubic in the tight rows, so
- * it is offered for small programs only. No answer means "not proved", never "not optimal".
+ * Rows are scaled to integers. Basic slacks drop out, leaving a square system over the tight rows, and fraction-free
+ * elimination (E. Bareiss, Math. Comp. 22, 1968) keeps every intermediate value an integer minor. The cost is cubic in
+ * the number of tight rows, so only small programs are checked. An undefined result means "not proved", never "not
+ * optimal".
  */
 import type { LinearProgram } from './linear-program.ts';
 import { greatestCommonDivisor, type Rational, rational } from './rational.ts';
@@ -22,23 +23,23 @@ export function exactOptimum(program: LinearProgram<Rational>, basis: readonly B
   const entries = program.columns.reduce((sum, column) => sum + column.entries.length, 0);
   if (tight.length > TIGHT_ROWS_MAX || tight.length !== basic.length || entries > ENTRIES_MAX) return undefined;
 
-  const whole = inIntegers(program);
-  const matrix = tight.map((row) => basic.map((index) => whole.columns[index]?.entries.get(row) ?? 0n));
+  const integerProgram = inIntegers(program);
+  const matrix = tight.map((row) => basic.map((index) => integerProgram.columns[index]?.entries.get(row) ?? 0n));
   const primal = solveIntegers(
     matrix,
-    tight.map((row) => whole.bounds[row] ?? 0n),
+    tight.map((row) => integerProgram.bounds[row] ?? 0n),
   );
-  if (primal === undefined || !isPrimalFeasible(program, whole, basic, primal, redundant)) return undefined;
+  if (primal === undefined || !isPrimalFeasible(program, integerProgram, basic, primal, redundant)) return undefined;
   const dual = solveIntegers(
     transpose(matrix),
-    basic.map((index) => whole.columns[index]?.cost ?? 0n),
+    basic.map((index) => integerProgram.columns[index]?.cost ?? 0n),
   );
-  if (dual === undefined || !isDualFeasible(program, whole, tight, dual)) return undefined;
+  if (dual === undefined || !isDualFeasible(program, integerProgram, tight, dual)) return undefined;
   const objective = basic.reduce(
-    (sum, index, k) => sum + (whole.columns[index]?.cost ?? 0n) * (primal.values[k] ?? 0n),
+    (sum, index, k) => sum + (integerProgram.columns[index]?.cost ?? 0n) * (primal.values[k] ?? 0n),
     0n,
   );
-  return rational(objective, primal.scale * whole.costScale);
+  return rational(objective, primal.scale * integerProgram.costScale);
 }
 
 interface IntegerProgram {
@@ -117,18 +118,18 @@ function eliminate(
   }
 }
 
-/** Basic columns are not negative, and every row holds; a redundant row holds with equality like any `=` row. */
+/** Whether the basic variables are non-negative and every constraint holds. Redundant rows must hold with equality. */
 function isPrimalFeasible(
   program: LinearProgram<Rational>,
-  whole: IntegerProgram,
+  integerProgram: IntegerProgram,
   basic: readonly number[],
   { values, scale }: IntegerSolution,
   redundant: ReadonlySet<number>,
 ): boolean {
   if (values.some((value) => value < 0n)) return false;
-  const slacks = whole.bounds.map((bound) => bound * scale);
+  const slacks = integerProgram.bounds.map((bound) => bound * scale);
   basic.forEach((index, k) => {
-    for (const [row, entry] of whole.columns[index]?.entries ?? []) {
+    for (const [row, entry] of integerProgram.columns[index]?.entries ?? []) {
       slacks[row] = (slacks[row] ?? 0n) - entry * (values[k] ?? 0n);
     }
   });
@@ -137,16 +138,16 @@ function isPrimalFeasible(
   );
 }
 
-/** Prices of `<=` rows are at most zero, and no column costs less than its entries at these prices. */
+/** Whether the prices of `<=` rows are at most zero and every reduced cost is non-negative. */
 function isDualFeasible(
   program: LinearProgram<Rational>,
-  whole: IntegerProgram,
+  integerProgram: IntegerProgram,
   tight: readonly number[],
   { values, scale }: IntegerSolution,
 ): boolean {
   const prices = new Map(tight.map((row, k) => [row, values[k] ?? 0n]));
   for (const [row, price] of prices) if (program.rows[row]?.sense === '<=' && price > 0n) return false;
-  return whole.columns.every(({ cost, entries }) => {
+  return integerProgram.columns.every(({ cost, entries }) => {
     let reduced = cost * scale;
     for (const [row, entry] of entries) reduced -= (prices.get(row) ?? 0n) * entry;
     return reduced >= 0n;

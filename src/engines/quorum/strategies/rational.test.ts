@@ -4,7 +4,7 @@ import { add, divide, multiply, rational, rationalOf, renderRational, toNumber }
 
 const render = (value: number): string => renderRational(rationalOf(value));
 
-describe('what a person meant by a double', () => {
+describe('conversion of doubles to rationals', () => {
   it.each([
     [0.1, '1/10'],
     [0.75, '3/4'],
@@ -14,7 +14,7 @@ describe('what a person meant by a double', () => {
     [1e-7, '1/10000000'],
     [1e21, '1000000000000000000000'],
     [0.000_5, '1/2000'],
-  ])('takes %f as the decimal %s', (value, expected) => {
+  ])('interprets %f as the decimal %s', (value, expected) => {
     expect(render(value)).toBe(expected);
   });
 
@@ -23,7 +23,7 @@ describe('what a person meant by a double', () => {
     [1 / 1500, '1/1500'],
     [-2 / 7, '-2/7'],
     [470 / 7, '470/7'],
-  ])('takes %f, which has too many digits to be typed, as the fraction %s', (value, expected) => {
+  ])('interprets the long decimal %f as the fraction %s', (value, expected) => {
     expect(render(value)).toBe(expected);
   });
 
@@ -31,7 +31,7 @@ describe('what a person meant by a double', () => {
     expect(render(Math.PI)).toBe('3141592653589793/1000000000000000');
   });
 
-  it('reads back as the same double', () => {
+  it('round-trips to the same double', () => {
     fc.assert(
       fc.property(fc.double({ noNaN: true, noDefaultInfinity: true, min: -1e15, max: 1e15 }), (value) => {
         expect(toNumber(rationalOf(value))).toBeCloseTo(value, 12 - Math.ceil(Math.log10(Math.abs(value) + 1)));
@@ -61,7 +61,7 @@ describe('arithmetic', () => {
     expect(rational(6n, -4n)).toEqual({ numerator: -3n, denominator: 2n });
   });
 
-  it('turns fractions of thousands of digits into doubles', () => {
+  it('converts fractions with thousands of digits to doubles', () => {
     expect(toNumber(rational(5n * 10n ** 2000n + 1n, 9n * 10n ** 2000n))).toBeCloseTo(5 / 9, 15);
   });
 });

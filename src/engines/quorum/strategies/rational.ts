@@ -1,9 +1,9 @@
 /**
  * Exact rationals over BigInt: enough arithmetic to solve a small basis without rounding and to print "5/9".
  *
- * Inputs are doubles, but people mean decimals: 0.1 is taken as 1/10, not as the binary fraction it is stored as. A
- * double that needs more digits than anybody types (0.0006666666666666666) is taken as the simplest fraction that
- * rounds to it (1/1500), found on the Stern-Brocot tree by continued fractions, when that has a small denominator.
+ * Inputs are doubles but are interpreted as decimals: 0.1 becomes 1/10, not the stored binary fraction. A double with
+ * more digits than a user would type (0.0006666666666666666) becomes the simplest fraction that rounds to it (1/1500),
+ * if that fraction has a small denominator. Continued fractions find it on the Stern-Brocot tree.
  */
 import { invariant } from '../../../kernel/invariant.ts';
 
@@ -13,20 +13,20 @@ export interface Rational {
   readonly denominator: bigint;
 }
 
-/** Decimals of up to this many significant digits are what somebody typed. */
+/** Decimals with up to this many significant digits are taken literally. */
 const TYPED_DIGITS_MAX = 12;
 const SIMPLE_DENOMINATOR_MAX = 1_000_000n;
 
-/** The number that a person who typed this double meant. */
+/** Converts a double to the rational that it most likely represents. */
 export function rationalOf(value: number): Rational {
-  invariant(Number.isFinite(value), 'only finite numbers are rational');
+  invariant(Number.isFinite(value), 'a rational must be finite');
   const decimal = decimalOf(value);
   if (digitsOf(value) <= TYPED_DIGITS_MAX) return decimal;
-  return simplestLike(value, decimal) ?? decimal;
+  return simplestFraction(value, decimal) ?? decimal;
 }
 
 export function rational(numerator: bigint, denominator = 1n): Rational {
-  invariant(denominator !== 0n, 'a denominator is not zero');
+  invariant(denominator !== 0n, 'the denominator must not be zero');
   const divisor = greatestCommonDivisor(numerator, denominator) * (denominator < 0n ? -1n : 1n);
   return { numerator: numerator / divisor, denominator: denominator / divisor };
 }
@@ -43,12 +43,12 @@ export function divide(a: Rational, b: Rational): Rational {
   return rational(a.numerator * b.denominator, a.denominator * b.numerator);
 }
 
-/** "5/9", or "3" for a whole number. */
+/** "5/9", or "3" for an integer. */
 export function renderRational({ numerator, denominator }: Rational): string {
   return denominator === 1n ? `${numerator}` : `${numerator}/${denominator}`;
 }
 
-/** The nearest double, or one beside it. Scales first: numerator and denominator may both exceed every double. */
+/** The nearest double or its neighbor. Scales first, because numerator and denominator may both overflow a double. */
 export function toNumber({ numerator, denominator }: Rational): number {
   const excess = Math.max(bitLength(numerator), bitLength(denominator)) - 1000;
   const shift = BigInt(Math.max(0, excess));
@@ -65,9 +65,9 @@ export function greatestCommonDivisor(a: bigint, b: bigint): bigint {
 /** JavaScript prints the shortest decimal that reads back as the same double. */
 function decimalOf(value: number): Rational {
   const [mantissa = '0', exponent = '0'] = value.toExponential().split('e');
-  const [whole = '0', fraction = ''] = mantissa.split('.');
+  const [integerPart = '0', fraction = ''] = mantissa.split('.');
   const power = Number(exponent) - fraction.length;
-  const digits = BigInt(whole + fraction);
+  const digits = BigInt(integerPart + fraction);
   return power >= 0 ? rational(digits * 10n ** BigInt(power)) : rational(digits, 10n ** BigInt(-power));
 }
 
@@ -76,19 +76,19 @@ function digitsOf(value: number): number {
 }
 
 /** The first convergent of the continued fraction that rounds to `value`. */
-function simplestLike(value: number, decimal: Rational): Rational | undefined {
+function simplestFraction(value: number, decimal: Rational): Rational | undefined {
   let rest = decimal;
   let previousNumerator = 0n;
   let previousDenominator = 1n;
   let numerator = 1n;
   let denominator = 0n;
   for (;;) {
-    const whole = floorOf(rest);
-    [previousNumerator, numerator] = [numerator, whole * numerator + previousNumerator];
-    [previousDenominator, denominator] = [denominator, whole * denominator + previousDenominator];
+    const integerPart = floorOf(rest);
+    [previousNumerator, numerator] = [numerator, integerPart * numerator + previousNumerator];
+    [previousDenominator, denominator] = [denominator, integerPart * denominator + previousDenominator];
     if (denominator > SIMPLE_DENOMINATOR_MAX) return undefined;
     if (Number(numerator) / Number(denominator) === value) return rational(numerator, denominator);
-    const remainder = add(rest, rational(-whole));
+    const remainder = add(rest, rational(-integerPart));
     if (remainder.numerator === 0n) return undefined;
     rest = divide(rational(1n), remainder);
   }

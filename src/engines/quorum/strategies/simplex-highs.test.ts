@@ -1,4 +1,4 @@
-/** The simplex, and strategies as a whole, against HiGHS on random problems with fixed seeds. */
+/** Compares the simplex solver and the strategy optimizer with HiGHS on seeded random problems. */
 import highsModule, { type Highs } from 'highs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { stepBudget } from '../../../kernel/budget.ts';
@@ -10,7 +10,7 @@ import type { LinearProgram } from './linear-program.ts';
 import { solveLinearProgram } from './simplex.ts';
 import { optimizeStrategy } from './strategy.ts';
 
-/** The package's types describe its CommonJS form; as an ES module, as here, its default export is the loader. */
+/** The package's types describe its CommonJS build; imported as an ES module, its default export is the loader. */
 const loadHighs = highsModule as unknown as () => Promise<Highs>;
 
 let highs: Highs;
@@ -36,11 +36,11 @@ function solveByHighs({ rows, columns }: LinearProgram<number>): number | undefi
 }
 
 describe('random linear programs', () => {
-  it('have the optimum that HiGHS finds, prices that prove it, and are infeasible when HiGHS says so', () => {
-    const prng = createPrng(7);
+  it('match HiGHS on optimum and feasibility, with duals that prove the optimum', () => {
+    const rng = createPrng(7);
     let infeasible = 0;
     for (let round = 0; round < 150; round++) {
-      const program = randomProgram(prng);
+      const program = randomProgram(rng);
       const expected = solveByHighs(program);
       const { status, objective, values, duals } = solveLinearProgram(program, stepBudget(1_000_000));
       expect(status).toBe(expected === undefined ? 'infeasible' : 'optimal');
@@ -64,15 +64,15 @@ describe('random linear programs', () => {
   });
 });
 
-function randomProgram(prng: Prng): LinearProgram<number> {
-  const rowCount = 1 + prng.nextInt(8);
+function randomProgram(rng: Prng): LinearProgram<number> {
+  const rowCount = 1 + rng.nextInt(8);
   const rows = Array.from({ length: rowCount }, () => ({
-    sense: prng.nextInt(3) === 0 ? ('=' as const) : ('<=' as const),
-    bound: prng.nextInt(21) - 5,
+    sense: rng.nextInt(3) === 0 ? ('=' as const) : ('<=' as const),
+    bound: rng.nextInt(21) - 5,
   }));
-  const columns = Array.from({ length: 1 + prng.nextInt(15) }, () => ({
-    cost: prng.nextInt(10),
-    entries: rows.flatMap((_, row) => (prng.nextInt(2) === 0 ? [] : [{ row, value: prng.nextInt(19) - 6 || 1 }])),
+  const columns = Array.from({ length: 1 + rng.nextInt(15) }, () => ({
+    cost: rng.nextInt(10),
+    entries: rows.flatMap((_, row) => (rng.nextInt(2) === 0 ? [] : [{ row, value: rng.nextInt(19) - 6 || 1 }])),
   }));
   return { rows, columns };
 }
@@ -85,58 +85,61 @@ describe('random quorum systems', () => {
     ['network', 1],
     ['latency', 0],
     ['latency', 1],
-  ] as const)('have the least %s that HiGHS finds over all sets that survive %i failures', (optimize, resilientTo) => {
-    const prng = createPrng(1000 + resilientTo);
-    let solved = 0;
-    for (let round = 0; round < 25; round++) {
-      const system = randomSystem(prng);
-      const workload = [
-        { readFraction: prng.nextInt(11) / 10, weight: 1 },
-        { readFraction: prng.nextInt(11) / 10, weight: 2 },
-      ];
-      const loadLimit = optimize !== 'load' && prng.nextInt(2) === 0 ? 1 / (20 + prng.nextInt(200)) : undefined;
-      const networkLimit = optimize !== 'network' && prng.nextInt(3) === 0 ? 2 + prng.nextInt(8) / 4 : undefined;
-      const latencyLimitMs = optimize !== 'latency' && prng.nextInt(3) === 0 ? 1 + prng.nextInt(8) : undefined;
-      const goal = { workload, optimize, resilientTo, loadLimit, networkLimit, latencyLimitMs };
-      const expected = solveByHighs(programOverAllSets(system, goal));
-      const result = optimizeStrategy({ system, ...goal, budget: stepBudget(10_000_000) });
-      expect(result.feasible).toBe(expected !== undefined);
-      if (result.feasible !== true || expected === undefined) continue;
-      solved += 1;
-      expect(Math.abs(result.value / (expected / (optimize === 'load' ? CAPACITY_MAX : 1)) - 1)).toBeLessThan(1e-6);
-      expect(result.certificate.verified).toBe(true);
-      if (loadLimit !== undefined) expect(result.load).toBeLessThan(loadLimit * (1 + 1e-9));
-      if (networkLimit !== undefined) expect(result.networkLoad).toBeLessThan(networkLimit * (1 + 1e-9));
-      if (latencyLimitMs !== undefined) expect(result.latencyMs).toBeLessThan(latencyLimitMs * (1 + 1e-9));
-    }
-    expect(solved).toBeGreaterThan(4);
-  });
+  ] as const)(
+    'have the minimum %s that HiGHS finds over all sets that survive %i failures',
+    (optimize, resilientTo) => {
+      const rng = createPrng(1000 + resilientTo);
+      let solved = 0;
+      for (let round = 0; round < 25; round++) {
+        const system = randomSystem(rng);
+        const workload = [
+          { readFraction: rng.nextInt(11) / 10, weight: 1 },
+          { readFraction: rng.nextInt(11) / 10, weight: 2 },
+        ];
+        const loadLimit = optimize !== 'load' && rng.nextInt(2) === 0 ? 1 / (20 + rng.nextInt(200)) : undefined;
+        const networkLimit = optimize !== 'network' && rng.nextInt(3) === 0 ? 2 + rng.nextInt(8) / 4 : undefined;
+        const latencyLimitMs = optimize !== 'latency' && rng.nextInt(3) === 0 ? 1 + rng.nextInt(8) : undefined;
+        const goal = { workload, optimize, resilientTo, loadLimit, networkLimit, latencyLimitMs };
+        const expected = solveByHighs(programOverAllSets(system, goal));
+        const result = optimizeStrategy({ system, ...goal, budget: stepBudget(10_000_000) });
+        expect(result.feasible).toBe(expected !== undefined);
+        if (result.feasible !== true || expected === undefined) continue;
+        solved += 1;
+        expect(Math.abs(result.value / (expected / (optimize === 'load' ? CAPACITY_MAX : 1)) - 1)).toBeLessThan(1e-6);
+        expect(result.certificate.verified).toBe(true);
+        if (loadLimit !== undefined) expect(result.load).toBeLessThan(loadLimit * (1 + 1e-9));
+        if (networkLimit !== undefined) expect(result.networkLoad).toBeLessThan(networkLimit * (1 + 1e-9));
+        if (latencyLimitMs !== undefined) expect(result.latencyMs).toBeLessThan(latencyLimitMs * (1 + 1e-9));
+      }
+      expect(solved).toBeGreaterThan(4);
+    },
+  );
 });
 
 const NODES = 6;
 const CAPACITY_MAX = 400;
 
-function randomSystem(prng: Prng): QuorumSystem {
+function randomSystem(rng: Prng): QuorumSystem {
   const nodes = Array.from({ length: NODES }, (_, index) => ({
     id: `n${index}`,
-    readCapacity: 100 * (1 + prng.nextInt(4)),
-    writeCapacity: 50 * (1 + prng.nextInt(4)),
-    latencyMs: 1 + prng.nextInt(5),
+    readCapacity: 100 * (1 + rng.nextInt(4)),
+    writeCapacity: 50 * (1 + rng.nextInt(4)),
+    latencyMs: 1 + rng.nextInt(5),
   }));
-  const reads = randomExpression(prng, [0, 1, 2, 3, 4, 5], prng.nextInt(2) === 0);
-  return createQuorumSystem({ nodes, reads, ...(prng.nextInt(4) === 0 ? { writes: dual(dual(reads)) } : {}) });
+  const reads = randomExpression(rng, [0, 1, 2, 3, 4, 5], rng.nextInt(2) === 0);
+  return createQuorumSystem({ nodes, reads, ...(rng.nextInt(4) === 0 ? { writes: dual(dual(reads)) } : {}) });
 }
 
-/** Over the nodes given, each once; or with a node repeated now and then. */
-function randomExpression(prng: Prng, nodes: readonly number[], repeats: boolean): Expression {
+/** Uses each of `nodes` once; with `repeats`, occasionally adds a repeated node. */
+function randomExpression(rng: Prng, nodes: readonly number[], repeats: boolean): Expression {
   if (nodes.length === 1) return node(nodes[0]!);
-  const parts: number[][] = Array.from({ length: 2 + prng.nextInt(nodes.length - 1) }, () => []);
+  const parts: number[][] = Array.from({ length: 2 + rng.nextInt(nodes.length - 1) }, () => []);
   for (const [position, index] of nodes.entries()) {
-    parts[position < parts.length ? position : prng.nextInt(parts.length)]!.push(index);
+    parts[position < parts.length ? position : rng.nextInt(parts.length)]!.push(index);
   }
-  const children = parts.map((part) => randomExpression(prng, part, repeats));
-  if (repeats && prng.nextInt(2) === 0) children.push(node(prng.nextInt(NODES)));
-  return choose(1 + prng.nextInt(children.length), children);
+  const children = parts.map((part) => randomExpression(rng, part, repeats));
+  if (repeats && rng.nextInt(2) === 0) children.push(node(rng.nextInt(NODES)));
+  return choose(1 + rng.nextInt(children.length), children);
 }
 
 interface Goal {
@@ -148,7 +151,7 @@ interface Goal {
   readonly latencyLimitMs: number | undefined;
 }
 
-/** The definition, spelled out: a variable for every set of nodes, minimal or not, that survives the failures. */
+/** The linear program by definition: one variable for every node set, minimal or not, that survives the failures. */
 function programOverAllSets(system: QuorumSystem, goal: Goal): LinearProgram<number> {
   const total = goal.workload.reduce((sum, { weight }) => sum + weight, 0);
   const share = (side: 'reads' | 'writes', readFraction: number) =>

@@ -25,7 +25,7 @@ describe('simplex', () => {
     expect(duals[2]).toBeCloseTo(-1, 12);
   });
 
-  it('does not cycle on the program of Beale, on which the rule of the steepest cost alone does', () => {
+  it('does not cycle on Beale’s example, where Dantzig’s rule alone does', () => {
     const program: LinearProgram<number> = {
       rows: [0, 0, 1].map((bound) => ({ sense: '<=', bound })),
       columns: [column(-0.75, 0.25, 0.5, 0), column(20, -8, -12, 0), column(-0.5, -1, -0.5, 1), column(6, 9, 3, 0)],
@@ -35,7 +35,7 @@ describe('simplex', () => {
     expect(objective).toBeCloseTo(-1.25, 12);
   });
 
-  it('finds a start where the bounds of rows are negative', () => {
+  it('finds an initial feasible basis when right-hand sides are negative', () => {
     // x + y >= 3 as -x - y <= -3, x <= 2; min x + 2y.
     const program: LinearProgram<number> = {
       rows: [
@@ -49,7 +49,7 @@ describe('simplex', () => {
     expect(values[0]).toBeCloseTo(2, 12);
   });
 
-  it('proves infeasibility by a combination of rows that no point satisfies', () => {
+  it('proves infeasibility with a Farkas certificate', () => {
     const program: LinearProgram<number> = {
       rows: [
         { sense: '=', bound: 3 },
@@ -68,7 +68,7 @@ describe('simplex', () => {
     for (const row of [1, 2]) expect(duals[row]).toBeLessThanOrEqual(1e-12);
   });
 
-  it('says unbounded where the objective has no least value', () => {
+  it('detects an unbounded objective', () => {
     const program: LinearProgram<number> = { rows: [{ sense: '<=', bound: 1 }], columns: [column(-1, -1)] };
     expect(solveLinearProgram(program, budget()).status).toBe('unbounded');
   });
@@ -83,12 +83,12 @@ describe('simplex', () => {
     expect(objective).toBeCloseTo(2, 12);
   });
 
-  it('stops, and says so, when the budget runs out', () => {
+  it('reports "stopped" when the budget runs out', () => {
     const program: LinearProgram<number> = { rows: [{ sense: '=', bound: 1 }], columns: [column(1, 1)] };
     expect(solveLinearProgram(program, stepBudget(1)).status).toBe('stopped');
   });
 
-  it('goes on from the last basis when a column is added', () => {
+  it('resumes from the last basis when a column is added', () => {
     const simplex = new Simplex({ rows: [{ sense: '=', bound: 1 }], columns: [column(5, 1)] });
     expect(simplex.solve(budget()).objective).toBeCloseTo(5, 12);
     simplex.addColumn(column(2, 1));
@@ -97,7 +97,7 @@ describe('simplex', () => {
     expect(better.values[1]).toBeCloseTo(1, 12);
   });
 
-  it('becomes feasible when the column that was missing is added', () => {
+  it('becomes feasible when the missing column is added', () => {
     const simplex = new Simplex({
       rows: [
         { sense: '=', bound: 1 },

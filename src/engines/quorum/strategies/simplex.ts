@@ -2,22 +2,22 @@
  * Solves linear programs by the two-phase revised simplex method with an explicit dense basis inverse.
  *
  * Quorum programs have few rows (nodes times read fractions) and possibly thousands of columns, and column generation
- * adds columns to a solved program: so the state kept is the inverse of the basis, rows x rows, and pricing walks
- * sparse columns. G. Dantzig, "Linear Programming and Extensions", 1963, chapters 5 and 9. Dantzig's rule enters the
- * column with the most negative reduced cost; after a run of pivots without progress Bland's rule takes over until
- * there is progress again, which excludes cycling (R. Bland, Math. Oper. Res. 2(2), 1977). Deterministic: ties go to
- * the lowest index.
+ * adds columns to a solved program. The solver therefore keeps the rows x rows basis inverse and prices sparse columns.
+ * G. Dantzig, "Linear Programming and Extensions", 1963, chapters 5 and 9. Dantzig's rule selects the column with the
+ * most negative reduced cost; after a run of degenerate pivots, Bland's rule takes over until the objective improves,
+ * which prevents cycling (R. Bland, Math. Oper. Res. 2(2), 1977). Ties go to the lowest index, so the solver is
+ * deterministic.
  *
- * Rows and columns are scaled by powers of two, which rounds nothing. O(rows^2 + nonzeros) per pivot. Its answer is in
- * doubles and is not trusted: `certificate.ts` recomputes the bound from the duals, `rational-basis.ts` repeats the
- * final basis without rounding.
+ * Rows and columns are scaled by powers of two, which introduces no rounding error. A pivot costs O(rows^2 + nonzeros).
+ * The floating-point solution is verified independently: `certificate.ts` recomputes the bound from the duals, and
+ * `rational-basis.ts` re-solves the final basis exactly.
  */
 import type { Budget } from '../../../kernel/budget.ts';
 import type { Column, LinearProgram } from './linear-program.ts';
 
 export type SimplexStatus = 'optimal' | 'infeasible' | 'unbounded' | 'stopped';
 
-/** What is basic in a row: a column of the program, the row's slack, or the row's artificial (a redundant row). */
+/** The basic variable of a row: a program column, a slack, or an artificial variable (for a redundant row). */
 export type BasicVariable = { readonly kind: 'column' | 'slack' | 'artificial'; readonly index: number };
 
 export interface SimplexSolution {
@@ -26,8 +26,8 @@ export interface SimplexSolution {
   /** Value of every column. */
   readonly values: readonly number[];
   /**
-   * One per row. When optimal, the dual prices: at most 0 on `<=` rows, and no column costs less than its entries at
-   * these prices. When infeasible, the evidence (Farkas): the same combination of rows has no feasible left-hand side.
+   * One per row. If optimal, the dual prices: at most 0 on `<=` rows, with all reduced costs non-negative. If
+   * infeasible, a Farkas certificate: multipliers for a combination of rows that no point satisfies.
    */
   readonly duals: readonly number[];
   readonly basis: readonly BasicVariable[];
@@ -50,7 +50,7 @@ export function solveLinearProgram(program: LinearProgram<number>, budget: Budge
 export class Simplex {
   readonly #rowCount: number;
   readonly #rowScale: Float64Array;
-  /** Bounds are made non-negative by turning rows around; -1 marks such a row. */
+  /** Rows with a negative right-hand side are negated; -1 marks such a row. */
   readonly #rowSign: Float64Array;
   readonly #bounds: Float64Array;
   readonly #hasSlack: readonly boolean[];
@@ -60,7 +60,7 @@ export class Simplex {
   readonly #inverse: Float64Array;
   readonly #basicValues: Float64Array;
   readonly #direction: Float64Array;
-  /** Where the pivot row is not zero. */
+  /** Indices of the nonzero entries of the pivot row. */
   readonly #nonzero: Int32Array;
   readonly #duals: Float64Array;
   #phase: 1 | 2 = 1;
@@ -95,30 +95,30 @@ export class Simplex {
     for (const column of columns) this.addColumn(column);
   }
 
-  /** Adds a column to the program; the basis stays as it is. */
+  /** Adds a column to the program without changing the basis. */
   addColumn({ cost, entries }: Column<number>): void {
     const columns = this.#columns;
     const start = columns.starts[columns.count] ?? 0;
     reserve(columns, start + entries.length);
     let largest = 0;
-    let at = start;
+    let offset = start;
     for (const { row, value } of entries) {
       const scaled = value * (this.#rowScale[row] ?? 1) * (this.#rowSign[row] ?? 1);
-      columns.rows[at] = row;
-      columns.values[at] = scaled;
+      columns.rows[offset] = row;
+      columns.values[offset] = scaled;
       largest = Math.max(largest, Math.abs(scaled));
-      at += 1;
+      offset += 1;
     }
     const scale = powerOfTwoNear(largest);
-    for (let k = start; k < at; k++) columns.values[k] = (columns.values[k] ?? 0) * scale;
+    for (let k = start; k < offset; k++) columns.values[k] = (columns.values[k] ?? 0) * scale;
     columns.costs[columns.count] = cost * scale;
     columns.scales[columns.count] = scale;
     columns.count += 1;
-    columns.starts[columns.count] = at;
+    columns.starts[columns.count] = offset;
     this.#isBasic.push(false);
   }
 
-  /** Continues from the present basis. */
+  /** Resumes from the current basis. */
   solve(budget: Budget): SimplexSolution {
     if (this.#phase === 1) {
       const status = this.#iterate(budget);
@@ -145,7 +145,7 @@ export class Simplex {
       this.#computeDirection(entering);
       const leaving = this.#chooseLeaving();
       if (leaving < 0) {
-        // Rounding can hide the pivot; believe it only of a fresh inverse.
+        // Rounding error can hide a pivot, so report unboundedness only with a freshly computed inverse.
         if (this.#pivotsSinceInversion === 0) return 'unbounded';
         this.#reinvert();
         continue;
@@ -161,8 +161,8 @@ export class Simplex {
     for (let row = 0; row < count; row++) {
       const cost = this.#costOf(this.#basis[row] ?? 0);
       if (cost === 0) continue;
-      for (let i = 0, at = row * count; i < count; i++, at++) {
-        this.#duals[i] = (this.#duals[i] ?? 0) + cost * (this.#inverse[at] ?? 0);
+      for (let i = 0, offset = row * count; i < count; i++, offset++) {
+        this.#duals[i] = (this.#duals[i] ?? 0) + cost * (this.#inverse[offset] ?? 0);
       }
     }
   }
@@ -173,27 +173,27 @@ export class Simplex {
     return this.#phase === 1 ? 0 : (this.#columns.costs[variable - 2 * this.#rowCount] ?? 0);
   }
 
-  /** An artificial that has left never comes back. */
+  /** Artificial variables never re-enter the basis. */
   #chooseEntering(): number {
-    const firstWins = this.#stalledPivots > STALLED_PIVOTS_MAX;
+    const useBlandRule = this.#stalledPivots > STALLED_PIVOTS_MAX;
     let best = -1;
-    let least = -REDUCED_COST_TOLERANCE;
+    let minReducedCost = -REDUCED_COST_TOLERANCE;
     for (let row = 0; row < this.#rowCount; row++) {
       if (!this.#hasSlack[row] || this.#isBasic[row]) continue;
       const reduced = -(this.#duals[row] ?? 0) * (this.#rowSign[row] ?? 1);
-      if (reduced >= least) continue;
-      if (firstWins) return row;
+      if (reduced >= minReducedCost) continue;
+      if (useBlandRule) return row;
       best = row;
-      least = reduced;
+      minReducedCost = reduced;
     }
     const first = 2 * this.#rowCount;
     for (let index = 0; index < this.#columns.count; index++) {
       if (this.#isBasic[first + index]) continue;
       const reduced = this.#reducedCost(index);
-      if (reduced >= least) continue;
-      if (firstWins) return first + index;
+      if (reduced >= minReducedCost) continue;
+      if (useBlandRule) return first + index;
       best = first + index;
-      least = reduced;
+      minReducedCost = reduced;
     }
     return best;
   }
@@ -224,34 +224,36 @@ export class Simplex {
 
   #addToDirection(row: number, value: number): void {
     const count = this.#rowCount;
-    for (let i = 0, at = row; i < count; i++, at += count) {
-      this.#direction[i] = (this.#direction[i] ?? 0) + value * (this.#inverse[at] ?? 0);
+    for (let i = 0, offset = row; i < count; i++, offset += count) {
+      this.#direction[i] = (this.#direction[i] ?? 0) + value * (this.#inverse[offset] ?? 0);
     }
   }
 
-  /** The ratio test. In phase 2 an artificial must stay zero, so it leaves whichever way the direction points. */
+  /**
+   * The ratio test. In phase 2 an artificial variable must stay zero, so it leaves for either sign of the direction.
+   */
   #chooseLeaving(): number {
     const count = this.#rowCount;
-    const byIndex = this.#stalledPivots > STALLED_PIVOTS_MAX;
+    const useBlandRule = this.#stalledPivots > STALLED_PIVOTS_MAX;
     let best = -1;
-    let least = Number.POSITIVE_INFINITY;
+    let minRatio = Number.POSITIVE_INFINITY;
     for (let row = 0; row < count; row++) {
       const step = this.#direction[row] ?? 0;
       const variable = this.#basis[row] ?? 0;
       const isFixed = this.#phase === 2 && variable >= count && variable < 2 * count;
       if (isFixed ? Math.abs(step) <= PIVOT_TOLERANCE : step <= PIVOT_TOLERANCE) continue;
       const ratio = isFixed ? 0 : Math.max(0, this.#basicValues[row] ?? 0) / step;
-      if (ratio > least) continue;
-      if (ratio === least && !this.#isBetterTie(row, best, byIndex)) continue;
+      if (ratio > minRatio) continue;
+      if (ratio === minRatio && !this.#isBetterTie(row, best, useBlandRule)) continue;
       best = row;
-      least = ratio;
+      minRatio = ratio;
     }
     return best;
   }
 
   /** Among equal ratios the largest pivot is the most accurate; under Bland's rule the lowest index must win. */
-  #isBetterTie(row: number, best: number, byIndex: boolean): boolean {
-    if (byIndex) return (this.#basis[row] ?? 0) < (this.#basis[best] ?? 0);
+  #isBetterTie(row: number, best: number, useBlandRule: boolean): boolean {
+    if (useBlandRule) return (this.#basis[row] ?? 0) < (this.#basis[best] ?? 0);
     return Math.abs(this.#direction[row] ?? 0) > Math.abs(this.#direction[best] ?? 0);
   }
 
@@ -270,14 +272,14 @@ export class Simplex {
     this.#pivotsSinceInversion += 1;
   }
 
-  /** Rebuilds the inverse by Gauss-Jordan elimination, to shed the rounding of many updates. */
+  /** Rebuilds the inverse by Gauss-Jordan elimination to discard accumulated rounding error. */
   #reinvert(): void {
     const count = this.#rowCount;
     const variables = this.#basis.slice();
     this.#inverse.fill(0);
     for (let row = 0; row < count; row++) this.#inverse[row * count + row] = 1;
     const isTaken = new Array<boolean>(count).fill(false);
-    // Columns with one entry first: they fill in nothing.
+    // Sparsest columns first, to minimize fill-in.
     const order = [...variables].sort((a, b) => this.#entryCount(a) - this.#entryCount(b) || a - b);
     for (const variable of order) {
       this.#computeDirection(variable);
@@ -303,7 +305,7 @@ export class Simplex {
     return index < 0 ? 1 : (this.#columns.starts[index + 1] ?? 0) - (this.#columns.starts[index] ?? 0);
   }
 
-  /** One step of elimination: in the inverse, the pivot row is taken off the others. Most of its entries are zero. */
+  /** One elimination step on the inverse: subtracts the pivot row from the other rows, skipping its many zeros. */
   #eliminate(pivotRow: number): void {
     const count = this.#rowCount;
     const inverse = this.#inverse;
@@ -321,9 +323,9 @@ export class Simplex {
     for (let row = 0; row < count; row++) {
       const factor = this.#direction[row] ?? 0;
       if (row === pivotRow || factor === 0) continue;
-      for (let k = 0, at = row * count; k < nonzeros; k++) {
+      for (let k = 0, offset = row * count; k < nonzeros; k++) {
         const i = nonzero[k] ?? 0;
-        inverse[at + i] = (inverse[at + i] ?? 0) - factor * (inverse[start + i] ?? 0);
+        inverse[offset + i] = (inverse[offset + i] ?? 0) - factor * (inverse[start + i] ?? 0);
       }
     }
   }
@@ -363,7 +365,7 @@ export class Simplex {
   }
 }
 
-/** The scaled columns, one after the other: the entries of the i-th stand from starts[i] to starts[i + 1]. */
+/** The scaled columns in compressed sparse column form: column i has the entries from starts[i] to starts[i + 1]. */
 interface SparseColumns {
   count: number;
   costs: Float64Array;
@@ -373,7 +375,7 @@ interface SparseColumns {
   values: Float64Array;
 }
 
-/** None yet, with room for these. */
+/** Creates empty storage with capacity for `columns`. */
 function createColumns(columns: readonly Column<number>[]): SparseColumns {
   const entries = columns.reduce((sum, column) => sum + column.entries.length, 0);
   return {
@@ -386,23 +388,23 @@ function createColumns(columns: readonly Column<number>[]): SparseColumns {
   };
 }
 
-/** Makes room for another column. */
+/** Ensures capacity for another column. */
 function reserve(columns: SparseColumns, entries: number): void {
   if (columns.count === columns.costs.length) {
-    const room = 2 * columns.count + 1;
-    columns.costs = withRoom(columns.costs, new Float64Array(room));
-    columns.scales = withRoom(columns.scales, new Float64Array(room));
-    columns.starts = withRoom(columns.starts, new Int32Array(room + 1));
+    const capacity = 2 * columns.count + 1;
+    columns.costs = copyInto(columns.costs, new Float64Array(capacity));
+    columns.scales = copyInto(columns.scales, new Float64Array(capacity));
+    columns.starts = copyInto(columns.starts, new Int32Array(capacity + 1));
   }
   if (entries > columns.rows.length) {
-    columns.rows = withRoom(columns.rows, new Int32Array(2 * entries));
-    columns.values = withRoom(columns.values, new Float64Array(2 * entries));
+    columns.rows = copyInto(columns.rows, new Int32Array(2 * entries));
+    columns.values = copyInto(columns.values, new Float64Array(2 * entries));
   }
 }
 
-function withRoom<A extends Float64Array | Int32Array>(full: A, larger: A): A {
-  larger.set(full);
-  return larger;
+function copyInto<A extends Float64Array | Int32Array>(source: A, target: A): A {
+  target.set(source);
+  return target;
 }
 
 /** Geometric mean of the largest and smallest entry of each row, as a power of two. */
@@ -417,7 +419,7 @@ function rowScales(count: number, columns: readonly Column<number>[]): Float64Ar
       smallest[row] = Math.min(smallest[row] ?? size, size);
     }
   }
-  return largest.map((most, row) => (most === 0 ? 1 : powerOfTwoNear(Math.sqrt(most * (smallest[row] ?? most)))));
+  return largest.map((max, row) => (max === 0 ? 1 : powerOfTwoNear(Math.sqrt(max * (smallest[row] ?? max)))));
 }
 
 /** The power of two that brings `size` near one. */

@@ -1,8 +1,8 @@
 /**
- * Fractions of integers below 2^53: what most programs are made of, and many times faster than BigInt.
+ * Fractions of integers below 2^53, which suffice for most programs and are many times faster than BigInt.
  *
- * A result that needs more is NaN over NaN, which stays so in every operation and satisfies no comparison: who checks
- * with these fractions either gets an exact yes or none at all. `rational.ts` has no such limit.
+ * Overflow yields NaN over NaN, which propagates through every operation and fails every comparison, so a check with
+ * these fractions can only succeed exactly. `rational.ts` has no size limit.
  */
 import type { Field } from './linear-program.ts';
 import { type Rational, rationalOf } from './rational.ts';
@@ -27,7 +27,7 @@ export const SMALL_FRACTIONS: Field<SmallFraction> = {
   add: (a, b) => {
     if (a.numerator === 0) return b;
     if (b.numerator === 0) return a;
-    // Two products that were rounded could cancel.
+    // Check each product separately, because two rounded products could cancel.
     const sum = safe(a.numerator * b.denominator) + safe(b.numerator * a.denominator);
     return smallFraction(sum, a.denominator * b.denominator);
   },
@@ -43,21 +43,21 @@ export const SMALL_FRACTIONS: Field<SmallFraction> = {
 export function smallFraction(numerator: number, denominator: number): SmallFraction {
   if (!Number.isSafeInteger(numerator) || !Number.isSafeInteger(denominator) || denominator === 0) return TOO_LARGE;
   const divisor = greatestCommonDivisor(numerator, denominator) * (denominator < 0 ? -1 : 1);
-  // Adding zero makes -0 a 0.
+  // Adding zero normalizes -0 to 0.
   return { numerator: numerator / divisor + 0, denominator: denominator / divisor };
 }
 
-/** Not a number where it is not safe: beyond 2^53 a product or sum is rounded, but never to below 2^53. */
+/** Returns NaN for unsafe integers. A product or sum beyond 2^53 is rounded, but never to below 2^53. */
 function safe(value: number): number {
   return Number.isSafeInteger(value) ? value : Number.NaN;
 }
 
-/** Of positive integers. */
+/** Both arguments must be positive integers. */
 export function leastCommonMultiple(a: number, b: number): number {
   return a % b === 0 ? a : safe((a / greatestCommonDivisor(a, b)) * b);
 }
 
-/** Positive, unless both are zero. Ends for numbers that are none, too. */
+/** Positive unless both arguments are zero. Also terminates for NaN. */
 function greatestCommonDivisor(a: number, b: number): number {
   let larger = Math.abs(a);
   let smaller = Math.abs(b);
@@ -65,18 +65,20 @@ function greatestCommonDivisor(a: number, b: number): number {
   return larger;
 }
 
-export function isKnown({ numerator }: SmallFraction): boolean {
+export function isRepresentable({ numerator }: SmallFraction): boolean {
   return !Number.isNaN(numerator);
 }
 
-/** "5/9", or "3" for a whole number. */
+/** "5/9", or "3" for an integer. */
 export function renderSmallFraction({ numerator, denominator }: SmallFraction): string {
   return denominator === 1 ? `${numerator}` : `${numerator}/${denominator}`;
 }
 
 const SHORT_DECIMAL_MAX = 1e10;
 
-/** A few digits after the point. Division rounds correctly, so this is the decimal that reads as `value`. */
+/**
+ * Handles up to four decimal places. Division is correctly rounded, so the match is the decimal that parses as `value`.
+ */
 function shortDecimal(value: number): SmallFraction | undefined {
   for (const unit of [10, 100, 1000, 10_000]) {
     const digits = Math.round(value * unit);

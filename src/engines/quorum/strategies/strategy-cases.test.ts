@@ -1,4 +1,4 @@
-/** Every case of quoracle's scripts: ../testdata/quoracle-cases.json. */
+/** A case from quoracle's scripts, stored in ../testdata/quoracle-cases.json. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { stepBudget } from '../../../kernel/budget.ts';
@@ -77,8 +77,8 @@ function problemOf({ nodes, reads, writes, read_fraction: fraction, query }: Cas
 function inMilliseconds(fraction: string): string {
   const [numerator = '0', denominator = '1'] = fraction.split('/');
   const divisor = gcd(Number(numerator) * MS_PER_S, Number(denominator));
-  const whole = Number(denominator) / divisor;
-  return `${(Number(numerator) * MS_PER_S) / divisor}${whole === 1 ? '' : `/${whole}`}`;
+  const reducedDenominator = Number(denominator) / divisor;
+  return `${(Number(numerator) * MS_PER_S) / divisor}${reducedDenominator === 1 ? '' : `/${reducedDenominator}`}`;
 }
 
 function gcd(a: number, b: number): number {

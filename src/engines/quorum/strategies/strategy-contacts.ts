@@ -1,9 +1,9 @@
 /**
- * Which sets of nodes a strategy may contact on one side, and which of them is cheapest at given prices.
+ * The node sets that a strategy may contact on one side (contact sets), and the cheapest such set at given prices.
  *
- * Without failures to survive these are the minimal quorums: a larger set costs more and answers no sooner. With f
- * failures, "k of n nodes" becomes "k + f of n"; any other expression has its sets enumerated
- * (`strategy-resilient-sets.ts`) or, where they are too many, priced on the tree (`strategy-resilient-tree.ts`).
+ * If no failures must be tolerated, these are the minimal quorums, because a larger set costs more and responds no
+ * sooner. With f failures, "k of n nodes" becomes "k + f of n". For any other expression the sets are enumerated
+ * (`strategy-resilient-sets.ts`) or, if there are too many, priced on the tree (`strategy-resilient-tree.ts`).
  */
 import { type Budget, shareOf } from '../../../kernel/budget.ts';
 import { choose, type Expression, isDuplicateFree, type NodeSet } from '../expressions/expression.ts';
@@ -14,15 +14,15 @@ import { type ContactSet, latencyOfSet, resilientSets } from './strategy-resilie
 import { cheapestResilientSet } from './strategy-resilient-tree.ts';
 import { isPlainTree } from './strategy-symmetry.ts';
 
-/** Beyond so many sets a side is not listed but generated. */
+/** A side with more sets uses column generation instead of enumeration. */
 const LISTED_SETS_MAX = 4_000;
 const LISTING_STEPS = 400_000;
 const RESILIENT_LISTING_STEPS = 5_000_000;
-/** Where sets can be priced on the tree, listing them is not worth more. */
+/** A lower limit applies if sets can be priced on the tree instead. */
 const TREE_LISTING_STEPS = 200_000;
 
 export interface SideContacts {
-  /** The side as it was given. */
+  /** The side's original expression. */
   readonly quorums: Expression;
   /** Expression whose minimal quorums are the contact sets, when there is one. */
   readonly expression?: Expression;
@@ -39,7 +39,7 @@ export interface ContactsOptions {
   readonly budget: Budget;
 }
 
-/** `none`: no set survives the failures. `undecided`: too many sets to list, and no other way. */
+/** Returns `none` if no set survives the failures, and `undecided` if there are too many sets and no fallback. */
 export function contactsOf(quorums: Expression, options: ContactsOptions): SideContacts | 'none' | 'undecided' {
   const { system, failures, byLatency, budget } = options;
   if (failures === 0) return { quorums, expression: quorums };
@@ -61,8 +61,8 @@ export function contactsOf(quorums: Expression, options: ContactsOptions): SideC
 }
 
 function onTree(quorums: Expression, failures: number): SideContacts | 'none' {
-  const some = cheapestResilientSet(quorums, failures, () => 1);
-  return some === undefined ? 'none' : { quorums, failuresOnTree: failures };
+  const cheapest = cheapestResilientSet(quorums, failures, () => 1);
+  return cheapest === undefined ? 'none' : { quorums, failuresOnTree: failures };
 }
 
 /** The contact sets, if they are few enough to list. */
@@ -80,12 +80,12 @@ export function listSets(
   }));
 }
 
-/** Adds the cost of a set: prices of its nodes, and its latency at a price per millisecond. */
+/** A contact set with its cost: the prices of its nodes plus its latency times the price per millisecond. */
 export interface PricedSet extends ContactSet {
   readonly cost: number;
 }
 
-/** The contact set that costs least; undefined when the budget ran out. */
+/** The cheapest contact set; undefined if the budget ran out. */
 export function cheapestSet(
   contacts: SideContacts,
   nodePrice: (node: number) => number,
@@ -104,11 +104,11 @@ export function cheapestSet(
   const latencyOf = latenciesOf(system);
   let best: PricedSet | undefined;
   for (const latencyMs of [...new Set(system.nodes.map((_, node) => latencyOf(node)))].sort((a, b) => a - b)) {
-    // Nodes that answer later are forbidden.
+    // Slower nodes are forbidden.
     const priceInTime = (node: number): number =>
       latencyOf(node) <= latencyMs ? nodePrice(node) : Number.POSITIVE_INFINITY;
-    const found = asPriced(smallestQuorum(expression, priceInTime, budget), latencyMs, pricePerMs);
-    if (found !== undefined && (best === undefined || found.cost < best.cost)) best = found;
+    const candidate = asPriced(smallestQuorum(expression, priceInTime, budget), latencyMs, pricePerMs);
+    if (candidate !== undefined && (best === undefined || candidate.cost < best.cost)) best = candidate;
   }
   return budget.exhausted === undefined ? best : undefined;
 }
@@ -127,19 +127,19 @@ function cheapestOfList(
 }
 
 function asPriced(
-  found: { readonly nodes: NodeSet; readonly weight: number } | undefined,
+  quorum: { readonly nodes: NodeSet; readonly weight: number } | undefined,
   latencyMs: number,
   pricePerMs: number,
 ): PricedSet | undefined {
-  if (found === undefined || found.weight === Number.POSITIVE_INFINITY) return undefined;
-  return { nodes: found.nodes, latencyMs, cost: found.weight + latencyMs * pricePerMs };
+  if (quorum === undefined || quorum.weight === Number.POSITIVE_INFINITY) return undefined;
+  return { nodes: quorum.nodes, latencyMs, cost: quorum.weight + latencyMs * pricePerMs };
 }
 
 export function latenciesOf({ nodes }: QuorumSystem): (node: number) => number {
   return (node) => nodes[node]?.latencyMs ?? 0;
 }
 
-/** "k of n nodes" with f to spare is "k + f of n nodes"; undefined for an expression that is not of that kind. */
+/** Turns "k of n nodes" into "k + f of n nodes"; returns undefined for any other kind of expression. */
 function withSpares(expression: Expression, failures: number): Expression | 'none' | undefined {
   if (expression.kind === 'node') return 'none';
   const { children, needed, votes } = expression;

@@ -1,9 +1,7 @@
-/**
- * The metrics of a strategy, whoever made it: computed from its probabilities alone, by definition.
- */
+/** Computes the metrics of any strategy directly from its quorum probabilities. */
 import type { QuorumSystem } from '../quorum-system.ts';
+import type { Side, WorkloadShare } from './strategy-coefficients.ts';
 import { latenciesOf } from './strategy-contacts.ts';
-import type { Side, WorkloadShare } from './strategy-figures.ts';
 import type { QuorumProbability } from './strategy-problem.ts';
 import { latencyOfSet } from './strategy-resilient-sets.ts';
 
@@ -32,9 +30,9 @@ export function measureStrategy(
     let busiest = 0;
     system.nodes.forEach(({ readCapacity, writeCapacity }, node) => {
       const read = (readFraction * (reads[node] ?? 0)) / readCapacity;
-      const own = read + ((1 - readFraction) * (writes[node] ?? 0)) / writeCapacity;
-      nodeLoad[node] = (nodeLoad[node] ?? 0) + share * own;
-      busiest = Math.max(busiest, own);
+      const combined = read + ((1 - readFraction) * (writes[node] ?? 0)) / writeCapacity;
+      nodeLoad[node] = (nodeLoad[node] ?? 0) + share * combined;
+      busiest = Math.max(busiest, combined);
     });
     load += share * busiest;
     capacity += share / busiest;

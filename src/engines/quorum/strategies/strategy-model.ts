@@ -1,15 +1,15 @@
 /**
- * Decides what the variables of a strategy's linear program stand for, side by side, and writes the program down.
+ * Chooses the variables of a strategy's linear program for each side, and builds the program.
  *
- * A plain tree without latency is taken by its branches (`strategy-tree.ts`). Everything else (repeated nodes, votes,
- * latency, f-resilient sets) is taken set by set: all of them where they can be listed, otherwise generated as needed
- * (`strategy-generation.ts`).
+ * A plain tree without latency gets one variable per branch (`strategy-tree.ts`). Everything else (repeated nodes,
+ * votes, latency, f-resilient sets) gets one variable per contact set: enumerated if possible, otherwise generated on
+ * demand (`strategy-generation.ts`).
  */
 
 import { nodesOf } from '../expressions/expression.ts';
 import type { Column, LinearProgram } from './linear-program.ts';
+import type { Coefficients, Side, WorkloadShare } from './strategy-coefficients.ts';
 import { type ContactsOptions, listSets, type SideContacts } from './strategy-contacts.ts';
-import type { Figures, Side, WorkloadShare } from './strategy-figures.ts';
 import type { StrategyGoal } from './strategy-problem.ts';
 import { type Contacts, contactColumn, layoutOf, loadColumns, type ProgramLayout, rowsOf } from './strategy-program.ts';
 import type { ContactSet } from './strategy-resilient-sets.ts';
@@ -21,7 +21,7 @@ export type UsedSides = Readonly<Partial<Record<Side, SideContacts>>>;
 export interface StrategyModel {
   readonly layout: ProgramLayout;
   readonly trees: readonly Tree[];
-  /** Sides taken set by set, and whether those are all sets. */
+  /** Sides with one variable per contact set. */
   readonly listed: readonly ListedSide[];
   readonly byLatency: boolean;
 }
@@ -33,8 +33,8 @@ export interface ListedSide {
   readonly isComplete: boolean;
 }
 
-/** A program and which of its variables stand for what: load variables, then branches, then sets side by side. */
-export interface WrittenProgram<T> {
+/** A program and the meaning of its variables, in order: load variables, branches, then the sets of each side. */
+export interface BuiltProgram<T> {
   readonly program: LinearProgram<T>;
   readonly activations: ReadonlyMap<Branches, Activation>;
   readonly firstSetVariable: number;
@@ -64,7 +64,7 @@ export function modelOf(
       latency: goal.latencyLimitMs !== undefined,
     },
     fractions: shares.length,
-    // With sets on one side, swapping nodes that are alike in the other side's tree need not leave the system the same.
+    // If one side uses explicit sets, the symmetry of the other side's tree may not be a symmetry of the system.
     groups: listed.length === 0 ? groupsOf(trees) : mentioned.map((node) => [node]),
   });
   return { layout, trees, listed, byLatency: options.byLatency };
@@ -72,16 +72,16 @@ export function modelOf(
 
 type UsedSide = { readonly side: Side; readonly contacts: SideContacts };
 
-/** The trees of both sides with their common symmetry, or of one side without any. */
+/** The trees of both sides with their common symmetry, or the tree of one side without symmetry reduction. */
 function plainTrees(used: readonly UsedSide[], { system }: ContactsOptions): readonly Tree[] {
   const sides = used.flatMap(({ side, contacts: { expression } }) =>
     expression === undefined ? [] : [{ side, expression }],
   );
-  const together = sides.length === used.length ? treesOf(sides, system, true) : undefined;
-  return together ?? sides.flatMap((side) => treesOf([side], system, false) ?? []);
+  const jointTrees = sides.length === used.length ? treesOf(sides, system, true) : undefined;
+  return jointTrees ?? sides.flatMap((side) => treesOf([side], system, false) ?? []);
 }
 
-/** All sets, or a cheapest one to start generating from. */
+/** All sets if they can be enumerated; otherwise none, and column generation supplies them. */
 function setsOf(contacts: SideContacts, options: ContactsOptions): Pick<ListedSide, 'sets' | 'isComplete'> {
   const sets = listSets(contacts, options);
   return { sets: sets ?? [], isComplete: sets !== undefined };
@@ -92,15 +92,15 @@ function nodesOfSides(used: readonly UsedSide[]): readonly number[] {
   return [...new Set(nodes)].sort((a, b) => a - b);
 }
 
-export function writeProgram<T>(model: StrategyModel, figures: Figures<T>): WrittenProgram<T> {
+export function buildProgram<T>(model: StrategyModel, coefficients: Coefficients<T>): BuiltProgram<T> {
   const { layout, trees, listed } = model;
-  const loads = loadColumns(layout, figures);
-  const branches = treeProgram(trees, layout, figures, loads.length);
-  const toColumn = setColumnWriter(model, figures);
+  const loads = loadColumns(layout, coefficients);
+  const branches = treeProgram(trees, layout, coefficients, loads.length);
+  const toColumn = setColumnBuilder(model, coefficients);
   const sets = listed.flatMap(({ side, sets: members }) => members.map((set) => toColumn(side, set)));
   return {
     program: {
-      rows: [...rowsOf(layout, figures), ...branches.rows],
+      rows: [...rowsOf(layout, coefficients), ...branches.rows],
       columns: [...loads, ...branches.columns, ...sets],
     },
     activations: branches.activations,
@@ -108,12 +108,12 @@ export function writeProgram<T>(model: StrategyModel, figures: Figures<T>): Writ
   };
 }
 
-/** Writes the column of a contact set. */
-export function setColumnWriter<T>(
+/** Returns a function that builds the column of a contact set. */
+export function setColumnBuilder<T>(
   { layout, byLatency }: StrategyModel,
-  figures: Figures<T>,
+  coefficients: Coefficients<T>,
 ): (side: Side, set: ContactSet) => Column<T> {
-  const { field } = figures;
+  const { field } = coefficients;
   const groupOf = new Map(layout.groups.flatMap((nodes, group) => nodes.map((node) => [node, group] as const)));
   return (side, { nodes, latencyMs }) => {
     const contacts: Contacts<T> = {
@@ -121,8 +121,8 @@ export function setColumnWriter<T>(
       groups: nodes.map((node) => groupOf.get(node) ?? 0),
       amounts: nodes.map(() => field.of(1)),
       size: field.of(nodes.length),
-      ...(byLatency ? { latency: figures.latency(latencyMs) } : {}),
+      ...(byLatency ? { latency: coefficients.latency(latencyMs) } : {}),
     };
-    return contactColumn(layout, figures, contacts, [{ row: layout.sideRow[side] ?? 0, value: field.of(1) }]);
+    return contactColumn(layout, coefficients, contacts, [{ row: layout.sideRow[side] ?? 0, value: field.of(1) }]);
   };
 }

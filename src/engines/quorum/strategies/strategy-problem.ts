@@ -1,9 +1,9 @@
 /**
- * Request and result of a strategy search. A strategy says with which probability each quorum is contacted.
+ * Request and result types for strategy optimization. A strategy is a probability distribution over quorums.
  *
- * The load of a node is the time it spends per operation of the system; the load of the system is that of its busiest
- * node, averaged over the workload; its capacity is the operations per second that this allows. M. Whittaker et al.,
- * "Read-Write Quorum Systems Made Practical", PaPoC 2021, 10.1145/3447865.3457962, sections 3 and 4.
+ * The load of a node is the time it spends per system operation. The load of the system is that of its busiest node,
+ * averaged over the workload, and its capacity is the resulting throughput in operations per second. M. Whittaker et
+ * al., "Read-Write Quorum Systems Made Practical", PaPoC 2021, 10.1145/3447865.3457962, sections 3 and 4.
  */
 import type { Budget } from '../../../kernel/budget.ts';
 import type { NodeSet } from '../expressions/expression.ts';
@@ -12,15 +12,15 @@ import type { QuorumSystem } from '../quorum-system.ts';
 export type Objective = 'load' | 'network' | 'latency';
 
 export interface StrategyGoal {
-  /** Shares of reads, and how often each occurs; weights are normalised. */
+  /** A distribution over read fractions; the weights are normalized. */
   readonly workload: readonly { readonly readFraction: number; readonly weight: number }[];
   readonly optimize: Objective;
-  /** Most mean load, seconds per operation. */
+  /** Maximum mean load, in seconds per operation. */
   readonly loadLimit?: number | undefined;
-  /** Most nodes contacted per operation, on average. */
+  /** Maximum mean number of nodes contacted per operation. */
   readonly networkLimit?: number | undefined;
   readonly latencyLimitMs?: number | undefined;
-  /** Contact only sets that remain quorums after any so many of their nodes fail. */
+  /** Contact only sets that remain quorums after this many of their nodes fail. */
   readonly resilientTo: number;
 }
 
@@ -34,9 +34,9 @@ export type StrategyResult = OptimalStrategy | InfeasibleStrategy | UndecidedStr
 export interface OptimalStrategy {
   readonly feasible: true;
   readonly objective: Objective;
-  /** Least load in seconds per operation, nodes per operation, or milliseconds. */
+  /** The optimum: load in seconds per operation, nodes per operation, or milliseconds. */
   readonly value: number;
-  /** The same as a fraction, when it was proved without rounding. */
+  /** The optimum as a fraction, if it was proved exactly. */
   readonly exact?: string;
   readonly load: number;
   /** Mean over the workload of 1 / load. */
@@ -44,7 +44,7 @@ export interface OptimalStrategy {
   /** 1 / mean load. */
   readonly capacityAtMeanLoad: number;
   readonly networkLoad: number;
-  /** Mean time until a quorum has answered; only when every node states its latency. */
+  /** Mean time until a quorum has responded; present only if every node has a latency. */
   readonly latencyMs?: number;
   readonly reads: readonly QuorumProbability[];
   readonly writes: readonly QuorumProbability[];
@@ -53,7 +53,7 @@ export interface OptimalStrategy {
   readonly certificate: Certificate;
 }
 
-/** A value that was found without rounding. */
+/** A value computed in exact arithmetic. */
 export interface ExactValue {
   readonly value: number;
   /** "5/9" */
@@ -71,16 +71,16 @@ export interface Certificate {
   readonly bound: number;
   /** (value - bound) / value. */
   readonly gap: number;
-  /** Whether the bound was recomputed from the prices alone and meets the value. */
+  /** Whether the bound, recomputed from the prices alone, matches the value. */
   readonly verified: boolean;
   /** Price of every node's load, summed over the workload. */
   readonly nodePrices: readonly number[];
   readonly prices: Prices;
 }
 
-/** What one unit less of each would cost in units of the objective. */
+/** Dual prices: the increase of the objective per unit by which each constraint is tightened. */
 export interface Prices {
-  /** By read fraction of the normalised workload, then by node. */
+  /** Indexed by read fraction of the normalized workload, then by node. */
   readonly load: readonly (readonly number[])[];
   readonly loadLimit: number;
   readonly networkLimit: number;
@@ -89,13 +89,13 @@ export interface Prices {
 
 export interface InfeasibleStrategy {
   readonly feasible: false;
-  /** Which limit cannot be met, and what could be. */
+  /** Names the infeasible limit and its best achievable value. */
   readonly because: string;
-  /** The limit that stands in the way, and the least value of it that all other limits admit. */
+  /** The infeasible limit, and its minimum feasible value given the other limits. */
   readonly limit?: {
     readonly name: 'loadLimit' | 'networkLimit' | 'latencyLimitMs';
-    readonly given: number;
-    readonly least: number;
+    readonly requested: number;
+    readonly minimum: number;
   };
 }
 

@@ -1,31 +1,31 @@
 /**
- * The linear program of a strategy, whatever its variables are.
+ * The rows and columns shared by all forms of a strategy's linear program.
  *
- * Rows: each side's probabilities sum to one; the limits; and for every read fraction k and group of nodes, load of a
- * node of the group - l_k <= 0. Columns: first one load variable l_k per read fraction, not bounded above (a load may
- * exceed 1: three nodes of capacity 1/2 in a majority have 4/3), then whatever stands for contacting nodes: single
- * quorums (`strategy-model.ts`) or the branches of the expression (`strategy-tree.ts`). M. Naor, A. Wool, "The Load,
+ * Rows: each side's probabilities sum to one; the limits; and for every read fraction k and node group, the load of a
+ * node in the group - l_k <= 0. Columns: first one load variable l_k per read fraction, unbounded above (a load may
+ * exceed 1: a majority of three nodes of capacity 1/2 has load 4/3), then the contact variables, for single quorums
+ * (`strategy-model.ts`) or for branches of the expression (`strategy-tree.ts`). M. Naor, A. Wool, "The Load,
  * Capacity, and Availability of Quorum Systems", SIAM J. Comput. 27(2), 1998, section 3.
  */
 import type { Column, Entry, Row } from './linear-program.ts';
-import type { Figures, Side } from './strategy-figures.ts';
+import type { Coefficients, Side } from './strategy-coefficients.ts';
 import type { Objective } from './strategy-problem.ts';
 
 export interface ProgramLayout {
   readonly objective: Objective;
   readonly fractions: number;
-  /** Nodes that are alike share one load row, that of their first. */
+  /** Groups of equivalent nodes. Each group shares the load row of its first node. */
   readonly groups: readonly (readonly number[])[];
   readonly sideRow: Readonly<Partial<Record<Side, number>>>;
   readonly loadLimitRow: number | undefined;
   readonly networkLimitRow: number | undefined;
   readonly latencyLimitRow: number | undefined;
-  /** First of the load rows; undefined when load is neither minimised nor limited. */
+  /** Index of the first load row; undefined if load is neither minimized nor limited. */
   readonly loadRows: number | undefined;
   readonly rowCount: number;
 }
 
-export interface LayoutNeeds {
+export interface LayoutOptions {
   readonly objective: Objective;
   readonly sides: readonly Side[];
   readonly limits: Readonly<Record<Objective, boolean>>;
@@ -33,18 +33,18 @@ export interface LayoutNeeds {
   readonly groups: readonly (readonly number[])[];
 }
 
-/** What a variable of the program stands for: contacts of one side, per unit of its value. */
+/** The contacts that one unit of a program variable represents, on one side. */
 export interface Contacts<T> {
   readonly side: Side;
   readonly groups: readonly number[];
-  /** By entry of `groups`: how often each node of the group is contacted. */
+  /** For each entry of `groups`, the contact rate of each node in the group. */
   readonly amounts: readonly T[];
   /** Nodes contacted. */
   readonly size: T;
   readonly latency?: T;
 }
 
-export function layoutOf({ objective, sides, limits, fractions, groups }: LayoutNeeds): ProgramLayout {
+export function layoutOf({ objective, sides, limits, fractions, groups }: LayoutOptions): ProgramLayout {
   let rows = 0;
   const next = (isNeeded: boolean, count = 1): number | undefined => {
     if (!isNeeded) return undefined;
@@ -66,26 +66,26 @@ export function layoutOf({ objective, sides, limits, fractions, groups }: Layout
   return { ...layout, rowCount: rows };
 }
 
-export function rowsOf<T>(layout: ProgramLayout, figures: Figures<T>): Row<T>[] {
-  const zero = figures.field.of(0);
+export function rowsOf<T>(layout: ProgramLayout, coefficients: Coefficients<T>): Row<T>[] {
+  const zero = coefficients.field.of(0);
   const rows: Row<T>[] = Array.from({ length: layout.rowCount }, () => ({ sense: '<=', bound: zero }));
-  for (const row of Object.values(layout.sideRow)) rows[row] = { sense: '=', bound: figures.field.of(1) };
+  for (const row of Object.values(layout.sideRow)) rows[row] = { sense: '=', bound: coefficients.field.of(1) };
   const limit = (row: number | undefined, bound: T | undefined): void => {
     if (row !== undefined && bound !== undefined) rows[row] = { sense: '<=', bound };
   };
-  limit(layout.loadLimitRow, figures.loadLimit);
-  limit(layout.networkLimitRow, figures.networkLimit);
-  limit(layout.latencyLimitRow, figures.latencyLimit);
+  limit(layout.loadLimitRow, coefficients.loadLimit);
+  limit(layout.networkLimitRow, coefficients.networkLimit);
+  limit(layout.latencyLimitRow, coefficients.latencyLimit);
   return rows;
 }
 
 /** The variables l_k. */
-export function loadColumns<T>(layout: ProgramLayout, figures: Figures<T>): Column<T>[] {
+export function loadColumns<T>(layout: ProgramLayout, coefficients: Coefficients<T>): Column<T>[] {
   const { loadRows, loadLimitRow, groups } = layout;
   if (loadRows === undefined) return [];
-  const minusOne = figures.field.of(-1);
-  return figures.shares.map((share, k) => ({
-    cost: layout.objective === 'load' ? share : figures.field.of(0),
+  const minusOne = coefficients.field.of(-1);
+  return coefficients.shares.map((share, k) => ({
+    cost: layout.objective === 'load' ? share : coefficients.field.of(0),
     entries: [
       ...(loadLimitRow === undefined ? [] : [{ row: loadLimitRow, value: share }]),
       ...groups.map((_, group) => ({ row: loadRows + k * groups.length + group, value: minusOne })),
@@ -93,15 +93,15 @@ export function loadColumns<T>(layout: ProgramLayout, figures: Figures<T>): Colu
   }));
 }
 
-/** A variable that contacts nodes; `extra` entries tie it to others. */
+/** The column of a contact variable; `extra` entries link it to other variables. */
 export function contactColumn<T>(
   layout: ProgramLayout,
-  figures: Figures<T>,
+  coefficients: Coefficients<T>,
   { side, groups, amounts, size, latency }: Contacts<T>,
   extra: readonly Entry<T>[] = [],
 ): Column<T> {
-  const { field } = figures;
-  const share = figures.sideShare[side];
+  const { field } = coefficients;
+  const share = coefficients.sideShare[side];
   const network = field.multiply(share, size);
   const mean = latency === undefined ? field.of(0) : field.multiply(share, latency);
   const entries = [...extra];
@@ -113,9 +113,9 @@ export function contactColumn<T>(
   if (layout.loadRows !== undefined) {
     for (let k = 0; k < layout.fractions; k++) {
       const first = layout.loadRows + k * layout.groups.length;
-      groups.forEach((group, at) => {
-        const load = figures.contactLoad(side, k, layout.groups[group]?.[0] ?? 0);
-        put(first + group, field.multiply(load, amounts[at] ?? field.of(0)));
+      groups.forEach((group, index) => {
+        const load = coefficients.contactLoad(side, k, layout.groups[group]?.[0] ?? 0);
+        put(first + group, field.multiply(load, amounts[index] ?? field.of(0)));
       });
     }
   }

@@ -1,13 +1,13 @@
 /**
- * The sets of nodes worth contacting when any f of them may fail: sets that remain quorums after any f removals.
+ * Enumerates the f-resilient contact sets: sets that remain quorums after any f nodes are removed.
  *
- * A set contains a quorum iff it meets every minimal quorum T of the dual, so it survives f removals iff it meets every
- * T in at least f + 1 nodes: a multiple cover of the dual's quorums. Minimal covers suffice for load and network. For
- * latency they do not: adding a fast node to a minimal cover can let a quorum answer sooner. A set is then worth
- * contacting iff, for its latency t, it is minimal among the covers whose nodes that answer within t contain a quorum,
- * that is, which meet every T in at least one such node. So covers are enumerated once for every latency that occurs.
+ * A set contains a quorum iff it intersects every minimal quorum T of the dual, so it survives f removals iff it has at
+ * least f + 1 nodes in every T: a multicover of the dual's quorums. Minimal covers suffice for load and network, but
+ * not for latency, because adding a fast node to a minimal cover can complete a quorum sooner. A set with latency t is
+ * then useful iff it is minimal among the covers whose nodes with latency at most t contain a quorum, that is,
+ * intersect every T. Covers are therefore enumerated once per distinct latency.
  *
- * Branches on "the node is in" and "the node is out"; exponential in the worst case, under the budget.
+ * The search branches on including or excluding a node; it is exponential in the worst case and bounded by the budget.
  */
 import type { Budget } from '../../../kernel/budget.ts';
 import { dual } from '../expressions/dual.ts';
@@ -19,19 +19,19 @@ const DUAL_QUORUMS_MAX = 5_000;
 
 export interface ContactSet {
   readonly nodes: NodeSet;
-  /** Until the fastest quorum inside has answered; 0 where latency does not matter. */
+  /** Response time of the fastest quorum in the set; 0 if latency is ignored. */
   readonly latencyMs: number;
 }
 
 export interface ResilientSetsOptions {
   readonly failures: number;
-  /** Time to answer of every node, when latency matters. */
+  /** Response time of each node; undefined if latency is ignored. */
   readonly latencyOf: ((node: number) => number) | undefined;
   readonly limit: number;
   readonly budget: Budget;
 }
 
-/** All sets worth contacting; undefined when there are more than the limit or the budget allows. */
+/** Returns all useful contact sets, or undefined if the limit or the budget is exceeded. */
 export function resilientSets(
   expression: Expression,
   { failures, latencyOf, limit, budget }: ResilientSetsOptions,
@@ -42,31 +42,31 @@ export function resilientSets(
   const all = quorums.map((within) => ({ within, demand: failures + 1 }));
   if (latencyOf === undefined)
     return minimalCovers(nodes, all, limit, budget)?.map((set) => ({ nodes: set, latencyMs: 0 }));
-  const found: ContactSet[] = [];
+  const sets: ContactSet[] = [];
   for (const latencyMs of [...new Set(nodes.map(latencyOf))].sort((a, b) => a - b)) {
     const inTime = quorums.map((within) => ({
       within: within.filter((node) => latencyOf(node) <= latencyMs),
       demand: 1,
     }));
-    const covers = minimalCovers(nodes, [...all, ...inTime], limit - found.length, budget);
+    const covers = minimalCovers(nodes, [...all, ...inTime], limit - sets.length, budget);
     if (covers === undefined) return undefined;
-    // A set that is faster was found at its own latency.
+    // Faster sets were already found at their own latency.
     const exact = covers.filter((set) => latencyOfSet(expression, set, latencyOf) === latencyMs);
-    found.push(...exact.map((set) => ({ nodes: set, latencyMs })));
+    sets.push(...exact.map((set) => ({ nodes: set, latencyMs })));
   }
-  return found;
+  return sets;
 }
 
-/** When the fastest quorum inside `nodes` has answered. */
+/** Response time of the fastest quorum within `nodes`. */
 export function latencyOfSet(expression: Expression, nodes: NodeSet, latencyOf: (node: number) => number): number {
   const members = new Set(nodes);
   const timeOf = (part: Expression): number => {
     if (part.kind === 'node') return members.has(part.node) ? latencyOf(part.node) : Number.POSITIVE_INFINITY;
-    const answers = part.children.map((child, index) => ({ at: timeOf(child), votes: votesOf(part, index) }));
+    const responses = part.children.map((child, index) => ({ time: timeOf(child), votes: votesOf(part, index) }));
     let missing = part.needed;
-    for (const { at, votes } of answers.sort((a, b) => a.at - b.at)) {
+    for (const { time, votes } of responses.sort((a, b) => a.time - b.time)) {
       missing -= votes;
-      if (missing <= 0) return at;
+      if (missing <= 0) return time;
     }
     return Number.POSITIVE_INFINITY;
   };
@@ -78,7 +78,7 @@ interface Demand {
   readonly demand: number;
 }
 
-/** Every minimal set that has the demanded number of nodes within each set. */
+/** Every minimal set that has at least `demand` nodes in each `within` set. */
 function minimalCovers(
   nodes: NodeSet,
   demands: readonly Demand[],
@@ -95,7 +95,7 @@ function minimalCovers(
   const state = new Map<number, 'in' | 'out'>();
   const covers: NodeSet[] = [];
 
-  /** Takes the node in or out, and gives back how to undo it; undefined when a demand could no longer be met. */
+  /** Applies (sign 1) or undoes (sign -1) a decision. Returns false if a demand can no longer be met. */
   const decide = (node: number, choice: 'in' | 'out', sign: 1 | -1): boolean => {
     if (sign === 1) state.set(node, choice);
     else state.delete(node);
@@ -119,24 +119,24 @@ function minimalCovers(
     }
     const node = demands[tight]?.within.find((candidate) => !state.has(candidate)) ?? -1;
     for (const choice of ['in', 'out'] as const) {
-      const goesOn = decide(node, choice, 1) && areAllNeeded() ? search() : true;
+      const shouldContinue = decide(node, choice, 1) && areAllNeeded() ? search() : true;
       decide(node, choice, -1);
-      if (!goesOn) return false;
+      if (!shouldContinue) return false;
     }
     return true;
   };
   return search() ? covers.sort(compareSets) : undefined;
 }
 
-/** The unmet demand with the least choice left; -1 when all are met. */
+/** Index of the unmet demand with the least slack; -1 if all are met. */
 function tightest(missing: readonly number[], open: readonly number[]): number {
   let best = -1;
-  let least = Number.POSITIVE_INFINITY;
+  let minSlack = Number.POSITIVE_INFINITY;
   missing.forEach((count, index) => {
-    const choice = (open[index] ?? 0) - count;
-    if (count > 0 && choice < least) {
+    const slack = (open[index] ?? 0) - count;
+    if (count > 0 && slack < minSlack) {
       best = index;
-      least = choice;
+      minSlack = slack;
     }
   });
   return best;

@@ -1,23 +1,23 @@
 /**
- * The cheapest set of nodes that remains a quorum after any f of its nodes fail, for expressions without repeated nodes
- * and votes: where such sets are too many to list, column generation asks for them one by one.
+ * Finds the cheapest set that remains a quorum after any f of its nodes fail, for expressions without repeated nodes or
+ * votes. Column generation calls this when there are too many such sets to enumerate.
  *
- * Say that a set has level g for a branch if it takes g removals to stop the branch. A node in the set has level 1; "k
- * of n branches" is stopped by stopping the n - k + 1 that are easiest to stop, so its level is the sum of the n - k +
- * 1 lowest levels of its branches. To reach level g cheapest, let v be the highest of those lowest levels: no branch
- * needs more than v, and all may fall short of v by (n - k + 1) v - g in total. A knapsack over the branches
- * distributes that. The set sought has level f + 1. O(n^2 f^3) per threshold.
+ * A set has level g for a branch if g removals are needed to make the branch false. A node in the set has level 1. "k
+ * of n branches" becomes false once its n - k + 1 weakest branches do, so its level is the sum of the n - k + 1 lowest
+ * levels of its branches. To reach level g at minimum cost, let v be the highest of those lowest levels: no branch
+ * needs more than v, and the total shortfall from v may be (n - k + 1) v - g. A knapsack distributes the shortfall over
+ * the branches. The result has level f + 1. O(n^2 f^3) per threshold.
  */
 import type { Expression, NodeSet, Threshold } from '../expressions/expression.ts';
 
-/** A choice of sets, kept as a tree of parts until its nodes are wanted. */
+/** A node set, stored as a tree of parts until its nodes are needed. */
 interface Choice {
   readonly cost: number;
   readonly node?: number;
   readonly parts?: readonly [Choice, Choice];
 }
 
-const NOTHING: Choice = { cost: 0 };
+const EMPTY: Choice = { cost: 0 };
 const IMPOSSIBLE: Choice = { cost: Number.POSITIVE_INFINITY };
 
 export function cheapestResilientSet(
@@ -31,9 +31,9 @@ export function cheapestResilientSet(
 }
 
 function choicesByLevel(expression: Expression, highest: number, priceOf: (node: number) => number): readonly Choice[] {
-  if (expression.kind === 'node') return [NOTHING, { cost: priceOf(expression.node), node: expression.node }];
+  if (expression.kind === 'node') return [EMPTY, { cost: priceOf(expression.node), node: expression.node }];
   const children = expression.children.map((child) => choicesByLevel(child, highest, priceOf));
-  const levels: Choice[] = [NOTHING];
+  const levels: Choice[] = [EMPTY];
   for (let level = 1; level <= highest; level++) levels.push(cheapestAtLevel(expression, children, level));
   return levels;
 }
@@ -52,17 +52,20 @@ function cheapestAtLevel(
   return best;
 }
 
-/** Every branch at level `top`, less a shortfall; the shortfalls add up to `allowed` at most. */
+/**
+ * The cheapest choice with every branch at level `top` minus a shortfall, where the shortfalls sum to at most
+ * `allowed`.
+ */
 function distributeShortfall(parts: readonly (readonly Choice[])[], top: number, allowed: number): Choice {
-  let cheapest = new Array<Choice>(allowed + 1).fill(NOTHING);
+  let cheapest = new Array<Choice>(allowed + 1).fill(EMPTY);
   for (const levels of parts) {
     cheapest = cheapest.map((_, used) => {
       let best = IMPOSSIBLE;
-      for (let short = 0; short <= Math.min(top, used); short++) {
-        const before = cheapest[used - short] ?? IMPOSSIBLE;
-        const own = levels[top - short] ?? IMPOSSIBLE;
-        const cost = before.cost + own.cost;
-        if (cost < best.cost) best = { cost, parts: [before, own] };
+      for (let shortfall = 0; shortfall <= Math.min(top, used); shortfall++) {
+        const before = cheapest[used - shortfall] ?? IMPOSSIBLE;
+        const current = levels[top - shortfall] ?? IMPOSSIBLE;
+        const cost = before.cost + current.cost;
+        if (cost < best.cost) best = { cost, parts: [before, current] };
       }
       return best;
     });

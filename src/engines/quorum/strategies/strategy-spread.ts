@@ -1,11 +1,11 @@
 /**
- * Turns the probabilities of branches (see `strategy-tree.ts`) into a distribution over quorums that has them.
+ * Converts branch probabilities (see `strategy-tree.ts`) into a distribution over quorums with those marginals.
  *
- * Systematic sampling (W. Madow, Ann. Math. Stat. 20, 1949): lay the branches end to end on a circle whose
- * circumference is the parent's probability q; together they are k q long and none is longer than q, so every point of
- * the circle is covered by exactly k different branches. Between two consecutive ends the set of branches is constant:
- * a quorum of the parent, to be used with the length in between. Yields no more quorums than the tree has leaves and
- * thresholds.
+ * Uses systematic sampling (W. Madow, Ann. Math. Stat. 20, 1949): lay the branches end to end on a circle whose
+ * circumference is the parent's probability q. Their total length is k q and none is longer than q, so every point is
+ * covered by exactly k distinct branches. Between consecutive endpoints the set of branches is constant; it forms a
+ * quorum of the parent, with the arc length as its probability. The number of quorums is at most the number of leaves
+ * and thresholds in the tree.
  */
 import { invariant } from '../../../kernel/invariant.ts';
 import type { Expression } from '../expressions/expression.ts';
@@ -13,8 +13,8 @@ import type { QuorumProbability } from './strategy-problem.ts';
 import type { Branches, Tree } from './strategy-symmetry.ts';
 import type { Activation } from './strategy-tree.ts';
 
-/** Ends closer than this are one: they differ by rounding. */
-const SAME_END = 1e-11;
+/** Endpoints closer than this differ only by rounding error and are merged. */
+const EPSILON = 1e-11;
 
 interface Piece {
   readonly length: number;
@@ -32,16 +32,16 @@ export function spreadTree(
   };
   const spread = (expression: Expression, branches: Branches): readonly Piece[] => {
     const mass = massOf(branches);
-    if (mass <= SAME_END) return [];
+    if (mass <= EPSILON) return [];
     if (expression.kind === 'node') return [{ length: mass, nodes: [expression.node] }];
-    invariant(branches.kind === 'threshold', 'a threshold has threshold branches');
+    invariant(branches.kind === 'threshold', 'a threshold must have threshold branches');
     const children = expression.children.map((child) => {
-      const part = branches.classes.find(({ likeness }) => likeness === tree.likeness.get(child));
+      const part = branches.classes.find(({ classId }) => classId === tree.classIds.get(child));
       return part === undefined ? [] : spread(child, part.branches);
     });
     const isAll = branches.needed === branches.count;
     return overlay(
-      isAll ? children.flatMap((pieces) => layRound(pieces, mass)) : layRound(children.flat(), mass),
+      isAll ? children.flatMap((pieces) => wrapAround(pieces, mass)) : wrapAround(children.flat(), mass),
       mass,
     );
   };
@@ -57,24 +57,24 @@ interface Segment {
   readonly nodes: readonly number[];
 }
 
-/** Lays pieces end to end around the circle, cutting them where they pass its origin. */
-function layRound(pieces: readonly Piece[], mass: number): Segment[] {
+/** Lays pieces end to end around the circle, splitting any piece that crosses the origin. */
+function wrapAround(pieces: readonly Piece[], mass: number): Segment[] {
   const segments: Segment[] = [];
-  let at = 0;
+  let position = 0;
   for (const { length, nodes } of pieces) {
-    let left = length;
-    while (left > SAME_END) {
-      const step = Math.min(left, mass - at);
-      const to = mass - at - step <= SAME_END ? mass : at + step;
-      segments.push({ from: at, to, nodes });
-      left -= step;
-      at = to === mass ? 0 : to;
+    let remaining = length;
+    while (remaining > EPSILON) {
+      const step = Math.min(remaining, mass - position);
+      const to = mass - position - step <= EPSILON ? mass : position + step;
+      segments.push({ from: position, to, nodes });
+      remaining -= step;
+      position = to === mass ? 0 : to;
     }
   }
   return segments;
 }
 
-/** Cuts the circle at every end of a segment and collects what covers each part. */
+/** Splits the circle at every segment endpoint and collects the nodes that cover each arc. */
 function overlay(segments: readonly Segment[], mass: number): readonly Piece[] {
   const ends = distinct(
     segments.flatMap(({ from, to }) => [from, to]),
@@ -89,16 +89,16 @@ function overlay(segments: readonly Segment[], mass: number): readonly Piece[] {
 
 function distinct(ends: readonly number[], mass: number): readonly number[] {
   const sorted = [0, ...ends, mass].sort((a, b) => a - b);
-  return sorted.filter((end, index) => index === 0 || end - (sorted[index - 1] ?? 0) > SAME_END);
+  return sorted.filter((end, index) => index === 0 || end - (sorted[index - 1] ?? 0) > EPSILON);
 }
 
-/** Index of the end next to `value`, by binary search. */
+/** Index of the endpoint at `value`, by binary search. */
 function nearest(ends: readonly number[], value: number): number {
   let low = 0;
   let high = ends.length - 1;
   while (low < high) {
     const middle = (low + high + 1) >> 1;
-    if ((ends[middle] ?? 0) <= value + SAME_END) low = middle;
+    if ((ends[middle] ?? 0) <= value + EPSILON) low = middle;
     else high = middle - 1;
   }
   return low;

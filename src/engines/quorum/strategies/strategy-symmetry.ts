@@ -1,17 +1,17 @@
 /**
- * Which branches of a quorum system's expressions can be swapped without changing the system.
+ * Finds the branches of a quorum system's expressions that can be swapped without changing the system.
  *
- * Branches are alike if they have the same shape and the same capacities on every side at once. Some optimum of a
- * strategy uses alike branches equally (average any optimum over the swaps), so they can be taken together: a majority
- * of 1,000 equal nodes has one class. Only swaps of siblings are found. Linear in the tree.
+ * Branches are equivalent if they have the same shape and capacities on all sides. Some optimal strategy uses
+ * equivalent branches equally (average any optimum over the swaps), so they can be merged into one class: a majority of
+ * 1,000 equal nodes has a single class. Only swaps of siblings are detected. Runs in linear time.
  */
 import { groupBy } from '../../../kernel/group-by.ts';
 import { invariant } from '../../../kernel/invariant.ts';
 import { type Expression, isDuplicateFree, nodesOf } from '../expressions/expression.ts';
 import type { QuorumSystem } from '../quorum-system.ts';
-import type { Side } from './strategy-figures.ts';
+import type { Side } from './strategy-coefficients.ts';
 
-/** Alike branches of one side, taken together. */
+/** A class of equivalent branches of one side. */
 export type Branches = LeafBranches | ThresholdBranches;
 
 interface LeafBranches {
@@ -22,15 +22,15 @@ interface LeafBranches {
 export interface ThresholdBranches {
   readonly kind: 'threshold';
   readonly needed: number;
-  /** Children of one branch. */
+  /** Number of children per branch. */
   readonly count: number;
   readonly classes: readonly BranchClass[];
 }
 
 interface BranchClass {
-  /** What makes branches alike. */
-  readonly likeness: number;
-  /** How many of these one parent has. */
+  /** Id of the equivalence class. */
+  readonly classId: number;
+  /** Number of such branches per parent. */
   readonly multiplicity: number;
   readonly branches: Branches;
 }
@@ -38,12 +38,13 @@ interface BranchClass {
 export interface Tree {
   readonly side: Side;
   readonly expression: Expression;
-  readonly likeness: ReadonlyMap<Expression, number>;
+  readonly classIds: ReadonlyMap<Expression, number>;
   readonly root: Branches;
 }
 
 /**
- * The trees of the sides given, with the symmetry they have in common if wanted; undefined when one is no plain tree.
+ * Builds the tree of each side, optionally reduced by their common symmetry. Returns undefined unless all are plain
+ * trees.
  */
 export function treesOf(
   sides: readonly { readonly side: Side; readonly expression: Expression }[],
@@ -52,22 +53,22 @@ export function treesOf(
 ): readonly Tree[] | undefined {
   if (!sides.every(({ expression }) => isPlainTree(expression))) return undefined;
   const sorted = sides.map(({ side, expression }) => ({ side, expression: sortedByNode(expression) }));
-  const likeness = new Map<Expression, number>();
-  markAlike(
+  const classIds = new Map<Expression, number>();
+  assignClasses(
     sorted.map(({ expression }) => expression),
     system,
     withSymmetry,
-    likeness,
+    classIds,
   );
   return sorted.map(({ side, expression }) => ({
     side,
     expression,
-    likeness,
-    root: gather([expression], likeness),
+    classIds,
+    root: mergeBranches([expression], classIds),
   }));
 }
 
-/** The groups of nodes that are alike: those of the first tree, then nodes that only others mention. */
+/** The groups of equivalent nodes: first from the first tree, then the nodes that occur only in later trees. */
 export function groupsOf(trees: readonly Tree[]): readonly (readonly number[])[] {
   const groups: (readonly number[])[] = [];
   const seen = new Set<number>();
@@ -83,7 +84,7 @@ export function groupsOf(trees: readonly Tree[]): readonly (readonly number[])[]
   return groups;
 }
 
-/** No repeated nodes and no votes. */
+/** Whether the expression has no repeated nodes and no votes. */
 export function isPlainTree(expression: Expression): boolean {
   return isDuplicateFree(expression) && !hasVotes(expression);
 }
@@ -93,7 +94,7 @@ function hasVotes(expression: Expression): boolean {
   return expression.votes !== undefined || expression.children.some(hasVotes);
 }
 
-/** Children in the order of their first node, so that two sides over the same nodes can be laid side by side. */
+/** Sorts children by their first node, so that two sides over the same nodes can be aligned. */
 function sortedByNode(expression: Expression): Expression {
   if (expression.kind === 'node') return { ...expression };
   const keyed = expression.children.map((child) => ({ child: sortedByNode(child), first: nodesOf(child)[0] ?? 0 }));
@@ -101,14 +102,14 @@ function sortedByNode(expression: Expression): Expression {
 }
 
 /**
- * Numbers the branches so that equal numbers mean alike on every side at once. Sides that do not have the same shape
- * get no symmetry: what is alike on one side alone need not be interchangeable.
+ * Assigns equal class ids to branches that are equivalent on all sides. Sides of different shapes get no symmetry,
+ * because branches that are equivalent on only one side need not be interchangeable.
  */
-function markAlike(
+function assignClasses(
   sides: readonly Expression[],
   system: QuorumSystem,
   withSymmetry: boolean,
-  likeness: Map<Expression, number>,
+  classIds: Map<Expression, number>,
 ): void {
   const isAligned = withSymmetry && sides.every((side) => haveSameShape(side, sides[0] ?? side));
   const numbers = new Map<string, number>();
@@ -119,9 +120,9 @@ function markAlike(
   };
   const mark = (position: readonly Expression[]): number => {
     const [first] = position;
-    invariant(first !== undefined, 'a position exists on some side');
+    invariant(first !== undefined, 'a position must exist on at least one side');
     const number = numberOf(isAligned ? keyOf(position, first) : `unlike ${numbers.size}`);
-    for (const branch of position) likeness.set(branch, number);
+    for (const branch of position) classIds.set(branch, number);
     return number;
   };
   const keyOf = (position: readonly Expression[], first: Expression): string => {
@@ -152,27 +153,27 @@ function forEachBranch(expression: Expression, visit: (branch: Expression) => vo
 
 function childOf(branch: Expression, index: number): Expression {
   const child = branch.kind === 'threshold' ? branch.children[index] : undefined;
-  invariant(child !== undefined, 'sides of the same shape have the same children');
+  invariant(child !== undefined, 'sides of the same shape must have the same children');
   return child;
 }
 
-/** Children of all these alike branches, class by class. */
-function gather(alike: readonly Expression[], likeness: ReadonlyMap<Expression, number>): Branches {
-  const [first] = alike;
-  invariant(first !== undefined, 'a class has a member');
+/** Merges equivalent branches and groups their children by class. */
+function mergeBranches(equivalent: readonly Expression[], classIds: ReadonlyMap<Expression, number>): Branches {
+  const [first] = equivalent;
+  invariant(first !== undefined, 'a class must not be empty');
   if (first.kind === 'node') {
-    return { kind: 'node', nodes: alike.flatMap((branch) => (branch.kind === 'node' ? [branch.node] : [])) };
+    return { kind: 'node', nodes: equivalent.flatMap((branch) => (branch.kind === 'node' ? [branch.node] : [])) };
   }
-  const children = alike.flatMap((branch) => (branch.kind === 'threshold' ? branch.children : []));
-  const classes = groupBy(children, (child) => likeness.get(child) ?? -1);
+  const children = equivalent.flatMap((branch) => (branch.kind === 'threshold' ? branch.children : []));
+  const classes = groupBy(children, (child) => classIds.get(child) ?? -1);
   return {
     kind: 'threshold',
     needed: first.needed,
     count: first.children.length,
     classes: [...classes].map(([number, members]) => ({
-      likeness: number,
-      multiplicity: members.length / alike.length,
-      branches: gather(members, likeness),
+      classId: number,
+      multiplicity: members.length / equivalent.length,
+      branches: mergeBranches(members, classIds),
     })),
   };
 }

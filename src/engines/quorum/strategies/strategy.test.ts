@@ -22,15 +22,15 @@ const readsOnly = [{ readFraction: 1, weight: 1 }];
 const names = (count: number): string[] => Array.from({ length: count }, (_, index) => `n${index}`);
 const all = (count: number): Expression[] => Array.from({ length: count }, (_, index) => node(index));
 
-interface Ask extends Partial<Omit<StrategyProblem, 'system'>> {
+interface TestProblem extends Partial<Omit<StrategyProblem, 'system'>> {
   readonly nodes: readonly QuorumNodeSpec[];
   readonly reads: Expression | string;
   readonly writes?: Expression;
 }
 
-function ask({ nodes, reads, writes, ...goal }: Ask): StrategyResult {
-  const given = knownNames(nodes.map(({ id }) => id));
-  const expression = typeof reads === 'string' ? parseExpression(reads, { path: 'reads', names: given }) : reads;
+function solve({ nodes, reads, writes, ...goal }: TestProblem): StrategyResult {
+  const nodeNames = knownNames(nodes.map(({ id }) => id));
+  const expression = typeof reads === 'string' ? parseExpression(reads, { path: 'reads', names: nodeNames }) : reads;
   const system = createQuorumSystem({ nodes, reads: expression, writes });
   return optimizeStrategy({
     system,
@@ -42,8 +42,8 @@ function ask({ nodes, reads, writes, ...goal }: Ask): StrategyResult {
   });
 }
 
-function optimal(given: Ask): StrategyResult & { feasible: true } {
-  const result = ask(given);
+function optimal(problem: TestProblem): StrategyResult & { feasible: true } {
+  const result = solve(problem);
   if (result.feasible !== true) throw new Error(result.because);
   return result;
 }
@@ -67,7 +67,7 @@ describe('known loads', () => {
   });
 });
 
-describe('the defects of quoracle are absent', () => {
+describe('regression tests for quoracle defects', () => {
   it('D1: a load may exceed 1', () => {
     const nodes = names(3).map((id) => ({ id, capacity: 0.5 }));
     const { exact, capacity } = optimal({ nodes, reads: majority(all(3)) });
@@ -75,12 +75,12 @@ describe('the defects of quoracle are absent', () => {
     expect(capacity).toBeCloseTo(0.75, 12);
   });
 
-  it('D2: ids that look alike do not collide', () => {
+  it('D2: similar ids do not collide', () => {
     const nodes = ['n-1', 'n_1', 'n 1'].map((id) => ({ id }));
     expect(optimal({ nodes, reads: majority(all(3)) }).exact).toBe('2/3');
   });
 
-  it('D4: latency under failures takes sets that are not minimal, always', () => {
+  it('D4: latency optimization under failures considers non-minimal sets, in any node order', () => {
     const nodes = Object.entries({ x: 1, a: 2, y: 4, z: 5 }).map(([id, s]) => ({ id, latencyMs: s * 1000 }));
     const goal = { workload: readsOnly, optimize: 'latency', resilientTo: 1 } as const;
     const reads = 'choose(2,x,y,z) + a*x';
@@ -91,15 +91,12 @@ describe('the defects of quoracle are absent', () => {
     expect(forwards.certificate.verified).toBe(true);
   });
 
-  it.each([1e4, 1e6, 1e8, 1e-6])(
-    'D6: capacities times %f give the load divided by it, and the same strategy',
-    (factor) => {
-      const scaled = (by: number) => [300, 200, 100, 50, 175].map((c, i) => ({ id: `n${i}`, capacity: c * by }));
-      const [plain, large] = [1, factor].map((by) => optimal({ nodes: scaled(by), reads: majority(all(5)) }));
-      expect((large!.value * factor) / plain!.value).toBeCloseTo(1, 12);
-      expect(large!.certificate.verified).toBe(true);
-    },
-  );
+  it.each([1e4, 1e6, 1e8, 1e-6])('D6: scaling capacities by %f scales the load inversely', (factor) => {
+    const scaled = (by: number) => [300, 200, 100, 50, 175].map((c, i) => ({ id: `n${i}`, capacity: c * by }));
+    const [plain, large] = [1, factor].map((by) => optimal({ nodes: scaled(by), reads: majority(all(5)) }));
+    expect((large!.value * factor) / plain!.value).toBeCloseTo(1, 12);
+    expect(large!.certificate.verified).toBe(true);
+  });
 
   it('D7: a side that is never used needs no failure-resilient sets', () => {
     // Reads a + b + c survive a failure as pairs; writes a*b*c survive none.
@@ -107,7 +104,7 @@ describe('the defects of quoracle are absent', () => {
     const result = optimal({ nodes, reads: anyOf(all(3)), workload: readsOnly, resilientTo: 1 });
     expect(result.exact).toBe('2/3');
     expect(result.writes).toEqual([{ quorum: [0, 1, 2], probability: 1 }]);
-    const both = ask({ nodes, reads: anyOf(all(3)), workload: half, resilientTo: 1 });
+    const both = solve({ nodes, reads: anyOf(all(3)), workload: half, resilientTo: 1 });
     expect(both).toEqual({
       feasible: false,
       because: 'no set of nodes remains a quorum for writes after any 1 of its nodes fail',
@@ -126,7 +123,7 @@ describe('the defects of quoracle are absent', () => {
 });
 
 describe('a strategy', () => {
-  it('is a distribution over quorums whose metrics are those reported', () => {
+  it('is a distribution over quorums that yields the reported metrics', () => {
     const nodes = [7, 5, 4, 9, 3, 6].map((capacity, i) => ({ id: `n${i}`, capacity, latencyMs: i + 1 }));
     const [a, b, c, d, e, f] = all(6) as [Expression, Expression, Expression, Expression, Expression, Expression];
     const reads = choose(2, [allOf([a, b]), majority([c, d, e]), f]);
@@ -153,8 +150,8 @@ describe('a strategy', () => {
     expect(latencyMs).toBeGreaterThan(0);
   });
 
-  it('costs the same whether the tree is taken by branches or quorum by quorum', () => {
-    // One node repeated in a way that changes nothing (absorption) turns the tree into an expression with duplicates.
+  it('has the same value with branch variables as with quorum variables', () => {
+    // Adding a redundant (absorbed) quorum turns the tree into an expression with repeated nodes.
     const shape = fc.record({
       capacities: fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 7, maxLength: 7 }),
       outer: fc.integer({ min: 1, max: 3 }),
@@ -180,14 +177,14 @@ describe('a strategy', () => {
     );
   });
 
-  it('is the same, byte for byte, every time', () => {
+  it('is deterministic, byte for byte', () => {
     const nodes = [3, 1, 4, 1, 5, 9, 2].map((capacity, i) => ({ id: `n${i}`, capacity }));
     const once = JSON.stringify(optimal({ nodes, reads: majority(all(7)) }));
     expect(JSON.stringify(optimal({ nodes, reads: majority(all(7)) }))).toBe(once);
   });
 
-  it('treats alike nodes alike only where both sides allow it', () => {
-    // Writes need n0; the reads alone would let n0 and n1 be swapped, and spread the writes to a load of 5/6.
+  it('exploits only symmetries that both sides share', () => {
+    // Writes need n0. By the reads alone, n0 and n1 would be interchangeable, giving a wrong load of 5/6.
     const nodes = names(3).map((id) => ({ id }));
     const result = optimal({ nodes, reads: allOf(all(3)), writes: allOf([node(0), anyOf([node(1), node(2)])]) });
     expect(result.exact).toBe('1');
@@ -195,29 +192,29 @@ describe('a strategy', () => {
   });
 });
 
-describe('limits that cannot be met', () => {
+describe('infeasible limits', () => {
   const nodes = [1, 2, 3, 4, 5, 6].map((latencyMs, i) => ({ id: 'abcdef'[i]!, capacity: 100, latencyMs }));
   const reads = 'a*b*c + d*e*f';
 
-  it('are named, with the least value that would do', () => {
-    const result = ask({ nodes, reads, latencyLimitMs: 1 });
-    expect(result).toMatchObject({ feasible: false, limit: { name: 'latencyLimitMs', given: 1 } });
+  it('are reported with their minimum feasible value', () => {
+    const result = solve({ nodes, reads, latencyLimitMs: 1 });
+    expect(result).toMatchObject({ feasible: false, limit: { name: 'latencyLimitMs', requested: 1 } });
     if (result.feasible !== false) return;
-    expect(result.limit?.least).toBeCloseTo(3.5, 12);
-    expect(ask({ nodes, reads, latencyLimitMs: result.limit!.least * (1 + 1e-9) }).feasible).toBe(true);
+    expect(result.limit?.minimum).toBeCloseTo(3.5, 12);
+    expect(solve({ nodes, reads, latencyLimitMs: result.limit!.minimum * (1 + 1e-9) }).feasible).toBe(true);
   });
 
-  it('are reported together with the limits that hold', () => {
-    const result = ask({ nodes, reads, optimize: 'network', latencyLimitMs: 3.5, loadLimit: 0.0045 });
+  it('are reported together with the other active limits', () => {
+    const result = solve({ nodes, reads, optimize: 'network', latencyLimitMs: 3.5, loadLimit: 0.0045 });
     expect(result.feasible).toBe(false);
     expect(result.feasible === false && result.because).toMatch(
       /loadLimit is 0.0045, but .* while latencyLimitMs holds is 0\.00/,
     );
   });
 
-  it('are named one by one when two are impossible by themselves', () => {
-    const result = ask({ nodes, reads, optimize: 'load', latencyLimitMs: 1, networkLimit: 1 });
-    expect(result).toMatchObject({ feasible: false, limit: { name: 'networkLimit', least: 2.5 } });
+  it('are reported individually when two are each infeasible alone', () => {
+    const result = solve({ nodes, reads, optimize: 'load', latencyLimitMs: 1, networkLimit: 1 });
+    expect(result).toMatchObject({ feasible: false, limit: { name: 'networkLimit', minimum: 2.5 } });
   });
 });
 
@@ -233,7 +230,7 @@ describe('large systems', () => {
     for (const { quorum } of result.reads) expect(quorum.length).toBe(501);
   });
 
-  it('any 60 of 100 unequal nodes: the capacity that fills every node but those that are always contacted', () => {
+  it('any 60 of 100 unequal nodes: saturates every node that is not always contacted', () => {
     // With reads only, load l needs sum_x min(1, c_x l) = 60: find l by bisection.
     const capacities = Array.from({ length: 100 }, (_, i) => 100 + ((i * 7919) % 97));
     const contacted = (load: number) => capacities.reduce((sum, capacity) => sum + Math.min(1, capacity * load), 0);
@@ -268,7 +265,7 @@ describe('large systems', () => {
     expect(result.certificate.verified).toBe(true);
   });
 
-  it('generates sets that survive a failure on a tree of 27 nodes: 12 nodes are the fewest', () => {
+  it('generates 1-resilient sets on a tree of 27 nodes, with a minimum of 12 nodes', () => {
     const third = (from: number): Expression =>
       majority([0, 3, 6].map((offset) => majority(all(27).slice(from + offset, from + offset + 3))));
     const reads = majority([third(0), third(9), third(18)]);
@@ -277,16 +274,16 @@ describe('large systems', () => {
     expect(result.certificate.verified).toBe(true);
   });
 
-  it('generates by latency', () => {
+  it('generates sets for a latency objective', () => {
     const nodes = names(21).map((id, i) => ({ id, capacity: 10, latencyMs: 1 + ((i * 8) % 21) }));
     const result = optimal({ nodes, reads: majority(all(21)), optimize: 'latency', networkLimit: 11 });
     expect(result.value).toBe(11);
     expect(result.certificate.verified).toBe(true);
   });
 
-  it('says that it does not know when the budget ends', () => {
+  it('is undecided when the budget runs out', () => {
     const nodes = names(40).map((id, i) => ({ id, capacity: 10 + i }));
-    const result = ask({ nodes, reads: majority(all(40)), budget: stepBudget(20) });
+    const result = solve({ nodes, reads: majority(all(40)), budget: stepBudget(20) });
     expect(result.feasible).toBeUndefined();
     expect(result.feasible === undefined && result.because).toMatch(/step limit of 20/);
   });

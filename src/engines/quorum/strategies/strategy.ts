@@ -1,32 +1,30 @@
 /**
- * The optimal strategy of a quorum system: which quorums to contact, how often, so that load (or network use, or
- * latency) is least under limits on the others, with a proof.
+ * Computes and certifies the optimal strategy of a quorum system: the distribution over quorums that minimizes load,
+ * network load or latency, subject to limits on the others.
  *
- * M. Whittaker et al., "Read-Write Quorum Systems Made Practical", PaPoC 2021, 10.1145/3447865.3457962, section 4; one
- * linear program (`strategy-program.ts`) whose variables depend on the system (`strategy-model.ts`), except where all
- * nodes can be used equally (`even-strategy.ts`), or many differ and only their number counts (`flat-strategy.ts`). Its
- * optimum is proved twice over: by node prices (`certificate.ts`), and for small systems exactly, as a fraction
- * (`guessed-optimum.ts`, `rational-basis.ts`).
+ * M. Whittaker et al., "Read-Write Quorum Systems Made Practical", PaPoC 2021, 10.1145/3447865.3457962, section 4. The
+ * general method is one linear program (`strategy-program.ts`) whose variables depend on the system
+ * (`strategy-model.ts`). Symmetric systems (`uniform-strategy.ts`) and flat thresholds with many capacities
+ * (`flat-strategy.ts`) have closed forms. The optimum is verified by dual prices (`certificate.ts`) and, for small
+ * systems, also exactly as a fraction (`rational-reconstruction.ts`, `rational-basis.ts`).
  *
- * A side of the workload that is never used (writes at 100% reads) puts no load on anything and needs no f-resilient
- * sets; it is answered with one smallest quorum. Whether reads and writes intersect is not decided here.
+ * A side that the workload never uses (writes at 100% reads) adds no load and needs no f-resilient sets; its strategy
+ * is a single smallest quorum. Quorum intersection is not checked here.
  */
 
 import type { Budget } from '../../../kernel/budget.ts';
 import { type Expression, isSatisfied, type NodeSet } from '../expressions/expression.ts';
 import { smallestQuorum } from '../quorums/smallest-quorum.ts';
 import { certifyBest, provesInfeasible } from './certificate.ts';
-import { evenStrategy } from './even-strategy.ts';
 import { flatStrategy } from './flat-strategy.ts';
-import { guessedOptimum } from './guessed-optimum.ts';
 import { DOUBLES, RATIONALS } from './linear-program.ts';
 import { renderRational, toNumber } from './rational.ts';
 import { exactOptimum } from './rational-basis.ts';
+import { reconstructOptimum } from './rational-reconstruction.ts';
 import { type SimplexSolution, solveLinearProgram } from './simplex.ts';
-import { isKnown, renderSmallFraction, SMALL_FRACTIONS, type SmallFraction } from './small-fraction.ts';
-import { type ContactsOptions, contactsOf, type SideContacts } from './strategy-contacts.ts';
+import { isRepresentable, renderSmallFraction, SMALL_FRACTIONS, type SmallFraction } from './small-fraction.ts';
 import {
-  figuresOf,
+  coefficientsOf,
   NO_UNITS,
   normalizeWorkload,
   type Side,
@@ -34,11 +32,12 @@ import {
   unitOf,
   unitsOf,
   type WorkloadShare,
-} from './strategy-figures.ts';
+} from './strategy-coefficients.ts';
+import { type ContactsOptions, contactsOf, type SideContacts } from './strategy-contacts.ts';
 import { solveByGeneration } from './strategy-generation.ts';
 import { explainInfeasible } from './strategy-limits.ts';
 import { measureStrategy, type Strategies, type StrategyMeasures } from './strategy-measures.ts';
-import { modelOf, type StrategyModel, type UsedSides, type WrittenProgram, writeProgram } from './strategy-model.ts';
+import { type BuiltProgram, buildProgram, modelOf, type StrategyModel, type UsedSides } from './strategy-model.ts';
 import type {
   ExactValue,
   Objective,
@@ -48,14 +47,15 @@ import type {
   StrategyResult,
 } from './strategy-problem.ts';
 import { spreadTree } from './strategy-spread.ts';
+import { uniformStrategy } from './uniform-strategy.ts';
 
 export type { Objective, StrategyGoal, StrategyProblem, StrategyResult } from './strategy-problem.ts';
 
-const TOO_FAR_APART = 'rounding got out of hand: the capacities are too many orders of magnitude apart';
-const TOO_CLOSE =
-  'no strategy was found, but that none exists was not proved: a limit is too close to what is possible, or capacities too far apart';
+const PRECISION_LOST = 'numerical precision was lost: the capacities differ by too many orders of magnitude';
+const INFEASIBILITY_UNPROVED =
+  'no strategy was found, but infeasibility could not be proved: a limit is too close to the feasible boundary, or the capacities differ too much';
 
-/** Probabilities below this are rounding. */
+/** Smaller probabilities are rounding error. */
 const PROBABILITY_MIN = 1e-10;
 
 export function optimizeStrategy(problem: StrategyProblem): StrategyResult {
@@ -75,17 +75,17 @@ export interface SolvedStrategy {
   readonly writes: readonly QuorumProbability[];
   readonly shares: readonly WorkloadShare[];
   readonly sides: UsedSides;
-  /** The optimum without rounding, if it can be found; work that a search need not do. */
+  /** Computes the exact optimum if possible. Lazy, because a search does not need it for every candidate. */
   readonly exactValue: () => ExactValue | undefined;
 }
 
 export type StrategyAttempt =
   | SolvedStrategy
-  /** With the prices that prove it, unless it is because of something else than the limits. */
+  /** If the limits are the cause, `prices` proves infeasibility; otherwise `because` gives the reason. */
   | { readonly status: 'infeasible'; readonly because?: string; readonly prices?: Prices }
   | { readonly status: 'undecided'; readonly because: string };
 
-/** The optimum without its proof: what a search asks for thousands of times. */
+/** Solves without certifying, because a search calls this thousands of times. */
 export function solveStrategy(problem: StrategyProblem): StrategyAttempt {
   const { system, budget } = problem;
   const shares = normalizeWorkload(problem.workload);
@@ -94,35 +94,35 @@ export function solveStrategy(problem: StrategyProblem): StrategyAttempt {
   const sides: Partial<Record<Side, SideContacts>> = {};
   for (const side of usedSides(shares)) {
     const contacts = contactsOf(system[side], options);
-    if (contacts === 'none') return { status: 'infeasible', because: nothingResilient(side, problem.resilientTo) };
-    if (contacts === 'undecided') return { status: 'undecided', because: tooManySets(side, budget.exhausted) };
+    if (contacts === 'none')
+      return { status: 'infeasible', because: describeNoResilientSet(side, problem.resilientTo) };
+    if (contacts === 'undecided') return { status: 'undecided', because: describeTooManySets(side, budget.exhausted) };
     sides[side] = contacts;
   }
   return solveInClosedForm(problem, shares, sides) ?? solveProgram(problem, shares, sides, options);
 }
 
 /**
- * At once, where all nodes can be used equally, or all that counts is how many (`even-strategy.ts`,
- * `flat-strategy.ts`).
+ * Handles symmetric systems (`uniform-strategy.ts`) and flat thresholds (`flat-strategy.ts`) without a linear program.
  */
 function solveInClosedForm(
   problem: StrategyProblem,
   shares: readonly WorkloadShare[],
   sides: UsedSides,
 ): SolvedStrategy | undefined {
-  const even = evenStrategy(problem, sides, shares) ?? flatStrategy(problem, sides, shares);
-  if (even === undefined) return undefined;
-  const strategies = finished(problem, even.strategies);
+  const closedForm = uniformStrategy(problem, sides, shares) ?? flatStrategy(problem, sides, shares);
+  if (closedForm === undefined) return undefined;
+  const strategies = finalizeStrategies(problem, closedForm.strategies);
   if (strategies === undefined) return undefined;
   return {
     status: 'optimal',
-    value: even.exact.value,
-    prices: even.prices,
+    value: closedForm.exact.value,
+    prices: closedForm.prices,
     measures: measureStrategy(problem.system, shares, strategies),
     ...strategies,
     shares,
     sides,
-    exactValue: () => even.exact,
+    exactValue: () => closedForm.exact,
   };
 }
 
@@ -134,17 +134,17 @@ function solveProgram(
 ): StrategyAttempt {
   const { system, budget } = problem;
   const units = unitsOf(system);
-  const figures = figuresOf(problem, shares, DOUBLES, units);
+  const coefficients = coefficientsOf(problem, shares, DOUBLES, units);
   const model = modelOf(problem, sides, shares, options);
-  const written = writeProgram(model, figures);
+  const built = buildProgram(model, coefficients);
   const isComplete = model.listed.every((side) => side.isComplete);
   const { solution, added } = isComplete
-    ? { solution: solveLinearProgram(written.program, budget), added: [] }
-    : solveByGeneration(model, figures, system, units, budget);
+    ? { solution: solveLinearProgram(built.program, budget), added: [] }
+    : solveByGeneration(model, coefficients, system, units, budget);
   const prices = pricesOf(model, solution, units, system.nodes.length);
   if (solution.status === 'infeasible' && budget.exhausted === undefined) {
     const isProved = provesInfeasible({ ...problem, shares, contacts: sides }, prices);
-    return isProved ? { status: 'infeasible', prices } : { status: 'undecided', because: TOO_CLOSE };
+    return isProved ? { status: 'infeasible', prices } : { status: 'undecided', because: INFEASIBILITY_UNPROVED };
   }
   if (solution.status !== 'optimal') {
     return {
@@ -152,8 +152,8 @@ function solveProgram(
       because: `the linear program was not solved: ${budget.exhausted ?? solution.status}`,
     };
   }
-  const strategies = strategiesOf(problem, model, written, solution, added);
-  if (strategies === undefined) return { status: 'undecided', because: TOO_FAR_APART };
+  const strategies = strategiesOf(problem, model, built, solution, added);
+  if (strategies === undefined) return { status: 'undecided', because: PRECISION_LOST };
   const measures = measureStrategy(system, shares, strategies);
   const value = measureOf(problem.optimize, measures);
   return {
@@ -168,7 +168,7 @@ function solveProgram(
   };
 }
 
-/** The measure that was minimised. */
+/** The value of the objective. */
 export function measureOf(objective: Objective, { load, networkLoad, latencyMs }: StrategyMeasures): number {
   if (objective === 'load') return load;
   return objective === 'network' ? networkLoad : (latencyMs ?? Number.NaN);
@@ -180,33 +180,33 @@ function usedSides(shares: readonly WorkloadShare[]): readonly Side[] {
   return [...(reads ? (['reads'] as const) : []), ...(writes ? (['writes'] as const) : [])];
 }
 
-function nothingResilient(side: Side, failures: number): string {
+function describeNoResilientSet(side: Side, failures: number): string {
   return `no set of nodes remains a quorum for ${side} after any ${failures} of its nodes fail`;
 }
 
-function tooManySets(side: Side, exhausted: string | undefined): string {
-  return `too many sets of nodes serve ${side} to list them${exhausted === undefined ? '' : ` (${exhausted})`}`;
+function describeTooManySets(side: Side, exhausted: string | undefined): string {
+  return `there are too many node sets for ${side} to enumerate${exhausted === undefined ? '' : ` (${exhausted})`}`;
 }
 
 function strategiesOf(
   problem: StrategyProblem,
   model: StrategyModel,
-  { activations, firstSetVariable }: WrittenProgram<number>,
+  { activations, firstSetVariable }: BuiltProgram<number>,
   { values }: SimplexSolution,
   added: readonly { readonly side: Side; readonly set: { readonly nodes: NodeSet } }[],
 ): Strategies | undefined {
-  const found: Record<Side, QuorumProbability[]> = { reads: [], writes: [] };
-  for (const tree of model.trees) found[tree.side].push(...spreadTree(tree, activations, values));
+  const bySide: Record<Side, QuorumProbability[]> = { reads: [], writes: [] };
+  for (const tree of model.trees) bySide[tree.side].push(...spreadTree(tree, activations, values));
   const sets = [...model.listed.flatMap(({ side, sets: members }) => members.map((set) => ({ side, set }))), ...added];
   sets.forEach(({ side, set }, index) => {
-    found[side].push({ quorum: set.nodes, probability: values[firstSetVariable + index] ?? 0 });
+    bySide[side].push({ quorum: set.nodes, probability: values[firstSetVariable + index] ?? 0 });
   });
   const isUsed = (side: string): boolean => model.layout.sideRow[side as Side] !== undefined;
-  return finished(problem, Object.fromEntries(Object.entries(found).filter(([side]) => isUsed(side))));
+  return finalizeStrategies(problem, Object.fromEntries(Object.entries(bySide).filter(([side]) => isUsed(side))));
 }
 
-/** Both sides; one that no operation uses is answered with a smallest quorum. */
-function finished(
+/** Normalizes both sides; a side that the workload does not use gets a smallest quorum. */
+function finalizeStrategies(
   { system, budget }: StrategyProblem,
   parts: Readonly<Partial<Record<Side, readonly QuorumProbability[]>>>,
 ): Strategies | undefined {
@@ -222,7 +222,7 @@ function unusedSide(expression: Expression, budget: Budget): readonly QuorumProb
   return smallest === undefined ? [] : [{ quorum: smallest.nodes, probability: 1 }];
 }
 
-/** Equal quorums together, rounding dust away, probabilities summing to one. */
+/** Merges duplicate quorums, drops negligible probabilities, and rescales the rest to sum to one. */
 function normalized(
   expression: Expression,
   parts: readonly QuorumProbability[],
@@ -235,7 +235,7 @@ function normalized(
   }
   const kept = [...byQuorum.values()].filter(({ probability }) => probability > PROBABILITY_MIN);
   const total = kept.reduce((sum, { probability }) => sum + probability, 0);
-  // Only when rounding got out of hand do pieces of quorums remain.
+  // A set that is not a quorum can only result from a loss of precision.
   if (!kept.every(({ quorum }) => contains(quorum, expression))) return undefined;
   return kept.map(({ quorum, probability }) => ({ quorum, probability: probability / total }));
 }
@@ -267,7 +267,7 @@ function pricesOf({ layout }: StrategyModel, { duals }: SimplexSolution, units: 
   };
 }
 
-/** Adds certificate and fraction to a solved strategy. */
+/** Adds the certificate and the exact fraction to a solved strategy. */
 export function proveStrategy(problem: StrategyProblem, solved: SolvedStrategy): StrategyResult & { feasible: true } {
   const { measures, prices, shares, sides } = solved;
   const exact = solved.exactValue();
@@ -291,26 +291,26 @@ interface SolvedProgram {
   readonly solution: SimplexSolution;
 }
 
-/** Guessed from the doubles and checked, or else solved again without rounding. */
+/** Tries rational reconstruction from the floating-point solution, then falls back to solving the basis exactly. */
 function exactValue(
   problem: StrategyProblem,
   { shares, model, units, solution }: SolvedProgram,
 ): ExactValue | undefined {
   if (!model.listed.every(({ isComplete }) => isComplete)) return undefined;
-  const small = figuresOf(problem, shares, SMALL_FRACTIONS, units);
-  const guessed = guessedOptimum(writeProgram(model, small).program, solution);
-  const inUnits = guessed === undefined ? undefined : withUnit(guessed, problem.optimize, units);
+  const small = coefficientsOf(problem, shares, SMALL_FRACTIONS, units);
+  const reconstructed = reconstructOptimum(buildProgram(model, small).program, solution);
+  const inUnits = reconstructed === undefined ? undefined : withUnit(reconstructed, problem.optimize, units);
   if (inUnits !== undefined) return inUnits;
-  const figures = figuresOf(problem, shares, RATIONALS, NO_UNITS);
-  const solved = exactOptimum(writeProgram(model, figures).program, solution.basis);
+  const coefficients = coefficientsOf(problem, shares, RATIONALS, NO_UNITS);
+  const solved = exactOptimum(buildProgram(model, coefficients).program, solution.basis);
   return solved === undefined ? undefined : { value: toNumber(solved), fraction: renderRational(solved) };
 }
 
-/** Undefined when that takes more than small integers. */
-function withUnit(guessed: SmallFraction, objective: Objective, units: Units): ExactValue | undefined {
+/** Converts to the caller's units; returns undefined on overflow. */
+function withUnit(reconstructed: SmallFraction, objective: Objective, units: Units): ExactValue | undefined {
   const field = SMALL_FRACTIONS;
-  let exact = guessed;
-  if (objective === 'load') exact = field.divide(guessed, field.of(units.capacity));
-  if (objective === 'latency') exact = field.multiply(guessed, field.of(units.latencyMs));
-  return isKnown(exact) ? { value: field.toNumber(exact), fraction: renderSmallFraction(exact) } : undefined;
+  let exact = reconstructed;
+  if (objective === 'load') exact = field.divide(reconstructed, field.of(units.capacity));
+  if (objective === 'latency') exact = field.multiply(reconstructed, field.of(units.latencyMs));
+  return isRepresentable(exact) ? { value: field.toNumber(exact), fraction: renderSmallFraction(exact) } : undefined;
 }

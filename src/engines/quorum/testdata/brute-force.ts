@@ -1,6 +1,4 @@
-/**
- * For tests: random expressions, and every question answered by looking at all 2^n sets of nodes.
- */
+/** Test helpers: random expressions, and brute-force reference implementations over all 2^n node sets. */
 import fc from 'fast-check';
 import { choose, type Expression, isSatisfied, type NodeSet, node, weighted } from '../expressions/expression.ts';
 
@@ -31,14 +29,14 @@ export function expressions(nodeCount: number): fc.Arbitrary<Expression> {
   return tree;
 }
 
-/** The same, each node at most once. */
+/** Like `expressions`, but each node occurs at most once. */
 export function duplicateFreeExpressions(nodeCount: number): fc.Arbitrary<Expression> {
   return fc
     .tuple(expressions(nodeCount), fc.shuffledSubarray(range(nodeCount), { minLength: nodeCount, maxLength: nodeCount }))
     .map(([expression, order]) => withoutRepetition(expression, [...order]) ?? node(order[0] ?? 0));
 }
 
-/** Gives every leaf a node of its own, and drops leaves when nodes run out. */
+/** Assigns a distinct node to every leaf, and drops leaves when nodes run out. */
 function withoutRepetition(expression: Expression, unused: number[]): Expression | undefined {
   if (expression.kind === 'node') {
     const next = unused.pop();
@@ -63,14 +61,14 @@ export function allMinimalQuorums(expression: Expression, nodeCount: number): No
   const sets = range(2 ** nodeCount).filter(
     (set) => isQuorum(set) && range(nodeCount).every((index) => ((set >> index) & 1) === 0 || !isQuorum(set & ~(1 << index))),
   );
-  return sets.map((set) => range(nodeCount).filter((index) => ((set >> index) & 1) === 1)).sort(bySizeThenNames);
+  return sets.map((set) => range(nodeCount).filter((index) => ((set >> index) & 1) === 1)).sort(bySizeThenNodes);
 }
 
-export function fewestShared(lefts: readonly NodeSet[], rights: readonly NodeSet[]): number {
+export function minOverlap(lefts: readonly NodeSet[], rights: readonly NodeSet[]): number {
   return Math.min(...lefts.flatMap((left) => rights.map((right) => left.filter((index) => right.includes(index)).length)));
 }
 
-/** Size of the smallest set of nodes that meets every quorum. */
+/** Size of the smallest set of nodes that intersects every quorum. */
 export function smallestHittingSet(quorums: readonly NodeSet[], nodeCount: number): number {
   const hits = (set: number): boolean => quorums.every((quorum) => quorum.some((index) => ((set >> index) & 1) === 1));
   const sizes = range(2 ** nodeCount)
@@ -83,8 +81,8 @@ export function range(count: number): number[] {
   return Array.from({ length: count }, (_, index) => index);
 }
 
-function bySizeThenNames(left: NodeSet, right: NodeSet): number {
+function bySizeThenNodes(left: NodeSet, right: NodeSet): number {
   if (left.length !== right.length) return left.length - right.length;
-  const at = left.findIndex((value, index) => value !== right[index]);
-  return at < 0 ? 0 : (left[at] ?? 0) - (right[at] ?? 0);
+  const position = left.findIndex((value, index) => value !== right[index]);
+  return position < 0 ? 0 : (left[position] ?? 0) - (right[position] ?? 0);
 }

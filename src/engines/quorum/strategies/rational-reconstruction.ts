@@ -1,22 +1,22 @@
 /**
- * Reads the fractions off a simplex solution in doubles, and checks without rounding that they are optimal.
+ * Reconstructs exact fractions from a floating-point simplex solution and verifies their optimality without rounding.
  *
- * 0.41666666666666663 is 5/12 until proved otherwise: the values, and the prices, are brought over a common denominator
- * by continued fractions. Nothing is trusted about the guess: if the values meet every row, no column is cheaper than
- * its entries at the prices, and both cost the same, then by weak duality both are optimal (D. Gale, H. Kuhn, A.
- * Tucker, 1951). All sums are of integers below 2^53, so doubles add them exactly; a larger one refutes nothing, it
- * only leaves the optimum unproved, and `rational-basis.ts` solves it. Linear in the program's entries.
+ * Continued fractions bring the primal values, and separately the dual prices, to a common denominator, so
+ * 0.41666666666666663 becomes 5/12. The guess is then verified: if it is primal and dual feasible and both objectives
+ * are equal, it is optimal by weak duality (D. Gale, H. Kuhn, A. Tucker, 1951). Sums of integers below 2^53 are exact
+ * in doubles; a larger sum leaves the optimum unproved, and the caller falls back to `rational-basis.ts`. Linear in the
+ * number of entries of the program.
  */
 import type { LinearProgram } from './linear-program.ts';
 import type { SimplexSolution } from './simplex.ts';
 import { leastCommonMultiple, SMALL_FRACTIONS, type SmallFraction, smallFraction } from './small-fraction.ts';
 
 const DENOMINATOR_MAX = 10_000_000;
-/** A multiple this near to an integer is taken for it. */
-const NEAR = 1e-7;
+/** A multiple within this distance of an integer counts as that integer. */
+const INTEGER_TOLERANCE = 1e-7;
 
-/** The optimum of `program`, if the solution is near fractions that prove it. */
-export function guessedOptimum(
+/** The optimum of `program`, if the solution is close to fractions that prove optimality. */
+export function reconstructOptimum(
   program: LinearProgram<SmallFraction>,
   { values, duals }: SimplexSolution,
 ): SmallFraction | undefined {
@@ -25,8 +25,10 @@ export function guessedOptimum(
   if (point === undefined || prices === undefined) return undefined;
   if (!isPrimalFeasible(program, point) || !isDualFeasible(program, prices)) return undefined;
   const cost = weighted(program.columns, ({ cost }) => cost, point);
-  const worth = weighted(program.rows, ({ bound }) => bound, prices);
-  return cost.numerator === worth.numerator && cost.denominator === worth.denominator ? cost : undefined;
+  const dualObjective = weighted(program.rows, ({ bound }) => bound, prices);
+  return cost.numerator === dualObjective.numerator && cost.denominator === dualObjective.denominator
+    ? cost
+    : undefined;
 }
 
 interface CommonFraction {
@@ -43,22 +45,22 @@ function overCommonDenominator(values: readonly number[]): CommonFraction | unde
   return { numerators: values.map((value) => Math.round(value * denominator)), denominator };
 }
 
-/** Of the first convergent of the continued fraction that is near. */
+/** The denominator of the first continued-fraction convergent within tolerance. */
 function denominatorOf(value: number): number {
   let previous = 0;
   let denominator = 1;
   let rest = value - Math.floor(value);
   while (denominator <= DENOMINATOR_MAX) {
     const multiple = value * denominator;
-    if (Math.abs(multiple - Math.round(multiple)) <= NEAR) break;
-    const whole = Math.floor(1 / rest);
-    rest = 1 / rest - whole;
-    [previous, denominator] = [denominator, whole * denominator + previous];
+    if (Math.abs(multiple - Math.round(multiple)) <= INTEGER_TOLERANCE) break;
+    const integerPart = Math.floor(1 / rest);
+    rest = 1 / rest - integerPart;
+    [previous, denominator] = [denominator, integerPart * denominator + previous];
   }
   return denominator;
 }
 
-/** Values are not negative, and every row holds. */
+/** Whether all values are non-negative and every constraint holds. */
 function isPrimalFeasible({ rows, columns }: LinearProgram<SmallFraction>, point: CommonFraction): boolean {
   const { numerators, denominator } = point;
   if (numerators.some((numerator) => numerator < 0)) return false;
@@ -83,7 +85,7 @@ function isPrimalFeasible({ rows, columns }: LinearProgram<SmallFraction>, point
   );
 }
 
-/** Prices of `<=` rows are at most zero, and no column costs less than its entries at these prices. */
+/** Whether the prices of `<=` rows are at most zero and every reduced cost is non-negative. */
 function isDualFeasible({ rows, columns }: LinearProgram<SmallFraction>, prices: CommonFraction): boolean {
   const { numerators, denominator } = prices;
   if (rows.some(({ sense }, row) => sense === '<=' && (numerators[row] ?? 0) > 0)) return false;
@@ -101,12 +103,12 @@ function isDualFeasible({ rows, columns }: LinearProgram<SmallFraction>, prices:
   });
 }
 
-/** How many parts of size 1 / scale; `scale` is a multiple of the denominator. */
+/** The fraction times `scale`, which must be a multiple of the denominator. */
 function inUnitsOf(scale: number, { numerator, denominator }: SmallFraction): number {
   return numerator * (scale / denominator);
 }
 
-/** Whether no sum of terms of this size in all was rounded. */
+/** Whether terms whose absolute values total `size` can be summed without rounding. */
 function isExact(size: number | undefined): boolean {
   return size !== undefined && size <= Number.MAX_SAFE_INTEGER;
 }

@@ -1,16 +1,14 @@
-/**
- * The first sentences of a quorum report: what goes on with what is down now, and whether any one site may be lost.
- */
+/** The opening sentences of a quorum report: the effect of the current outage, and whether a site can be lost. */
 
-import { placementThatSurvivesASite } from '../../src/engines/quorum/placement.ts';
+import { siteTolerantPlacement } from '../../src/engines/quorum/placement.ts';
 import type { QuorumSystem } from '../../src/engines/quorum/quorum-system.ts';
 import { plural } from '../../src/kernel/format.ts';
 import type { QuorumFindings } from './findings.ts';
 import type { QuorumRequest } from './schema.ts';
 
-type Outlook = Pick<QuorumFindings, 'model' | 'structure' | 'now'>;
+type OutageFindings = Pick<QuorumFindings, 'model' | 'structure' | 'now'>;
 
-export function presentSentence(request: QuorumRequest, { now, model }: Outlook): string {
+export function outageSentence(request: QuorumRequest, { now, model }: OutageFindings): string {
   if (now === undefined) return '';
   const { from = [], to = [] } = request.membership_change ?? {};
   const added = to.filter((id) => !from.includes(id));
@@ -19,34 +17,40 @@ export function presentSentence(request: QuorumRequest, { now, model }: Outlook)
   if (added.length > 0 && !now.writes) {
     const leaving = down.filter((id) => to.includes(id));
     const first = leaving.length > 0 ? ` Remove ${listNames(leaving)} first.` : '';
-    return `${lost}, do not add ${listNames(added)} yet: until new members have caught up, too few are up for a quorum.${first}`;
+    return `${lost}, do not add ${listNames(added)} yet: until new members have caught up, too few are up to form a quorum.${first}`;
   }
   const up = model.system.nodes.length - now.down.length;
   if (now.reads && now.writes) {
     const further = now.further_failures;
-    const left =
+    const margin =
       further === undefined
         ? ''
         : further === 0
           ? ', but one more failure can stop them'
           : `, and ${further} more may fail`;
-    return `${lost}, reads and writes go on${left}.`;
+    return `${lost}, reads and writes continue${margin}.`;
   }
   const stopped = now.reads
-    ? 'writes stop and reads go on'
+    ? 'writes stop and reads continue'
     : now.writes
-      ? 'reads stop and writes go on'
+      ? 'reads stop and writes continue'
       : 'reads and writes stop';
   return `${lost}, ${stopped}: ${plural(up, 'node')} of ${model.system.nodes.length} ${up === 1 ? 'is' : 'are'} up.`;
 }
 
-/** Whether any one site may be lost, and if not, what is missing. */
-export function siteSentence({ sites }: QuorumRequest, { model, structure }: Outlook): string {
-  const { zones, fatal_zones: fatal = [], outer_zones: outer, fatal_outer_zones: around = [] } = structure.resilience;
+/** States whether the system survives the loss of any site and, if not, how to fix the placement. */
+export function siteSentence({ sites }: QuorumRequest, { model, structure }: OutageFindings): string {
+  const {
+    zones,
+    fatal_zones: fatal = [],
+    outer_zones: outer,
+    fatal_outer_zones: fatalOuter = [],
+  } = structure.resilience;
   if (zones === undefined) return '';
   const kind = sites === undefined ? 'zone' : 'site';
   if (zones > 0) {
-    const limit = outer === undefined || around.length === 0 ? '' : `, but not of ${around.join(' and ')} around them`;
+    const limit =
+      outer === undefined || fatalOuter.length === 0 ? '' : `, but not of the enclosing ${fatalOuter.join(' and ')}`;
     return `It survives the loss of any ${zones === 1 ? kind : `${zones} ${kind}s`}${limit}.`;
   }
   return `It does not survive the loss of ${kind} ${fatal.join(', ')}.${advice(model.system, kind)}`;
@@ -54,14 +58,14 @@ export function siteSentence({ sites }: QuorumRequest, { model, structure }: Out
 
 function advice(system: QuorumSystem, kind: string): string {
   if (!isMajority(system)) return '';
-  const places = new Set(system.nodes.map(({ zone }) => zone)).size;
-  const spread = placementThatSurvivesASite(system.nodes.length, places).join(' + ');
-  return places < 3
-    ? ` No placement in ${places === 1 ? 'one' : 'two'} ${kind}${places === 1 ? '' : 's'} does: put a vote in a third, e.g. ${spread}.`
-    : ` Spread the members ${spread}.`;
+  const zoneCount = new Set(system.nodes.map(({ zone }) => zone)).size;
+  const spread = siteTolerantPlacement(system.nodes.length, zoneCount).join(' + ');
+  return zoneCount < 3
+    ? ` No placement in ${zoneCount === 1 ? 'one' : 'two'} ${kind}${zoneCount === 1 ? '' : 's'} can: add a voter in a third, e.g. ${spread}.`
+    : ` Distribute the members as ${spread}.`;
 }
 
-/** More than half of nodes that all count the same. */
+/** Whether reads and writes both use a simple majority of all nodes. */
 function isMajority({ nodes, reads, writes }: QuorumSystem): boolean {
   return [reads, writes].every(
     (side) =>
@@ -73,8 +77,8 @@ function isMajority({ nodes, reads, writes }: QuorumSystem): boolean {
   );
 }
 
-const NAMES_SHOWN_MAX = 6;
+const LISTED_NAMES_MAX = 6;
 
 function listNames(names: readonly string[]): string {
-  return names.length <= NAMES_SHOWN_MAX ? names.join(', ') : plural(names.length, 'node');
+  return names.length <= LISTED_NAMES_MAX ? names.join(', ') : plural(names.length, 'node');
 }

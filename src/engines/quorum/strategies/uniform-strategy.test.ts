@@ -22,7 +22,7 @@ function optimum(system: QuorumSystem, readFractions: readonly number[] = [0.5],
   return result;
 }
 
-/** Least load from the linear program over all minimal quorums, written down by hand. */
+/** Reference result: the minimum load from an explicit linear program over all minimal quorums. */
 function loadByListing({ nodes, reads, writes }: QuorumSystem, readFraction: number): number {
   const sides = [reads, writes].map(
     (side) => minimalQuorums(side, { limit: 10_000, budget: stepBudget(1_000_000) }).quorums,
@@ -46,7 +46,7 @@ function loadByListing({ nodes, reads, writes }: QuorumSystem, readFraction: num
   return values[0] ?? Number.NaN;
 }
 
-describe('systems in which all nodes can be used equally', () => {
+describe('systems with a uniform optimal strategy', () => {
   // Grid k x k at half reads: (k + (2k - 1)) / 2k^2. Projective plane: (q + 1) / (q^2 + q + 1), Naor, Wool 1998.
   it.each([
     ['grid', [5, 5], '7/25'],
@@ -57,7 +57,7 @@ describe('systems in which all nodes can be used equally', () => {
     ['maekawa_grid', [20, 20], '39/400'],
     ['projective_plane', [13], '14/183'],
     ['projective_plane', [31], '32/993'],
-  ] as const)('%s %j has load %s, proved', (construction, shape, exact) => {
+  ] as const)('%s %j has certified load %s', (construction, shape, exact) => {
     const result = optimum(systemOf(construction, shape));
     expect(result.exact).toBe(exact);
     expect(result.certificate.verified).toBe(true);
@@ -83,7 +83,7 @@ describe('systems in which all nodes can be used equally', () => {
     );
   });
 
-  it('count capacities and several read fractions in', () => {
+  it('account for capacities and multiple read fractions', () => {
     const system = systemOf('grid', [4, 4], { readCapacity: 200, writeCapacity: 50 });
     // Reads have 4 of 16 nodes, writes 7: mean of fr 4/16/200 + (1 - fr) 7/16/50 over fr = 1 and 1/2.
     const result = optimum(system, [1, 0.5]);
@@ -95,15 +95,15 @@ describe('systems in which all nodes can be used equally', () => {
     const system = systemOf('grid', [3, 5]);
     const result = optimum(system);
     for (const side of ['reads', 'writes'] as const) {
-      const known = minimalQuorums(system[side], { limit: 1_000, budget: stepBudget(1_000_000) });
-      expect(known.complete).toBe(true);
-      expect(known.quorums).toEqual(expect.arrayContaining(result[side].map(({ quorum }) => quorum)));
+      const listing = minimalQuorums(system[side], { limit: 1_000, budget: stepBudget(1_000_000) });
+      expect(listing.complete).toBe(true);
+      expect(listing.quorums).toEqual(expect.arrayContaining(result[side].map(({ quorum }) => quorum)));
       expect(result[side].reduce((sum, { probability }) => sum + probability, 0)).toBeCloseTo(1, 12);
     }
   });
 });
 
-describe('systems in which they cannot', () => {
+describe('systems without a uniform optimal strategy', () => {
   it('are solved by their linear program: the hub of a wheel is contacted more often', () => {
     // Hub and a spoke with probability p, else the rim: the hub has load p, the rim 1 - p + p/4.
     const { nodeCount, reads } = construct({ construction: 'wheel', nodeCount: 5 });
@@ -113,14 +113,14 @@ describe('systems in which they cannot', () => {
     expect(result.certificate.verified).toBe(true);
   });
 
-  it('include a node that few of the smallest quorums have', () => {
+  it('include systems with a node in every quorum', () => {
     // a*b + a*c: a is in both.
     const reads = anyOf([allOf([node(0), node(1)]), allOf([node(0), node(2)])]);
     const system = createQuorumSystem({ nodes: ['a', 'b', 'c'].map((id) => ({ id })), reads, writes: reads });
     expect(optimum(system).exact).toBe('1');
   });
 
-  it('include those with one faster node', () => {
+  it('include systems with one faster node', () => {
     const { reads, writes } = construct({ construction: 'grid', shape: [2, 2] });
     const nodes = [0, 1, 2, 3].map((index) => ({ id: `n${index}`, capacity: index === 0 ? 2 : 1 }));
     const result = optimum(createQuorumSystem({ nodes, reads, writes }));
@@ -130,7 +130,7 @@ describe('systems in which they cannot', () => {
 });
 
 describe('a system of one node', () => {
-  it('is solved at a read fraction that is no short decimal', () => {
+  it('is solved at a read fraction with a long decimal expansion', () => {
     const system = createQuorumSystem({ nodes: [{ id: 'b' }], reads: node(0) });
     const result = optimum(system, [0.4950722507160109]);
     expect(result.value).toBeCloseTo(1, 12);

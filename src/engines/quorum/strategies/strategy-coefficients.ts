@@ -1,9 +1,10 @@
 /**
- * The numbers of a strategy problem, in doubles or in rationals: what one contact costs a node, how often each side is
- * used, and the limits.
+ * The coefficients of a strategy problem, in doubles or rationals: the load per contact of each node, the fraction of
+ * operations on each side, and the limits.
  *
- * In doubles, capacities are divided by the largest and latencies by the longest: solvers have absolute tolerances, and
- * with capacities of millions a load of 1e-7 would pass for zero. In rationals nothing needs scaling.
+ * In doubles, capacities are divided by the largest capacity and latencies by the largest latency, because solvers use
+ * absolute tolerances: with capacities in the millions, a load of 1e-7 would be treated as zero. Rationals need no
+ * scaling.
  */
 import { fail } from '../../../kernel/failure.ts';
 import type { QuorumSystem } from '../quorum-system.ts';
@@ -20,19 +21,19 @@ export interface WorkloadShare {
 }
 
 export interface Units {
-  /** Operations per second that count as one. */
+  /** Operations per second per scaled unit. */
   readonly capacity: number;
-  /** Milliseconds that count as one. */
+  /** Milliseconds per scaled unit. */
   readonly latencyMs: number;
 }
 
 export const NO_UNITS: Units = { capacity: 1, latencyMs: 1 };
 
-export interface Figures<T> {
+export interface Coefficients<T> {
   readonly field: Field<T>;
   /** Share of each read fraction of the workload. */
   readonly shares: readonly T[];
-  /** Load that one contact for every operation of this side puts on a node, at the workload's k-th read fraction. */
+  /** Load on a node that is contacted by every operation of this side, at the workload's k-th read fraction. */
   readonly contactLoad: (side: Side, k: number, node: number) => T;
   /** Share of all operations that are reads, or writes. */
   readonly sideShare: Readonly<Record<Side, T>>;
@@ -42,7 +43,7 @@ export interface Figures<T> {
   readonly latencyLimit?: T;
 }
 
-/** The workload without duplicates and zero weights, in the order given. */
+/** Merges duplicate read fractions and drops zero weights, preserving order. */
 export function normalizeWorkload(workload: StrategyGoal['workload']): readonly WorkloadShare[] {
   const weights = new Map<number, number>();
   for (const { readFraction, weight } of workload) {
@@ -54,7 +55,7 @@ export function normalizeWorkload(workload: StrategyGoal['workload']): readonly 
       message: 'the workload needs read fractions between 0 and 1 with positive weights',
       path: 'workload',
       expected: 'entries such as {"read_fraction":0.9,"weight":1}',
-      nextStep: 'Give at least one entry with a positive weight.',
+      nextStep: 'Provide at least one entry with a positive weight.',
     });
   }
   return [...weights].map(([readFraction, weight]) => ({ readFraction, weight, share: weight / total }));
@@ -64,17 +65,17 @@ export function normalizeWorkload(workload: StrategyGoal['workload']): readonly 
 export function unitsOf({ nodes }: QuorumSystem): Units {
   return {
     capacity:
-      nodes.reduce((most, { readCapacity, writeCapacity }) => Math.max(most, readCapacity, writeCapacity), 0) || 1,
-    latencyMs: nodes.reduce((most, { latencyMs }) => Math.max(most, latencyMs ?? 0), 0) || 1,
+      nodes.reduce((max, { readCapacity, writeCapacity }) => Math.max(max, readCapacity, writeCapacity), 0) || 1,
+    latencyMs: nodes.reduce((max, { latencyMs }) => Math.max(max, latencyMs ?? 0), 0) || 1,
   };
 }
 
-export function figuresOf<T>(
+export function coefficientsOf<T>(
   { system, ...goal }: StrategyGoal & { readonly system: QuorumSystem },
   workload: readonly WorkloadShare[],
   field: Field<T>,
   units: Units,
-): Figures<T> {
+): Coefficients<T> {
   const total = sumOf(
     field,
     workload.map(({ weight }) => field.of(weight)),
@@ -91,7 +92,7 @@ export function figuresOf<T>(
       field,
       shares.map((share, k) => field.multiply(share, fractions[k]?.[side] ?? field.of(0))),
     );
-  // Asked again for every set that contains the node.
+  // Memoized, because the load is needed for every set that contains the node.
   const loads: Readonly<Record<Side, T[][]>> = { reads: workload.map(() => []), writes: workload.map(() => []) };
   const loadOf = (side: Side, k: number, node: number): T =>
     field.multiply(fractions[k]?.[side] ?? field.of(0), costs[side][node] ?? field.of(0));
@@ -101,8 +102,8 @@ export function figuresOf<T>(
     field,
     shares,
     contactLoad: (side, k, node) => {
-      const known = loads[side][k]?.[node];
-      if (known !== undefined) return known;
+      const cached = loads[side][k]?.[node];
+      if (cached !== undefined) return cached;
       const load = loadOf(side, k, node);
       const row = loads[side][k];
       if (row !== undefined) row[node] = load;
@@ -116,7 +117,7 @@ export function figuresOf<T>(
   };
 }
 
-/** How much one of these counts in the caller's units. */
+/** The factor that converts a scaled value of `measure` to the caller's units. */
 export function unitOf(measure: Objective, units: Units): number {
   if (measure === 'load') return 1 / units.capacity;
   return measure === 'latency' ? units.latencyMs : 1;
