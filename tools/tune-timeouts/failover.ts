@@ -1,6 +1,5 @@
 /**
- * How long a failover takes: elections by random timers are simulated, everything else is sampled from the parts of its
- * window.
+ * Estimates failover time. Raft elections are simulated; other failovers are sampled from the phases of their window.
  */
 
 import type { ElectionSystem } from '../../src/engines/elections/election-system.ts';
@@ -23,13 +22,13 @@ export interface Failover {
 }
 
 const TRIALS = 10_000;
-/** Messages and timers of all trials together; half a second at the most. */
+/** Limit on messages and timers across all trials; at most half a second. */
 const EVENTS_MAX = 1_000_000;
-/** A trial that has no leader after so many timeouts ends there. */
+/** A trial without a leader ends after this many timeouts. */
 const TIMEOUTS_PER_TRIAL_MAX = 100;
-/** 99th percentile of writes to disk: what etcd's hardware guide allows. */
+/** Default 99th percentile of disk writes: the limit in etcd's hardware guide. */
 export const WRITE_P99_MS_ASSUMED = 10;
-/** A vote reaches the disk within a fifth of that at the least. */
+/** The fastest write of a vote, as a fraction of the 99th percentile. */
 const FASTEST_WRITE = 0.2;
 
 export function timeFailover(
@@ -48,8 +47,8 @@ export function timeFailover(
     const evidence = {
       kind: 'computation' as const,
       claim: `It takes ${formatNumber(first.minMs)} to ${formatNumber(first.maxMs)} ms until ${first.until}.`,
-      method: 'sum of the parts of the window; percentiles by sampling each part uniformly',
-      result: `${first.parts.length} parts`,
+      method: 'sum of the phases of the failover window; percentiles by sampling each phase uniformly',
+      result: `${first.parts.length} phases`,
     };
     return { percentiles: percentilesOf(timesMs, first.maxMs), windows, timesMs, evidence: [evidence] };
   }
@@ -79,8 +78,8 @@ function setupOf(
     timeoutMaxMs,
     heartbeatMs,
     preVote: system.election === 'raft-with-pre-vote',
-    oneWayMs: (draw) => trips.sample(draw) / 2,
-    voteWriteMs: (draw) => writeMs * (FASTEST_WRITE + draw.nextFloat() * (1 - FASTEST_WRITE)),
+    oneWayMs: (rng) => trips.sample(rng) / 2,
+    voteWriteMs: (rng) => writeMs * (FASTEST_WRITE + rng.nextFloat() * (1 - FASTEST_WRITE)),
     limitMs: TIMEOUTS_PER_TRIAL_MAX * timeoutMaxMs,
   };
 }
@@ -94,22 +93,27 @@ function electionEvidence(
 ): TimeoutReport['evidence'][number] {
   const voteWriteMs = (writeMs * (FASTEST_WRITE + 1)) / 2;
   const closedFormMs = meanLeaderlessMs({ ...setup, live: setup.nodes - 1, oneWayMs: medianMs / 2, voteWriteMs });
-  const expected = Number.isFinite(closedFormMs) ? `${formatNumber(Math.round(closedFormMs))} ms` : 'no end';
+  const expected = Number.isFinite(closedFormMs) ? `${formatNumber(Math.round(closedFormMs))} ms` : 'unbounded';
   return {
     kind: 'simulation',
     claim: `The cluster is without a leader for ${formatNumber(Math.round(meanMs))} ms on average.`,
-    method: `${trials} elections simulated, votes written to disk in ${FASTEST_WRITE * writeMs} to ${writeMs} ms; closed form of Ongaro’s dissertation`,
+    method: `${trials} elections simulated, votes written to disk in ${FASTEST_WRITE * writeMs} to ${writeMs} ms; closed form from Ongaro’s dissertation`,
     result: `simulated ${formatNumber(Math.round(meanMs))} ms, closed form ${expected}`,
   };
 }
 
 function percentilesOf(sortedMs: Float64Array, longestMs = sortedMs.at(-1) ?? 0): TimeoutReport['failover_ms'] {
-  const at = (share: number): number => guessed(sortedMs[Math.ceil(share * sortedMs.length) - 1] ?? 0);
+  const percentile = (share: number): number => roundEstimate(sortedMs[Math.ceil(share * sortedMs.length) - 1] ?? 0);
   const sumMs = sortedMs.reduce((sum, ms) => sum + ms, 0);
-  return { p50: at(0.5), p99: at(0.99), max: guessed(longestMs), mean: guessed(sumMs / sortedMs.length) };
+  return {
+    p50: percentile(0.5),
+    p99: percentile(0.99),
+    max: roundEstimate(longestMs),
+    mean: roundEstimate(sumMs / sortedMs.length),
+  };
 }
 
-/** Disks, and what round trips do beyond their 99th percentile, are assumed. */
-function guessed(ms: number): number {
+/** Two significant digits, because disk times and the round-trip tail are only assumptions. */
+function roundEstimate(ms: number): number {
   return Number(ms.toPrecision(2));
 }

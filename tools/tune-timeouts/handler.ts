@@ -1,21 +1,21 @@
 /**
- * Answers `tune_timeouts`: fits a system's settings to the network, and tells what a failover then takes, how often
- * votes split, how often a live leader is suspected, and whether its lease is safe.
+ * Handler for `tune_timeouts`: fits a product's settings to the network, and reports failover time, the split vote
+ * rate, the false suspicion rate and lease safety.
  */
 
 import { reference } from '../../src/catalog/knowledge/bibliography.ts';
 import { systemNamed } from '../../src/catalog/products/catalogue.ts';
 import type { ElectionSystem } from '../../src/engines/elections/election-system.ts';
 import { falseSuspicionProbability } from '../../src/engines/elections/failure-detectors.ts';
-import { startOf } from '../../src/engines/elections/fitted-settings.ts';
+import { baselineOf } from '../../src/engines/elections/fitted-settings.ts';
 import { longestSafeLeaseMs, toleratedDriftPpm } from '../../src/engines/elections/leases.ts';
 import { measuredRoundTrips, type RoundTrips, roundTrips } from '../../src/engines/elections/round-trips.ts';
 import { splitVoteRate } from '../../src/engines/elections/split-votes.ts';
-import { diskWrites, patienceMs, WRITE_P99_TO_MEDIAN } from '../../src/engines/elections/stalls.ts';
+import { diskWrites, toleratedStallMs, WRITE_P99_TO_MEDIAN } from '../../src/engines/elections/stalls.ts';
 import {
-  PATIENCE_MS,
+  type RequestedTimeouts,
   ROUND_TRIPS_PER_TIMEOUT,
-  type TimeoutWishes,
+  TUNED_TIMEOUT_MAX_MS,
   type TunedTimeouts,
   tuneTimeouts,
 } from '../../src/engines/elections/tune.ts';
@@ -30,24 +30,24 @@ import { adjustedTimeoutNotes } from './ignored.ts';
 import type { TimeoutReport, TimeoutRequest } from './schema.ts';
 import { differenceWarnings, timeoutWarnings } from './warnings.ts';
 
-/** Without a 99th percentile the tail is taken to be as light as on a quiet local network. */
+/** Default ratio of p99 to median, typical of a quiet local network. */
 const P99_TO_MEDIAN = 2;
 const ACCRUAL_THRESHOLD = 8;
 /** Less than once in a thousand years. */
-const NEVER_PER_DAY = 1e-6;
+const NEGLIGIBLE_PER_DAY = 1e-6;
 
-export function answerTimeouts(request: TimeoutRequest, budget: Budget): TimeoutReport {
+export function handleTuneTimeouts(request: TimeoutRequest, budget: Budget): TimeoutReport {
   const system = systemNamed(request.system, 'elections');
-  refuseTwoVoters(system, request);
+  rejectTwoVoters(system, request);
   const trips = tripsOf(request);
   const { nodes, fsync_p99_ms: writeMs, pause_ms: pauseMs } = request;
   const stalls = defined({ disk: writeMs === undefined ? undefined : diskWrites(writeMs), pauseMs });
-  const tuned = tuneTimeouts(system, trips, nodes, wishesOf(request), stalls);
+  const tuned = tuneTimeouts(system, trips, nodes, requestedTimeouts(request), stalls);
   const failover = timeFailover(system, tuned, trips, request, budget);
   const splitRate = system.timeoutMax === undefined ? undefined : splitRateOf(tuned, trips, nodes);
   const lease = leaseOf(system, tuned, request.clock_drift_ppm);
   const { heartbeatMs, timeoutMinMs, timeoutMaxMs, falseSuspicionsPerDay: falseRate } = tuned;
-  const summary = `${summaryOf(system, tuned, failover)}${blameText(system, tuned, request)}`;
+  const summary = `${summaryOf(system, tuned, failover)}${describeOtherCauses(system, tuned, request)}`;
   return {
     summary: [summary, ...adjustedTimeoutNotes(request, tuned)].join(' '),
     recommended: {
@@ -63,14 +63,18 @@ export function answerTimeouts(request: TimeoutRequest, budget: Budget): Timeout
     },
     config: { file: system.config.file, content: configOf(system, tuned) },
     failover_ms: failover.percentiles,
-    failover_windows: failover.windows.map(({ until, minMs: least, maxMs: most, parts }) => ({
+    failover_windows: failover.windows.map(({ until, minMs, maxMs, parts }) => ({
       until,
-      min_ms: rounded(least),
-      max_ms: rounded(most),
-      parts: parts.map((each) => ({ part: each.part, min_ms: rounded(each.minMs), max_ms: rounded(each.maxMs) })),
+      min_ms: rounded(minMs),
+      max_ms: rounded(maxMs),
+      parts: parts.map((nodeTimeouts) => ({
+        part: nodeTimeouts.part,
+        min_ms: rounded(nodeTimeouts.minMs),
+        max_ms: rounded(nodeTimeouts.maxMs),
+      })),
     })),
     ...defined({ split_vote_rate: splitRate === undefined ? undefined : rounded(splitRate) }),
-    false_election_rate: falseRate < NEVER_PER_DAY ? 0 : Number(falseRate.toPrecision(2)),
+    false_election_rate: falseRate < NEGLIGIBLE_PER_DAY ? 0 : Number(falseRate.toPrecision(2)),
     failure_detector: {
       kind: system.detector,
       phi: rounded(Math.max(0, -Math.log10(Math.max(Number.MIN_VALUE, falseSuspicionProbability(tuned, trips))))),
@@ -93,7 +97,7 @@ export function answerTimeouts(request: TimeoutRequest, budget: Budget): Timeout
       {
         kind: 'reference',
         claim: `Names, defaults and limits of the settings of ${system.title}.`,
-        method: 'read in its documentation or source',
+        method: 'taken from the product’s documentation or source code',
         result: system.source,
       },
       ...failover.evidence,
@@ -106,71 +110,78 @@ export function answerTimeouts(request: TimeoutRequest, budget: Budget): Timeout
 }
 
 function suspicionEvidence(perDay: number, followers: number): TimeoutReport['evidence'][number] {
-  const isNever = perDay < NEVER_PER_DAY;
-  const rate = `${formatNumber(Number(perDay.toPrecision(2)))} times a day`;
+  const isNegligible = perDay < NEGLIGIBLE_PER_DAY;
+  const rate = `${formatNumber(Number(perDay.toPrecision(2)))} times per day`;
   return {
     kind: 'computation',
-    claim: isNever
-      ? 'A live leader is practically never suspected for what was given.'
+    claim: isNegligible
+      ? 'With these inputs, a live leader is practically never suspected.'
       : `A live leader is suspected ${rate}.`,
-    method: 'chance that a heartbeat is later than the timeout, summed over timeouts, followers and heartbeats',
-    result: `${isNever ? 'less than once in a thousand years' : rate} with ${followers} followers`,
+    method: 'probability that a heartbeat is later than the timeout, summed over timeouts, followers and heartbeats',
+    result: `${isNegligible ? 'less than once in a thousand years' : rate} with ${followers} followers`,
   };
 }
 
-function refuseTwoVoters({ title, decidedElsewhere }: ElectionSystem, { nodes }: TimeoutRequest): void {
+function rejectTwoVoters({ title, decidedElsewhere }: ElectionSystem, { nodes }: TimeoutRequest): void {
   if (nodes > 2 || decidedElsewhere) return;
   fail('input/invalid', {
-    message: `of two members of ${title} none takes over: one alone is no majority, whatever the timeouts`,
+    message: `${title} cannot fail over with two members: the survivor is not a majority, regardless of the timeouts`,
     path: 'nodes',
     received: renderReceived(nodes),
     expected: 'at least 3',
-    nextStep: 'Add a third member, and ask again with nodes=3.',
+    nextStep: 'Add a third member and retry with nodes=3.',
   });
 }
 
-/** Where members differ, the slowest one counts. */
-function wishesOf(request: TimeoutRequest): TimeoutWishes {
-  const { election_timeout_min_ms: minMs, election_timeout_max_ms: maxMs, node_timeouts_ms: each } = request;
-  if (each === undefined) return { minMs, maxMs };
-  if (minMs === undefined && maxMs === undefined) return { minMs: Math.max(...each) };
+/** If members have different timeouts, the longest applies. */
+function requestedTimeouts(request: TimeoutRequest): RequestedTimeouts {
+  const { election_timeout_min_ms: minMs, election_timeout_max_ms: maxMs, node_timeouts_ms: nodeTimeouts } = request;
+  if (nodeTimeouts === undefined) return { minMs, maxMs };
+  if (minMs === undefined && maxMs === undefined) return { minMs: Math.max(...nodeTimeouts) };
   return fail('input/conflict', {
-    message: 'election timeouts are given twice',
+    message: 'election timeouts are specified twice',
     path: 'node_timeouts_ms',
-    expected: 'election_timeout_min_ms if all members have the same, else node_timeouts_ms alone',
-    nextStep: 'Leave election_timeout_min_ms and election_timeout_max_ms out.',
+    expected: 'election_timeout_min_ms if all members use the same timeout, otherwise only node_timeouts_ms',
+    nextStep: 'Omit election_timeout_min_ms and election_timeout_max_ms.',
   });
 }
 
-/** Callers ask because leaders change, and the cause is mostly none that round trips show: a lost link, for one. */
-function blameText({ heartbeatsBypassDisk }: ElectionSystem, tuned: TunedTimeouts, request: TimeoutRequest): string {
-  const { fsync_p99_ms: writeMs, pause_ms: pauseMs = 0, node_timeouts_ms: each } = request;
-  const isExplained = tuned.falseSuspicionsPerDay >= NEVER_PER_DAY || pauseMs > patienceMs(tuned) || each !== undefined;
-  const unknown = [
-    'lost packets',
+/** Suggests other causes, because users typically ask about leader changes that latency does not explain. */
+function describeOtherCauses(
+  { heartbeatsBypassDisk }: ElectionSystem,
+  tuned: TunedTimeouts,
+  request: TimeoutRequest,
+): string {
+  const { fsync_p99_ms: writeMs, pause_ms: pauseMs = 0, node_timeouts_ms: nodeTimeouts } = request;
+  const isExplained =
+    tuned.falseSuspicionsPerDay >= NEGLIGIBLE_PER_DAY ||
+    pauseMs > toleratedStallMs(tuned) ||
+    nodeTimeouts !== undefined;
+  const otherCauses = [
+    'packet loss',
     ...(writeMs === undefined && !heartbeatsBypassDisk ? ['slow disks (fsync_p99_ms)'] : []),
     ...(pauseMs === 0 ? ['pauses (pause_ms)'] : []),
   ];
   if (isExplained) return '';
-  return ` If failovers happen all the same, it is not by these round trips: look at ${listed(unknown)}.`;
+  return ` If you still see failovers, latency is not the cause: check ${listed(otherCauses)}.`;
 }
 
 function tripsOf({ rtt_ms: medianMs, rtt_p99_ms: p99Ms, rtt_samples_ms: samplesMs }: TimeoutRequest): RoundTrips {
   if (medianMs !== undefined && samplesMs !== undefined) {
     return fail('input/conflict', {
-      message: 'round trips are given twice',
+      message: 'round-trip times are specified twice',
       path: 'rtt_samples_ms',
       expected: 'rtt_ms, or rtt_samples_ms',
-      nextStep: 'Leave rtt_ms out: samples are more precise.',
+      nextStep: 'Omit rtt_ms; samples are more precise.',
     });
   }
   if (medianMs !== undefined) return roundTrips(medianMs, p99Ms ?? P99_TO_MEDIAN * medianMs);
   if (samplesMs !== undefined) return measuredRoundTrips(samplesMs);
   return fail('input/missing', {
-    message: 'timeouts depend on the round trips between members',
+    message: 'the round-trip time between members is required',
     path: 'rtt_ms',
     expected: 'rtt_ms, or rtt_samples_ms',
-    nextStep: 'Measure with ping between the two members that are farthest apart, and give the median, e.g. rtt_ms=1.',
+    nextStep: 'Measure with ping between the two members that are farthest apart, and pass the median, e.g. rtt_ms=1.',
   });
 }
 
@@ -178,7 +189,7 @@ function splitRateOf({ timeoutMinMs, timeoutMaxMs }: TunedTimeouts, trips: Round
   return splitVoteRate({ nodes, live: nodes - 1, timeoutMinMs, timeoutMaxMs, oneWayMs: trips.medianMs / 2 });
 }
 
-interface JudgedLease {
+interface LeaseCheck {
   readonly durationMs: number;
   readonly report: NonNullable<TimeoutReport['lease']>;
 }
@@ -187,17 +198,17 @@ function leaseOf(
   { lease, quiet, timeout }: ElectionSystem,
   { settings }: TunedTimeouts,
   driftPpm: number,
-): JudgedLease | undefined {
+): LeaseCheck | undefined {
   if (lease === undefined) return undefined;
   const durationMs = settings.duration(lease);
-  const quietMs = settings.duration(quiet ?? timeout);
-  const longestMs = longestSafeLeaseMs(quietMs, driftPpm);
+  const holdoffMs = settings.duration(quiet ?? timeout);
+  const longestMs = longestSafeLeaseMs(holdoffMs, driftPpm);
   return {
     durationMs,
     report: {
       safe: durationMs <= longestMs,
       longest_safe_ms: rounded(longestMs),
-      tolerated_drift_ppm: Math.floor(toleratedDriftPpm(durationMs, quietMs)),
+      tolerated_drift_ppm: Math.floor(toleratedDriftPpm(durationMs, holdoffMs)),
     },
   };
 }
@@ -208,33 +219,33 @@ function configOf({ config }: ElectionSystem, { settings }: TunedTimeouts): stri
 
 function summaryOf(system: ElectionSystem, tuned: TunedTimeouts, { percentiles }: Failover): string {
   const { timeoutMinMs, timeoutMaxMs, heartbeatMs, settings } = tuned;
-  const isStandard = system.settings.every((setting) => settings.values.get(setting.name) === startOf(setting));
+  const isBaseline = system.settings.every((setting) => settings.values.get(setting.name) === baselineOf(setting));
   const range =
     timeoutMinMs === timeoutMaxMs
       ? formatNumber(timeoutMinMs)
       : `${formatNumber(timeoutMinMs)}–${formatNumber(timeoutMaxMs)}`;
   return (
     `${system.title}: heartbeat ${formatNumber(heartbeatMs)} ms, timeout ${range} ms` +
-    `${isStandard ? ', its intended values' : ''}. ` +
-    `After a crash ${system.windows[0].until} in ${wholeMs(percentiles.p50)} (median), 99% within ${wholeMs(percentiles.p99)}.`
+    `${isBaseline ? ' (the vendor’s values)' : ''}. ` +
+    `After a crash ${system.windows[0].until} in ${formatMs(percentiles.p50)} (median), 99% within ${formatMs(percentiles.p99)}.`
   );
 }
 
 function assumptionsOf({ heartbeatsBypassDisk }: ElectionSystem, request: TimeoutRequest, trips: RoundTrips): string[] {
   const { rtt_ms: medianMs, rtt_p99_ms: p99Ms, fsync_p99_ms: writeMs, pause_ms: pauseMs } = request;
-  const { minMs, maxMs } = wishesOf(request);
-  const isGiven = minMs !== undefined || maxMs !== undefined;
+  const { minMs, maxMs } = requestedTimeouts(request);
+  const isRequested = minMs !== undefined || maxMs !== undefined;
   const shape = `Round trips are log-normal with median ${formatNumber(trips.medianMs)} ms and 99th percentile ${formatNumber(trips.p99Ms)} ms`;
   return [
-    medianMs !== undefined && p99Ms === undefined ? `${shape}; the latter was not given.` : `${shape}.`,
+    medianMs !== undefined && p99Ms === undefined ? `${shape}; the 99th percentile is assumed.` : `${shape}.`,
     writeMs === undefined || heartbeatsBypassDisk
-      ? `Disks never hold up a heartbeat, and write a vote within ${writeMs ?? WRITE_P99_MS_ASSUMED} ms.`
-      : `Each heartbeat waits for a write to disk, with a median of ${formatNumber(writeMs / WRITE_P99_TO_MEDIAN)} ms.`,
+      ? `Disk writes never delay a heartbeat, and a vote is persisted within ${writeMs ?? WRITE_P99_MS_ASSUMED} ms.`
+      : `Each heartbeat waits for a disk write, with a median of ${formatNumber(writeMs / WRITE_P99_TO_MEDIAN)} ms.`,
     ...(pauseMs === undefined ? ['No member pauses.'] : []),
-    ...(isGiven
+    ...(isRequested
       ? []
       : [
-          `The timeout is what the makers intend, and longer where that is below ${ROUND_TRIPS_PER_TIMEOUT} round trips, or, up to ${PATIENCE_MS / 1000} s, where a live leader would be suspected more than once a month.`,
+          `The timeout is the vendor’s value, raised to at least ${ROUND_TRIPS_PER_TIMEOUT} round trips, and further (up to ${TUNED_TIMEOUT_MAX_MS / 1000} s) if a live leader would be suspected more than once a month.`,
         ]),
     'One member fails; the others are up, up to date and reachable.',
   ];
@@ -255,7 +266,7 @@ function nextStepsOf(
   return [
     ...(p99Ms === undefined && samplesMs === undefined
       ? [
-          'Measure the 99th percentile of round trips under load and give it as rtt_p99_ms: false elections depend on it.',
+          'Measure the 99th percentile of round trips under load and pass it as rtt_p99_ms: false elections depend on it.',
         ]
       : []),
     ...(election === undefined
@@ -266,7 +277,7 @@ function nextStepsOf(
   ];
 }
 
-const wholeMs = (ms: number): string => `${grouped(Math.round(ms))} ms`;
+const formatMs = (ms: number): string => `${grouped(Math.round(ms))} ms`;
 
 /** Six digits: more would only be noise. */
 function rounded(value: number): number {

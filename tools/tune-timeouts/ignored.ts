@@ -1,4 +1,6 @@
-/** The arguments of `tune_timeouts` that the system or another argument leaves without effect. */
+/**
+ * Reports the arguments of `tune_timeouts` that have no effect for the chosen product or because of another argument.
+ */
 
 import { systemNamed } from '../../src/catalog/products/catalogue.ts';
 import type { TunedTimeouts } from '../../src/engines/elections/tune.ts';
@@ -20,10 +22,10 @@ export function ignoredTimeoutArguments(request: TimeoutRequest): IgnoredArgumen
   ];
 }
 
-/** Rounding to whole ticks or seconds by less than this share is not worth a sentence. */
+/** Smaller relative changes, from rounding to ticks or seconds, are not reported. */
 const ROUNDING_MAX = 0.01;
 
-/** Sentences for given timeouts that were not used as given. */
+/** Notes about requested timeouts that were adjusted. */
 export function adjustedTimeoutNotes(request: TimeoutRequest, { timeoutMinMs }: TunedTimeouts): string[] {
   const { election_timeout_min_ms: minMs = timeoutMinMs, node_timeouts_ms: each, nodes } = request;
   const notes: string[] = [];
@@ -33,7 +35,7 @@ export function adjustedTimeoutNotes(request: TimeoutRequest, { timeoutMinMs }: 
     );
   }
   if (each !== undefined && each.length !== nodes) {
-    notes.push(`node_timeouts_ms lists ${each.length} members, but the figures are for nodes=${nodes}.`);
+    notes.push(`node_timeouts_ms lists ${each.length} members, but the results are for nodes=${nodes}.`);
   }
   return notes;
 }

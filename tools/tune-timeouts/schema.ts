@@ -1,6 +1,4 @@
-/**
- * What `tune_timeouts` takes and gives.
- */
+/** Input and output schemas of `tune_timeouts`. */
 import * as z from 'zod';
 import { closingFields, responseFormatField, seedField, summaryField } from '../../src/runtime/schemas/answer.ts';
 import { unlisted } from '../../src/runtime/schemas/unlisted.ts';
@@ -23,10 +21,10 @@ export const timeoutRequestSchema = z.strictObject({
   election_timeout_min_ms: ms.optional().describe('Your setting, to check.'),
   election_timeout_max_ms: ms.optional().describe('For raft.'),
   fsync_p99_ms: unlisted(
-    positiveMs.optional().describe('99th percentile of writes to disk (fsync) of a member under load, e.g. 10.'),
+    positiveMs.optional().describe('99th percentile of disk write (fsync) latency of a member under load, e.g. 10.'),
   ),
   pause_ms: unlisted(
-    ms.optional().describe('Longest pause of a member, e.g. 500 for garbage collection or a moved virtual machine.'),
+    ms.optional().describe('Longest pause of a member, e.g. 500 for garbage collection or a VM migration.'),
   ),
   node_timeouts_ms: unlisted(
     z
@@ -34,10 +32,15 @@ export const timeoutRequestSchema = z.strictObject({
       .min(2)
       .max(NODES_MAX)
       .optional()
-      .describe('Shortest election timeout of each member, where their settings differ, e.g. [1000, 5000, 5000].'),
+      .describe('Minimum election timeout of each member, if their settings differ, e.g. [1000, 5000, 5000].'),
   ),
   clock_drift_ppm: unlisted(
-    z.number().min(0).max(DRIFT_PPM_MAX).default(200).describe('Most by which two clocks drift apart, default 200.'),
+    z
+      .number()
+      .min(0)
+      .max(DRIFT_PPM_MAX)
+      .default(200)
+      .describe('Maximum clock drift in parts per million, default 200.'),
   ),
   charts: unlisted(z.boolean().default(false).describe('Adds charts as SVG.')),
   seed: seedField,
@@ -47,90 +50,91 @@ export const timeoutRequestSchema = z.strictObject({
 const duration = z.number().min(0);
 
 const windowSchema = z.object({
-  until: z.string().describe('What ends it.'),
-  min_ms: duration.describe('Shortest.'),
-  max_ms: duration.describe('Longest, if the first attempt succeeds.'),
+  until: z.string().describe('The event that ends the window.'),
+  min_ms: duration.describe('Minimum duration.'),
+  max_ms: duration.describe('Maximum duration, if the first attempt succeeds.'),
   parts: z
     .array(
       z.object({
-        part: z.string().describe('Name of the part.'),
-        min_ms: z.number().describe('Shortest; negative for time that had already passed.'),
-        max_ms: z.number().describe('Longest.'),
+        part: z.string().describe('Name of the phase.'),
+        min_ms: z.number().describe('Minimum duration; negative for time that elapsed before the crash.'),
+        max_ms: z.number().describe('Maximum duration.'),
       }),
     )
-    .describe('The parts that add up to it.'),
+    .describe('The phases that make up the window.'),
 });
 
 export const timeoutReportSchema = z.object({
   summary: summaryField,
   recommended: z
     .object({
-      heartbeat_ms: duration.describe('Longest time between heartbeats.'),
-      election_timeout_min_ms: duration.describe('Shortest silence after which a leader is suspected.'),
-      election_timeout_max_ms: duration.describe('Longest.'),
-      leader_lease_ms: duration.optional().describe('How long a leader that hears from nobody keeps serving.'),
+      heartbeat_ms: duration.describe('Maximum interval between heartbeats.'),
+      election_timeout_min_ms: duration.describe('Minimum time without a heartbeat before the leader is suspected.'),
+      election_timeout_max_ms: duration.describe('Maximum time without a heartbeat before the leader is suspected.'),
+      leader_lease_ms: duration.optional().describe('Time for which an isolated leader keeps serving.'),
       settings: z
         .array(
           z.object({
-            name: z.string().describe('As the system names it.'),
-            value: z.number().describe('In the unit of the system.'),
-            default: z.number().describe('Default of the system.'),
+            name: z.string().describe('Name of the setting in the system.'),
+            value: z.number().describe('Value, in the unit that the system uses.'),
+            default: z.number().describe('Default value.'),
           }),
         )
         .describe('The individual settings.'),
     })
-    .describe('Settings for this network, or those that follow from the given timeout.'),
+    .describe('Settings tuned for this network, or derived from the given timeout.'),
   config: z
     .object({
-      file: z.string().describe('Where it belongs.'),
-      content: z.string().describe('Its content.'),
+      file: z.string().describe('Location of the configuration.'),
+      content: z.string().describe('Configuration text.'),
     })
-    .describe('The same as configuration of the system.'),
+    .describe('The settings in the configuration format of the system.'),
   failover_ms: z
     .object({
       p50: duration.describe('Median.'),
       p99: duration.describe('99th percentile.'),
-      max: duration.describe('Longest simulated, or the exact end of the window.'),
+      max: duration.describe('Longest simulated failover, or the exact end of the window.'),
       mean: duration.describe('Mean.'),
     })
-    .describe('From the crash of a leader to the next one, ms.'),
-  failover_windows: z.array(windowSchema).describe('What a failover is made of; clients feel the first.'),
+    .describe('Time from a leader crash to the next leader, in ms.'),
+  failover_windows: z
+    .array(windowSchema)
+    .describe('Breakdown of a failover; the first window is the downtime that clients see.'),
   split_vote_rate: z
     .number()
     .min(0)
     .max(1)
     .optional()
-    .describe('Share of elections without a winner; absent where no random timers elect.'),
-  false_election_rate: z
-    .number()
-    .min(0)
-    .describe('How often a day a live leader is suspected; 0 if practically never.'),
+    .describe('Fraction of elections without a winner; absent if elections do not use randomized timeouts.'),
+  false_election_rate: z.number().min(0).describe('False suspicions of a live leader per day; 0 if negligible.'),
   failure_detector: z
     .object({
-      kind: z.enum(['fixed', 'phi_accrual']).describe('What the system uses.'),
+      kind: z.enum(['fixed', 'phi_accrual']).describe('Type of failure detector that the system uses.'),
       phi: z
         .number()
         .min(0)
-        .describe('Suspicion at the timeout: -log10 of the chance that the heartbeat was only late.'),
-      phi_8_after_ms: duration.describe('Silence after which an accrual detector with threshold 8 would suspect.'),
+        .describe('Suspicion level at the timeout: -log10 of the probability that the heartbeat is merely late.'),
+      phi_8_after_ms: duration.describe(
+        'Time without a heartbeat after which an accrual detector with threshold 8 would suspect the leader.',
+      ),
     })
     .describe('How the timeout compares with an accrual detector on this network.'),
   lease: z
     .object({
-      safe: z.boolean().describe('Whether it ends before anybody else can be elected.'),
-      longest_safe_ms: duration.describe('Longest lease that does, at the given drift.'),
-      tolerated_drift_ppm: z.number().describe('Drift up to which the recommended one does.'),
+      safe: z.boolean().describe('Whether the lease expires before a new leader can be elected.'),
+      longest_safe_ms: duration.describe('Longest safe lease at the given drift.'),
+      tolerated_drift_ppm: z.number().describe('Maximum drift at which the recommended lease is safe.'),
     })
     .optional()
-    .describe('Leases of leaders against clocks of different speed.'),
+    .describe('Safety of the leader lease under clock drift.'),
   charts: z
     .object({
-      failover_svg: z.string().describe('Share of failovers that are over, by time since the crash.'),
-      false_elections_svg: z.string().describe('False elections a day, by timeout.'),
+      failover_svg: z.string().describe('Fraction of completed failovers, by time since the crash.'),
+      false_elections_svg: z.string().describe('False elections per day, by timeout.'),
     })
     .optional()
-    .describe('Curves as SVG, where asked for.'),
-  warnings: z.array(z.string()).describe('Limits reached, rules broken, and other notes.'),
+    .describe('SVG charts, if requested.'),
+  warnings: z.array(z.string()).describe('Limits reached, rules violated, and other notes.'),
   ...closingFields,
 });
 

@@ -6,7 +6,7 @@ import type { TimeoutReport } from './schema.ts';
 const { answerTo, refusalOf } = askTool<TimeoutReport>('tune_timeouts');
 
 /** https://etcd.io/docs/v3.6/tuning/: 130 ms within the United States, and a timeout of at least ten round trips. */
-test('etcd across a continent gets a timeout of ten round trips, in its own file', async () => {
+test('etcd across a continent gets a timeout of ten round trips, in etcd’s config format', async () => {
   const { config, recommended, warnings } = await answerTo({ system: 'etcd', nodes: 5, rtt_ms: 130, rtt_p99_ms: 180 });
   expect(parse(config.content)).toEqual({ 'heartbeat-interval': 130, 'election-timeout': 1300 });
   expect(recommended).toMatchObject({
@@ -17,21 +17,21 @@ test('etcd across a continent gets a timeout of ten round trips, in its own file
   expect(warnings.join()).not.toContain('limit');
 });
 
-test('etcd takes no more than 50 s, and the answer says so with the source', async () => {
+test('caps the etcd timeout at 50 s and warns, citing the source', async () => {
   const { recommended, warnings } = await answerTo({ system: 'etcd', rtt_ms: 8000 });
   expect(recommended.election_timeout_min_ms).toBe(50_000);
   expect(warnings.join()).toMatch(/election-timeout is at a limit of etcd.*https:/);
 });
 
-/** MongoDB's manual: the median until a new primary should not exceed 12 s with the defaults. */
+/** MongoDB manual: with the defaults, the median time to elect a new primary should not exceed 12 s. */
 test('MongoDB has a new primary within the 12 s that its manual states', async () => {
   const { failover_ms: failover } = await answerTo({ system: 'mongodb', rtt_ms: 1 });
   expect(failover.p50).toBeGreaterThan(8000);
   expect(failover.p50).toBeLessThan(12_000);
 });
 
-/** Ongaro and Ousterhout 2014, section 9.3: five milliseconds of randomness leave a median of 287 ms. */
-test('timeouts that lie close together split votes, and the answer says what would do', async () => {
+/** Ongaro and Ousterhout 2014, section 9.3: five milliseconds of randomness give a median of 287 ms. */
+test('warns that a narrow timeout range causes split votes', async () => {
   const close = { nodes: 5, rtt_ms: 4, election_timeout_min_ms: 150, election_timeout_max_ms: 155 };
   const narrow = await answerTo(close);
   const wide = await answerTo({ ...close, election_timeout_max_ms: 300 });
@@ -41,36 +41,34 @@ test('timeouts that lie close together split votes, and the answer says what wou
   expect(narrow.warnings.join()).toContain('without a winner');
 });
 
-test('a stalling network shows in false elections, and a longer timeout has fewer', async () => {
+test('a heavy latency tail causes false elections, and a longer timeout reduces them', async () => {
   const stalling = { rtt_ms: 2, rtt_p99_ms: 60 };
   const short = await answerTo({ ...stalling, election_timeout_min_ms: 150 });
   const long = await answerTo({ ...stalling, election_timeout_min_ms: 1500 });
   expect(short.false_election_rate).toBeGreaterThan(10 * long.false_election_rate);
-  expect(short.warnings.join()).toContain('times a day');
+  expect(short.warnings.join()).toContain('times per day');
 });
 
-test('a healthy network is not blamed, and disks and pauses are asked for', async () => {
+test('on a healthy network, points to disks and pauses and accounts for them', async () => {
   const quiet = await answerTo({ system: 'etcd', rtt_ms: 1 });
   expect(quiet.false_election_rate).toBe(0);
-  expect(quiet.summary).toMatch(
-    /not by these round trips: look at lost packets, slow disks \(fsync_p99_ms\) and pauses/,
-  );
+  expect(quiet.summary).toMatch(/latency is not the cause: check packet loss, slow disks \(fsync_p99_ms\) and pauses/);
   const slow = await answerTo({ system: 'etcd', rtt_ms: 1, fsync_p99_ms: 500, election_timeout_min_ms: 1000 });
   expect(slow.false_election_rate).toBeGreaterThan(1);
-  expect(slow.warnings.join()).toContain('times a day');
+  expect(slow.warnings.join()).toContain('times per day');
   const paused = await answerTo({ system: 'etcd', rtt_ms: 1, pause_ms: 2000, election_timeout_min_ms: 1000 });
-  expect(paused.warnings.join()).toContain('A pause of 2000 ms costs a leader its term');
+  expect(paused.warnings.join()).toContain('A pause of 2000 ms triggers a failover');
 });
 
-test('two members are enough where others decide', async () => {
+test('accepts two members only with an external coordinator', async () => {
   expect((await answerTo({ system: 'patroni', nodes: 2, rtt_ms: 1 })).failover_ms.p50).toBeGreaterThan(0);
   expect(await refusalOf({ system: 'etcd', nodes: 2, rtt_ms: 1 })).toMatchObject({
     path: 'nodes',
-    message: expect.stringContaining('no majority'),
+    message: expect.stringContaining('not a majority'),
   });
 });
 
-test('consumers of Kafka have a session, and no election', async () => {
+test('Kafka consumer groups get session settings instead of election settings', async () => {
   const { recommended, summary, warnings } = await answerTo({ system: 'kafka consumer group', rtt_ms: 20 });
   expect(recommended.settings.map(({ name, value }) => [name, value])).toEqual([
     ['session.timeout.ms', 45_000],
@@ -80,35 +78,35 @@ test('consumers of Kafka have a session, and no election', async () => {
   expect(warnings.join()).toContain('max.poll.interval.ms');
 });
 
-test('of members with different settings the slowest counts', async () => {
+test('uses the longest timeout when members have different settings', async () => {
   const { recommended, warnings } = await answerTo({
     system: 'consul',
     rtt_ms: 1,
     node_timeouts_ms: [1000, 5000, 5000],
   });
   expect(recommended.settings).toMatchObject([{ name: 'raft_multiplier', value: 5 }]);
-  expect(warnings[0]).toMatch(/1000 to 5000 ms. The slowest counts.*suspects it again and again/);
+  expect(warnings[0]).toMatch(/1000 to 5000 ms. The longest applies.*suspects it repeatedly/);
 });
 
 test('a lease as long as the timeout is not safe on clocks that drift', async () => {
-  const hour = { system: 'tikv', rtt_ms: 1 };
-  expect((await answerTo(hour)).lease).toMatchObject({ safe: true, tolerated_drift_ppm: 52_631 });
-  expect((await answerTo({ ...hour, clock_drift_ppm: 60_000 })).lease).toMatchObject({ safe: false });
+  const tikv = { system: 'tikv', rtt_ms: 1 };
+  expect((await answerTo(tikv)).lease).toMatchObject({ safe: true, tolerated_drift_ppm: 52_631 });
+  expect((await answerTo({ ...tikv, clock_drift_ppm: 60_000 })).lease).toMatchObject({ safe: false });
 });
 
-test('the curves are drawn where asked for, and agree with the figures', async () => {
+test('renders charts on request without changing the results', async () => {
   const plain = await answerTo({ system: 'etcd', rtt_ms: 1, rtt_p99_ms: 30 });
-  const drawn = await answerTo({ system: 'etcd', rtt_ms: 1, rtt_p99_ms: 30, charts: true });
+  const withCharts = await answerTo({ system: 'etcd', rtt_ms: 1, rtt_p99_ms: 30, charts: true });
   expect(plain.charts).toBeUndefined();
-  expect(drawn.failover_ms).toEqual(plain.failover_ms);
-  expect(drawn.charts?.failover_svg).toMatch(/^<svg.*median.*<\/svg>\s*$/s);
-  expect(drawn.charts?.false_elections_svg).toMatch(/^<svg.*this timeout.*<\/svg>\s*$/s);
+  expect(withCharts.failover_ms).toEqual(plain.failover_ms);
+  expect(withCharts.charts?.failover_svg).toMatch(/^<svg.*median.*<\/svg>\s*$/s);
+  expect(withCharts.charts?.false_elections_svg).toMatch(/^<svg.*this timeout.*<\/svg>\s*$/s);
 });
 
 test.each([
-  ['no round trip', { system: 'etcd' }, 'input/missing', 'rtt_ms'],
+  ['a missing round-trip time', { system: 'etcd' }, 'input/missing', 'rtt_ms'],
   ['round trips given twice', { rtt_ms: 1, rtt_samples_ms: [1, 2] }, 'input/conflict', 'rtt_samples_ms'],
-  ['a round trip of nothing', { rtt_ms: 0 }, 'input/invalid', 'rtt_ms'],
+  ['a zero round-trip time', { rtt_ms: 0 }, 'input/invalid', 'rtt_ms'],
   [
     'a timeout below a round trip',
     { rtt_ms: 200, election_timeout_min_ms: 150 },
@@ -116,13 +114,13 @@ test.each([
     'election_timeout_min_ms',
   ],
   [
-    'a longest timeout below the shortest',
+    'a maximum timeout below the minimum',
     { rtt_ms: 1, election_timeout_max_ms: 100 },
     'input/conflict',
     'election_timeout_max_ms',
   ],
   [
-    'a longest timeout for etcd',
+    'a maximum timeout for etcd',
     { system: 'etcd', rtt_ms: 1, election_timeout_max_ms: 100 },
     'input/conflict',
     'election_timeout_max_ms',
@@ -133,12 +131,12 @@ test.each([
     'input/conflict',
     'node_timeouts_ms',
   ],
-  ['the 99th percentile of an outage', { rtt_ms: 1, rtt_p99_ms: 500 }, 'input/invalid', 'rtt_p99_ms'],
-])('%s is refused', async (_, input, code, path) => {
+  ['an outage-level 99th percentile', { rtt_ms: 1, rtt_p99_ms: 500 }, 'input/invalid', 'rtt_p99_ms'],
+])('rejects %s', async (_, input, code, path) => {
   expect(await refusalOf(input)).toMatchObject({ code, path });
 });
 
-test('an unknown system is answered with those that are known, and the one that was meant', async () => {
+test('an unknown system lists the known systems and suggests the closest name', async () => {
   const { expected, nextStep } = await refusalOf({ system: 'mongdb', rtt_ms: 1 });
   expect(expected).toMatch(/etcd.*mongodb.*patroni/);
   expect(nextStep).toContain('"mongodb"');

@@ -1,6 +1,6 @@
 import { renderChartsPage } from '../../src/render/diagrams/charts-page.ts';
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
-import { answerTimeouts } from './handler.ts';
+import { handleTuneTimeouts } from './handler.ts';
 import { ignoredTimeoutArguments } from './ignored.ts';
 import { timeoutReportSchema, timeoutRequestSchema } from './schema.ts';
 
@@ -32,7 +32,7 @@ export const tuneTimeouts = defineTool({
       input: { system: 'etcd', rtt_ms: 200, election_timeout_min_ms: 100 },
       fails: 'input/conflict',
     },
-    { title: 'A system nobody knows', input: { system: 'ectd', rtt_ms: 1 }, fails: 'input/invalid' },
+    { title: 'An unknown system', input: { system: 'ectd', rtt_ms: 1 }, fails: 'input/invalid' },
   ],
   brief: ({ recommended, config, failover_ms, split_vote_rate, lease, warnings, next_steps }) => ({
     recommended,
@@ -43,6 +43,6 @@ export const tuneTimeouts = defineTool({
     warnings,
     next_steps: next_steps.slice(0, 1),
   }),
-  run: (request, { budget }) => answerTimeouts(request, budget),
+  run: (request, { budget }) => handleTuneTimeouts(request, budget),
   ignored: ignoredTimeoutArguments,
 });

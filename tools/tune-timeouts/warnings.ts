@@ -1,16 +1,17 @@
-/**
- * What an engineer should know before the settings go into production: limits reached, rules broken, and consequences
- * that hurt.
- */
+/** Warnings to review before deploying the settings: limits reached, rules violated, and operational risks. */
 
 import type { ElectionSystem, Rule, Setting } from '../../src/engines/elections/election-system.ts';
 import type { RoundTrips } from '../../src/engines/elections/round-trips.ts';
-import { patienceMs } from '../../src/engines/elections/stalls.ts';
-import { FALSE_SUSPICIONS_PER_DAY_MAX, isBeyondMakers, type TunedTimeouts } from '../../src/engines/elections/tune.ts';
+import { toleratedStallMs } from '../../src/engines/elections/stalls.ts';
+import {
+  exceedsNetworkLimit,
+  FALSE_SUSPICIONS_PER_DAY_MAX,
+  type TunedTimeouts,
+} from '../../src/engines/elections/tune.ts';
 import { formatNumber, formatPercent } from '../../src/kernel/format.ts';
 import type { TimeoutRequest } from './schema.ts';
 
-interface Judged {
+interface WarningContext {
   readonly system: ElectionSystem;
   readonly tuned: TunedTimeouts;
   readonly trips: RoundTrips;
@@ -19,54 +20,64 @@ interface Judged {
   readonly pauseMs: number | undefined;
 }
 
-/** More than that and a wider range of timeouts pays. */
+/** Above this split vote rate, a wider timeout range is recommended. */
 const SPLIT_RATE_MAX = 0.2;
 
-export function timeoutWarnings({ system, tuned, trips, splitRate = 0, isLeaseSafe, pauseMs = 0 }: Judged): string[] {
+export function timeoutWarnings({
+  system,
+  tuned,
+  trips,
+  splitRate = 0,
+  isLeaseSafe,
+  pauseMs = 0,
+}: WarningContext): string[] {
   const { settings, falseSuspicionsPerDay, timeoutMaxMs, timeoutMinMs } = tuned;
   const neededMs = Math.ceil(timeoutMinMs + 10 * trips.medianMs);
   const { network } = system;
   return [
-    ...(network !== undefined && isBeyondMakers(system, trips)
+    ...(network !== undefined && exceedsNetworkLimit(system, trips)
       ? [
-          `${system.title} is made for round trips below ${network.medianMs} ms, and ${network.p99Ms} ms at the 99th percentile (${network.source}): ${network.otherwise}.`,
+          `${system.title} is designed for round trips below ${network.medianMs} ms, and ${network.p99Ms} ms at the 99th percentile (${network.source}): ${network.otherwise}.`,
         ]
       : []),
-    ...(pauseMs > patienceMs(tuned)
+    ...(pauseMs > toleratedStallMs(tuned)
       ? [
-          `A pause of ${formatNumber(pauseMs)} ms costs a leader its term: the others wait for ${formatNumber(patienceMs(tuned))} ms after a heartbeat was due. Shorten the pauses, or lengthen the timeout.`,
+          `A pause of ${formatNumber(pauseMs)} ms triggers a failover: followers wait only ${formatNumber(toleratedStallMs(tuned))} ms after a heartbeat is due. Shorten the pauses or increase the timeout.`,
         ]
       : []),
-    ...settings.limited.map((setting) => limitText(system, setting)),
+    ...settings.clamped.map((setting) => limitText(system, setting)),
     ...settings.broken.map((rule) => `${ruleText(system, rule)} (${rule.source}).`),
     ...(falseSuspicionsPerDay > FALSE_SUSPICIONS_PER_DAY_MAX
       ? [
-          `A live leader is suspected ${Number(falseSuspicionsPerDay.toPrecision(2))} times a day if round trips and writes beyond the 99th percentile continue the trend of the others: find what stalls them, or lengthen the timeout.`,
+          `A live leader is suspected ${Number(falseSuspicionsPerDay.toPrecision(2))} times per day, extrapolating round trips and disk writes beyond the 99th percentile. Find the cause of the stalls or increase the timeout.`,
         ]
       : []),
     ...(splitRate > SPLIT_RATE_MAX
       ? [
-          `${formatPercent(Number(splitRate.toPrecision(3)))} of elections end without a winner: timeouts from ${formatNumber(timeoutMinMs)} to ${formatNumber(timeoutMaxMs)} ms lie too close together; try up to ${neededMs} ms.`,
+          `${formatPercent(Number(splitRate.toPrecision(3)))} of elections end without a winner: the timeout range of ${formatNumber(timeoutMinMs)} to ${formatNumber(timeoutMaxMs)} ms is too narrow; try a maximum of ${neededMs} ms.`,
         ]
       : []),
     ...(isLeaseSafe
       ? []
-      : ['At this clock drift the lease of an old leader can outlast the election of a new one: shorten it.']),
+      : ['At this clock drift the lease of an old leader can outlast the election of a new one: shorten the lease.']),
     ...system.notes,
   ];
 }
 
-/** What follows where members have different settings. */
-export function differenceWarnings({ node_timeouts_ms: each = [] }: TimeoutRequest, tuned: TunedTimeouts): string[] {
-  const shortestMs = Math.min(...each);
-  const longestMs = Math.max(...each);
-  if (each.length === 0 || shortestMs === longestMs) return [];
-  const apart = `Members wait for ${formatNumber(shortestMs)} to ${formatNumber(longestMs)} ms. The slowest counts: it votes for nobody until it gives up the old leader itself.`;
+/** Warnings for members with different timeouts. */
+export function differenceWarnings(
+  { node_timeouts_ms: nodeTimeouts = [] }: TimeoutRequest,
+  tuned: TunedTimeouts,
+): string[] {
+  const shortestMs = Math.min(...nodeTimeouts);
+  const longestMs = Math.max(...nodeTimeouts);
+  if (nodeTimeouts.length === 0 || shortestMs === longestMs) return [];
+  const range = `Member timeouts range from ${formatNumber(shortestMs)} to ${formatNumber(longestMs)} ms. The longest applies, because that member does not vote until its own timeout expires.`;
   const flapping =
     tuned.heartbeatMs >= shortestMs
-      ? ` As leader it sends a heartbeat only every ${formatNumber(tuned.heartbeatMs)} ms, so the fastest suspects it again and again.`
+      ? ` As leader, that member sends a heartbeat only every ${formatNumber(tuned.heartbeatMs)} ms, so the member with the shortest timeout suspects it repeatedly.`
       : '';
-  return [`${apart}${flapping} Give all members the same settings.`];
+  return [`${range}${flapping} Use the same settings on all members.`];
 }
 
 function limitText({ title, source }: ElectionSystem, { name, min = 1, max }: Setting): string {
@@ -74,7 +85,7 @@ function limitText({ title, source }: ElectionSystem, { name, min = 1, max }: Se
   return `${name} is at a limit of ${title}, which accepts ${range} (${source}).`;
 }
 
-/** `etcd requires election-timeout to be at least 5 × heartbeat-interval`. */
+/** Formats a rule, e.g. `etcd requires election-timeout to be at least 5 × heartbeat-interval`. */
 export function ruleText(
   { title }: Pick<ElectionSystem, 'title'>,
   { setting, atLeast, strictly, isAdvice }: Rule,
@@ -84,5 +95,5 @@ export function ruleText(
     return times === 1 ? name : `${times} × ${name}`;
   });
   const limit = `${strictly ? 'above' : 'at least'} ${sum.join(' + ')}`;
-  return isAdvice ? `${setting} had better be ${limit}` : `${title} requires ${setting} to be ${limit}`;
+  return isAdvice ? `${setting} should be ${limit}` : `${title} requires ${setting} to be ${limit}`;
 }

@@ -1,28 +1,27 @@
 /**
- * What is known of a system's elections: its settings as its documentation names them, and which durations follow from
- * them. Names, defaults and limits are those of the page or source file that stands with each.
+ * Describes a product's leader election: its settings, under their documented names, and the durations derived from
+ * them. Names, defaults and limits come from the cited documentation page or source file.
  */
 
-/** A duration as a sum: how many times each setting. `ms` is a millisecond, for what a system has fixed. */
+/** A duration as a linear combination of settings: setting name to multiplier. The key `ms` adds a constant. */
 export type Sum = Readonly<Record<string, number>>;
 
 export interface Setting {
   readonly name: string;
-  /** The system's default. */
   readonly standard: number;
-  /** What its documentation advises for production, where that is not the default. */
+  /** The value recommended for production, if it differs from the default. */
   readonly production?: number;
-  /** Milliseconds of one unit, default 1; or the name of the setting whose ticks are counted. */
+  /** Milliseconds per unit (default 1), or the name of the setting that defines the tick length. */
   readonly unit?: number | string;
   readonly min?: number;
   readonly max?: number;
-  /** Whether it grows with slower networks; the others are counts and ratios. */
+  /** Whether the setting scales with network latency. Counts and ratios do not. */
   readonly grows: boolean;
-  /** The system refuses more than this. */
+  /** The product rejects larger values. */
   readonly atMost?: Sum;
 }
 
-/** What the system demands, or only advises: one setting at least as long as a sum of others, or longer than it. */
+/** A required or recommended constraint: a setting must be at least (or, if `strictly`, above) a sum of others. */
 export interface Rule {
   readonly setting: string;
   readonly atLeast: Sum;
@@ -32,14 +31,14 @@ export interface Rule {
 }
 
 /**
- * A stretch of a failover: so many times a setting, the longest time between signs of life (`heartbeat`), a round trip
- * (`round_trip`) or a millisecond (`ms`), at the least and the most.
+ * One phase of a failover, as a minimum and maximum multiple of a setting, the maximum heartbeat interval
+ * (`heartbeat`), a round trip (`round_trip`) or a millisecond (`ms`).
  */
 export interface WindowPart {
   readonly part: string;
   readonly of: string;
   readonly times: readonly [number, number];
-  /** The setting that the second number counts, where it is another. */
+  /** The setting that the maximum multiplies; defaults to `of`. */
   readonly upTo?: string;
 }
 
@@ -48,37 +47,37 @@ export interface FailoverWindow {
   readonly parts: readonly WindowPart[];
 }
 
-/** Round trips below which the makers want their system to run. */
+/** The maximum round-trip times that the vendor recommends. */
 export interface NetworkLimit {
   readonly medianMs: number;
   readonly p99Ms: number;
-  /** What they advise otherwise. */
+  /** The vendor's advice for slower networks. */
   readonly otherwise: string;
   readonly source: string;
 }
 
 export interface ElectionSettings {
   readonly network?: NetworkLimit;
-  /** Who takes over is decided by others than the members, so that two of them are enough. */
+  /** An external coordinator decides the failover, so two members are enough. */
   readonly decidedElsewhere?: true;
-  /** Sends heartbeats although a write to disk is under way. */
+  /** Heartbeats are not blocked by disk writes. */
   readonly heartbeatsBypassDisk?: true;
   readonly settings: readonly Setting[];
-  /** Longest time between two signs of life. */
+  /** Maximum interval between heartbeats. */
   readonly heartbeat: Sum;
-  /** Asks every heartbeat, or every timeout if that is shorter, and times each answer instead of the silence. */
+  /** The detector pings once per heartbeat interval (or per timeout, if shorter) and times out individual responses. */
   readonly pings?: true;
-  /** Shortest silence after which somebody is suspected. */
+  /** Minimum silence after which a node is suspected. */
   readonly timeout: Sum;
-  /** Longest, where it is drawn at random; then votes can split. */
+  /** Maximum timeout, if timeouts are randomized; split votes are then possible. */
   readonly timeoutMax?: Sum;
-  /** How long a leader goes on that hears from nobody. */
+  /** The time for which an isolated leader keeps serving. */
   readonly lease?: Sum;
-  /** For how long the others keep quiet, where that is not the timeout. */
+  /** The time after a heartbeat during which followers will not vote; defaults to the timeout. */
   readonly quiet?: Sum;
-  /** Set where the first window is an election as Raft holds it, which is then simulated. */
+  /** Set if the first window is a Raft election, which is then simulated. */
   readonly election?: 'raft' | 'raft-with-pre-vote';
-  /** What a failover is made of; the first is the one that clients feel. */
+  /** The failover windows; the first is the downtime that clients see. */
   readonly windows: readonly [FailoverWindow, ...FailoverWindow[]];
   readonly rules: readonly Rule[];
   readonly config: { readonly file: string; readonly text: string };

@@ -1,6 +1,6 @@
 /**
- * How long a failover takes, as the sum of its parts: the shortest and the longest exactly, what lies between by
- * sampling every part uniformly and independently. An upper end holds for a first attempt that succeeds.
+ * Failover duration as the sum of its phases. The minimum and maximum are exact; the distribution comes from sampling
+ * each phase uniformly and independently. The maximum assumes that the first attempt succeeds.
  */
 import { createPrng } from '../../kernel/prng.ts';
 import type { Milliseconds, Seed } from '../../kernel/units.ts';
@@ -25,8 +25,8 @@ export function sumParts(until: string, parts: readonly TimedPart[]): TimedWindo
 
 /** Durations of `trials` failovers in ascending order. */
 export function sampleWindow({ parts }: TimedWindow, trials: number, seed: Seed): Float64Array {
-  const draw = createPrng(seed);
+  const rng = createPrng(seed);
   const once = (): Milliseconds =>
-    parts.reduce((sum, { minMs, maxMs }) => sum + minMs + draw.nextFloat() * (maxMs - minMs), 0);
+    parts.reduce((sum, { minMs, maxMs }) => sum + minMs + rng.nextFloat() * (maxMs - minMs), 0);
   return Float64Array.from({ length: trials }, once).sort();
 }

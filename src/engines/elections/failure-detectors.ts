@@ -1,37 +1,38 @@
 /**
- * How long a silence must last until a failure detector suspects, and how often it suspects in vain.
+ * Computes how often a timeout-based failure detector falsely suspects a live node.
  *
- * Phi accrual (Hayashibara et al., SRDS 2004): phi = -log10 of the chance that the next heartbeat comes later than now.
- * Cassandra takes the intervals for exponential, Akka for normal with a logistic approximation of the tail. Heartbeats
- * run over one connection, so that a late one holds up those behind it: the next heartbeat decides alone, and a false
- * suspicion is a single late delivery.
+ * Phi accrual (Hayashibara et al., SRDS 2004): phi = -log10 of the probability that the next heartbeat arrives later
+ * than now. Cassandra models the intervals as exponential, Akka as normal with a logistic approximation of the tail.
+ * Heartbeats share one connection, so a late heartbeat delays those behind it (head-of-line blocking) and a single late
+ * delivery causes a false suspicion.
  *
- * Pauses of a process count only as far as the measured round trips hold them.
+ * Process pauses are covered only to the extent that the measured round trips include them.
  */
 import type { Milliseconds, Probability } from '../../kernel/units.ts';
 import type { RoundTrips } from './round-trips.ts';
 
-export interface Silence {
+export interface DetectorTiming {
   readonly heartbeatMs: Milliseconds;
-  /** The silence after which a node is suspected, drawn anew each time where the two differ. */
+  /** The silence after which a node is suspected; resampled each time if the minimum and maximum differ. */
   readonly timeoutMinMs: Milliseconds;
   readonly timeoutMaxMs: Milliseconds;
-  /** Whether each answer is timed by itself, from when it was asked for. */
-  readonly timesAnswers?: boolean;
+  /** Whether the timeout applies to each response, measured from its request. */
+  readonly timesOutResponses?: boolean;
 }
 
 const TIMEOUTS_SAMPLED = 64;
 const DELIVERIES_SAMPLED = 32;
 
 /**
- * The chance that a living node is suspected between one heartbeat and the next: that the next takes longer than the
- * timeout, less the interval, plus what the last one took. Midpoint rule over both: 2,048 evaluations.
+ * The probability of a false suspicion between two heartbeats: that the next heartbeat's delay exceeds the timeout
+ * minus the interval plus the previous heartbeat's delay. Integrates over timeout and previous delay with the midpoint
+ * rule (2,048 evaluations).
  */
 export function falseSuspicionProbability(
-  { heartbeatMs, timeoutMinMs, timeoutMaxMs, timesAnswers = false }: Silence,
+  { heartbeatMs, timeoutMinMs, timeoutMaxMs, timesOutResponses = false }: DetectorTiming,
   trips: RoundTrips,
 ): Probability {
-  if (timesAnswers) return trips.longerThan(timeoutMinMs);
+  if (timesOutResponses) return trips.longerThan(timeoutMinMs);
   const lastOneWayMs = Array.from(
     { length: DELIVERIES_SAMPLED },
     (_, index) => trips.quantile((index + 0.5) / DELIVERIES_SAMPLED) / 2,
@@ -46,7 +47,7 @@ export function falseSuspicionProbability(
 
 const MS_PER_DAY = 86_400_000;
 
-/** How often a day any of `observers` suspects a live leader. */
-export function falseSuspicionsPerDay(silence: Silence, trips: RoundTrips, observers: number): number {
-  return falseSuspicionProbability(silence, trips) * observers * (MS_PER_DAY / silence.heartbeatMs);
+/** The number of times per day that any of `observers` suspects a live leader. */
+export function falseSuspicionsPerDay(timing: DetectorTiming, trips: RoundTrips, observers: number): number {
+  return falseSuspicionProbability(timing, trips) * observers * (MS_PER_DAY / timing.heartbeatMs);
 }

@@ -1,7 +1,6 @@
 /**
- * The settings of a system, all stretched by one factor, so that what its authors balanced stays in balance; rounded to
- * what the system takes, and held within its limits. Nothing is hidden: reports what a limit cut and which rules are
- * broken.
+ * Scales all settings of a product by one factor, which preserves the ratios chosen by its authors, then rounds them
+ * and clamps them to the product's limits. Reports which settings were clamped and which rules are violated.
  */
 import type { Milliseconds } from '../../kernel/units.ts';
 import type { ElectionSystem, FailoverWindow, Rule, Setting, Sum } from './election-system.ts';
@@ -9,51 +8,51 @@ import { sumParts, type TimedWindow } from './failover-window.ts';
 
 export interface FittedSettings {
   readonly values: ReadonlyMap<string, number>;
-  /** Settings that would have gone beyond a limit of the system, and stand at it. */
-  readonly limited: readonly Setting[];
+  /** Settings that were clamped to a limit of the product. */
+  readonly clamped: readonly Setting[];
   readonly broken: readonly Rule[];
   readonly duration: (sum: Sum) => Milliseconds;
 }
 
-/** `given` are values that the caller insists on. */
+/** `overrides` replace the scaled values. */
 export function fitSettings(
   system: ElectionSystem,
   factor: number,
-  given: Readonly<Record<string, number>> = {},
+  overrides: Readonly<Record<string, number>> = {},
 ): FittedSettings {
   const { settings, rules, timeout } = system;
   const values = new Map<string, number>();
-  const limited: Setting[] = [];
+  const clamped: Setting[] = [];
   for (const setting of settings) {
     const { name, min = 1, max = Number.POSITIVE_INFINITY } = setting;
-    const wanted = given[name] ?? stretch(setting, factor, name in timeout);
-    const value = Math.min(max, Math.max(min, wanted));
-    if (value !== wanted) limited.push(setting);
+    const target = overrides[name] ?? scaleSetting(setting, factor, name in timeout);
+    const value = Math.min(max, Math.max(min, target));
+    if (value !== target) clamped.push(setting);
     values.set(name, value);
   }
   const duration = (sum: Sum): Milliseconds => durationOf(sum, settings, values);
   for (const { name, atMost } of settings) {
     if (atMost !== undefined) values.set(name, Math.min(values.get(name) ?? 0, Math.floor(duration(atMost))));
   }
-  // Rounding can break what a system demands; what the caller gave is left, and reported.
-  for (const rule of rules.filter(({ setting, isAdvice }) => !isAdvice && !(setting in given))) {
+  // Repair required rules that rounding violated. With overrides, violations are only reported.
+  for (const rule of rules.filter(({ setting, isAdvice }) => !isAdvice && !(setting in overrides))) {
     const { max = Number.POSITIVE_INFINITY } = settings.find(({ name }) => name === rule.setting) ?? {};
     const next = (): number => (values.get(rule.setting) ?? 0) + 1;
-    while (!isKept(rule, duration) && next() <= max && Object.keys(given).length === 0)
+    while (!isSatisfied(rule, duration) && next() <= max && Object.keys(overrides).length === 0)
       values.set(rule.setting, next());
   }
-  return { values, limited, broken: rules.filter((rule) => !isKept(rule, duration)), duration };
+  return { values, clamped, broken: rules.filter((rule) => !isSatisfied(rule, duration)), duration };
 }
 
-/** Timeouts are rounded up and everything else down: neither makes a false alarm likelier. */
-function stretch(setting: Setting, factor: number, isTimeout: boolean): number {
-  const value = startOf(setting) * (setting.grows ? factor : 1);
+/** Rounds timeouts up and everything else down, so that rounding never makes false suspicions more likely. */
+function scaleSetting(setting: Setting, factor: number, isTimeout: boolean): number {
+  const value = baselineOf(setting) * (setting.grows ? factor : 1);
   const exact = Number(value.toPrecision(12));
   return isTimeout ? Math.ceil(exact) : Math.floor(exact);
 }
 
-/** What a setting is before anything is known of the network. */
-export function startOf({ production, standard }: Setting): number {
+/** The value before scaling: the production recommendation, or else the default. */
+export function baselineOf({ production, standard }: Setting): number {
   return production ?? standard;
 }
 
@@ -64,15 +63,15 @@ export function timeWindow(
   heartbeatMs: Milliseconds,
 ): TimedWindow {
   const [shortestMs, longestMs] = roundTripMs;
-  const timed = parts.map(({ part, of, upTo = of, times: [least, most] }) => {
-    if (of === 'round_trip') return { part, minMs: least * shortestMs, maxMs: most * longestMs };
-    if (of === 'heartbeat') return { part, minMs: least * heartbeatMs, maxMs: most * heartbeatMs };
-    return { part, minMs: duration({ [of]: least }), maxMs: duration({ [upTo]: most }) };
+  const timed = parts.map(({ part, of, upTo = of, times: [minTimes, maxTimes] }) => {
+    if (of === 'round_trip') return { part, minMs: minTimes * shortestMs, maxMs: maxTimes * longestMs };
+    if (of === 'heartbeat') return { part, minMs: minTimes * heartbeatMs, maxMs: maxTimes * heartbeatMs };
+    return { part, minMs: duration({ [of]: minTimes }), maxMs: duration({ [upTo]: maxTimes }) };
   });
   return sumParts(until, timed);
 }
 
-function isKept({ setting, atLeast, strictly = false }: Rule, duration: (sum: Sum) => Milliseconds): boolean {
+function isSatisfied({ setting, atLeast, strictly = false }: Rule, duration: (sum: Sum) => Milliseconds): boolean {
   const spareMs = duration({ [setting]: 1 }) - duration(atLeast);
   return strictly ? spareMs > 0 : spareMs >= 0;
 }

@@ -4,7 +4,7 @@ import { longestSafeLeaseMs, toleratedDriftPpm } from './leases.ts';
 
 const ppm = fc.integer({ min: 0, max: 200_000 });
 
-test('with any two clocks within the drift bound the lease ends first, and with the worst two at the same moment', () => {
+test('the lease expires first for any two clocks within the drift bound, and simultaneously in the worst case', () => {
   fc.assert(
     fc.property(
       ppm,
@@ -21,7 +21,7 @@ test('with any two clocks within the drift bound the lease ends first, and with 
   );
 });
 
-test('the tolerated drift is that for which the lease is the longest safe one', () => {
+test('toleratedDriftPpm is the inverse of longestSafeLeaseMs', () => {
   fc.assert(
     fc.property(ppm, (drift) => {
       expect(toleratedDriftPpm(longestSafeLeaseMs(1000, drift), 1000)).toBeCloseTo(drift, 4);

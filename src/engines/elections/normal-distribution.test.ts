@@ -11,25 +11,25 @@ test.each([
   [2, 0.022750131948],
   [3, 0.001349898032],
   [5, 2.866515719e-7],
-])('the chance of more than %s deviations is %s', (deviations, chance) => {
-  expect(normalTail(deviations) / chance).toBeCloseTo(1, 9);
-  expect(normalTail(-deviations)).toBeCloseTo(1 - chance, 12);
+])('the tail probability beyond %s standard deviations is %s', (deviations, probability) => {
+  expect(normalTail(deviations) / probability).toBeCloseTo(1, 9);
+  expect(normalTail(-deviations)).toBeCloseTo(1 - probability, 12);
 });
 
 test.each([
   [10, 23.11805],
   [20, 88.5601],
-])('beyond %s deviations it has %s zeros', (deviations, zeros) => {
+])('-log10 of the tail probability beyond %s standard deviations is %s', (deviations, zeros) => {
   expect(-Math.log10(normalTail(deviations))).toBeCloseTo(zeros, 4);
 });
 
-test('the quantile undoes the tail', () => {
+test('the quantile function inverts the tail probability', () => {
   for (const below of [1e-6, 0.2, 0.5, 0.99, 0.999999])
     expect(1 - normalTail(normalQuantile(below))).toBeCloseTo(below, 10);
 });
 
-test('as many draws as the tail says lie beyond two deviations', () => {
-  const draw = createPrng(5);
-  const beyond = Array.from({ length: 200_000 }, () => standardNormal(draw)).filter((value) => value > 2).length;
+test('the fraction of samples beyond two standard deviations matches the tail probability', () => {
+  const rng = createPrng(5);
+  const beyond = Array.from({ length: 200_000 }, () => standardNormal(rng)).filter((value) => value > 2).length;
   expect(beyond / 200_000).toBeCloseTo(normalTail(2), 2);
 });

@@ -1,32 +1,32 @@
 /**
- * The standard normal distribution, far into its tail: there the chances of late heartbeats lie.
+ * The standard normal distribution, accurate far into the tail, where the probabilities of late heartbeats lie.
  *
- * Near the middle the integral is a series, further out Laplace's continued fraction, 60 terms of either. The quantile
- * is found by halving, which is slow and sure; whoever draws many values uses {@link standardNormal}.
+ * The tail integral uses a power series near the mean and Laplace's continued fraction further out, 60 terms each. The
+ * quantile uses bisection, which is robust but slow; use {@link standardNormal} for sampling.
  */
 import type { Prng } from '../../kernel/prng.ts';
 import type { Probability } from '../../kernel/units.ts';
 
 const TERMS = 60;
-/** From here on the continued fraction is exact to the last digits, and below it the series is. */
-const FAR = 3;
-/** Beyond it the tail is below the least number there is. */
+/** The continued fraction is accurate to double precision from here on, and the series below it. */
+const CONTINUED_FRACTION_FROM = 3;
+/** The tail probability underflows beyond this point. */
 const DEVIATIONS_MAX = 38;
-const HALVINGS = 60;
+const BISECTION_STEPS = 60;
 
-/** The chance of a value above `deviations`. */
+/** The probability of a value above `deviations`. */
 export function normalTail(deviations: number): Probability {
   if (deviations < 0) return 1 - normalTail(-deviations);
   const density = Math.exp((-deviations * deviations) / 2) / Math.sqrt(2 * Math.PI);
-  return deviations < FAR ? 0.5 - density * series(deviations) : density / fraction(deviations);
+  return deviations < CONTINUED_FRACTION_FROM ? 0.5 - density * series(deviations) : density / fraction(deviations);
 }
 
-/** The value that a share `below` of all stays under. */
+/** The inverse of the cumulative distribution function. */
 export function normalQuantile(below: Probability): number {
   if (below < 0.5) return -normalQuantile(1 - below);
   let low = 0;
   let high = DEVIATIONS_MAX;
-  for (let halving = 0; halving < HALVINGS; halving++) {
+  for (let step = 0; step < BISECTION_STEPS; step++) {
     const middle = (low + high) / 2;
     if (normalTail(middle) > 1 - below) low = middle;
     else high = middle;
@@ -35,8 +35,8 @@ export function normalQuantile(below: Probability): number {
 }
 
 /** G. Box, M. Muller, "A Note on the Generation of Random Normal Deviates", Ann. Math. Statist. 29(2), 1958. */
-export function standardNormal(draw: Prng): number {
-  return Math.sqrt(-2 * Math.log(1 - draw.nextFloat())) * Math.cos(2 * Math.PI * draw.nextFloat());
+export function standardNormal(rng: Prng): number {
+  return Math.sqrt(-2 * Math.log(1 - rng.nextFloat())) * Math.cos(2 * Math.PI * rng.nextFloat());
 }
 
 /** z + z³/3 + z⁵/(3·5) + … */

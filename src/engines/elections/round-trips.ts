@@ -1,8 +1,8 @@
 /**
- * Round-trip times as a distribution: log-normal, fixed by the median and the 99th percentile.
+ * Models round-trip times as a log-normal distribution fitted to the median and the 99th percentile.
  *
- * Delays multiply along a path (queues, retransmissions, busy hosts), which makes their logarithms add up. Beyond the
- * 99th percentile it is an extrapolation, and a network with several peaks is described by the worst of its links.
+ * Delay factors multiply along a path (queues, retransmissions, busy hosts), so their logarithms add up. Values beyond
+ * the 99th percentile are extrapolated, and a multimodal network is described by its worst link.
  */
 import { fail, renderReceived } from '../../kernel/failure.ts';
 import type { Prng } from '../../kernel/prng.ts';
@@ -12,42 +12,43 @@ import { normalQuantile, normalTail, standardNormal } from './normal-distributio
 export interface RoundTrips {
   readonly medianMs: Milliseconds;
   readonly p99Ms: Milliseconds;
-  /** The chance that one takes longer than `ms`. */
+  /** The probability that a round trip takes longer than `ms`. */
   longerThan(ms: Milliseconds): Probability;
-  /** The value that a share `below` of them, in (0, 1), does not exceed. */
+  /** The quantile for a probability in (0, 1). */
   quantile(below: Probability): Milliseconds;
-  sample(draw: Prng): Milliseconds;
+  sample(rng: Prng): Milliseconds;
 }
 
-/** A 99th percentile so many medians away belongs to outages, and no timeout can be derived from it. */
+/** A higher ratio of p99 to median indicates outages, from which no timeout can be derived. */
 const P99_TO_MEDIAN_MAX = 100;
 
 export function roundTrips(medianMs: Milliseconds, p99Ms: Milliseconds): RoundTrips {
   if (!(medianMs > 0)) {
     return fail('input/invalid', {
-      message: 'a round trip takes time',
+      message: 'the round-trip time must be positive',
       path: 'rtt_ms',
       received: renderReceived(medianMs),
       expected: 'milliseconds above 0',
-      nextStep: 'Measure with ping between the two members that are farthest apart; rtt_ms=0.5 is usual within a zone.',
+      nextStep:
+        'Measure with ping between the two members that are farthest apart; rtt_ms=0.5 is typical within a zone.',
     });
   }
   if (!(p99Ms >= medianMs)) {
     return fail('input/conflict', {
-      message: 'the 99th percentile lies below the median',
+      message: 'the 99th percentile is below the median',
       path: 'rtt_p99_ms',
       received: renderReceived(p99Ms),
       expected: `at least rtt_ms, ${medianMs}`,
-      nextStep: `Give rtt_p99_ms=${2 * medianMs}, or leave it out.`,
+      nextStep: `Set rtt_p99_ms=${2 * medianMs}, or omit it.`,
     });
   }
   if (!(p99Ms <= P99_TO_MEDIAN_MAX * medianMs)) {
     return fail('input/invalid', {
-      message: 'the 99th percentile is that of an outage: no timeout fits both it and the median',
+      message: 'the 99th percentile is so far above the median that it indicates an outage; no timeout suits both',
       path: 'rtt_p99_ms',
       received: renderReceived(p99Ms),
       expected: `at most ${P99_TO_MEDIAN_MAX} times rtt_ms`,
-      nextStep: `Find what stalls the network, or leave the outage out of the samples, e.g. rtt_p99_ms=${10 * medianMs}.`,
+      nextStep: `Find the cause of the network stalls, or exclude the outage from the samples, e.g. rtt_p99_ms=${10 * medianMs}.`,
     });
   }
   const deviation = Math.log(p99Ms / medianMs) / normalQuantile(0.99);
@@ -57,7 +58,7 @@ export function roundTrips(medianMs: Milliseconds, p99Ms: Milliseconds): RoundTr
     p99Ms,
     quantile,
     longerThan: (ms) => tail(ms / medianMs, deviation),
-    sample: (draw) => medianMs * Math.exp(deviation * standardNormal(draw)),
+    sample: (rng) => medianMs * Math.exp(deviation * standardNormal(rng)),
   };
 }
 
@@ -68,11 +69,11 @@ function tail(medians: number, deviation: number): Probability {
 }
 
 /**
- * Of measured times only the median and the 99th percentile count (nearest rank; of fewer than 100, that is the
- * longest).
+ * Uses only the median and the 99th percentile of the samples (nearest rank, so the maximum for fewer than 100
+ * samples).
  */
 export function measuredRoundTrips(samplesMs: readonly Milliseconds[]): RoundTrips {
   const sorted = [...samplesMs].sort((a, b) => a - b);
-  const at = (share: number): Milliseconds => sorted[Math.ceil(share * sorted.length) - 1] ?? 0;
-  return roundTrips(at(0.5), at(0.99));
+  const percentile = (share: number): Milliseconds => sorted[Math.ceil(share * sorted.length) - 1] ?? 0;
+  return roundTrips(percentile(0.5), percentile(0.99));
 }

@@ -1,6 +1,6 @@
 /**
- * The small model of elections against what the authors of Raft measured, against the closed form, and against the
- * simulator of whole protocols.
+ * Validates the election model against the measurements in the Raft paper, the closed form, and the full protocol
+ * simulator.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -13,8 +13,8 @@ import { meanLeaderlessMs } from './split-votes.ts';
 
 const between =
   (min: number, max: number) =>
-  (draw: Prng): number =>
-    min + draw.nextFloat() * (max - min);
+  (rng: Prng): number =>
+    min + rng.nextFloat() * (max - min);
 
 const simulate = (setup: ElectionSetup, trials: number): Float64Array =>
   simulateElections(setup, trials, 1, stepBudget(Number.MAX_SAFE_INTEGER));
@@ -22,23 +22,23 @@ const simulate = (setup: ElectionSetup, trials: number): Float64Array =>
 const mean = (values: Float64Array): number => values.reduce((sum, value) => sum + value, 0) / values.length;
 const quantile = (sorted: Float64Array, share: number): number => sorted[Math.floor(share * sorted.length)] ?? 0;
 
-/** How far apart two figures are, as a share of the second. */
-const distance = (ours: number, theirs: number): number => Math.abs(ours / theirs - 1);
+/** Relative error. */
+const relativeError = (actual: number, expected: number): number => Math.abs(actual / expected - 1);
 
-/** The two-sample Kolmogorov-Smirnov distance: how far apart the shares below any one time are. */
-function gapBetween(one: Float64Array, other: Float64Array): number {
+/** The two-sample Kolmogorov-Smirnov statistic: the largest difference between the empirical distribution functions. */
+function ksStatistic(one: Float64Array, other: Float64Array): number {
   const below = (sorted: Float64Array, time: number): number =>
     sorted.filter((each) => each <= time).length / sorted.length;
   return Math.max(...Array.from(other, (time) => Math.abs(below(one, time) - below(other, time))));
 }
 
-/** Its critical value for 700 and 10,000 elections: equal distributions are further apart once in a hundred times. */
-const GAP_MAX = 1.63 * Math.sqrt(1 / 700 + 1 / 10_000);
+/** The critical value at the 1% level for samples of 700 and 10,000 elections. */
+const KS_CRITICAL_VALUE = 1.63 * Math.sqrt(1 / 700 + 1 / 10_000);
 
 /**
- * D. Ongaro, J. Ousterhout, USENIX ATC 2014, Figure 16, digitised. Two of the four servers that are left lack entries;
- * what the paper does not say (delays of 1 to 3 ms, disks of 4 to 12 ms) is explained beside the calibration of the
- * protocol simulator.
+ * D. Ongaro, J. Ousterhout, USENIX ATC 2014, Figure 16, digitized. Two of the four surviving servers have outdated
+ * logs. The parameters that the paper omits (network delays of 1 to 3 ms, disk writes of 4 to 12 ms) are explained in
+ * the calibration of the protocol simulator.
  */
 describe('Figure 16', () => {
   const file = new URL('../simulator/calibration/testdata/raft-fig16-digitised.json', import.meta.url);
@@ -65,8 +65,8 @@ describe('Figure 16', () => {
     '$name: median and mean within 5%',
     ({ minMs, maxMs, published }) => {
       const times = simulate(setupOf(minMs, maxMs), 10_000);
-      expect(distance(quantile(times, 0.5), published.median)).toBeLessThan(0.05);
-      expect(distance(mean(times), published.mean)).toBeLessThan(0.05);
+      expect(relativeError(quantile(times, 0.5), published.median)).toBeLessThan(0.05);
+      expect(relativeError(mean(times), published.mean)).toBeLessThan(0.05);
     },
   );
 
@@ -78,39 +78,36 @@ describe('Figure 16', () => {
 test.each([
   { nodes: 5, timeoutMinMs: 300, timeoutMaxMs: 600, oneWayMin: 30, oneWayMax: 40 },
   { nodes: 3, timeoutMinMs: 100, timeoutMaxMs: 140, oneWayMin: 1, oneWayMax: 12 },
-])(
-  'the simulator of whole protocols gives the same distribution: $nodes nodes, $oneWayMin to $oneWayMax ms',
-  (each) => {
-    const { nodes, timeoutMinMs, timeoutMaxMs, oneWayMin, oneWayMax } = each;
-    const config = configOf(timeoutMinMs, timeoutMaxMs, nodes);
-    const logs = Array.from({ length: nodes }, () => 3);
-    const election = {
-      config,
-      delay: uniformDelay(oneWayMin, oneWayMax),
-      diskMs: [0, 0] as const,
-      logs,
+])('matches the distribution of the full protocol simulator: $nodes nodes, $oneWayMin to $oneWayMax ms', (each) => {
+  const { nodes, timeoutMinMs, timeoutMaxMs, oneWayMin, oneWayMax } = each;
+  const config = configOf(timeoutMinMs, timeoutMaxMs, nodes);
+  const logs = Array.from({ length: nodes }, () => 3);
+  const election = {
+    config,
+    delay: uniformDelay(oneWayMin, oneWayMax),
+    diskMs: [0, 0] as const,
+    logs,
+    limitMs: 60_000,
+  };
+  const full = Float64Array.from({ length: 700 }, (_, seed) => electionMs(election, seed)).sort();
+  const small = simulate(
+    {
+      nodes,
+      eligible: nodes - 1,
+      timeoutMinMs,
+      timeoutMaxMs,
+      heartbeatMs: timeoutMinMs / 2,
+      preVote: false,
+      oneWayMs: between(oneWayMin, oneWayMax),
+      voteWriteMs: () => 0,
       limitMs: 60_000,
-    };
-    const whole = Float64Array.from({ length: 700 }, (_, seed) => electionMs(election, seed)).sort();
-    const small = simulate(
-      {
-        nodes,
-        eligible: nodes - 1,
-        timeoutMinMs,
-        timeoutMaxMs,
-        heartbeatMs: timeoutMinMs / 2,
-        preVote: false,
-        oneWayMs: between(oneWayMin, oneWayMax),
-        voteWriteMs: () => 0,
-        limitMs: 60_000,
-      },
-      10_000,
-    );
-    expect(gapBetween(small, whole)).toBeLessThan(GAP_MAX);
-  },
-);
+    },
+    10_000,
+  );
+  expect(ksStatistic(small, full)).toBeLessThan(KS_CRITICAL_VALUE);
+});
 
-test('the mean is that of the closed form where votes seldom split, and a pre-vote adds a round trip', () => {
+test('the mean matches the closed form when split votes are rare, and pre-vote adds one round trip', () => {
   const setup: ElectionSetup = {
     nodes: 7,
     eligible: 6,
@@ -124,6 +121,6 @@ test('the mean is that of the closed form where votes seldom split, and a pre-vo
   };
   const closedFormMs = meanLeaderlessMs({ ...setup, live: 6, oneWayMs: 10, voteWriteMs: 5 });
   const meanMs = mean(simulate(setup, 20_000));
-  expect(distance(meanMs, closedFormMs)).toBeLessThan(0.02);
+  expect(relativeError(meanMs, closedFormMs)).toBeLessThan(0.02);
   expect(mean(simulate({ ...setup, preVote: true }, 20_000)) - meanMs).toBeCloseTo(20, -1);
 });

@@ -1,13 +1,13 @@
 /**
- * How long a Raft cluster is without a leader after a crash, trial by trial.
+ * Monte Carlo simulation of the time that a Raft cluster is leaderless after a leader crash.
  *
- * Nothing is simulated but the election (Ongaro and Ousterhout 2014, sections 5.2 and 5.4.1, and the pre-vote of
- * Ongaro's dissertation, section 9.6): timers, requests for votes, votes, the first heartbeat. Logs stand still, no
- * message is lost and no second server fails. That makes a trial about a thousand times cheaper than one of the
- * simulator of whole protocols, with which a test compares it.
+ * Only the election is simulated (Ongaro and Ousterhout 2014, sections 5.2 and 5.4.1, and pre-vote from Ongaro's
+ * dissertation, section 9.6): timers, vote requests, votes and the first heartbeat. Logs do not change, no message is
+ * lost and no second server fails. A trial is therefore about a thousand times cheaper than a run of the full protocol
+ * simulator, against which a test validates this model.
  *
- * All timers begin with the last heartbeat of the old leader, which crashes at any moment before the next. A trial
- * costs O(log(messages in flight)) a message, a few microseconds for five servers.
+ * All timers start at the last heartbeat of the old leader, which crashes at a uniformly random time before the next.
+ * Each message costs O(log(messages in flight)); a trial with five servers takes a few microseconds.
  */
 import type { Budget } from '../../kernel/budget.ts';
 import { EventQueue } from '../../kernel/event-queue.ts';
@@ -15,33 +15,31 @@ import { createPrng, type Prng } from '../../kernel/prng.ts';
 import type { Milliseconds, Seed } from '../../kernel/units.ts';
 
 export interface ElectionSetup {
-  /** Members, the crashed leader included. */
+  /** Number of members, including the crashed leader. */
   readonly nodes: number;
-  /** Of the members that are left, those whose log lets them win. */
+  /** Number of surviving members whose log is up to date enough to win. */
   readonly eligible: number;
   readonly timeoutMinMs: Milliseconds;
   readonly timeoutMaxMs: Milliseconds;
   readonly heartbeatMs: Milliseconds;
-  /** Whether a server asks if it could win before it begins a term. */
+  /** Whether a server runs a pre-vote before starting a new term. */
   readonly preVote: boolean;
-  readonly oneWayMs: (draw: Prng) => Milliseconds;
-  /** How long a voter takes until its vote is on disk. */
-  readonly voteWriteMs: (draw: Prng) => Milliseconds;
-  /** A trial without a leader by then ends there. */
+  readonly oneWayMs: (rng: Prng) => Milliseconds;
+  /** Time to persist a vote. */
+  readonly voteWriteMs: (rng: Prng) => Milliseconds;
+  /** Time limit for a trial that elects no leader. */
   readonly limitMs: Milliseconds;
 }
 
-/**
- * Milliseconds without a leader, in ascending order; at least one, and fewer than `trials` where the budget ran out.
- */
+/** Returns the leaderless times in ascending order: at least one, and fewer than `trials` if the budget ran out. */
 export function simulateElections(setup: ElectionSetup, trials: number, seed: Seed, budget: Budget): Float64Array {
-  const draw = createPrng(seed);
+  const rng = createPrng(seed);
   const messages = new EventQueue();
   const timesMs = new Float64Array(trials);
   let done = 0;
   while (done < trials) {
-    const election = new Election(setup, draw, messages);
-    const crashAtMs = draw.nextFloat() * setup.heartbeatMs;
+    const election = new Election(setup, rng, messages);
+    const crashAtMs = rng.nextFloat() * setup.heartbeatMs;
     timesMs[done++] = Math.max(0, election.run() - crashAtMs);
     if (!budget.spend(election.events)) break;
   }
@@ -52,35 +50,35 @@ interface Server {
   readonly id: number;
   readonly isEligible: boolean;
   term: number;
-  /** The last term in which it voted, for itself or another. */
+  /** The last term in which the server voted. */
   votedIn: number;
   votes: number;
   timerAtMs: Milliseconds;
-  /** Whether the timer stands for the answers to a pre-vote. */
-  isAsking: boolean;
+  /** Whether the timer is waiting for pre-vote responses. */
+  isPreVoting: boolean;
 }
 
-/** Kinds of messages; in the queue `a` is who sent it, `b` who gets it, and the payload its term. */
+/** Message kinds. In the queue, `a` is the sender, `b` the receiver, and the payload the term. */
 const REQUEST = 0;
 const VOTE = 1;
-const REFUSAL = 2;
+const REJECTION = 2;
 const HEARTBEAT = 3;
 
 class Election {
-  /** Timers and messages so far. */
+  /** Number of timer and message events processed. */
   events = 0;
   private readonly setup: ElectionSetup;
-  private readonly draw: Prng;
+  private readonly rng: Prng;
   private readonly servers: readonly Server[];
   private readonly messages: EventQueue;
   private readonly majority: number;
-  /** The server whose timer ends first; undefined where it must be looked for. */
+  /** Cache of the server whose timer expires first; undefined if it must be recomputed. */
   private first: Server | undefined;
 
-  /** The queue is emptied: all trials share one. */
-  constructor(setup: ElectionSetup, draw: Prng, messages: EventQueue) {
+  /** Clears the queue, which all trials share. */
+  constructor(setup: ElectionSetup, rng: Prng, messages: EventQueue) {
     this.setup = setup;
-    this.draw = draw;
+    this.rng = rng;
     this.messages = messages;
     messages.clear();
     this.majority = Math.floor(setup.nodes / 2) + 1;
@@ -91,11 +89,11 @@ class Election {
       votedIn: 0,
       votes: 0,
       timerAtMs: this.timeoutFrom(0),
-      isAsking: false,
+      isPreVoting: false,
     }));
   }
 
-  /** When the first server hears from a new leader. */
+  /** Returns the time at which a server first receives a heartbeat from a new leader. */
   run(): Milliseconds {
     const { messages, servers, setup } = this;
     for (;;) {
@@ -113,7 +111,7 @@ class Election {
     }
   }
 
-  /** Of equal timers the first server's. */
+  /** Ties go to the lowest server id. */
   private firstToExpire(): Server | undefined {
     if (this.first !== undefined) return this.first;
     for (const server of this.servers)
@@ -131,10 +129,10 @@ class Election {
 
   private expire(server: Server): void {
     const nowMs = server.timerAtMs;
-    if (!this.setup.preVote || server.isAsking) {
+    if (!this.setup.preVote || server.isPreVoting) {
       this.campaign(server, nowMs);
     } else {
-      server.isAsking = server.isEligible;
+      server.isPreVoting = server.isEligible;
       this.setTimer(server, server.isEligible ? nowMs + this.majorityRoundTripMs() : this.timeoutFrom(nowMs));
     }
   }
@@ -152,20 +150,20 @@ class Election {
       to.term = term;
       to.votes = 0;
     }
-    if (kind === REQUEST) this.answer(from, to, term, nowMs);
+    if (kind === REQUEST) this.handleVoteRequest(from, to, term, nowMs);
     if (kind !== VOTE || term < to.term || to.votes === 0) return;
     to.votes += 1;
     if (to.votes === this.majority) this.broadcast(HEARTBEAT, to, nowMs);
   }
 
-  private answer(candidate: Server, voter: Server, term: number, nowMs: Milliseconds): void {
+  private handleVoteRequest(candidate: Server, voter: Server, term: number, nowMs: Milliseconds): void {
     const isGranted = term === voter.term && voter.votedIn < term && (candidate.isEligible || !voter.isEligible);
     if (isGranted) {
       voter.votedIn = term;
       this.restartTimer(voter, nowMs);
     }
-    const sentAtMs = isGranted ? nowMs + this.setup.voteWriteMs(this.draw) : nowMs;
-    this.send(isGranted ? VOTE : REFUSAL, voter, candidate, sentAtMs, voter.term);
+    const sentAtMs = isGranted ? nowMs + this.setup.voteWriteMs(this.rng) : nowMs;
+    this.send(isGranted ? VOTE : REJECTION, voter, candidate, sentAtMs, voter.term);
   }
 
   private broadcast(kind: number, from: Server, nowMs: Milliseconds): void {
@@ -173,25 +171,25 @@ class Election {
   }
 
   private send(kind: number, from: Server, to: Server, nowMs: Milliseconds, term: number): void {
-    this.messages.push(nowMs + this.setup.oneWayMs(this.draw), kind, from.id, to.id, term);
+    this.messages.push(nowMs + this.setup.oneWayMs(this.rng), kind, from.id, to.id, term);
   }
 
   private restartTimer(server: Server, nowMs: Milliseconds): void {
-    server.isAsking = false;
+    server.isPreVoting = false;
     this.setTimer(server, this.timeoutFrom(nowMs));
   }
 
   private timeoutFrom(nowMs: Milliseconds): Milliseconds {
     const { timeoutMinMs, timeoutMaxMs } = this.setup;
-    return nowMs + timeoutMinMs + this.draw.nextFloat() * (timeoutMaxMs - timeoutMinMs);
+    return nowMs + timeoutMinMs + this.rng.nextFloat() * (timeoutMaxMs - timeoutMinMs);
   }
 
-  /** Until enough others answered that, with the server itself, they are a majority. */
+  /** Time until enough peers have responded to form a majority with the sender. */
   private majorityRoundTripMs(): Milliseconds {
-    const { setup, draw } = this;
-    const answersMs = new Float64Array(this.servers.length - 1);
-    for (let index = 0; index < answersMs.length; index++)
-      answersMs[index] = setup.oneWayMs(draw) + setup.oneWayMs(draw);
-    return answersMs.sort()[this.majority - 2] ?? 0;
+    const { setup, rng } = this;
+    const responsesMs = new Float64Array(this.servers.length - 1);
+    for (let index = 0; index < responsesMs.length; index++)
+      responsesMs[index] = setup.oneWayMs(rng) + setup.oneWayMs(rng);
+    return responsesMs.sort()[this.majority - 2] ?? 0;
   }
 }

@@ -1,17 +1,16 @@
 /**
- * How often votes split, and how long a cluster is without a leader on average: the closed forms of Ongaro's
- * dissertation on Raft (2014, chapter on the evaluation of leader election), with the range of timeouts left free.
+ * The split vote rate and the mean leaderless time: the closed forms from Ongaro's dissertation on Raft (2014, chapter
+ * on the evaluation of leader election), generalized to any timeout range.
  *
- * They assume that whoever is left may win, one constant latency, and timers that all began with the last heartbeat.
- * For percentiles, spread-out latencies and servers that lack entries there is the simulation of
- * `simulate-elections.ts`.
+ * The formulas assume that every surviving server can win, that latency is constant, and that all timers started at the
+ * last heartbeat. For percentiles, variable latency and outdated logs, use `simulate-elections.ts`.
  */
 import type { Milliseconds, Probability } from '../../kernel/units.ts';
 
-export interface Candidacy {
-  /** Members, the failed ones included. */
+export interface ElectionParameters {
+  /** Number of members, including failed members. */
   readonly nodes: number;
-  /** Members that are left to vote. */
+  /** Number of members that can vote. */
   readonly live: number;
   readonly timeoutMinMs: Milliseconds;
   readonly timeoutMaxMs: Milliseconds;
@@ -19,11 +18,11 @@ export interface Candidacy {
 }
 
 /**
- * The chance that an election ends without a winner: so many timers expire within one latency of the first that no
- * majority is left for it. Of s timers, uniform over a range, at least c - 1 others or all lie within a share l of it
- * after the first.
+ * The probability of a split vote: enough timers expire within one latency of the first that its server cannot win a
+ * majority. With s timers uniform over a range and c candidates needed for a split, this is the probability that at
+ * least c - 1 others fall within a fraction l of the range after the first.
  */
-export function splitVoteRate({ nodes, live, timeoutMinMs, timeoutMaxMs, oneWayMs }: Candidacy): Probability {
+export function splitVoteRate({ nodes, live, timeoutMinMs, timeoutMaxMs, oneWayMs }: ElectionParameters): Probability {
   const rangeMs = timeoutMaxMs - timeoutMinMs;
   if (rangeMs <= oneWayMs) return 1;
   const share = oneWayMs / rangeMs;
@@ -36,16 +35,16 @@ export function splitVoteRate({ nodes, live, timeoutMinMs, timeoutMaxMs, oneWayM
 }
 
 /**
- * From the crash of the leader, at any moment between two heartbeats, to the first heartbeat of the next; infinite if
- * votes always split.
+ * Mean time from a leader crash, at a random point between two heartbeats, to the next leader's first heartbeat.
+ * Infinite if votes always split.
  */
 export function meanLeaderlessMs(
-  candidacy: Candidacy & { readonly heartbeatMs: Milliseconds; readonly voteWriteMs: Milliseconds },
+  parameters: ElectionParameters & { readonly heartbeatMs: Milliseconds; readonly voteWriteMs: Milliseconds },
 ): Milliseconds {
-  const { live, timeoutMinMs, timeoutMaxMs, oneWayMs, heartbeatMs, voteWriteMs } = candidacy;
+  const { live, timeoutMinMs, timeoutMaxMs, oneWayMs, heartbeatMs, voteWriteMs } = parameters;
   const firstTimeoutMs = timeoutMinMs + (timeoutMaxMs - timeoutMinMs) / (live + 1);
   const roundMs = firstTimeoutMs + oneWayMs;
-  return roundMs / (1 - splitVoteRate(candidacy)) + oneWayMs + voteWriteMs - heartbeatMs / 2;
+  return roundMs / (1 - splitVoteRate(parameters)) + oneWayMs + voteWriteMs - heartbeatMs / 2;
 }
 
 function choose(n: number, k: number): number {

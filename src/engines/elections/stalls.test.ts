@@ -2,26 +2,26 @@ import { expect, test } from 'vitest';
 import { systemNamed } from '../../catalog/products/catalogue.ts';
 import { createPrng } from '../../kernel/prng.ts';
 import { roundTrips } from './round-trips.ts';
-import { diskSuspicionsPerDay, diskWrites, patienceMs } from './stalls.ts';
+import { diskSuspicionsPerDay, diskWrites, toleratedStallMs } from './stalls.ts';
 import { tuneTimeouts } from './tune.ts';
 
-const NEAR = roundTrips(1, 2);
+const LOCAL_NETWORK = roundTrips(1, 2);
 
-test('a slow disk costs as many leaders as in a stream of heartbeats that wait for it', () => {
-  const silence = { heartbeatMs: 100, timeoutMinMs: 500, timeoutMaxMs: 1000 };
+test('the rate of disk-induced suspicions matches a simulation of heartbeats blocked by writes', () => {
+  const timing = { heartbeatMs: 100, timeoutMinMs: 500, timeoutMaxMs: 1000 };
   const disk = diskWrites(300);
-  const draw = createPrng(3);
+  const rng = createPrng(3);
   const heartbeats = 864_000;
   let late = 0;
-  for (let sent = 0; sent < heartbeats; sent++) if (disk.sample(draw) > 400) late += 1;
-  expect(diskSuspicionsPerDay(silence, { disk }) / late).toBeCloseTo(1, 1);
+  for (let sent = 0; sent < heartbeats; sent++) if (disk.sample(rng) > 400) late += 1;
+  expect(diskSuspicionsPerDay(timing, { disk }) / late).toBeCloseTo(1, 1);
 });
 
 test.each(['raft', 'etcd', 'consul', 'mongodb', 'patroni', 'kubernetes-lease', 'redis-sentinel'])(
-  '%s outwaits a pause that it is told of',
+  '%s gets a timeout that tolerates the given pause',
   (name) => {
-    const tuned = tuneTimeouts(systemNamed(name, 'elections'), NEAR, 3, {}, { pauseMs: 5000 });
-    expect(patienceMs(tuned)).toBeGreaterThanOrEqual(5000);
+    const tuned = tuneTimeouts(systemNamed(name, 'elections'), LOCAL_NETWORK, 3, {}, { pauseMs: 5000 });
+    expect(toleratedStallMs(tuned)).toBeGreaterThanOrEqual(5000);
   },
 );
 

@@ -1,12 +1,12 @@
 /**
- * What silences a living leader besides the network: a slow disk that its heartbeats wait for, and pauses of the whole
- * process (garbage collection, a virtual machine that is moved or starved).
+ * Non-network causes of missed heartbeats: slow disk writes that block heartbeats, and process pauses (garbage
+ * collection, or a virtual machine that is migrated or starved).
  *
- * Writes to disk are log-normal like round trips, with a median of a quarter of the 99th percentile: an extrapolation, as
- * there. A pause is certain to come, so followers have to outwait it.
+ * Disk write times are log-normal like round trips, with a median of a quarter of the 99th percentile; the tail is
+ * likewise extrapolated. A pause is assumed to occur eventually, so the timeout must outlast it.
  */
 import type { Milliseconds } from '../../kernel/units.ts';
-import type { Silence } from './failure-detectors.ts';
+import type { DetectorTiming } from './failure-detectors.ts';
 import { type RoundTrips, roundTrips } from './round-trips.ts';
 
 export interface Stalls {
@@ -21,12 +21,19 @@ export function diskWrites(p99Ms: Milliseconds): RoundTrips {
   return roundTrips(p99Ms / WRITE_P99_TO_MEDIAN, p99Ms);
 }
 
-/** How long a leader may stall after a heartbeat was due until somebody suspects it. */
-export function patienceMs({ heartbeatMs, timeoutMinMs, timesAnswers = false }: Silence): Milliseconds {
-  return timesAnswers ? timeoutMinMs : timeoutMinMs - heartbeatMs;
+/** The longest stall after a heartbeat was due that does not cause the leader to be suspected. */
+export function toleratedStallMs({
+  heartbeatMs,
+  timeoutMinMs,
+  timesOutResponses = false,
+}: DetectorTiming): Milliseconds {
+  return timesOutResponses ? timeoutMinMs : timeoutMinMs - heartbeatMs;
 }
 
-/** How often a day a write of the leader takes longer than that, if each heartbeat waits for one. */
-export function diskSuspicionsPerDay(silence: Silence, { disk }: Stalls): number {
-  return disk === undefined ? 0 : disk.longerThan(patienceMs(silence)) * (MS_PER_DAY / silence.heartbeatMs);
+/**
+ * The number of times per day that a leader's disk write exceeds the tolerated stall, if each heartbeat waits for one
+ * write.
+ */
+export function diskSuspicionsPerDay(timing: DetectorTiming, { disk }: Stalls): number {
+  return disk === undefined ? 0 : disk.longerThan(toleratedStallMs(timing)) * (MS_PER_DAY / timing.heartbeatMs);
 }

@@ -11,20 +11,20 @@ const electionNamed = (name: string) => systemNamed(name, 'elections');
 describe.each(systemsWith('elections'))('$id', (system) => {
   const names = system.settings.map(({ name }) => name);
 
-  test('keeps its own rules and limits, also when everything is ten times as slow', () => {
+  test('satisfies its rules and limits at the baseline, and its rules when scaled tenfold', () => {
     const start = fitSettings(system, 1);
-    expect([start.broken, start.limited]).toEqual([[], []]);
+    expect([start.broken, start.clamped]).toEqual([[], []]);
     expect(fitSettings(system, 9.7).broken).toEqual([]);
   });
 
-  test('keeps what it is refused for otherwise, whatever the timeout', () => {
+  test('satisfies its required rules at any scale within its limits', () => {
     for (let factor = 0.05; factor < 20; factor *= 1.037) {
-      const { broken, limited } = fitSettings(system, factor);
-      if (limited.length === 0) expect([factor, broken.filter(({ isAdvice }) => !isAdvice)]).toEqual([factor, []]);
+      const { broken, clamped } = fitSettings(system, factor);
+      if (clamped.length === 0) expect([factor, broken.filter(({ isAdvice }) => !isAdvice)]).toEqual([factor, []]);
     }
   });
 
-  test('takes no less than no time, whatever timeout is asked for', () => {
+  test('has no negative failover window for any requested timeout', () => {
     for (const minMs of [1, 30, 300, 900, 5555, 100_000]) {
       const tuned = attempt(() => tuneTimeouts(system, roundTrips(0.1, 0.2), 3, { minMs }));
       if (!tuned.ok) continue;
@@ -36,7 +36,7 @@ describe.each(systemsWith('elections'))('$id', (system) => {
     }
   });
 
-  test('speaks only of settings it has, and writes down every one that may differ from its default', () => {
+  test('refers only to declared settings, and its config includes every setting that scales', () => {
     const parts = system.windows.flatMap(({ parts }) => parts.flatMap(({ of, upTo = of }) => [of, upTo]));
     const sums = [system.heartbeat, system.timeout, system.timeoutMax, system.lease, system.quiet];
     const rules = system.rules.flatMap(({ setting, atLeast }) => [setting, ...Object.keys(atLeast)]);
@@ -44,13 +44,13 @@ describe.each(systemsWith('elections'))('$id', (system) => {
     expect(used.filter((name) => ![...names, 'ms', 'round_trip', 'heartbeat'].includes(name))).toEqual([]);
     const written = [...system.config.text.matchAll(/\{([\w.-]+)\}/g)].map(([, name]) => name);
     expect(written.filter((name) => !names.includes(name ?? ''))).toEqual([]);
-    const growing = system.settings.filter(({ grows }) => grows).map(({ name }) => name);
-    expect(written).toEqual(expect.arrayContaining(growing));
+    const scaling = system.settings.filter(({ grows }) => grows).map(({ name }) => name);
+    expect(written).toEqual(expect.arrayContaining(scaling));
   });
 });
 
 /**
- * Shortest and longest, in seconds, with round trips of 10 to 400 ms: the comment on defaultRangeLeaseDuration in
+ * Minimum and maximum in seconds, for round trips of 10 to 400 ms, from the comment on defaultRangeLeaseDuration in
  * pkg/base/config.go.
  */
 test.each([
@@ -63,20 +63,20 @@ test.each([
   expect([minMs, maxMs]).toEqual([1000 * minS, 1000 * maxS]);
 });
 
-test('etcd refuses a heartbeat above a fifth of the timeout, and a timeout above 50 s', () => {
+test('etcd rejects a heartbeat above a fifth of the timeout, and a timeout above 50 s', () => {
   const etcd = electionNamed('etcd');
   expect(fitSettings(etcd, 1, { 'heartbeat-interval': 201 }).broken).toHaveLength(1);
   expect(fitSettings(etcd, 1, { 'heartbeat-interval': 200 }).broken).toHaveLength(0);
-  expect(fitSettings(etcd, 60).limited).toMatchObject([{ name: 'election-timeout' }]);
+  expect(fitSettings(etcd, 60).clamped).toMatchObject([{ name: 'election-timeout' }]);
 });
 
-test('Patroni and Kubernetes demand sums and strict order', () => {
+test('Patroni and Kubernetes enforce sums and strict inequalities between settings', () => {
   expect(fitSettings(electionNamed('patroni'), 1, { retry_timeout: 11 }).broken).toHaveLength(1);
   const lease = { 'leader-elect-lease-duration': 10 };
   expect(fitSettings(electionNamed('kubernetes-lease'), 1, lease).broken).toHaveLength(1);
 });
 
-test('TiKV refuses a lease within a tick of the election timeout', () => {
+test('the TiKV lease is capped at one tick below the election timeout', () => {
   const { values } = fitSettings(electionNamed('tikv'), 0.5555);
   expect(values.get('raft-base-tick-interval')).toBe(555);
   expect(values.get('raft-store-max-leader-lease')).toBe(4995);
@@ -89,20 +89,21 @@ test.each([
   ['postgresql', 'Patroni'],
   ['opensearch', 'Elasticsearch'],
   ['mysql', 'MySQL Group Replication'],
-])('%s is %s', (name, title) => {
+])('%s resolves to %s', (name, title) => {
   expect(electionNamed(name).title).toBe(title);
 });
 
 /**
- * LeaderChecker of Elasticsearch: three checks of 10 s, a second apart. Manual of MySQL: expelled 10 s after the last
- * message. Erlang's net_ticktime: down after 45 to 75 s. Cassandra convicts after 18.42 mean intervals, a second each.
+ * Elasticsearch's LeaderChecker: three checks of 10 s, one second apart. MySQL manual: a member is expelled 10 s after
+ * its last message. Erlang's net_ticktime: a node is down after 45 to 75 s. Cassandra convicts after 18.42 mean
+ * intervals of one second.
  */
 test.each([
   ['elasticsearch', 32, 33.204],
   ['mysql-group-replication', 9.002, 10.003],
   ['rabbitmq', 45, 75],
   ['cassandra', 17.42, 18.421],
-])('%s replaces a silent node after %s to %s s', (name, minS, maxS) => {
+])('%s replaces an unresponsive node after %s to %s s', (name, minS, maxS) => {
   const system = electionNamed(name);
   const { minMs, maxMs } = defaultWindow(system, system.windows[0].until, [1, 1]);
   expect([Math.floor(minMs / 100) / 10, Math.round(maxMs) / 1000]).toEqual([Math.floor(minS * 10) / 10, maxS]);

@@ -1,90 +1,96 @@
 /**
- * Which timeouts a system needs on a given network, and what they lead to.
+ * Computes the timeouts that a product needs on a given network, and the resulting false suspicion rate.
  *
- * The system's own values are lengthened, all by the same factor, until the election timeout is ten round trips
- * (broadcastTime << electionTimeout, Ongaro and Ousterhout 2014, section 5.6; the ten are from etcd's tuning guide) and
- * a live leader is suspected less than once a month. They are never shortened unless the caller names a timeout:
- * defaults also allow for disks and pauses, which round trips do not show. Where a system's makers advise shorter values
- * for production, those are for the networks they name: on a slower one its defaults are the least. Nor are they stretched forever: a network
- * that still stalls after ten seconds wants mending. At most a hundred evaluations.
+ * The product's baseline values are scaled up by a common factor until the election timeout is ten round trips
+ * (broadcastTime << electionTimeout, Ongaro and Ousterhout 2014, section 5.6; the factor of ten is from etcd's tuning
+ * guide) and a live leader is suspected less than once a month. Values are never scaled down unless the caller
+ * specifies a timeout, because the defaults also allow for disks and pauses, which round trips do not show. Shorter
+ * production recommendations apply only to the networks that the vendor specifies; on slower networks the defaults are
+ * the minimum. Scaling for false suspicions stops at ten seconds, because a network that stalls for longer needs
+ * fixing. Takes at most a hundred evaluations.
  */
 import { fail, renderReceived } from '../../kernel/failure.ts';
 import type { Milliseconds } from '../../kernel/units.ts';
 import type { ElectionSystem } from './election-system.ts';
-import { falseSuspicionsPerDay, type Silence } from './failure-detectors.ts';
+import { type DetectorTiming, falseSuspicionsPerDay } from './failure-detectors.ts';
 import { type FittedSettings, fitSettings } from './fitted-settings.ts';
 import type { RoundTrips } from './round-trips.ts';
-import { diskSuspicionsPerDay, patienceMs, type Stalls } from './stalls.ts';
+import { diskSuspicionsPerDay, type Stalls, toleratedStallMs } from './stalls.ts';
 
-export interface TimeoutWishes {
+export interface RequestedTimeouts {
   readonly minMs?: Milliseconds | undefined;
   readonly maxMs?: Milliseconds | undefined;
 }
 
-export interface TunedTimeouts extends Silence {
+export interface TunedTimeouts extends DetectorTiming {
   readonly settings: FittedSettings;
   readonly falseSuspicionsPerDay: number;
 }
 
 export const ROUND_TRIPS_PER_TIMEOUT = 10;
 export const FALSE_SUSPICIONS_PER_DAY_MAX = 1 / 30;
-/** A timeout is not lengthened beyond this for the sake of a few slow round trips. */
-export const PATIENCE_MS = 10_000;
+/** The timeout is not raised beyond this to absorb rare slow round trips. */
+export const TUNED_TIMEOUT_MAX_MS = 10_000;
 const STEP = 1.1;
-/** A leader's heartbeats take up to a third of the timeout, so that three pauses always outlast one. */
+/** The heartbeat interval is at most a third of the timeout, so a timeout of three pauses always tolerates a pause. */
 const PAUSES_PER_TIMEOUT_MAX = 3;
 
 export function tuneTimeouts(
   system: ElectionSystem,
   trips: RoundTrips,
   nodes: number,
-  wishes: TimeoutWishes = {},
+  requested: RequestedTimeouts = {},
   stalls: Stalls = {},
 ): TunedTimeouts {
   const startMs = fitSettings(system, 1).duration(system.timeout);
-  const at = (settings: FittedSettings): TunedTimeouts => judge(system, settings, trips, nodes, stalls);
-  if (wishes.minMs !== undefined || wishes.maxMs !== undefined) {
-    return checked(at(asWished(system, startMs, wishes)), trips);
+  const evaluate = (settings: FittedSettings): TunedTimeouts =>
+    evaluateSettings(system, settings, trips, nodes, stalls);
+  if (requested.minMs !== undefined || requested.maxMs !== undefined) {
+    return validateTimeouts(evaluate(fitRequested(system, startMs, requested)), trips);
   }
   const { pauseMs = 0 } = stalls;
   const isTooShort = (tuned: TunedTimeouts, timeoutMs: Milliseconds): boolean =>
-    (tuned.falseSuspicionsPerDay > FALSE_SUSPICIONS_PER_DAY_MAX && timeoutMs < PATIENCE_MS) ||
-    (patienceMs(tuned) < pauseMs && timeoutMs < PAUSES_PER_TIMEOUT_MAX * pauseMs);
+    (tuned.falseSuspicionsPerDay > FALSE_SUSPICIONS_PER_DAY_MAX && timeoutMs < TUNED_TIMEOUT_MAX_MS) ||
+    (toleratedStallMs(tuned) < pauseMs && timeoutMs < PAUSES_PER_TIMEOUT_MAX * pauseMs);
   const needed = (ROUND_TRIPS_PER_TIMEOUT * trips.medianMs) / startMs;
-  let factor = needed > 1 || isBeyondMakers(system, trips) ? Math.max(needed, defaultsFactor(system)) : 1;
-  let tuned = at(fitSettings(system, factor));
+  let factor = needed > 1 || exceedsNetworkLimit(system, trips) ? Math.max(needed, defaultsFactor(system)) : 1;
+  let tuned = evaluate(fitSettings(system, factor));
   while (isTooShort(tuned, factor * startMs)) {
     factor = Math.max(factor * STEP, defaultsFactor(system));
-    tuned = at(fitSettings(system, factor));
+    tuned = evaluate(fitSettings(system, factor));
   }
-  return checked(tuned, trips);
+  return validateTimeouts(tuned, trips);
 }
 
-export function isBeyondMakers({ network }: ElectionSystem, { medianMs, p99Ms }: RoundTrips): boolean {
+export function exceedsNetworkLimit({ network }: ElectionSystem, { medianMs, p99Ms }: RoundTrips): boolean {
   return network !== undefined && (medianMs >= network.medianMs || p99Ms >= network.p99Ms);
 }
 
-/** How much longer the defaults are than what is advised for production. */
+/** The ratio of the defaults to the production recommendations. */
 function defaultsFactor({ settings }: ElectionSystem): number {
   return Math.max(...settings.map(({ standard, production = standard }) => standard / production));
 }
 
-/** Only Raft as such has a setting for the longest timeout; the systems draw it by a rule of their own. */
-function asWished(system: ElectionSystem, startMs: Milliseconds, { minMs, maxMs }: TimeoutWishes): FittedSettings {
+/** Only generic Raft has a setting for the maximum timeout; products derive it by their own rule. */
+function fitRequested(
+  system: ElectionSystem,
+  startMs: Milliseconds,
+  { minMs, maxMs }: RequestedTimeouts,
+): FittedSettings {
   const factor = (minMs ?? startMs) / startMs;
   const longest = Object.keys(system.timeoutMax ?? {}).find((name) => !(name in system.timeout));
   if (maxMs === undefined) return fitSettings(system, factor);
   if (longest !== undefined) return fitSettings(system, factor, { [longest]: maxMs });
   return fail('input/conflict', {
-    message: `${system.title} has no setting for the longest election timeout`,
+    message: `${system.title} has no setting for the maximum election timeout`,
     path: 'election_timeout_max_ms',
     received: renderReceived(maxMs),
-    expected: 'election_timeout_min_ms alone',
-    nextStep: `Leave election_timeout_max_ms out, or ask for system="raft".`,
+    expected: 'only election_timeout_min_ms',
+    nextStep: `Omit election_timeout_max_ms, or use system="raft".`,
   });
 }
 
-function judge(
+function evaluateSettings(
   system: ElectionSystem,
   settings: FittedSettings,
   trips: RoundTrips,
@@ -93,42 +99,42 @@ function judge(
 ): TunedTimeouts {
   const timeoutMinMs = settings.duration(system.timeout);
   const intervalMs = settings.duration(system.heartbeat);
-  const silence: Silence = {
+  const timing: DetectorTiming = {
     heartbeatMs: system.pings ? Math.min(intervalMs, timeoutMinMs) : intervalMs,
-    timesAnswers: system.pings === true,
+    timesOutResponses: system.pings === true,
     timeoutMinMs,
     timeoutMaxMs: system.timeoutMax === undefined ? timeoutMinMs : settings.duration(system.timeoutMax),
   };
-  const byDisk = system.heartbeatsBypassDisk ? 0 : diskSuspicionsPerDay(silence, stalls);
-  return { ...silence, settings, falseSuspicionsPerDay: falseSuspicionsPerDay(silence, trips, nodes - 1) + byDisk };
+  const byDisk = system.heartbeatsBypassDisk ? 0 : diskSuspicionsPerDay(timing, stalls);
+  return { ...timing, settings, falseSuspicionsPerDay: falseSuspicionsPerDay(timing, trips, nodes - 1) + byDisk };
 }
 
-function checked(tuned: TunedTimeouts, { medianMs }: RoundTrips): TunedTimeouts {
-  const { timeoutMinMs, timeoutMaxMs, heartbeatMs, timesAnswers } = tuned;
+function validateTimeouts(tuned: TunedTimeouts, { medianMs }: RoundTrips): TunedTimeouts {
+  const { timeoutMinMs, timeoutMaxMs, heartbeatMs, timesOutResponses } = tuned;
   if (timeoutMaxMs < timeoutMinMs) {
     return fail('input/conflict', {
-      message: 'the longest election timeout is shorter than the shortest',
+      message: 'the maximum election timeout is below the minimum',
       path: 'election_timeout_max_ms',
       received: renderReceived(timeoutMaxMs),
       expected: `at least ${timeoutMinMs}`,
-      nextStep: `Give election_timeout_max_ms=${2 * timeoutMinMs}: twice the shortest.`,
+      nextStep: `Set election_timeout_max_ms=${2 * timeoutMinMs}, twice the minimum.`,
     });
   }
-  if (timeoutMinMs <= heartbeatMs && !timesAnswers) {
+  if (timeoutMinMs <= heartbeatMs && !timesOutResponses) {
     return fail('input/conflict', {
-      message: 'a living leader may be silent for longer than the timeout: no leader could keep its term',
+      message: 'the election timeout does not exceed the heartbeat interval, so no leader could keep its term',
       path: 'election_timeout_min_ms',
-      received: `${timeoutMinMs}, with up to ${heartbeatMs} ms between signs of life`,
-      expected: `more than ${heartbeatMs}; ${2 * heartbeatMs} is sound`,
-      nextStep: `Give election_timeout_min_ms=${2 * heartbeatMs}, or leave it out.`,
+      received: `${timeoutMinMs}, with up to ${heartbeatMs} ms between heartbeats`,
+      expected: `more than ${heartbeatMs}; ${2 * heartbeatMs} is recommended`,
+      nextStep: `Set election_timeout_min_ms=${2 * heartbeatMs}, or omit it.`,
     });
   }
   if (timeoutMinMs > medianMs) return tuned;
   return fail('input/conflict', {
-    message: 'the election timeout is shorter than a round trip: no leader could keep its term',
+    message: 'the election timeout does not exceed a round trip, so no leader could keep its term',
     path: 'election_timeout_min_ms',
     received: `${timeoutMinMs} with round trips of ${medianMs} ms`,
-    expected: `more than ${medianMs}; ${ROUND_TRIPS_PER_TIMEOUT * medianMs} is sound`,
-    nextStep: `Give election_timeout_min_ms=${ROUND_TRIPS_PER_TIMEOUT * medianMs}, or bring the members closer together.`,
+    expected: `more than ${medianMs}; ${ROUND_TRIPS_PER_TIMEOUT * medianMs} is recommended`,
+    nextStep: `Set election_timeout_min_ms=${ROUND_TRIPS_PER_TIMEOUT * medianMs}, or bring the members closer together.`,
   });
 }
