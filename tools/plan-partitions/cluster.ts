@@ -1,9 +1,7 @@
-/**
- * What keys are spread over: the nodes of the question, or its partitions where it names no nodes.
- */
+/** The targets over which keys are spread: the request's nodes, or its partitions if it has no nodes. */
 import { createPlacement } from '../../src/engines/partitioning/create-placement.ts';
 import type { Placement, PlacementSettings } from '../../src/engines/partitioning/placement.ts';
-import { numberedNodes } from './asked-nodes.ts';
+import { numberedNodes } from './request-nodes.ts';
 import type { PartitionRequest } from './schema.ts';
 import { REQUESTS_PER_NODE_MIN } from './spread.ts';
 
@@ -11,29 +9,29 @@ export interface Cluster {
   readonly algorithm: string;
   readonly settings: PlacementSettings;
   readonly placement: Placement;
-  /** Partitions stand for nodes, by their numbers. */
-  readonly isOfPartitions: boolean;
+  /** Whether numbered partitions take the role of nodes. */
+  readonly partitionsAsNodes: boolean;
 }
 
-/** So many partitions are still shown one by one. */
-export const PARTITIONS_SHOWN_MAX = 10_000;
+/** Maximum number of partitions that are reported individually. */
+export const REPORTED_PARTITIONS_MAX = 10_000;
 
-/** Undefined where a few keys are looked up and nothing is asked of the whole. */
+/** Returns undefined if the request only looks up a few keys and needs no cluster-wide analysis. */
 export function clusterOf(
   { change, key_distribution: distribution, keys, path }: PartitionRequest,
   algorithm: string,
   placement: Placement,
   settings: PlacementSettings,
 ): Cluster | undefined {
-  if (placement.nodes.length > 0) return { algorithm, settings, placement, isOfPartitions: false };
+  if (placement.nodes.length > 0) return { algorithm, settings, placement, partitionsAsNodes: false };
   const { partitions = 0 } = settings;
   const isSample = path !== undefined || (keys ?? []).length >= REQUESTS_PER_NODE_MIN * partitions;
-  const isAsked = isSample || change !== undefined || distribution !== undefined;
-  if (!isAsked || partitions < 1 || partitions > PARTITIONS_SHOWN_MAX) return undefined;
+  const needsAnalysis = isSample || change !== undefined || distribution !== undefined;
+  if (!needsAnalysis || partitions < 1 || partitions > REPORTED_PARTITIONS_MAX) return undefined;
   return {
     algorithm,
     settings,
     placement: createPlacement(algorithm, numberedNodes(partitions), settings),
-    isOfPartitions: true,
+    partitionsAsNodes: true,
   };
 }

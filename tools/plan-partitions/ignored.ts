@@ -1,16 +1,16 @@
 /**
- * The arguments of `plan_partitions` that have no effect: those of another algorithm or scheme, those that lack a
- * companion, and aliases of an argument that is also given.
+ * Reports the arguments of `plan_partitions` that have no effect: settings of another algorithm or scheme, arguments
+ * that require another argument, and overridden aliases.
  */
 
 import { CAPABILITIES, type Capability } from '../../src/engines/partitioning/algorithms/capabilities.ts';
 import type { IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';
 import { ignoredWhen, itemPaths } from '../../src/kernel/ignored-when.ts';
-import type { AskedLoad } from './asked-load.ts';
 import type { Cluster } from './cluster.ts';
 import { changedCluster } from './movement.ts';
+import type { RequestLoad } from './request-load.ts';
 import { type PartitionRequest, partitionRequestSchema } from './schema.ts';
-import { askedHash } from './settings.ts';
+import { requestHash } from './settings.ts';
 
 type Name = keyof PartitionRequest;
 
@@ -34,7 +34,7 @@ const SETTINGS: Readonly<Record<Exclude<Capability, 'weights'>, readonly Name[]>
 const NODE_NAMES = ['id', 'server', 'name', 'address', 'host'] as const;
 const COMMENTS: readonly Name[] = ['note', 'from', 'mode', 'ring'];
 const LOAD: readonly Name[] = ['system', 'data_gb', 'requests_per_second', 'limit_per_second'];
-const OF_TOPICS: ReadonlySet<string> = new Set<Name>([
+const TOPIC_ARGUMENTS: ReadonlySet<string> = new Set<Name>([
   'system',
   'requests_per_second',
   'limit_per_second',
@@ -51,16 +51,16 @@ export function explicitArguments(request: PartitionRequest): Partial<PartitionR
 }
 
 export function ignoredByTopic(request: PartitionRequest): IgnoredArgument[] {
-  const others = Object.keys(request).filter((name) => !OF_TOPICS.has(name));
-  return ignoredWhen(true, others, 'the partition count of a topic follows from its rates alone');
+  const others = Object.keys(request).filter((name) => !TOPIC_ARGUMENTS.has(name));
+  return ignoredWhen(true, others, 'the partition count of a topic depends only on its rates');
 }
 
 /** For the schemes range and composite. */
-export function ignoredByKeyScheme(request: PartitionRequest, load: AskedLoad): IgnoredArgument[] {
-  const { partitions, ...ofAlgorithms } = SETTINGS;
-  const ofHashing = [
+export function ignoredByKeyScheme(request: PartitionRequest, load: RequestLoad): IgnoredArgument[] {
+  const { partitions, ...algorithmSettings } = SETTINGS;
+  const hashOnly = [
     'algorithm',
-    ...Object.values(ofAlgorithms).flat(),
+    ...Object.values(algorithmSettings).flat(),
     ...REPLICAS,
     'change',
     'bandwidth_mb_per_second',
@@ -68,11 +68,7 @@ export function ignoredByKeyScheme(request: PartitionRequest, load: AskedLoad): 
   ];
   const isComposite = request.scheme === 'composite';
   return [
-    ...ignoredWhen(
-      true,
-      [...ofHashing, ...nodeFields(request, 'zone')],
-      `scheme ${request.scheme} has no such setting`,
-    ),
+    ...ignoredWhen(true, [...hashOnly, ...nodeFields(request, 'zone')], `scheme ${request.scheme} has no such setting`),
     ...ignoredWhen(isComposite, ['data_gb'], 'scheme composite has no such setting'),
     ...ignoredWhen(
       isComposite && isAnyGiven(request, partitions),
@@ -94,15 +90,15 @@ export function ignoredByKeyScheme(request: PartitionRequest, load: AskedLoad): 
   ];
 }
 
-/** `cluster` is undefined where keys are only looked up. */
+/** `cluster` is undefined if keys are only looked up. */
 export function ignoredByHashScheme(
   request: PartitionRequest,
   algorithm: string,
-  load: AskedLoad,
+  load: RequestLoad,
   cluster: Cluster | undefined,
 ): IgnoredArgument[] {
   const capabilities = CAPABILITIES[algorithm] ?? [];
-  // Without nodes, the partitions stand for nodes under any algorithm.
+  // Without nodes, partitions take the role of nodes for every algorithm.
   const countsAsNodes = cluster !== undefined && !isAnyGiven(request, NODES);
   const unread = Object.entries(SETTINGS).flatMap(([setting, names]) =>
     capabilities.includes(setting as Capability) || (setting === 'partitions' && countsAsNodes) ? [] : names,
@@ -112,7 +108,7 @@ export function ignoredByHashScheme(
   return [
     ...ignoredWhen(
       true,
-      unread.filter((name) => name !== 'hash' || askedHash(request) === undefined),
+      unread.filter((name) => name !== 'hash' || requestHash(request) === undefined),
       `${algorithm} has no such setting`,
     ),
     ...ignoredWhen(
@@ -126,12 +122,12 @@ export function ignoredByHashScheme(
       'virtual_nodes sets the size of the ring',
     ),
     ...ignoredWhen(
-      cluster?.isOfPartitions === true && !isTimed,
+      cluster?.partitionsAsNodes === true && !isTimed,
       REPLICAS,
-      'copies are placed on nodes, and none are given',
+      'replicas are placed on nodes, and none are given',
     ),
     ...ignoredWhen(!hasCopies, nodeFields(request, 'zone'), 'zones matter only with replicas above 1'),
-    ...ignoredWhen(!isTimed, ['bandwidth_mb_per_second'], 'the time of a move needs both change and data_gb'),
+    ...ignoredWhen(!isTimed, ['bandwidth_mb_per_second'], 'the rebalancing time needs both change and data_gb'),
     ...ignoredWhen(!isTimed && load.system === undefined, ['data_gb'], 'it needs a system or a change'),
     ...ignoredWhen(
       load.system === undefined && load.workload === undefined,
@@ -145,31 +141,31 @@ export function ignoredByHashScheme(
 
 function ignoredInChange(
   { change }: PartitionRequest,
-  asked: Cluster,
+  cluster: Cluster,
   capabilities: readonly Capability[],
 ): IgnoredArgument[] {
   if (change === undefined) return [];
-  const { isOfPartitions, algorithm } = changedCluster(asked, change);
-  const ofNodes = ['change.add', 'change.remove', 'change.reweight'];
+  const { partitionsAsNodes, algorithm } = changedCluster(cluster, change);
+  const nodeChanges = ['change.add', 'change.remove', 'change.reweight'];
   return [
     ...ignoredWhen(
-      isOfPartitions && change.partitions !== undefined,
-      [...ofNodes, 'change.nodes'],
+      partitionsAsNodes && change.partitions !== undefined,
+      [...nodeChanges, 'change.nodes'],
       'change.partitions takes precedence',
     ),
-    ...ignoredWhen(change.nodes !== undefined, ofNodes, 'change.nodes takes precedence'),
+    ...ignoredWhen(change.nodes !== undefined, nodeChanges, 'change.nodes takes precedence'),
     ...ignoredWhen(
-      !isOfPartitions && !capabilities.includes('partitions'),
+      !partitionsAsNodes && !capabilities.includes('partitions'),
       ['change.partitions'],
       `${algorithm} has no such setting`,
     ),
   ];
 }
 
-function ignoredInAnyScheme(request: PartitionRequest, load: AskedLoad): IgnoredArgument[] {
+function ignoredInAnyScheme(request: PartitionRequest, load: RequestLoad): IgnoredArgument[] {
   // A numeric hash is a request's hash, not the name of a function.
   const aliases = Object.values(SETTINGS).filter(
-    (names) => names !== SETTINGS.hash || askedHash(request) === undefined,
+    (names) => names !== SETTINGS.hash || requestHash(request) === undefined,
   );
   const source = KEYS.find((name) => request[name] !== undefined);
   return [
@@ -177,7 +173,7 @@ function ignoredInAnyScheme(request: PartitionRequest, load: AskedLoad): Ignored
     ...ignoredWhen(
       true,
       ['consumer_limit_per_second'],
-      'it sizes a topic: give system kafka and rates, without keys, nodes or partitions',
+      'it applies only to sizing a topic: set system kafka and rates, without keys, nodes or partitions',
     ),
     ...ignoredWhen(load.loadMax === Infinity, ['limit_per_second'], 'it needs requests_per_second'),
     ...ignoredWhen(
@@ -200,7 +196,7 @@ function overriddenAliases(request: PartitionRequest, names: readonly Name[]): I
 
 function overriddenNodeNames(request: PartitionRequest): IgnoredArgument[] {
   const paths = [...NODE_NAMES, 'port' as const].flatMap((field, rank) => {
-    // A port belongs to the host, and has its rank.
+    // `port` has the same precedence as `host`.
     const preferred = NODE_NAMES.slice(0, Math.min(rank, NODE_NAMES.length - 1));
     return nodeFields(request, field, (node) => preferred.some((name) => name in node));
   });

@@ -1,44 +1,43 @@
-/**
- * What the system itself computes for each key, by the names it has for that; and which node that leads to.
- */
+/** Key lookups: the values that the system computes for each key, under the system's own names, and the owning node. */
 
 import { keyAt } from '../../src/engines/partitioning/keys.ts';
 import { type Lookup, type Placement, placeAll } from '../../src/engines/partitioning/placement.ts';
 import type { Workload } from '../../src/engines/partitioning/workload.ts';
 import { fail } from '../../src/kernel/failure.ts';
-import type { AskedKeys } from './asked-keys.ts';
+import type { RequestKeys } from './request-keys.ts';
 import type { PartitionReport } from './schema.ts';
 
-/** Anyone who needs more needs a library. */
+/** Callers with more keys should use a library. */
 const LOOKUPS_MAX = 10_000;
 /**
- * Nobody looks up a key twice: a long list in which many return is a sample of requests, and shows only how it begins.
+ * A long list with many repeated keys is a request sample rather than a lookup request, so only its first keys are
+ * looked up.
  */
 const SAMPLE_MIN = 200;
 const SAMPLE_DISTINCT_MAX = 0.9;
-const SAMPLE_SHOWN = 20;
+const SAMPLE_LOOKUPS = 20;
 
-export function lookupsShown({ requests = 0, keys }: Workload): number {
+export function countLookups({ requests = 0, keys }: Workload): number {
   const isSample = requests > SAMPLE_MIN && keys.length < SAMPLE_DISTINCT_MAX * requests;
-  return Math.min(requests, isSample ? SAMPLE_SHOWN : LOOKUPS_MAX);
+  return Math.min(requests, isSample ? SAMPLE_LOOKUPS : LOOKUPS_MAX);
 }
 
 export function lookUpKeys(
   placement: Placement,
-  { names, table }: AskedKeys,
+  { names, table }: RequestKeys,
   count: number,
 ): PartitionReport['lookups'] {
   const owners = placement.nodes.length === 0 ? undefined : placeAll(placement, table);
   return names.slice(0, count).map((key, index) => ({
     key,
-    ...copied(placement.lookup?.(keyAt(table, index)) ?? {}),
+    ...cloneLookup(placement.lookup?.(keyAt(table, index)) ?? {}),
     ...(owners === undefined ? {} : { node: placement.nodes[owners[index] as number]?.id ?? '' }),
   }));
 }
 
 export function lookUpHash(placement: Placement, algorithm: string, hash: bigint): PartitionReport['lookups'][number] {
   if (placement.lookupHash !== undefined && placement.nodes.length > 0 && hash < 2n ** 64n) {
-    return { hash: hash.toString(), ...copied(placement.lookupHash(hash)) };
+    return { hash: hash.toString(), ...cloneLookup(placement.lookupHash(hash)) };
   }
   return fail('input/conflict', {
     message: `${algorithm} cannot look up this hash`,
@@ -49,6 +48,6 @@ export function lookUpHash(placement: Placement, algorithm: string, hash: bigint
   });
 }
 
-export function copied(lookup: Lookup): PartitionReport['lookups'][number] {
+export function cloneLookup(lookup: Lookup): PartitionReport['lookups'][number] {
   return structuredClone(lookup) as PartitionReport['lookups'][number];
 }

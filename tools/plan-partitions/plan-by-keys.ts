@@ -1,6 +1,4 @@
-/**
- * Plans that follow from the keys themselves: ranges of them, or tenants that their names begin with.
- */
+/** Plans derived from the keys themselves: key ranges, or tenants identified by key prefix. */
 
 import { balanceOf } from '../../src/engines/partitioning/balance.ts';
 import type { PlacementNode } from '../../src/engines/partitioning/placement.ts';
@@ -8,17 +6,17 @@ import { isolateTenants, tenantsOf } from '../../src/engines/partitioning/tenant
 import type { Workload } from '../../src/engines/partitioning/workload.ts';
 import { fail } from '../../src/kernel/failure.ts';
 import { plural } from '../../src/kernel/format.ts';
-import { type AskedLoad, limitEvidence, partitionsNeeded } from './asked-load.ts';
-import { numberedNodes } from './asked-nodes.ts';
-import { drawLoads } from './charts.ts';
-import { percent, rounded } from './figures.ts';
+import { renderLoadChart } from './charts.ts';
+import { percent, rounded } from './format.ts';
 import { findHotKeys } from './hot-keys.ts';
 import { type KeyPlan, planRanges } from './ranges.ts';
+import { limitEvidence, partitionsNeeded, type RequestLoad } from './request-load.ts';
+import { numberedNodes } from './request-nodes.ts';
 import type { PartitionReport, PartitionRequest } from './schema.ts';
 
 export function planByKeys(
   request: PartitionRequest,
-  load: AskedLoad,
+  load: RequestLoad,
   nodes: readonly PlacementNode[],
   partitions: number | undefined,
 ): PartitionReport {
@@ -28,36 +26,36 @@ export function planByKeys(
   const isByRange = scheme === 'range';
   if (isByRange && workload.requests === undefined) return failWithoutKeys(scheme);
   const plan = isByRange ? planRanges(workload, load, nodes, partitions) : planTenants(workload, nodes, partitions);
-  const { holders, shares } = plan;
-  const hot = findHotKeys(workload, { nodes: holders.length, loadMax: load.loadMax });
+  const { targets, shares } = plan;
+  const hot = findHotKeys(workload, { nodes: targets.length, loadMax: load.loadMax });
   const { peakToMean, cv, fullest } = balanceOf(
     shares,
-    holders.map(({ weight }) => weight),
+    targets.map(({ weight }) => weight),
   );
   return {
-    summary: `${plan.what}; the fullest of ${holders.length} has ${rounded(peakToMean)} times its fair share of the requests.`,
+    summary: `${plan.description}; peak load over ${targets.length} is ${rounded(peakToMean)} times the fair share of requests.`,
     placement: {
       algorithm: scheme,
-      nodes: holders.map(({ id }, index) => ({ node: id, share: rounded(shares[index] as number) })),
+      nodes: targets.map(({ id }, index) => ({ node: id, share: rounded(shares[index] as number) })),
     },
     balance: {
       peak_to_mean: rounded(peakToMean),
       cv: rounded(cv),
-      fullest: holders[fullest]?.id ?? '',
+      fullest: targets[fullest]?.id ?? '',
       of: 'requests',
     },
     ...plan.report,
     hot_keys: [...hot.rows],
-    ...(charts && { charts: { load_svg: drawLoads(holders, shares, true) } }),
+    ...(charts && { charts: { load_svg: renderLoadChart(targets, shares, true) } }),
     lookups: [],
     evidence: [
       ...limitEvidence(load),
       {
         kind: 'computation',
-        claim: `${plan.what}.`,
+        claim: `${plan.description}.`,
         method:
           scheme === 'range'
-            ? 'ranges filled from the left, then evened out'
+            ? 'greedy split from the left, then rebalanced'
             : 'largest tenants first, the others by jump hash',
         result: workload.requests === undefined ? 'from the distribution' : `from ${plural(workload.requests, 'key')}`,
       },
@@ -68,12 +66,12 @@ export function planByKeys(
   };
 }
 
-/** Without keys their number is known, and not where they begin. */
-function countRanges(load: AskedLoad): PartitionReport {
+/** Without keys, only the number of ranges can be computed, not the split points. */
+function countRanges(load: RequestLoad): PartitionReport {
   const needed = partitionsNeeded(load);
   if (needed === undefined) return failWithoutKeys('range');
   return {
-    summary: `${needed.text} Where to split them follows from the keys.`,
+    summary: `${needed.text} Split points require a key sample.`,
     lookups: [],
     evidence: limitEvidence(load),
     assumptions: ['Data and requests are spread evenly over the ranges.'],
@@ -101,23 +99,24 @@ function planTenants(workload: Workload, nodes: readonly PlacementNode[], partit
     hashed_peak_to_mean: rounded(hashedPeakToMean),
   };
   const advice =
-    `Give ${largest} partitions of their own (${percent(1 - others.share)} of the requests): the fullest partition ` +
-    `then has ${rounded(partitions * Math.max(...loads))} times the mean instead of ${rounded(hashedPeakToMean)}.`;
+    `Give ${largest} dedicated partitions (${percent(1 - others.share)} of the requests): the peak partition load ` +
+    `is then ${rounded(partitions * Math.max(...loads))} times the mean instead of ${rounded(hashedPeakToMean)}.`;
   return {
-    what: `${plural(isolated.length, 'tenant')} of ${isolated.length + others.tenants} with partitions of their own`,
+    description: `${plural(isolated.length, 'tenant')} of ${isolated.length + others.tenants} with dedicated partitions`,
     report: { tenants },
-    holders: numberedNodes(partitions),
+    targets: numberedNodes(partitions),
     shares: loads,
     advice: isolated.length === 0 ? [] : [advice],
-    assumptions: isSample ? ['A key begins with its tenant, up to the first of : / | #.'] : [],
+    assumptions: isSample ? ['The tenant is the key prefix up to the first of : / | #.'] : [],
   };
 }
 
 function failWithoutKeys(scheme: string): never {
   return fail('input/missing', {
-    message: `scheme="${scheme}" is planned from the keys themselves`,
+    message: `scheme="${scheme}" requires keys`,
     path: 'keys',
     expected: 'a sample of keys, each repeated as often as it is requested, or the path of a file with one per line',
-    nextStep: 'For example keys=["acme:order:17","globex:order:4"]; a thousand drawn at random say more.',
+    nextStep:
+      'For example keys=["acme:order:17","globex:order:4"]; a random sample of a thousand keys gives a better plan.',
   });
 }

@@ -1,50 +1,49 @@
 /**
- * What `plan_partitions` takes and gives.
+ * Input and output schemas of `plan_partitions`.
  *
- * Every system has its own words for the same things, and its test data uses them: they are accepted too, but not
- * listed.
+ * Each system has its own names for the same arguments, and its test vectors use them, so those names are accepted as
+ * unlisted aliases.
  */
 import * as z from 'zod';
 import { closingFields, responseFormatField, summaryField } from '../../src/runtime/schemas/answer.ts';
 import { listedAs, unlisted } from '../../src/runtime/schemas/unlisted.ts';
 import {
-  naturalDistribution,
-  naturalKeys,
-  naturalNewNodes,
-  naturalNodes,
-  naturalScheme,
+  normalizeDistribution,
+  normalizeKeys,
+  normalizeNewNodes,
+  normalizeNodes,
+  normalizeScheme,
   oneOrMore,
   quoted,
-} from './natural-partitioning.ts';
+} from './normalize-input.ts';
 import {
   balanceSchema,
-  copiesSchema,
   hotKeySchema,
   movementSchema,
   rangesSchema,
+  replicasSchema,
   tenantsSchema,
-} from './partition-findings.ts';
+} from './result-schemas.ts';
 
 const NAME_LENGTH_MAX = 256;
 const KEY_LENGTH_MAX = 4_096;
 const PATH_LENGTH_MAX = 4_096;
-/** More go by path. */
+/** Larger samples must be passed by `path`. */
 const KEYS_MAX = 100_000;
 const NODES_MAX = 10_000;
 const PARTITIONS_MAX = 1_000_000;
 const BUCKETS_MAX = 2 ** 31 - 1;
 const VIRTUAL_NODES_MAX = 10_000;
-/** As Envoy has it. */
+/** Envoy's limit. */
 const TABLE_SIZE_MAX = 5_000_011;
 const RING_SIZE_MAX = 8 * 2 ** 20;
 const BACKENDS_MAX = 100;
 const REPLICAS_MAX = 100;
-/** One below what a double counts exactly: a larger number would have been rounded before it came here. */
+/** Just below the largest safe integer, because a larger number may already have been rounded by JSON parsing. */
 const INTEGER_MAX = Number.MAX_SAFE_INTEGER - 1;
 
-/** Another name for an argument. */
 const alias = <Schema extends z.ZodType>(schema: Schema, of: string) =>
-  unlisted(schema.optional().describe(`Another name for ${of}.`));
+  unlisted(schema.optional().describe(`Alias for ${of}.`));
 
 const name = z.string().min(1).max(NAME_LENGTH_MAX);
 const nodeName = z.preprocess((value) => (typeof value === 'number' ? String(value) : value), name);
@@ -54,22 +53,22 @@ const integerKey = unlisted(z.int().min(-INTEGER_MAX).max(INTEGER_MAX));
 const key = z.union([z.string().max(KEY_LENGTH_MAX), integerKey]);
 const hexKey = z.string().max(2 * KEY_LENGTH_MAX);
 
-/** The description of `nodes` names the members, so they need not be listed again. */
+/** The description of `nodes` already names the fields, so they are unlisted. */
 const nodeObject = z.strictObject({
-  id: unlisted(nodeName.optional().describe('Name, for memcached and Envoy its address, e.g. "10.0.1.1:11211".')),
-  weight: unlisted(weight.optional().describe('Share relative to the others, default 1, e.g. 2; 0 for none.')),
+  id: unlisted(nodeName.optional().describe('Node name; for memcached and Envoy the address, e.g. "10.0.1.1:11211".')),
+  weight: unlisted(weight.optional().describe('Relative weight, default 1, e.g. 2; 0 drains the node.')),
   zone: unlisted(name.optional().describe('Failure domain, e.g. "eu-west-1a".')),
   server: alias(name, 'id'),
   name: alias(name, 'id'),
   address: alias(name, 'id'),
   host: unlisted(name.optional().describe('Address without port, e.g. "10.0.1.1".')),
-  port: unlisted(z.int().min(1).max(65_535).optional().describe('Its port, e.g. 11211.')),
+  port: unlisted(z.int().min(1).max(65_535).optional().describe('Port, e.g. 11211.')),
 });
 const node = z.union([unlisted(nodeName), nodeObject]);
 const newNode = z.union([nodeName, unlisted(nodeObject)]);
 
 const nodes = z.preprocess(
-  naturalNodes,
+  normalizeNodes,
   z.union([
     z.array(node).min(1).max(NODES_MAX),
     unlisted(z.int().min(1).max(NODES_MAX)),
@@ -79,20 +78,22 @@ const nodes = z.preprocess(
 
 const change = z.strictObject({
   add: z
-    .preprocess(naturalNewNodes, z.array(newNode).min(1).max(NODES_MAX))
+    .preprocess(normalizeNewNodes, z.array(newNode).min(1).max(NODES_MAX))
     .optional()
     .describe('New nodes, as in nodes.'),
-  remove: oneOrMore(z.array(nodeName).min(1).max(NODES_MAX)).optional().describe('Names of those that go.'),
+  remove: oneOrMore(z.array(nodeName).min(1).max(NODES_MAX)).optional().describe('Names of nodes to remove.'),
   reweight: z.record(name, weight).optional().describe('New weights, e.g. {"a":2}.'),
   partitions: quoted(z.int().min(1).max(PARTITIONS_MAX)).optional().describe('New number of partitions, e.g. 24.'),
   nodes: unlisted(
-    quoted(z.int().min(1).max(NODES_MAX)).optional().describe('New number of nodes, the last ones go, e.g. 12.'),
+    quoted(z.int().min(1).max(NODES_MAX))
+      .optional()
+      .describe('New number of nodes, e.g. 12; shrinking removes the last nodes.'),
   ),
 });
 
 const keyDistribution = z.strictObject({
   zipf_exponent: quoted(z.number().min(0).max(10)).default(1).describe('0 if all keys are equally popular, e.g. 0.9.'),
-  keys: quoted(z.number().min(1).max(1e15)).default(1_000_000).describe('How many there are, e.g. 1000000.'),
+  keys: quoted(z.number().min(1).max(1e15)).default(1_000_000).describe('Number of keys, e.g. 1000000.'),
 });
 
 const partitions = quoted(z.int().min(1).max(PARTITIONS_MAX));
@@ -105,47 +106,47 @@ const hexKeys = z.union([hexKey, z.array(hexKey).min(1).max(KEYS_MAX)]);
 
 export const partitionRequestSchema = z.strictObject({
   scheme: z
-    .preprocess(naturalScheme, z.enum(['hash', 'range', 'composite']))
+    .preprocess(normalizeScheme, z.enum(['hash', 'range', 'composite']))
     .default('hash')
     .describe('composite: by tenant.'),
   algorithm: name.default('consistent_hash').describe('E.g. redis; ? lists all.'),
   nodes: nodes.optional().describe('{id, weight, zone}.'),
-  partitions: partitions.optional().describe('How many.'),
-  keys: z.preprocess(naturalKeys, z.array(key).min(1).max(KEYS_MAX)).optional().describe('Or path, a file.'),
+  partitions: partitions.optional().describe('Count.'),
+  keys: z.preprocess(normalizeKeys, z.array(key).min(1).max(KEYS_MAX)).optional().describe('Or path, a file.'),
   key_encoding: unlisted(z.enum(['utf8', 'hex']).optional().describe('hex: keys are bytes, e.g. "00ff".')),
   path: unlisted(z.string().min(1).max(PATH_LENGTH_MAX).optional().describe('File with one key per line.')),
   key_distribution: unlisted(
     z
-      .preprocess(naturalDistribution, keyDistribution)
+      .preprocess(normalizeDistribution, keyDistribution)
       .optional()
-      .describe('Popularity of keys where none are given, e.g. {"zipf_exponent":1}.'),
+      .describe('Key popularity if no keys are given, e.g. {"zipf_exponent":1}.'),
   ),
   change: listedAs('object', change).optional().describe('E.g. {add: [d]}, {partitions: 24}.'),
-  replicas: replicas.default(1).describe('Copies.'),
+  replicas: replicas.default(1).describe('Per key.'),
   system: name.optional().describe('E.g. dynamodb.'),
   data_gb: amount.optional().describe('Total.'),
   requests_per_second: amount.optional().describe('Total.'),
   charts: unlisted(z.boolean().default(false).describe('Adds charts as SVG.')),
   limit_per_second: unlisted(
-    amount.optional().describe('Requests that one partition takes, e.g. 1000. Default: that of system.'),
+    amount.optional().describe('Maximum requests per second per partition, e.g. 1000. Default: the limit of system.'),
   ),
   consumer_limit_per_second: unlisted(
-    amount.optional().describe('For a topic: records that one consumer handles, e.g. 2000.'),
+    amount.optional().describe('For a topic: records per second that one consumer can process, e.g. 2000.'),
   ),
-  bandwidth_mb_per_second: unlisted(amount.default(100).describe('For moving data, of each node, e.g. 100.')),
-  virtual_nodes: unlisted(virtualNodes.optional().describe('Points of each node on the ring, e.g. 256.')),
+  bandwidth_mb_per_second: unlisted(amount.default(100).describe('Bandwidth per node for rebalancing, e.g. 100.')),
+  virtual_nodes: unlisted(virtualNodes.optional().describe('Ring points per node, e.g. 256.')),
   hash: unlisted(
     hash.optional().describe('Hash function, e.g. "crc32"; or the hash of a request, e.g. "3551244743356806947".'),
   ),
-  table_size: unlisted(tableSize.optional().describe('Entries of a Maglev table, a prime, e.g. 65537.')),
-  ring_size: unlisted(ringSize.optional().describe('Least number of points on a ring of Envoy, e.g. 1024.')),
-  maximum_ring_size: unlisted(ringSize.optional().describe('Greatest number of them, e.g. 8388608.')),
+  table_size: unlisted(tableSize.optional().describe('Size of the Maglev table, a prime, e.g. 65537.')),
+  ring_size: unlisted(ringSize.optional().describe('Minimum number of points on an Envoy ring, e.g. 1024.')),
+  maximum_ring_size: unlisted(ringSize.optional().describe('Maximum number of points on an Envoy ring, e.g. 8388608.')),
   load_slack: unlisted(
     z.number().min(0.001).max(100).optional().describe('For bounded_loads, e.g. 0.25: up to 25% above the mean.'),
   ),
   probes: unlisted(z.int().min(1).max(1_000).optional().describe('For multi_probe, e.g. 21.')),
   capacity: unlisted(
-    z.int().min(1).max(PARTITIONS_MAX).optional().describe('For anchor_hash: most nodes ever, e.g. 100.'),
+    z.int().min(1).max(PARTITIONS_MAX).optional().describe('For anchor_hash: maximum number of nodes, e.g. 100.'),
   ),
   routing_shards: unlisted(partitions.optional().describe('number_of_routing_shards of an index, e.g. 1024.')),
   offset_skip: unlisted(
@@ -157,7 +158,7 @@ export const partitionRequestSchema = z.strictObject({
       .describe('For maglev_population: offset and skip of each backend, e.g. [[3,4],[0,2]].'),
   ),
   weights: unlisted(
-    z.array(weight).min(1).max(NODES_MAX).optional().describe('Of the nodes in their order, e.g. [1,2].'),
+    z.array(weight).min(1).max(NODES_MAX).optional().describe('Node weights, in node order, e.g. [1,2].'),
   ),
   bytes_hex: unlisted(hexKeys.optional().describe('Keys as bytes, e.g. "0001ff".')),
   parts_hex: unlisted(
@@ -166,12 +167,12 @@ export const partitionRequestSchema = z.strictObject({
       .min(1)
       .max(BACKENDS_MAX)
       .optional()
-      .describe('Parts of a composite key of Cassandra, e.g. ["00000001","616c"].'),
+      .describe('Parts of a Cassandra composite key, e.g. ["00000001","616c"].'),
   ),
-  note: unlisted(z.string().max(KEY_LENGTH_MAX).optional().describe('Changes nothing, e.g. a source.')),
-  key: alias(key, 'a single member of keys'),
-  string: alias(key, 'a single member of keys'),
-  routing: alias(key, 'a single member of keys'),
+  note: unlisted(z.string().max(KEY_LENGTH_MAX).optional().describe('Free-form comment, e.g. a source; ignored.')),
+  key: alias(key, 'keys with a single element'),
+  string: alias(key, 'keys with a single element'),
+  routing: alias(key, 'keys with a single element'),
   servers: alias(nodes, 'nodes'),
   hosts: alias(nodes, 'nodes'),
   backends: alias(nodes, 'nodes'),
@@ -181,7 +182,7 @@ export const partitionRequestSchema = z.strictObject({
       .min(-BUCKETS_MAX)
       .max(BUCKETS_MAX)
       .optional()
-      .describe('Another name for partitions; below 1 jump hash takes 1.'),
+      .describe('Alias for partitions; jump hash treats values below 1 as 1.'),
   ),
   shards: alias(partitions, 'partitions'),
   num_partitions: alias(partitions, 'partitions'),
@@ -210,24 +211,26 @@ export const partitionReportSchema = z.object({
       nodes: z
         .array(
           z.object({
-            node: z.string().describe('Its name.'),
-            share: share.max(1).describe('Fraction of the keys that it holds.'),
+            node: z.string().describe('Node name.'),
+            share: share.max(1).describe('Fraction of the keys on the node.'),
           }),
         )
-        .describe('In the order in which they were given.'),
-      copies: copiesSchema.optional().describe('Where there are replicas.'),
+        .describe('The nodes in input order.'),
+      copies: replicasSchema.optional().describe('Replica placement, if replicas is above 1.'),
     })
     .optional()
-    .describe('How much each node holds.'),
-  balance: balanceSchema.optional().describe('How evenly the load is spread, given the weights.'),
-  movement: movementSchema.optional().describe('What the change moves.'),
-  hot_keys: z.array(hotKeySchema).optional().describe('Keys that are too much for one node, the hottest first.'),
-  ranges: rangesSchema.optional().describe('Where to split.'),
-  tenants: tenantsSchema.optional().describe('Tenants that get partitions of their own.'),
+    .describe('Share of each node.'),
+  balance: balanceSchema.optional().describe('Load balance relative to the node weights.'),
+  movement: movementSchema.optional().describe('Keys moved by the change.'),
+  hot_keys: z.array(hotKeySchema).optional().describe('Keys that are too hot for one node, hottest first.'),
+  ranges: rangesSchema.optional().describe('Split points.'),
+  tenants: tenantsSchema.optional().describe('Tenants that get dedicated partitions.'),
   charts: z.record(z.string(), z.string()).optional().describe('SVG by name.'),
   lookups: z
     .array(z.record(z.string(), z.union([z.string(), z.number(), z.array(z.number()), z.array(z.array(z.number()))])))
-    .describe('What the system itself computes for each key, such as slot, token, partition or server; or its table.'),
+    .describe(
+      'The values that the system computes for each key, such as slot, token, partition or server; or its table.',
+    ),
   ...closingFields,
 });
 

@@ -1,16 +1,14 @@
-/**
- * The settings of a placement, each by whichever of its names it was given.
- */
+/** Resolves the placement settings of a request, including their aliases. */
 
 import type { PlacementSettings } from '../../src/engines/partitioning/placement.ts';
 import { fail } from '../../src/kernel/failure.ts';
-import type { AskedNodes } from './asked-nodes.ts';
+import type { RequestNodes } from './request-nodes.ts';
 import type { PartitionRequest } from './schema.ts';
 
-export function askedSettings(
+export function resolveSettings(
   request: PartitionRequest,
   algorithm: string,
-  { isTable }: AskedNodes,
+  { isTable }: RequestNodes,
 ): PlacementSettings {
   return {
     virtualNodes: request.virtual_nodes ?? request.vnodes,
@@ -18,7 +16,7 @@ export function askedSettings(
     tableSize: request.table_size ?? request.M,
     preferences: request.offset_skip?.map(([offset = 0, skip = 0]) => [offset, skip] as const),
     hash:
-      askedHash(request) === undefined ? (request.hash?.toString() ?? request.hash_function) : request.hash_function,
+      requestHash(request) === undefined ? (request.hash?.toString() ?? request.hash_function) : request.hash_function,
     loadSlack: request.load_slack,
     probes: request.probes,
     ringSize: request.ring_size ?? request.minimum_ring_size ?? request.min_ring_size,
@@ -29,15 +27,15 @@ export function askedSettings(
   };
 }
 
-/** The hash of a request instead of its key: a 64-bit number. */
-export function askedHash({ hash }: PartitionRequest): bigint | undefined {
+/** Returns `hash` if it is a 64-bit request hash to look up, rather than the name of a hash function. */
+export function requestHash({ hash }: PartitionRequest): bigint | undefined {
   return hash !== undefined && /^\d{1,20}$/.test(String(hash)) ? BigInt(hash) : undefined;
 }
 
 function partitionsOf(request: PartitionRequest, algorithm: string): number | undefined {
   const partitions =
     request.partitions ?? request.num_partitions ?? request.buckets ?? request.shards ?? request.number_of_shards;
-  // Production implementations of jump hash disagree about zero buckets: some take one, others refuse.
+  // Jump hash implementations disagree about zero buckets: some treat it as one, others reject it.
   if (partitions === undefined || partitions >= 1 || algorithm.startsWith('jump')) return partitions;
   return fail('input/invalid', {
     message: 'keys need at least one partition',

@@ -1,6 +1,4 @@
-/**
- * What an algorithm rests on: the paper that has it, or the system whose behaviour is reproduced.
- */
+/** The source of each algorithm: its paper, or the system whose behavior it reproduces. */
 import { reference } from '../../src/catalog/knowledge/bibliography.ts';
 import type { ReferenceId } from '../../src/catalog/knowledge/knowledge.generated.ts';
 import type { PartitionReport } from './schema.ts';
@@ -15,28 +13,28 @@ const SOURCES: Readonly<Record<string, readonly [method: string, ...references: 
   bounded_loads: ['points on a ring; full nodes pass keys on to the next', 'mirrokni2018', 'karger1997'],
   multi_probe: ['one point per node, several positions per key', 'appleton2015'],
   rendezvous: ['the node with the highest hash for the key', 'thaler1998'],
-  anchor_hash: ['buckets that remember earlier removals', 'mendelson2021'],
+  anchor_hash: ['buckets with a history of removals', 'mendelson2021'],
   jump_consistent_hash: ['jumps from bucket to bucket', 'lamping2014'],
   jump_of_string: ['jumps from bucket to bucket, by the hash of the key', 'lamping2014'],
   modulo: ['hash modulo the number of nodes'],
   redis_cluster_slot: ['CRC-16 modulo 16384, checked against redis-server'],
   kafka_murmur2_partition: ['MurmurHash2, checked against the tests of Kafka'],
-  librdkafka_consistent_crc32: ['CRC-32, as librdkafka does unless told otherwise'],
-  cassandra_murmur3_token: ['MurmurHash3 with signed last bytes, checked against the tests of its drivers'],
+  librdkafka_consistent_crc32: ['CRC-32, the default of librdkafka'],
+  cassandra_murmur3_token: ['MurmurHash3 with sign-extended tail bytes, checked against the tests of its drivers'],
   cassandra_random_partitioner_md5: ['MD5, checked against the tests of its drivers'],
   ketama_libmemcached_weighted: ['ketama, checked against libmemcached 1.1.4', 'karger1997'],
   ketama_spymemcached: [
-    'ketama as libmemcached has it for spymemcached, "/address:port"; algorithm="spymemcached" is what that client itself does',
+    'ketama in libmemcached’s spymemcached mode, which hashes "/address:port"; use algorithm="spymemcached" for that client itself',
     'karger1997',
   ],
   spymemcached: ['ketama, checked against spymemcached 2.12.3', 'karger1997'],
-  ketama_python_weighted_1_to_5: ['ketama, checked against answers of libketama', 'karger1997'],
+  ketama_python_weighted_1_to_5: ['ketama, checked against results from libketama', 'karger1997'],
   ketama_pylibmc: [
-    'ketama, checked against answers of pylibmc with ketama_weighted; with ketama alone it is algorithm="libmemcached_consistent"',
+    'ketama, checked against results from pylibmc with ketama_weighted; for plain ketama use algorithm="libmemcached_consistent"',
     'karger1997',
   ],
   libmemcached_consistent: [
-    'a ring of 100 points a server, checked against libmemcached 1.1.4 with MEMCACHED_BEHAVIOR_KETAMA',
+    'a ring of 100 points per server, checked against libmemcached 1.1.4 with MEMCACHED_BEHAVIOR_KETAMA',
     'karger1997',
   ],
   libhashkit: ['hash of the key, checked against libmemcached 1.1.4 on x86'],

@@ -1,6 +1,6 @@
 /**
- * What `plan_partitions` says of load, changes, copies, ranges and tenants: figures that can be counted by hand, and
- * questions that cannot be answered.
+ * Tests `plan_partitions` on load, changes, replicas, ranges and tenants, using values that are easy to verify, and on
+ * invalid requests.
  */
 import { expect, test } from 'vitest';
 import { createPrng } from '../../src/kernel/prng.ts';
@@ -10,14 +10,14 @@ import type { PartitionReport } from './schema.ts';
 
 const { answerTo: plan, refusalOf } = askTool<PartitionReport>('plan_partitions');
 
-test('balance and hot keys are those of the given requests, counted here again', async () => {
-  const draw = createPrng(8);
-  const keys = Array.from({ length: 3000 }, (_, index) => (index % 5 === 0 ? 'star' : `user:${draw.nextInt(1000)}`));
+test('balance and hot keys match an independent count of the requests', async () => {
+  const rng = createPrng(8);
+  const keys = Array.from({ length: 3000 }, (_, index) => (index % 5 === 0 ? 'star' : `user:${rng.nextInt(1000)}`));
   const nodes = ['a', 'b', 'c'];
   const { balance, hot_keys: hot, lookups, placement } = await plan({ nodes, keys });
-  const { lookups: found } = await plan({ nodes, keys: [...new Set(keys)].slice(0, 500) });
+  const { lookups: first } = await plan({ nodes, keys: [...new Set(keys)].slice(0, 500) });
   const { lookups: others } = await plan({ nodes, keys: [...new Set(keys)].slice(500) });
-  const nodeOf = new Map([...found, ...others].map(({ key, node }) => [key, node]));
+  const nodeOf = new Map([...first, ...others].map(({ key, node }) => [key, node]));
   const counts = nodes.map((node) => keys.filter((key) => nodeOf.get(key) === node).length);
   expect(lookups.length).toBe(20);
   expect(balance?.peak_to_mean).toBeCloseTo(Math.max(...counts) / 1000, 3);
@@ -25,7 +25,7 @@ test('balance and hot keys are those of the given requests, counted here again',
   expect(hot).toEqual([{ key: 'star', share: 0.2, node: lookups[0]?.node, parts: 3 }]);
 });
 
-test('a new node takes its share, in the time that its network needs', async () => {
+test('a new node takes its share, in the time that its bandwidth allows', async () => {
   const { movement } = await plan({
     algorithm: 'rendezvous',
     nodes: 9,
@@ -35,26 +35,26 @@ test('a new node takes its share, in the time that its network needs', async () 
     bandwidth_mb_per_second: 300,
   });
   expect(movement).toMatchObject({ ideal: 0.1, needless: 0, busiest: 'new' });
-  // A tenth of 3,000 GB at 0.3 GB a second.
+  // A tenth of 3,000 GB at 0.3 GB per second.
   expect(Math.abs((movement?.seconds ?? 0) / 1000 - 1)).toBeLessThan(0.05);
 });
 
-test('more partitions of Kafka move three quarters of the keys, another broker only its share', async () => {
+test('adding Kafka partitions moves three quarters of the keys, but adding a broker moves only its share', async () => {
   const more = await plan({ algorithm: 'kafka', partitions: 12, change: { partitions: 16 } });
-  // A key stays if its hash leaves the same rest by 12 and by 16: 12 of 48 do.
+  // A key stays if its hash has the same remainder modulo 12 and 16, which holds for 12 of 48 residues.
   expect(more.movement?.fraction).toBeCloseTo(0.75, 2);
   const brokers = await plan({ algorithm: 'kafka', partitions: 60, nodes: 4, change: { add: ['5th'] } });
   expect(brokers.movement).toMatchObject({ fraction: 0.2, ideal: 0.2, needless: 0 });
 });
 
-test('a node of twice the weight gets twice as much, and nobody else moves', async () => {
+test('doubling a node’s weight moves keys only to that node', async () => {
   const { movement } = await plan({ nodes: ['a', 'b', 'c'], virtual_nodes: 2000, change: { reweight: { b: 2 } } });
   // From a third to a half.
   expect(movement).toMatchObject({ ideal: 0.1667, needless: 0, busiest: 'b' });
   expect(Math.abs((movement?.fraction ?? 0) - 1 / 6)).toBeLessThan(0.02);
 });
 
-test('copies go to different zones as long as there are any', async () => {
+test('places replicas in distinct zones while enough zones exist', async () => {
   const nodes = ['a1', 'a2', 'b1', 'b2'].map((id) => ({ id, zone: id.slice(0, 1) }));
   const two = await plan({ nodes, replicas: 2 });
   expect(two.placement?.copies).toMatchObject({ zones: 2, in_one_zone: 1 });
@@ -64,15 +64,16 @@ test('copies go to different zones as long as there are any', async () => {
   expect(three.next_steps.join(' ')).toContain('not a majority');
 });
 
-test('a popular key is more than a partition takes', async () => {
+test('reports a popular key that exceeds the partition limit', async () => {
   const load = { key_distribution: { zipf_exponent: 1, keys: 1_000_000 }, requests_per_second: 100_000 };
   const { hot_keys: hot = [] } = await plan({ nodes: 10, system: 'dynamodb', ...load });
-  // 100,000 a second over the millionth harmonic number, 14.39, is 6,948 for the first and a k-th of that for the k-th.
+  // 100,000 per second divided by the millionth harmonic number, 14.39, gives 6,948 for the first key and 1/k of that
+  // for the k-th.
   expect(hot[0]).toMatchObject({ key: 'key-1', share: 0.06948, parts: 7, over_limit: true });
   expect(hot.length).toBe(6);
 });
 
-test('a key moves with its partition, whichever node that is on', async () => {
+test('counts a key as moved when its partition changes, even on the same node', async () => {
   const change = { partitions: 24 };
   const alone = await plan({ algorithm: 'kafka', partitions: 12, change });
   const onNodes = await plan({ algorithm: 'kafka', partitions: 12, nodes: ['a', 'b', 'c'], change });
@@ -81,10 +82,10 @@ test('a key moves with its partition, whichever node that is on', async () => {
   expect(onNodes.movement).toEqual(alone.movement);
 });
 
-test('without limits there are as many ranges as nodes or partitions, and they are even', async () => {
+test('without limits, creates one equal range per node or partition', async () => {
   const keys = Array.from({ length: 1_000 }, (_, index) => `user:${1_000 + ((index * 619) % 1_000)}`);
-  for (const asked of [{ nodes: 10 }, { partitions: 10 }]) {
-    const { ranges, balance } = await plan({ scheme: 'range', keys, ...asked });
+  for (const request of [{ nodes: 10 }, { partitions: 10 }]) {
+    const { ranges, balance } = await plan({ scheme: 'range', keys, ...request });
     expect(ranges?.splits.map(({ start }) => start)).toEqual([
       '',
       ...[1, 2, 3, 4, 5, 6, 7, 8, 9].map((n) => `user:1${n}`),
@@ -93,9 +94,9 @@ test('without limits there are as many ranges as nodes or partitions, and they a
   }
 });
 
-test('ranges hold what they may, and new keys that all land in one are noticed', async () => {
+test('keeps ranges within the size limit and detects sequential keys', async () => {
   const keys = Array.from({ length: 1000 }, (_, index) => `2026-01-${String(index).padStart(6, '0')}`);
-  // 2.56 GB and a little in ranges of 256 MiB take 10.
+  // 2.6 GB needs 10 ranges of 256 MiB.
   const report = await plan({ scheme: 'range', keys, system: 'tikv', data_gb: 2.6, nodes: ['a', 'b'] });
   expect(report.ranges?.splits.length).toBe(10);
   expect(report.ranges?.new_keys_in_one_tenth).toBe(1);
@@ -103,29 +104,29 @@ test('ranges hold what they may, and new keys that all land in one are noticed',
   expect(report.next_steps.join(' ')).toContain('one range takes all inserts');
 });
 
-test('large tenants get partitions of their own', async () => {
+test('large tenants get dedicated partitions', async () => {
   const keys = Array.from({ length: 1000 }, (_, index) => (index % 2 === 0 ? `big:${index}` : `small-${index % 99}:1`));
   const { tenants, balance } = await plan({ scheme: 'composite', partitions: 8, keys });
   expect(tenants?.isolated[0]).toEqual({ tenant: 'big', share: 0.5, partitions: 4 });
   expect(balance?.peak_to_mean).toBeLessThan((tenants?.hashed_peak_to_mean ?? 0) / 2);
 });
 
-test('a brief answer says where keys go, or how even the load is', async () => {
+test('a brief result has either the lookups or the balance', async () => {
   const brief = { response_format: 'brief', algorithm: 'redis', nodes: ['a', 'b', 'c'] };
-  const asked = await plan({ ...brief, keys: ['user:1', 'user:2'] });
-  expect(asked.lookups[0]).toEqual({ key: 'user:1', slot: 10_778, node: 'b' });
-  expect(asked.balance).toBeUndefined();
+  const request = await plan({ ...brief, keys: ['user:1', 'user:2'] });
+  expect(request.lookups[0]).toEqual({ key: 'user:1', slot: 10_778, node: 'b' });
+  expect(request.balance).toBeUndefined();
   const sample = await plan({ ...brief, keys: Array.from({ length: 1000 }, (_, index) => `user:${index % 500}`) });
   expect(sample.lookups).toEqual([]);
   expect(sample.placement?.nodes).toHaveLength(3);
 });
 
-test('charts are well-formed, and the same for the same question', async () => {
-  const question = { nodes: ['a', 'b', 'c'], virtual_nodes: 5, charts: true };
-  const { charts = {} } = await plan(question);
+test('charts are well-formed and deterministic', async () => {
+  const input = { nodes: ['a', 'b', 'c'], virtual_nodes: 5, charts: true };
+  const { charts = {} } = await plan(input);
   expect(Object.keys(charts)).toEqual(['load_svg', 'ring_svg']);
   for (const svg of Object.values(charts)) expect(markupFaults(svg)).toEqual([]);
-  expect((await plan(question)).charts).toEqual(charts);
+  expect((await plan(input)).charts).toEqual(charts);
 });
 
 test.each([
@@ -142,7 +143,7 @@ test.each([
   [{ scheme: 'range', keys: ['a', 'b'], system: 'tikv', data_gb: 100 }, 'input/invalid at keys'],
   [{ scheme: 'range', keys: ['a', 'b'], system: 'mysql' }, 'input/invalid at system'],
   [{ scheme: 'composite', keys: ['a:1'] }, 'input/missing at partitions'],
-])('what cannot be is refused: %j', async (args, failure) => {
+])('rejects an invalid request: %j', async (args, failure) => {
   const { code, path } = await refusalOf(args);
   expect(`${code} at ${path}`).toBe(failure);
 });

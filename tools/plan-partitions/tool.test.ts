@@ -1,6 +1,6 @@
 /**
- * Every published test vector of the systems whose placement is reproduced, asked for as a caller would who copies it
- * into a call, and answers of the systems themselves: the files name the source of each.
+ * Runs every published test vector of the reproduced systems through the tool, as a caller would paste it, along with
+ * results measured from the systems themselves. The data files cite each source.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -13,7 +13,7 @@ interface Block {
   readonly servers?: unknown;
 }
 
-interface Traps {
+interface EdgeCases {
   readonly ketama_libmemcached_weighted: Json & { readonly wraparound: Json; readonly extra: Json };
   readonly envoy_ring_hash_points: { readonly lookups: readonly Json[] };
   readonly jump_consistent_hash: { readonly edge_cases: readonly Json[] };
@@ -23,7 +23,7 @@ interface Traps {
 const FILE = new URL('testdata/placement-vectors.json', import.meta.url);
 const { algorithms } = JSON.parse(readFileSync(FILE, 'utf8')) as { algorithms: Record<string, Block & Json> };
 
-/** What a vector gives, and not what it expects. */
+/** The fields of a vector that are inputs rather than expected outputs. */
 const ARGUMENTS = [
   'buckets',
   'partitions',
@@ -41,7 +41,7 @@ const ARGUMENTS = [
   'from',
   'note',
 ];
-/** Where `hash` is the name of a function. */
+/** Algorithms for which `hash` names a function. */
 const CHOOSE_HASH = ['jump_of_string', 'libhashkit'];
 
 const { answerTo, outcomeOf } = askTool('plan_partitions');
@@ -98,27 +98,27 @@ interface Measured {
 const MEASURED = new URL('testdata/measured-placements.json', import.meta.url);
 const { calls } = JSON.parse(readFileSync(MEASURED, 'utf8')) as { calls: readonly Measured[] };
 
-test.each(calls)('$args.algorithm as $source', async ({ args, keys, lookups: expected }) => {
+test.each(calls)('$args.algorithm matches $source', async ({ args, keys, lookups: expected }) => {
   expect(await lookups({ ...args, keys })).toMatchObject(expected);
 });
 
-/** What the file has besides vectors, each where it stands there. */
-describe('traps of the same file', () => {
+/** The edge cases that the file lists in addition to its vectors. */
+describe('edge cases from the vector file', () => {
   const {
     ketama_libmemcached_weighted: ketama,
     envoy_ring_hash_points: envoy,
     jump_consistent_hash: jump,
     redis_cluster_slot: redis,
-  } = algorithms as unknown as Traps;
+  } = algorithms as unknown as EdgeCases;
 
-  test('past the last point of a ring comes the first', async () => {
+  test('a ring wraps around after its last point', async () => {
     const { key, note: _, ...expected } = ketama.wraparound;
     const args = { algorithm: 'ketama_libmemcached_weighted', servers: ketama.servers };
     expect(await lookups({ ...args, keys: [key] })).toMatchObject([expected]);
     expect(await lookups(args)).toEqual([{ points: ketama.points }]);
   });
 
-  test("libketama hashes the names of its table as they stand, memcached's clients drop the usual port", async () => {
+  test('libketama hashes names verbatim, while memcached clients drop the default port', async () => {
     const { servers, points, 'hashi("test")': hash, 'get_server("test")': found } = ketama.extra;
     const [point, server] = found as readonly unknown[];
     const args = { algorithm: 'ketama_libmemcached_weighted', servers };
@@ -129,7 +129,7 @@ describe('traps of the same file', () => {
     expect(lookup?.point).not.toBe(point);
   });
 
-  test('a ring of Envoy is asked by hash, up to the last point and beyond', async () => {
+  test('an Envoy ring can be queried by hash, including beyond its last point', async () => {
     const hosts = [90, 91, 92, 93, 94, 95].map((port) => `127.0.0.1:${port}`);
     for (const { hash, host, ring } of envoy.lookups) {
       const args = { algorithm: 'envoy_ring_hash_points', hosts, minimum_ring_size: 12, ring, hash };
@@ -137,7 +137,7 @@ describe('traps of the same file', () => {
     }
   });
 
-  test('no buckets are one, and CRC-16 has its check value', async () => {
+  test('jump hash treats zero buckets as one, and CRC-16 matches its check value', async () => {
     for (const { key, buckets, bucket } of jump.edge_cases) {
       expect(await lookups({ algorithm: 'jump', keys: [key], buckets })).toEqual([{ key, bucket }]);
     }
@@ -146,14 +146,14 @@ describe('traps of the same file', () => {
     ]);
   });
 
-  /** The key was found by running the hash backwards; the least token stands for "before the ring". */
-  test('no key of Cassandra has the least token', async () => {
+  /** The key was found by inverting the hash; the minimum token is reserved for "before the ring". */
+  test('no Cassandra key gets the minimum token', async () => {
     const args = { algorithm: 'cassandra', key_encoding: 'hex', keys: ['dfe76f52023fad4c82b861c2c65c7a6b'] };
     expect(await lookups({ ...args, nodes: ['a', 'b'] })).toMatchObject([{ token: '9223372036854775807', node: 'b' }]);
   });
 });
 
-test('the same keys in other forms', async () => {
+test('equivalent key formats give the same lookup', async () => {
   const jump = { algorithm: 'jump_consistent_hash', buckets: 11 };
   expect(await lookups({ ...jump, keys: [3735928559] })).toEqual(await lookups({ ...jump, keys: ['3735928559'] }));
   const token = { token: '6333281693291382643' };
@@ -167,7 +167,7 @@ test('the same keys in other forms', async () => {
   ]);
 });
 
-test('a node of weight 0 is as good as not there', async () => {
+test('a node of weight 0 is treated as absent', async () => {
   const keys = Array.from({ length: 50 }, (_, index) => `user:${index}`);
   const drained = await lookups({ nodes: { a: 1, b: 0, c: 1 }, keys });
   expect(drained).toEqual(await lookups({ nodes: ['a', 'c'], keys }));
@@ -191,11 +191,11 @@ test.each(['cassandra', 'randompartitioner'])(
 
 test.each<[string, Json, Json]>([
   ['numbers in quotes', { nodes: '3', virtual_nodes: '50' }, { nodes: 3, virtual_nodes: 50 }],
-  ['names in one text', { nodes: 'a, b' }, { nodes: ['a', 'b'] }],
+  ['names in one string', { nodes: 'a, b' }, { nodes: ['a', 'b'] }],
   ['one key', { nodes: 2, keys: 'x' }, { nodes: 2, keys: ['x'] }],
   ['requests by key', { nodes: 2, keys: { x: 2, y: 1 } }, { nodes: 2, keys: ['x', 'x', 'y'] }],
   ['one new node', { nodes: 2, change: { add: 'c' } }, { nodes: 2, change: { add: ['c'] } }],
-  ['so many new nodes', { nodes: 2, change: { add: 1 } }, { nodes: 2, change: { nodes: 3 } }],
+  ['a count of new nodes', { nodes: 2, change: { add: 1 } }, { nodes: 2, change: { nodes: 3 } }],
   ['numbers as names', { nodes: 3, change: { remove: [2] } }, { nodes: 3, change: { nodes: 2 } }],
   [
     'a distribution by name',
@@ -208,18 +208,18 @@ test.each<[string, Json, Json]>([
     { algorithm: 'consistent hashing', nodes: 2 },
   ],
   [
-    'a system by its placement',
+    'a system name as the algorithm',
     { system: 'kafka', partitions: 9, keys: ['a'] },
     { algorithm: 'kafka', partitions: 9, keys: ['a'] },
   ],
-])('%s mean the same', async (_, natural, strict) => {
-  const [first, second] = await Promise.all([natural, strict].map((args) => outcomeOf(args)));
+])('accepts shorthand: %s', async (_, shorthand, strict) => {
+  const [first, second] = await Promise.all([shorthand, strict].map((args) => outcomeOf(args)));
   expect(first).toMatchObject({ ok: true });
-  const answerOf = (outcome: typeof first) => ({ ...(outcome?.ok ? outcome.value : {}), reproduce: '' });
-  expect(answerOf(first)).toEqual(answerOf(second));
+  const resultOf = (outcome: typeof first) => ({ ...(outcome?.ok ? outcome.value : {}), reproduce: '' });
+  expect(resultOf(first)).toEqual(resultOf(second));
 });
 
-test('what moves are keys, however often each is asked for', async () => {
+test('movement counts distinct keys, not requests', async () => {
   const keys = Array.from({ length: 1_500 }, (_, index) => `user:${index}`);
   const popular = [...keys, ...new Array<string>(3_000).fill('user:7')];
   const [once, often] = await Promise.all(
@@ -229,7 +229,7 @@ test('what moves are keys, however often each is asked for', async () => {
   expect(often?.ok && often.value.movement).toEqual(once?.ok && once.value.movement);
 });
 
-test('limits tell the number of partitions without keys or nodes', async () => {
+test('derives the partition count from limits, without keys or nodes', async () => {
   const call = { system: 'dynamodb', requests_per_second: 50_000 };
   const hashed = await outcomeOf({ ...call, key_distribution: 'uniform' });
   expect(hashed.ok && (hashed.value.placement as { nodes: unknown[] }).nodes).toHaveLength(50);
@@ -239,7 +239,7 @@ test('limits tell the number of partitions without keys or nodes', async () => {
 });
 
 /** https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/: slots 0-5460, 5461-10922, 10923-16383. */
-test('three nodes of Redis Cluster share the slots as its own tool deals them out', async () => {
+test('three Redis Cluster nodes get the slot ranges that redis-cli assigns', async () => {
   const keys = Array.from({ length: 2_000 }, (_, index) => `user:${index}`);
   for (const { slot, node } of await lookups({ algorithm: 'redis', nodes: ['a', 'b', 'c'], keys })) {
     expect(node).toBe(Number(slot) <= 5460 ? 'a' : Number(slot) <= 10_922 ? 'b' : 'c');
@@ -248,29 +248,29 @@ test('three nodes of Redis Cluster share the slots as its own tool deals them ou
 
 test.each([
   ['an unknown algorithm', { algorithm: 'md6', nodes: ['a'] }, 'input/invalid', 'rendezvous'],
-  ['two nodes of one name', { nodes: ['a', 'b', 'a'] }, 'input/conflict', 'nodes[2]'],
+  ['duplicate node names', { nodes: ['a', 'b', 'a'] }, 'input/conflict', 'nodes[2]'],
   ['a negative weight', { nodes: [{ id: 'a', weight: -1 }] }, 'input/invalid', 'nodes[0].weight'],
-  ['nothing but weight 0', { nodes: { a: 0, b: 0 } }, 'input/conflict', 'above 0'],
+  ['all weights 0', { nodes: { a: 0, b: 0 } }, 'input/conflict', 'above 0'],
   [
-    'shards that no index has',
+    'routing shards that are not a multiple of the shards',
     { algorithm: 'elasticsearch', shards: 5, routing_shards: 7, keys: ['a'] },
     'input/conflict',
     'a multiple of 5',
   ],
   ['no nodes', { keys: ['a'] }, 'input/missing', 'nodes'],
   ['no keys', { nodes: ['a'], keys: [] }, 'input/invalid', 'keys'],
-  ['half a character', { nodes: ['a'], keys: ['ok', '\ud800'] }, 'input/invalid', 'keys[1]'],
-  ['odd digits', { nodes: ['a'], keys: ['abc'], key_encoding: 'hex' }, 'input/invalid', 'keys[0]'],
+  ['a lone surrogate', { nodes: ['a'], keys: ['ok', '\ud800'] }, 'input/invalid', 'keys[1]'],
+  ['an odd number of hex digits', { nodes: ['a'], keys: ['abc'], key_encoding: 'hex' }, 'input/invalid', 'keys[0]'],
   ['too few weights', { nodes: ['a', 'b'], weights: [1] }, 'input/conflict', 'weights'],
-  ['a table of any size', { algorithm: 'maglev', nodes: ['a'], table_size: 100 }, 'input/invalid', 'prime'],
+  ['a non-prime table size', { algorithm: 'maglev', nodes: ['a'], table_size: 100 }, 'input/invalid', 'prime'],
   [
-    'a hash of memcached that it does not have',
+    'a hash that libmemcached does not support',
     { algorithm: 'libhashkit', hash: 'sha1', keys: ['a'] },
     'input/invalid',
     'fnv1a_32',
   ],
-])('%s is refused with where and what is known', async (_, args, code, said) => {
+])('rejects %s with a specific error', async (_, args, code, expectedText) => {
   const outcome = await outcomeOf(args);
   expect(outcome).toMatchObject({ ok: false, failure: { code } });
-  expect(JSON.stringify(outcome)).toContain(said);
+  expect(JSON.stringify(outcome)).toContain(expectedText);
 });

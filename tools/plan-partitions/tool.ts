@@ -2,7 +2,7 @@ import type { BriefAnswer } from '../../src/kernel/brief-answer.ts';
 import { roundFigures } from '../../src/kernel/figures.ts';
 import { renderChartsPage } from '../../src/render/diagrams/charts-page.ts';
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
-import { answerPartitions } from './handler.ts';
+import { handlePlanPartitions } from './handler.ts';
 import { type PartitionReport, partitionReportSchema, partitionRequestSchema } from './schema.ts';
 
 export const planPartitions = defineTool({
@@ -18,19 +18,25 @@ export const planPartitions = defineTool({
   drawn: {
     field: 'charts',
     asked: (input) => ({ ...input, charts: true }),
-    pageOf: (charts) => renderChartsPage('Where the keys are', Object.values(charts as Record<string, string>)),
+    pageOf: (charts) => renderChartsPage('Key placement', Object.values(charts as Record<string, string>)),
   },
   examples: [
-    { title: 'Ten points a node are few', input: { nodes: ['a', 'b', 'c'], virtual_nodes: 10, keys: ['user:1'] } },
-    { title: 'Slots of Redis Cluster', input: { algorithm: 'redis', keys: ['{user:1}.cart', '{user:1}.orders'] } },
-    { title: 'The same key in Kafka from Java', input: { algorithm: 'kafka', partitions: 15, keys: ['TT0124'] } },
-    { title: 'and from librdkafka', input: { algorithm: 'librdkafka', partitions: 15, keys: ['TT0124'] } },
     {
-      title: 'A table of Envoy with weights',
+      title: 'Imbalance with only ten points per node',
+      input: { nodes: ['a', 'b', 'c'], virtual_nodes: 10, keys: ['user:1'] },
+    },
+    { title: 'Redis Cluster slots', input: { algorithm: 'redis', keys: ['{user:1}.cart', '{user:1}.orders'] } },
+    {
+      title: 'Kafka partition of a key with the Java client',
+      input: { algorithm: 'kafka', partitions: 15, keys: ['TT0124'] },
+    },
+    { title: 'The same key with librdkafka', input: { algorithm: 'librdkafka', partitions: 15, keys: ['TT0124'] } },
+    {
+      title: 'A weighted Envoy Maglev table',
       input: { algorithm: 'maglev', hosts: ['127.0.0.1:90', '127.0.0.1:91'], weights: [1, 2], table_size: 17 },
     },
     {
-      title: 'What a new node moves, how long that takes, and where copies go',
+      title: 'Adding a node: movement, rebalancing time and replicas',
       input: {
         nodes: [
           { id: 'a', zone: 'east' },
@@ -43,61 +49,61 @@ export const planPartitions = defineTool({
       },
     },
     {
-      title: 'Popular keys against the limits of a partition',
+      title: 'Hot keys versus the partition limit',
       input: { nodes: 8, key_distribution: { zipf_exponent: 1 }, system: 'dynamodb', requests_per_second: 40_000 },
     },
     {
-      title: 'Where to split a table',
+      title: 'Split points for a table',
       input: { scheme: 'range', partitions: 3, keys: ['ada', 'bob', 'cleo', 'dora', 'emil', 'fay', 'gus'] },
     },
     {
-      title: 'Tenants that need partitions of their own',
+      title: 'Tenants that need dedicated partitions',
       input: { scheme: 'composite', partitions: 4, keys: ['acme:1', 'acme:2', 'acme:3', 'b:1', 'c:1', 'd:1'] },
     },
     {
-      title: 'A node that is not there goes',
+      title: 'Removing an unknown node',
       input: { nodes: ['a', 'b'], change: { remove: ['c'] } },
       fails: 'input/invalid',
     },
-    { title: 'Two nodes of one name', input: { nodes: ['a', 'a'] }, fails: 'input/conflict' },
-    { title: 'An algorithm nobody knows', input: { algorithm: 'ketamo', nodes: ['a'] }, fails: 'input/invalid' },
+    { title: 'Duplicate node names', input: { nodes: ['a', 'a'] }, fails: 'input/conflict' },
+    { title: 'An unknown algorithm', input: { algorithm: 'ketamo', nodes: ['a'] }, fails: 'input/invalid' },
   ],
-  run: (request, { files }) => answerPartitions(request, files),
+  run: (request, { files }) => handlePlanPartitions(request, files),
   brief: briefReport,
 });
 
-const NODES_SHOWN_MAX = 20;
-const HOT_KEYS_SHOWN_MAX = 5;
+const BRIEF_NODES_MAX = 20;
+const BRIEF_HOT_KEYS_MAX = 5;
 
 /**
- * Keys that are looked up are asked for one by one, and the summary says how even the whole is; of a sample of
- * requests, and of nodes alone, the balance is the answer.
+ * For key lookups, returns the lookups and leaves the balance to the summary. For a request sample, or for nodes
+ * without keys, returns the balance.
  */
 function briefReport(report: PartitionReport): BriefAnswer<PartitionReport> {
   const { placement, balance, movement, ranges, tenants, charts, hot_keys: hotKeys, lookups } = report;
   const isSample = balance?.of === 'requests';
   const isLookup = !isSample && lookups.some(({ key }) => key !== undefined);
   const isAboutNodes = !isLookup && movement === undefined && ranges === undefined && tenants === undefined;
-  const areNodesShown = isAboutNodes && (placement?.nodes.length ?? 0) <= NODES_SHOWN_MAX;
-  const shown = { nodes: areNodesShown ? placement?.nodes : undefined, copies: placement?.copies };
+  const includesNodes = isAboutNodes && (placement?.nodes.length ?? 0) <= BRIEF_NODES_MAX;
+  const briefPlacement = { nodes: includesNodes ? placement?.nodes : undefined, copies: placement?.copies };
   return {
-    lookups: isSample ? [] : lookups.map(placeOf),
+    lookups: isSample ? [] : lookups.map(locationOf),
     ...roundFigures({
       movement,
       ranges,
       tenants,
-      placement: areNodesShown || shown.copies ? shown : undefined,
+      placement: includesNodes || briefPlacement.copies ? briefPlacement : undefined,
       balance: isLookup ? undefined : balance,
-      hot_keys: isLookup ? undefined : hotKeys?.slice(0, HOT_KEYS_SHOWN_MAX),
+      hot_keys: isLookup ? undefined : hotKeys?.slice(0, BRIEF_HOT_KEYS_MAX),
     }),
     charts,
   };
 }
 
-/** Where a key goes, in the words of the system; its hash is only the way there. */
-const PLACES: ReadonlySet<string> = new Set(['key', 'slot', 'token', 'partition', 'shard', 'bucket', 'node']);
+/** The lookup fields that locate a key; intermediate hashes are omitted. */
+const LOCATION_FIELDS: ReadonlySet<string> = new Set(['key', 'slot', 'token', 'partition', 'shard', 'bucket', 'node']);
 
-function placeOf(lookup: PartitionReport['lookups'][number]): PartitionReport['lookups'][number] {
-  const place = Object.entries(lookup).filter(([name]) => PLACES.has(name));
-  return place.length > 1 ? Object.fromEntries(place) : lookup;
+function locationOf(lookup: PartitionReport['lookups'][number]): PartitionReport['lookups'][number] {
+  const location = Object.entries(lookup).filter(([name]) => LOCATION_FIELDS.has(name));
+  return location.length > 1 ? Object.fromEntries(location) : lookup;
 }

@@ -1,18 +1,18 @@
 /**
- * How many partitions a topic needs: enough for its producers, and one for each consumer that its readers need.
+ * Computes the partition count of a Kafka topic: enough for the producer rate, and one partition per required consumer.
  *
- * The limits are the caller's: they depend on record sizes, acknowledgements and on what consumers do.
+ * The caller supplies the limits, because they depend on record sizes, acknowledgments and consumer processing.
  */
 import { fail } from '../../src/kernel/failure.ts';
 import { formatNumber, plural } from '../../src/kernel/format.ts';
 import type { PartitionReport, PartitionRequest } from './schema.ts';
 
-/** Undefined where the question is not about a topic and its load. */
+/** Returns undefined unless the request is about sizing a topic. */
 export function planTopic(request: PartitionRequest): PartitionReport | undefined {
   const { system, requests_per_second: rate, keys, path, nodes, partitions } = request;
   const { limit_per_second: produced, consumer_limit_per_second: consumed } = request;
-  const isAsked = rate !== undefined && [keys, path, nodes, partitions].every((each) => each === undefined);
-  if (system?.toLowerCase() !== 'kafka' || !isAsked) return undefined;
+  const isTopicRequest = rate !== undefined && [keys, path, nodes, partitions].every((each) => each === undefined);
+  if (system?.toLowerCase() !== 'kafka' || !isTopicRequest) return undefined;
   if (produced === undefined && consumed === undefined) return failWithoutLimits(rate);
   const needs = [
     ...(produced === undefined ? [] : [{ of: 'writing', limit: produced }]),
@@ -22,7 +22,7 @@ export function planTopic(request: PartitionRequest): PartitionReport | undefine
   const reasons = needs.map((need) => `${need.count} for ${need.of}`).join(', ');
   const missing = produced === undefined ? 'writing' : consumed === undefined ? 'reading' : undefined;
   return {
-    summary: `The topic needs at least ${plural(count, 'partition')}: ${reasons}.${missing === undefined ? '' : ` What ${missing} needs was not checked.`}`,
+    summary: `The topic needs at least ${plural(count, 'partition')}: ${reasons}.${missing === undefined ? '' : ` The limit for ${missing} was not checked.`}`,
     lookups: [],
     evidence: needs.map(({ of, limit, count: partitionsFor }) => ({
       kind: 'computation',
@@ -30,21 +30,20 @@ export function planTopic(request: PartitionRequest): PartitionReport | undefine
       method: 'rate of the topic / rate of one partition, rounded up',
       result: `${formatNumber(rate)} / ${formatNumber(limit)}`,
     })),
-    assumptions: ['Load is spread evenly over the partitions: a key that is much hotter than others breaks that.'],
+    assumptions: ['Load is spread evenly over the partitions; a hot key violates this assumption.'],
     references: [],
     next_steps: [
-      'Leave room for growth: partitions added later move keys, so the order of their records breaks.',
-      'In a group, at most one consumer reads a partition: more consumers than partitions are idle.',
+      'Leave room for growth: adding partitions later moves keys and breaks their record order.',
+      'Within a group, each partition has at most one consumer, so consumers beyond the partition count are idle.',
     ],
   };
 }
 
 function failWithoutLimits(rate: number): never {
   return fail('input/missing', {
-    message: 'nothing says how much one partition takes; Kafka itself has no such limit',
+    message: 'a throughput limit per partition is required, because Kafka has no fixed limit',
     path: 'limit_per_second',
-    expected:
-      'the records per second that producers get into one partition, and that one consumer handles, as measured',
+    expected: 'measured records per second that producers can write to one partition, or that one consumer can process',
     nextStep: `For example {"system":"kafka","requests_per_second":${rate},"limit_per_second":10000,"consumer_limit_per_second":2000}.`,
   });
 }

@@ -1,10 +1,10 @@
 /**
- * How evenly nodes are loaded: the fullest one against its fair share, and the coefficient of variation. Loads count
- * relative to what a node's weight promises, so that a node of twice the weight is balanced with twice the load.
+ * Load balance metrics: the peak-to-mean ratio and the coefficient of variation (cv). Loads are relative to node
+ * weights, so a node with twice the weight is balanced at twice the load.
  *
- * Of K keys that are hashed independently, K·cv² is Pearson's statistic. It is distributed as a noncentral chi-square
- * whose noncentrality is K times the squared cv of the whole key space, and that is solved for. Where shares are known
- * exactly there is nothing to estimate.
+ * For K independently hashed keys, K·cv² is Pearson's statistic. It follows a noncentral chi-square distribution whose
+ * noncentrality is K times the squared cv of the entire key space; solving for the noncentrality gives a confidence
+ * interval. Exactly known shares need no estimate.
  */
 import { DEVIATIONS_95, noncentralityOf } from './chi-square.ts';
 
@@ -12,7 +12,7 @@ export interface Balance {
   /** 1 when every node has its fair share. */
   readonly peakToMean: number;
   readonly cv: number;
-  /** Index of the node that is loaded most for its weight. */
+  /** Index of the node with the highest load relative to its weight. */
   readonly fullest: number;
 }
 
@@ -36,9 +36,7 @@ export function balanceOf(loads: ArrayLike<number>, weights: readonly number[]):
   return { peakToMean, cv: Math.sqrt(variance), fullest };
 }
 
-/**
- * Between which values the cv of all keys lies, with 95% confidence, when that of a sample of distinct keys is `cv`.
- */
+/** The 95% confidence interval for the cv of the entire key space, given the `cv` of a sample of distinct keys. */
 export function cvInterval(cv: number, { keys, nodes }: { readonly keys: number; readonly nodes: number }): Interval {
   if (nodes < 2) return [0, 0];
   const bound = (deviations: number): number =>
@@ -46,7 +44,7 @@ export function cvInterval(cv: number, { keys, nodes }: { readonly keys: number;
   return [bound(DEVIATIONS_95), bound(-DEVIATIONS_95)];
 }
 
-/** What each node gets when the keys bring these loads, 1 each unless given. */
+/** Sums the load per node. Each key has load 1 unless `loads` is given. */
 export function loadsOfNodes(owners: ArrayLike<number>, nodes: number, loads?: ArrayLike<number>): Float64Array {
   const sums = new Float64Array(nodes);
   for (let key = 0; key < owners.length; key++) {

@@ -3,7 +3,7 @@ import { changedNodes } from './changed-nodes.ts';
 
 const NODES = ['a', 'b', 'c'].map((id) => ({ id, weight: 1, zone: `z-${id}` }));
 
-test('nodes go, change their weight and come, in this order', () => {
+test('applies removals, then weight changes, then additions', () => {
   const changed = changedNodes(NODES, {
     add: [{ id: 'b', weight: 3, zone: 'new' }],
     remove: ['b'],
@@ -17,6 +17,6 @@ test.each([
   [{ reweight: [{ id: 'A', weight: 2 }] }, 'does not exist'],
   [{ add: [{ id: 'a', weight: 1, zone: '' }] }, 'already exists'],
   [{ remove: ['a', 'b', 'c'] }, 'removes every node'],
-])('a change that cannot be is refused: %o', (change, message) => {
+])('rejects an invalid change: %o', (change, message) => {
   expect(() => changedNodes(NODES, change)).toThrow(message);
 });

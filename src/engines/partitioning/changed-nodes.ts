@@ -1,6 +1,6 @@
 /**
- * The nodes after some come, some go and some get another weight. Those that stay keep their order, new ones follow:
- * algorithms that number their nodes depend on it.
+ * Applies a change that adds, removes and reweights nodes. Remaining nodes keep their order and new nodes are appended,
+ * because algorithms that number their nodes depend on the order.
  */
 import { closestName } from '../../kernel/closest-name.ts';
 import { fail, renderReceived } from '../../kernel/failure.ts';
@@ -15,36 +15,36 @@ export function changedNodes<Node extends { readonly id: string; readonly weight
   nodes: readonly Node[],
   { add = [], remove = [], reweight = [] }: NodeChange<Node>,
 ): Node[] {
-  const known = nodes.map(({ id }) => id);
+  const nodeIds = nodes.map(({ id }) => id);
   for (const [index, id] of remove.entries())
-    if (!known.includes(id)) unknownNode(`change.remove[${index}]`, id, known);
+    if (!nodeIds.includes(id)) failOnUnknownNode(`change.remove[${index}]`, id, nodeIds);
   for (const [index, { id }] of reweight.entries()) {
-    if (!known.includes(id)) unknownNode(`change.reweight[${index}].id`, id, known);
+    if (!nodeIds.includes(id)) failOnUnknownNode(`change.reweight[${index}].id`, id, nodeIds);
   }
   const weights = new Map(reweight.map(({ id, weight }) => [id, weight]));
-  const staying = nodes
+  const remaining = nodes
     .filter(({ id }) => !remove.includes(id))
     .map((node) => ({ ...node, weight: weights.get(node.id) ?? node.weight }));
-  const ids = new Set(staying.map(({ id }) => id));
+  const ids = new Set(remaining.map(({ id }) => id));
   for (const [index, { id }] of add.entries()) {
-    if (ids.has(id)) takenName(`change.add[${index}].id`, id);
+    if (ids.has(id)) failOnDuplicateId(`change.add[${index}].id`, id);
     ids.add(id);
   }
-  if (ids.size === 0) return nobodyLeft(remove);
-  return [...staying, ...add];
+  if (ids.size === 0) return failOnNoNodes(remove);
+  return [...remaining, ...add];
 }
 
-function unknownNode(path: string, id: string, known: readonly string[]): never {
+function failOnUnknownNode(path: string, id: string, nodeIds: readonly string[]): never {
   return fail('input/invalid', {
     message: 'the change names a node that does not exist',
     path,
     received: renderReceived(id),
-    expected: `the id of a node, such as ${renderReceived(closestName(id, known) ?? known[0])}`,
-    nextStep: 'Name one of the nodes, or leave it out of the change.',
+    expected: `the id of a node, such as ${renderReceived(closestName(id, nodeIds) ?? nodeIds[0])}`,
+    nextStep: 'Use an existing node id, or remove the entry from the change.',
   });
 }
 
-function takenName(path: string, id: string): never {
+function failOnDuplicateId(path: string, id: string): never {
   return fail('input/conflict', {
     message: 'a node with this name already exists',
     path,
@@ -54,7 +54,7 @@ function takenName(path: string, id: string): never {
   });
 }
 
-function nobodyLeft(remove: readonly string[]): never {
+function failOnNoNodes(remove: readonly string[]): never {
   return fail('input/conflict', {
     message: 'the change removes every node',
     path: 'change.remove',

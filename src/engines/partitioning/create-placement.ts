@@ -1,7 +1,7 @@
 /** Resolves an algorithm name or alias and builds its placement. */
 import { closestName } from '../../kernel/closest-name.ts';
 import { fail, renderReceived } from '../../kernel/failure.ts';
-import { ALGORITHMS, ALIASES } from './algorithms/catalogue.ts';
+import { ALGORITHMS, ALIASES } from './algorithms/catalog.ts';
 import type { Placement, PlacementAlgorithm, PlacementNode, PlacementSettings } from './placement.ts';
 
 export function createPlacement(
@@ -9,27 +9,26 @@ export function createPlacement(
   nodes: readonly PlacementNode[],
   settings: PlacementSettings = {},
 ): Placement {
-  return (ALGORITHMS[algorithmName(algorithm)] as PlacementAlgorithm)(nodes, settings);
+  return (ALGORITHMS[resolveAlgorithmName(algorithm)] as PlacementAlgorithm)(nodes, settings);
 }
 
 /**
- * The name under which an algorithm is listed, whatever its users call it; "Jump consistent hash" is
- * jump_consistent_hash.
+ * Resolves an alias or alternative spelling to the canonical name: "Jump consistent hash" becomes jump_consistent_hash.
  */
-export function algorithmName(given: string): string {
-  const name = given
+export function resolveAlgorithmName(input: string): string {
+  const name = input
     .trim()
     .toLowerCase()
     .replaceAll(/[\s-]+/g, '_');
   if (Object.hasOwn(ALGORITHMS, name)) return name;
   if (Object.hasOwn(ALIASES, name)) return ALIASES[name] as string;
-  const known = Object.keys(ALGORITHMS);
-  const closest = closestName(name, [...known, ...Object.keys(ALIASES)]) ?? 'consistent_hash';
+  const names = Object.keys(ALGORITHMS);
+  const closest = closestName(name, [...names, ...Object.keys(ALIASES)]) ?? 'consistent_hash';
   return fail('input/invalid', {
     message: 'unknown placement algorithm',
     path: 'algorithm',
-    received: renderReceived(given),
-    expected: `one of ${known.join(', ')}`,
-    nextStep: `Call it again with algorithm="${ALIASES[closest] ?? closest}".`,
+    received: renderReceived(input),
+    expected: `one of ${names.join(', ')}`,
+    nextStep: `Retry with algorithm="${ALIASES[closest] ?? closest}".`,
   });
 }

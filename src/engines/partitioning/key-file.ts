@@ -1,29 +1,29 @@
 /**
- * The keys in a file: one a line, a JSON list, or the column of a table that its header calls key. Quotes around all of
- * them and blanks at the ends are the file's, not the keys'.
+ * Parses a key file: one key per line, a JSON array, or a table with a "key" column. Surrounding whitespace is
+ * stripped, and so are quotes if every line has them.
  */
 
 import { type Row, readRows, rowDefect, SEPARATORS } from '../../kernel/delimited-text.ts';
 import { fail, renderReceived } from '../../kernel/failure.ts';
 
-export interface KeysInFile {
+export interface ParsedKeys {
   readonly keys: readonly string[];
-  /** What was left out or chosen, as a sentence. */
+  /** A sentence that explains how the file was interpreted. */
   readonly assumption?: string;
 }
 
 const HEADER_LINE_MAX = 20;
 const KEY_TITLE = /^(?:partition|row|sharding|shard)?[ _-]?keys?$/i;
 
-export function keysInText(given: readonly string[]): KeysInFile {
-  // Pasted from a page or a chat, with the lines that mark code there.
-  const lines = /^\s*```/.test(given[0] ?? '') ? given.filter((line) => !/^\s*```/.test(line)) : given;
+export function parseKeyFile(input: readonly string[]): ParsedKeys {
+  // Strip Markdown code fences from pasted text.
+  const lines = /^\s*```/.test(input[0] ?? '') ? input.filter((line) => !/^\s*```/.test(line)) : input;
   const [first = ''] = lines;
   if (/^\s*\[/.test(first)) {
-    const list = listIn(lines.join('\n'));
+    const list = parseJsonList(lines.join('\n'));
     if (list !== undefined) return { keys: list, assumption: 'The file is read as a JSON list of keys.' };
   }
-  const header = headerIn(lines);
+  const header = findHeader(lines);
   if (header !== undefined) return keysInTable(lines, header);
   const trimmed = lines.map((line) => line.trim()).filter((line) => line !== '');
   if (!trimmed.every((line) => /^"(?:[^"]|"")*"$/.test(line))) return { keys: trimmed };
@@ -38,8 +38,8 @@ interface Header {
   readonly titles: readonly string[];
 }
 
-/** Titles and notes may stand above a header; a single word there is a key. */
-function headerIn(lines: readonly string[]): Header | undefined {
+/** Titles and notes may precede the header. A lone "key" below the first line is a key, not a header. */
+function findHeader(lines: readonly string[]): Header | undefined {
   for (const [index, text] of lines.slice(0, HEADER_LINE_MAX).entries()) {
     for (const separator of SEPARATORS) {
       const [{ cells } = { cells: [] }] = readRows([{ line: 1, text }], separator);
@@ -51,13 +51,13 @@ function headerIn(lines: readonly string[]): Header | undefined {
   return undefined;
 }
 
-function keysInTable(lines: readonly string[], { index, separator, column, titles }: Header): KeysInFile {
+function keysInTable(lines: readonly string[], { index, separator, column, titles }: Header): ParsedKeys {
   const rows = lines.slice(index + 1).map((text, row) => ({ line: row + 1, text }));
   const keys = [...readRows(rows, separator)].map((row) => keyOf(row, titles, column));
-  const above = index === 0 ? 'the header is none' : 'neither the header nor what stands above it is one';
+  const skipped = index === 0 ? 'the header is skipped' : 'the header and the lines above it are skipped';
   return {
     keys: keys.filter((key) => key !== ''),
-    assumption: `The keys are those of the column ${titles[column]}; ${above}.`,
+    assumption: `Keys are read from the column ${titles[column]}; ${skipped}.`,
   };
 }
 
@@ -69,12 +69,12 @@ function keyOf(row: Row, titles: readonly string[], column: number): string {
   return fail('input/invalid', { ...defect, message, path: 'path', received: renderReceived(row.cells) });
 }
 
-/** Undefined where the text is no list of texts and numbers. */
-function listIn(text: string): string[] | undefined {
+/** Returns undefined unless the text is a JSON array of strings and numbers. */
+function parseJsonList(text: string): string[] | undefined {
   try {
     const list: unknown = JSON.parse(text);
-    const isOfKeys = Array.isArray(list) && list.every((key) => typeof key === 'string' || typeof key === 'number');
-    return isOfKeys ? list.map(String) : undefined;
+    const isKeyList = Array.isArray(list) && list.every((key) => typeof key === 'string' || typeof key === 'number');
+    return isKeyList ? list.map(String) : undefined;
   } catch {
     return undefined;
   }

@@ -1,6 +1,6 @@
 /**
- * Keys in the order in which databases keep them: by their bytes in UTF-8, which is that of code points. JavaScript
- * compares halves of surrogate pairs instead, and would put an emoji before a full-width letter.
+ * Orders keys as databases do: by UTF-8 bytes, which equals code point order. JavaScript compares UTF-16 code units
+ * instead, and would sort an emoji before a full-width letter.
  */
 
 const SURROGATES = 0xd800;
@@ -18,10 +18,8 @@ export function compareKeys(a: string, b: string): number {
   return a.length - b.length;
 }
 
-/**
- * The shortest text that is above `below` and not above `key`: as good a border as the whole key, and easier to read.
- */
-export function shortestBorder(below: string, key: string): string {
+/** The shortest prefix of `key` that sorts after `below`: an equivalent but more readable split point. */
+export function shortestSeparator(below: string, key: string): string {
   let end = 0;
   while (end < below.length && below.charCodeAt(end) === key.charCodeAt(end)) end += 1;
   const unit = key.charCodeAt(end);

@@ -1,4 +1,4 @@
-/** Exact shares against those that a million placed keys show. */
+/** Compares the exact shares with the shares observed for 200,000 keys. */
 import { expect, test } from 'vitest';
 import { loadsOfNodes } from './balance.ts';
 import { createPlacement } from './create-placement.ts';
@@ -18,7 +18,7 @@ test.each([
   'jump_consistent_hash',
   'kafka_murmur2_partition',
   'elasticsearch_murmur3_routing',
-])('%s: the ring or table says exactly what keys show', (algorithm) => {
+])('%s: the shares from the ring or table match the observed shares', (algorithm) => {
   const placement = createPlacement(algorithm, NODES, { partitions: 12 });
   const { shares, keys, cv, cvInterval } = keySpaceOf(placement);
   expect(keys).toBe(0);
@@ -27,12 +27,12 @@ test.each([
   const counts = loadsOfNodes(placeAll(placement, KEYS), NODES.length);
   for (const [node, count] of counts.entries()) {
     const share = shares[node] as number;
-    // Five standard deviations: once in two million.
+    // Five standard deviations: a false failure once in two million runs.
     expect(Math.abs(count / KEYS.count - share)).toBeLessThan(5 * Math.sqrt((share * (1 - share)) / KEYS.count));
   }
 });
 
-test('where load decides, keys are placed and the figure has an interval', () => {
+test('estimates a load-dependent placement from sample keys, with a confidence interval', () => {
   const { keys, cv, cvInterval, peakToMean } = keySpaceOf(createPlacement('bounded_loads', NODES, { loadSlack: 0.1 }));
   expect(keys).toBeGreaterThan(0);
   expect(cvInterval[0]).toBeLessThan(cv);

@@ -1,6 +1,6 @@
 /**
- * How an algorithm shares out the whole key space, whatever keys there will be: exactly where its ring or table says
- * so, otherwise measured with made-up keys and given with 95% confidence.
+ * Computes how an algorithm divides the entire key space: exactly if it has a ring or table, otherwise by sampling
+ * synthetic keys, with a 95% confidence interval.
  */
 import { type Balance, balanceOf, cvInterval, type Interval, loadsOfNodes } from './balance.ts';
 import { type KeyTable, keyTable } from './keys.ts';
@@ -8,16 +8,16 @@ import { type Placement, placeAll } from './placement.ts';
 import { sharesOfRing } from './ring-arcs.ts';
 
 export interface KeySpace extends Balance {
-  /** Part of all possible keys that each node has. */
+  /** Each node's fraction of all possible keys. */
   readonly shares: Float64Array;
-  /** Where the cv lies; both ends are the same where it is exact. */
+  /** Confidence interval of the cv; a single point if the cv is exact. */
   readonly cvInterval: Interval;
-  /** Keys it was measured with; 0 where it is exact. */
+  /** Sample size; 0 if the shares are exact. */
   readonly keys: number;
 }
 
-/** Some algorithms look at every node for every key: the product stays below this. */
-const LOOKS_MAX = 20_000_000;
+/** Limit on nodes times keys, because some algorithms visit every node for every key. */
+const NODE_VISITS_MAX = 20_000_000;
 const KEYS_MIN = 2_000;
 const KEYS_MAX = 100_000;
 
@@ -29,7 +29,7 @@ export function keySpaceOf(placement: Placement): KeySpace {
     const balance = balanceOf(exact, weights);
     return { ...balance, shares: exact, cvInterval: [balance.cv, balance.cv], keys: 0 };
   }
-  const keys = madeUpKeys(nodes.length);
+  const keys = syntheticKeys(nodes.length);
   const counts = loadsOfNodes(placeAll(placement, keys), nodes.length);
   const balance = balanceOf(counts, weights);
   return {
@@ -40,13 +40,13 @@ export function keySpaceOf(placement: Placement): KeySpace {
   };
 }
 
-/** The same for every call. */
-let allMadeUpKeys: KeyTable | undefined;
+/** Built once and shared by all calls. */
+let cachedSyntheticKeys: KeyTable | undefined;
 
-export function madeUpKeys(nodes: number, most = KEYS_MAX): KeyTable {
-  allMadeUpKeys ??= keyTable(Array.from({ length: KEYS_MAX }, (_, index) => `key-${index + 1}`));
-  const count = Math.round(Math.min(most, Math.max(KEYS_MIN, LOOKS_MAX / nodes)));
-  return { ...allMadeUpKeys, count };
+export function syntheticKeys(nodes: number, maxCount = KEYS_MAX): KeyTable {
+  cachedSyntheticKeys ??= keyTable(Array.from({ length: KEYS_MAX }, (_, index) => `key-${index + 1}`));
+  const count = Math.round(Math.min(maxCount, Math.max(KEYS_MIN, NODE_VISITS_MAX / nodes)));
+  return { ...cachedSyntheticKeys, count };
 }
 
 function exactShares(placement: Placement): Float64Array | undefined {

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { keyAt, keyTable } from './keys.ts';
 
-test('each key is where it should be, as UTF-8 or as it was', () => {
+test('stores strings as UTF-8 and byte keys unchanged', () => {
   const key = fc.oneof(fc.string({ unit: 'grapheme' }), fc.string(), fc.uint8Array({ maxLength: 40 }));
   fc.assert(
     fc.property(fc.array(key), (keys) => {

@@ -1,4 +1,4 @@
-/** What changes of nodes move, counted here key by key and compared with the published and the necessary amounts. */
+/** Compares key movement after node changes with the theoretical minimum. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createPlacement } from './create-placement.ts';
@@ -16,7 +16,7 @@ function placed(algorithm: string, all: readonly PlacementNode[], virtualNodes?:
   return { nodes: all, owners: placeAll(createPlacement(algorithm, all, settings), KEYS) };
 }
 
-test('a node more takes its share and disturbs nobody, except under modulo', () => {
+test('adding a node moves only its share, except with modulo hashing', () => {
   const jump = movementBetween(placed('jump_consistent_hash', nodes(10)), placed('jump_consistent_hash', nodes(11)));
   expect(jump).toMatchObject({ needless: 0, busiest: { id: 'n10', share: jump.fraction } });
   const modulo = movementBetween(placed('modulo', nodes(10)), placed('modulo', nodes(11)));
@@ -24,12 +24,12 @@ test('a node more takes its share and disturbs nobody, except under modulo', () 
   expect(modulo.fraction - modulo.needless).toBeCloseTo(1 / 11, 2);
 });
 
-test('needless moves are those between nodes of which neither had to give or get', () => {
+test('a move is needless unless it goes from a shrinking node to a growing node', () => {
   const three = [1, 1, 1].map((weight, index) => ({ id: `n${index}`, weight }));
   const heavier = three.map((node, index) => (index === 2 ? { ...node, weight: 2 } : node));
   const moved = movementBetween(
     { nodes: three, owners: Uint32Array.of(0, 0, 1, 1, 2, 2) },
-    // One key goes where it should, one between the two that only had to give, one away from the node that should get.
+    // One key moves to the growing node, one between the two shrinking nodes, and one away from the growing node.
     { nodes: heavier, owners: Uint32Array.of(0, 2, 0, 1, 1, 2) },
   );
   expect(moved).toEqual({
@@ -40,7 +40,7 @@ test('needless moves are those between nodes of which neither had to give or get
   } satisfies Movement);
 });
 
-test('the same nodes in another order move nothing, whatever their weights', () => {
+test('reordering nodes moves nothing, for any weights', () => {
   const weights = fc.array(fc.double({ min: 0.01, max: 100, noNaN: true }), { minLength: 1, maxLength: 6 });
   fc.assert(
     fc.property(weights, (all) => {
@@ -53,7 +53,7 @@ test('the same nodes in another order move nothing, whatever their weights', () 
   );
 });
 
-test('rebalancing takes as long as the busiest node has to send or receive', () => {
+test('rebalancing time is set by the node that sends or receives the most', () => {
   const joined = movementBetween(placed('modulo', nodes(1)), placed('modulo', nodes(2)));
   const seconds = rebalancingSeconds(joined, { dataBytes: 8e12, bytesPerSecond: 1e9 });
   expect(seconds / (0.5 * 8000)).toBeCloseTo(1, 1);

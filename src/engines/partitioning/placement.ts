@@ -1,76 +1,71 @@
-/**
- * Where keys go: an algorithm, given nodes and settings, becomes a placement that answers for one key or for a million.
- */
+/** A placement maps keys to nodes. An algorithm builds it from the nodes and settings. */
 import type { KeyTable } from './keys.ts';
 import type { Ring } from './ring.ts';
 
 export interface PlacementNode {
-  /** Its name; for algorithms of real systems "host:port". Placements depend on it. */
+  /** The node name, "host:port" for the algorithms of real systems. Placement depends on it. */
   readonly id: string;
-  /** Share of keys relative to the other nodes, above 0. Algorithms that know no weights take no notice. */
+  /** Positive weight relative to the other nodes. Ignored by unweighted algorithms. */
   readonly weight: number;
-  /** What fails together with it; algorithms take no notice, copies are spread over zones. */
+  /** Failure domain. Algorithms ignore it; it is only used to spread replicas. */
   readonly zone?: string;
 }
 
-/** All of them may be absent; each algorithm takes those that it knows. */
+/** All settings are optional; each algorithm reads the subset that it supports. */
 export interface PlacementSettings {
-  /** Points on the ring of a node of average weight. */
+  /** Ring points for a node of average weight. */
   readonly virtualNodes?: number | undefined;
-  /** Partitions, shards or buckets, which are dealt out to the nodes in turn. Default: one a node. */
+  /** Number of partitions, shards or buckets, assigned to the nodes round-robin. Default: one per node. */
   readonly partitions?: number | undefined;
-  /** Entries of a Maglev table: a prime. */
+  /** Size of a Maglev table; must be prime. */
   readonly tableSize?: number | undefined;
-  /** Offset and skip of each backend, where a Maglev table is made from them alone. */
+  /** Offset and skip of each backend, for building a Maglev table directly. */
   readonly preferences?: readonly (readonly [offset: number, skip: number])[] | undefined;
-  /** Name of a hash function, where there is a choice. */
+  /** Name of the hash function, if it is configurable. */
   readonly hash?: string | undefined;
-  /** By how much of the mean the fullest node may exceed it. */
+  /** Allowed load above the mean, as a fraction of the mean. */
   readonly loadSlack?: number | undefined;
-  /** Points that a key is tried at. */
+  /** Number of ring positions probed per key. */
   readonly probes?: number | undefined;
-  /** Points on the whole ring, at least and at most; as Envoy counts them. */
+  /** Minimum and maximum total number of ring points, as in Envoy. */
   readonly ringSize?: number | undefined;
   readonly ringSizeMax?: number | undefined;
-  /** Into how many shards an index of Elasticsearch could be split. */
+  /** Elasticsearch's number_of_routing_shards. */
   readonly routingShards?: number | undefined;
-  /** Memcached's default port is hashed like any other. */
+  /** Whether memcached's default port is included in the hashed name. */
   readonly hashesDefaultPort?: boolean | undefined;
-  /** How many nodes there may ever be, where that decides. */
+  /** Maximum number of nodes, for AnchorHash. */
   readonly capacity?: number | undefined;
-  /** The nodes before the change that led to these, for algorithms that remember; the others take no notice. */
-  readonly formerNodes?: readonly PlacementNode[] | undefined;
+  /** The nodes before a change, for history-dependent algorithms. */
+  readonly previousNodes?: readonly PlacementNode[] | undefined;
 }
 
-/** Names and values as the system or its tests have them; 64-bit numbers are decimal texts. */
+/** Field names and values as the system or its tests report them; 64-bit integers are decimal strings. */
 export type Lookup = Readonly<Record<string, string | number | readonly number[] | readonly (readonly number[])[]>>;
 
-/**
- * Keys are the bytes from `start` up to `end`, so that nothing is allocated for them; nodes are answered by their
- * index.
- */
+/** Keys are passed as the byte range [start, end) to avoid allocation. Nodes are returned as indices. */
 export interface Placement {
   readonly nodes: readonly PlacementNode[];
   /** Needs at least one node. */
   place(bytes: Uint8Array, start: number, end: number): number;
-  /** Where the place of a key depends on the others. Use {@link placeAll}. */
+  /** Present if a key's placement depends on the other keys. Use {@link placeAll}. */
   placeTogether?(keys: KeyTable): Uint32Array;
-  /** Where `count` copies go: distinct nodes, that of `place` first. Absent where the algorithm has no such rule. */
+  /** `count` distinct replica nodes, starting with the owner. Absent if the algorithm defines no replica order. */
   replicas?(bytes: Uint8Array, start: number, end: number, count: number): readonly number[];
-  /** Where points on a ring decide: the ring. */
+  /** Present for ring-based algorithms. */
   readonly ring?: Ring;
-  /** Where all keys fall into equal parts, such as slots or partitions: the node of each. */
+  /** The owner of each slot or partition, if the key space is divided into equal parts. */
   readonly table?: ArrayLike<number>;
   /**
-   * Whether the parts of the table stay where they are until somebody moves them; otherwise the table is made anew for
-   * other nodes.
+   * Whether table entries stay on their node until explicitly reassigned. Otherwise the table is rebuilt when the nodes
+   * change.
    */
   readonly isReassigned?: boolean;
-  /** Where the running system decides who owns what, and these nodes are only likely. */
-  readonly assumes?: string;
-  /** What the system computes on the way, also without nodes. */
+  /** The assumed ownership, if the running system decides it dynamically. */
+  readonly assumption?: string;
+  /** The intermediate values that the system computes for a key; works without nodes. */
   lookup?(key: Uint8Array): Lookup;
-  /** The same for a key whose 64-bit hash is known. */
+  /** Like `lookup`, for a key whose 64-bit hash is given. */
   lookupHash?(hash: bigint): Lookup;
   /** The table or ring itself. */
   structure?(): Lookup;
@@ -78,15 +73,15 @@ export interface Placement {
 
 export type PlacementAlgorithm = (nodes: readonly PlacementNode[], settings: PlacementSettings) => Placement;
 
-/** The latest answer of each placement: the same keys are asked for their lookups, their balance and their movement. */
-const answers = new WeakMap<Placement, { readonly keys: KeyTable; readonly owners: Uint32Array }>();
+/** Caches the latest result per placement, because lookups, balance and movement all place the same keys. */
+const ownersCache = new WeakMap<Placement, { readonly keys: KeyTable; readonly owners: Uint32Array }>();
 
 /** The node of each key. */
 export function placeAll(placement: Placement, keys: KeyTable): Uint32Array {
-  const known = answers.get(placement);
-  if (known?.keys === keys) return known.owners;
+  const cached = ownersCache.get(placement);
+  if (cached?.keys === keys) return cached.owners;
   const owners = placement.placeTogether?.(keys) ?? placeEach(placement, keys);
-  answers.set(placement, { keys, owners });
+  ownersCache.set(placement, { keys, owners });
   return owners;
 }
 

@@ -1,5 +1,5 @@
 /**
- * How large and how busy a range may grow in databases that split by range, before they split it or slow it down.
+ * Size and throughput limits of a range in range-partitioned databases, beyond which the range is split or throttled.
  */
 import { closestName } from '../../kernel/closest-name.ts';
 import { fail, renderReceived } from '../../kernel/failure.ts';
@@ -7,11 +7,11 @@ import { fail, renderReceived } from '../../kernel/failure.ts';
 export interface RangeSystem {
   readonly title: string;
   readonly bytesMax: number;
-  /** Smaller ones are merged again, unless they are busy. */
+  /** Smaller ranges are merged unless they are busy. */
   readonly bytesMin?: number;
-  /** Requests a second; if writes are dearer, as many of those. */
+  /** Requests per second; the write limit, if it is lower than the read limit. */
   readonly requestsMax?: number;
-  /** Where the figures stand. */
+  /** The settings or documentation that define these limits. */
   readonly source: string;
 }
 
@@ -23,9 +23,9 @@ const RANGE_SYSTEMS: Readonly<Record<string, RangeSystem>> = {
     title: 'CockroachDB',
     bytesMax: 512 * MIB,
     bytesMin: 128 * MIB,
-    // Since v23.1 busy ranges are split by CPU time, which a number of requests does not tell.
+    // Since v23.1, load-based splitting uses CPU time, which cannot be derived from a request rate.
     source:
-      'range_max_bytes, range_min_bytes; requests count by their CPU time, 500 ms a second (kv.range_split.load_cpu_threshold): measure, and give limit_per_second',
+      'range_max_bytes, range_min_bytes; load-based splits use CPU time, 500 ms per second (kv.range_split.load_cpu_threshold), so measure the rate and set limit_per_second',
   },
   tikv: {
     title: 'TiKV from 8.4',
@@ -51,18 +51,18 @@ const RANGE_SYSTEMS: Readonly<Record<string, RangeSystem>> = {
 const ALIASES: Readonly<Record<string, string>> = { cockroach: 'cockroachdb', tidb: 'tikv', dynamo: 'dynamodb' };
 
 export function rangeSystem(name: string): RangeSystem {
-  const known = Object.keys(RANGE_SYSTEMS);
-  const usual = name.toLowerCase();
-  const listed = Object.hasOwn(ALIASES, usual) ? (ALIASES[usual] as string) : usual;
-  const system = Object.hasOwn(RANGE_SYSTEMS, listed) ? RANGE_SYSTEMS[listed] : undefined;
+  const names = Object.keys(RANGE_SYSTEMS);
+  const lowercase = name.toLowerCase();
+  const canonical = Object.hasOwn(ALIASES, lowercase) ? (ALIASES[lowercase] as string) : lowercase;
+  const system = Object.hasOwn(RANGE_SYSTEMS, canonical) ? RANGE_SYSTEMS[canonical] : undefined;
   return (
     system ??
     fail('input/invalid', {
       message: 'the limits of this system are unknown',
       path: 'system',
       received: renderReceived(name),
-      expected: `one of ${known.join(', ')}`,
-      nextStep: `Call it again with system="${closestName(name, known) ?? 'cockroachdb'}".`,
+      expected: `one of ${names.join(', ')}`,
+      nextStep: `Retry with system="${closestName(name, names) ?? 'cockroachdb'}".`,
     })
   );
 }

@@ -5,7 +5,7 @@ import { reassignPartitions } from './reassign-partitions.ts';
 const nodesOf = (weights: readonly number[], first: number) =>
   weights.map((weight, index) => ({ id: `n${index + first}`, weight }));
 
-test('every node has its fair number within one, and nothing moves without need', () => {
+test('every node ends within one partition of its fair share, with no needless moves', () => {
   const weights = fc.array(fc.integer({ min: 1, max: 4 }), { minLength: 1, maxLength: 6 });
   fc.assert(
     fc.property(weights, weights, fc.nat(3), fc.integer({ min: 1, max: 60 }), (old, all, first, count) => {
@@ -19,7 +19,7 @@ test('every node has its fair number within one, and nothing moves without need'
       for (const [index, { id, weight }] of after.entries()) {
         const has = assigned.filter((owner) => owner === index).length;
         expect(Math.abs(has - (count * weight) / total)).toBeLessThan(1 + 1e-9);
-        // Whoever ends with more than before had to get that many.
+        // A node that ends with more partitions must have received at least the difference.
         fewest += Math.max(0, has - had(id));
       }
       const moved = assigned.filter((owner, partition) => after[owner]?.id !== before[owners[partition] ?? 0]?.id);

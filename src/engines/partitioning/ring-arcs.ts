@@ -1,19 +1,19 @@
 /**
- * Which node owns which part of a ring. A key belongs to the first point at or after its hash, so each point has the
- * arc that ends at it.
+ * Computes the arcs of a ring and their owners. A key belongs to the first point at or after its hash, so each point
+ * owns the arc that ends at it.
  */
 import type { Ring } from './ring.ts';
 
 export interface RingArc {
   /** Index of the node. */
   readonly owner: number;
-  /** Part of the ring. */
+  /** Fraction of the ring. */
   readonly share: number;
 }
 
 const POSITIONS = 2 ** 32;
 
-/** In the order of the ring, from where it begins; neighbours of one owner are one arc. */
+/** The arcs in ring order, starting at position 0. Adjacent arcs with the same owner are merged. */
 export function arcsOf({ positions, fractions, owners }: Ring): RingArc[] {
   const arcs: { owner: number; share: number }[] = [];
   const add = (owner: number, share: number): void => {
@@ -23,9 +23,9 @@ export function arcsOf({ positions, fractions, owners }: Ring): RingArc[] {
   };
   let from = 0;
   for (let point = 0; point < positions.length; point++) {
-    const at = ((positions[point] as number) + (fractions[point] as number) / POSITIONS) / POSITIONS;
-    add(owners[point] as number, at - from);
-    from = at;
+    const to = ((positions[point] as number) + (fractions[point] as number) / POSITIONS) / POSITIONS;
+    add(owners[point] as number, to - from);
+    from = to;
   }
   // Keys after the last point belong to the first.
   add(owners[0] as number, 1 - from);

@@ -1,6 +1,6 @@
 /**
- * Points on a ring of 2^32 positions, or of 2^64, and the first at or after a given one, in O(1) expected time: the
- * upper bits of a position lead through a table to where the search begins.
+ * A hash ring with 2^32 or 2^64 positions. Finds the first point at or after a position in O(1) expected time, using a
+ * table indexed by the position's upper bits to start the search.
  */
 import { fail } from '../../kernel/failure.ts';
 
@@ -17,17 +17,17 @@ export interface Ring {
   readonly positions: Uint32Array;
   readonly fractions: Uint32Array;
   readonly owners: Uint32Array;
-  /** For each value of the upper bits the first point that is not below them. */
+  /** For each value of the upper bits, the index of the first point at or above it. */
   readonly starts: Uint32Array;
-  /** By how much a position is shifted to leave only the upper bits. */
+  /** Right shift that extracts the upper bits of a position. */
   readonly shift: number;
 }
 
 const BITS_MAX = 20;
-/** A second or two, and 200 MB. */
+/** A ring of this size takes a second or two to build, and 200 MB. */
 const POINTS_MAX = 2_000_000;
 
-/** To be asked before points are made. */
+/** Call this before generating the points. */
 export function checkPointCount(points: number): void {
   if (points <= POINTS_MAX) return;
   fail('input/too_large', {
@@ -35,11 +35,11 @@ export function checkPointCount(points: number): void {
     path: 'virtual_nodes',
     received: `${points} points`,
     expected: `at most ${POINTS_MAX} on the whole ring`,
-    nextStep: 'Call it again with virtual_nodes=100: more would hardly even out the load further.',
+    nextStep: 'Retry with virtual_nodes=100; more would barely improve the balance.',
   });
 }
 
-/** Of points at the same position the first one has it. */
+/** If several points have the same position, the first one wins. */
 export function createRing(points: readonly RingPoint[]): Ring {
   const sorted = [...points].sort((a, b) => a.position - b.position || (a.fraction ?? 0) - (b.fraction ?? 0));
   const positions = Uint32Array.from(sorted, ({ position }) => position);
@@ -59,22 +59,22 @@ export function createRing(points: readonly RingPoint[]): Ring {
   };
 }
 
-/** Index of the first point at or after `position`; after the last comes the first. */
+/** Index of the first point at or after `position`, wrapping around at the end. */
 export function firstAt({ positions, fractions, starts, shift }: Ring, position: number, fraction = 0): number {
   let point = starts[position >>> shift] as number;
   while (point < positions.length) {
-    const at = positions[point] as number;
-    if (at > position || (at === position && (fractions[point] as number) >= fraction)) return point;
+    const current = positions[point] as number;
+    if (current > position || (current === position && (fractions[point] as number) >= fraction)) return point;
     point += 1;
   }
   return 0;
 }
 
-/** The first `count` nodes that are met from a point on. */
+/** The first `count` distinct nodes clockwise from a point. */
 export function distinctOwners({ owners }: Ring, point: number, count: number): readonly number[] {
-  const found = new Set<number>();
-  for (let step = 0; step < owners.length && found.size < count; step++) {
-    found.add(owners[(point + step) % owners.length] as number);
+  const nodes = new Set<number>();
+  for (let step = 0; step < owners.length && nodes.size < count; step++) {
+    nodes.add(owners[(point + step) % owners.length] as number);
   }
-  return [...found];
+  return [...nodes];
 }

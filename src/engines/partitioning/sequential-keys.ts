@@ -1,30 +1,30 @@
 /**
- * Whether new keys all land in one place, as counters and times do: then a single range takes every insert, however
- * often it is split.
+ * Detects sequential keys such as counters and timestamps, for which a single range receives every insert however often
+ * it is split.
  *
- * The first half of the keys, in the order they came, is cut into tenths; the answer is the share of the later keys
- * that fall into the fullest tenth. Keys without order give 0.1 and a little, ascending ones 1.
+ * The first half of the keys, in arrival order, is divided into deciles. The result is the share of the later keys that
+ * fall into the most common decile: slightly above 0.1 for random keys, and 1 for ascending keys.
  */
 import { compareKeys } from './key-order.ts';
 
 const PARTS = 10;
-/** With fewer later keys in a tenth, chance alone would fill one. */
+/** With fewer keys, chance alone could concentrate the later keys in one decile. */
 export const SEQUENCE_KEYS_MIN = 100;
 
-/** Of distinct keys; undefined if they are too few to tell. */
+/** `keys` must be distinct. Returns undefined if there are too few. */
 export function newKeysInOneTenth(keys: readonly string[]): number | undefined {
   if (keys.length < SEQUENCE_KEYS_MIN) return undefined;
   const half = Math.floor(keys.length / 2);
   const earlier = keys.slice(0, half).sort(compareKeys);
-  const borders = Array.from(
+  const boundaries = Array.from(
     { length: PARTS - 1 },
     (_, part) => earlier[Math.floor(((part + 1) * half) / PARTS)] as string,
   );
   const counts = new Array<number>(PARTS).fill(0);
   for (const key of keys.slice(half)) {
-    const part = borders.findIndex((border) => compareKeys(key, border) < 0);
-    const place = part < 0 ? PARTS - 1 : part;
-    counts[place] = (counts[place] as number) + 1;
+    const part = boundaries.findIndex((boundary) => compareKeys(key, boundary) < 0);
+    const decile = part < 0 ? PARTS - 1 : part;
+    counts[decile] = (counts[decile] as number) + 1;
   }
   return Math.max(...counts) / (keys.length - half);
 }

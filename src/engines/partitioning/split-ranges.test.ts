@@ -1,21 +1,21 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createPrng } from '../../kernel/prng.ts';
-import { compareKeys, shortestBorder } from './key-order.ts';
+import { compareKeys, shortestSeparator } from './key-order.ts';
 import { newKeysInOneTenth } from './sequential-keys.ts';
 import { splitRanges } from './split-ranges.ts';
 import { sampledWorkload } from './workload.ts';
 
 const SEED = { seed: 17, numRuns: 300 };
 
-/** Every way to cut the sorted loads into ranges, and the fewest of those that keep the limits. */
+/** Brute force: the minimum number of ranges within the limits, over all ways to split the sorted loads. */
 function fewestRanges(loads: readonly number[], sizeMax: number, loadMax: number): number {
   let fewest = Infinity;
-  for (let cuts = 0; cuts < 2 ** (loads.length - 1); cuts++) {
+  for (let splits = 0; splits < 2 ** (loads.length - 1); splits++) {
     const ranges: number[][] = [[]];
     for (const [index, load] of loads.entries()) {
       ranges.at(-1)?.push(load);
-      if (index < loads.length - 1 && ((cuts >> index) & 1) === 1) ranges.push([]);
+      if (index < loads.length - 1 && ((splits >> index) & 1) === 1) ranges.push([]);
     }
     const fits = ranges.every(
       (range) =>
@@ -26,7 +26,7 @@ function fewestRanges(loads: readonly number[], sizeMax: number, loadMax: number
   return fewest;
 }
 
-test('no way to split takes fewer ranges, and each keeps its limits', () => {
+test('uses the minimum number of ranges, each within its limits', () => {
   const counts = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 2, maxLength: 9 });
   fc.assert(
     fc.property(counts, fc.integer({ min: 1, max: 9 }), fc.integer({ min: 1, max: 30 }), (loads, keysMax, loadMax) => {
@@ -44,9 +44,9 @@ test('no way to split takes fewer ranges, and each keeps its limits', () => {
   );
 });
 
-test('ranges are as even as their number allows, and a hot key stands alone', () => {
-  const draw = createPrng(1);
-  const requests = Array.from({ length: 20_000 }, () => `user:${String(draw.nextInt(1e6)).padStart(6, '0')}`);
+test('balances the ranges and isolates a hot key', () => {
+  const rng = createPrng(1);
+  const requests = Array.from({ length: 20_000 }, () => `user:${String(rng.nextInt(1e6)).padStart(6, '0')}`);
   const even = splitRanges(sampledWorkload(requests), { size: 0.3, load: 1 });
   expect(even.map(({ size }) => size.toFixed(2))).toEqual(['0.25', '0.25', '0.25', '0.25']);
   for (const [index, { start }] of even.entries()) {
@@ -59,11 +59,11 @@ test('ranges are as even as their number allows, and a hot key stands alone', ()
   expect(hot.find(({ start }) => start === 'user:5')).toMatchObject({ size: expect.closeTo(0, 3) as number });
 });
 
-test('a sample that is too small is refused with what would do', () => {
+test('rejects a sample that is too small and states the required size', () => {
   expect(() => splitRanges(sampledWorkload(['a', 'b']), { size: 0.01, load: 1 })).toThrow('100 ranges');
 });
 
-test('keys are ordered as their bytes in UTF-8 are, and borders stand between them', () => {
+test('orders keys by UTF-8 bytes and puts separators between them', () => {
   const text = fc.string({
     unit: fc.constantFrom('a', 'b', '', 'é', '\uffee', '\u{1f600}', '\u{1f601}', '\u{10ffff}'),
   });
@@ -72,18 +72,18 @@ test('keys are ordered as their bytes in UTF-8 are, and borders stand between th
       expect(Math.sign(compareKeys(a, b))).toBe(Buffer.compare(Buffer.from(a), Buffer.from(b)));
       const [low, high] = compareKeys(a, b) < 0 ? [a, b] : [b, a];
       if (low === high) return;
-      const border = Buffer.from(shortestBorder(low, high));
-      expect(border.toString()).not.toContain('\ufffd');
-      expect(Buffer.compare(Buffer.from(low), border)).toBe(-1);
-      expect(Buffer.compare(border, Buffer.from(high))).toBeLessThanOrEqual(0);
+      const separator = Buffer.from(shortestSeparator(low, high));
+      expect(separator.toString()).not.toContain('\ufffd');
+      expect(Buffer.compare(Buffer.from(low), separator)).toBe(-1);
+      expect(Buffer.compare(separator, Buffer.from(high))).toBeLessThanOrEqual(0);
     }),
     SEED,
   );
 });
 
-test('counters and times fill one range, hashes fill all', () => {
-  const draw = createPrng(2);
-  const random = Array.from({ length: 5000 }, () => draw.nextUint32().toString(16).padStart(8, '0'));
+test('detects counters and timestamps as sequential, but not hashes', () => {
+  const rng = createPrng(2);
+  const random = Array.from({ length: 5000 }, () => rng.nextUint32().toString(16).padStart(8, '0'));
   const times = Array.from({ length: 5000 }, (_, index) => `log:${1_700_000_000 + 7 * index}`);
   expect(newKeysInOneTenth(random)).toBeLessThan(0.15);
   expect(newKeysInOneTenth(times)).toBe(1);

@@ -3,7 +3,7 @@ import { sumOf } from './balance.ts';
 import { isolateTenants, tenantsOf } from './tenants.ts';
 import { sampledWorkload, zipfWorkload } from './workload.ts';
 
-test('tenants that would fill partitions get as many as they fill', () => {
+test('gives large tenants dedicated partitions in proportion to their load', () => {
   const requests = [
     ...Array.from({ length: 500 }, (_, index) => `acme:${index}`),
     ...Array.from({ length: 120 }, (_, index) => `globex/${index}`),
@@ -15,12 +15,12 @@ test('tenants that would fill partitions get as many as they fill', () => {
     { tenant: 'globex', share: expect.closeTo(0.12, 9) as number, partitions: 1 },
   ]);
   expect(others).toEqual({ tenants: 95, share: expect.closeTo(0.38, 9) as number, partitions: 4 });
-  // Hashed, the largest tenant alone fills half of everything.
+  // With plain hashing, the largest tenant puts half of the load on one partition.
   expect(hashedPeakToMean).toBeGreaterThanOrEqual(5);
   expect(10 * Math.max(...loads)).toBeLessThan(1.5);
 });
 
-test('every partition is given out once, all load is somewhere, and it is never less even than hashing all', () => {
+test('assigns every partition and all load, and is never less balanced than plain hashing', () => {
   for (const exponent of [0, 0.8, 1.2, 2, 4]) {
     for (const partitions of [1, 2, 7, 64]) {
       const plan = isolateTenants(zipfWorkload({ exponent, keys: 50 }), partitions);
@@ -33,7 +33,7 @@ test('every partition is given out once, all load is somewhere, and it is never 
   }
 });
 
-test('a single tenant has everything', () => {
+test('a single tenant gets all partitions', () => {
   const { isolated, others } = isolateTenants(sampledWorkload(['only']), 4);
   expect(isolated).toEqual([{ tenant: 'only', share: 1, partitions: 4 }]);
   expect(others).toEqual({ tenants: 0, share: 0, partitions: 0 });

@@ -1,9 +1,9 @@
 /**
- * Which tenants get partitions of their own, and which share the others by a hash of their name.
+ * Decides which tenants get dedicated partitions; the others share the remaining partitions by a hash of their name.
  *
- * The largest are isolated, as many as make the fullest partition least full: each number of them is tried, with the
- * others really hashed. A tenant gets as many partitions as it fills. Within a tenant keys keep their order, so that
- * its ranges can be read and split. O(tenants · partitions), of at most 200 tries.
+ * The k largest tenants are isolated, with k chosen to minimize the peak partition load by trying each value and
+ * hashing the other tenants. An isolated tenant gets partitions in proportion to its load. Keys stay ordered within a
+ * tenant, so its ranges can be scanned and split. O(tenants · partitions), with at most 200 values of k.
  */
 import { loadsOfNodes } from './balance.ts';
 import { createPlacement } from './create-placement.ts';
@@ -19,18 +19,18 @@ export interface IsolatedTenant {
 
 export interface TenantPlan {
   readonly isolated: readonly IsolatedTenant[];
-  /** What the others share. */
+  /** The tenants on shared partitions. */
   readonly others: { readonly tenants: number; readonly share: number; readonly partitions: number };
-  /** Part of the requests that each partition gets, those of isolated tenants first. */
+  /** Each partition's fraction of the requests, dedicated partitions first. */
   readonly loads: Float64Array;
-  /** The fullest partition if every tenant were hashed, over the mean. */
+  /** The peak-to-mean ratio if every tenant were hashed. */
   readonly hashedPeakToMean: number;
 }
 
 const TRIES_MAX = 200;
-/** One more tenant is isolated only if that makes the fullest partition so much less full. */
+/** Minimum relative reduction in peak load that justifies isolating more tenants. */
 const GAIN_MIN = 0.02;
-/** What a tenant's name ends with in a key such as `acme:order:17`. */
+/** Ends the tenant prefix in a key such as `acme:order:17`. */
 const DELIMITER = /[:/|#]/;
 
 export function isolateTenants({ keys, shares, rest }: Popularity, partitions: number): TenantPlan {
@@ -41,12 +41,12 @@ export function isolateTenants({ keys, shares, rest }: Popularity, partitions: n
   const planFor = (isolated: readonly IsolatedTenant[]): Omit<TenantPlan, 'hashedPeakToMean'> => {
     const free = partitions - isolated.reduce((sum, tenant) => sum + tenant.partitions, 0);
     const hashed = hashedLoads(names, loads, isolated.length, free).map((load) => load + rest / free);
-    const own = isolated.flatMap((tenant) =>
+    const dedicated = isolated.flatMap((tenant) =>
       new Array<number>(tenant.partitions).fill(tenant.share / tenant.partitions),
     );
     const share = 1 - isolated.reduce((sum, tenant) => sum + tenant.share, 0);
     const others = { tenants: tenants.length - isolated.length, share: Math.max(0, share), partitions: free };
-    return { isolated, others, loads: Float64Array.from([...own, ...hashed]) };
+    return { isolated, others, loads: Float64Array.from([...dedicated, ...hashed]) };
   };
   let best = planFor([]);
   const hashedPeakToMean = partitions * Math.max(...best.loads);
@@ -55,15 +55,15 @@ export function isolateTenants({ keys, shares, rest }: Popularity, partitions: n
       .slice(0, count)
       .map((each) => ({ ...each, partitions: Math.max(1, Math.round(each.share * partitions)) }));
     const used = isolated.reduce((sum, tenant) => sum + tenant.partitions, 0);
-    const isWhole = count === tenants.length && rest === 0;
-    if (used > partitions || (used === partitions && !isWhole)) break;
+    const isAllIsolated = count === tenants.length && rest === 0;
+    if (used > partitions || (used === partitions && !isAllIsolated)) break;
     const plan = planFor(isolated);
     if (Math.max(...plan.loads) < (1 - GAIN_MIN) * Math.max(...best.loads)) best = plan;
   }
   return { ...best, hashedPeakToMean };
 }
 
-/** Loads of partitions to which all tenants from the given one on are hashed. */
+/** The partition loads from hashing the tenants at index `from` and above. */
 function hashedLoads(names: KeyTable, loads: Float64Array, from: number, partitions: number): Float64Array {
   if (partitions === 0) return new Float64Array();
   const nodes = Array.from({ length: partitions }, (_, index) => ({ id: String(index), weight: 1 }));
@@ -75,7 +75,7 @@ function hashedLoads(names: KeyTable, loads: Float64Array, from: number, partiti
   );
 }
 
-/** The load of tenants, whose names begin the keys. */
+/** Aggregates key popularity by tenant prefix. */
 export function tenantsOf({ keys, shares, rest }: Popularity): Popularity {
   const sums = new Map<string, number>();
   for (const [index, key] of keys.entries()) {

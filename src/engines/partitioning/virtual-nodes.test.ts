@@ -1,13 +1,13 @@
-/** Rings of random points against what is expected of them, and both against published figures. */
+/** Compares random rings with the analytical model, and the model with published values. */
 import { expect, test } from 'vitest';
 import { createPrng } from '../../kernel/prng.ts';
 import { balanceOf } from './balance.ts';
 import { chiSquareValue } from './chi-square.ts';
-import { expectedCv, type RingSize, usualCvs, virtualNodesFor } from './virtual-nodes.ts';
+import { expectedCv, type RingSize, typicalCvRange, virtualNodesFor } from './virtual-nodes.ts';
 
 /** The shares of nodes on one ring of random points. */
-function randomRing({ nodes, virtualNodes }: RingSize, draw: { nextFloat(): number }): Float64Array {
-  const points = Array.from({ length: nodes * virtualNodes }, (_, index) => [draw.nextFloat(), index % nodes] as const);
+function randomRing({ nodes, virtualNodes }: RingSize, rng: { nextFloat(): number }): Float64Array {
+  const points = Array.from({ length: nodes * virtualNodes }, (_, index) => [rng.nextFloat(), index % nodes] as const);
   points.sort(([a], [b]) => a - b);
   const shares = new Float64Array(nodes);
   let last = (points.at(-1)?.[0] ?? 0) - 1;
@@ -23,17 +23,17 @@ test.each([
   { nodes: 10, virtualNodes: 16 },
   { nodes: 4, virtualNodes: 100 },
   { nodes: 100, virtualNodes: 10 },
-])('random rings are as expected: %o', (size) => {
-  const draw = createPrng(5);
+])('random rings match the model: %o', (size) => {
+  const rng = createPrng(5);
   const weights = new Array<number>(size.nodes).fill(1);
-  const rings = Array.from({ length: 800 }, () => balanceOf(randomRing(size, draw), weights));
+  const rings = Array.from({ length: 800 }, () => balanceOf(randomRing(size, rng), weights));
   const mean = (values: number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;
   expect(Math.sqrt(mean(rings.map(({ cv }) => cv ** 2))) / expectedCv(size)).toBeCloseTo(1, 1);
   if (size.virtualNodes < 10) return;
-  const [low, high] = usualCvs(size);
-  const usual = rings.filter(({ cv }) => low <= cv && cv <= high).length / rings.length;
-  expect(usual).toBeGreaterThan(0.92);
-  expect(usual).toBeLessThan(0.98);
+  const [low, high] = typicalCvRange(size);
+  const coverage = rings.filter(({ cv }) => low <= cv && cv <= high).length / rings.length;
+  expect(coverage).toBeGreaterThan(0.92);
+  expect(coverage).toBeLessThan(0.98);
 });
 
 /**
@@ -45,7 +45,7 @@ test.each([
   [10, 0.3151, undefined],
   [100, 0.0997, [0.76, 1.28]],
   [1000, 0.0315, [0.92, 1.09]],
-] as const)('with %i points a node the spread is the published %f', (virtualNodes, published, interval) => {
+] as const)('with %i points per node the cv is the published %f', (virtualNodes, published, interval) => {
   expect(expectedCv({ nodes: 1000, virtualNodes })).toBeCloseTo(published, 2);
   const degrees = 2 * virtualNodes;
   for (const [index, bound] of (interval ?? []).entries()) {
@@ -53,7 +53,7 @@ test.each([
   }
 });
 
-test('as many points as a wanted cv needs, and not one fewer', () => {
+test('virtualNodesFor returns the minimum number of points for a target cv', () => {
   for (const [cv, nodes] of [
     [0.1, 10],
     [0.05, 3],

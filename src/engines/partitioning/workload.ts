@@ -1,52 +1,52 @@
-/**
- * Which keys are asked for, and how much of the load each brings: counted in a sample of requests, or from Zipf's law.
- */
+/** Key popularity: each key's share of the load, counted from a request sample or derived from Zipf's law. */
 import { harmonic, type Zipf } from './zipf.ts';
 
 export interface Popularity {
-  /**
-   * Distinct: those of a sample in the order in which they first appear, those of a distribution from the most popular
-   * on.
-   */
+  /** Distinct keys: in order of first appearance for a sample, most popular first for a distribution. */
   readonly keys: readonly string[];
-  /** Share of all requests that each brings. */
+  /** Each key's share of all requests. */
   readonly shares: Float64Array;
-  /** Share that many more keys bring together, of which none matters. */
+  /** The combined share of the unlisted keys, each of which is negligible. */
   readonly rest: number;
 }
 
 export interface Workload extends Popularity {
-  /** Index of the first request for each; for a distribution its place in the list. */
-  readonly firsts: readonly number[];
-  /** Requests that were counted; undefined where the shares are not measured. */
+  /** Index of each key's first request; for a distribution, its index in `keys`. */
+  readonly firstRequests: readonly number[];
+  /** Sample size; undefined for a distribution. */
   readonly requests?: number;
 }
 
-/** More ranks than that are too light to matter alone. */
+/** Keys beyond this rank are individually negligible. */
 const RANKS_MAX = 100_000;
 
-/** The keys of requests, as often as they were asked for. */
+/** `requests` holds the key of each request. */
 export function sampledWorkload(requests: readonly string[]): Workload {
-  const places = new Map<string, number>();
+  const indices = new Map<string, number>();
   const counts: number[] = [];
-  const firsts: number[] = [];
+  const firstRequests: number[] = [];
   for (const [index, key] of requests.entries()) {
-    const place = places.get(key);
-    if (place === undefined) {
-      places.set(key, counts.length);
+    const keyIndex = indices.get(key);
+    if (keyIndex === undefined) {
+      indices.set(key, counts.length);
       counts.push(1);
-      firsts.push(index);
-    } else counts[place] = (counts[place] as number) + 1;
+      firstRequests.push(index);
+    } else counts[keyIndex] = (counts[keyIndex] as number) + 1;
   }
   const shares = Float64Array.from(counts, (count) => count / requests.length);
-  return { keys: [...places.keys()], shares, firsts, rest: 0, requests: requests.length };
+  return { keys: [...indices.keys()], shares, firstRequests, rest: 0, requests: requests.length };
 }
 
-/** Keys have made-up names: where they go is as random as for real ones. An exponent of 0 makes them all alike. */
+/** Keys get synthetic names, which hash as randomly as real keys. An exponent of 0 gives a uniform distribution. */
 export function zipfWorkload(zipf: Zipf): Workload {
   const ranks = Math.min(zipf.keys, RANKS_MAX);
   const total = harmonic(zipf.keys, zipf.exponent);
   const shares = Float64Array.from({ length: ranks }, (_, index) => (index + 1) ** -zipf.exponent / total);
   const keys = Array.from({ length: ranks }, (_, index) => `key-${index + 1}`);
-  return { keys, shares, firsts: keys.map((_, index) => index), rest: 1 - harmonic(ranks, zipf.exponent) / total };
+  return {
+    keys,
+    shares,
+    firstRequests: keys.map((_, index) => index),
+    rest: 1 - harmonic(ranks, zipf.exponent) / total,
+  };
 }

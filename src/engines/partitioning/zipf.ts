@@ -1,9 +1,9 @@
 /**
- * Zipf's law: the k-th most popular of N keys is asked for in proportion to 1/k^s. Real workloads have s from 0.6 to
+ * Zipf's law: the k-th most popular of N keys is requested in proportion to 1/k^s. Real workloads have s from 0.6 to
  * 1.5.
  *
- * Shares come from generalised harmonic numbers: the first thousand terms are added up, the others follow from the
- * Euler–Maclaurin formula to 1e-12.
+ * Shares come from generalized harmonic numbers: the first thousand terms are summed directly, and the Euler–Maclaurin
+ * formula gives the rest to within 1e-12.
  */
 
 const SUMMED_MAX = 1000;
@@ -20,7 +20,7 @@ export function harmonic(terms: number, exponent: number): number {
   return terms <= SUMMED_MAX ? sum : sum + tail(SUMMED_MAX, terms, exponent);
 }
 
-/** The terms after `from` up to `to`: the integral, half the difference at the ends, and the first correction. */
+/** The sum of the terms in (from, to]: the integral, half the difference of the end terms, and the first correction. */
 function tail(from: number, to: number, s: number): number {
   const integral = s === 1 ? Math.log(to / from) : (to ** (1 - s) - from ** (1 - s)) / (1 - s);
   return integral + (to ** -s - from ** -s) / 2 - (s * (to ** (-s - 1) - from ** (-s - 1))) / 12;

@@ -1,27 +1,27 @@
 /**
- * Copies in as many zones as there are: of the nodes in the order of preference that the placement gives, the next copy
- * goes to the first whose zone has the fewest so far. No choice of nodes puts fewer copies into the fullest zone.
+ * Zone-aware replica placement: each replica goes to the first node in the placement's preference order whose zone has
+ * the fewest replicas so far. This minimizes the largest number of replicas in one zone.
  */
 import { type Balance, balanceOf } from './balance.ts';
 import type { KeyTable } from './keys.ts';
 import type { Placement } from './placement.ts';
 
-export interface SpreadCopies {
-  /** How the copies of all keys are spread over the nodes. */
+export interface ReplicaSpread {
+  /** Balance of all replicas across the nodes. */
   readonly balance: Balance;
-  /** Copies of one key that are in one zone, at worst. */
+  /** The largest number of replicas of one key in a single zone. */
   readonly inOneZone: number;
 }
 
-/** Nodes to ask for before it is known how many zones they are in. */
-const FIRST_ASKED = 4;
+/** Initial number of candidate nodes per replica; increased until the candidates cover enough zones. */
+const INITIAL_CANDIDATES = 4;
 
-export function spreadCopies(
+export function spreadReplicas(
   placement: Placement,
   zones: readonly string[],
-  copies: number,
+  replicas: number,
   keys: KeyTable,
-): SpreadCopies {
+): ReplicaSpread {
   const { bytes, offsets, count } = keys;
   const loads = new Float64Array(zones.length);
   const zoneCount = new Set(zones).size;
@@ -29,31 +29,31 @@ export function spreadCopies(
   for (let key = 0; key < count; key++) {
     const start = offsets[key] as number;
     const end = offsets[key + 1] as number;
-    let asked = FIRST_ASKED * copies;
+    let candidates = INITIAL_CANDIDATES * replicas;
     let chosen = [] as number[];
-    let fullest = Infinity;
+    let maxPerZone = Infinity;
     do {
-      chosen = spreadOverZones(preferred(placement, bytes.subarray(start, end), asked), zones, copies);
-      fullest = inFullestZone(chosen, zones);
-      asked *= 4;
-    } while (fullest > Math.ceil(copies / zoneCount) && asked < 4 * zones.length);
-    inOneZone = Math.max(inOneZone, fullest);
+      chosen = spreadOverZones(preferenceList(placement, bytes.subarray(start, end), candidates), zones, replicas);
+      maxPerZone = maxInOneZone(chosen, zones);
+      candidates *= 4;
+    } while (maxPerZone > Math.ceil(replicas / zoneCount) && candidates < 4 * zones.length);
+    inOneZone = Math.max(inOneZone, maxPerZone);
     for (const node of chosen) loads[node] = (loads[node] as number) + 1;
   }
   const weights = placement.nodes.map(({ weight }) => weight);
   return { balance: balanceOf(loads, weights), inOneZone };
 }
 
-/** `order` holds indices of nodes, the owner first. Gives `copies` of them, or all if there are fewer. */
-export function spreadOverZones(order: readonly number[], zones: readonly string[], copies: number): number[] {
+/** `order` holds node indices, owner first. Returns `replicas` of them, or all if there are fewer. */
+export function spreadOverZones(order: readonly number[], zones: readonly string[], replicas: number): number[] {
   const held = new Map<string, number>();
   const heldBy = (node: number): number => held.get(zones[node] as string) ?? 0;
-  const left = [...order];
+  const remaining = [...order];
   const chosen: number[] = [];
-  while (chosen.length < copies && left.length > 0) {
-    const fewest = Math.min(...left.map(heldBy));
-    const place = left.findIndex((node) => heldBy(node) === fewest);
-    const [node] = left.splice(place, 1) as [number];
+  while (chosen.length < replicas && remaining.length > 0) {
+    const fewest = Math.min(...remaining.map(heldBy));
+    const index = remaining.findIndex((node) => heldBy(node) === fewest);
+    const [node] = remaining.splice(index, 1) as [number];
     held.set(zones[node] as string, fewest + 1);
     chosen.push(node);
   }
@@ -61,17 +61,18 @@ export function spreadOverZones(order: readonly number[], zones: readonly string
 }
 
 /**
- * At most `count` nodes; where the algorithm has no rule for copies, those after the owner in the order of the list.
+ * Up to `count` nodes in preference order. If the algorithm defines none, the owner and its successors in the node
+ * list.
  */
-function preferred(placement: Placement, key: Uint8Array, count: number): readonly number[] {
+function preferenceList(placement: Placement, key: Uint8Array, count: number): readonly number[] {
   const { length } = placement.nodes;
-  const wanted = Math.min(count, length);
-  if (placement.replicas !== undefined) return placement.replicas(key, 0, key.length, wanted);
+  const size = Math.min(count, length);
+  if (placement.replicas !== undefined) return placement.replicas(key, 0, key.length, size);
   const owner = placement.place(key, 0, key.length);
-  return Array.from({ length: wanted }, (_, step) => (owner + step) % length);
+  return Array.from({ length: size }, (_, step) => (owner + step) % length);
 }
 
-function inFullestZone(chosen: readonly number[], zones: readonly string[]): number {
+function maxInOneZone(chosen: readonly number[], zones: readonly string[]): number {
   const counts = new Map<string, number>();
   for (const node of chosen) counts.set(zones[node] as string, (counts.get(zones[node] as string) ?? 0) + 1);
   return Math.max(...counts.values());

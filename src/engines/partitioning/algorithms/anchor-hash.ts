@@ -1,57 +1,58 @@
 /**
- * AnchorHash (Mendelson, Vargaftik, Barabash, Lorenz, Keslassy and Orda, 2021): like jump hash without a ring, but any
- * bucket may go. Of a fixed number of buckets some work; a key whose bucket does not is led on, through those that were
- * there when it went, to one that works. O(1 + ln(a/w)) steps for a key with w of a buckets at work.
+ * AnchorHash (Mendelson, Vargaftik, Barabash, Lorenz, Keslassy and Orda, 2021): needs no ring, like jump hash, but any
+ * bucket can be removed. A subset of a fixed number of buckets is working. A key that hashes to a removed bucket is
+ * rehashed over the buckets that were working at the time of the removal, until it reaches a working bucket. A lookup
+ * takes O(1 + ln(a/w)) steps with w of a buckets working.
  *
- * Where keys go depends on which buckets went before, so a placement after a change wants the nodes as they were.
+ * Placement depends on the history of removals, so a placement after a change needs the previous nodes.
  */
 import { fail } from '../../../kernel/failure.ts';
-import { mixed, murmur3 } from '../hashes/murmur3.ts';
+import { fmix32, murmur3 } from '../hashes/murmur3.ts';
 import type { Placement, PlacementNode, PlacementSettings } from '../placement.ts';
 
-/** Room to grow, where nobody says how much: it costs steps. */
+/** Default headroom for growth. A larger capacity makes lookups slower. */
 const CAPACITY_FACTOR = 2;
 
 export function anchorHash(nodes: readonly PlacementNode[], settings: PlacementSettings): Placement {
-  const former = settings.formerNodes ?? nodes;
-  const capacity = settings.capacity ?? CAPACITY_FACTOR * Math.max(1, former.length);
+  const previous = settings.previousNodes ?? nodes;
+  const capacity = settings.capacity ?? CAPACITY_FACTOR * Math.max(1, previous.length);
   const indexes = new Map(nodes.map(({ id }, index) => [id, index]));
-  const anchor = new Anchor(capacity, former.length);
-  const owners = Array.from({ length: capacity }, (_, bucket) => indexes.get(former[bucket]?.id ?? '') ?? -1);
-  const known = new Set(former.map(({ id }) => id));
-  const arrived = nodes.flatMap(({ id }, index) => (known.has(id) ? [] : [index]));
-  for (const [bucket, { id }] of former.entries()) {
+  const anchor = new Anchor(capacity, previous.length);
+  const owners = Array.from({ length: capacity }, (_, bucket) => indexes.get(previous[bucket]?.id ?? '') ?? -1);
+  const previousIds = new Set(previous.map(({ id }) => id));
+  const added = nodes.flatMap(({ id }, index) => (previousIds.has(id) ? [] : [index]));
+  for (const [bucket, { id }] of previous.entries()) {
     if (indexes.has(id)) continue;
-    // A bucket that is taken back at once has never gone: its keys all go to the new node.
-    const successor = arrived.shift();
+    // A new node takes over the bucket of a removed node directly, along with all its keys.
+    const successor = added.shift();
     if (successor === undefined) anchor.remove(bucket);
     else owners[bucket] = successor;
   }
-  for (const index of arrived) owners[anchor.add()] = index;
+  for (const index of added) owners[anchor.add()] = index;
   return {
     nodes,
     place: (bytes, start, end) => owners[anchor.bucketOf(murmur3(bytes, start, end, 0))] as number,
   };
 }
 
-/** Names in brackets are those of the paper. */
+/** Letters in brackets are the array names in the paper. */
 class Anchor {
-  /** For a bucket that went: how many worked after that; 0 for one that works [A]. */
-  private readonly workingThen: Uint32Array;
-  /** What stands for a bucket that went [K]. */
+  /** For a removed bucket, the number of working buckets after its removal; 0 for a working bucket [A]. */
+  private readonly sizeAtRemoval: Uint32Array;
+  /** The replacement of a removed bucket [K]. */
   private readonly successor: Uint32Array;
-  /** The buckets that work, in front [W], and where each of them is [L]. */
+  /** The working buckets, stored as a prefix [W], and the index of each bucket in that array [L]. */
   private readonly working: Uint32Array;
-  private readonly place: Uint32Array;
+  private readonly location: Uint32Array;
   private readonly removed: number[] = [];
   private count: number;
 
   constructor(capacity: number, count: number) {
     const identity = Uint32Array.from({ length: capacity }, (_, bucket) => bucket);
-    this.workingThen = new Uint32Array(capacity);
+    this.sizeAtRemoval = new Uint32Array(capacity);
     this.successor = identity.slice();
     this.working = identity.slice();
-    this.place = identity;
+    this.location = identity;
     this.count = capacity;
     while (this.count > count) this.remove(this.count - 1);
   }
@@ -60,40 +61,40 @@ class Anchor {
     this.removed.push(bucket);
     this.count -= 1;
     const last = this.working[this.count] as number;
-    const place = this.place[bucket] as number;
-    this.workingThen[bucket] = this.count;
-    this.working[place] = last;
+    const location = this.location[bucket] as number;
+    this.sizeAtRemoval[bucket] = this.count;
+    this.working[location] = last;
     this.successor[bucket] = last;
-    this.place[last] = place;
+    this.location[last] = location;
   }
 
-  /** The bucket that went last comes back. */
+  /** Restores the most recently removed bucket. */
   add(): number {
     const bucket = this.removed.pop();
     if (bucket === undefined) {
       return fail('input/conflict', {
-        message: 'there are more nodes than the capacity of the anchor',
+        message: 'the number of nodes exceeds the capacity of the anchor',
         path: 'capacity',
         received: String(this.successor.length),
-        expected: 'the largest number of nodes there may ever be',
-        nextStep: `Call it again with capacity=${2 * this.successor.length}.`,
+        expected: 'the maximum number of nodes that the cluster will ever have',
+        nextStep: `Retry with capacity=${2 * this.successor.length}.`,
       });
     }
-    this.workingThen[bucket] = 0;
-    this.place[this.working[this.count] as number] = this.count;
-    this.working[this.place[bucket] as number] = bucket;
+    this.sizeAtRemoval[bucket] = 0;
+    this.location[this.working[this.count] as number] = this.count;
+    this.working[this.location[bucket] as number] = bucket;
     this.successor[bucket] = bucket;
     this.count += 1;
     return bucket;
   }
 
   bucketOf(key: number): number {
-    const { workingThen, successor } = this;
+    const { sizeAtRemoval, successor } = this;
     let bucket = key % successor.length;
-    while ((workingThen[bucket] as number) > 0) {
-      const then = workingThen[bucket] as number;
-      let next = mixed(key ^ Math.imul(bucket + 1, 0x9e3779b1)) % then;
-      while ((workingThen[next] as number) >= then) next = successor[next] as number;
+    while ((sizeAtRemoval[bucket] as number) > 0) {
+      const size = sizeAtRemoval[bucket] as number;
+      let next = fmix32(key ^ Math.imul(bucket + 1, 0x9e3779b1)) % size;
+      while ((sizeAtRemoval[next] as number) >= size) next = successor[next] as number;
       bucket = next;
     }
     return bucket;

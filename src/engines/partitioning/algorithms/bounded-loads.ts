@@ -1,7 +1,7 @@
 /**
  * Consistent hashing with bounded loads (Mirrokni, Thorup and Zadimoghaddam, 2018): no node takes more than (1 + slack)
- * times its fair share; a key whose node is full goes on along the ring to the first that is not. Where a key is
- * depends on those that came before it.
+ * times its fair share. A key whose node is full moves along the ring to the first node with spare capacity, so a key's
+ * placement depends on the keys inserted before it.
  */
 import { murmur3 } from '../hashes/murmur3.ts';
 import type { KeyTable } from '../keys.ts';
@@ -16,12 +16,12 @@ export function boundedLoads(nodes: readonly PlacementNode[], settings: Placemen
   const slack = settings.loadSlack ?? LOAD_SLACK_DEFAULT;
   const totalWeight = nodes.reduce((sum, { weight }) => sum + weight, 0);
   const placeTogether = ({ bytes, offsets, count }: KeyTable): Uint32Array => {
-    const room = Uint32Array.from(nodes, ({ weight }) => Math.ceil(((1 + slack) * count * weight) / totalWeight));
+    const remaining = Uint32Array.from(nodes, ({ weight }) => Math.ceil(((1 + slack) * count * weight) / totalWeight));
     return Uint32Array.from({ length: count }, (_, key) => {
       let point = firstAt(ring, murmur3(bytes, offsets[key] as number, offsets[key + 1] as number, 0));
-      while (room[ring.owners[point] as number] === 0) point = point + 1 === ring.owners.length ? 0 : point + 1;
+      while (remaining[ring.owners[point] as number] === 0) point = point + 1 === ring.owners.length ? 0 : point + 1;
       const owner = ring.owners[point] as number;
-      room[owner] = (room[owner] as number) - 1;
+      remaining[owner] = (remaining[owner] as number) - 1;
       return owner;
     });
   };

@@ -2,21 +2,21 @@ import { expect, test } from 'vitest';
 import { createPlacement } from '../create-placement.ts';
 import type { PlacementSettings } from '../placement.ts';
 import { CAPABILITIES } from './capabilities.ts';
-import { ALGORITHMS } from './catalogue.ts';
+import { ALGORITHMS } from './catalog.ts';
 
-const INTERNAL: readonly unknown[] = ['hashesDefaultPort', 'formerNodes'];
+const INTERNAL: readonly unknown[] = ['hashesDefaultPort', 'previousNodes'];
 const KEYS = Array.from({ length: 200 }, (_, index) => new TextEncoder().encode(`key-${index}`));
 
 test.each(Object.keys(ALGORITHMS))('%s reads exactly the inputs that it declares', (algorithm) => {
   const read = new Set<unknown>();
-  const given: PlacementSettings = {
+  const baseSettings: PlacementSettings = {
     tableSize: 101,
     preferences: [
       [0, 1],
       [1, 2],
     ],
   };
-  const settings = new Proxy(given, {
+  const settings = new Proxy(baseSettings, {
     get: (target, name) => {
       if (!INTERNAL.includes(name)) read.add(name);
       return Reflect.get(target, name);

@@ -2,7 +2,7 @@
 import type { PlacementSettings } from '../placement.ts';
 
 /** A setting, or the weights of the nodes. */
-export type Capability = Exclude<keyof PlacementSettings, 'hashesDefaultPort' | 'formerNodes'> | 'weights';
+export type Capability = Exclude<keyof PlacementSettings, 'hashesDefaultPort' | 'previousNodes'> | 'weights';
 
 export const CAPABILITIES: Readonly<Record<string, readonly Capability[]>> = {
   consistent_hash: ['weights', 'virtualNodes'],

@@ -1,6 +1,6 @@
 /**
- * What makes an algorithm consistent: a node that goes gives its keys to the others and moves nothing else. And the
- * loads that the papers promise.
+ * Tests that the algorithms are consistent (removing a node moves only that node's keys) and meet the load bounds from
+ * their papers.
  */
 import { expect, test } from 'vitest';
 import { balanceOf, loadsOfNodes } from '../balance.ts';
@@ -24,51 +24,50 @@ function peakOf(algorithm: string, settings: PlacementSettings): number {
 }
 
 test.each(['consistent_hash', 'multi_probe', 'rendezvous', 'anchor_hash', 'envoy_ring_hash_points'])(
-  '%s: when a node in the middle goes, only its keys move, and they come back with it',
+  '%s: removing a middle node moves only its keys',
   (algorithm) => {
     const before = ownersOf(algorithm, NODES);
-    const left = NODES.filter((_, index) => index !== 4);
-    const after = ownersOf(algorithm, left, { formerNodes: NODES, ringSize: 9 * 103 });
-    const gone = NODES[4]?.id;
+    const remaining = NODES.filter((_, index) => index !== 4);
+    const after = ownersOf(algorithm, remaining, { previousNodes: NODES, ringSize: 9 * 103 });
+    const removed = NODES[4]?.id;
     const newOwners = new Set<string>();
     for (const [key, owner] of before.entries()) {
-      if (owner === gone) newOwners.add(after[key] ?? '');
+      if (owner === removed) newOwners.add(after[key] ?? '');
       else if (after[key] !== owner) expect.fail(`key ${key} moved from ${owner} to ${after[key]}`);
     }
     expect(newOwners.size).toBe(9);
   },
 );
 
-test('anchor hash gives a new node the place of one that went, or a share of all', () => {
+test('anchor hash gives a new node the bucket of a removed node, or else an equal share of the keys', () => {
   const before = ownersOf('anchor_hash', NODES);
   const replaced = NODES.map((node, index) => (index === 4 ? { id: 'new', weight: 1 } : node));
-  const swapped = ownersOf('anchor_hash', replaced, { formerNodes: NODES });
+  const swapped = ownersOf('anchor_hash', replaced, { previousNodes: NODES });
   expect(swapped).toEqual(before.map((owner) => (owner === NODES[4]?.id ? 'new' : owner)));
-  const grown = ownersOf('anchor_hash', [...NODES, { id: 'new', weight: 1 }], { formerNodes: NODES });
+  const grown = ownersOf('anchor_hash', [...NODES, { id: 'new', weight: 1 }], { previousNodes: NODES });
   const moved = grown.filter((owner, key) => owner !== before[key]);
   expect(new Set(moved)).toEqual(new Set(['new']));
   expect(moved.length / KEYS.count).toBeCloseTo(1 / 11, 2);
 });
 
 /**
- * The share of keys that do not fit on their node with 16 points a node was measured with an independent program: 8.5%
- * and 2.6%.
+ * An independent program measured the fraction of keys that overflow their node with 16 points per node: 8.5% and 2.6%.
  */
 test.each([
   [0.1, 0.085],
   [0.25, 0.026],
-])('with bounded loads and a slack of %f no node exceeds it, and few keys move on', (loadSlack, share) => {
+])('bounded loads with slack %f keep every node within the bound and displace few keys', (loadSlack, share) => {
   const settings = { loadSlack, virtualNodes: 16 };
   expect(peakOf('bounded_loads', settings)).toBeLessThanOrEqual(1 + loadSlack + NODES.length / KEYS.count);
-  const free = ownersOf('consistent_hash', NODES, settings);
+  const unbounded = ownersOf('consistent_hash', NODES, settings);
   const bounded = ownersOf('bounded_loads', NODES, settings);
-  const pushed = bounded.filter((owner, key) => owner !== free[key]).length / KEYS.count;
-  expect(pushed).toBeGreaterThan(0);
-  expect(pushed).toBeLessThan(4 * share + 0.1);
+  const displaced = bounded.filter((owner, key) => owner !== unbounded[key]).length / KEYS.count;
+  expect(displaced).toBeGreaterThan(0);
+  expect(displaced).toBeLessThan(4 * share + 0.1);
 });
 
-/** Independently measured with ten nodes: 1.067 over one ring; the paper promises 1.05 for many. */
-test('21 probes bring the fullest node near the mean, on average over rings, and one probe does not', () => {
+/** An independent measurement with ten nodes gave 1.067 for one ring; the paper's bound is 1.05 for many nodes. */
+test('21 probes bring the average peak load close to the mean, and one probe does not', () => {
   const meanPeak = (probes: number): number => {
     const peaks = Array.from({ length: 10 }, (_, ring) => {
       const nodes = NODES.map((_, index) => ({ id: `${ring}-${index}`, weight: 1 }));

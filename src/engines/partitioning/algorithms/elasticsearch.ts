@@ -1,21 +1,21 @@
 /**
- * Shards of Elasticsearch: MurmurHash3 of the routing value in UTF-16, modulo the number of shards that the index could
- * be split into, and that divided by how many of those make a shard today.
+ * Elasticsearch shard routing: MurmurHash3 of the UTF-16 routing value, modulo the number of routing shards, divided by
+ * the number of routing shards per actual shard.
  */
 import { fail } from '../../../kernel/failure.ts';
 import { murmur3 } from '../hashes/murmur3.ts';
 import type { PlacementAlgorithm } from '../placement.ts';
-import { dealtPartitions } from './dealt-partitions.ts';
+import { roundRobinPartitions } from './round-robin-partitions.ts';
 
-/** Indices are made so that they can be split by twos up to 1024 shards. */
+/** By default an index can be split by factors of two up to 1024 shards. */
 const ROUTING_SHARDS_MAX = 1024;
 
 export const elasticsearchRouting: PlacementAlgorithm = (nodes, { partitions, routingShards }) =>
-  dealtPartitions({
+  roundRobinPartitions({
     nodes,
     partitions,
     name: 'shard',
-    partitionAmong: (shards) => {
+    partitioner: (shards) => {
       const routing = routingShards ?? defaultRoutingShards(shards);
       checkDivisible(routing, shards);
       return (bytes, start, end) => {
@@ -26,19 +26,19 @@ export const elasticsearchRouting: PlacementAlgorithm = (nodes, { partitions, ro
     hashesOf: (key) => ({ hash_i32: routingHash(key) }),
   });
 
-/** Elasticsearch refuses to create another index. */
+/** Elasticsearch rejects an index whose routing shards are not a multiple of its shards. */
 function checkDivisible(routing: number, shards: number): void {
   if (shards === 0 || routing % shards === 0) return;
   fail('input/conflict', {
-    message: 'an index can only be split into a multiple of its shards',
+    message: 'the number of routing shards must be a multiple of the number of shards',
     path: 'routing_shards',
     received: `${routing} for ${shards} shards`,
     expected: `a multiple of ${shards}`,
-    nextStep: `For example routing_shards=${2 * shards}, or leave it out to get the default.`,
+    nextStep: `Set routing_shards=${2 * shards}, for example, or omit it to use the default.`,
   });
 }
 
-/** Signed, as Java has it. */
+/** Signed, as in Java. */
 function routingHash(key: Uint8Array): number {
   const text = new TextDecoder().decode(key);
   const units = new Uint8Array(2 * text.length);

@@ -1,10 +1,10 @@
 /**
- * Envoy's ring hash: a host has points at the hashes of "host_0", "host_1" and so on, as many as its weight allows, and
- * a request goes to the first point at or after its own hash, all in 64 bits. Written after the description in Envoy's
- * reference and checked against its tests and Envoy itself.
+ * Envoy's ring hash: a host has points at the hashes of "host_0", "host_1" and so on, in proportion to its weight, and
+ * a request goes to the first point at or after its 64-bit hash. Implemented from Envoy's reference documentation and
+ * verified against its tests and Envoy itself.
  */
 import { murmur64A } from '../hashes/murmur2.ts';
-import { chosenHash, type Hash64 } from '../hashes/named-hashes.ts';
+import { type Hash64, resolveHash } from '../hashes/named-hashes.ts';
 import { Word64 } from '../hashes/word64.ts';
 import { xxHash64 } from '../hashes/xxhash64.ts';
 import type { Lookup, Placement, PlacementNode, PlacementSettings } from '../placement.ts';
@@ -12,7 +12,7 @@ import { checkPointCount, createRing, distinctOwners, firstAt, type RingPoint } 
 
 const RING_SIZE_DEFAULT = 1024;
 const RING_SIZE_MAX = 8 * 2 ** 20;
-/** What std::hash of GNU's library takes. */
+/** The seed of std::hash in libstdc++. */
 const MURMUR_SEED = 0xc70f6907;
 
 const HASH_FUNCTIONS: Readonly<Record<string, Hash64>> = {
@@ -22,17 +22,17 @@ const HASH_FUNCTIONS: Readonly<Record<string, Hash64>> = {
 const ALIASES = { xxhash64: 'XX_HASH', murmur2: 'MURMUR_HASH_2' };
 
 export function envoyRing(nodes: readonly PlacementNode[], settings: PlacementSettings): Placement {
-  const hash = chosenHash(settings.hash ?? 'XX_HASH', HASH_FUNCTIONS, ALIASES);
+  const hash = resolveHash(settings.hash ?? 'XX_HASH', HASH_FUNCTIONS, ALIASES);
   const ring = createRing(pointsOf(nodes, hash, settings));
   const word = new Word64();
-  /** Of a request: whatever the points are made with, this is always the same. */
+  /** Requests are always hashed with xxHash64, regardless of the hash function used for the points. */
   const pointFor = (bytes: Uint8Array, start: number, end: number): number => {
     xxHash64(bytes, start, end, 0, word);
     return pointOf(word);
   };
   const pointOf = ({ high, low }: Word64): number => firstAt(ring, high >>> 0, low >>> 0);
-  const hostOf = (of: Word64): Lookup =>
-    nodes.length === 0 ? {} : { host: nodes[ring.owners[pointOf(of)] as number]?.id ?? '' };
+  const hostOf = (hashed: Word64): Lookup =>
+    nodes.length === 0 ? {} : { host: nodes[ring.owners[pointOf(hashed)] as number]?.id ?? '' };
   return {
     nodes,
     place: (bytes, start, end) => ring.owners[pointFor(bytes, start, end)] as number,
@@ -50,16 +50,16 @@ export function envoyRing(nodes: readonly PlacementNode[], settings: PlacementSe
 }
 
 /**
- * The lightest host has a whole number of points; the others get theirs from a running sum, so that roundings do not
- * add up.
+ * The lightest host gets an integer number of points. Counts come from a running sum, so rounding errors do not
+ * accumulate.
  */
 function pointsOf(nodes: readonly PlacementNode[], hash: Hash64, settings: PlacementSettings): RingPoint[] {
   const { ringSize = RING_SIZE_DEFAULT, ringSizeMax = RING_SIZE_MAX, virtualNodes } = settings;
   const encoder = new TextEncoder();
   const total = nodes.reduce((sum, { weight }) => sum + weight, 0);
   const lightest = Math.min(...nodes.map(({ weight }) => weight / total));
-  const least = virtualNodes === undefined ? ringSize : virtualNodes * nodes.length;
-  const scale = Math.min(Math.ceil(lightest * least) / lightest, ringSizeMax);
+  const minSize = virtualNodes === undefined ? ringSize : virtualNodes * nodes.length;
+  const scale = Math.min(Math.ceil(lightest * minSize) / lightest, ringSizeMax);
   if (nodes.length > 0) checkPointCount(scale);
   const word = new Word64();
   const points: RingPoint[] = [];

@@ -1,7 +1,7 @@
 /**
  * Consistent hashing (Karger et al., 1997): nodes own points on a ring, and a key belongs to the owner of the first
- * point at or after its hash. When a node comes or goes only its own share moves. With v points a node the loads vary
- * by about 1/sqrt(v).
+ * point at or after its hash. Adding or removing a node moves only that node's share. With v points per node, loads
+ * vary by about 1/sqrt(v).
  */
 import { murmur3 } from '../hashes/murmur3.ts';
 import type { Placement, PlacementNode, PlacementSettings } from '../placement.ts';
@@ -25,12 +25,12 @@ export function hashRing(nodes: readonly PlacementNode[], settings: PlacementSet
 /** Nodes have points in proportion to their weights. */
 export function ringOf(
   nodes: readonly PlacementNode[],
-  { virtualNodes = VIRTUAL_NODES_DEFAULT, formerNodes = nodes }: PlacementSettings,
+  { virtualNodes = VIRTUAL_NODES_DEFAULT, previousNodes = nodes }: PlacementSettings,
 ): Ring {
   checkPointCount(virtualNodes * nodes.length);
   const encoder = new TextEncoder();
-  // That before a change: nodes that keep their weight keep their points.
-  const meanWeight = formerNodes.reduce((sum, { weight }) => sum + weight, 0) / formerNodes.length;
+  // Use the mean weight before a change, so that nodes with unchanged weight keep their points.
+  const meanWeight = previousNodes.reduce((sum, { weight }) => sum + weight, 0) / previousNodes.length;
   const points = nodes.flatMap(({ id, weight }, owner) =>
     Array.from({ length: Math.max(1, Math.round((virtualNodes * weight) / meanWeight)) }, (_, index) => {
       const name = encoder.encode(`${id}#${index}`);

@@ -1,30 +1,31 @@
 /**
- * Jump consistent hash (Lamping and Veach, 2014): buckets 0 to n - 1 without any table. When a bucket is added at the
- * end only the share of keys moves that it takes over; no other bucket can be removed. O(ln n) for a key.
+ * Jump consistent hash (Lamping and Veach, 2014): maps keys to buckets 0 to n - 1 without a table. Adding a bucket at
+ * the end moves only the keys that it takes over; only the last bucket can be removed. O(ln n) per key.
  *
- * Its keys are 64-bit numbers. A key that is written as one is taken at its word, any other is hashed first.
+ * The algorithm takes 64-bit integer keys. A key written as such an integer is used directly; any other key is hashed
+ * first.
  */
 import { namedHash } from '../hashes/named-hashes.ts';
 import { Word64 } from '../hashes/word64.ts';
 import type { PlacementAlgorithm } from '../placement.ts';
-import { dealtPartitions } from './dealt-partitions.ts';
+import { roundRobinPartitions } from './round-robin-partitions.ts';
 
 const TEXT_HASH = 'xxhash64';
 
 export const jump: PlacementAlgorithm = (nodes, { partitions, hash }) => {
   const hashText = namedHash(hash ?? TEXT_HASH);
   const word = new Word64();
-  /** Whether the key had to be hashed. */
+  /** Loads the key into `word`, and returns whether it had to be hashed. */
   const read = (bytes: Uint8Array, start: number, end: number): boolean => {
     if (hash === undefined && readInteger(bytes, start, end, word)) return false;
     hashText(bytes, start, end, word);
     return true;
   };
-  return dealtPartitions({
+  return roundRobinPartitions({
     nodes,
     partitions,
     name: 'bucket',
-    partitionAmong: (buckets) => (bytes, start, end) => {
+    partitioner: (buckets) => (bytes, start, end) => {
       read(bytes, start, end);
       return jumpBucket(word, buckets);
     },
@@ -33,11 +34,11 @@ export const jump: PlacementAlgorithm = (nodes, { partitions, hash }) => {
   });
 };
 
-/** The multiplier of the generator. */
+/** The multiplier of the linear congruential generator. */
 const MULTIPLIER = Word64.of(2862933555777941757n);
 const ONE = new Word64(0, 1);
 
-/** The bucket of a 64-bit key, which is used up; 0 unless there are at least two. */
+/** The bucket of a 64-bit key, which is overwritten. Returns 0 for fewer than two buckets. */
 export function jumpBucket(key: Word64, buckets: number): number {
   let bucket = 0;
   let next = 0;
@@ -52,24 +53,25 @@ export function jumpBucket(key: Word64, buckets: number): number {
 
 const ZERO = 0x30;
 const MINUS = 0x2d;
-/** So many digits fit into a double, so many always into 64 bits, and so many at the most. */
+/** Decimal digits that always fit in a double, that always fit in 64 bits, and that can fit in 64 bits. */
 const DOUBLE_DIGITS = 15;
-const SURE_DIGITS = 19;
+const SAFE_WORD_DIGITS = 19;
 const WORD_DIGITS = 20;
 const UPPER_UNIT = new Word64(0, 10 ** 9);
 const lower = new Word64();
 
-/** Reads a decimal number from -2^63 up to 2^64 - 1; anything else answers false. */
+/** Parses a decimal integer from -2^63 to 2^64 - 1; returns false for anything else. */
 function readInteger(bytes: Uint8Array, start: number, end: number, into: Word64): boolean {
   const isNegative = bytes[start] === MINUS && end > start + 1;
   const first = isNegative ? start + 1 : start;
   const digits = end - first;
   if (digits === 0 || digits > WORD_DIGITS) return false;
-  for (let at = first; at < end; at++) {
-    const digit = (bytes[at] as number) - ZERO;
+  for (let offset = first; offset < end; offset++) {
+    const digit = (bytes[offset] as number) - ZERO;
     if (digit < 0 || digit > 9) return false;
   }
-  if (isNegative || digits > SURE_DIGITS) return readLong(new TextDecoder().decode(bytes.subarray(start, end)), into);
+  if (isNegative || digits > SAFE_WORD_DIGITS)
+    return readLong(new TextDecoder().decode(bytes.subarray(start, end)), into);
   if (digits <= DOUBLE_DIGITS) readDigits(bytes, first, end, into);
   else {
     readDigits(bytes, first, end - 9, into);
@@ -82,7 +84,7 @@ function readInteger(bytes: Uint8Array, start: number, end: number, into: Word64
 
 function readDigits(bytes: Uint8Array, start: number, end: number, into: Word64): void {
   let value = 0;
-  for (let at = start; at < end; at++) value = 10 * value + (bytes[at] as number) - ZERO;
+  for (let offset = start; offset < end; offset++) value = 10 * value + (bytes[offset] as number) - ZERO;
   into.set(Math.floor(value / 2 ** 32), value);
 }
 

@@ -1,10 +1,10 @@
 /**
- * Ketama, the ring of memcached's clients (Richard Jones, 2007): each server has about 160 points, four of every MD5 of
- * its name with a number, and a key goes to the first point at or after the first four bytes of its own. The clients
- * differ in the name they hash and in rounding.
+ * Ketama, the consistent hash ring of memcached clients (Richard Jones, 2007). Each server has about 160 points, four
+ * from each MD5 digest of its name and an index, and a key goes to the first point at or after the first four bytes of
+ * its own digest. Clients differ in the name that they hash and in rounding.
  *
- * Libmemcached calls "consistent" also a ring without any of that: a hundred points a server, each the hash of its name
- * with a number.
+ * libmemcached's "consistent" distribution is a simpler ring: 100 points per server, each the hash of its name and an
+ * index.
  */
 import { md5 } from '../hashes/md5.ts';
 import { type Hash32, md5In32 } from '../hashes/named-hashes.ts';
@@ -18,34 +18,36 @@ const POINTS_PER_SERVER = 160;
 const POINTS_PER_SERVER_UNWEIGHTED = 100;
 
 interface Client {
-  /** What is hashed for a server, before its number. */
+  /** The server name that is hashed, before the index. */
   readonly ringName: (id: string) => string;
-  /** Digests of a server that has this part of all weight. The arithmetic is that of C with its floats of 32 bits. */
-  readonly digests: (part: number, servers: number) => number;
+  /** The number of digests for a server with this fraction of the total weight, using C's 32-bit float arithmetic. */
+  readonly digests: (fraction: number, servers: number) => number;
 }
 
 const { fround } = Math;
 
-const inLibmemcached = (part: number, servers: number): number =>
-  Math.floor(fround(fround(fround(fround(part * POINTS_PER_SERVER) / POINTS_PER_DIGEST) * servers) + fround(1e-10)));
+const libmemcachedDigests = (fraction: number, servers: number): number =>
+  Math.floor(
+    fround(fround(fround(fround(fraction * POINTS_PER_SERVER) / POINTS_PER_DIGEST) * servers) + fround(1e-10)),
+  );
 
-const inLibketama = (part: number, servers: number): number =>
-  Math.floor(fround(part * (POINTS_PER_SERVER / POINTS_PER_DIGEST) * servers));
+const libketamaDigests = (fraction: number, servers: number): number =>
+  Math.floor(fround(fraction * (POINTS_PER_SERVER / POINTS_PER_DIGEST) * servers));
 
-/** Also pylibmc with `ketama_weighted`: the default port is left out of the name. */
+/** Also matches pylibmc with `ketama_weighted`. The default port is omitted from the name. */
 export function libmemcachedKetama(nodes: readonly PlacementNode[], settings: PlacementSettings): Placement {
   const ringName = settings.hashesDefaultPort === true ? (id: string) => id : withoutDefaultPort;
-  return placementOn(nodes, ketamaPoints(nodes, { ringName, digests: inLibmemcached }));
+  return placementOn(nodes, ketamaPoints(nodes, { ringName, digests: libmemcachedDigests }));
 }
 
 /**
- * Also pylibmc with `ketama` alone. A server that weighs more than 1 makes libmemcached take the points of ketama,
- * though not its hash.
+ * Also matches pylibmc with only `ketama`. If any weight exceeds 1, libmemcached switches to ketama points but keeps
+ * its key hash.
  */
 export function libmemcachedConsistent(nodes: readonly PlacementNode[], settings: PlacementSettings): Placement {
   const { hash } = keyHash(settings.hash ?? 'one_at_a_time');
   const points = nodes.some(({ weight }) => weight > 1)
-    ? ketamaPoints(nodes, { ringName: withoutDefaultPort, digests: inLibmemcached })
+    ? ketamaPoints(nodes, { ringName: withoutDefaultPort, digests: libmemcachedDigests })
     : nodes.flatMap(({ id }, owner) =>
         Array.from({ length: POINTS_PER_SERVER_UNWEIGHTED }, (_, index) => {
           const name = new TextEncoder().encode(`${withoutDefaultPort(id)}-${index}`);
@@ -55,20 +57,20 @@ export function libmemcachedConsistent(nodes: readonly PlacementNode[], settings
   return placementOn(nodes, points, hash);
 }
 
-/** What libmemcached takes for the ring of Java's client: "/address:port". */
+/** libmemcached's spymemcached compatibility mode, which hashes "/address:port". */
 export function libmemcachedSpyKetama(nodes: readonly PlacementNode[]): Placement {
   const ringName = (id: string): string => (id.includes('/') ? withPort(id) : `/${withPort(id)}`);
-  return placementOn(nodes, ketamaPoints(nodes, { ringName, digests: inLibmemcached }));
+  return placementOn(nodes, ketamaPoints(nodes, { ringName, digests: libmemcachedDigests }));
 }
 
-/** What Java's client does: "address:port", or "hostname/address:port" where a name was looked up. */
+/** The Java client spymemcached hashes "address:port", or "hostname/address:port" if a name was resolved. */
 export function spymemcachedKetama(nodes: readonly PlacementNode[]): Placement {
-  return placementOn(nodes, ketamaPoints(nodes, { ringName: withPort, digests: inLibmemcached }));
+  return placementOn(nodes, ketamaPoints(nodes, { ringName: withPort, digests: libmemcachedDigests }));
 }
 
-/** The first of them, and what wraps it: names as they stand in its file of servers. */
+/** The original libketama and its wrappers hash names exactly as they appear in the server file. */
 export function libketama(nodes: readonly PlacementNode[]): Placement {
-  return placementOn(nodes, ketamaPoints(nodes, { ringName: (id) => id, digests: inLibketama }));
+  return placementOn(nodes, ketamaPoints(nodes, { ringName: (id) => id, digests: libketamaDigests }));
 }
 
 function withoutDefaultPort(id: string): string {
@@ -107,8 +109,8 @@ function ketamaPoints(nodes: readonly PlacementNode[], { ringName, digests }: Cl
   const words = new Int32Array(POINTS_PER_DIGEST);
   const total = nodes.reduce((sum, { weight }) => sum + weight, 0);
   return nodes.flatMap(({ id, weight }, owner) => {
-    const part = fround(fround(weight) / fround(total));
-    return Array.from({ length: digests(part, nodes.length) }, (_, index) => {
+    const fraction = fround(fround(weight) / fround(total));
+    return Array.from({ length: digests(fraction, nodes.length) }, (_, index) => {
       const name = encoder.encode(`${ringName(id)}-${index}`);
       md5(name, 0, name.length, words);
       return Array.from(words, (word) => ({ position: word >>> 0, owner }));

@@ -1,35 +1,35 @@
 /**
- * The key hashes of libmemcached, 32 bits each, and its plain distribution: hash modulo the number of servers. Some of
- * them add characters, which C has signed on x86 and unsigned on Linux for ARM: the same library places a key that is
- * not ASCII differently on the two.
+ * The 32-bit key hashes of libmemcached, and its default distribution: hash modulo the number of servers. Some hashes
+ * operate on C `char`, which is signed on x86 and unsigned on ARM Linux, so the same library places non-ASCII keys
+ * differently on the two platforms.
  */
 import { crc32 } from '../hashes/crc.ts';
 import { fnv1, fnv1a, fnv1aIn64, fnv1In64, oneAtATime } from '../hashes/fnv.ts';
 import { murmur2 } from '../hashes/murmur2.ts';
 import { murmur3 } from '../hashes/murmur3.ts';
-import { chosenHash, type Hash32, md5In32 } from '../hashes/named-hashes.ts';
+import { type Hash32, md5In32, resolveHash } from '../hashes/named-hashes.ts';
 import { Word64 } from '../hashes/word64.ts';
 import type { PlacementAlgorithm } from '../placement.ts';
 
-/** Times the length of the key. */
+/** Multiplied by the key length. */
 const SEED = 0xdeadbeef;
 
-type OfCharacters = (characters: ArrayLike<number>, start: number, end: number) => number;
+type CharHash = (characters: ArrayLike<number>, start: number, end: number) => number;
 
 interface KeyHash {
   readonly hash: Hash32;
-  /** Where it depends on the sign of characters: what Linux on ARM makes of them. */
-  readonly onArm?: OfCharacters;
+  /** The result on ARM Linux, for hashes that depend on the signedness of `char`. */
+  readonly onArm?: CharHash;
 }
 
 const HASHES: Readonly<Record<string, KeyHash>> = {
-  one_at_a_time: ofCharacters(oneAtATime),
+  one_at_a_time: signDependent(oneAtATime),
   md5: { hash: md5In32 },
   crc: { hash: (bytes, start, end) => (crc32(bytes, start, end) >>> 16) & 0x7fff },
-  fnv1_32: ofCharacters(fnv1),
-  fnv1a_32: ofCharacters(fnv1a),
-  fnv1_64: ofCharacters(lowerHalf(fnv1In64)),
-  fnv1a_64: ofCharacters(lowerHalf(fnv1aIn64)),
+  fnv1_32: signDependent(fnv1),
+  fnv1a_32: signDependent(fnv1a),
+  fnv1_64: signDependent(lowerHalf(fnv1In64)),
+  fnv1a_64: signDependent(lowerHalf(fnv1aIn64)),
   murmur: { hash: (bytes, start, end) => murmur2(bytes, start, end, Math.imul(SEED, end - start)) >>> 0 },
   murmur3: { hash: (bytes, start, end) => murmur3(bytes, start, end, Math.imul(SEED, end - start)) },
 };
@@ -50,19 +50,17 @@ export const libhashkit: PlacementAlgorithm = (nodes, { hash: name = 'one_at_a_t
 };
 
 export function keyHash(name: string): KeyHash {
-  return chosenHash(name, HASHES, { default: 'one_at_a_time' });
+  return resolveHash(name, HASHES, { default: 'one_at_a_time' });
 }
 
-function ofCharacters(onArm: OfCharacters): KeyHash {
+function signDependent(onArm: CharHash): KeyHash {
   return {
     hash: (bytes, start, end) => onArm(new Int8Array(bytes.buffer, bytes.byteOffset, bytes.length), start, end),
     onArm,
   };
 }
 
-function lowerHalf(
-  hash: (characters: ArrayLike<number>, start: number, end: number, into: Word64) => void,
-): OfCharacters {
+function lowerHalf(hash: (characters: ArrayLike<number>, start: number, end: number, into: Word64) => void): CharHash {
   const word = new Word64();
   return (characters, start, end) => {
     hash(characters, start, end, word);

@@ -1,6 +1,6 @@
 /**
- * A Maglev table from the offsets and skips of its backends alone, as the paper shows its algorithm (section 3.4, table
- * 1): the order in which each backend prefers the slots, the table, and what it becomes when any one backend is gone.
+ * Builds a Maglev table directly from the offsets and skips of its backends, as in the paper's example (section 3.4,
+ * table 1). Reports each backend's slot permutation, the table, and the table after removing any one backend.
  */
 import { fail } from '../../../kernel/failure.ts';
 import type { Placement, PlacementNode, PlacementSettings } from '../placement.ts';
@@ -12,9 +12,9 @@ export function maglevPopulation(nodes: readonly PlacementNode[], settings: Plac
   const { preferences: pairs, tableSize: size = TABLE_SIZE_DEFAULT } = settings;
   if (pairs === undefined) {
     return fail('input/missing', {
-      message: 'the table is made from the offset and skip of each backend',
+      message: 'this algorithm requires the offset and skip of each backend',
       path: 'offset_skip',
-      expected: 'a pair for each backend, and the size of the table as M',
+      expected: 'a pair for each backend, and the table size as M',
       nextStep: 'For example offset_skip=[[3,4],[0,2],[3,1]] and M=7; with host names use algorithm="maglev".',
     });
   }
@@ -25,10 +25,10 @@ export function maglevPopulation(nodes: readonly PlacementNode[], settings: Plac
     nodes,
     place: () =>
       fail('input/conflict', {
-        message: 'without backend names the table places no keys',
+        message: 'keys cannot be placed without backend names',
         path: 'keys',
-        expected: 'offset_skip alone',
-        nextStep: 'Leave keys and nodes out, or use algorithm="maglev".',
+        expected: 'only offset_skip',
+        nextStep: 'Omit keys and nodes, or use algorithm="maglev".',
       }),
     structure: () => ({
       permutations: backends.map(({ offset, skip }) =>
@@ -36,16 +36,16 @@ export function maglevPopulation(nodes: readonly PlacementNode[], settings: Plac
       ),
       table: Array.from(table),
       ...Object.fromEntries(
-        backends.map((_, gone) => [`table_without_backend_${gone}`, without(backends, gone, size)]),
+        backends.map((_, removed) => [`table_without_backend_${removed}`, tableWithout(backends, removed, size)]),
       ),
     }),
   };
 }
 
-/** The others keep their numbers. */
-function without(backends: readonly Preference[], gone: number, size: number): number[] {
-  const others = backends.filter((_, backend) => backend !== gone);
-  return Array.from(populate(others, size), (backend) => (backend < gone ? backend : backend + 1));
+/** The table without one backend; the other backends keep their indices. */
+function tableWithout(backends: readonly Preference[], removed: number, size: number): number[] {
+  const others = backends.filter((_, backend) => backend !== removed);
+  return Array.from(populate(others, size), (backend) => (backend < removed ? backend : backend + 1));
 }
 
 function checkedSkip(skip: number, size: number): number {

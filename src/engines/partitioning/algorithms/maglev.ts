@@ -1,9 +1,9 @@
 /**
- * Maglev hashing (Eisenbud et al., 2016, section 3.4): every backend prefers the slots of a table in an order of its
- * own, and they take turns with their next free one, heavier ones more often, until the table is full. Loads differ by
- * 1% at the most if the table has 100 slots a backend.
+ * Maglev hashing (Eisenbud et al., 2016, section 3.4): each backend has its own permutation of the table slots, and
+ * backends take turns claiming their next free slot, heavier backends more often, until the table is full. With 100
+ * slots per backend, loads differ by at most 1%.
  *
- * Order, hashes and weights are those of Envoy.
+ * Order, hashes and weights follow Envoy.
  */
 import { fail } from '../../../kernel/failure.ts';
 import { Word64 } from '../hashes/word64.ts';
@@ -12,10 +12,7 @@ import type { Placement, PlacementNode, PlacementSettings } from '../placement.t
 
 const TABLE_SIZE_DEFAULT = 65_537;
 
-/**
- * Slots in the order in which a backend prefers them: offset, offset + skip, offset + 2 · skip, … modulo the size of
- * the table.
- */
+/** A backend's slot permutation: offset, offset + skip, offset + 2 · skip, … modulo the table size. */
 export interface Preference {
   readonly offset: number;
   readonly skip: number;
@@ -44,12 +41,12 @@ export function maglev(nodes: readonly PlacementNode[], settings: PlacementSetti
       return { position: slot, ...hostIn(slot) };
     },
     table,
-    // The usual table is too long to be read by anybody.
+    // The default table is too large to include in a result.
     ...(settings.tableSize === undefined ? {} : { structure: () => ({ table: Array.from(table) }) }),
   };
 }
 
-/** Backends take turns in the order of their names, so that the order in which they are listed changes nothing. */
+/** Backends take turns in name order, so the table does not depend on the order in which they are listed. */
 function tableOf(nodes: readonly PlacementNode[], size: number): Uint32Array {
   const encoder = new TextEncoder();
   const word = new Word64();
@@ -65,7 +62,7 @@ function tableOf(nodes: readonly PlacementNode[], size: number): Uint32Array {
   return populate(preferences, size).map((turn) => order[turn]?.index ?? 0);
 }
 
-/** For each slot the index of the backend that has it. */
+/** Returns the index of the owning backend for each slot. */
 export function populate(preferences: readonly Preference[], size: number): Uint32Array {
   const table = new Uint32Array(size);
   if (preferences.length === 0) return table;
@@ -90,12 +87,12 @@ export function populate(preferences: readonly Preference[], size: number): Uint
 }
 
 function compareBytes(a: Uint8Array, b: Uint8Array): number {
-  const index = a.findIndex((byte, at) => byte !== b[at]);
+  const index = a.findIndex((byte, offset) => byte !== b[offset]);
   if (index < 0) return a.length - b.length;
   return (a[index] as number) - (b[index] ?? -1);
 }
 
-/** Only then every skip visits every slot. */
+/** The size must be prime so that every skip visits every slot. */
 export function checkPrime(size: number): void {
   for (let divisor = 2; divisor * divisor <= size; divisor++) {
     if (size % divisor === 0) {
@@ -104,7 +101,7 @@ export function checkPrime(size: number): void {
         path: 'table_size',
         received: `${size}, which is ${divisor} × ${size / divisor}`,
         expected: 'a prime, such as 251, 5003 or 65537',
-        nextStep: `Call it again with table_size=${TABLE_SIZE_DEFAULT}.`,
+        nextStep: `Retry with table_size=${TABLE_SIZE_DEFAULT}.`,
       });
     }
   }

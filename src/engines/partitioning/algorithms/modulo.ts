@@ -1,7 +1,4 @@
-/**
- * Hash modulo the number of nodes: perfectly simple, and when a node comes or goes nearly every key moves. What the
- * others are compared with.
- */
+/** Hash modulo the number of nodes: the baseline for comparison. Adding or removing a node moves nearly every key. */
 import { murmur3 } from '../hashes/murmur3.ts';
 import { namedHash } from '../hashes/named-hashes.ts';
 import { Word64 } from '../hashes/word64.ts';

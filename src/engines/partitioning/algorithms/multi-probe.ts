@@ -1,16 +1,16 @@
 /**
- * Multi-probe consistent hashing (Appleton and O'Reilly, 2015): a node has a single point; a key tries several
- * positions and takes the one that has a point soonest after it. Loads stay within 1 + e of the mean with 1 + 1/e
- * probes, without memory for virtual nodes. Knows no weights.
+ * Multi-probe consistent hashing (Appleton and O'Reilly, 2015): each node has a single point, and a key probes several
+ * positions and picks the one closest to a following point. With 1 + 1/e probes, loads stay within 1 + e of the mean,
+ * without the memory cost of virtual nodes. Weights are not supported.
  */
-import { mixed, murmur3 } from '../hashes/murmur3.ts';
+import { fmix32, murmur3 } from '../hashes/murmur3.ts';
 import type { Placement, PlacementNode, PlacementSettings } from '../placement.ts';
 import { createRing, firstAt } from '../ring.ts';
 
-/** Within 5% of the mean. */
+/** Keeps the peak load within 5% of the mean. */
 const PROBES_DEFAULT = 21;
 
-/** Of 2^32, odd: probes of a key never coincide. */
+/** 2^32 divided by the golden ratio. It is odd, so the probes of a key never coincide. */
 const GOLDEN_RATIO = 0x9e3779b1;
 
 export function multiProbe(nodes: readonly PlacementNode[], { probes = PROBES_DEFAULT }: PlacementSettings): Placement {
@@ -27,8 +27,8 @@ export function multiProbe(nodes: readonly PlacementNode[], { probes = PROBES_DE
       let owner = 0;
       let nearest = 2 ** 32;
       for (let probe = 0; probe < probes; probe++) {
-        // Evenly spaced probes, which the paper allows, would spread the loads twice as far with ten nodes.
-        const position = mixed(key + Math.imul(probe, GOLDEN_RATIO));
+        // Evenly spaced probes, which the paper allows, would double the load imbalance with ten nodes.
+        const position = fmix32(key + Math.imul(probe, GOLDEN_RATIO));
         const point = firstAt(ring, position);
         const gap = ((ring.positions[point] as number) - position) >>> 0;
         if (gap < nearest) {

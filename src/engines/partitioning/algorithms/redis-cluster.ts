@@ -1,6 +1,7 @@
 /**
- * Slots of Redis Cluster: CRC-16/XMODEM of the key modulo 16384, or of what stands between its first `{` and the next
- * `}` unless that is nothing. Slots go to the nodes in ranges, as `redis-cli --cluster create` deals them out.
+ * Redis Cluster hash slots: CRC-16/XMODEM of the key modulo 16384. If the key has a non-empty hash tag (between the
+ * first `{` and the next `}`), only the tag is hashed. Slots are assigned to nodes in ranges, as by `redis-cli
+ * --cluster create`.
  */
 import { crc16 } from '../hashes/crc.ts';
 import type { PlacementAlgorithm } from '../placement.ts';
@@ -16,7 +17,8 @@ export const redisCluster: PlacementAlgorithm = (nodes) => {
     place: (bytes, start, end) => owners[keySlot(bytes, start, end)] as number,
     table: owners,
     isReassigned: true,
-    assumes: 'Nodes own the slots that redis-cli --cluster create gives them: CLUSTER SLOTS tells the real owners.',
+    assumption:
+      'Nodes are assumed to own the slots that redis-cli --cluster create assigns; CLUSTER SLOTS shows the actual owners.',
     lookup: (key) => {
       const crc = keyCrc(key, 0, key.length);
       return { slot: crc % SLOTS, crc16: `0x${crc.toString(16).toUpperCase().padStart(4, '0')}` };
@@ -28,7 +30,7 @@ export function keySlot(bytes: Uint8Array, start: number, end: number): number {
   return keyCrc(bytes, start, end) % SLOTS;
 }
 
-/** Of the hash tag, or of all of the key. */
+/** The CRC of the hash tag, or of the entire key if it has none. */
 function keyCrc(bytes: Uint8Array, start: number, end: number): number {
   let from = start;
   let to = end;

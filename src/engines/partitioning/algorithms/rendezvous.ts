@@ -1,13 +1,13 @@
 /**
- * Rendezvous or highest-random-weight hashing (Thaler and Ravishankar, 1998): every node draws a number for the key,
- * and the highest wins. Moves only what must move, whichever node comes or goes; O(n) for a key. Weighted by
- * -weight/ln(draw), so that wins are in proportion to weights.
+ * Rendezvous or highest-random-weight hashing (Thaler and Ravishankar, 1998): each node gets a pseudorandom score for
+ * the key, and the highest score wins. Adding or removing any node moves the minimum number of keys. O(n) per key.
+ * Weighted scores are -weight/ln(u) for a uniform hash u, so nodes win in proportion to their weights.
  */
 import { fail } from '../../../kernel/failure.ts';
-import { mixed, murmur3 } from '../hashes/murmur3.ts';
+import { fmix32, murmur3 } from '../hashes/murmur3.ts';
 import type { Placement, PlacementNode } from '../placement.ts';
 
-/** With more, a million keys would take longer than a call may. */
+/** With more nodes, placing a million keys would exceed the time limit of a call. */
 const NODES_MAX = 2_000;
 
 export function rendezvous(nodes: readonly PlacementNode[]): Placement {
@@ -25,8 +25,8 @@ export function rendezvous(nodes: readonly PlacementNode[]): Placement {
   const weights = Float64Array.from(nodes, ({ weight }) => weight);
   const isWeighted = weights.some((weight) => weight !== weights[0]);
   const scoreOf = (key: number, node: number): number => {
-    const draw = mixed(key ^ (seeds[node] as number));
-    return isWeighted ? -(weights[node] as number) / Math.log((draw + 0.5) / 2 ** 32) : draw;
+    const hash = fmix32(key ^ (seeds[node] as number));
+    return isWeighted ? -(weights[node] as number) / Math.log((hash + 0.5) / 2 ** 32) : hash;
   };
   return {
     nodes,

@@ -1,6 +1,6 @@
 /**
- * Fowler-Noll-Vo hashes: FNV-1 multiplies and then takes the byte, FNV-1a the other way round. And Jenkins'
- * one-at-a-time, of the same age and kind. Bytes may be signed, as some C compilers have them.
+ * Fowler-Noll-Vo hashes (FNV-1 multiplies and then XORs the byte, FNV-1a the reverse) and Jenkins' one-at-a-time hash.
+ * Bytes may be signed, as with `char` in some C compilers.
  */
 import { Word64 } from './word64.ts';
 
@@ -11,36 +11,36 @@ const PRIME_64 = Word64.of(0x100000001b3n);
 
 export function fnv1(bytes: ArrayLike<number>, start: number, end: number): number {
   let hash = OFFSET_32;
-  for (let at = start; at < end; at++) hash = Math.imul(hash, PRIME_32) ^ (bytes[at] as number);
+  for (let offset = start; offset < end; offset++) hash = Math.imul(hash, PRIME_32) ^ (bytes[offset] as number);
   return hash >>> 0;
 }
 
 export function fnv1a(bytes: ArrayLike<number>, start: number, end: number): number {
   let hash = OFFSET_32;
-  for (let at = start; at < end; at++) hash = Math.imul(hash ^ (bytes[at] as number), PRIME_32);
+  for (let offset = start; offset < end; offset++) hash = Math.imul(hash ^ (bytes[offset] as number), PRIME_32);
   return hash >>> 0;
 }
 
 export function fnv1In64(bytes: ArrayLike<number>, start: number, end: number, into: Word64): void {
   into.copy(OFFSET_64);
-  for (let at = start; at < end; at++) {
+  for (let offset = start; offset < end; offset++) {
     into.multiply(PRIME_64);
-    into.low ^= bytes[at] as number;
+    into.low ^= bytes[offset] as number;
   }
 }
 
 export function fnv1aIn64(bytes: ArrayLike<number>, start: number, end: number, into: Word64): void {
   into.copy(OFFSET_64);
-  for (let at = start; at < end; at++) {
-    into.low ^= bytes[at] as number;
+  for (let offset = start; offset < end; offset++) {
+    into.low ^= bytes[offset] as number;
     into.multiply(PRIME_64);
   }
 }
 
 export function oneAtATime(bytes: ArrayLike<number>, start: number, end: number): number {
   let hash = 0;
-  for (let at = start; at < end; at++) {
-    hash = (hash + (bytes[at] as number)) | 0;
+  for (let offset = start; offset < end; offset++) {
+    hash = (hash + (bytes[offset] as number)) | 0;
     hash = (hash + (hash << 10)) | 0;
     hash ^= hash >>> 6;
   }

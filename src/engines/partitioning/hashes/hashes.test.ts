@@ -1,7 +1,4 @@
-/**
- * Each hash against the check values that its specification or its users publish, and those with a 64-bit word inside
- * against the same in BigInt.
- */
+/** Checks each hash against published test vectors, and the 64-bit word arithmetic against BigInt. */
 import { createHash } from 'node:crypto';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -22,7 +19,7 @@ function in64(hash: (bytes: Uint8Array, start: number, end: number, into: Word64
   return word.toUnsigned().toString(16);
 }
 
-test('word arithmetic is that of BigInt modulo 2^64', () => {
+test('word arithmetic matches BigInt modulo 2^64', () => {
   const u64 = fc.bigInt({ min: 0n, max: 2n ** 64n - 1n });
   const wrap = (value: bigint): bigint => BigInt.asUintN(64, value);
   fc.assert(
@@ -50,7 +47,7 @@ test('word arithmetic is that of BigInt modulo 2^64', () => {
   );
 });
 
-test('md5 is that of Node, whatever the length', () => {
+test('md5 matches node:crypto for any input length', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 200 }), fc.nat({ max: 20 }), (bytes, start) => {
       const from = Math.min(start, bytes.length);
@@ -64,8 +61,8 @@ test('md5 is that of Node, whatever the length', () => {
 });
 
 /**
- * What catalogues of these checks give for "123456789", and the readme of python-xxhash for texts that fill a stripe
- * and that do not.
+ * The standard CRC check values for "123456789", and examples from the python-xxhash readme for inputs shorter and
+ * longer than a stripe.
  */
 describe('published values', () => {
   const digits = bytesOf('123456789');

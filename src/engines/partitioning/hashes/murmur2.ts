@@ -1,6 +1,6 @@
 /**
- * MurmurHash2 (Austin Appleby, public domain), in 32 bits as Kafka takes it and in 64 bits (MurmurHash64A) as Envoy
- * does.
+ * MurmurHash2 (Austin Appleby, public domain): the 32-bit variant used by Kafka and the 64-bit MurmurHash64A used by
+ * Envoy.
  */
 import { littleEndian, Word64 } from './word64.ts';
 
@@ -9,14 +9,14 @@ const MULTIPLIER = 0x5bd1e995;
 /** Signed, as Kafka logs it. */
 export function murmur2(bytes: Uint8Array, start: number, end: number, seed: number): number {
   let hash = seed ^ (end - start);
-  let at = start;
-  for (; at + 4 <= end; at += 4) {
-    let word = Math.imul(littleEndian(bytes, at), MULTIPLIER);
+  let offset = start;
+  for (; offset + 4 <= end; offset += 4) {
+    let word = Math.imul(littleEndian(bytes, offset), MULTIPLIER);
     word ^= word >>> 24;
     hash = Math.imul(hash, MULTIPLIER) ^ Math.imul(word, MULTIPLIER);
   }
-  if (at < end) {
-    for (let last = end - 1; last >= at; last--) hash ^= (bytes[last] as number) << (8 * (last - at));
+  if (offset < end) {
+    for (let last = end - 1; last >= offset; last--) hash ^= (bytes[last] as number) << (8 * (last - offset));
     hash = Math.imul(hash, MULTIPLIER);
   }
   hash = Math.imul(hash ^ (hash >>> 13), MULTIPLIER);
@@ -26,23 +26,23 @@ export function murmur2(bytes: Uint8Array, start: number, end: number, seed: num
 const MULTIPLIER_64 = Word64.of(0xc6a4a7935bd1e995n);
 const word = new Word64();
 
-/** Leaves the hash in `into`. */
+/** Writes the hash to `into`. */
 export function murmur64A(bytes: Uint8Array, start: number, end: number, seed: number, into: Word64): void {
   into.set(0, end - start);
   into.multiply(MULTIPLIER_64);
   word.set(0, seed);
   into.xor(word);
-  let at = start;
-  for (; at + 8 <= end; at += 8) {
-    word.read(bytes, at);
+  let offset = start;
+  for (; offset + 8 <= end; offset += 8) {
+    word.read(bytes, offset);
     word.multiply(MULTIPLIER_64);
     word.xorShifted(47);
     word.multiply(MULTIPLIER_64);
     into.xor(word);
     into.multiply(MULTIPLIER_64);
   }
-  if (at < end) {
-    readRest(bytes, at, end, word);
+  if (offset < end) {
+    readTail(bytes, offset, end, word);
     into.xor(word);
     into.multiply(MULTIPLIER_64);
   }
@@ -51,11 +51,11 @@ export function murmur64A(bytes: Uint8Array, start: number, end: number, seed: n
   into.xorShifted(47);
 }
 
-/** Fewer than eight bytes, as if zeros followed. */
-function readRest(bytes: Uint8Array, start: number, end: number, into: Word64): void {
+/** Reads fewer than eight bytes, zero-padded. */
+function readTail(bytes: Uint8Array, start: number, end: number, into: Word64): void {
   into.set(0, 0);
-  for (let at = end - 1; at >= start; at--) {
+  for (let offset = end - 1; offset >= start; offset--) {
     into.high = (into.high << 8) | (into.low >>> 24);
-    into.low = (into.low << 8) | (bytes[at] as number);
+    into.low = (into.low << 8) | (bytes[offset] as number);
   }
 }

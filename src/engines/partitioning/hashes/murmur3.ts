@@ -1,30 +1,31 @@
 /**
- * MurmurHash3 (Austin Appleby, public domain). x86_32 spreads well and costs few nanoseconds, so it is what placements
- * use that no system prescribes a hash for. Of x64_128 there is only what Cassandra takes for a token, with its flaw.
+ * MurmurHash3 (Austin Appleby, public domain). x86_32 is fast and well distributed, so it is the default for placements
+ * that do not prescribe a hash. x64_128 is implemented only as Cassandra uses it for tokens, including Cassandra's
+ * sign-extension bug.
  */
 import { littleEndian, Word64 } from './word64.ts';
 
 export function murmur3(bytes: Uint8Array, start: number, end: number, seed: number): number {
   let hash = seed;
   const tail = start + ((end - start) & ~3);
-  for (let at = start; at < tail; at += 4) {
-    hash ^= scrambled(littleEndian(bytes, at));
+  for (let offset = start; offset < tail; offset += 4) {
+    hash ^= scramble(littleEndian(bytes, offset));
     hash = (Math.imul((hash << 13) | (hash >>> 19), 5) + 0xe6546b64) | 0;
   }
   let rest = 0;
-  for (let at = end - 1; at >= tail; at--) rest = (rest << 8) | (bytes[at] as number);
-  return mixed(hash ^ scrambled(rest) ^ (end - start));
+  for (let offset = end - 1; offset >= tail; offset--) rest = (rest << 8) | (bytes[offset] as number);
+  return fmix32(hash ^ scramble(rest) ^ (end - start));
 }
 
-/** Makes every bit of the result depend on every bit of `hash`. */
-export function mixed(hash: number): number {
+/** The finalization mix (fmix32): makes every output bit depend on every input bit. */
+export function fmix32(hash: number): number {
   let bits = hash;
   bits = Math.imul(bits ^ (bits >>> 16), 0x85ebca6b);
   bits = Math.imul(bits ^ (bits >>> 13), 0xc2b2ae35);
   return (bits ^ (bits >>> 16)) >>> 0;
 }
 
-function scrambled(word: number): number {
+function scramble(word: number): number {
   const product = Math.imul(word, 0xcc9e2d51);
   return Math.imul((product << 15) | (product >>> 17), 0x1b873593);
 }
@@ -37,32 +38,32 @@ const FIVE = new Word64(0, 5);
 const FINAL_1 = Word64.of(0xff51afd7ed558ccdn);
 const FINAL_2 = Word64.of(0xc4ceb9fe1a85ec53n);
 
-/** Working space: nothing is allocated for a key. */
+/** Scratch space, to avoid allocating per key. */
 const second = new Word64();
 const word = new Word64();
 
 /**
- * The first half of MurmurHash3 x64_128 with seed 0, left in `into`. As in Cassandra the last bytes, up to 15, are
- * signed: keys with bytes from 0x80 on hash otherwise than everywhere else.
+ * Writes the first half of MurmurHash3 x64_128 with seed 0 to `into`. As in Cassandra, the tail of up to 15 bytes is
+ * sign-extended, so keys with tail bytes of 0x80 or more hash differently than in the reference implementation.
  */
 export function cassandraMurmur3(bytes: Uint8Array, start: number, end: number, into: Word64): void {
   into.set(0, 0);
   second.set(0, 0);
-  let at = start;
-  for (; at + 16 <= end; at += 16) {
-    word.read(bytes, at);
+  let offset = start;
+  for (; offset + 16 <= end; offset += 16) {
+    word.read(bytes, offset);
     absorb(into, word, FACTOR_1, 31, FACTOR_2);
     advance(into, second, 27, SUMMAND_1);
-    word.read(bytes, at + 8);
+    word.read(bytes, offset + 8);
     absorb(second, word, FACTOR_2, 33, FACTOR_1);
     advance(second, into, 31, SUMMAND_2);
   }
-  if (at + 8 < end) {
-    readSigned(bytes, at + 8, end, word);
+  if (offset + 8 < end) {
+    readSigned(bytes, offset + 8, end, word);
     absorb(second, word, FACTOR_2, 33, FACTOR_1);
   }
-  if (at < end) {
-    readSigned(bytes, at, Math.min(at + 8, end), word);
+  if (offset < end) {
+    readSigned(bytes, offset, Math.min(offset + 8, end), word);
     absorb(into, word, FACTOR_1, 31, FACTOR_2);
   }
   word.set(0, end - start);
@@ -97,12 +98,12 @@ function finish(hash: Word64): void {
   hash.xorShifted(33);
 }
 
-/** Up to eight bytes, each extended by its sign over all that is above it, joined by exclusive or. */
+/** Reads up to eight bytes, sign-extending each and combining them with XOR. */
 function readSigned(bytes: Uint8Array, start: number, end: number, into: Word64): void {
   into.set(0, 0);
-  for (let at = start; at < end; at++) {
-    const byte = ((bytes[at] as number) << 24) >> 24;
-    const shift = 8 * (at - start);
+  for (let offset = start; offset < end; offset++) {
+    const byte = ((bytes[offset] as number) << 24) >> 24;
+    const shift = 8 * (offset - start);
     if (shift < 32) {
       into.low ^= byte << shift;
       into.high ^= byte >> 31;

@@ -1,5 +1,6 @@
 /**
- * Hash functions by name, for systems that let their users choose one. Spelling is free: "FNV-1a 64" is fnv1a-64.
+ * Hash functions by name, for systems with a configurable hash. Case and punctuation are ignored: "FNV-1a 64" is
+ * fnv1a-64.
  */
 import { closestName } from '../../../kernel/closest-name.ts';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
@@ -11,10 +12,10 @@ import { murmur3 } from './murmur3.ts';
 import type { Word64 } from './word64.ts';
 import { xxHash64 } from './xxhash64.ts';
 
-/** Leaves the hash of the bytes from `start` up to `end` in `into`; 32 bits fill the lower half. */
+/** Writes the hash of bytes [start, end) to `into`. A 32-bit hash fills the low half. */
 export type Hash64 = (bytes: Uint8Array, start: number, end: number, into: Word64) => void;
 
-/** Answers 32 bits, unsigned. */
+/** Returns an unsigned 32-bit hash. */
 export type Hash32 = (bytes: Uint8Array, start: number, end: number) => number;
 
 const digest = new Int32Array(4);
@@ -40,7 +41,6 @@ const HASHES: Readonly<Record<string, Hash64>> = {
   one_at_a_time: widened(oneAtATime),
 };
 
-/** The same hash by other names. */
 const ALIASES: Readonly<Record<string, string>> = {
   xxhash: 'xxhash64',
   xxh64: 'xxhash64',
@@ -50,26 +50,28 @@ const ALIASES: Readonly<Record<string, string>> = {
 };
 
 export function namedHash(name: string): Hash64 {
-  return chosenHash(name, HASHES, ALIASES);
+  return resolveHash(name, HASHES, ALIASES);
 }
 
-/** The member of `hashes` that `name` means, or a failure that lists them. */
-export function chosenHash<T>(
+/** Looks up `name` in `hashes`; fails with the list of valid names if there is no match. */
+export function resolveHash<T>(
   name: string,
   hashes: Readonly<Record<string, T>>,
   aliases: Readonly<Record<string, string>> = {},
 ): T {
-  const plain = (text: string): string => text.toLowerCase().replaceAll(/[^a-z0-9]/g, '');
-  const known = Object.keys(hashes);
-  const asked = plain(name);
-  const meant = Object.hasOwn(aliases, asked) ? aliases[asked] : known.find((each) => plain(each) === asked);
-  if (meant !== undefined) return hashes[meant] as T;
+  const normalize = (text: string): string => text.toLowerCase().replaceAll(/[^a-z0-9]/g, '');
+  const names = Object.keys(hashes);
+  const normalized = normalize(name);
+  const canonical = Object.hasOwn(aliases, normalized)
+    ? aliases[normalized]
+    : names.find((each) => normalize(each) === normalized);
+  if (canonical !== undefined) return hashes[canonical] as T;
   return fail('input/invalid', {
-    message: 'this algorithm has no such hash function',
+    message: 'this algorithm does not support the hash function',
     path: 'hash',
     received: renderReceived(name),
-    expected: `one of ${known.join(', ')}`,
-    nextStep: `Call it again with hash="${closestName(name, known) ?? known[0]}".`,
+    expected: `one of ${names.join(', ')}`,
+    nextStep: `Retry with hash="${closestName(name, names) ?? names[0]}".`,
   });
 }
 

@@ -1,10 +1,10 @@
 /**
- * A 64-bit word as two 32-bit halves, changed in place: BigInt allocates for every step and takes more than ten times
- * as long.
+ * A mutable 64-bit word stored as two 32-bit halves, because BigInt allocates on every operation and is more than ten
+ * times slower.
  *
- * Halves are signed, as bitwise operators leave them; everything is modulo 2^64.
+ * The halves are signed, as bitwise operators produce them. All arithmetic is modulo 2^64.
  */
-/** Short, so that the compiler puts the methods in place where they are called. */
+/** Keeps the methods short enough for the JIT to inline them. */
 const { imul } = Math;
 
 export class Word64 {
@@ -50,7 +50,7 @@ export class Word64 {
   /** By 1 to 63 bits, but not 32. */
   rotateLeft(bits: number): void {
     const { high, low } = this;
-    // Shifts count modulo 32, so that 33 to 63 bits only change the halves' parts.
+    // Shift counts are taken modulo 32, so rotating by 33 to 63 bits additionally swaps the halves.
     const kept = (high << bits) | (low >>> -bits);
     const carried = (low << bits) | (high >>> -bits);
     this.high = bits < 32 ? kept : carried;
@@ -68,13 +68,13 @@ export class Word64 {
     this.low = low ^ ((low >>> bits) | (high << (32 - bits)));
   }
 
-  /** The eight bytes from `at`, little-endian. */
-  read(bytes: Uint8Array, at: number): void {
-    this.low = littleEndian(bytes, at);
-    this.high = littleEndian(bytes, at + 4);
+  /** Reads eight little-endian bytes starting at `offset`. */
+  read(bytes: Uint8Array, offset: number): void {
+    this.low = littleEndian(bytes, offset);
+    this.high = littleEndian(bytes, offset + 4);
   }
 
-  /** Remainder of the unsigned value by up to 2^32, in pieces that a double holds. */
+  /** The unsigned remainder for a divisor of up to 2^32, computed in steps that fit in a double. */
   remainder(divisor: number): number {
     const upper = remainderOf((this.high >>> 0) * 2 ** 16 + (this.low >>> 16), divisor);
     return remainderOf(upper * 2 ** 16 + (this.low & 0xffff), divisor);
@@ -90,8 +90,8 @@ export class Word64 {
 }
 
 /**
- * The high half of a product; the low one is that of the low halves. Schoolbook multiplication by 16-bit digits has
- * what is carried.
+ * The high half of a 64-bit product; the low half is `imul` of the low halves. The carry comes from long multiplication
+ * with 16-bit digits.
  */
 export function productHigh(high: number, low: number, factor: Word64): number {
   const a = low >>> 16;
@@ -105,8 +105,8 @@ export function productHigh(high: number, low: number, factor: Word64): number {
 }
 
 /**
- * The operator % takes ten times as long for doubles that are no 32-bit integers. The quotient is off by one at the
- * most.
+ * Avoids `%`, which is ten times slower for doubles that are not 32-bit integers. The rounded quotient is off by at
+ * most one.
  */
 function remainderOf(value: number, divisor: number): number {
   const rest = value - Math.floor(value / divisor) * divisor;
@@ -114,17 +114,17 @@ function remainderOf(value: number, divisor: number): number {
   return (rest >= divisor ? rest - divisor : rest) >>> 0;
 }
 
-/** For hashes of 32 bits: both sides are marked as unsigned integers, which are divided much faster than doubles. */
-export function shareOf(hash: number, count: number): number {
+/** `hash` modulo `count`. Both are coerced to uint32, because integer division is much faster than floating-point. */
+export function unsignedModulo(hash: number, count: number): number {
   return (hash >>> 0) % (count >>> 0);
 }
 
-/** Four bytes from `at` as a signed word. */
-export function littleEndian(bytes: Uint8Array, at: number): number {
+/** Reads four bytes starting at `offset` as a signed word. */
+export function littleEndian(bytes: Uint8Array, offset: number): number {
   return (
-    (bytes[at] as number) |
-    ((bytes[at + 1] as number) << 8) |
-    ((bytes[at + 2] as number) << 16) |
-    ((bytes[at + 3] as number) << 24)
+    (bytes[offset] as number) |
+    ((bytes[offset + 1] as number) << 8) |
+    ((bytes[offset + 2] as number) << 16) |
+    ((bytes[offset + 3] as number) << 24)
   );
 }

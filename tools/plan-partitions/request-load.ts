@@ -1,21 +1,18 @@
-/**
- * The load of a question: which keys are asked for how often, how much there is of everything, and what one partition
- * takes.
- */
+/** Resolves the load of a request: key popularity, total data and traffic, and the limits of one partition. */
 
 import { type RangeSystem, rangeSystem } from '../../src/engines/partitioning/range-systems.ts';
 import { sampledWorkload, type Workload, zipfWorkload } from '../../src/engines/partitioning/workload.ts';
 import { fail } from '../../src/kernel/failure.ts';
 import { grouped } from '../../src/kernel/time-text.ts';
 import type { Evidence } from '../../src/runtime/schemas/answer.ts';
-import type { AskedKeys } from './asked-keys.ts';
+import type { RequestKeys } from './request-keys.ts';
 import type { PartitionRequest } from './schema.ts';
 
-export interface AskedLoad {
-  /** Undefined if nothing is said of keys. */
+export interface RequestLoad {
+  /** Undefined if the request has neither keys nor a key distribution. */
   readonly workload: Workload | undefined;
   readonly system: RangeSystem | undefined;
-  /** Parts of all data and of all requests that one partition takes; infinite where nothing limits them. */
+  /** Maximum fractions of all data and of all requests per partition; Infinity if unlimited. */
   readonly sizeMax: number;
   readonly loadMax: number;
 }
@@ -23,29 +20,29 @@ export interface AskedLoad {
 const GB = 1e9;
 const MB = 1e6;
 
-export function askedLoad(request: PartitionRequest, { names }: AskedKeys): AskedLoad {
+export function resolveLoad(request: PartitionRequest, { names }: RequestKeys): RequestLoad {
   const { key_distribution: distribution, system: name, data_gb: dataGb, requests_per_second: requests } = request;
   if (distribution !== undefined && names.length > 0) {
     return fail('input/conflict', {
-      message: 'popularity is given twice',
+      message: 'key popularity is specified twice',
       path: 'key_distribution',
       expected: 'key_distribution, or keys repeated as often as they are requested',
-      nextStep: 'Leave key_distribution out: a sample says more.',
+      nextStep: 'Omit key_distribution; a sample is more accurate.',
     });
   }
   const system = name === undefined ? undefined : rangeSystem(name);
   const requestsMax = request.limit_per_second ?? system?.requestsMax;
-  const drawn = distribution && { exponent: distribution.zipf_exponent, keys: Math.round(distribution.keys) };
+  const zipf = distribution && { exponent: distribution.zipf_exponent, keys: Math.round(distribution.keys) };
   return {
-    workload: drawn ? zipfWorkload(drawn) : names.length > 0 ? sampledWorkload(names) : undefined,
+    workload: zipf ? zipfWorkload(zipf) : names.length > 0 ? sampledWorkload(names) : undefined,
     system,
     sizeMax: system === undefined || dataGb === undefined ? Infinity : system.bytesMax / (dataGb * GB),
     loadMax: requestsMax === undefined || requests === undefined ? Infinity : requestsMax / requests,
   };
 }
 
-/** The fewest partitions within the limits of the system, and why; undefined if nothing limits them. */
-export function partitionsNeeded(load: AskedLoad): { readonly count: number; readonly text: string } | undefined {
+/** The minimum partition count within the system's limits, with an explanation; undefined if one partition suffices. */
+export function partitionsNeeded(load: RequestLoad): { readonly count: number; readonly text: string } | undefined {
   const { system, sizeMax, loadMax } = load;
   const forData = Math.ceil(1 / sizeMax);
   const forLoad = Math.ceil(1 / loadMax);
@@ -58,16 +55,16 @@ export function partitionsNeeded(load: AskedLoad): { readonly count: number; rea
   return { count, text: `${system.title} needs at least ${count} partitions: ${reasons.join(', ')}.` };
 }
 
-/** Where the limits stand. */
-export function limitEvidence({ system }: AskedLoad): Evidence[] {
+/** Cites the source of the limits. */
+export function limitEvidence({ system }: RequestLoad): Evidence[] {
   if (system === undefined) return [];
   const { title, bytesMax, requestsMax, source } = system;
   const requests = requestsMax === undefined ? '' : ` and ${grouped(requestsMax)} requests per second`;
   return [
     {
       kind: 'reference',
-      claim: `A partition of ${title} takes ${grouped(Math.round(bytesMax / MB))} MB${requests}.`,
-      method: 'its defaults, as documented',
+      claim: `A partition of ${title} is limited to ${grouped(Math.round(bytesMax / MB))} MB${requests}.`,
+      method: 'documented defaults',
       result: source,
     },
   ];

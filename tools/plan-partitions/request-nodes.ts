@@ -1,55 +1,55 @@
 /**
- * The nodes of a question, in whichever of its forms they come: names, addresses with ports and weights, a table of
- * weights, or a number.
+ * Resolves the nodes of a request, given as names, as addresses with ports and weights, as a map of weights, or as a
+ * count.
  */
 
 import type { PlacementNode } from '../../src/engines/partitioning/placement.ts';
 import { fail, renderReceived } from '../../src/kernel/failure.ts';
 import type { PartitionRequest } from './schema.ts';
 
-export interface AskedNodes {
-  /** Those that get keys. */
+export interface RequestNodes {
+  /** The nodes with positive weight. */
   readonly nodes: readonly PlacementNode[];
-  /** Those of weight 0, by their names. */
+  /** Names of the nodes with weight 0. */
   readonly idle: readonly string[];
-  /** A table of names and weights is how libketama has its servers: they are hashed as they stand there. */
+  /** Whether the nodes came as a name-to-weight map. That is libketama's format, so names are hashed verbatim. */
   readonly isTable: boolean;
 }
 
-type GivenNodes = NonNullable<PartitionRequest['nodes']>;
-type GivenNode = Extract<GivenNodes, readonly unknown[]>[number];
+type NodesInput = NonNullable<PartitionRequest['nodes']>;
+type NodeInput = Extract<NodesInput, readonly unknown[]>[number];
 
 const MEMCACHED_PORT = 11_211;
 
-export function askedNodes(request: PartitionRequest, algorithm: string): AskedNodes {
-  const given = request.nodes ?? request.servers ?? request.hosts ?? request.backends;
-  if (given === undefined) return { nodes: [], idle: [], isTable: false };
-  const named = nodesIn(given, algorithm);
+export function resolveNodes(request: PartitionRequest, algorithm: string): RequestNodes {
+  const input = request.nodes ?? request.servers ?? request.hosts ?? request.backends;
+  if (input === undefined) return { nodes: [], idle: [], isTable: false };
+  const named = parseNodes(input, algorithm);
   checkDistinct(named);
   const nodes = weighted(named, request.weights);
   return {
-    nodes: withKeys(nodes, 'nodes'),
+    nodes: activeNodes(nodes, 'nodes'),
     idle: nodes.filter(({ weight }) => weight === 0).map(({ id }) => id),
-    isTable: typeof given === 'object' && !Array.isArray(given),
+    isTable: typeof input === 'object' && !Array.isArray(input),
   };
 }
 
-/** Weight 0 is how operators drain a node: as if it were not there. */
-export function withKeys(nodes: readonly PlacementNode[], path: string): PlacementNode[] {
-  const found = nodes.filter(({ weight }) => weight > 0);
-  if (found.length > 0) return found;
+/** Drops nodes of weight 0, which is how operators drain a node. */
+export function activeNodes(nodes: readonly PlacementNode[], path: string): PlacementNode[] {
+  const active = nodes.filter(({ weight }) => weight > 0);
+  if (active.length > 0) return active;
   return fail('input/conflict', {
     message: 'all nodes have weight 0, so no node would get keys',
     path,
-    expected: 'a weight above 0 for at least one',
+    expected: 'at least one node with a weight above 0',
     nextStep: 'For example nodes=[{"id":"a","weight":1},{"id":"b","weight":0}].',
   });
 }
 
-export function nodesIn(given: GivenNodes, algorithm: string): PlacementNode[] {
-  if (typeof given === 'number') return numberedNodes(given);
-  if (!Array.isArray(given)) return Object.entries(given).map(([id, weight]) => ({ id, weight }));
-  return given.map((node, index) =>
+export function parseNodes(input: NodesInput, algorithm: string): PlacementNode[] {
+  if (typeof input === 'number') return numberedNodes(input);
+  if (!Array.isArray(input)) return Object.entries(input).map(([id, weight]) => ({ id, weight }));
+  return input.map((node, index) =>
     typeof node === 'string'
       ? { id: node, weight: 1 }
       : {
@@ -64,14 +64,14 @@ export function numberedNodes(count: number): PlacementNode[] {
   return Array.from({ length: count }, (_, index) => ({ id: String(index), weight: 1 }));
 }
 
-function nameOf(node: Exclude<GivenNode, string>, index: number, algorithm: string): string {
+function nameOf(node: Exclude<NodeInput, string>, index: number, algorithm: string): string {
   const { host, port } = node;
   const name = node.id ?? node.server ?? node.name ?? node.address;
   if (name !== undefined) return name;
   if (host !== undefined) {
-    // Clients of memcached do not write the port that is usual there.
-    const isUsual = port === undefined || (port === MEMCACHED_PORT && algorithm.startsWith('ketama'));
-    return isUsual ? host : `${host}:${port}`;
+    // memcached clients omit the default port.
+    const omitsPort = port === undefined || (port === MEMCACHED_PORT && algorithm.startsWith('ketama'));
+    return omitsPort ? host : `${host}:${port}`;
   }
   return fail('input/missing', {
     message: 'a node has no name',
@@ -91,7 +91,7 @@ function checkDistinct(nodes: readonly PlacementNode[]): void {
         path: `nodes[${index}]`,
         received: renderReceived(id),
         expected: 'distinct names',
-        nextStep: 'Leave one out, or give it a weight if it should get more keys.',
+        nextStep: 'Remove the duplicate; use a weight if the node should get more keys.',
       });
     }
     seen.add(id);
@@ -105,7 +105,7 @@ function weighted(nodes: readonly PlacementNode[], weights: readonly number[] | 
     message: 'the number of weights differs from the number of nodes',
     path: 'weights',
     received: `${weights.length} for ${nodes.length} nodes`,
-    expected: 'one for each node, in their order',
-    nextStep: 'Or give each node its own: nodes=[{"id":"a","weight":2}].',
+    expected: 'one weight per node, in the same order',
+    nextStep: 'Alternatively, set the weight on each node: nodes=[{"id":"a","weight":2}].',
   });
 }

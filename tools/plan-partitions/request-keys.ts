@@ -1,51 +1,51 @@
 /**
- * The keys of a question as bytes: texts, numbers, hexadecimal bytes, the parts of a composite key, or the lines of a
- * file.
+ * Encodes the keys of a request as bytes. Keys may be strings, numbers, hex bytes, the parts of a composite key, or the
+ * lines of a file.
  */
 
 import { eachLine } from '../../src/engines/logs/lines/lines.ts';
-import { keysInText } from '../../src/engines/partitioning/key-file.ts';
+import { parseKeyFile } from '../../src/engines/partitioning/key-file.ts';
 import { type KeyTable, keyTable } from '../../src/engines/partitioning/keys.ts';
 import type { TextFiles } from '../../src/kernel/call-services.ts';
 import { fail, renderReceived } from '../../src/kernel/failure.ts';
 import type { PartitionRequest } from './schema.ts';
 
-export interface AskedKeys {
-  /** As they were given. */
+export interface RequestKeys {
+  /** The keys as written in the request. */
   readonly names: readonly string[];
   readonly table: KeyTable;
-  /** How they were read, where that was guessed. */
+  /** Explains how the keys were interpreted, if that was inferred. */
   readonly assumption?: string;
 }
 
 type Key = string | number;
 
-/** Of a file; a million of usual length take about 100 MB. */
+/** Limit for a key file; a million keys of typical length take about 100 MB. */
 const LINES_MAX = 2_000_000;
 const REPLACEMENT = '\ufffd';
 
-export function askedKeys(request: PartitionRequest, algorithm: string, files: TextFiles): AskedKeys {
+export function resolveKeys(request: PartitionRequest, algorithm: string, files: TextFiles): RequestKeys {
   const { path, parts_hex: parts, bytes_hex: bytes } = request;
-  if (path !== undefined) return keysInFile(path, request, files);
-  if (bytes !== undefined) return keysFrom([bytes].flat(), (key, at) => hexBytes(key, `bytes_hex${at}`));
+  if (path !== undefined) return readKeyFile(path, request, files);
+  if (bytes !== undefined) return keysFrom([bytes].flat(), (key, subscript) => hexBytes(key, `bytes_hex${subscript}`));
   if (parts !== undefined) return keysFrom([parts.join(':')], () => compositeKey(parts));
   const single = request.key ?? request.string ?? request.routing;
   const keys = request.keys ?? (single === undefined ? [] : [single]);
   const isGuessedHex = request.key_encoding === undefined && looksLikeBytes(request.algorithm, keys);
   const isHex = isGuessedHex || request.key_encoding === 'hex';
-  const asked = keysFrom(keys, (key, at) => {
+  const resolved = keysFrom(keys, (key, subscript) => {
     if (typeof key === 'number' && algorithm.startsWith('cassandra')) return cqlInteger(key);
-    return isHex ? hexBytes(String(key), `keys${at}`) : wellFormed(String(key), `keys${at}`);
+    return isHex ? hexBytes(String(key), `keys${subscript}`) : wellFormed(String(key), `keys${subscript}`);
   });
-  return isGuessedHex ? { ...asked, assumption: GUESSED_HEX } : asked;
+  return isGuessedHex ? { ...resolved, assumption: GUESSED_HEX } : resolved;
 }
 
 /**
- * The long names are those of the functions from bytes to tokens, and their published values are hexadecimal:
- * `cassandra` takes texts.
+ * These long names denote the raw bytes-to-token functions, whose published test vectors are in hex. The alias
+ * `cassandra` takes strings.
  */
 const TOKEN_FUNCTIONS = ['cassandra_murmur3_token', 'cassandra_random_partitioner_md5'];
-/** Three bytes or more, so that a short number stays a text. */
+/** Requires at least three bytes, so that a short number is still read as a string. */
 const HEX_BYTES = /^(?:[\da-f]{2}){3,}$/i;
 
 const GUESSED_HEX = 'Keys are read as hexadecimal bytes; with key_encoding="utf8" they are read as text.';
@@ -55,37 +55,37 @@ function looksLikeBytes(algorithm: string, keys: readonly Key[]): boolean {
   return areHex && TOKEN_FUNCTIONS.includes(algorithm);
 }
 
-function keysFrom<Given extends Key>(
-  keys: readonly Given[],
-  read: (key: Given, at: string) => string | Uint8Array,
-): AskedKeys {
+function keysFrom<Input extends Key>(
+  keys: readonly Input[],
+  read: (key: Input, subscript: string) => string | Uint8Array,
+): RequestKeys {
   return { names: keys.map(String), table: keyTable(keys.map((key, index) => read(key, `[${index}]`))) };
 }
 
-function keysInFile(path: string, { keys, key_encoding: encoding }: PartitionRequest, files: TextFiles): AskedKeys {
+function readKeyFile(path: string, { keys, key_encoding: encoding }: PartitionRequest, files: TextFiles): RequestKeys {
   if (keys !== undefined) {
     return fail('input/conflict', {
-      message: 'keys and path are both given',
+      message: 'keys and path are both set',
       path: 'path',
-      expected: 'one of them',
-      nextStep: 'Leave one out.',
+      expected: 'only one of them',
+      nextStep: 'Remove keys or path.',
     });
   }
-  const { keys: names, assumption } = keysInText(files.read(path, ({ chunks }) => linesOf(chunks)));
+  const { keys: names, assumption } = parseKeyFile(files.read(path, ({ chunks }) => linesOf(chunks)));
   if (names.length === 0) {
     return fail('input/missing', {
-      message: 'the file holds no keys',
+      message: 'the file contains no keys',
       path: 'path',
       received: renderReceived(path),
       expected: 'a key on each line',
-      nextStep: 'Check the path, or give a few keys as keys=["user:1","user:2"].',
+      nextStep: 'Check the path, or pass keys directly as keys=["user:1","user:2"].',
     });
   }
-  const asked = keysFrom(names, (key, at) => {
-    if (encoding === 'hex') return hexBytes(key, `path${at}`);
-    return key.includes(REPLACEMENT) ? failOnText(key, `path${at}`) : key;
+  const resolved = keysFrom(names, (key, subscript) => {
+    if (encoding === 'hex') return hexBytes(key, `path${subscript}`);
+    return key.includes(REPLACEMENT) ? failOnText(key, `path${subscript}`) : key;
   });
-  return assumption === undefined ? asked : { ...asked, assumption };
+  return assumption === undefined ? resolved : { ...resolved, assumption };
 }
 
 function linesOf(chunks: Iterable<string>): string[] {
@@ -95,10 +95,10 @@ function linesOf(chunks: Iterable<string>): string[] {
     lines.push(line);
     if (lines.length > LINES_MAX) {
       return fail('input/too_large', {
-        message: 'the file holds too many keys',
+        message: 'the file contains too many keys',
         path: 'path',
         expected: `at most ${LINES_MAX} lines`,
-        nextStep: 'Take every tenth line: a sample of 100,000 keys gives the balance to within a percent.',
+        nextStep: 'Use a sample, such as every tenth line; 100,000 keys give the balance to within one percent.',
       });
     }
   }
@@ -113,15 +113,15 @@ function hexBytes(text: string, path: string): Uint8Array {
     );
   }
   return fail('input/invalid', {
-    message: 'not a sequence of bytes',
+    message: 'not a valid hex string',
     path,
     received: renderReceived(text),
     expected: 'two hexadecimal digits for each byte, e.g. "00ff"',
-    nextStep: 'Correct it, or leave key_encoding out if keys are text.',
+    nextStep: 'Correct the key, or omit key_encoding if the keys are text.',
   });
 }
 
-/** Half a surrogate pair has no bytes in UTF-8; it would silently become another key. */
+/** A lone surrogate has no UTF-8 encoding and would silently turn into a different key. */
 function wellFormed(text: string, path: string): string {
   return /\p{Surrogate}/u.test(text) ? failOnText(text, path) : text;
 }
@@ -132,11 +132,11 @@ function failOnText(text: string, path: string): never {
     path,
     received: renderReceived(text),
     expected: 'valid text, or bytes in hexadecimal',
-    nextStep: 'Give binary keys as key_encoding="hex", keys=["00ff"].',
+    nextStep: 'Pass binary keys as key_encoding="hex", keys=["00ff"].',
   });
 }
 
-/** As CQL has an `int`, or a `bigint` if it needs one. */
+/** Serializes a number as a CQL `int`, or as a `bigint` if it does not fit. */
 function cqlInteger(value: number): Uint8Array {
   const isInt = value === (value | 0);
   const view = new DataView(new ArrayBuffer(isInt ? 4 : 8));
@@ -146,8 +146,8 @@ function cqlInteger(value: number): Uint8Array {
 }
 
 /**
- * As Cassandra joins the columns of a partition key: length in two bytes, the bytes, a zero. A single column stands
- * alone.
+ * Serializes a composite partition key as Cassandra does: for each column, a two-byte length, the bytes and a zero
+ * byte. A single column is used as is.
  */
 function compositeKey(parts: readonly string[]): Uint8Array {
   const read = parts.map((part, index) => hexBytes(part, `parts_hex[${index}]`));

@@ -1,6 +1,6 @@
 /**
- * Systems that place keys in partitions and deal the partitions out to the nodes in turn: partition p is on node p
- * modulo n.
+ * Placement for systems that hash keys to partitions and assign the partitions round-robin: partition p is on node p
+ * mod n.
  */
 import type { Lookup, Placement, PlacementNode } from '../placement.ts';
 
@@ -8,21 +8,21 @@ type PartitionOf = (bytes: Uint8Array, start: number, end: number) => number;
 
 interface Partitioning {
   readonly nodes: readonly PlacementNode[];
-  /** Unless given there is one for each node. */
+  /** Defaults to one per node. */
   readonly partitions: number | undefined;
-  readonly partitionAmong: (partitions: number) => PartitionOf;
-  /** What is computed before the partition. */
+  readonly partitioner: (partitions: number) => PartitionOf;
+  /** The intermediate hash values to report in a lookup. */
   readonly hashesOf: (key: Uint8Array) => Lookup;
-  /** What the system calls a partition. */
+  /** The system's term for a partition. */
   readonly name: 'partition' | 'bucket' | 'shard';
 }
 
-/** Nobody runs more partitions, though jump hash could count them. */
+/** No table is built for more partitions, which jump hash supports but no real system uses. */
 const TABLE_SIZE_MAX = 1_000_000;
 
-export function dealtPartitions({ nodes, partitions, partitionAmong, hashesOf, name }: Partitioning): Placement {
+export function roundRobinPartitions({ nodes, partitions, partitioner, hashesOf, name }: Partitioning): Placement {
   const count = partitions ?? nodes.length;
-  const partitionOf = partitionAmong(count);
+  const partitionOf = partitioner(count);
   return {
     nodes,
     place: count <= nodes.length ? partitionOf : (bytes, start, end) => partitionOf(bytes, start, end) % nodes.length,

@@ -1,6 +1,4 @@
-/**
- * Every placement algorithm by the name that callers give, and what else they call it.
- */
+/** The placement algorithms by canonical name, and their aliases. */
 import type { PlacementAlgorithm } from '../placement.ts';
 import { anchorHash } from './anchor-hash.ts';
 import { boundedLoads } from './bounded-loads.ts';
@@ -52,8 +50,8 @@ export const ALGORITHMS: Readonly<Record<string, PlacementAlgorithm>> = {
   elasticsearch_murmur3_routing: elasticsearchRouting,
 };
 
-/** What else callers call them, separated by spaces. */
-const OTHER_NAMES: Readonly<Record<string, string>> = {
+/** Space-separated aliases of each algorithm. */
+const ALIAS_LISTS: Readonly<Record<string, string>> = {
   consistent_hash: 'consistent_hashing consistent_hash_ring hash_ring ring virtual_nodes',
   bounded_loads: 'consistent_hash_bounded_loads consistent_hashing_with_bounded_loads',
   multi_probe: 'multi_probe_consistent_hash',
@@ -76,7 +74,7 @@ const OTHER_NAMES: Readonly<Record<string, string>> = {
   elasticsearch_murmur3_routing: 'opensearch elasticsearch elasticsearch_routing',
 };
 
-/** The name in {@link ALGORITHMS} for each other name. */
+/** Maps each alias to its name in {@link ALGORITHMS}. */
 export const ALIASES: Readonly<Record<string, string>> = Object.fromEntries(
-  Object.entries(OTHER_NAMES).flatMap(([name, others]) => others.split(' ').map((other) => [other, name])),
+  Object.entries(ALIAS_LISTS).flatMap(([name, others]) => others.split(' ').map((other) => [other, name])),
 );

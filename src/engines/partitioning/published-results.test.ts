@@ -1,6 +1,6 @@
 /**
- * Balance and movement of the algorithms against figures from elsewhere: papers where one is named, otherwise measured
- * by an independent simulation of rings with other hashes (10 or 100 nodes; 100,000 keys for movement).
+ * Compares balance and movement with external values: from papers where cited, otherwise from an independent simulation
+ * with different hash functions (10 or 100 nodes; 100,000 keys for movement).
  */
 import { expect, test } from 'vitest';
 import { sumOf } from './balance.ts';
@@ -13,7 +13,7 @@ import { type PlacementNode, type PlacementSettings, placeAll } from './placemen
 const nodesOf = (count: number, prefix = 'node'): PlacementNode[] =>
   Array.from({ length: count }, (_, index) => ({ id: `${prefix}-${index}`, weight: 1 }));
 
-/** The cv over rings of nodes with other names each time. */
+/** The cv of each of several rings with different node names. */
 function cvsOf(virtualNodes: number, rings: number): number[] {
   return Array.from({ length: rings }, (_, ring) => {
     return keySpaceOf(createPlacement('consistent_hash', nodesOf(10, `ring-${ring}`), { virtualNodes })).cv;
@@ -34,7 +34,7 @@ test.each([
   const cvs = cvsOf(virtualNodes, rings);
   const mean = sumOf(cvs) / rings;
   const deviation = Math.sqrt(sumOf(cvs.map((cv) => (cv - mean) ** 2)) / (rings - 1));
-  // 95% confidence for the difference of two means of as many rings.
+  // 95% confidence interval for the difference between two means of equal sample size.
   expect(Math.abs(mean - measured)).toBeLessThan(1.96 * deviation * Math.sqrt(2 / rings));
 });
 
@@ -49,18 +49,18 @@ function moved(algorithm: string, from: number, to: number, settings: PlacementS
 }
 
 /**
- * By how much the share of a new node varies from ring to ring, and that of sampled keys by chance; 1.96 of either on
- * both sides.
+ * Tolerances at 95% confidence for the difference of two measurements: ring-to-ring variation of a new node's share,
+ * and sampling error.
  */
-const byRing = (virtualNodes: number): number => (1.96 * Math.SQRT2 * (1 / 11)) / Math.sqrt(virtualNodes);
-const BY_CHANCE = 1.96 * Math.SQRT2 * Math.sqrt((0.0909 * 0.9091) / KEYS.count);
+const ringTolerance = (virtualNodes: number): number => (1.96 * Math.SQRT2 * (1 / 11)) / Math.sqrt(virtualNodes);
+const SAMPLING_TOLERANCE = 1.96 * Math.SQRT2 * Math.sqrt((0.0909 * 0.9091) / KEYS.count);
 
 test.each([
-  { algorithm: 'modulo', measured: 0.908, within: BY_CHANCE },
-  { algorithm: 'consistent_hash', virtualNodes: 16, measured: 0.087, within: byRing(16) },
-  { algorithm: 'consistent_hash', virtualNodes: 1000, measured: 0.0903, within: byRing(1000) },
-  { algorithm: 'jump_consistent_hash', measured: 0.0919, within: BY_CHANCE },
-  { algorithm: 'rendezvous', measured: 0.0905, within: BY_CHANCE },
+  { algorithm: 'modulo', measured: 0.908, within: SAMPLING_TOLERANCE },
+  { algorithm: 'consistent_hash', virtualNodes: 16, measured: 0.087, within: ringTolerance(16) },
+  { algorithm: 'consistent_hash', virtualNodes: 1000, measured: 0.0903, within: ringTolerance(1000) },
+  { algorithm: 'jump_consistent_hash', measured: 0.0919, within: SAMPLING_TOLERANCE },
+  { algorithm: 'rendezvous', measured: 0.0905, within: SAMPLING_TOLERANCE },
 ])('$algorithm moves $measured of the keys to an eleventh node', ({ algorithm, measured, within, virtualNodes }) => {
   const { fraction, needless, ideal } = moved(algorithm, 10, 11, { virtualNodes });
   expect(Math.abs(fraction - measured)).toBeLessThan(within);
@@ -68,11 +68,11 @@ test.each([
   expect(needless > 0).toBe(algorithm === 'modulo');
 });
 
-test('jump hash moves a sixth of the keys to two more than ten buckets', () => {
-  expect(Math.abs(moved('jump_consistent_hash', 10, 12).fraction - 0.1662)).toBeLessThan(1.4 * BY_CHANCE);
+test('jump hash moves a sixth of the keys when going from 10 to 12 buckets', () => {
+  expect(Math.abs(moved('jump_consistent_hash', 10, 12).fraction - 0.1662)).toBeLessThan(1.4 * SAMPLING_TOLERANCE);
 });
 
-test('a Maglev table is even within a slot, and moves little more than it must', () => {
+test('a Maglev table is balanced to within one slot and moves close to the minimum', () => {
   const slots = (nodes: readonly PlacementNode[]) => {
     const { table = [] } = createPlacement('envoy_maglev_table', nodes);
     return { nodes, owners: Uint32Array.from(table) };
@@ -95,10 +95,10 @@ test('bounded loads stay within their slack', () => {
 });
 
 /**
- * B. Appleton, M. O'Reilly, "Multi-probe consistent hashing", 2015: 21 probes for 1.05; an independent simulation has
+ * B. Appleton, M. O'Reilly, "Multi-probe consistent hashing", 2015: 21 probes give 1.05; an independent simulation gave
  * 1.067.
  */
-test('21 probes bring the fullest node to 1.05 of the mean', () => {
+test('21 probes bring the peak load close to 1.05 times the mean', () => {
   const peaks = Array.from({ length: 6 }, (_, ring) => {
     return keySpaceOf(createPlacement('multi_probe', nodesOf(10, `ring-${ring}`), { probes: 21 })).peakToMean;
   });

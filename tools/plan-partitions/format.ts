@@ -1,12 +1,10 @@
-/**
- * Figures as they stand in answers: four digits, for what is measured has no more.
- */
+/** Number formatting for results: four significant digits, because the measurements are no more precise. */
 
 export function rounded(value: number): number {
   return Number(value.toPrecision(4));
 }
 
-/** 0.09091 as 9.09%. */
+/** Formats 0.09091 as 9.09%. */
 export function percent(share: number): string {
   return `${Number((100 * share).toPrecision(3))}%`;
 }

@@ -1,25 +1,23 @@
-/**
- * Everything that is known of a placement by hash: balance, movement, hot keys, copies, and what to do about them.
- */
+/** Analyzes a hash placement: balance, movement, hot keys and replicas, with advice. */
 
 import { type KeyTable, keyAt, keyTable } from '../../src/engines/partitioning/keys.ts';
 import { placeAll } from '../../src/engines/partitioning/placement.ts';
-import { expectedCv, usualCvs, virtualNodesFor } from '../../src/engines/partitioning/virtual-nodes.ts';
+import { expectedCv, typicalCvRange, virtualNodesFor } from '../../src/engines/partitioning/virtual-nodes.ts';
 import type { Workload } from '../../src/engines/partitioning/workload.ts';
 import { plural } from '../../src/kernel/format.ts';
 import type { Evidence } from '../../src/runtime/schemas/answer.ts';
-import type { AskedKeys } from './asked-keys.ts';
-import { type AskedLoad, limitEvidence, partitionsNeeded } from './asked-load.ts';
-import { drawLoads, drawRing } from './charts.ts';
+import { renderLoadChart, renderRingChart } from './charts.ts';
 import type { Cluster } from './cluster.ts';
-import { findCopies } from './copies.ts';
-import { percent, rounded } from './figures.ts';
+import { percent, rounded } from './format.ts';
 import { findHotKeys } from './hot-keys.ts';
-import { findMovement } from './movement.ts';
+import { analyzeMovement } from './movement.ts';
+import { analyzeReplicas } from './replicas.ts';
+import type { RequestKeys } from './request-keys.ts';
+import { limitEvidence, partitionsNeeded, type RequestLoad } from './request-load.ts';
 import type { PartitionReport, PartitionRequest } from './schema.ts';
 import { type Spread, spreadOf } from './spread.ts';
 
-export interface Examined {
+export interface ClusterAnalysis {
   readonly summary: string;
   readonly report: Pick<PartitionReport, 'placement' | 'balance' | 'movement' | 'hot_keys' | 'charts'>;
   readonly advice: readonly string[];
@@ -27,13 +25,13 @@ export interface Examined {
   readonly assumptions: readonly string[];
 }
 
-export function examineCluster(
+export function analyzeCluster(
   request: PartitionRequest,
   cluster: Cluster,
-  keys: AskedKeys,
-  load: AskedLoad,
-): Examined {
-  const { algorithm, placement, isOfPartitions } = cluster;
+  keys: RequestKeys,
+  load: RequestLoad,
+): ClusterAnalysis {
+  const { algorithm, placement, partitionsAsNodes } = cluster;
   const { nodes } = placement;
   const { workload, loadMax } = load;
   const needed = partitionsNeeded(load);
@@ -41,19 +39,20 @@ export function examineCluster(
   const owners = keys.names.length === 0 ? undefined : placeAll(placement, keys.table);
   const nodeOf = owners && ((key: number): string => nodes[owners[key] as number]?.id ?? '');
   const hot = workload && findHotKeys(workload, { nodes: nodes.length, loadMax, ...(nodeOf && { nodeOf }) });
-  const movement = request.change && findMovement(request, request.change, cluster, distinctKeys(keys, workload));
-  const copies = request.replicas > 1 && !isOfPartitions ? findCopies(placement, request.replicas) : undefined;
+  const movement = request.change && analyzeMovement(request, request.change, cluster, distinctKeys(keys, workload));
+  const replicas =
+    request.replicas > 1 && !partitionsAsNodes ? analyzeReplicas(placement, request.replicas) : undefined;
   const { peak_to_mean: peak, cv } = spread.balance;
   const moves = movement
     ? ` The change moves ${percent(movement.report.fraction)} of the keys; the ideal is ${percent(movement.report.ideal)}.`
     : '';
   return {
-    summary: `over ${plural(nodes.length, isOfPartitions ? 'partition' : 'node')} the fullest has ${rounded(peak)} times its fair share of ${spread.balance.of}, cv ${rounded(cv)}.${moves}`,
+    summary: `peak load over ${plural(nodes.length, partitionsAsNodes ? 'partition' : 'node')} is ${rounded(peak)} times the fair share of ${spread.balance.of}, cv ${rounded(cv)}.${moves}`,
     report: {
       placement: {
         algorithm,
         nodes: nodes.map(({ id }, node) => ({ node: id, share: rounded(spread.shares[node] as number) })),
-        ...(copies && { copies: copies.report }),
+        ...(replicas && { copies: replicas.report }),
       },
       balance: spread.balance,
       ...(movement && { movement: movement.report }),
@@ -65,7 +64,7 @@ export function examineCluster(
       ...(hot?.advice ?? []),
       ...adviceOnRing(cluster, spread),
       ...(movement?.advice ?? []),
-      ...(copies?.advice ?? []),
+      ...(replicas?.advice ?? []),
     ],
     evidence: [
       ...limitEvidence(load),
@@ -82,55 +81,55 @@ export function examineCluster(
         : []),
     ],
     assumptions: [
-      ...(placement.assumes === undefined ? [] : [placement.assumes]),
+      ...(placement.assumption === undefined ? [] : [placement.assumption]),
       ...(spread.balance.of === 'requests' && workload?.requests === undefined
-        ? ['Keys have made-up names: others would land on other nodes.']
+        ? ['Key names are synthetic; real keys would land on different nodes.']
         : []),
     ],
   };
 }
 
-/** Data moves once, however often it is asked for. */
-function distinctKeys({ table }: AskedKeys, workload: Workload | undefined): KeyTable {
-  if (workload?.requests === undefined || workload.firsts.length === table.count) return table;
-  return keyTable(workload.firsts.map((first) => keyAt(table, first)));
+/** Data moves once per key, regardless of how often the key is requested. */
+function distinctKeys({ table }: RequestKeys, workload: Workload | undefined): KeyTable {
+  if (workload?.requests === undefined || workload.firstRequests.length === table.count) return table;
+  return keyTable(workload.firstRequests.map((first) => keyAt(table, first)));
 }
 
-/** Rings that vary more than this can be evened out. */
-const CV_WANTED = 0.05;
+/** Target cv when recommending more virtual nodes. */
+const TARGET_CV = 0.05;
 
 function adviceOnRing({ algorithm, placement: { ring, nodes } }: Cluster, { keySpace }: Spread): string[] {
-  if (ring === undefined || keySpace.cv <= 2 * CV_WANTED || algorithm !== 'consistent_hash') return [];
-  const virtualNodes = virtualNodesFor(CV_WANTED, nodes.length);
+  if (ring === undefined || keySpace.cv <= 2 * TARGET_CV || algorithm !== 'consistent_hash') return [];
+  const virtualNodes = virtualNodesFor(TARGET_CV, nodes.length);
   return [
-    `virtual_nodes=${virtualNodes} instead of ${Math.round(ring.positions.length / nodes.length)} would bring the cv of all keys from ${rounded(keySpace.cv)} to ${CV_WANTED} on average.`,
+    `virtual_nodes=${virtualNodes} instead of ${Math.round(ring.positions.length / nodes.length)} would bring the cv of all keys from ${rounded(keySpace.cv)} to ${TARGET_CV} on average.`,
   ];
 }
 
 function evidenceOf({ placement: { ring, nodes } }: Cluster, { keySpace }: Spread): Evidence {
   const { cv, cvInterval, keys } = keySpace;
   const size = ring && { nodes: nodes.length, virtualNodes: ring.positions.length / nodes.length };
-  const usual = size && usualCvs(size).map(rounded).join(' to ');
+  const typical = size && typicalCvRange(size).map(rounded).join(' to ');
   return {
     kind: 'computation',
     claim: `All possible keys are spread with a cv of ${rounded(cv)}.`,
     method:
       keys === 0
-        ? 'lengths of arcs, or entries of the table'
-        : `${keys} made-up keys, interval by noncentral chi-square`,
+        ? 'ring arc lengths or table entries'
+        : `${keys} synthetic keys, interval from the noncentral chi-square distribution`,
     result:
       keys > 0
         ? `95% confidence: ${cvInterval.map(rounded).join(' to ')}`
         : size
-          ? `exact; 95% of rings of this size have ${usual}, ${rounded(expectedCv(size))} on average`
+          ? `exact; 95% of rings of this size have ${typical}, ${rounded(expectedCv(size))} on average`
           : 'exact',
   };
 }
 
 function chartsOf({ placement: { nodes, ring } }: Cluster, { shares, balance }: Spread): Record<string, string> {
-  const drawn = ring && drawRing(nodes, ring);
+  const ringSvg = ring && renderRingChart(nodes, ring);
   return {
-    load_svg: drawLoads(nodes, shares, balance.of === 'requests'),
-    ...(drawn !== undefined && { ring_svg: drawn }),
+    load_svg: renderLoadChart(nodes, shares, balance.of === 'requests'),
+    ...(ringSvg !== undefined && { ring_svg: ringSvg }),
   };
 }

@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest';
+import { normalizeKeys, normalizeNodes } from './normalize-input.ts';
+
+test.each<[unknown, unknown]>([
+  ['a b c', ['a', 'b', 'c']],
+  ['a\nb\nc\n', ['a', 'b', 'c']],
+  ['rack 1; rack 2', ['rack 1', 'rack 2']],
+  ['["a","b"]', ['a', 'b']],
+  ['5 nodes', 5],
+  ['1,000', 1000],
+  ['1 000', 1000],
+  ['3', 3],
+  ['5 apples', ['5', 'apples']],
+])('normalizes nodes %j to %j', (input, nodes) => {
+  expect(normalizeNodes(input)).toEqual(nodes);
+});
+
+test('parses a JSON list in a string, but keeps a key that only resembles a list', () => {
+  expect(normalizeKeys('["x","y"]')).toEqual(['x', 'y']);
+  expect(normalizeKeys('[x')).toEqual(['[x']);
+});

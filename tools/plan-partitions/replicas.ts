@@ -1,0 +1,72 @@
+/** Analyzes replica placement and the effect of losing a zone. */
+
+import { syntheticKeys } from '../../src/engines/partitioning/key-space.ts';
+import type { Placement, PlacementNode } from '../../src/engines/partitioning/placement.ts';
+import { spreadReplicas } from '../../src/engines/partitioning/zone-replicas.ts';
+import { fail, renderReceived } from '../../src/kernel/failure.ts';
+import { rounded } from './format.ts';
+import type { PartitionReport } from './schema.ts';
+
+export interface ReplicaAnalysis {
+  readonly report: NonNullable<NonNullable<PartitionReport['placement']>['copies']>;
+  readonly advice: readonly string[];
+}
+
+/** Enough keys to cover every combination of zones and to estimate each node's share within a few percent. */
+const KEYS = 10_000;
+
+export function analyzeReplicas(placement: Placement, replicas: number): ReplicaAnalysis {
+  const { nodes } = placement;
+  if (replicas > nodes.length) {
+    return fail('input/conflict', {
+      message: 'there are more replicas than nodes',
+      path: 'replicas',
+      received: `${replicas} replicas on ${nodes.length} nodes`,
+      expected: `at most ${nodes.length}, because two replicas on one node fail together`,
+      nextStep: `Retry with replicas=${nodes.length}, or add nodes.`,
+    });
+  }
+  const zones = zonesOf(nodes);
+  const { balance, inOneZone } = spreadReplicas(
+    placement,
+    zones ?? nodes.map(({ id }) => id),
+    replicas,
+    syntheticKeys(nodes.length, KEYS),
+  );
+  const zoneCount = zones === undefined ? 0 : new Set(zones).size;
+  const report = { zones: zoneCount, in_one_zone: inOneZone, peak_to_mean: rounded(balance.peakToMean) };
+  return { report, advice: zones === undefined ? [] : adviceOn(report, replicas, nodes[balance.fullest]?.id ?? '') };
+}
+
+/** The zone of each node, or undefined if no node has a zone. */
+function zonesOf(nodes: readonly PlacementNode[]): string[] | undefined {
+  const zones = nodes.flatMap(({ zone }) => zone ?? []);
+  if (zones.length === 0) return undefined;
+  if (zones.length === nodes.length) return zones;
+  const index = nodes.findIndex(({ zone }) => zone === undefined);
+  return fail('input/missing', {
+    message: 'this node has no zone, but other nodes do',
+    path: `nodes[${index}].zone`,
+    received: renderReceived(nodes[index]?.id),
+    expected: 'a zone for every node, or for none',
+    nextStep: `For example nodes=[{"id":${renderReceived(nodes[index]?.id)},"zone":"a"},…].`,
+  });
+}
+
+/** Above this peak-to-mean ratio, warn about unequal zone sizes. */
+const PEAK_MAX = 1.3;
+
+function adviceOn(
+  { zones, in_one_zone: lost, peak_to_mean: peak }: ReplicaAnalysis['report'],
+  replicas: number,
+  fullest: string,
+): string[] {
+  const kept = replicas - lost;
+  const isMajority = 2 * kept > replicas;
+  return [
+    zones < replicas &&
+      `One zone holds ${lost} of ${replicas} replicas of some keys; losing it leaves ${kept}, ${isMajority ? 'still' : 'not'} a majority. With ${replicas} zones, each would hold one.`,
+    peak > PEAK_MAX &&
+      `${fullest} has ${peak} times its fair share of replicas because its zone has few nodes: make the zones equal in size.`,
+  ].filter((sentence) => sentence !== false);
+}
