@@ -1,4 +1,6 @@
-/** The arguments of `generate_retry_config` that the policy, or the configuration of a target, leaves without effect. */
+/**
+ * Reports the arguments of `generate_retry_config` that have no effect on the policy or on a target's configuration.
+ */
 
 import type { RetryPolicy } from '../../src/engines/retry/policy.ts';
 import type { TargetOperation } from '../../src/engines/retry/targets/target.ts';
@@ -33,7 +35,7 @@ export function ignoredRetryArguments(request: RetryRequest): IgnoredArgument[] 
     ...ignoredWhen(
       request.idempotent !== undefined && targets.length === 0,
       ['operation'],
-      'idempotent is given, and there is no target to name it in',
+      'idempotent is given, and no target uses the name',
     ),
   ];
 }

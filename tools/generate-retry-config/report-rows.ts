@@ -1,16 +1,16 @@
-/** What the engine found, as the answer says it. */
+/** Converts engine results to report fields. */
 
 import { hedgedPercentileMs, type Latency, latencyPercentileMs, slowerThan } from '../../src/engines/retry/hedging.ts';
 import { deduplicationWindow, earliestDuplicateMs } from '../../src/engines/retry/idempotency.ts';
 import { mayHaveTakenEffect, type RetryPolicy } from '../../src/engines/retry/policy.ts';
 import type { Schedule, Spread } from '../../src/engines/retry/schedule.ts';
 import { defined } from '../../src/kernel/defined.ts';
-import { CAPACITY_PER_SECOND, type Recovery } from './consequences.ts';
+import { CAPACITY_PER_SECOND, type Recovery } from './effects.ts';
 import type { RetryReport } from './schema.ts';
 
-/** The same for every attempt of a call, and for no other call. */
+/** Identical for all attempts of a call, and unique across calls. */
 const IDEMPOTENCY_KEY = 'request_id + operation_type';
-/** For clocks that are apart, and queues on the way. */
+/** Allowance for clock skew and queueing delay. */
 export const LATE_MS = 1000;
 
 export function policyRow(policy: RetryPolicy): RetryReport['policy'] {
@@ -66,18 +66,18 @@ export function idempotencyRow(
       earliest_duplicate_ms: earliestMs === undefined ? undefined : rounded(earliestMs),
     }),
     in_flight:
-      'Store the key before the work begins, in the same transaction as its effect. Answer a duplicate with 409 while the first is in progress, ' +
-      'with the stored answer afterwards, and with 422 if its payload differs.',
+      'Store the key before the work begins, in the same transaction as its effect. Respond to a duplicate with 409 while the first is in progress, ' +
+      'with the stored response afterwards, and with 422 if its payload differs.',
   };
 }
 
-export function recoveryRow({ retries, recoveredAfterMs, finally: last }: Recovery): RetryReport['overload'][number] {
+export function recoveryRow({ retries, recoveredAfterMs, final: last }: Recovery): RetryReport['overload'][number] {
   return {
     retries,
     recovers: recoveredAfterMs !== undefined,
     ...defined({ recovery_ms: recoveredAfterMs }),
-    success_after: guessed(last.succeededPart),
-    load_after: guessed(last.attemptsPerSecond / CAPACITY_PER_SECOND),
+    success_after: roundEstimate(last.successRate),
+    load_after: roundEstimate(last.attemptsPerSecond / CAPACITY_PER_SECOND),
   };
 }
 
@@ -91,12 +91,12 @@ export function hedgingRow({ hedgeAfterMs }: RetryPolicy, latency: Latency | und
   };
 }
 
-/** Of simulated outages and herds, whose servers and networks are assumed. */
-export function guessed(value: number): number {
+/** Two significant digits, for simulated outages and herds, whose servers and networks are assumptions. */
+export function roundEstimate(value: number): number {
   return Number(value.toPrecision(2));
 }
 
-/** More digits than anybody can use would only cost the reader. */
+/** Four significant digits. */
 export function rounded(value: number): number {
   return Number(value.toPrecision(4));
 }

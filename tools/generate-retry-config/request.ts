@@ -1,4 +1,4 @@
-/** What was asked, in the terms of the engine. */
+/** Converts a request to the engine's types. */
 
 import { checkPolicy } from '../../src/engines/retry/check-policy.ts';
 import type { Latency } from '../../src/engines/retry/hedging.ts';
@@ -7,16 +7,16 @@ import { DEFAULT_POLICY, type RetryBudget, type RetryPolicy } from '../../src/en
 import { defined } from '../../src/kernel/defined.ts';
 import type { RetryRequest } from './schema.ts';
 
-export interface AskedPolicy {
+export interface ParsedRequest {
   readonly policy: RetryPolicy;
   readonly isIdempotent: boolean;
   readonly latency?: Latency;
 }
 
-/** The budget to compare with where none was requested: retries are a tenth of the successes. */
-export const USUAL_BUDGET: RetryBudget = { ratio: 0.1, burst: 10 };
+/** The budget used for comparison if none was requested: retries are limited to 10% of successes. */
+export const DEFAULT_BUDGET: RetryBudget = { ratio: 0.1, burst: 10 };
 
-export function readRequest(request: RetryRequest): AskedPolicy {
+export function readRequest(request: RetryRequest): ParsedRequest {
   const { retry_budget: ratio, retry_on: retryOn = DEFAULT_POLICY.retryOn, latency_ms: percentiles } = request;
   const [p50Ms = 0, p99Ms = 0] = percentiles ?? [];
   const policy: RetryPolicy = {
@@ -31,7 +31,7 @@ export function readRequest(request: RetryRequest): AskedPolicy {
       attemptTimeoutMs: request.attempt_timeout_ms,
       deadlineMs: request.deadline_ms,
       hedgeAfterMs: request.hedge_after_ms,
-      retryBudget: ratio === undefined ? undefined : { ...USUAL_BUDGET, ratio },
+      retryBudget: ratio === undefined ? undefined : { ...DEFAULT_BUDGET, ratio },
     }),
   };
   const latency = percentiles === undefined ? undefined : { p50Ms, p99Ms };

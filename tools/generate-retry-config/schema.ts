@@ -1,6 +1,4 @@
-/**
- * What `generate_retry_config` takes and gives.
- */
+/** Input and output schemas of `generate_retry_config`. */
 import * as z from 'zod';
 import { ALL_ERRORS, DEFAULT_POLICY, JITTERS } from '../../src/engines/retry/policy.ts';
 import { CLIENTS_ASSUMED, UTILIZATION_ASSUMED } from '../../src/kernel/assumed.ts';
@@ -9,27 +7,27 @@ import { unlisted } from '../../src/runtime/schemas/unlisted.ts';
 
 const ATTEMPTS_MAX = 100;
 const DAY_MS = 86_400_000;
-/** Without back-off the work grows with the square of the clients. */
+/** Without backoff the work grows with the square of the clients. */
 const CLIENTS_MAX = 500;
 const LAYERS_MAX = 10;
 const TARGETS_MAX = 60;
 
 const ms = z.number().min(0).max(DAY_MS);
 const positiveMs = z.number().min(0.001).max(DAY_MS);
-const part = z.number().min(0).max(1);
+const fraction = z.number().min(0).max(1);
 
 export const retryRequestSchema = z.strictObject({
   operation: z.string().max(200).default('operation').describe('E.g. POST /payments.'),
   idempotent: z.boolean().optional().describe('Safe to repeat.'),
-  max_attempts: z.int().min(1).max(ATTEMPTS_MAX).default(DEFAULT_POLICY.maxAttempts).describe('With the first.'),
+  max_attempts: z.int().min(1).max(ATTEMPTS_MAX).default(DEFAULT_POLICY.maxAttempts).describe('Including the first.'),
   initial_delay_ms: ms.default(DEFAULT_POLICY.initialDelayMs).describe('First wait.'),
   max_delay_ms: ms.default(DEFAULT_POLICY.maxDelayMs).describe('Longest wait.'),
   multiplier: unlisted(
-    z.number().min(1).max(100).default(DEFAULT_POLICY.multiplier).describe('Growth of the waits, default 2.'),
+    z.number().min(1).max(100).default(DEFAULT_POLICY.multiplier).describe('Backoff multiplier, default 2.'),
   ),
   jitter_mode: z.enum(JITTERS).default(DEFAULT_POLICY.jitterMode).describe('Default proportional.'),
   jitter: unlisted(
-    part.default(DEFAULT_POLICY.jitter).describe('For proportional: largest deviation as a fraction, default 0.2.'),
+    fraction.default(DEFAULT_POLICY.jitter).describe('For proportional: largest deviation as a fraction, default 0.2.'),
   ),
   attempt_timeout_ms: positiveMs.optional().describe('Per attempt.'),
   deadline_ms: positiveMs.optional().describe('Per call.'),
@@ -44,11 +42,12 @@ export const retryRequestSchema = z.strictObject({
       .describe('Attempts made by each other layer that retries the same call, e.g. [3].'),
   ),
   targets: z.array(z.string().max(60)).max(TARGETS_MAX).default([]).describe('E.g. grpc; ? lists all.'),
-  failure_rate: part.default(0.1).describe('Of attempts.'),
+  failure_rate: fraction.default(0.1).describe('Per attempt.'),
   latency_ms: unlisted(
     z.array(positiveMs).length(2).optional().describe('Median and 99th percentile of one attempt, e.g. [20, 200].'),
   ),
-  // Absent means the default, but tells a brief answer that nobody asked about herds or overload.
+  // Optional rather than defaulted, so that the brief format can detect that herd and overload results were not
+  // requested.
   clients: unlisted(
     z
       .int()
@@ -56,7 +55,7 @@ export const retryRequestSchema = z.strictObject({
       .max(CLIENTS_MAX)
       .optional()
       .meta({ default: CLIENTS_ASSUMED })
-      .describe('Clients that write the same row at once, default 100.'),
+      .describe('Clients that write the same row simultaneously, default 100.'),
   ),
   utilization: unlisted(
     z
@@ -73,9 +72,9 @@ export const retryRequestSchema = z.strictObject({
 });
 
 const spreadFields = {
-  min: z.number().describe('Least.'),
+  min: z.number().describe('Minimum.'),
   mean: z.number().describe('Mean.'),
-  max: z.number().describe('Most.'),
+  max: z.number().describe('Maximum.'),
 };
 
 export const retryReportSchema = z.object({
@@ -83,18 +82,18 @@ export const retryReportSchema = z.object({
   policy: z
     .object({
       max_attempts: z.int().min(1).max(ATTEMPTS_MAX).describe('Including the first call.'),
-      initial_delay_ms: z.number().describe('Back-off before the first retry.'),
+      initial_delay_ms: z.number().describe('Backoff before the first retry.'),
       max_delay_ms: z.number().describe('Longest wait.'),
-      multiplier: z.number().describe('Growth from one back-off to the next.'),
-      jitter_mode: z.enum(JITTERS).describe('How a wait is drawn from the back-off.'),
-      jitter: z.number().optional().describe('Largest deviation from the back-off, as a fraction of it.'),
-      attempt_timeout_ms: z.number().optional().describe('For each attempt.'),
-      deadline_ms: z.number().optional().describe('For all attempts and waits.'),
+      multiplier: z.number().describe('Growth from one backoff to the next.'),
+      jitter_mode: z.enum(JITTERS).describe('Method for randomizing the backoff.'),
+      jitter: z.number().optional().describe('Largest deviation from the backoff, as a fraction of it.'),
+      attempt_timeout_ms: z.number().optional().describe('Timeout per attempt.'),
+      deadline_ms: z.number().optional().describe('Deadline for all attempts and waits.'),
       retry_budget: z.number().optional().describe('Retries per success.'),
-      hedge_after_ms: z.number().optional().describe('When a second attempt is sent.'),
+      hedge_after_ms: z.number().optional().describe('Delay before a second attempt is sent.'),
       retry_on: z.array(z.enum(ALL_ERRORS)).describe('Errors that are retried.'),
     })
-    .describe('The policy that was analysed and written for the targets.'),
+    .describe('The policy that was analyzed and configured for the targets.'),
   warnings: z
     .array(
       z.object({
@@ -111,34 +110,34 @@ export const retryReportSchema = z.object({
         content: z.string().describe('The file or snippet.'),
         validated_by: z
           .string()
-          .describe('What accepted such settings in our tests; schema or none where no parser did.'),
-        warnings: z.array(z.string()).describe('Where the target deviates from the policy.'),
+          .describe('The parser or test that validated such settings; "schema" or "none" if no real parser did.'),
+        warnings: z.array(z.string()).describe('Deviations of the target from the policy.'),
       }),
     )
     .describe('Settings for each target.'),
   idempotency: z
     .object({
       required: z.boolean().describe('Whether retries are harmful without a key.'),
-      key: z.string().describe('What the key is made of; the same for all attempts of a call.'),
-      window_s: z.number().describe('How long the server should remember keys.'),
-      needed_window_s: z.number().optional().describe('When the last duplicate may arrive; absent: at any time.'),
+      key: z.string().describe('Composition of the key, which is the same for all attempts of a call.'),
+      window_s: z.number().describe('Recommended key retention on the server.'),
+      needed_window_s: z.number().optional().describe('Latest arrival of a duplicate; absent if unbounded.'),
       earliest_duplicate_ms: z
         .number()
         .optional()
-        .describe('When the first duplicate may arrive, while the original may still be running.'),
-      in_flight: z.string().describe('How to answer a duplicate.'),
+        .describe('Earliest arrival of a duplicate, when the original may still be running.'),
+      in_flight: z.string().describe('Recommended handling of a duplicate.'),
     })
-    .describe('How to make retries harmless.'),
+    .describe('Idempotency requirements for safe retries.'),
   schedule: z
     .array(
       z.object({
-        attempt: z.int().min(1).max(ATTEMPTS_MAX).describe('From 1.'),
-        wait_ms: z.object(spreadFields).describe('Wait before it.'),
-        waited_ms: z.object(spreadFields).describe('All waits before it.'),
+        attempt: z.int().min(1).max(ATTEMPTS_MAX).describe('Attempt number, starting at 1.'),
+        wait_ms: z.object(spreadFields).describe('Wait before this attempt.'),
+        waited_ms: z.object(spreadFields).describe('Cumulative wait before this attempt.'),
         in_time: z
           .number()
           .optional()
-          .describe('Probability that it begins before the deadline if all earlier ones time out.'),
+          .describe('Probability that the attempt starts before the deadline if all earlier attempts time out.'),
       }),
     )
     .describe('Attempts of a call that fails every time.'),
@@ -149,63 +148,66 @@ export const retryReportSchema = z.object({
       p90: z.number().describe('90th percentile.'),
       p99: z.number().describe('99th percentile.'),
     })
-    .describe('All waits of such a call.'),
-  longest_call_ms: z.number().optional().describe('Time until such a call is given up; absent: nothing ends it.'),
+    .describe('Total wait of a call that fails every time.'),
+  longest_call_ms: z
+    .number()
+    .optional()
+    .describe('Time until a call that fails every time gives up; absent if unbounded.'),
   success_probability: z.number().describe('Probability that a call succeeds at the failure rate.'),
   amplification: z
     .object({
       usual: z.number().describe('Attempts per call at the failure rate.'),
-      outage: z.number().describe('While everything fails, without a budget.'),
-      all_layers: z.number().describe('The same, with the other layers that retry.'),
+      outage: z.number().describe('Attempts per call during an outage, without a retry budget.'),
+      all_layers: z.number().describe('Attempts per call during an outage, including the other retry layers.'),
     })
     .describe('Load on the server, as a multiple of the calls.'),
   throttles: z
     .array(
       z.object({
-        throttle: z.string().describe('What limits retries.'),
+        throttle: z.string().describe('The throttling mechanism.'),
         load: z.number().describe('Attempts per call.'),
-        success_probability: z.number().describe('Of a call.'),
+        success_probability: z.number().describe('Probability that a call succeeds.'),
       }),
     )
-    .describe('The same at the failure rate, with each kind of throttle.'),
+    .describe('Load and success at the failure rate, for each kind of throttle.'),
   herd: z
     .array(
       z.object({
-        jitter_mode: z.enum(JITTERS).describe('How waits are drawn; the rest is as in the policy.'),
-        completion_ms: z.number().describe('Until all clients are done.'),
-        calls: z.number().describe('Writes needed.'),
+        jitter_mode: z.enum(JITTERS).describe('Jitter mode; the other settings follow the policy.'),
+        completion_ms: z.number().describe('Time until all clients have finished.'),
+        calls: z.number().describe('Total writes attempted.'),
       }),
     )
-    .describe('Clients that all write the same row at once and retry until each has succeeded.'),
+    .describe('Thundering herd: clients write the same row simultaneously and retry until each succeeds.'),
   overload: z
     .array(
       z.object({
-        retries: z.enum(['none', 'without_budget', 'with_budget']).describe('What clients do.'),
-        recovers: z.boolean().describe('Within a minute after an outage of ten seconds.'),
-        recovery_ms: z.number().optional().describe('How long it takes.'),
+        retries: z.enum(['none', 'without_budget', 'with_budget']).describe('Retry behavior of the clients.'),
+        recovers: z.boolean().describe('Whether the service recovers within a minute of a ten-second outage.'),
+        recovery_ms: z.number().optional().describe('Time to recover.'),
         success_after: z.number().describe('Fraction of the calls that succeed a minute later.'),
         load_after: z.number().describe('Attempts at that time, as a multiple of the capacity of the server.'),
       }),
     )
-    .describe('Whether the service comes back by itself, or retries keep it down.'),
+    .describe('Whether the service recovers after an outage, or retries keep it down.'),
   hedging: z
     .object({
-      p99_ms: z.number().describe('Latency with the hedge; without it, as given.'),
+      p99_ms: z.number().describe('99th percentile with the hedge.'),
       p999_before_ms: z.number().describe('99.9th percentile without the hedge.'),
-      p999_ms: z.number().describe('99.9th percentile with it.'),
+      p999_ms: z.number().describe('99.9th percentile with the hedge.'),
       extra_load: z.number().describe('Fraction of the calls that are sent twice.'),
     })
     .optional()
-    .describe('What hedging gains and costs.'),
+    .describe('Benefit and cost of hedging.'),
   charts: z
     .array(
       z.object({
-        name: z.enum(['load', 'herd', 'overload']).describe('Field of the answer that it draws.'),
-        svg: z.string().describe('For light and dark screens.'),
+        name: z.enum(['load', 'herd', 'overload']).describe('The result that the chart plots.'),
+        svg: z.string().describe('SVG for light and dark themes.'),
       }),
     )
     .optional()
-    .describe('Load over the failure rate, clients that are done over time, and success around the outage.'),
+    .describe('Charts of load by failure rate, finished clients over time, and success rate around the outage.'),
   ...closingFields,
 });
 

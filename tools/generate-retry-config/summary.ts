@@ -1,6 +1,6 @@
 /**
- * The first sentences of the answer: what the settings do, which is not always what the policy says. A target may make
- * fewer attempts, wait otherwise, and let some errors through.
+ * Summarizes the actual behavior of the generated settings, which can differ from the policy: a target may make fewer
+ * attempts, wait differently, or not retry some errors.
  */
 
 import type { RetryableError, RetryPolicy } from '../../src/engines/retry/policy.ts';
@@ -8,21 +8,21 @@ import type { Schedule } from '../../src/engines/retry/schedule.ts';
 import { UTILIZATION_ASSUMED } from '../../src/kernel/assumed.ts';
 import { roundFigure } from '../../src/kernel/figures.ts';
 import { formatNumber, formatPercent, listed } from '../../src/kernel/format.ts';
-import type { Recovery } from './consequences.ts';
+import type { Recovery } from './effects.ts';
 import type { RetryRequest } from './schema.ts';
 import type { TargetConfig } from './target-configs.ts';
 
 export interface Outcome {
   readonly policy: RetryPolicy;
   readonly configs: readonly TargetConfig[];
-  /** Of the target that makes the fewest attempts. */
+  /** Success probability for the target with the fewest attempts. */
   readonly success: number;
   readonly schedule: Schedule;
   readonly recovery: readonly Recovery[];
 }
 
-/** Attempts that fail independently are a guess, which more nines would hide. */
-const SUCCESS_SHOWN_MAX = 0.9999;
+/** Caps the displayed success rate, because more nines would overstate the assumption of independent failures. */
+const DISPLAYED_SUCCESS_MAX = 0.9999;
 
 export function summaryOf(outcome: Outcome, { failure_rate: failureRate, utilization }: RetryRequest): string {
   const { policy, configs, success } = outcome;
@@ -34,31 +34,32 @@ export function summaryOf(outcome: Outcome, { failure_rate: failureRate, utiliza
       ? `${policy.maxAttempts} attempts`
       : `${fewest.title} makes only ${fewest.attempts} of ${policy.maxAttempts} attempts`;
   const share =
-    success > SUCCESS_SHOWN_MAX && success < 1
-      ? `over ${formatPercent(SUCCESS_SHOWN_MAX)}`
+    success > DISPLAYED_SUCCESS_MAX && success < 1
+      ? `over ${formatPercent(DISPLAYED_SUCCESS_MAX)}`
       : formatPercent(roundFigure(success));
-  const through = errorsLetThrough(policy, configs);
-  const errors = listed(through, 'or');
-  const [except, otherwise] = errors === '' ? ['', ''] : [`, but no retry after ${errors}`, ' otherwise'];
+  const unretried = unretriedErrors(policy, configs);
+  const errors = listed(unretried, 'or');
+  const except = errors === '' ? '' : `, but no retry after ${errors}`;
+  const qualifier = errors === '' ? '' : ' with a retryable error';
   const danger = isKeptDown(outcome)
-    ? ` After an outage these retries can keep a service down that was ${formatPercent(utilization ?? UTILIZATION_ASSUMED)} busy, unless a retry budget limits them.`
+    ? ` After an outage, these retries can keep a service at ${formatPercent(utilization ?? UTILIZATION_ASSUMED)} utilization down, unless a retry budget limits them.`
     : '';
-  return `${attempts}${except}: ${share} of the calls succeed where ${formatPercent(failureRate)} of the attempts fail${otherwise}. ${endOf(outcome)}${danger}`;
+  return `${attempts}${except}: ${share} of calls succeed if ${formatPercent(failureRate)} of attempts fail${qualifier}. ${describeWorstCase(outcome)}${danger}`;
 }
 
-/** What the policy would retry and some target does not. */
-function errorsLetThrough({ retryOn }: RetryPolicy, configs: readonly TargetConfig[]): readonly RetryableError[] {
+/** The errors that the policy retries but some target does not. */
+function unretriedErrors({ retryOn }: RetryPolicy, configs: readonly TargetConfig[]): readonly RetryableError[] {
   return retryOn.filter((error) => configs.some(({ retriedErrors }) => !retriedErrors.includes(error)));
 }
 
-function endOf({ configs, schedule: { longestMs, totalWaitMs } }: Outcome): string {
+function describeWorstCase({ configs, schedule: { longestMs, totalWaitMs } }: Outcome): string {
   const waitedMs = configs.length === 1 && configs[0] !== undefined ? meanWaitMs(configs[0]) : totalWaitMs.mean;
-  if (waitedMs >= longestMs) return `One that fails every time is given up after ${formatNumber(longestMs)} ms.`;
+  if (waitedMs >= longestMs) return `A call that always fails is given up after ${formatNumber(longestMs)} ms.`;
   const end =
     longestMs === Infinity
-      ? 'nothing ends an attempt that hangs'
-      : `at most ${formatNumber(Math.round(longestMs))} ms in all`;
-  return `One that fails every time waits ${Math.round(waitedMs)} ms between them (${end}).`;
+      ? 'a hanging attempt never times out'
+      : `at most ${formatNumber(Math.round(longestMs))} ms overall`;
+  return `A call that always fails waits ${Math.round(waitedMs)} ms in total (${end}).`;
 }
 
 function meanWaitMs({ attempts, wait }: TargetConfig): number {
@@ -68,8 +69,10 @@ function meanWaitMs({ attempts, wait }: TargetConfig): number {
   );
 }
 
-function isKeptDown({ policy, recovery: [, free, budgeted] }: Outcome): boolean {
+function isKeptDown({ policy, recovery: [, unbudgeted, budgeted] }: Outcome): boolean {
   return (
-    policy.retryBudget === undefined && free?.recoveredAfterMs === undefined && budgeted?.recoveredAfterMs !== undefined
+    policy.retryBudget === undefined &&
+    unbudgeted?.recoveredAfterMs === undefined &&
+    budgeted?.recoveredAfterMs !== undefined
   );
 }

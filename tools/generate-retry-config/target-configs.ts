@@ -1,4 +1,4 @@
-/** A policy as the settings of each target that was asked for. */
+/** Generates the configuration of each requested target. */
 
 import type { RetryPolicy } from '../../src/engines/retry/policy.ts';
 import { RETRY_TARGETS } from '../../src/engines/retry/targets/catalogue.ts';
@@ -19,9 +19,9 @@ export function targetConfigs(
 ): readonly TargetConfig[] {
   return [...new Set(names)].map((name, index) => {
     const { title, format, validatedBy, emit } = findTarget(name, index);
-    const { content, warnings, ...made } = emit(policy, operation);
+    const { content, warnings, ...behavior } = emit(policy, operation);
     const row = { target: name, format, content, validated_by: validatedBy, warnings: [...warnings] };
-    return { title, ...made, row };
+    return { title, ...behavior, row };
   });
 }
 
@@ -34,10 +34,10 @@ function findTarget(name: string, index: number): RetryTarget {
   if (target !== undefined) return target;
   const guess = closestName(name, targetNames()) ?? targetNames()[0] ?? '';
   return fail('input/invalid', {
-    message: 'no settings are known for this target',
+    message: 'unknown target',
     path: `targets[${index}]`,
     received: JSON.stringify(name),
     expected: `one of ${targetNames().join(', ')}`,
-    nextStep: `Try {"targets": ["${guess}"]}, or leave targets out and use the numbers in policy.`,
+    nextStep: `Try {"targets": ["${guess}"]}, or omit targets and use the values in policy.`,
   });
 }

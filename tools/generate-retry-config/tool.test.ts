@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
 import { RETRY_TARGETS } from '../../src/engines/retry/targets/catalogue.ts';
 import { attempt } from '../../src/kernel/failure.ts';
-import { generateRetryConfig } from './handler.ts';
+import { handleGenerateRetryConfig } from './handler.ts';
 import { retryRequestSchema } from './schema.ts';
 import { generateRetryConfigTool } from './tool.ts';
 
 function generate(input: unknown) {
-  return generateRetryConfig(retryRequestSchema.parse(input));
+  return handleGenerateRetryConfig(retryRequestSchema.parse(input));
 }
 
-test('the defaults are five attempts from 50 ms to 5 s, doubling, a fifth more or less', () => {
+test('defaults to five attempts, doubling from 50 ms up to 5 s with ±20% jitter', () => {
   const { policy, idempotency, schedule, success_probability: success, amplification } = generate({});
   expect(policy).toMatchObject({
     max_attempts: 5,
@@ -30,7 +30,7 @@ test('the defaults are five attempts from 50 ms to 5 s, doubling, a fifth more o
   expect(amplification).toEqual({ usual: 1.111, outage: 5, all_layers: 5 });
 });
 
-test('the defaults keep a busy service down after an outage, and the answer says what helps', () => {
+test('the defaults keep a busy service down after an outage, and the result recommends a budget', () => {
   const { overload, summary, warnings } = generate({});
   expect(overload.map(({ retries, recovers }) => [retries, recovers])).toEqual([
     ['none', true],
@@ -42,7 +42,7 @@ test('the defaults keep a busy service down after an outage, and the answer says
   expect(generate({ retry_budget: 0.1 }).summary).not.toContain('keep the service down');
 });
 
-test('the answer tells what the settings do, not what the policy would', () => {
+test('the summary describes the actual behavior of the targets, not the policy', () => {
   const order = generate({ operation: 'POST /orders', targets: ['nginx'] });
   expect(order.summary).toContain('no retry after timeout, connection_reset or rate_limited');
   expect(order.summary).toContain('waits 0 ms');
@@ -55,14 +55,14 @@ test('the answer tells what the settings do, not what the policy would', () => {
   expect(generate({ ...many, targets: ['grpc', 'got'] }).amplification.outage).toBe(50);
 });
 
-test('every target gets its settings, each with who accepted them', () => {
+test('every target gets a configuration and names its validator', () => {
   const targets = RETRY_TARGETS.map(({ name }) => name);
   const { configs } = generate({ operation: 'shop.Payments/Charge', idempotent: true, targets });
   expect(configs.map(({ target }) => target)).toEqual(targets);
   expect(configs.filter(({ content, validated_by: by }) => content === '' || by === '')).toEqual([]);
 });
 
-test('gRPC makes five attempts where nine were asked for, and the answer warns', () => {
+test('warns that gRPC makes five attempts when nine are requested', () => {
   const {
     configs,
     summary,
@@ -75,21 +75,21 @@ test('gRPC makes five attempts where nine were asked for, and the answer warns',
   expect(amplification.outage).toBe(5);
 });
 
-test('attempts that would begin after the deadline do not count as chances', () => {
+test('attempts after the deadline do not count toward success', () => {
   const hurried = { max_attempts: 5, attempt_timeout_ms: 1000, deadline_ms: 2500, failure_rate: 0.5 };
   expect(generate(hurried).success_probability).toBeCloseTo(1 - 0.5 ** 3, 12);
 });
 
-test('charts are drawn on demand, and the same twice', () => {
+test('renders charts on request, deterministically', () => {
   const input = { charts: true, clients: 20, latency_ms: [20, 200], hedge_after_ms: 80, seed: 5 };
-  const answer = generate(input);
-  expect(answer.charts?.map(({ name, svg }) => [name, svg.startsWith('<svg ')])).toEqual([
+  const result = generate(input);
+  expect(result.charts?.map(({ name, svg }) => [name, svg.startsWith('<svg ')])).toEqual([
     ['load', true],
     ['herd', true],
     ['overload', true],
   ]);
-  expect(answer.hedging?.p999_ms).toBeLessThan(answer.hedging?.p999_before_ms ?? 0);
-  expect(generate(input)).toEqual(answer);
+  expect(result.hedging?.p999_ms).toBeLessThan(result.hedging?.p999_before_ms ?? 0);
+  expect(generate(input)).toEqual(result);
 });
 
 test.each([
@@ -98,12 +98,12 @@ test.each([
   [{ jitter: 1.5 }, 'jitter'],
   [{ initial_delay_ms: -1 }, 'initial_delay_ms'],
   [{ deadline_ms: Infinity }, 'deadline_ms'],
-])('%j is refused by name', (input, path) => {
+])('rejects %j and names the argument', (input, path) => {
   const issues = retryRequestSchema.safeParse(input).error?.issues ?? [];
   expect(issues.map((issue) => issue.path.join('.'))).toEqual([path]);
 });
 
-test('an unknown target is answered with all of them, and the one that was meant', () => {
+test('an unknown target lists all targets and suggests the closest name', () => {
   const outcome = attempt(() => generate({ targets: ['envoy', 'grcp'] }));
   expect(outcome).toMatchObject({ ok: false, failure: { code: 'input/invalid', path: 'targets[1]' } });
   if (outcome.ok) throw new Error('unreachable');
@@ -118,7 +118,7 @@ test.each([
   [{ jitter_mode: 'full' }, ['policy', 'schedule']],
   [{ retry_budget: 0.2 }, ['policy', 'throttles', 'overload']],
   [{ utilization: 0.8 }, ['policy', 'overload']],
-])('a brief answer to %j has %j of what costs most', (input, kept) => {
+])('the brief result for %j includes only %j of the large fields', (input, kept) => {
   const brief = generateRetryConfigTool.brief?.({ ...generate(input), reproduce: '' }, retryRequestSchema.parse(input));
   const costly = ['policy', 'configs', 'schedule', 'throttles', 'overload', 'herd'] as const;
   expect(costly.filter((name) => brief?.[name] !== undefined)).toEqual(kept);

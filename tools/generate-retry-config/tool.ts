@@ -1,7 +1,7 @@
 import type { BriefAnswer } from '../../src/kernel/brief-answer.ts';
 import { roundFigures } from '../../src/kernel/figures.ts';
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
-import { generateRetryConfig } from './handler.ts';
+import { handleGenerateRetryConfig } from './handler.ts';
 import { ignoredRetryArguments } from './ignored.ts';
 import { type RetryReport, type RetryRequest, retryReportSchema, retryRequestSchema } from './schema.ts';
 
@@ -25,33 +25,40 @@ export const generateRetryConfigTool = defineTool({
         targets: ['grpc', 'envoy'],
       },
     },
-    { title: 'The defaults, and what is wrong with them under load', input: {} },
+    { title: 'The default policy and its problems under load', input: {} },
     {
-      title: 'A cap below the first wait',
+      title: 'A maximum delay below the initial delay',
       input: { initial_delay_ms: 1000, max_delay_ms: 100 },
       fails: 'input/conflict',
     },
     { title: 'An unknown target', input: { targets: ['grcp'] }, fails: 'input/invalid' },
   ],
-  run: (request) => generateRetryConfig(request),
+  run: (request) => handleGenerateRetryConfig(request),
   ignored: ignoredRetryArguments,
   brief: briefReport,
 });
 
 const DEFAULTS = retryRequestSchema.parse({});
-/** Whoever changes one of these without asking for a target wants to know how long calls wait. */
-const ABOUT_WAITS = ['initial_delay_ms', 'max_delay_ms', 'multiplier', 'jitter_mode', 'jitter', 'deadline_ms'] as const;
-/** After so many attempts the waits have reached their cap. */
-const ATTEMPTS_SHOWN_MAX = 10;
+/** Changing one of these without a target implies interest in the wait schedule. */
+const WAIT_ARGUMENTS = [
+  'initial_delay_ms',
+  'max_delay_ms',
+  'multiplier',
+  'jitter_mode',
+  'jitter',
+  'deadline_ms',
+] as const;
+/** By this attempt, the waits have typically reached their cap. */
+const BRIEF_ATTEMPTS_MAX = 10;
 
-/** Settings speak for themselves; without a target the policy and its effects are the answer. */
+/** With targets, returns their configurations; otherwise the policy and its effects. */
 function briefReport(report: RetryReport, request: RetryRequest): BriefAnswer<RetryReport> {
   const isAboutPolicy = request.targets.length === 0;
-  const isAboutWaits = isAboutPolicy && ABOUT_WAITS.some((name) => request[name] !== DEFAULTS[name]);
+  const isAboutWaits = isAboutPolicy && WAIT_ARGUMENTS.some((name) => request[name] !== DEFAULTS[name]);
   const isAboutBudget = isAboutPolicy && request.retry_budget !== undefined;
   const { in_flight: inFlight, ...idempotency } = report.idempotency;
   const isAboutOutage = request.utilization !== undefined || report.summary.includes('After an outage');
-  const silent = [
+  const omittedPrefixes = [
     ...(request.clients === undefined ? ['herd:'] : []),
     ...(idempotency.required ? [] : ['window_s:']),
     ...(isAboutOutage ? [] : ['overload:']),
@@ -64,13 +71,13 @@ function briefReport(report: RetryReport, request: RetryRequest): BriefAnswer<Re
     amplification: report.amplification,
     longest_call_ms: report.longest_call_ms,
     ...(isAboutWaits && { schedule: briefSchedule(report.schedule), total_wait_ms: report.total_wait_ms }),
-    // The first two are without any throttle, and with the budget that was asked for.
+    // The first two entries are the unthrottled case and the requested budget.
     ...(isAboutBudget && { throttles: report.throttles.slice(0, 2) }),
     ...((isAboutBudget || request.utilization !== undefined) && { overload: report.overload }),
     ...(request.clients !== undefined && { herd: report.herd }),
     hedging: report.hedging,
     charts: report.charts,
-    assumptions: report.assumptions.filter((text) => !silent.some((subject) => text.startsWith(subject))),
+    assumptions: report.assumptions.filter((text) => !omittedPrefixes.some((subject) => text.startsWith(subject))),
     references: [],
     next_steps: [],
   };
@@ -78,6 +85,6 @@ function briefReport(report: RetryReport, request: RetryRequest): BriefAnswer<Re
 
 function briefSchedule(schedule: RetryReport['schedule']): BriefAnswer<RetryReport['schedule']> {
   return schedule
-    .slice(1, ATTEMPTS_SHOWN_MAX)
+    .slice(1, BRIEF_ATTEMPTS_MAX)
     .map(({ attempt, wait_ms, in_time }) => ({ attempt, wait_ms: roundFigures(wait_ms), in_time }));
 }

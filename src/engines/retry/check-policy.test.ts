@@ -11,12 +11,12 @@ test.each<[string, Partial<RetryPolicy>, Latency?]>([
   ['attempt_timeout_ms', { attemptTimeoutMs: 10, deadlineMs: 1000 }, { p50Ms: 20, p99Ms: 100 }],
   ['hedge_after_ms', { attemptTimeoutMs: 100, hedgeAfterMs: 100 }],
   ['latency_ms[1]', {}, { p50Ms: 20, p99Ms: 20 }],
-])('a contradiction at %s is refused', (path, changed, latency) => {
+])('rejects a contradiction at %s', (path, changed, latency) => {
   const outcome = attempt(() => checkPolicy({ ...DEFAULT_POLICY, ...changed }, latency));
   expect(outcome).toMatchObject({ ok: false, failure: { code: 'input/conflict', path } });
 });
 
-test('what fits together passes', () => {
+test('accepts a consistent policy', () => {
   const policy = { ...DEFAULT_POLICY, attemptTimeoutMs: 1000, deadlineMs: 1000, hedgeAfterMs: 100 };
   expect(attempt(() => checkPolicy(policy, { p50Ms: 20, p99Ms: 100 })).ok).toBe(true);
 });

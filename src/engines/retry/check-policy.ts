@@ -1,6 +1,4 @@
-/**
- * Refuses settings that contradict each other. Paths are those of the tool's input.
- */
+/** Rejects contradictory settings. Error paths refer to the tool's input. */
 import { type Failure, fail } from '../../kernel/failure.ts';
 import type { Latency } from './hedging.ts';
 import type { RetryPolicy } from './policy.ts';
@@ -10,7 +8,7 @@ export function checkPolicy(policy: RetryPolicy, latency?: Latency): void {
   if (maxDelayMs < initialDelayMs) {
     conflict(
       'max_delay_ms',
-      'the longest wait is shorter than the first',
+      'the maximum delay is shorter than the initial delay',
       maxDelayMs,
       `at least initial_delay_ms, ${initialDelayMs}`,
     );
@@ -18,35 +16,30 @@ export function checkPolicy(policy: RetryPolicy, latency?: Latency): void {
   if (attemptTimeoutMs !== undefined && attemptTimeoutMs > deadlineMs) {
     conflict(
       'deadline_ms',
-      'the deadline is shorter than one attempt',
+      'the deadline is shorter than the attempt timeout',
       deadlineMs,
       `at least attempt_timeout_ms, ${attemptTimeoutMs}`,
     );
   }
-  const patienceMs = Math.min(attemptTimeoutMs ?? Infinity, deadlineMs);
+  const timeoutMs = Math.min(attemptTimeoutMs ?? Infinity, deadlineMs);
   if (latency !== undefined && latency.p99Ms <= latency.p50Ms) {
     conflict(
       'latency_ms[1]',
-      'the 99th percentile is no longer than the median',
+      'the 99th percentile does not exceed the median',
       latency.p99Ms,
       `more than ${latency.p50Ms}`,
     );
   }
-  if (latency !== undefined && latency.p50Ms > patienceMs) {
-    const path = patienceMs === deadlineMs ? 'deadline_ms' : 'attempt_timeout_ms';
-    conflict(
-      path,
-      'most calls take longer than they are given',
-      patienceMs,
-      `at least the median of latency_ms, ${latency.p50Ms}`,
-    );
+  if (latency !== undefined && latency.p50Ms > timeoutMs) {
+    const path = timeoutMs === deadlineMs ? 'deadline_ms' : 'attempt_timeout_ms';
+    conflict(path, 'most calls would time out', timeoutMs, `at least the median of latency_ms, ${latency.p50Ms}`);
   }
-  if (hedgeAfterMs >= patienceMs) {
+  if (hedgeAfterMs >= timeoutMs) {
     conflict(
       'hedge_after_ms',
-      'a hedge would be sent when the call is given up',
+      'the hedge would be sent only after the call has timed out',
       hedgeAfterMs,
-      `less than ${patienceMs}`,
+      `less than ${timeoutMs}`,
     );
   }
 }
@@ -57,4 +50,4 @@ function conflict(path: string, message: string, received: number, expected: str
 }
 
 const NEXT_STEP =
-  'Leave out what you do not need, or e.g. {"initial_delay_ms": 50, "max_delay_ms": 5000, "attempt_timeout_ms": 1000, "deadline_ms": 10000}.';
+  'Omit the settings that you do not need, or use e.g. {"initial_delay_ms": 50, "max_delay_ms": 5000, "attempt_timeout_ms": 1000, "deadline_ms": 10000}.';

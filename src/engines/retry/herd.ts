@@ -1,27 +1,27 @@
 /**
- * A thundering herd: clients that all want to write the same row at the same moment, by optimistic concurrency control,
- * and try again until they have.
+ * Simulates a thundering herd: clients write the same row simultaneously under optimistic concurrency control, and
+ * retry until they succeed.
  *
- * The experiment of M. Brooker, "Exponential Backoff And Jitter", AWS Architecture Blog, 2015: each client reads the
- * version and writes if it is still the same; every message takes 10 ms, with a standard deviation of 2. The number of
- * attempts is not limited, so that the work of all modes is the same.
+ * This is the experiment of M. Brooker, "Exponential Backoff And Jitter", AWS Architecture Blog, 2015: each client
+ * reads the version and writes if it is unchanged; each message takes 10 ms with a standard deviation of 2 ms. Attempts
+ * are unlimited, so all jitter modes complete the same work.
  *
- * There is no queue of events, because the order of attempts that fail does not matter. A write makes those fail whose
- * client had read before it. They end later than it, so their next attempts read later, too. All that are then pending
- * have read since, and the earliest of them succeeds. This costs a look at each client for each success, and the draws
- * of each attempt.
+ * No event queue is needed, because the order of failed attempts does not matter. A successful write fails every
+ * attempt that read before it. Those attempts end after the write, so their retries read after it too. Every pending
+ * attempt has then read the current version, and the earliest write succeeds. The cost is one scan of the clients per
+ * success, plus the random samples of each attempt.
  */
 import type { Prng } from '../../kernel/prng.ts';
-import { WaitDraw } from './draw-wait.ts';
-import { DrawsAhead } from './draws-ahead.ts';
+import { BufferedRandom } from './buffered-random.ts';
 import type { RetryPolicy } from './policy.ts';
+import { WaitSampler } from './wait-sampler.ts';
 
 export interface HerdOutcome {
-  /** Mean over the trials until the last client is done. */
+  /** Mean time until the last client finishes. */
   readonly completionMs: number;
-  /** Writes that were tried, by all clients together; mean over the trials. */
+  /** Mean number of attempted writes across all clients. */
   readonly calls: number;
-  /** When clients of the first trial were done, in order. */
+  /** Completion times of the clients in the first trial, ascending. */
   readonly doneAtMs: readonly number[];
 }
 
@@ -33,17 +33,17 @@ interface Messages {
   readonly deviationMs: number;
 }
 
-const REQUEST = inTurn(1);
-const ANSWER_AND_WRITE = inTurn(2);
-const REFUSAL_AND_REQUEST = inTurn(2);
+const REQUEST = consecutive(1);
+const RESPONSE_AND_WRITE = consecutive(2);
+const REJECTION_AND_REQUEST = consecutive(2);
 
-/** So many messages one after the other: the sum of normal values is normal, too. */
-function inTurn(messages: number): Messages {
+/** The delay of consecutive messages; a sum of normal variables is normal. */
+function consecutive(messages: number): Messages {
   return { meanMs: messages * MESSAGE_MEAN_MS, deviationMs: Math.sqrt(messages) * MESSAGE_DEVIATION_MS };
 }
 
-export function simulateHerd(policy: RetryPolicy, clients: number, trials: number, prng: Prng): HerdOutcome {
-  const herd = new Herd(clients, policy, prng);
+export function simulateHerd(policy: RetryPolicy, clients: number, trials: number, rng: Prng): HerdOutcome {
+  const herd = new Herd(clients, policy, rng);
   const doneAtMs = Array.from(herd.run());
   let completionMs = doneAtMs.at(-1) ?? 0;
   for (let trial = 1; trial < trials; trial++) completionMs += herd.run().at(-1) ?? 0;
@@ -51,25 +51,25 @@ export function simulateHerd(policy: RetryPolicy, clients: number, trials: numbe
 }
 
 /**
- * The attempt that each client has pending. Those who are done leave, and the last takes their place: who is who does
- * not matter.
+ * The pending attempt of each client. Clients are interchangeable, so a finished client's slot is filled with the last
+ * client.
  */
 class Herd {
-  /** Of all trials so far. */
+  /** Total over all trials so far. */
   calls = 0;
   private readonly clients: number;
-  private readonly wait: WaitDraw;
-  private readonly draws: DrawsAhead;
+  private readonly wait: WaitSampler;
+  private readonly random: BufferedRandom;
   private readonly retries: Uint32Array;
   private readonly waitsMs: Float64Array;
   private readonly readAtMs: Float64Array;
   private readonly writeAtMs: Float64Array;
   private readonly doneAtMs: Float64Array;
 
-  constructor(clients: number, policy: RetryPolicy, prng: Prng) {
+  constructor(clients: number, policy: RetryPolicy, rng: Prng) {
     this.clients = clients;
-    this.wait = new WaitDraw(policy);
-    this.draws = new DrawsAhead(prng);
+    this.wait = new WaitSampler(policy);
+    this.random = new BufferedRandom(rng);
     this.retries = new Uint32Array(clients);
     this.waitsMs = new Float64Array(clients);
     this.readAtMs = new Float64Array(clients);
@@ -77,7 +77,7 @@ class Herd {
     this.doneAtMs = new Float64Array(clients);
   }
 
-  /** One trial: when clients were done, in order, until the next trial overwrites it. */
+  /** Runs one trial and returns the completion times in order. The next trial overwrites the array. */
   run(): Float64Array {
     const { clients, writeAtMs, doneAtMs } = this;
     this.retries.fill(0);
@@ -96,11 +96,11 @@ class Herd {
   }
 
   /**
-   * Of the first `clients`, those that had read before that try again. Answers whose write is then the earliest: one
-   * pass for both is faster than two.
+   * Retries each of the first `clients` clients that read before `writtenAtMs`, and returns the client with the
+   * earliest pending write. Doing both in one pass is faster.
    */
   private retryAfter(writtenAtMs: number, clients: number): number {
-    const { retries, waitsMs, readAtMs, writeAtMs, draws, wait } = this;
+    const { retries, waitsMs, readAtMs, writeAtMs, random, wait } = this;
     let earliest = 0;
     let earliestMs = Infinity;
     let calls = 0;
@@ -108,9 +108,9 @@ class Herd {
       let writeMs = writeAtMs[client] as number;
       if ((readAtMs[client] as number) <= writtenAtMs) {
         const retry = (retries[client] as number) + 1;
-        const waitMs = wait.nextMs(retry, waitsMs[client] as number, draws);
-        const readMs = writeMs + waitMs + messagesMs(REFUSAL_AND_REQUEST, draws.nextNormal());
-        writeMs = readMs + messagesMs(ANSWER_AND_WRITE, draws.nextNormal());
+        const waitMs = wait.nextMs(retry, waitsMs[client] as number, random);
+        const readMs = writeMs + waitMs + messagesMs(REJECTION_AND_REQUEST, random.nextNormal());
+        writeMs = readMs + messagesMs(RESPONSE_AND_WRITE, random.nextNormal());
         retries[client] = retry;
         waitsMs[client] = waitMs;
         readAtMs[client] = readMs;
@@ -127,16 +127,16 @@ class Herd {
   }
 
   private attempt(client: number, fromMs: number, messages: Messages): void {
-    const readMs = fromMs + messagesMs(messages, this.draws.nextNormal());
+    const readMs = fromMs + messagesMs(messages, this.random.nextNormal());
     this.readAtMs[client] = readMs;
-    this.writeAtMs[client] = readMs + messagesMs(ANSWER_AND_WRITE, this.draws.nextNormal());
+    this.writeAtMs[client] = readMs + messagesMs(RESPONSE_AND_WRITE, this.random.nextNormal());
   }
 
-  private replace(client: number, by: number): void {
-    this.retries[client] = this.retries[by] as number;
-    this.waitsMs[client] = this.waitsMs[by] as number;
-    this.readAtMs[client] = this.readAtMs[by] as number;
-    this.writeAtMs[client] = this.writeAtMs[by] as number;
+  private replace(client: number, source: number): void {
+    this.retries[client] = this.retries[source] as number;
+    this.waitsMs[client] = this.waitsMs[source] as number;
+    this.readAtMs[client] = this.readAtMs[source] as number;
+    this.writeAtMs[client] = this.writeAtMs[source] as number;
   }
 }
 

@@ -1,48 +1,50 @@
 /**
- * How long a server has to remember which operations it has done, so that a retry is not done again.
+ * Computes how long a server must retain idempotency keys to deduplicate retries.
  *
- * A duplicate may arrive as late as the last retry is sent, plus what a queue keeps it, plus how far the clocks are
- * apart. Keys and answers follow draft-ietf-httpapi-idempotency-key-header: 409 while the first is still in progress,
- * 422 for a key that was used with another payload.
+ * A duplicate can arrive as late as the last retry, plus queueing delay and clock skew. Keys and responses follow
+ * draft-ietf-httpapi-idempotency-key-header: 409 while the first request is in progress, 422 for a key reused with a
+ * different payload.
  */
 import { mayHaveTakenEffect, type RetryPolicy } from './policy.ts';
 
 export interface DeduplicationWindow {
-  /** When the last duplicate may come; infinite if nothing ends a call. */
+  /** Latest arrival of a duplicate; Infinity if the call's duration is unbounded. */
   readonly neededMs: number;
   readonly recommendedMs: number;
 }
 
-/** As HTTP APIs keep them, e.g. https://docs.stripe.com/api/idempotent_requests: later, a user or a job tries again. */
-export const USUAL_WINDOW_MS = 86_400_000;
+/**
+ * Typical retention in HTTP APIs, e.g. https://docs.stripe.com/api/idempotent_requests, because users and jobs also
+ * retry later.
+ */
+export const DEFAULT_WINDOW_MS = 86_400_000;
 
 /**
- * As long as is usual, or longer where retries are. `lateMs` is how far clocks are apart and how long a queue on the
- * way may keep a request.
+ * Recommends the default window, or a longer one if retries last longer. `lateMs` covers clock skew and queueing delay.
  */
 export function deduplicationWindow(longestCallMs: number, lateMs: number): DeduplicationWindow {
   const neededMs = longestCallMs + lateMs;
-  return { neededMs, recommendedMs: neededMs === Infinity ? USUAL_WINDOW_MS : Math.max(USUAL_WINDOW_MS, neededMs) };
+  return { neededMs, recommendedMs: neededMs === Infinity ? DEFAULT_WINDOW_MS : Math.max(DEFAULT_WINDOW_MS, neededMs) };
 }
 
 /**
- * A duplicate can arrive so soon after the first attempt, which may still be in progress; undefined: no retry follows
- * doubt.
+ * The earliest arrival of a duplicate after the first attempt, which may still be in progress. Undefined if there is no
+ * hedge and no retry after an ambiguous error.
  */
 export function earliestDuplicateMs(policy: RetryPolicy, firstWaitMs: number): number | undefined {
   const { maxAttempts, retryOn, hedgeAfterMs, attemptTimeoutMs = Infinity } = policy;
   const isRepeated = maxAttempts > 1 && retryOn.some(mayHaveTakenEffect);
-  const afterDoubtMs = isRepeated
+  const afterAmbiguousMs = isRepeated
     ? (retryOn.includes('connection_reset') ? 0 : attemptTimeoutMs) + firstWaitMs
     : Infinity;
-  const soonestMs = Math.min(afterDoubtMs, hedgeAfterMs ?? Infinity);
+  const soonestMs = Math.min(afterAmbiguousMs, hedgeAfterMs ?? Infinity);
   return soonestMs === Infinity ? undefined : soonestMs;
 }
 
 const IDEMPOTENT_METHODS = /^(?:GET|HEAD|OPTIONS|TRACE|PUT|DELETE)\b/;
 
 /**
- * As RFC 9110, 9.2.2 says of HTTP methods. An operation without a method, such as `charge card`, counts as not
+ * Follows RFC 9110, section 9.2.2. An operation without an HTTP method, such as `charge card`, counts as not
  * idempotent.
  */
 export function isIdempotentByName(operation: string): boolean {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { createPrng } from '../../kernel/prng.ts';
-import { type LintedPolicy, lintPolicy } from './lint-policy.ts';
+import { type LintContext, lintPolicy } from './lint-policy.ts';
 import { DEFAULT_POLICY, type RetryPolicy } from './policy.ts';
 import { scheduleOf } from './schedule.ts';
 
@@ -13,7 +13,7 @@ const SOUND: RetryPolicy = {
 };
 const LATENCY = { p50Ms: 20, p99Ms: 200 };
 
-function rules(changed: Partial<RetryPolicy>, setting: Partial<LintedPolicy> = {}): string[] {
+function rules(changed: Partial<RetryPolicy>, setting: Partial<LintContext> = {}): string[] {
   const policy = { ...SOUND, ...changed };
   const schedule = scheduleOf(policy, createPrng(1));
   return lintPolicy({ policy, schedule, isRepeatable: true, layers: [], latency: LATENCY, ...setting }).map(
@@ -21,12 +21,12 @@ function rules(changed: Partial<RetryPolicy>, setting: Partial<LintedPolicy> = {
   );
 }
 
-test('a sound policy has nothing against it, and neither has one attempt', () => {
+test('has no warnings for a sound policy or a single attempt', () => {
   expect(rules({})).toEqual([]);
   expect(rules({ maxAttempts: 1 }, { isRepeatable: false, layers: [3] })).toEqual([]);
 });
 
-test.each<[string, Partial<RetryPolicy>, Partial<LintedPolicy>]>([
+test.each<[string, Partial<RetryPolicy>, Partial<LintContext>]>([
   ['repeats_without_key', {}, { isRepeatable: false }],
   ['layers_multiply', {}, { layers: [1, 4] }],
   ['no_jitter', { jitterMode: 'none' }, {}],
@@ -36,11 +36,11 @@ test.each<[string, Partial<RetryPolicy>, Partial<LintedPolicy>]>([
   ['timeout_below_latency', { attemptTimeoutMs: 150 }, {}],
   ['hedges_early', { hedgeAfterMs: 40 }, {}],
   ['repeat_transaction', { retryOn: ['conflict'] }, {}],
-])('%s is found alone', (rule, changed, setting) => {
+])('triggers only %s', (rule, changed, setting) => {
   expect(rules(changed, setting)).toEqual([rule]);
 });
 
-test('what is left out is asked for', () => {
+test('warns about missing limits', () => {
   const { attemptTimeoutMs: _, deadlineMs: __, retryBudget: ___, ...bare } = SOUND;
   const policy = { ...bare, hedgeAfterMs: 100 };
   const schedule = scheduleOf(policy, createPrng(1));
@@ -48,6 +48,6 @@ test('what is left out is asked for', () => {
   expect(found).toEqual(['endless_call', 'no_budget', 'no_attempt_timeout']);
 });
 
-test('errors that leave no doubt may be retried without a key', () => {
+test('allows retrying unambiguous errors without an idempotency key', () => {
   expect(rules({ retryOn: ['unavailable', 'rate_limited'] }, { isRepeatable: false })).toEqual([]);
 });

@@ -1,8 +1,8 @@
 /**
- * Problems that a policy is likely to cause in production, whatever library implements it: each rule with its reason
- * and what to do.
+ * Lints a retry policy for likely production problems, independent of the library. Each warning gives the cause and the
+ * fix.
  *
- * What a single library does otherwise than the policy says is told by its target.
+ * Each target separately reports its own deviations from the policy.
  */
 import { type Latency, slowerThan } from './hedging.ts';
 import { layeredAttempts } from './load.ts';
@@ -10,42 +10,44 @@ import { mayHaveTakenEffect, type RetryPolicy } from './policy.ts';
 import type { Schedule } from './schedule.ts';
 
 export interface PolicyWarning {
-  /** Stable, for callers that sort or silence. */
+  /** Stable id, for sorting or suppressing warnings. */
   readonly rule: string;
   readonly message: string;
 }
 
-export interface LintedPolicy {
+export interface LintContext {
   readonly policy: RetryPolicy;
   readonly schedule: Schedule;
-  /** By itself, or because a key tells repetitions apart. */
+  /** Whether the operation is idempotent, inherently or through an idempotency key. */
   readonly isRepeatable: boolean;
   /** Attempts of the other layers that retry the same call. */
   readonly layers: readonly number[];
   readonly latency?: Latency;
 }
 
-/** Fewer do no harm worth a warning. */
+/** Up to this many attempts, a missing retry budget is not reported. */
 const HARMLESS_ATTEMPTS = 2;
 const FALSE_TIMEOUTS_MAX = 0.01;
 const HEDGED_MAX = 0.05;
 
-export function lintPolicy(linted: LintedPolicy): PolicyWarning[] {
-  const { policy } = linted;
-  const timing = [...lateAttempts(linted), ...missingLimits(policy), ...falseTimeouts(linted)];
-  const found = policy.maxAttempts === 1 ? [] : [...repetition(linted), ...waits(policy), ...load(linted), ...timing];
-  return [...found, ...hedging(linted), ...errorAdvice(policy)];
+export function lintPolicy(context: LintContext): PolicyWarning[] {
+  const { policy } = context;
+  const timing = [...lateAttempts(context), ...missingLimits(policy), ...falseTimeouts(context)];
+  const retryWarnings =
+    policy.maxAttempts === 1 ? [] : [...repetition(context), ...waits(policy), ...load(context), ...timing];
+  return [...retryWarnings, ...hedging(context), ...errorAdvice(policy)];
 }
 
-function repetition({ policy: { retryOn }, isRepeatable, schedule }: LintedPolicy): PolicyWarning[] {
-  const doubtful = retryOn.filter(mayHaveTakenEffect);
-  if (doubtful.length === 0) return [];
+function repetition({ policy: { retryOn }, isRepeatable, schedule }: LintContext): PolicyWarning[] {
+  const ambiguous = retryOn.filter(mayHaveTakenEffect);
+  if (ambiguous.length === 0) return [];
   if (!isRepeatable) {
-    const message = `after ${doubtful.join(' or ')} the operation may already have taken effect, and a retry would repeat it: send an idempotency key that the server checks`;
+    const message = `after ${ambiguous.join(' or ')} the operation may already have taken effect, and a retry would repeat it: send an idempotency key that the server checks`;
     return [{ rule: 'repeats_without_key', message }];
   }
   if (schedule.longestMs < Infinity) return [];
-  const message = 'nothing ends a call, so no server can know how long to remember its key: set deadline_ms';
+  const message =
+    'a call can last forever, so the server cannot know how long to retain its idempotency key: set deadline_ms';
   return [{ rule: 'endless_call', message }];
 }
 
@@ -60,7 +62,7 @@ function waits({ initialDelayMs, jitterMode, jitter }: RetryPolicy): PolicyWarni
   return isSynchronous ? [{ rule: 'no_jitter', message }] : [];
 }
 
-function load({ policy: { maxAttempts, retryBudget }, layers }: LintedPolicy): PolicyWarning[] {
+function load({ policy: { maxAttempts, retryBudget }, layers }: LintContext): PolicyWarning[] {
   const warnings: PolicyWarning[] = [];
   const others = layers.filter((attempts) => attempts > 1);
   if (others.length > 0) {
@@ -75,37 +77,37 @@ function load({ policy: { maxAttempts, retryBudget }, layers }: LintedPolicy): P
   return warnings;
 }
 
-function lateAttempts({ policy, schedule }: LintedPolicy): PolicyWarning[] {
+function lateAttempts({ policy, schedule }: LintContext): PolicyWarning[] {
   const late = schedule.attempts.find(({ inTime }) => inTime.timeouts === 0);
   if (late === undefined) return [];
-  const message = `when attempts time out, attempt ${late.attempt} would begin after the deadline of ${policy.deadlineMs} ms and is never made: allow more time, or make attempts shorter or fewer`;
+  const message = `when attempts time out, attempt ${late.attempt} would begin after the deadline of ${policy.deadlineMs} ms and is never made: extend the deadline, or use shorter or fewer attempts`;
   return [{ rule: 'past_deadline', message }];
 }
 
 function missingLimits({ attemptTimeoutMs, deadlineMs, retryOn }: RetryPolicy): PolicyWarning[] {
   if (attemptTimeoutMs !== undefined || !retryOn.includes('timeout')) return [];
-  const limit = deadlineMs === undefined ? 'hangs for good' : 'uses up the whole deadline';
-  const message = `an attempt without an answer ${limit} and is never retried: set attempt_timeout_ms, a little above the 99.9th percentile`;
+  const limit = deadlineMs === undefined ? 'hangs forever' : 'uses up the whole deadline';
+  const message = `an attempt without a response ${limit} and is never retried: set attempt_timeout_ms, a little above the 99.9th percentile`;
   return [{ rule: 'no_attempt_timeout', message }];
 }
 
-function falseTimeouts({ policy: { attemptTimeoutMs }, latency }: LintedPolicy): PolicyWarning[] {
+function falseTimeouts({ policy: { attemptTimeoutMs }, latency }: LintContext): PolicyWarning[] {
   if (attemptTimeoutMs === undefined || latency === undefined) return [];
-  const part = slowerThan(latency, attemptTimeoutMs);
-  if (part <= FALSE_TIMEOUTS_MAX) return [];
-  const message = `${percent(part)} of the answers take longer than ${attemptTimeoutMs} ms even when all is well, and are retried needlessly`;
+  const fraction = slowerThan(latency, attemptTimeoutMs);
+  if (fraction <= FALSE_TIMEOUTS_MAX) return [];
+  const message = `${percent(fraction)} of responses take longer than ${attemptTimeoutMs} ms under normal conditions and are retried needlessly`;
   return [{ rule: 'timeout_below_latency', message }];
 }
 
-function hedging({ policy: { hedgeAfterMs }, latency, isRepeatable }: LintedPolicy): PolicyWarning[] {
+function hedging({ policy: { hedgeAfterMs }, latency, isRepeatable }: LintContext): PolicyWarning[] {
   if (hedgeAfterMs === undefined) return [];
   const twice =
     'both attempts of a hedged call may take effect: hedge only operations that are idempotent or carry a key';
-  const part = latency === undefined ? 0 : slowerThan(latency, hedgeAfterMs);
-  const early = `${percent(part)} of the calls are sent twice: hedge only after the 95th percentile, and it will be 5%`;
+  const fraction = latency === undefined ? 0 : slowerThan(latency, hedgeAfterMs);
+  const early = `${percent(fraction)} of calls are sent twice: hedge at the 95th percentile to reduce this to 5%`;
   return [
     ...(isRepeatable ? [] : [{ rule: 'hedges_without_key', message: twice }]),
-    ...(part <= HEDGED_MAX ? [] : [{ rule: 'hedges_early', message: early }]),
+    ...(fraction <= HEDGED_MAX ? [] : [{ rule: 'hedges_early', message: early }]),
   ];
 }
 
@@ -115,6 +117,6 @@ function errorAdvice({ retryOn, maxAttempts }: RetryPolicy): PolicyWarning[] {
   return [{ rule: 'repeat_transaction', message }];
 }
 
-function percent(part: number): string {
-  return `${Number((100 * part).toPrecision(2))}%`;
+function percent(fraction: number): string {
+  return `${Number((100 * fraction).toPrecision(2))}%`;
 }

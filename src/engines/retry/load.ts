@@ -1,10 +1,9 @@
 /**
- * What retries do for callers and to servers when attempts fail by chance, each with the same probability: closed
- * forms.
+ * Closed forms for success probability and load when attempts fail independently with equal probability.
  *
- * With n attempts and failures of probability p a call succeeds with 1 − pⁿ and makes (1 − pⁿ)/(1 − p) attempts. Layers
- * that each retry multiply: a call through layers of n₁, n₂, … attempts reaches the last server as often as one with
- * n₁·n₂·… attempts. Failures that come together, as in an overload, are worse: see `overload.ts`.
+ * With n attempts and failure probability p, a call succeeds with probability 1 − pⁿ and makes (1 − pⁿ)/(1 − p)
+ * attempts on average. Retry layers multiply: layers with n₁, n₂, … attempts load the last server like one layer with
+ * n₁·n₂·… attempts. Correlated failures, as in an overload, are worse; see `overload.ts`.
  */
 
 export function successProbability(maxAttempts: number, failureProbability: number): number {
@@ -12,8 +11,8 @@ export function successProbability(maxAttempts: number, failureProbability: numb
 }
 
 /**
- * The same where attempt k + 1 is made only with the probability `made[k]`, because a deadline may come first: the sum
- * of pᵏ(1 − p)·made[k].
+ * Success probability when a deadline allows attempt k + 1 only with probability `made[k]`: the sum of pᵏ(1 −
+ * p)·made[k].
  */
 export function successInTime(made: readonly number[], failureProbability: number): number {
   if (made.every((probability) => probability === 1)) return successProbability(made.length, failureProbability);
@@ -26,7 +25,7 @@ export function attemptsPerCall(maxAttempts: number, failureProbability: number)
   return (1 - failureProbability ** maxAttempts) / (1 - failureProbability);
 }
 
-/** How many attempts one call causes at the last server while everything fails there. */
+/** Attempts per call at the last server while it fails every request. */
 export function layeredAttempts(layers: readonly number[]): number {
   return layers.reduce((product, attempts) => product * attempts, 1);
 }

@@ -1,49 +1,47 @@
 /**
- * Whether a service recovers by itself once an outage is over, or is kept down by the retries of its clients: a
- * metastable failure.
+ * Simulates whether a service recovers after an outage or is kept down by client retries: a metastable failure.
  *
  * N. Bronson et al., "Metastable Failures in Distributed Systems", HotOS 2021; L. Huang et al., "Metastable Failures in
- * the Wild", OSDI 2022. One server works off a queue in order, and does not notice that callers have given up; what
- * finds the queue full is turned away. Calls arrive at random with a constant rate (Poisson). Simulated in virtual
- * time, about a microsecond for each attempt. It says nothing of servers that shed load wisely.
+ * the Wild", OSDI 2022. A single server processes a FIFO queue, including requests whose callers have timed out, and
+ * rejects requests when the queue is full. Calls arrive as a Poisson process. The simulation runs in virtual time and
+ * takes about a microsecond per attempt. Smarter load shedding is not modeled.
  */
 import { EventQueue } from '../../kernel/event-queue.ts';
 import type { Prng } from '../../kernel/prng.ts';
-import { WaitDraw } from './draw-wait.ts';
 import type { RetryPolicy } from './policy.ts';
 import { budgetRule, createTokenBucket } from './token-bucket.ts';
+import { WaitSampler } from './wait-sampler.ts';
 
 export interface Overload {
   readonly capacityPerSecond: number;
   readonly callsPerSecond: number;
-  /** For so long the server does nothing; then it is as before. */
+  /** The server is paused for this long, then resumes at full capacity. */
   readonly outageMs: number;
-  /** How long clients wait for an answer to one attempt. */
   readonly attemptTimeoutMs: number;
 }
 
 export interface OverloadOutcome {
   readonly seconds: readonly OverloadSecond[];
-  /** From the end of the outage until nearly all calls succeed for good; undefined: not within a minute. */
+  /** Time from the end of the outage until nearly all calls succeed from then on; undefined if not within a minute. */
   readonly recoveredAfterMs: number | undefined;
   /** Over the last ten seconds. */
-  readonly finally: OverloadSecond;
+  readonly final: OverloadSecond;
 }
 
 export interface OverloadSecond {
-  /** Of the calls that began in this second. */
-  readonly succeededPart: number;
+  /** Fraction of the calls started in this second that succeeded. */
+  readonly successRate: number;
   readonly attemptsPerSecond: number;
 }
 
 export const OUTAGE_FROM_MS = 5000;
 const OBSERVED_MS = 60_000;
-/** Calls go on for a while, so that the last that are judged meet the same load. */
+/** Arrivals continue past the measured period, so that the last measured calls see the same load. */
 const MARGIN_MS = 10_000;
-/** The queue holds what takes the server so many timeouts: enough that answers may come too late. */
+/** Queue capacity, in attempt timeouts' worth of work: enough for responses to arrive too late. */
 const QUEUE_TIMEOUTS = 2;
-const RECOVERED_PART = 0.9;
-const FINALLY_SECONDS = 10;
+const RECOVERED_SUCCESS_RATE = 0.9;
+const FINAL_SECONDS = 10;
 
 interface Call {
   readonly startedMs: number;
@@ -54,11 +52,11 @@ interface Call {
 type Event = 'arrival' | 'attempt' | 'success' | 'failure';
 const EVENTS: readonly Event[] = ['arrival', 'attempt', 'success', 'failure'];
 
-export function simulateOverload(policy: RetryPolicy, overload: Overload, prng: Prng): OverloadOutcome {
+export function simulateOverload(policy: RetryPolicy, overload: Overload, rng: Prng): OverloadOutcome {
   const { callsPerSecond, outageMs, attemptTimeoutMs } = overload;
-  const judgedMs = OUTAGE_FROM_MS + outageMs + OBSERVED_MS;
-  const counts = createCounts(judgedMs + MARGIN_MS);
-  const wait = new WaitDraw(policy);
+  const measuredMs = OUTAGE_FROM_MS + outageMs + OBSERVED_MS;
+  const counts = createCounts(measuredMs + MARGIN_MS);
+  const wait = new WaitSampler(policy);
   const queue = new EventQueue();
   const push = (atMs: number, event: Event, call?: Call): void => queue.push(atMs, EVENTS.indexOf(event), 0, 0, call);
   const serve = createServer(overload);
@@ -67,26 +65,26 @@ export function simulateOverload(policy: RetryPolicy, overload: Overload, prng: 
   const arrive = (nowMs: number): void => {
     count(counts.calls, nowMs);
     push(nowMs, 'attempt', { startedMs: nowMs, attempts: 0, waitMs: 0 });
-    push(nowMs - (Math.log(1 - prng.nextFloat()) * 1000) / callsPerSecond, 'arrival');
+    push(nowMs - (Math.log(1 - rng.nextFloat()) * 1000) / callsPerSecond, 'arrival');
   };
   const attempt = (nowMs: number, call: Call): void => {
     count(counts.attempts, nowMs);
     call.attempts += 1;
-    const answeredMs = serve(nowMs);
-    if (answeredMs === undefined) push(nowMs, 'failure', call);
-    else if (answeredMs <= nowMs + attemptTimeoutMs) push(answeredMs, 'success', call);
+    const responseAtMs = serve(nowMs);
+    if (responseAtMs === undefined) push(nowMs, 'failure', call);
+    else if (responseAtMs <= nowMs + attemptTimeoutMs) push(responseAtMs, 'success', call);
     else push(nowMs + attemptTimeoutMs, 'failure', call);
   };
   const retry = (nowMs: number, call: Call): void => {
     if (call.attempts === policy.maxAttempts) return;
-    call.waitMs = wait.nextMs(call.attempts, call.waitMs, prng);
+    call.waitMs = wait.nextMs(call.attempts, call.waitMs, rng);
     const isInTime = nowMs + call.waitMs < call.startedMs + (policy.deadlineMs ?? Infinity);
     if (isInTime && (bucket === undefined || bucket.takeRetry())) push(nowMs + call.waitMs, 'attempt', call);
   };
 
   arrive(0);
-  while (queue.pop() && queue.timeUs < judgedMs + MARGIN_MS) {
-    // The queue only compares times: here they are milliseconds.
+  while (queue.pop() && queue.timeUs < measuredMs + MARGIN_MS) {
+    // The queue only compares times, so milliseconds work as well as microseconds.
     const { timeUs: nowMs, kind } = queue;
     const call = queue.payload as Call;
     if (EVENTS[kind] === 'arrival') arrive(nowMs);
@@ -97,12 +95,12 @@ export function simulateOverload(policy: RetryPolicy, overload: Overload, prng: 
       bucket?.succeed(call.attempts > 1);
     }
   }
-  return outcomeOf(counts, OUTAGE_FROM_MS + outageMs, judgedMs);
+  return outcomeOf(counts, OUTAGE_FROM_MS + outageMs, measuredMs);
 }
 
 /**
- * When an attempt that arrives now is answered, unless it is turned away. During the outage the server's own time
- * stands still.
+ * Returns a function from an attempt's arrival time to its response time, or undefined if the queue is full. The
+ * server's clock is paused during the outage.
  */
 function createServer({
   capacityPerSecond,
@@ -119,12 +117,12 @@ function createServer({
   };
 }
 
-/** Events by the second in which they happened. */
+/** Event counts per second. */
 type Counts = Readonly<Record<'calls' | 'attempts' | 'successes', Float64Array>>;
 
 function createCounts(durationMs: number): Counts {
-  const none = (): Float64Array => new Float64Array(Math.ceil(durationMs / 1000));
-  return { calls: none(), attempts: none(), successes: none() };
+  const zeros = (): Float64Array => new Float64Array(Math.ceil(durationMs / 1000));
+  return { calls: zeros(), attempts: zeros(), successes: zeros() };
 }
 
 function count(seconds: Float64Array, atMs: number): void {
@@ -132,21 +130,21 @@ function count(seconds: Float64Array, atMs: number): void {
   seconds[second] = (seconds[second] ?? 0) + 1;
 }
 
-function outcomeOf(counts: Counts, outageEndMs: number, judgedMs: number): OverloadOutcome {
+function outcomeOf(counts: Counts, outageEndMs: number, measuredMs: number): OverloadOutcome {
   const during = (from: number, until: number): OverloadSecond => {
     const sum = (seconds: Float64Array): number =>
       seconds.subarray(from, until).reduce((total, each) => total + each, 0);
     return {
-      succeededPart: sum(counts.successes) / Math.max(1, sum(counts.calls)),
+      successRate: sum(counts.successes) / Math.max(1, sum(counts.calls)),
       attemptsPerSecond: sum(counts.attempts) / (until - from),
     };
   };
-  const last = Math.floor(judgedMs / 1000);
+  const last = Math.floor(measuredMs / 1000);
   const seconds = Array.from({ length: last }, (_, second) => during(second, second + 1));
-  const lastBad = seconds.findLastIndex(({ succeededPart }) => succeededPart < RECOVERED_PART);
+  const lastBad = seconds.findLastIndex(({ successRate }) => successRate < RECOVERED_SUCCESS_RATE);
   return {
     seconds,
     recoveredAfterMs: lastBad >= last - 1 ? undefined : Math.max(0, (lastBad + 1) * 1000 - outageEndMs),
-    finally: during(last - FINALLY_SECONDS, last),
+    final: during(last - FINAL_SECONDS, last),
   };
 }

@@ -1,15 +1,15 @@
 /**
- * A retry policy in words of its own, from which everything else follows: the schedule, the load, and the settings of
- * each library and proxy.
+ * A library-independent retry policy, from which the schedule, the load and the configuration of each target are
+ * derived.
  *
- * Attempts count the first call. The wait before attempt k + 1 is drawn from min(capMs, initialDelayMs × multiplier^(k
- * − 1)) by the jitter mode.
+ * Attempts include the first call. The wait before attempt k + 1 is min(maxDelayMs, initialDelayMs × multiplier^(k −
+ * 1)), randomized by the jitter mode.
  */
 export const JITTER_MODES = {
-  none: 'exactly the back-off',
-  proportional: 'the back-off, plus or minus the given fraction of it',
-  full: 'between 0 and the back-off',
-  equal: 'half of the back-off, plus a random part of the other half',
+  none: 'exactly the backoff',
+  proportional: 'the backoff, plus or minus the given fraction of it',
+  full: 'between 0 and the backoff',
+  equal: 'half of the backoff, plus a random part of the other half',
   decorrelated: 'between the initial delay and three times the previous wait, up to the cap',
 } as const;
 
@@ -17,47 +17,47 @@ export type JitterMode = keyof typeof JITTER_MODES;
 export const JITTERS = Object.keys(JITTER_MODES) as JitterMode[];
 
 export interface RetryPolicy {
-  /** With the first call; 1 never retries. */
+  /** Includes the first call; 1 disables retries. */
   readonly maxAttempts: number;
   readonly initialDelayMs: number;
-  /** No wait is longer, jitter included. */
+  /** Upper bound on any wait, including jitter. */
   readonly maxDelayMs: number;
   readonly multiplier: number;
   readonly jitterMode: JitterMode;
-  /** For `proportional`: the part, 0 to 1. */
+  /** For `proportional` jitter: the fraction, from 0 to 1. */
   readonly jitter: number;
-  /** For each attempt by itself; undefined: as long as the deadline allows. */
+  /** Timeout per attempt; if undefined, only the deadline applies. */
   readonly attemptTimeoutMs?: number;
-  /** For all attempts and waits together. */
+  /** Limit on all attempts and waits combined. */
   readonly deadlineMs?: number;
-  /** Retries are sent only while they are less than this part of all requests. */
+  /** Limits retries to a fraction of the successful requests. */
   readonly retryBudget?: RetryBudget;
   /** Sends a second attempt after this time without waiting for the first to fail. */
   readonly hedgeAfterMs?: number;
-  /** The errors worth retrying, by names that every target translates. */
+  /** The retryable errors, under generic names that each target translates. */
   readonly retryOn: readonly RetryableError[];
 }
 
 export interface RetryBudget {
   /** Retries per successful request, e.g. 0.1. */
   readonly ratio: number;
-  /** Retries that may be saved up. */
+  /** Maximum number of retries that can accumulate. */
   readonly burst: number;
 }
 
 export const RETRYABLE_ERRORS = {
   unavailable: 'the server cannot be reached or is unavailable: refused connections, HTTP 503, gRPC UNAVAILABLE',
-  timeout: 'no answer in time: it may have taken effect',
-  connection_reset: 'the connection broke: it may have taken effect',
+  timeout: 'no response in time: the operation may have taken effect',
+  connection_reset: 'the connection was reset: the operation may have taken effect',
   rate_limited: 'too many requests: HTTP 429, gRPC RESOURCE_EXHAUSTED',
   server_error: 'HTTP 500, 502 and 504, gRPC INTERNAL',
-  conflict: 'a transaction was aborted in favour of another: SQLSTATE 40001, gRPC ABORTED',
+  conflict: 'a transaction was aborted in favor of another: SQLSTATE 40001, gRPC ABORTED',
 } as const;
 
 export type RetryableError = keyof typeof RETRYABLE_ERRORS;
 export const ALL_ERRORS = Object.keys(RETRYABLE_ERRORS) as RetryableError[];
 
-/** 5 attempts from 50 ms up to 5 s, doubling, a fifth more or less. */
+/** 5 attempts, with backoff doubling from 50 ms up to 5 s and ±20% jitter. */
 export const DEFAULT_POLICY: RetryPolicy = {
   maxAttempts: 5,
   initialDelayMs: 50,
@@ -68,7 +68,7 @@ export const DEFAULT_POLICY: RetryPolicy = {
   retryOn: ['unavailable', 'timeout', 'connection_reset', 'rate_limited'],
 };
 
-/** After these nobody knows whether the operation was done. */
+/** Whether the error is ambiguous: the operation may or may not have been applied. */
 export function mayHaveTakenEffect(error: RetryableError): boolean {
   return error === 'timeout' || error === 'connection_reset' || error === 'server_error';
 }

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
 import { createPrng } from '../../kernel/prng.ts';
-import { WaitDraw } from './draw-wait.ts';
 import { DEFAULT_POLICY, JITTER_MODES, type JitterMode, type RetryPolicy } from './policy.ts';
 import { scheduleOf } from './schedule.ts';
 import { totalWaits } from './total-wait.ts';
 import { policyWait } from './wait-range.ts';
+import { WaitSampler } from './wait-sampler.ts';
 
 const SEED = 5;
 
 /**
- * The sum of uniform variables from 0 to each width, by inclusion and exclusion: W. Feller, "An Introduction to
- * Probability Theory and Its Applications" II, I.9, for any widths.
+ * The CDF of a sum of uniform variables on [0, width], by inclusion-exclusion: W. Feller, "An Introduction to
+ * Probability Theory and Its Applications" II, I.9, generalized to unequal widths.
  */
 function sumAtMost(widths: readonly number[], value: number): number {
   const subsets = Array.from({ length: 2 ** widths.length }, (_, set) => widths.filter((__, bit) => (set >> bit) & 1));
@@ -27,33 +27,33 @@ test.each(['proportional', 'full', 'equal'] as const)(
   (jitterMode) => {
     const policy: RetryPolicy = { ...DEFAULT_POLICY, jitterMode, maxAttempts: 6, maxDelayMs: 500 };
     const ranges = Array.from({ length: 5 }, (_, index) => policyWait(policy, index + 1));
-    const least = ranges.reduce((sum, { minMs }) => sum + minMs, 0);
+    const minTotalMs = ranges.reduce((sum, { minMs }) => sum + minMs, 0);
     const total = totalWaits(policy, createPrng(SEED)).at(-1);
-    for (const part of [0.001, 0.1, 0.5, 0.9, 0.99, 0.999]) {
-      const ms = total?.percentileMs(part) ?? 0;
+    for (const quantile of [0.001, 0.1, 0.5, 0.9, 0.99, 0.999]) {
+      const ms = total?.percentileMs(quantile) ?? 0;
       const exact = sumAtMost(
         ranges.map(({ minMs, maxMs }) => maxMs - minMs),
-        ms - least,
+        ms - minTotalMs,
       );
-      expect(Math.abs(exact - part)).toBeLessThan(0.0005);
-      expect(total?.atMost(ms)).toBeCloseTo(part, 6);
+      expect(Math.abs(exact - quantile)).toBeLessThan(0.0005);
+      expect(total?.atMost(ms)).toBeCloseTo(quantile, 6);
     }
   },
 );
 
 test.each(Object.keys(JITTER_MODES) as JitterMode[])(
-  'waits drawn with jitter %s lie as the schedule says',
+  'sampled waits with jitter %s match the schedule',
   (jitterMode) => {
     const policy: RetryPolicy = { ...DEFAULT_POLICY, jitterMode, maxAttempts: 9 };
     const { attempts, totalWaitMs } = scheduleOf(policy, createPrng(SEED));
-    const prng = createPrng(99);
-    const wait = new WaitDraw(policy);
+    const rng = createPrng(99);
+    const wait = new WaitSampler(policy);
     const totals = Array.from({ length: 20_000 }, () => {
       let waitMs = 0;
       let sumMs = 0;
       for (const [index, { waitMs: range }] of attempts.entries()) {
         if (index === 0) continue;
-        waitMs = wait.nextMs(index, waitMs, prng);
+        waitMs = wait.nextMs(index, waitMs, rng);
         if (waitMs < range.min - 1e-9 || waitMs > range.max + 1e-9)
           throw new Error(`${waitMs} before attempt ${index + 1}`);
         sumMs += waitMs;
@@ -67,14 +67,14 @@ test.each(Object.keys(JITTER_MODES) as JitterMode[])(
   },
 );
 
-test('the default policy waits 750 ms in all, a fifth more or less', () => {
+test('the default policy waits 750 ms in total, ±20%', () => {
   const { attempts, totalWaitMs, longestMs } = scheduleOf(DEFAULT_POLICY, createPrng(SEED));
   expect(attempts.map(({ waitMs }) => Math.round(waitMs.mean))).toEqual([0, 50, 100, 200, 400]);
   expect([totalWaitMs.min, totalWaitMs.mean, totalWaitMs.max].map(Math.round)).toEqual([600, 750, 900]);
   expect(longestMs).toBe(Infinity);
 });
 
-test('a deadline cuts attempts off, the sooner the longer each takes', () => {
+test('a deadline prevents later attempts, especially when attempts time out', () => {
   const policy = { ...DEFAULT_POLICY, attemptTimeoutMs: 100, deadlineMs: 700 };
   const { attempts, longestMs } = scheduleOf(policy, createPrng(SEED));
   const last = attempts.at(-1);

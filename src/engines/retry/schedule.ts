@@ -1,7 +1,7 @@
 /**
- * When the attempts of a call that fails every time are made, and how long it takes until it is given up.
+ * The schedule of a call whose attempts all fail: when each attempt starts, and when the call gives up.
  *
- * The least time counts attempts that fail at once, the greatest those that use their whole timeout.
+ * The minimum times assume that attempts fail immediately, and the maximum times that they use their full timeout.
  */
 import type { Prng } from '../../kernel/prng.ts';
 import type { RetryPolicy } from './policy.ts';
@@ -10,19 +10,21 @@ import { policyWait } from './wait-range.ts';
 
 export interface Schedule {
   readonly attempts: readonly ScheduledAttempt[];
-  /** All waits of a call that fails every time. */
+  /** Total wait of a call whose attempts all fail. */
   readonly totalWaitMs: TotalWait;
-  /** From the first attempt until the last was given up; infinite without a timeout for attempts and a deadline. */
+  /** Time from the first attempt until the call gives up; Infinity with neither an attempt timeout nor a deadline. */
   readonly longestMs: number;
 }
 
 export interface ScheduledAttempt {
-  /** From 1. */
+  /** 1-based. */
   readonly attempt: number;
   readonly waitMs: Spread;
-  /** Waits before it, together. */
+  /** Cumulative wait before this attempt. */
   readonly waitedMs: Spread;
-  /** How likely it begins before the deadline, when attempts fail at once, and when each takes its whole timeout. */
+  /**
+   * Probability that the attempt starts before the deadline, if earlier attempts fail immediately and if they time out.
+   */
   readonly inTime: { readonly fastFailures: number; readonly timeouts: number };
 }
 
@@ -38,17 +40,17 @@ export interface TotalWait extends Spread {
   readonly p99: number;
 }
 
-const NOTHING: Spread = { min: 0, mean: 0, max: 0 };
+const ZERO: Spread = { min: 0, mean: 0, max: 0 };
 
-export function scheduleOf(policy: RetryPolicy, prng: Prng): Schedule {
+export function scheduleOf(policy: RetryPolicy, rng: Prng): Schedule {
   const { attemptTimeoutMs = 0, deadlineMs = Infinity } = policy;
-  const totals = totalWaits(policy, prng);
+  const totals = totalWaits(policy, rng);
   const attempts: ScheduledAttempt[] = [
-    { attempt: 1, waitMs: NOTHING, waitedMs: NOTHING, inTime: { fastFailures: 1, timeouts: 1 } },
+    { attempt: 1, waitMs: ZERO, waitedMs: ZERO, inTime: { fastFailures: 1, timeouts: 1 } },
   ];
   for (const [index, total] of totals.entries()) {
     const { minMs, maxMs } = policyWait(policy, index + 1);
-    const before = attempts[index]?.waitedMs ?? NOTHING;
+    const before = attempts[index]?.waitedMs ?? ZERO;
     attempts.push({
       attempt: index + 2,
       waitMs: { min: minMs, mean: total.meanMs - before.mean, max: maxMs },
@@ -59,11 +61,11 @@ export function scheduleOf(policy: RetryPolicy, prng: Prng): Schedule {
       },
     });
   }
-  const { waitedMs = NOTHING } = attempts.at(-1) ?? {};
-  const at = (part: number): number => totals.at(-1)?.percentileMs(part) ?? 0;
+  const { waitedMs = ZERO } = attempts.at(-1) ?? {};
+  const percentile = (quantile: number): number => totals.at(-1)?.percentileMs(quantile) ?? 0;
   return {
     attempts,
-    totalWaitMs: { ...waitedMs, p50: at(0.5), p90: at(0.9), p99: at(0.99) },
+    totalWaitMs: { ...waitedMs, p50: percentile(0.5), p90: percentile(0.9), p99: percentile(0.99) },
     longestMs: longestCallMs(policy, waitedMs.max),
   };
 }

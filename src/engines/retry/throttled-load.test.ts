@@ -17,12 +17,12 @@ test.each([
   [0.2, 1.087],
   [0.5, 1.053],
   [1, 1.0005],
-])('a budget of a tenth, %d failing: load %d', (failure, load) => {
-  // Like three retries while few attempts fail, like a tenth of one above: M. Brooker, "Fixing retries with token
-  // buckets and circuit breakers", 2022.
+])('a 10% budget at failure rate %d gives load %d', (failure, load) => {
+  // Behaves like three retries at low failure rates, and like 0.1 retries at high rates: M. Brooker, "Fixing retries
+  // with token buckets and circuit breakers", 2022.
   const { attemptsPerCall: measured, successProbability } = loadOf(BUDGET, 4, failure);
   expect(Math.abs(measured - load)).toBeLessThan(0.004);
-  // Retries r are a tenth of the successes s, and each attempt succeeds alike: s = (1 + r)(1 − p).
+  // Retries r are 10% of the successes s, and every attempt succeeds with probability 1 − p: s = (1 + r)(1 − p).
   const closedForm = Math.min(attemptsPerCall(4, failure), 1 / (1 - 0.1 * (1 - failure)));
   expect(Math.abs(measured - closedForm)).toBeLessThan(0.004);
   expect(successProbability).toBeCloseTo(closedForm * (1 - failure), 2);
@@ -33,11 +33,11 @@ test.each([
   [0.08, 1.061],
   [0.12, 1.003],
   [0.2, 1],
-])('the throttle of gRPC with 10 tokens and a tenth, %d failing: load %d', (failure, load) => {
+])('gRPC throttling with 10 tokens and ratio 0.1 at failure rate %d gives load %d', (failure, load) => {
   expect(Math.abs(loadOf(grpcThrottleRule(10, 0.1), 4, failure).attemptsPerCall - load)).toBeLessThan(0.006);
 });
 
-test('gRPC retries four times, then not at all: what a live server counted', () => {
+test('gRPC throttling allows four attempts and then no retries, as observed on a live server', () => {
   const bucket = createTokenBucket(grpcThrottleRule(10, 0.1));
   const attempts = Array.from({ length: 4 }, () => {
     for (let attempt = 1; ; attempt++) {
@@ -56,15 +56,15 @@ test.each([
   [5, 0.5, 1.201],
   [10, 0.5, 1.1],
   [14, 0.5, 1.073],
-])('the quota of the AWS SDKs at a cost of %d, %d failing: load %d', (cost, failure, load) => {
+])('the AWS SDK quota with cost %d at failure rate %d gives load %d', (cost, failure, load) => {
   const measured = loadOf(awsQuotaRule(cost), 3, failure).attemptsPerCall;
   expect(Math.abs(measured - load)).toBeLessThan(0.006);
-  // A first success earns one token, a retry that fails loses its cost.
+  // A first-attempt success earns one token, and a failed retry loses its cost.
   const closedForm = Math.min(attemptsPerCall(3, failure), 1 + (1 - failure) / (failure * cost));
   expect(Math.abs(measured - closedForm)).toBeLessThan(0.006);
 });
 
-test('a full quota of the AWS SDKs is 100, 50 or 35 retries', () => {
+test('a full AWS SDK quota allows 100, 50 or 35 retries', () => {
   const retries = [5, 10, 14].map((cost) => {
     const bucket = createTokenBucket(awsQuotaRule(cost));
     let count = 0;

@@ -1,6 +1,6 @@
 /**
- * Load and success when a token bucket holds retries back: calls one after another, each attempt failing by chance.
- * Simulated, for the bucket remembers.
+ * Load and success probability when a token bucket throttles retries, for sequential calls whose attempts fail
+ * independently. Simulated, because the bucket is stateful.
  */
 import type { Prng } from '../../kernel/prng.ts';
 import { type BucketRule, createTokenBucket } from './token-bucket.ts';
@@ -15,7 +15,7 @@ export function throttledLoad(
   maxAttempts: number,
   failureProbability: number,
   calls: number,
-  prng: Prng,
+  rng: Prng,
 ): ThrottledLoad {
   const bucket = createTokenBucket(rule);
   let attempts = 0;
@@ -23,7 +23,7 @@ export function throttledLoad(
   for (let call = 0; call < calls; call++) {
     for (let attempt = 1; attempt <= maxAttempts; attempt++) {
       attempts += 1;
-      if (prng.nextFloat() >= failureProbability) {
+      if (rng.nextFloat() >= failureProbability) {
         successes += 1;
         bucket.succeed(attempt > 1);
         break;

@@ -1,63 +1,62 @@
 /**
- * What holds retries back once many are needed: a bucket of tokens that retries or failures take from, and successes
- * fill again.
+ * Token buckets that throttle retries: retries or failures consume tokens, and successes refill them.
  *
- * Three rules in use: a retry budget (M. Brooker, "Fixing retries with token buckets and circuit breakers", 2022;
- * Finagle, Envoy and Linkerd have the same), the throttle of gRPC (proposal A6), and the quota of the AWS SDKs
- * (standard mode).
+ * Three variants are modeled: a retry budget (M. Brooker, "Fixing retries with token buckets and circuit breakers",
+ * 2022; also in Finagle, Envoy and Linkerd), gRPC retry throttling (proposal A6), and the AWS SDK retry quota (standard
+ * mode).
  */
 import type { RetryBudget } from './policy.ts';
 
 export interface BucketRule {
   readonly capacity: number;
-  /** Retries are sent only while more than this is left. */
+  /** Retries are allowed only while more tokens than this remain. */
   readonly floor: number;
-  readonly takenByRetry: number;
-  /** By every attempt that fails, retried or not. */
-  readonly takenByFailure: number;
-  readonly givenBySuccess: number;
-  /** A retry that succeeds gives back what it took, and nothing else. */
+  readonly retryCost: number;
+  /** Charged for every failed attempt, whether or not it is retried. */
+  readonly failureCost: number;
+  readonly successReward: number;
+  /** Whether a successful retry refunds its cost instead of earning the success reward. */
   readonly isRetryRefunded: boolean;
 }
 
 export function budgetRule({ ratio, burst }: RetryBudget): BucketRule {
-  return { ...NOTHING_TAKEN, capacity: burst, takenByRetry: 1, givenBySuccess: ratio };
+  return { ...RULE_DEFAULTS, capacity: burst, retryCost: 1, successReward: ratio };
 }
 
 export function grpcThrottleRule(maxTokens: number, tokenRatio: number): BucketRule {
-  return { ...NOTHING_TAKEN, capacity: maxTokens, floor: maxTokens / 2, takenByFailure: 1, givenBySuccess: tokenRatio };
+  return { ...RULE_DEFAULTS, capacity: maxTokens, floor: maxTokens / 2, failureCost: 1, successReward: tokenRatio };
 }
 
 /** 500 tokens; a retry costs 14, or 5 after throttling, since 2026. */
 export function awsQuotaRule(cost: number): BucketRule {
-  return { ...NOTHING_TAKEN, capacity: 500, takenByRetry: cost, givenBySuccess: 1, isRetryRefunded: true };
+  return { ...RULE_DEFAULTS, capacity: 500, retryCost: cost, successReward: 1, isRetryRefunded: true };
 }
 
-const NOTHING_TAKEN = { floor: 0, takenByRetry: 0, takenByFailure: 0, isRetryRefunded: false };
+const RULE_DEFAULTS = { floor: 0, retryCost: 0, failureCost: 0, isRetryRefunded: false };
 
 export interface TokenBucket {
-  /** Takes what a retry costs; false when it must not be sent. */
+  /** Charges for a retry; returns false if the retry is not allowed. */
   readonly takeRetry: () => boolean;
   readonly fail: () => void;
   readonly succeed: (wasRetried: boolean) => void;
 }
 
-/** Full at first. */
+/** The bucket starts full. */
 export function createTokenBucket(rule: BucketRule): TokenBucket {
-  const { capacity, floor, takenByRetry, takenByFailure, givenBySuccess, isRetryRefunded } = rule;
+  const { capacity, floor, retryCost, failureCost, successReward, isRetryRefunded } = rule;
   let tokens = capacity;
   return {
     takeRetry: () => {
-      // Tenths add up to a little less than one.
-      const isEnough = tokens > floor + 1e-9 && tokens >= takenByRetry - 1e-9;
-      if (isEnough) tokens -= takenByRetry;
+      // Allow for rounding: ten times 0.1 sums to slightly less than 1.
+      const isEnough = tokens > floor + 1e-9 && tokens >= retryCost - 1e-9;
+      if (isEnough) tokens -= retryCost;
       return isEnough;
     },
     fail: () => {
-      tokens = Math.max(0, tokens - takenByFailure);
+      tokens = Math.max(0, tokens - failureCost);
     },
     succeed: (wasRetried) => {
-      tokens = Math.min(capacity, tokens + (wasRetried && isRetryRefunded ? takenByRetry : givenBySuccess));
+      tokens = Math.min(capacity, tokens + (wasRetried && isRetryRefunded ? retryCost : successReward));
     },
   };
 }

@@ -1,4 +1,4 @@
-/** The shortest and the longest wait that a policy allows before each retry. */
+/** The minimum and maximum wait that a policy allows before a retry. */
 import type { RetryPolicy } from './policy.ts';
 
 export interface WaitRange {
@@ -9,7 +9,7 @@ export interface WaitRange {
 /** Before attempt `retry` + 1; the first retry is 1. */
 export function policyWait(policy: RetryPolicy, retry: number): WaitRange {
   const { initialDelayMs, maxDelayMs, multiplier, jitterMode, jitter } = policy;
-  // Zero times a power that overflows would be no number.
+  // Avoid NaN from zero times an overflowing power.
   const backoffMs = initialDelayMs === 0 ? 0 : Math.min(maxDelayMs, initialDelayMs * multiplier ** (retry - 1));
   switch (jitterMode) {
     case 'none':

@@ -1,13 +1,13 @@
 /**
- * AWS SDKs: a strategy for JavaScript v3 with the waits of the policy, the configuration of boto3, and the file that all
- * SDKs read; the latter two set the attempts and no waits.
+ * AWS SDKs: a JavaScript v3 retry strategy with the policy's waits, a boto3 configuration, and the shared config file.
+ * The last two can set the attempts but not the waits.
  *
- * The standard mode draws between 0 and 50 ms × 2^n, at most 20 s, from 1 s when throttled. Both have a quota of their
- * own: 500 tokens, 14 for a retry, 5 when throttled.
+ * Standard mode waits a random time between 0 and 50 ms × 2^n, capped at 20 s, with a 1 s base when throttled. The SDKs
+ * also have a built-in retry quota: 500 tokens, with a retry costing 14, or 5 when throttled.
  */
 import type { RetryableError } from '../policy.ts';
 import { defineTarget } from './target.ts';
-import type { TargetBehaviour } from './target-behavior.ts';
+import type { TargetBehavior } from './target-behavior.ts';
 import { waitFunction } from './wait-function.ts';
 
 const BASE_MS = 50;
@@ -20,16 +20,16 @@ const RETRIED: readonly RetryableError[] = [
   'server_error',
 ];
 const QUOTA =
-  'AWS clients have a retry budget of their own that cannot be set: after about 35 retries without a success they stop retrying.';
+  'AWS clients have a built-in retry budget that cannot be configured: they stop retrying after about 35 retries without a success.';
 
-/** What the SDKs do by themselves. */
-const STANDARD_MODE: Pick<TargetBehaviour, 'wait' | 'waitRule' | 'retriedErrors' | 'notes'> = {
+/** The SDKs' built-in behavior. */
+const STANDARD_MODE: Pick<TargetBehavior, 'wait' | 'waitRule' | 'retriedErrors' | 'notes'> = {
   wait: (retry) => ({ minMs: 0, maxMs: Math.min(CAP_MS, BASE_MS * 2 ** (retry - 1)) }),
-  waitRule: 'cannot set waits; the standard mode draws them from 0',
+  waitRule: 'cannot configure waits, and standard mode uses full jitter',
   retriedErrors: RETRIED,
   notes: [
     QUOTA,
-    'SDKs from before 2026 wait longer at first, throttled calls start at 1 s, and those of DynamoDB at 25 ms.',
+    'SDKs released before 2026 have longer initial waits; throttled calls start at 1 s, and DynamoDB calls at 25 ms.',
   ],
 };
 
@@ -50,7 +50,7 @@ ${source}
 
 /** new DynamoDBClient(CLIENT_OPTIONS) */
 export const CLIENT_OPTIONS = {
-  retryStrategy: new ConfiguredRetryStrategy(${maxAttempts}, waitMs),${attemptTimeoutMs === undefined ? '' : `\n  requestHandler: { requestTimeout: ${attemptTimeoutMs}, throwOnRequestTimeout: true }, // each attempt`}
+  retryStrategy: new ConfiguredRetryStrategy(${maxAttempts}, waitMs),${attemptTimeoutMs === undefined ? '' : `\n  requestHandler: { requestTimeout: ${attemptTimeoutMs}, throwOnRequestTimeout: true }, // per attempt`}
 };
 `,
       ...waits,
@@ -79,7 +79,7 @@ max_attempts = ${maxAttempts}
   }),
 );
 
-/** `max_attempts` in the same place would not count the first call. */
+/** Uses `total_max_attempts`, because `max_attempts` would not count the first call. */
 export const BOTO3 = defineTarget(
   { name: 'boto3', title: 'boto3', format: 'python', validatedBy: 'boto3 1.43, run against a failing server' },
   ({ maxAttempts, attemptTimeoutMs }) => {

@@ -1,6 +1,6 @@
 /**
- * axios-retry 4: by default it waits not at all, retries no POST, and lets all attempts share one timeout; each is set
- * here.
+ * axios-retry 4: by default it does not wait, does not retry POST, and shares one timeout across all attempts. The
+ * snippet overrides all three.
  */
 import { isRetryableFunction } from './http-errors.ts';
 import { defineTarget } from './target.ts';
@@ -31,7 +31,7 @@ axiosRetry(client, {
   retries: ${maxAttempts - 1},
   retryCondition: isRetryable,
   retryDelay: (retry, error) => Math.max(waitMs(retry), retryAfter(error)),
-  shouldResetTimeout: true, // the timeout is for each attempt
+  shouldResetTimeout: true, // apply the timeout per attempt
 });
 `,
       ...waits,

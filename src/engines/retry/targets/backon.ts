@@ -1,19 +1,19 @@
 /**
- * backon 1: jitter adds up to as much again, also beyond the longest wait; first and longest are chosen so that the
- * mean stays the policy's.
+ * backon 1: jitter adds up to 100% of the backoff, even beyond the maximum delay. The minimum and maximum delays are
+ * scaled so that the mean matches the policy.
  */
 import { jitterShape } from './jitter-shape.ts';
 import { rustFloat, rustPredicate } from './rust-snippets.ts';
 import { defineTarget } from './target.ts';
 
-const MEAN_OF_JITTER = 1.5;
+const MEAN_JITTER_FACTOR = 1.5;
 
 export const BACKON = defineTarget(
   { name: 'backon', title: 'backon', format: 'rust', validatedBy: 'backon 1.7, run against a failing server' },
   (policy) => {
     const { maxAttempts, initialDelayMs, maxDelayMs, multiplier, jitterMode, retryOn } = policy;
     const jitter = jitterMode !== 'none';
-    const scale = jitter ? jitterShape(policy).mean / MEAN_OF_JITTER : 1;
+    const scale = jitter ? jitterShape(policy).mean / MEAN_JITTER_FACTOR : 1;
     const firstUs = Math.round(1000 * initialDelayMs * scale);
     const capUs = Math.max(firstUs, Math.round((1000 * maxDelayMs) / (jitter ? 2 : 1)));
     return {
@@ -27,7 +27,7 @@ fn waits() -> ExponentialBuilder {
         .with_min_delay(Duration::from_micros(${firstUs}))
         .with_max_delay(Duration::from_micros(${capUs}))
         .with_factor(${rustFloat(multiplier)})
-        .with_max_times(${maxAttempts - 1}) // after the first${jitter ? '\n        .with_jitter()' : ''}
+        .with_max_times(${maxAttempts - 1}) // excludes the first attempt${jitter ? '\n        .with_jitter()' : ''}
 }
 
 pub async fn get(client: &reqwest::Client, url: &str) -> reqwest::Result<reqwest::Response> {
@@ -41,7 +41,7 @@ pub async fn get(client: &reqwest::Client, url: &str) -> reqwest::Result<reqwest
         const backoffMs = Math.min(capUs, firstUs * multiplier ** (retry - 1)) / 1000;
         return { minMs: backoffMs, maxMs: jitter ? 2 * backoffMs : backoffMs };
       },
-      waitRule: 'draws between the back-off and twice that',
+      waitRule: 'waits between one and two times the backoff',
     };
   },
 );

@@ -1,4 +1,4 @@
-/** BullMQ 6: its exponential back-off has no cap, so the waits are computed by a function of the worker. */
+/** BullMQ 6: its exponential backoff has no cap, so a custom strategy on the worker computes the waits. */
 import { ALL_ERRORS } from '../policy.ts';
 import { defineTarget } from './target.ts';
 import { waitFunction } from './wait-function.ts';
@@ -8,7 +8,7 @@ export const BULLMQ = defineTarget(
     name: 'bullmq',
     title: 'BullMQ',
     format: 'typescript',
-    validatedBy: "BullMQ 6.7's own computation of back-offs",
+    validatedBy: "BullMQ 6.7's backoff calculation",
   },
   (policy) => {
     const { source, ...waits } = waitFunction(policy);
@@ -25,9 +25,7 @@ export const WORKER_SETTINGS: WorkerOptions['settings'] = { backoffStrategy: (at
 `,
       ...waits,
       retriedErrors: ALL_ERRORS,
-      notes: [
-        'Every worker of the queue needs these settings; throw UnrecoverableError for errors that are not worth retrying.',
-      ],
+      notes: ['Every worker of the queue needs these settings; throw UnrecoverableError for non-retryable errors.'],
     };
   },
 );

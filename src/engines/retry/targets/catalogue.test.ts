@@ -1,6 +1,4 @@
-/**
- * What holds for every target, whatever its consumer: it says where it differs from the policy, and never otherwise.
- */
+/** Properties of every target: it warns whenever it deviates from the policy, and emits valid numbers. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -38,7 +36,7 @@ test('names are unique', () => {
 });
 
 test.each(RETRY_TARGETS.map((target) => [target.name, target] as const))(
-  '%s: other attempts and other waits are never silent',
+  '%s: warns about every deviation in attempts or waits',
   (_, target) => {
     fc.assert(
       fc.property(policies, (policy) => {
@@ -50,19 +48,22 @@ test.each(RETRY_TARGETS.map((target) => [target.name, target] as const))(
         const retries = Array.from({ length: attempts - 1 }, (_, index) => index + 1);
         for (const retry of retries) expect(wait(retry).minMs).toBeLessThanOrEqual(wait(retry).maxMs);
         const differs = retries.some((retry) => {
-          const real = wait(retry);
-          const wanted = policyWait(policy, retry);
-          return Math.abs(real.minMs - wanted.minMs) + Math.abs(real.maxMs - wanted.maxMs) > 3 + wanted.maxMs * 0.03;
+          const actual = wait(retry);
+          const expected = policyWait(policy, retry);
+          return (
+            Math.abs(actual.minMs - expected.minMs) + Math.abs(actual.maxMs - expected.maxMs) >
+            3 + expected.maxMs * 0.03
+          );
         });
-        if (differs) expect(warnings.join()).toMatch(/ before attempt \d+, where the policy says /);
+        if (differs) expect(warnings.join()).toMatch(/ before attempt \d+, but the policy specifies /);
       }),
       { seed: 11, numRuns: 40 },
     );
   },
 );
 
-/** As odd as the tool allows. */
-const oddPolicies: fc.Arbitrary<RetryPolicy> = fc.record({
+/** The most extreme policies that the tool accepts. */
+const extremePolicies: fc.Arbitrary<RetryPolicy> = fc.record({
   maxAttempts: fc.constantFrom(1, 2, 100),
   initialDelayMs: fc.constantFrom(0, 0.3, 12.5),
   maxDelayMs: fc.constantFrom(12.5, 86_400_000),
@@ -75,10 +76,10 @@ const oddPolicies: fc.Arbitrary<RetryPolicy> = fc.record({
 });
 
 test.each(RETRY_TARGETS.map((target) => [target.name, target] as const))(
-  '%s: no request leads to a number that is none, or to one that its syntax lacks',
+  '%s: never emits NaN, Infinity or exponent notation',
   (_, target) => {
     fc.assert(
-      fc.property(oddPolicies, fc.boolean(), (policy, isIdempotent) => {
+      fc.property(extremePolicies, fc.boolean(), (policy, isIdempotent) => {
         const { content, warnings } = target.emit(policy, { name: 'POST /payments "$x"', isIdempotent });
         expect(content).not.toMatch(/undefined|NaN|Infinity|\[object|\de[-+]\d/);
         expect(warnings.join()).not.toMatch(/undefined|NaN|Infinity/);
@@ -90,7 +91,7 @@ test.each(RETRY_TARGETS.map((target) => [target.name, target] as const))(
 
 const hasUrllib3 = spawnSync('python3', ['-c', 'from urllib3 import Retry; Retry(backoff_jitter=1)']).status === 0;
 
-test.skipIf(!hasUrllib3)('urllib3 waits as the target says (skipped where python3 has no urllib3 2)', () => {
+test.skipIf(!hasUrllib3)('urllib3 waits as the target predicts (skipped without urllib3 2)', () => {
   const { content, attempts, wait } = URLLIB3.emit({ ...DEFAULT_POLICY, maxDelayMs: 300 }, OPERATION);
   const program = `${content}
 import json, random

@@ -1,4 +1,4 @@
-/** Every library and proxy that a policy can be written for. */
+/** Every supported library and proxy. */
 import { AWS_CONFIG, AWS_SDK_JS, BOTO3 } from './aws-sdk.ts';
 import { AXIOS_RETRY } from './axios-retry.ts';
 import { BACKON } from './backon.ts';

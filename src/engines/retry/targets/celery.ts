@@ -1,8 +1,8 @@
 /**
- * Celery tasks: waits are whole seconds that double, with full jitter or none, and only classes of exceptions can be
- * named.
+ * Celery tasks: waits are integer seconds that double, with full jitter or none. Errors can only be selected by
+ * exception class.
  */
-import { errorsNamed, namesOf } from './error-names.ts';
+import { effectiveErrors, namesOf } from './error-names.ts';
 import { PYTHON_EXCEPTIONS, pythonTuple } from './python-snippets.ts';
 import { defineTarget } from './target.ts';
 
@@ -19,24 +19,24 @@ export const CELERY = defineTarget(
 # @app.task(**RETRIES)
 RETRIES = {
     "autoretry_for": ${pythonTuple(namesOf(PYTHON_EXCEPTIONS, retryOn))},
-    "max_retries": ${maxAttempts - 1},  # after the first
+    "max_retries": ${maxAttempts - 1},  # excludes the first attempt
     "retry_backoff": ${firstS},
     "retry_backoff_max": ${capS},
     "retry_jitter": ${jitter ? 'True' : 'False'},
-    "acks_late": ${isIdempotent ? 'True' : 'False'},  # whether a task is run again when its worker dies,
-    "retry_on_worker_lost": ${isIdempotent ? 'True' : 'False'},  # or only the process that runs it: from Celery 5.7 on
-    "default_retry_delay": ${firstS},  # after that
+    "acks_late": ${isIdempotent ? 'True' : 'False'},  # rerun the task if its worker dies
+    "retry_on_worker_lost": ${isIdempotent ? 'True' : 'False'},  # retry if only the child process dies (Celery 5.7+)
+    "default_retry_delay": ${firstS},  # delay before that retry
 ${attemptTimeoutMs === undefined ? '' : `    "time_limit": ${Math.max(1, Math.ceil(attemptTimeoutMs / 1000))},\n`}}
 `,
       wait: (retry) => {
         const backoffMs = 1000 * Math.min(capS, firstS * 2 ** (retry - 1));
         return { minMs: jitter ? 0 : backoffMs, maxMs: backoffMs };
       },
-      waitRule: 'waits whole seconds that double, with jitter from 0 or none',
+      waitRule: 'uses integer seconds that double, with full jitter or none',
       limits: ['attemptTimeoutMs'],
-      retriedErrors: errorsNamed(PYTHON_EXCEPTIONS, retryOn),
+      retriedErrors: effectiveErrors(PYTHON_EXCEPTIONS, retryOn),
       notes: [
-        'requests raises no exception of its own for a status such as 503: raise one, and list it in autoretry_for.',
+        'requests does not raise a specific exception for a status such as 503: raise one yourself and list it in autoretry_for.',
         ...(attemptTimeoutMs === undefined
           ? []
           : ['time_limit kills the worker process of the task, which is then not retried.']),

@@ -1,6 +1,6 @@
 /**
- * cenkalti/backoff 5: jitter is a part of the interval up and down, which covers full and equal jitter too; by default
- * it stops after 15 minutes.
+ * cenkalti/backoff 5: jitter is a symmetric fraction of the interval, which can also express full and equal jitter. By
+ * default it stops after 15 minutes.
  */
 
 import { goDuration, goErrorFunction, goImports } from './go-snippets.ts';
@@ -28,7 +28,7 @@ ${goImports(['context', 'fmt', 'net/http', 'time', ...errors.imports], 'github.c
 
 var client = &http.Client{${attemptTimeoutMs === undefined ? '' : `Timeout: ${goDuration(attemptTimeoutMs)}`}}
 
-// Do sends what newRequest makes, anew for each attempt because a body can be read once.
+// Do sends a request with retries. It calls newRequest for each attempt, because a body can be read only once.
 func Do(ctx context.Context, newRequest func(context.Context) (*http.Request, error)) (*http.Response, error) {
 	waits := backoff.NewExponentialBackOff()
 	waits.InitialInterval = ${goDuration(firstMs)}
@@ -36,7 +36,7 @@ func Do(ctx context.Context, newRequest func(context.Context) (*http.Request, er
 	waits.Multiplier = ${multiplier}
 	waits.RandomizationFactor = ${factor}
 
-	const longest = ${deadlineMs === undefined ? 'time.Duration(0) // no limit' : goDuration(deadlineMs)}
+	const maxElapsed = ${deadlineMs === undefined ? 'time.Duration(0) // no limit' : goDuration(deadlineMs)}
 
 	attempt := func() (*http.Response, error) {
 		request, err := newRequest(ctx)
@@ -56,7 +56,7 @@ func Do(ctx context.Context, newRequest func(context.Context) (*http.Request, er
 		}
 		return response, nil
 	}
-	return backoff.Retry(ctx, attempt, backoff.WithBackOff(waits), backoff.WithMaxTries(${maxAttempts}), backoff.WithMaxElapsedTime(longest))
+	return backoff.Retry(ctx, attempt, backoff.WithBackOff(waits), backoff.WithMaxTries(${maxAttempts}), backoff.WithMaxElapsedTime(maxElapsed))
 }
 
 ${errors.source}

@@ -1,7 +1,7 @@
 /**
- * The configuration for JavaScript clients is executed as it is, with its libraries, against a server that always
- * fails. Attempts are counted, and the waits that the library asks of the clock are compared with what the target says
- * of itself.
+ * Runs the generated configuration of each JavaScript client, unmodified and with the real library, against a server
+ * that always fails. Counts the attempts, and compares the timers that the library sets with the waits that the target
+ * predicts.
  */
 import { createServer } from 'node:http';
 import { createRequire } from 'node:module';
@@ -21,12 +21,12 @@ import { createPrng } from '../../../kernel/prng.ts';
 import { DEFAULT_POLICY, type JitterMode, type RetryPolicy } from '../policy.ts';
 import { RETRY_TARGETS } from './catalogue.ts';
 
-/** Short waits: whatever longer timers a client sets, and those of 0, are not its retries. */
+/** Short waits, so that retry timers can be distinguished from a client's longer timers and from zero-delay timers. */
 const POLICY: RetryPolicy = { ...DEFAULT_POLICY, initialDelayMs: 20, maxDelayMs: 120 };
 const isRetryWait = (ms: number) => ms > 0 && ms < 200;
 
-/** 200 tries for each target. */
-const TRIES: readonly (readonly [JitterMode, number])[] = [
+/** 200 runs per target. */
+const RUNS: readonly (readonly [JitterMode, number])[] = [
   ['none', 20],
   ['proportional', 60],
   ['full', 60],
@@ -51,21 +51,21 @@ beforeAll(async () => {
   grpcServer.addService(
     { Place: { ...METHOD, ...bytes } },
     {
-      Place: (_: unknown, answer: (error: object) => void) => {
+      Place: (_: unknown, respond: (error: object) => void) => {
         attempts++;
-        answer({ code: status.UNAVAILABLE });
+        respond({ code: status.UNAVAILABLE });
       },
     },
   );
-  grpcPort = await new Promise<number>((done, refused) => {
+  grpcPort = await new Promise<number>((done, reject) => {
     grpcServer.bindAsync('127.0.0.1:0', ServerCredentials.createInsecure(), (error, port) =>
-      error === null ? done(port) : refused(error),
+      error === null ? done(port) : reject(error),
     );
   });
 });
 afterAll(() => grpcServer.forceShutdown());
 
-/** A call that fails to the end, through what the snippet exports, or through a config. */
+/** Makes one call that exhausts its retries, using the snippet's exports or the config. */
 const CALLS: Readonly<Record<string, (snippet: Record<string, unknown>) => Promise<unknown>>> = {
   grpc: callGrpc,
   'p-retry': ({ withRetries }) => (withRetries as (attempt: () => Promise<never>) => Promise<never>)(fail),
@@ -74,80 +74,80 @@ const CALLS: Readonly<Record<string, (snippet: Record<string, unknown>) => Promi
   'axios-retry': ({ client }) => (client as AxiosInstance).get(url()),
   undici: ({ dispatcher }) => request(url(), { dispatcher: dispatcher as Dispatcher }),
   bullmq: ({ JOB_OPTIONS, WORKER_SETTINGS }) =>
-    workOffJob(JOB_OPTIONS as JobsOptions, WORKER_SETTINGS as NonNullable<WorkerOptions['settings']>),
+    processJob(JOB_OPTIONS as JobsOptions, WORKER_SETTINGS as NonNullable<WorkerOptions['settings']>),
   'aws-sdk-js': ({ CLIENT_OPTIONS }) =>
     useStrategy((CLIENT_OPTIONS as { retryStrategy: ConfiguredRetryStrategy }).retryStrategy),
 };
 
 describe.each(Object.entries(CALLS))('%s', (name, call) => {
-  test.each(TRIES)('makes the attempts and waits that it says, with jitter: %s', async (jitterMode, tries) => {
+  test.each(RUNS)('makes the predicted attempts and waits with jitter %s', async (jitterMode, runs) => {
     const policy = { ...POLICY, jitterMode };
     const config = emit(name, policy);
     const snippet = name === 'grpc' ? () => JSON.parse(config.content) : compile(config.content);
     const waits: number[][] = [];
-    for (let seed = 0; seed < tries; seed++) {
-      const tried = await recordWaits(seed, () => call(snippet()));
-      expect(tried.attempts).toBe(config.attempts);
-      waits.push(tried.waits);
+    for (let seed = 0; seed < runs; seed++) {
+      const run = await recordWaits(seed, () => call(snippet()));
+      expect(run.attempts).toBe(config.attempts);
+      waits.push(run.waits);
     }
     expectWithin(waits, config.wait);
   });
 });
 
-test('gRPC makes 5 attempts of 9, and the warnings say so', async () => {
+test('gRPC makes 5 of 9 attempts and warns about it', async () => {
   const config = emit('grpc', { ...POLICY, maxAttempts: 9 });
-  const tried = await recordWaits(1, () => callGrpc(JSON.parse(config.content)));
-  expect(tried.attempts).toBe(5);
+  const run = await recordWaits(1, () => callGrpc(JSON.parse(config.content)));
+  expect(run.attempts).toBe(5);
   expect(config.attempts).toBe(5);
-  expect(config.warnings).toContain('gRPC makes 5 attempts, where the policy says 9.');
+  expect(config.warnings).toContain('gRPC makes 5 attempts, but the policy specifies 9.');
 });
 
 test.each([
-  ['a fetch that AbortSignal.timeout ended', new DOMException('late', 'TimeoutError'), 5],
-  ['a broken connection below fetch', new TypeError('fetch failed', { cause: { code: 'ECONNRESET' } }), 5],
-  ['a request that was wrong', Object.assign(new Error('bad request'), { status: 400 }), 1],
-])('after %s', async (_, error, expected) => {
+  ['a fetch aborted by AbortSignal.timeout', new DOMException('late', 'TimeoutError'), 5],
+  ['a connection reset under fetch', new TypeError('fetch failed', { cause: { code: 'ECONNRESET' } }), 5],
+  ['a bad request', Object.assign(new Error('bad request'), { status: 400 }), 1],
+])('makes the expected attempts after %s', async (_, error, expected) => {
   const { withRetries } = compile(emit('p-retry', POLICY).content)();
   const attempt = vi.fn(() => Promise.reject(error));
   await recordWaits(1, () => (withRetries as (attempt: () => Promise<never>) => Promise<never>)(attempt));
   expect(attempt).toHaveBeenCalledTimes(expected);
 });
 
-test('aws-config: the standard mode waits as the target says', async () => {
+test('aws-config: standard mode waits as the target predicts', async () => {
   const config = emit('aws-config', POLICY);
   const attemptsRead = Number(/^max_attempts = (\d+)$/m.exec(config.content)?.[1]);
   const waits: number[][] = [];
   for (let seed = 0; seed < 200; seed++) {
-    const tried = await recordWaits(
+    const run = await recordWaits(
       seed,
       () => useStrategy(new StandardRetryStrategy(attemptsRead)),
       () => true,
     );
-    expect(tried.attempts).toBe(config.attempts);
-    waits.push(tried.waits);
+    expect(run.attempts).toBe(config.attempts);
+    waits.push(run.waits);
   }
   expectWithin(waits, config.wait);
 });
 
-/** No wait is out of range, and the range is not wider than what is seen. */
-function expectWithin(tries: readonly number[][], wait: (retry: number) => { minMs: number; maxMs: number }): void {
+/** Checks that every wait is in range, and that the observed waits span most of the range. */
+function expectWithin(runs: readonly number[][], wait: (retry: number) => { minMs: number; maxMs: number }): void {
   for (let retry = 1; retry < POLICY.maxAttempts; retry++) {
-    const seen = tries.map((waits) => waits[retry - 1] ?? Number.NaN);
+    const observed = runs.map((waits) => waits[retry - 1] ?? Number.NaN);
     const { minMs, maxMs } = wait(retry);
     const slackMs = 1 + (maxMs - minMs) * 0.2;
-    expect(Math.min(...seen)).toBeGreaterThanOrEqual(minMs - 1);
-    expect(Math.min(...seen)).toBeLessThanOrEqual(minMs + slackMs);
-    expect(Math.max(...seen)).toBeLessThanOrEqual(maxMs + 1);
-    expect(Math.max(...seen)).toBeGreaterThanOrEqual(maxMs - slackMs);
+    expect(Math.min(...observed)).toBeGreaterThanOrEqual(minMs - 1);
+    expect(Math.min(...observed)).toBeLessThanOrEqual(minMs + slackMs);
+    expect(Math.max(...observed)).toBeLessThanOrEqual(maxMs + 1);
+    expect(Math.max(...observed)).toBeGreaterThanOrEqual(maxMs - slackMs);
   }
 }
 
-/** Waits are noted and not waited. */
+/** Records the waits and skips them. */
 async function recordWaits(seed: number, call: () => Promise<unknown>, isWait = isRetryWait) {
-  const prng = createPrng(seed);
+  const rng = createPrng(seed);
   const waits: number[] = [];
   const realSetTimeout = globalThis.setTimeout;
-  vi.spyOn(Math, 'random').mockImplementation(() => prng.nextFloat());
+  vi.spyOn(Math, 'random').mockImplementation(() => rng.nextFloat());
   vi.stubGlobal('setTimeout', (callback: () => void, ms = 0, ...rest: []) => {
     if (!isWait(ms)) return realSetTimeout(callback, ms, ...rest);
     waits.push(ms);
@@ -174,7 +174,7 @@ async function callGrpc(serviceConfig: Record<string, unknown>): Promise<never> 
   try {
     return await new Promise<never>((_, failed) => {
       client.makeUnaryRequest(METHOD.path, asIs, asIs, Buffer.of(), new Metadata(), {}, (error) =>
-        failed(error ?? new Error('an answer')),
+        failed(error ?? new Error('unexpected success')),
       );
     });
   } finally {
@@ -186,8 +186,8 @@ function asIs(value: Buffer): Buffer {
   return value;
 }
 
-/** As the worker of BullMQ does, which needs a Redis for the rest. */
-async function workOffJob(
+/** Mimics a BullMQ worker, because a real one needs Redis. */
+async function processJob(
   { attempts: allowed = 1, backoff = 0 }: JobsOptions,
   settings: NonNullable<WorkerOptions['settings']>,
 ) {
@@ -205,7 +205,7 @@ async function workOffJob(
   }
 }
 
-/** As a client of the AWS SDK does around each request. */
+/** Mimics the retry loop of an AWS SDK client. */
 async function useStrategy(strategy: ConfiguredRetryStrategy | StandardRetryStrategy) {
   let token = await strategy.acquireInitialRetryToken('test');
   for (;;) {
@@ -220,7 +220,7 @@ function emit(name: string, policy: RetryPolicy) {
   return target.emit(policy, { name: 'orders.OrderService/Place', isIdempotent: true });
 }
 
-/** The module as a function that evaluates it anew. */
+/** Returns a function that evaluates a fresh instance of the module. */
 function compile(typescript: string): () => Record<string, unknown> {
   const { code } = transformSync(typescript, { loader: 'ts', format: 'cjs' });
   const evaluate = compileFunction(code, ['require', 'module']);

@@ -1,6 +1,6 @@
 /**
- * cockatiel 3 and 4: `maxAttempts` counts retries, and its back-offs ignore `exponent`; timeouts are policies around and
- * inside of the retries.
+ * cockatiel 3 and 4: `maxAttempts` counts retries, and its backoffs ignore `exponent`. Timeouts are separate policies
+ * outside and inside the retry policy.
  */
 import { isRetryableFunction } from './http-errors.ts';
 import { defineTarget } from './target.ts';
@@ -17,14 +17,14 @@ export const COCKATIEL = defineTarget(
     const { maxAttempts, attemptTimeoutMs, deadlineMs, retryOn } = policy;
     const { source, ...waits } = waitFunction(policy);
     const layers = [
-      ...(deadlineMs === undefined ? [] : [`timeout(${deadlineMs}, TimeoutStrategy.Aggressive), // everything`]),
+      ...(deadlineMs === undefined ? [] : [`timeout(${deadlineMs}, TimeoutStrategy.Aggressive), // total timeout`]),
       `retry(handleWhen(${attemptTimeoutMs !== undefined && retryOn.includes('timeout') ? '(error) => isTaskCancelledError(error) || isRetryable(error)' : 'isRetryable'}), {
-    maxAttempts: ${maxAttempts - 1}, // after the first
+    maxAttempts: ${maxAttempts - 1}, // excludes the first attempt
     backoff: new DelegateBackoff(({ attempt }) => waitMs(attempt)),
   }),`,
       ...(attemptTimeoutMs === undefined
         ? []
-        : [`timeout(${attemptTimeoutMs}, TimeoutStrategy.Aggressive), // each attempt`]),
+        : [`timeout(${attemptTimeoutMs}, TimeoutStrategy.Aggressive), // per attempt`]),
     ];
     const imports = [
       'DelegateBackoff',

@@ -1,24 +1,24 @@
-/** What Polly and what is built on it need in C#: which results are worth another attempt, and the waits of the policy. */
+/** C# snippets for Polly and the libraries built on it: the retry predicate and the wait function. */
 import type { RetryableError, RetryPolicy } from '../policy.ts';
 import { type ErrorNames, namesOf } from './error-names.ts';
 import { statusCodes } from './http-errors.ts';
 import { jitterShape } from './jitter-shape.ts';
 
-/** A refused and a broken connection are one exception. */
+/** Refused and reset connections raise the same exception. */
 export const CSHARP_EXCEPTIONS: ErrorNames = {
   unavailable: ['HttpRequestException'],
   connection_reset: ['HttpRequestException'],
   timeout: ['TimeoutRejectedException'],
 };
 
-/** Polly refuses shorter timeouts, and those above a day, which no policy has. */
+/** Polly rejects shorter timeouts. It also rejects timeouts above a day, which no policy allows. */
 const TIMEOUT_MS_MIN = 10;
 
 export function csharpTimeout(ms: number): string {
   return `TimeSpan.FromMilliseconds(${Math.max(TIMEOUT_MS_MIN, ms)})`;
 }
 
-/** A `PredicateBuilder`, its calls on lines with this indentation. */
+/** A `PredicateBuilder` with one call per line, at the given indentation. */
 export function csharpPredicate(errors: readonly RetryableError[], indent: string): string {
   const statuses = statusCodes(errors);
   const calls = [
@@ -32,7 +32,7 @@ export function csharpPredicate(errors: readonly RetryableError[], indent: strin
 export function csharpWait(policy: RetryPolicy): string {
   const { initialDelayMs, maxDelayMs, multiplier } = policy;
   const { low, high } = jitterShape(policy);
-  return `    /// <summary>The first retry is 0.</summary>
+  return `    /// <summary>Returns the delay before a retry; the first retry is 0.</summary>
     private static TimeSpan Wait(int retry)
     {
         var backoffMs = Math.Min(${maxDelayMs}, ${initialDelayMs} * Math.Pow(${multiplier}, retry));

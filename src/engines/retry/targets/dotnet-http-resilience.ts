@@ -1,9 +1,9 @@
 /**
- * Microsoft.Extensions.Http.Resilience 10, `AddStandardResilienceHandler`: Polly's retries between a limit for everything
- * and one for each attempt, which always exist.
+ * Microsoft.Extensions.Http.Resilience 10, `AddStandardResilienceHandler`: Polly retries between a total timeout and a
+ * per-attempt timeout, both mandatory.
  *
- * It refuses to start with an attempt longer than everything, with a circuit breaker that looks at less than two
- * attempts, and with no retries.
+ * The handler fails at startup if the attempt timeout exceeds the total timeout, if the circuit breaker's sampling
+ * duration is below twice the attempt timeout, or with zero retries.
  */
 import { CSHARP_EXCEPTIONS, csharpPredicate, csharpTimeout, csharpWait } from './csharp-snippets.ts';
 import { httpErrors } from './http-errors.ts';
@@ -30,7 +30,7 @@ export const DOTNET_HTTP_RESILIENCE = defineTarget(
     const retries =
       maxAttempts === 1
         ? 'options.Retry.ShouldHandle = _ => PredicateResult.False(); // at least one retry must be allowed'
-        : `options.Retry.MaxRetryAttempts = ${maxAttempts - 1}; // after the first
+        : `options.Retry.MaxRetryAttempts = ${maxAttempts - 1}; // excludes the first attempt
             options.Retry.ShouldHandle = ${csharpPredicate(retryOn, ' '.repeat(16))};
             options.Retry.DelayGenerator = args => ValueTask.FromResult<TimeSpan?>(Wait(args.AttemptNumber));`;
     return {
@@ -48,9 +48,9 @@ public static class Resilience
     public static IHttpStandardResiliencePipelineBuilder AddRetries(this IHttpClientBuilder client) =>
         client.AddStandardResilienceHandler(options =>
         {
-            options.TotalRequestTimeout.Timeout = ${csharpTimeout(totalMs)}; // everything
-            options.AttemptTimeout.Timeout = ${csharpTimeout(attemptMs)}; // each attempt
-            options.CircuitBreaker.SamplingDuration = ${csharpTimeout(samplingMs)}; // at least two attempts
+            options.TotalRequestTimeout.Timeout = ${csharpTimeout(totalMs)}; // total timeout
+            options.AttemptTimeout.Timeout = ${csharpTimeout(attemptMs)}; // per attempt
+            options.CircuitBreaker.SamplingDuration = ${csharpTimeout(samplingMs)}; // must be at least twice the attempt timeout
             ${retries}
         });
 
@@ -62,10 +62,10 @@ ${csharpWait(policy)}
       retriedErrors: httpErrors(retryOn, CSHARP_EXCEPTIONS),
       notes: [
         ...(deadlineMs === undefined || attemptTimeoutMs === undefined
-          ? [`The handler demands limits: ${totalMs / 1000} s for everything, ${attemptMs / 1000} s for each attempt.`]
+          ? [`The handler requires timeouts: ${totalMs / 1000} s in total and ${attemptMs / 1000} s per attempt.`]
           : []),
-        'The handler also has a circuit breaker: when a tenth of at least 100 requests fails, it refuses all for 5 s.',
-        'The function replaces the handling of Retry-After: the header is ignored.',
+        'The handler also has a circuit breaker: if 10% of at least 100 requests fail, it rejects all requests for 5 s.',
+        'The custom delay function replaces the built-in Retry-After handling, so the header is ignored.',
       ],
     };
   },

@@ -1,4 +1,4 @@
-/** Milliseconds as other systems write them. */
+/** Formats durations for target configurations. */
 
 /** `0.05s`, as in the JSON form of protobuf and in YAML for Envoy and Istio. */
 export function seconds(ms: number): string {

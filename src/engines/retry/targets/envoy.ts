@@ -1,23 +1,23 @@
 /**
- * Envoy, a route and its cluster: waits are drawn from 0 to the back-off, which always doubles.
+ * Envoy route and cluster: always full jitter over a backoff that doubles.
  *
- * `per_try_timeout` is set only on request: it ends slow answers too, and the call with them unless `retry_on` has
- * `reset`. A cluster retries only 3 requests at a time by default, so the budget is always set.
+ * `per_try_timeout` is set only if requested, because it also aborts slow responses, which fails the call unless
+ * `retry_on` includes `reset`. By default a cluster allows only 3 concurrent retries, so the budget is always set.
  */
 import type { RetryPolicy } from '../policy.ts';
 import { seconds } from './durations.ts';
-import { errorsNamed, namesOf } from './error-names.ts';
+import { effectiveErrors, namesOf } from './error-names.ts';
 import { statusCodes } from './http-errors.ts';
 import { PROXY_CONDITIONS, proxyBudget } from './proxy-retry-on.ts';
 import { defineTarget } from './target.ts';
 
-/** Envoy's own default for a route. */
+/** Envoy's default route timeout. */
 const ROUTE_TIMEOUT_MS = 15_000;
-/** The policy hedges once; Envoy would send another copy after each `per_try_timeout`, up to `num_retries`. */
+/** The policy hedges once; Envoy would send another request after each `per_try_timeout`, up to `num_retries`. */
 const HEDGED_ATTEMPTS = 2;
 
 export const ENVOY = defineTarget(
-  { name: 'envoy', title: 'Envoy', format: 'yaml', validatedBy: 'Envoy 1.40, run before failing servers' },
+  { name: 'envoy', title: 'Envoy', format: 'yaml', validatedBy: 'Envoy 1.40, run against failing servers' },
   (policy) => {
     const { initialDelayMs, maxDelayMs, retryOn, hedgeAfterMs } = policy;
     const attempts = hedgeAfterMs === undefined ? policy.maxAttempts : Math.min(HEDGED_ATTEMPTS, policy.maxAttempts);
@@ -31,7 +31,7 @@ export const ENVOY = defineTarget(
     const baseMs = Math.max(1, initialDelayMs);
     const capMs = Math.max(1, initialDelayMs, maxDelayMs);
     return {
-      content: `# The route
+      content: `# Route
 timeout: ${seconds(routeTimeoutMs(policy))}
 retry_policy:
   retry_on: ${conditions.join(',') || '""'}
@@ -40,19 +40,19 @@ ${perTryMs === undefined ? '' : `  per_try_timeout: ${seconds(perTryMs)}\n`}  re
     base_interval: ${seconds(baseMs)}
     max_interval: ${seconds(capMs)}
 ${hedgeAfterMs === undefined ? '' : 'hedge_policy:\n  hedge_on_per_try_timeout: true\n'}---
-# Its cluster
+# Cluster
 circuit_breakers:
   thresholds:
     - retry_budget:
         budget_percent:
           value: ${budget.percent}
-        min_retry_concurrency: ${budget.least}
+        min_retry_concurrency: ${budget.minConcurrency}
 `,
       attempts,
       wait: (retry) => ({ minMs: 0, maxMs: Math.min(capMs, baseMs * 2 ** (retry - 1)) }),
-      waitRule: 'always draws from 0 to a back-off that doubles',
+      waitRule: 'always uses full jitter over a backoff that doubles',
       limits: ['attemptTimeoutMs', 'deadlineMs', 'retryBudget', 'hedgeAfterMs'],
-      retriedErrors: errorsNamed(PROXY_CONDITIONS, retryOn),
+      retriedErrors: effectiveErrors(PROXY_CONDITIONS, retryOn),
       notes: notes(policy),
     };
   },
@@ -68,23 +68,23 @@ function notes(policy: RetryPolicy): string[] {
   return [
     ...(attemptTimeoutMs === undefined && hedgeAfterMs === undefined && retryOn.includes('timeout')
       ? [
-          'Without per_try_timeout a hanging attempt uses up the timeout of the route and is not retried: give attempt_timeout_ms.',
+          'Without per_try_timeout, a hanging attempt uses up the route timeout and is not retried: set attempt_timeout_ms.',
         ]
       : []),
     ...(deadlineMs === undefined
       ? [
-          `The route times out after ${routeMs / 1000} s${(attemptTimeoutMs ?? 0) * maxAttempts > routeMs ? ', before all attempts could time out' : ''}; give deadline_ms to change that.`,
+          `The route times out after ${routeMs / 1000} s${(attemptTimeoutMs ?? 0) * maxAttempts > routeMs ? ', before all attempts could time out' : ''}; set deadline_ms to change that.`,
         ]
       : []),
     ...(hedgeAfterMs === undefined
       ? []
       : [
-          'Envoy hedges once per_try_timeout has passed and leaves the first attempt running, so that time is now the limit per attempt.',
+          'Envoy hedges when per_try_timeout expires and leaves the first attempt running, so the hedge delay replaces the attempt timeout.',
         ]),
     ...(retryBudget === undefined
       ? [
-          'Retries may make up a fifth of the active requests, but at least 3; without this a cluster runs only 3 at a time.',
+          'Retries are limited to 20% of the active requests, with a minimum of 3; without this budget, a cluster allows only 3 concurrent retries.',
         ]
-      : ['Envoy’s budget is a share of the requests active at the moment; unused retries are not saved up.']),
+      : ['Envoy’s budget is a share of the currently active requests; unused retries do not accumulate.']),
   ];
 }

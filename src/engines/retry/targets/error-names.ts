@@ -1,6 +1,6 @@
 /**
- * What a target calls each kind of error. Kinds that share a name cannot be told apart: a target that retries one of
- * them retries them all.
+ * A target's names for each kind of error. Kinds that share a name are indistinguishable: retrying one retries them
+ * all.
  */
 import type { RetryableError } from '../policy.ts';
 
@@ -10,8 +10,8 @@ export function namesOf(names: ErrorNames, errors: readonly RetryableError[]): s
   return [...new Set(errors.flatMap((error) => names[error] ?? []))];
 }
 
-/** The kinds that are retried once these were asked for. */
-export function errorsNamed(names: ErrorNames, errors: readonly RetryableError[]): RetryableError[] {
+/** The kinds that are actually retried when `errors` are requested. */
+export function effectiveErrors(names: ErrorNames, errors: readonly RetryableError[]): RetryableError[] {
   const named = namesOf(names, errors);
   return (Object.keys(names) as RetryableError[]).filter((error) => names[error]?.some((name) => named.includes(name)));
 }

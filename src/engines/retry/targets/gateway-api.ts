@@ -1,12 +1,12 @@
 /**
- * The Kubernetes Gateway API, a rule of an HTTPRoute: `retry` is in its experimental channel, and gateways choose the
- * back-off above the shortest wait themselves.
+ * Kubernetes Gateway API, an HTTPRoute rule. `retry` is in the experimental channel, and each gateway chooses its own
+ * backoff above the minimum.
  */
 import type { RetryableError } from '../policy.ts';
 import { httpErrors, statusCodes } from './http-errors.ts';
 import { defineTarget } from './target.ts';
 
-/** Gateways should retry these whatever the codes are. */
+/** Gateways should retry these regardless of `codes`. */
 const CONNECTION_ERRORS: readonly RetryableError[] = ['unavailable', 'timeout', 'connection_reset'];
 
 export const GATEWAY_API = defineTarget(
@@ -14,8 +14,8 @@ export const GATEWAY_API = defineTarget(
     name: 'gateway-api',
     title: 'The Kubernetes Gateway API',
     format: 'yaml',
-    validatedBy: "Gateway API 1.4's own types",
-    takesWholeMs: true,
+    validatedBy: "Gateway API 1.4's type definitions",
+    requiresIntegerMs: true,
   },
   ({ maxAttempts, initialDelayMs, attemptTimeoutMs, deadlineMs, retryOn }) => {
     const codes = statusCodes(retryOn);
@@ -25,20 +25,20 @@ export const GATEWAY_API = defineTarget(
     ];
     const details = `${codes.length === 0 ? '' : `  codes: [${codes.join(', ')}]\n`}  backoff: ${duration(initialDelayMs)}\n`;
     return {
-      content: `# Into a rule of the HTTPRoute; retry needs the experimental channel
+      content: `# Add to a rule of the HTTPRoute; retry requires the experimental channel
 ${timeouts.length === 0 ? '' : `timeouts:\n${timeouts.join('')}`}retry:
   attempts: ${maxAttempts - 1}
 ${maxAttempts === 1 ? '' : details}`,
       wait: () => ({ minMs: initialDelayMs, maxMs: initialDelayMs }),
-      waitRule: 'guarantees the shortest wait and leaves the rest to the gateway',
+      waitRule: 'guarantees only the minimum wait and leaves the rest to the gateway',
       limits: ['attemptTimeoutMs', 'deadlineMs'],
       retriedErrors: retryOn.length === 0 ? [] : [...new Set([...CONNECTION_ERRORS, ...httpErrors(retryOn)])],
-      notes: ['Gateways need not support retries (GEP-1731): see what yours says of them.'],
+      notes: ['Retry support is optional for gateways (GEP-1731): check the documentation of yours.'],
     };
   },
 );
 
-/** `1s500ms`: whole numbers of at most five digits with their units. */
+/** Formats as `1s500ms`: integers of at most five digits, each with a unit. */
 function duration(ms: number): string {
   const wholeSeconds = Math.floor(ms / 1000);
   const rest = ms % 1000;

@@ -1,6 +1,6 @@
 /**
- * hashicorp/go-retryablehttp: its back-off has no jitter and its check retries nearly everything, so both are functions
- * of ours.
+ * hashicorp/go-retryablehttp: its default backoff has no jitter and its default check retries almost everything, so the
+ * snippet replaces both.
  */
 import { goDuration, goErrorFunction, goImports } from './go-snippets.ts';
 import { jitterShape } from './jitter-shape.ts';
@@ -23,14 +23,14 @@ export const GO_RETRYABLEHTTP = defineTarget(
 
 ${goImports(['context', 'math', 'math/rand/v2', 'net/http', 'time', ...errors.imports], 'github.com/hashicorp/go-retryablehttp')}
 
-// NewClient returns a client whose Do retries.
+// NewClient returns a client that retries failed requests.
 func NewClient() *retryablehttp.Client {
 	client := retryablehttp.NewClient()
-	client.RetryMax = ${maxAttempts - 1} // after the first
+	client.RetryMax = ${maxAttempts - 1} // excludes the first attempt
 	client.RetryWaitMin = ${goDuration(initialDelayMs)}
 	client.RetryWaitMax = ${goDuration(maxDelayMs)}
 	client.Backoff = wait
-${attemptTimeoutMs === undefined ? '' : `	client.HTTPClient.Timeout = ${goDuration(attemptTimeoutMs)} // each attempt\n`}	client.CheckRetry = func(ctx context.Context, response *http.Response, err error) (bool, error) {
+${attemptTimeoutMs === undefined ? '' : `	client.HTTPClient.Timeout = ${goDuration(attemptTimeoutMs)} // per attempt\n`}	client.CheckRetry = func(ctx context.Context, response *http.Response, err error) (bool, error) {
 		if ctx.Err() != nil {
 			return false, ctx.Err()
 		}
@@ -39,17 +39,17 @@ ${attemptTimeoutMs === undefined ? '' : `	client.HTTPClient.Timeout = ${goDurati
 	return client
 }
 
-// wait is called with 0 before the first retry.
-func wait(shortest, longest time.Duration, retry int, _ *http.Response) time.Duration {
-	backoff := math.Min(float64(longest), float64(shortest)*math.Pow(${multiplier}, float64(retry)))
-	return time.Duration(math.Min(float64(longest), backoff*(${low}+${Number((high - low).toFixed(6))}*rand.Float64())))
+// wait returns the delay before a retry; the first retry is 0.
+func wait(minWait, maxWait time.Duration, retry int, _ *http.Response) time.Duration {
+	backoff := math.Min(float64(maxWait), float64(minWait)*math.Pow(${multiplier}, float64(retry)))
+	return time.Duration(math.Min(float64(maxWait), backoff*(${low}+${Number((high - low).toFixed(6))}*rand.Float64())))
 }
 
 ${errors.source}
 `,
       ...computedWaits(policy),
       limits: ['attemptTimeoutMs'],
-      notes: ['The function replaces the library’s own handling of Retry-After: the header is ignored.'],
+      notes: ['The custom backoff function replaces the built-in Retry-After handling, so the header is ignored.'],
     };
   },
 );

@@ -1,4 +1,4 @@
-/** What the two Go targets share: which errors and status codes are worth another attempt, as a function. */
+/** Go snippets shared by the Go targets: the retry predicate, imports and durations. */
 import type { RetryableError } from '../policy.ts';
 import { type ErrorNames, namesOf } from './error-names.ts';
 import { statusCodes } from './http-errors.ts';
@@ -22,8 +22,8 @@ export function goErrorFunction(errors: readonly RetryableError[]): { source: st
   return { source, imports };
 }
 
-export function goImports(standard: readonly string[], module: string): string {
-  const lines = [...new Set(standard)].toSorted().map((name) => `\t"${name}"\n`);
+export function goImports(standardPackages: readonly string[], module: string): string {
+  const lines = [...new Set(standardPackages)].toSorted().map((name) => `\t"${name}"\n`);
   return `import (\n${lines.join('')}\n\t"${module}"\n)`;
 }
 

@@ -1,7 +1,8 @@
 /**
- * got 14: its own back-off starts at a second and has no multiplier, so the waits are computed by a function of ours.
+ * got 14: its built-in backoff starts at one second and has no configurable multiplier, so a custom function computes
+ * the waits.
  */
-import { nodeErrorCodes, printList, statusCodes } from './http-errors.ts';
+import { formatList, nodeErrorCodes, statusCodes } from './http-errors.ts';
 import { defineTarget } from './target.ts';
 import { waitFunction } from './wait-function.ts';
 
@@ -22,13 +23,13 @@ export const GOT = defineTarget(
 
 ${source}
 
-export const client = got.extend({${attemptTimeoutMs === undefined ? '' : `\n  timeout: { request: ${attemptTimeoutMs} }, // each attempt`}
+export const client = got.extend({${attemptTimeoutMs === undefined ? '' : `\n  timeout: { request: ${attemptTimeoutMs} }, // per attempt`}
   retry: {
     limit: ${maxAttempts - 1},
-    methods: ${printList(METHODS)},
-    statusCodes: ${printList(statusCodes(retryOn))},
-    errorCodes: ${printList(nodeErrorCodes(retryOn))},
-    // 0 means that got does not want to retry
+    methods: ${formatList(METHODS)},
+    statusCodes: ${formatList(statusCodes(retryOn))},
+    errorCodes: ${formatList(nodeErrorCodes(retryOn))},
+    // computedValue is 0 if got has decided not to retry
     calculateDelay: ({ attemptCount, computedValue, retryAfter }) =>
       computedValue === 0 ? 0 : (retryAfter ?? Math.max(1, waitMs(attemptCount))),
   },

@@ -1,18 +1,18 @@
 /**
- * gRPC service config (grpc/proposal A6): at most 5 attempts, jitter of a fifth after the cap, and hedging in place of
+ * gRPC service config (grpc/proposal A6): at most 5 attempts, ±20% jitter applied after the cap, and either hedging or
  * retries, never both.
  *
- * `timeout` is the deadline of all attempts together. It is written with nine decimals because grpc-js takes what
- * follows the point for nanoseconds.
+ * `timeout` is the deadline for all attempts. It is written with nine decimals because grpc-js parses the fractional
+ * digits as nanoseconds.
  */
 import type { RetryPolicy } from '../policy.ts';
 import { seconds } from './durations.ts';
-import { type ErrorNames, errorsNamed, namesOf } from './error-names.ts';
+import { type ErrorNames, effectiveErrors, namesOf } from './error-names.ts';
 import { defineTarget, type TargetOperation } from './target.ts';
-import type { TargetBehaviour } from './target-behavior.ts';
+import type { TargetBehavior } from './target-behavior.ts';
 
 const ATTEMPTS_MAX = 5;
-/** The policy hedges once; gRPC would send another copy each `hedgingDelay`, up to `maxAttempts`. */
+/** The policy hedges once; gRPC would send another request every `hedgingDelay`, up to `maxAttempts`. */
 const HEDGED_ATTEMPTS = 2;
 const JITTER = 0.2;
 const TOKENS_MAX = 1000;
@@ -52,16 +52,18 @@ export const GRPC = defineTarget(
       attempts: retries ? Math.min(attemptsMax, policy.maxAttempts) : 1,
       ...waits(policy),
       limits: ['deadlineMs', 'retryBudget', 'hedgeAfterMs'],
-      retriedErrors: errorsNamed(STATUS, policy.retryOn),
+      retriedErrors: effectiveErrors(STATUS, policy.retryOn),
       notes: [...notes(policy), ...(isMethod(operation) ? [] : [EVERY_METHOD])],
     };
   },
 );
 
 const EVERY_METHOD =
-  'These settings are for every method: give operation as package.Service/Method to limit them to one.';
+  'These settings apply to every method: set operation to package.Service/Method to limit them to one.';
 
-/** `orders.OrderService/Place`, or a whole service; what is no such name stands for every method. */
+/**
+ * Matches `orders.OrderService/Place` or a service name. Any other operation name applies the config to every method.
+ */
 function isMethod({ name }: Pick<TargetOperation, 'name'>): boolean {
   return /^\w+(?:\.\w+)+(?:\/\w+)?$|^\w+\/\w+$/.test(name);
 }
@@ -82,7 +84,7 @@ function attemptsConfig(policy: RetryPolicy, codes: readonly string[]): object {
   return {
     retryPolicy: {
       maxAttempts,
-      // Clients in Go refuse the whole config for a wait of nothing.
+      // Go clients reject the entire config if a backoff is zero.
       initialBackoff: seconds(initialDelayMs || 1),
       maxBackoff: seconds(maxDelayMs || 1),
       backoffMultiplier: multiplier,
@@ -91,7 +93,7 @@ function attemptsConfig(policy: RetryPolicy, codes: readonly string[]): object {
   };
 }
 
-/** Retries stop when half of the tokens are gone, so there are twice as many as retries that may be saved up. */
+/** gRPC stops retrying when half of the tokens are gone, so `maxTokens` is twice the burst. */
 function throttling({ ratio, burst }: NonNullable<RetryPolicy['retryBudget']>): object {
   return {
     maxTokens: Math.min(TOKENS_MAX, Math.max(1, Math.round(2 * burst))),
@@ -104,7 +106,7 @@ function waits({
   initialDelayMs,
   maxDelayMs,
   multiplier,
-}: RetryPolicy): Pick<TargetBehaviour, 'wait' | 'waitRule'> {
+}: RetryPolicy): Pick<TargetBehavior, 'wait' | 'waitRule'> {
   if (hedgeAfterMs !== undefined) {
     return {
       wait: () => ({ minMs: 0, maxMs: hedgeAfterMs }),
@@ -116,7 +118,7 @@ function waits({
       const backoffMs = Math.min(maxDelayMs, initialDelayMs * multiplier ** (retry - 1));
       return { minMs: backoffMs * (1 - JITTER), maxMs: backoffMs * (1 + JITTER) };
     },
-    waitRule: 'always waits the back-off plus or minus a fifth, also beyond the longest wait',
+    waitRule: 'always applies ±20% jitter, even beyond the maximum delay',
   };
 }
 
@@ -125,19 +127,17 @@ function notes({ maxAttempts, retryOn, deadlineMs, retryBudget, hedgeAfterMs }: 
     ...(hedgeAfterMs === undefined
       ? []
       : [
-          'Only clients for Java, .NET and Node hedge. In Go, C++, Python, Ruby and PHP these settings neither hedge nor retry: leave hedge_after_ms out for them.',
+          'Only the Java, .NET and Node clients support hedging. In Go, C++, Python, Ruby and PHP these settings neither hedge nor retry: omit hedge_after_ms for those.',
         ]),
     ...(maxAttempts > ATTEMPTS_MAX && hedgeAfterMs === undefined
-      ? [
-          'gRPC treats more than 5 attempts as 5, without an error; clients in Go, Java and Node have an option that raises this limit.',
-        ]
+      ? ['gRPC silently caps attempts at 5; the Go, Java and Node clients have an option to raise this limit.']
       : []),
     ...(retryOn.includes('timeout')
       ? [
-          'A gRPC deadline covers all attempts: DEADLINE_EXCEEDED is retried only if the server returns it while time is left.',
+          'A gRPC deadline covers all attempts: DEADLINE_EXCEEDED is retried only if the server returns it before the deadline.',
         ]
       : []),
     ...(deadlineMs === undefined ? ['Without a deadline a gRPC call may hang forever: set one in the client.'] : []),
-    ...(retryBudget !== undefined && 2 * retryBudget.burst > TOKENS_MAX ? ['gRPC saves up at most 500 retries.'] : []),
+    ...(retryBudget !== undefined && 2 * retryBudget.burst > TOKENS_MAX ? ['gRPC limits the retry burst to 500.'] : []),
   ];
 }

@@ -1,6 +1,6 @@
-/** How the kinds of errors look to clients of HTTP: status codes, and the codes of Node's errors. */
+/** Maps error kinds to HTTP status codes and Node.js error codes. */
 import type { RetryableError } from '../policy.ts';
-import { type ErrorNames, errorsNamed, namesOf } from './error-names.ts';
+import { type ErrorNames, effectiveErrors, namesOf } from './error-names.ts';
 
 const STATUS_CODES: Readonly<Partial<Record<RetryableError, readonly number[]>>> = {
   rate_limited: [429],
@@ -8,7 +8,7 @@ const STATUS_CODES: Readonly<Partial<Record<RetryableError, readonly number[]>>>
   unavailable: [503],
 };
 
-/** Of sockets, DNS, axios and undici. */
+/** Error codes from sockets, DNS, axios and undici. */
 const NODE_ERROR_CODES: ErrorNames = {
   unavailable: ['ECONNREFUSED', 'EHOSTUNREACH', 'ENETUNREACH', 'EAI_AGAIN', 'UND_ERR_CONNECT_TIMEOUT'],
   timeout: ['ETIMEDOUT', 'ECONNABORTED', 'UND_ERR_HEADERS_TIMEOUT', 'UND_ERR_BODY_TIMEOUT'],
@@ -23,29 +23,32 @@ export function nodeErrorCodes(errors: readonly RetryableError[]): string[] {
   return namesOf(NODE_ERROR_CODES, errors);
 }
 
-/** HTTP has no word for a transaction that lost against another. `names` are those under which errors are caught. */
+/**
+ * The errors that an HTTP client retries. HTTP has no status for a transaction conflict. `names` holds the client's
+ * exception names.
+ */
 export function httpErrors(errors: readonly RetryableError[], names: ErrorNames = {}): RetryableError[] {
-  return [...new Set([...errorsNamed(names, errors), ...errors.filter((error) => error !== 'conflict')])];
+  return [...new Set([...effectiveErrors(names, errors), ...errors.filter((error) => error !== 'conflict')])];
 }
 
-/** What AbortSignal.timeout ends a fetch with; its code is a number of another kind. */
+/** The name of the error from AbortSignal.timeout; its `code` is an unrelated number. */
 const ABORTED_FETCH = 'TimeoutError';
 
 /**
- * Declares `isRetryable(error)` for errors that carry `code` or `status`, as those of Node and axios do, or have them
- * in their cause, as those of fetch.
+ * Declares `isRetryable(error)` for errors with a `code` or `status` (Node, axios) or with a code in their `cause`
+ * (fetch).
  */
 export function isRetryableFunction(errors: readonly RetryableError[]): string {
   const aborted = errors.includes('timeout') ? [ABORTED_FETCH] : [];
-  return `const RETRYABLE = new Set<unknown>(${printList([...statusCodes(errors), ...nodeErrorCodes(errors), ...aborted])});
+  return `const RETRYABLE = new Set<unknown>(${formatList([...statusCodes(errors), ...nodeErrorCodes(errors), ...aborted])});
 
-/** fetch does not fail on a status: throw an error with \`status\` for those. */
+/** fetch does not reject on HTTP errors: throw an error with \`status\` to retry them. */
 function isRetryable(error: unknown): boolean {
   const { status, code, name, cause } = error as Error & { status?: number; code?: string; cause?: { code?: string } };
-  return [status, code, name, cause?.code].some((sign) => RETRYABLE.has(sign));
+  return [status, code, name, cause?.code].some((value) => RETRYABLE.has(value));
 }`;
 }
 
-export function printList(items: readonly (string | number)[]): string {
+export function formatList(items: readonly (string | number)[]): string {
   return `[${items.map((item) => (typeof item === 'string' ? `'${item}'` : item)).join(', ')}]`;
 }

@@ -1,6 +1,6 @@
 /**
- * httpx: its own `retries` repeat connections and nothing else, so a transport of ours repeats requests. It stands below
- * the client, whose timeouts are then those of each attempt.
+ * httpx: its `retries` option covers only connection attempts, so a custom transport retries requests. The transport
+ * sits below the client, so the client's timeouts apply per attempt.
  */
 import { type ErrorNames, namesOf } from './error-names.ts';
 import { statusCodes } from './http-errors.ts';
@@ -57,11 +57,11 @@ client = httpx.Client(transport=Retries(httpx.HTTPTransport())${attemptTimeoutMs
       ...computedWaits(policy),
       limits: ['attemptTimeoutMs'],
       notes: [
-        'With a transport of its own the client ignores HTTP_PROXY and its kind: give HTTPTransport the proxy.',
-        'A body that is a generator can be sent only once.',
+        'With a custom transport, the client ignores HTTP_PROXY and related variables: pass the proxy to HTTPTransport.',
+        'A generator body can be sent only once.',
         ...(attemptTimeoutMs === undefined
-          ? ['httpx gives up on an answer after 5 s without data: give attempt_timeout_ms to change that.']
-          : ['The timeout is for connecting and for each read and write: a slow body may take longer in total.']),
+          ? ['httpx times out after 5 s without data: set attempt_timeout_ms to change that.']
+          : ['The timeout applies to connecting and to each read and write, so a slow body may take longer in total.']),
       ],
     };
   },

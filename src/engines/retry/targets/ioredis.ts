@@ -1,6 +1,6 @@
 /**
- * ioredis 6: what is retried is the connection, and commands wait for it; every `maxRetriesPerRequest` + 1 failed
- * connections those that wait are given up.
+ * ioredis 6: it retries the connection while commands wait in a queue. Queued commands are rejected after every
+ * `maxRetriesPerRequest` + 1 failed connection attempts.
  */
 import { defineTarget } from './target.ts';
 import { waitFunction } from './wait-function.ts';
@@ -18,19 +18,19 @@ ${source}
 /** new Redis(REDIS_OPTIONS) */
 export const REDIS_OPTIONS: RedisOptions = {
   retryStrategy: (retry) => waitMs(retry),
-  maxRetriesPerRequest: ${maxAttempts - 1}, // after the first
-  autoResendUnfulfilledCommands: ${isIdempotent}, // those that were sent when the connection broke${
+  maxRetriesPerRequest: ${maxAttempts - 1}, // excludes the first attempt
+  autoResendUnfulfilledCommands: ${isIdempotent}, // resend commands that were in flight when the connection dropped${
     attemptTimeoutMs === undefined ? '' : `\n  connectTimeout: ${attemptTimeoutMs},`
-  }${deadlineMs === undefined ? '' : `\n  commandTimeout: ${deadlineMs}, // with all waiting`}
+  }${deadlineMs === undefined ? '' : `\n  commandTimeout: ${deadlineMs}, // includes time spent queued`}
 };
 `,
       ...waits,
       limits: ['deadlineMs'],
       retriedErrors: isIdempotent ? ['unavailable', 'connection_reset'] : ['unavailable'],
       notes: [
-        'ioredis counts connections, not commands: one that comes when others have waited already gets fewer attempts.',
+        'ioredis counts connection attempts, not attempts per command, so a command queued during reconnection gets fewer attempts.',
         ...(deadlineMs === undefined
-          ? ['A command that the server never answers waits for good: deadline_ms becomes its commandTimeout.']
+          ? ['A command that the server never answers waits forever: set deadline_ms, which becomes commandTimeout.']
           : []),
       ],
     };

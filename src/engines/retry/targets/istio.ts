@@ -1,11 +1,12 @@
 /**
- * Istio, a VirtualService and a DestinationRule: Envoy below, with a longest wait of 10 times the first that cannot be
- * set.
+ * Istio VirtualService and DestinationRule. Retries run in Envoy, with the maximum delay fixed at 10 times the initial
+ * delay.
  *
- * `attempts: 0` is refused beside other settings of retries, and an empty `retryOn` stands for Istio's own conditions.
+ * Istio rejects `attempts: 0` combined with other retry settings, and an empty `retryOn` selects its default
+ * conditions.
  */
 import { seconds } from './durations.ts';
-import { errorsNamed, namesOf } from './error-names.ts';
+import { effectiveErrors, namesOf } from './error-names.ts';
 import { statusCodes } from './http-errors.ts';
 import { PROXY_CONDITIONS, proxyBudget } from './proxy-retry-on.ts';
 import { HOST, resourceName, subjectName } from './resource-name.ts';
@@ -14,7 +15,13 @@ import { defineTarget } from './target.ts';
 const CAP_FACTOR = 10;
 
 export const ISTIO = defineTarget(
-  { name: 'istio', title: 'Istio', format: 'yaml', validatedBy: "Istio 1.31's own messages", takesWholeMs: true },
+  {
+    name: 'istio',
+    title: 'Istio',
+    format: 'yaml',
+    validatedBy: "Istio 1.31's protobuf definitions",
+    requiresIntegerMs: true,
+  },
   (policy, { name }) => {
     const { maxAttempts, initialDelayMs, attemptTimeoutMs, retryOn } = policy;
     const budget = proxyBudget(policy.retryBudget);
@@ -52,15 +59,15 @@ spec:
   trafficPolicy:
     retryBudget:
       percent: ${budget.percent}
-      minRetryConcurrency: ${budget.least}
+      minRetryConcurrency: ${budget.minConcurrency}
 `,
       wait: (retry) => ({ minMs: 0, maxMs: backoffMs * Math.min(CAP_FACTOR, 2 ** (retry - 1)) }),
-      waitRule: 'always draws from 0 to a back-off that doubles up to 10 times the first',
+      waitRule: 'always uses full jitter over a backoff that doubles up to 10 times the initial delay',
       limits: ['attemptTimeoutMs', 'deadlineMs', 'retryBudget'],
-      retriedErrors: errorsNamed(PROXY_CONDITIONS, retryOn),
+      retriedErrors: effectiveErrors(PROXY_CONDITIONS, retryOn),
       notes: [
         ...hostNotes,
-        'Istio before 1.27 has no retryBudget, and before 1.26 no backoff: leave them out there.',
+        'retryBudget requires Istio 1.27 and backoff requires 1.26: omit them on older versions.',
         'The DestinationRule limits retries to a share of the active requests; without it, Istio does not limit them.',
         ...(attemptTimeoutMs === undefined && maxAttempts > 1
           ? ['Without perTryTimeout a hanging attempt uses up the whole timeout, and nothing is retried.']

@@ -1,6 +1,5 @@
 /**
- * Between which parts of the back-off each jitter draws: for targets that have one kind of jitter and numbers to set
- * it.
+ * The range of each jitter mode as fractions of the backoff, for targets with a single parameterized kind of jitter.
  */
 import type { RetryPolicy } from '../policy.ts';
 
@@ -10,7 +9,7 @@ export interface JitterShape {
   readonly mean: number;
 }
 
-/** Decorrelated jitter does not depend on the back-off; full jitter is the nearest that does. */
+/** Decorrelated jitter is not a function of the backoff, so it is approximated by full jitter. */
 export function jitterShape({ jitterMode, jitter }: RetryPolicy): JitterShape {
   switch (jitterMode) {
     case 'none':

@@ -1,7 +1,7 @@
 /**
- * The Kafka producer: waits double with a jitter of a fifth, and `delivery.timeout.ms` ends everything.
+ * Kafka producer: waits double with ±20% jitter, and `delivery.timeout.ms` bounds the entire send.
  *
- * It must be at least `linger.ms` + `request.timeout.ms`, or the producer refuses to start.
+ * That timeout must be at least `linger.ms` + `request.timeout.ms`, or the producer fails to start.
  */
 import type { RetryableError } from '../policy.ts';
 import { defineTarget } from './target.ts';
@@ -18,8 +18,8 @@ export const KAFKA_PRODUCER = defineTarget(
     name: 'kafka-producer',
     title: 'The Kafka producer',
     format: 'properties',
-    validatedBy: "kafka-clients 4.1's own parser",
-    takesWholeMs: true,
+    validatedBy: "kafka-clients 4.1's config parser",
+    requiresIntegerMs: true,
   },
   ({ maxAttempts, initialDelayMs, maxDelayMs, attemptTimeoutMs, deadlineMs }) => {
     const requestTimeoutMs = attemptTimeoutMs ?? REQUEST_TIMEOUT_MS;
@@ -40,16 +40,16 @@ retry.backoff.max.ms=${maxDelayMs}
         const backoffMs = Math.min(maxDelayMs, initialDelayMs * 2 ** (retry - 1));
         return { minMs: backoffMs * (1 - JITTER), maxMs: Math.min(maxDelayMs, backoffMs * (1 + JITTER)) };
       },
-      waitRule: 'always doubles, plus or minus a fifth',
+      waitRule: 'always doubles the wait, with ±20% jitter',
       limits: ['attemptTimeoutMs', 'deadlineMs'],
       retriedErrors: RETRIED,
       notes: [
         'Kafka recommends leaving retries at its default and setting delivery.timeout.ms instead: after the last retry the producer drops the record.',
-        'A repeated record is written once, because brokers recognise the producer by its id.',
+        'A retried record is written only once, because brokers deduplicate by producer id.',
         'Clients before Kafka 3.7 wait retry.backoff.ms each time.',
         ...(deadlineMs !== undefined && deadlineMs < shortestMs
           ? [
-              `Kafka refuses a delivery.timeout.ms below request and linger together: it is ${shortestMs} ms, not ${deadlineMs}.`,
+              `Kafka requires delivery.timeout.ms to be at least request.timeout.ms + linger.ms, so it is set to ${shortestMs} ms instead of ${deadlineMs}.`,
             ]
           : []),
       ],

@@ -1,6 +1,6 @@
 /**
- * A Kubernetes Job: waits 10 s, 20 s, 40 s and so on, up to 10 minutes (MaxJobPodFailureBackOff; its documentation
- * says six), whatever one would like.
+ * Kubernetes Job: the waits are fixed at 10 s, 20 s, 40 s and so on, up to 10 minutes (MaxJobPodFailureBackOff; the
+ * documentation says six).
  */
 import { ALL_ERRORS } from '../policy.ts';
 import { defineTarget } from './target.ts';
@@ -9,9 +9,14 @@ const FIRST_MS = 10_000;
 const CAP_MS = 600_000;
 
 export const KUBERNETES_JOB = defineTarget(
-  { name: 'kubernetes-job', title: 'A Kubernetes Job', format: 'yaml', validatedBy: "Kubernetes 1.36's own types" },
+  {
+    name: 'kubernetes-job',
+    title: 'A Kubernetes Job',
+    format: 'yaml',
+    validatedBy: "Kubernetes 1.36's type definitions",
+  },
   ({ maxAttempts, deadlineMs }) => ({
-    content: `# Into the spec of the Job
+    content: `# Add to the Job spec
 backoffLimit: ${maxAttempts - 1}
 ${deadlineMs === undefined ? '' : `activeDeadlineSeconds: ${Math.max(1, Math.ceil(deadlineMs / 1000))}\n`}template:
   spec:
@@ -21,7 +26,7 @@ ${deadlineMs === undefined ? '' : `activeDeadlineSeconds: ${Math.max(1, Math.cei
       const waitMs = Math.min(CAP_MS, FIRST_MS * 2 ** (retry - 1));
       return { minMs: waitMs, maxMs: waitMs };
     },
-    waitRule: 'has waits of its own',
+    waitRule: 'has a fixed backoff schedule',
     limits: ['deadlineMs'],
     retriedErrors: ALL_ERRORS,
     notes: ['An evicted pod counts as a failure too, unless podFailurePolicy ignores DisruptionTarget.'],

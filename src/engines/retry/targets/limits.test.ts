@@ -1,4 +1,4 @@
-/** Limits that only the documentation or source of a target tells, each with the place. */
+/** Limits known only from a target's documentation or source code, each with its citation. */
 import { expect, test } from 'vitest';
 import { DEFAULT_POLICY, type RetryPolicy } from '../policy.ts';
 import { RETRY_TARGETS } from './catalogue.ts';
@@ -18,7 +18,7 @@ test.each([
   ['kubernetes-job', 600_000],
   // MAXIMUM_RETRY_DELAY of @smithy/util-retry
   ['aws-config', 20_000],
-])('%s waits for %i ms at the longest', (name, longestMs) => {
+])('%s waits at most %i ms', (name, longestMs) => {
   expect(emit(name, LONG).wait(15).maxMs).toBe(longestMs);
 });
 
@@ -31,19 +31,19 @@ test.each([
   'resilience4j',
   'spring-retry',
   'spring-framework',
-])('%s gets no fractions of a millisecond', (name) => {
+])('%s gets integer milliseconds', (name) => {
   const { content } = emit(name, FRACTIONS);
   expect(content).not.toMatch(/\d\.\d+(?:ms)?$/m);
   expect(content).not.toMatch(/elay = \d+\.\d/);
 });
 
-/** Settings without an error to retry on would mean every error to Spring, Resilience4j and Istio. */
+/** An empty error list would mean "retry everything" to Spring, Resilience4j and Istio. */
 test.each(RETRY_TARGETS.map((target) => [target.name, target] as const))(
-  '%s makes one attempt where it can retry on nothing',
+  '%s makes one attempt, or warns, when no error is retryable',
   (_, target) => {
     const nothing: RetryPolicy = { ...DEFAULT_POLICY, retryOn: [] };
     const { attempts, warnings } = target.emit(nothing, { name: 'orders', isIdempotent: true });
-    if (attempts > 1) expect(warnings.join()).toMatch(/also retries on .* cannot tell apart/);
+    if (attempts > 1) expect(warnings.join()).toMatch(/also retries on .* cannot distinguish/);
   },
 );
 

@@ -1,8 +1,8 @@
 /**
- * NGINX, in a location: the next server of the upstream is tried at once, each server once. It never sends a POST again
- * that a server has got, unless `non_idempotent` says so.
+ * NGINX location block: the next upstream server is tried immediately, and each server at most once. A POST that has
+ * reached a server is resent only with `non_idempotent`.
  */
-import { type ErrorNames, errorsNamed, namesOf } from './error-names.ts';
+import { type ErrorNames, effectiveErrors, namesOf } from './error-names.ts';
 import { defineTarget } from './target.ts';
 
 const CONDITIONS: ErrorNames = {
@@ -19,7 +19,7 @@ export const NGINX = defineTarget(
     title: 'NGINX',
     format: 'nginx',
     validatedBy: 'NGINX 1.22, run against failing servers',
-    takesWholeMs: true,
+    requiresIntegerMs: true,
   },
   ({ maxAttempts, retryOn, attemptTimeoutMs, deadlineMs }, { isIdempotent }) => {
     const named = namesOf(CONDITIONS, retryOn);
@@ -29,24 +29,26 @@ export const NGINX = defineTarget(
 proxy_next_upstream_tries ${maxAttempts};
 ${deadlineMs === undefined ? '' : `proxy_next_upstream_timeout ${deadlineMs}ms;\n`}`;
     return {
-      content: `# Beside proxy_pass to an upstream of several servers
+      content: `# Add next to proxy_pass; requires an upstream with several servers
 ${maxAttempts === 1 ? 'proxy_next_upstream off;\n' : retries}${attemptTimeoutMs === undefined ? '' : timeouts.join('')}`,
       wait: () => ({ minMs: 0, maxMs: 0 }),
-      waitRule: 'tries the next server at once',
+      waitRule: 'tries the next server immediately',
       limits: ['attemptTimeoutMs', 'deadlineMs'],
       deadlineLetsAttemptsHang: true,
       retriedErrors: isIdempotent
-        ? errorsNamed(CONDITIONS, retryOn)
+        ? effectiveErrors(CONDITIONS, retryOn)
         : retryOn.filter((error) => error === 'unavailable'),
       notes: [
         ...(isIdempotent
           ? []
-          : ['NGINX sends such a request again only where no server has got it: not after a status, even 503.']),
+          : [
+              'NGINX resends a non-idempotent request only if it reached no server, so never after a status code, not even 503.',
+            ]),
         `Each server is tried once, so ${maxAttempts} attempts need as many servers in the upstream.`,
-        'A server that failed once is left out for 10 s, unless max_fails and fail_timeout say otherwise.',
+        'A server is skipped for 10 s after one failure, unless max_fails and fail_timeout are changed.',
         ...(attemptTimeoutMs === undefined
           ? []
-          : ['The timeouts are for connecting and for each read and write: a slow body may take longer in total.']),
+          : ['The timeouts apply to connecting and to each read and write, so a slow body may take longer in total.']),
       ],
     };
   },

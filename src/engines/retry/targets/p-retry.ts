@@ -1,12 +1,12 @@
 /**
- * p-retry 7: waits are the back-off times 1 to 2, cut at `maxTimeout` after that; `minTimeout` is chosen so that the
- * mean stays the policy's.
+ * p-retry 7: a wait is 1 to 2 times the backoff, then capped at `maxTimeout`. `minTimeout` is scaled so that the mean
+ * matches the policy.
  */
 import { isRetryableFunction } from './http-errors.ts';
 import { jitterShape } from './jitter-shape.ts';
 import { defineTarget } from './target.ts';
 
-const MEAN_OF_RANDOMIZE = 1.5;
+const MEAN_JITTER_FACTOR = 1.5;
 
 export const P_RETRY = defineTarget(
   {
@@ -19,7 +19,7 @@ export const P_RETRY = defineTarget(
     const { maxAttempts, initialDelayMs, maxDelayMs, multiplier, jitterMode, deadlineMs } = policy;
     const randomize = jitterMode !== 'none';
     const minTimeout = randomize
-      ? Math.round((initialDelayMs * jitterShape(policy).mean) / MEAN_OF_RANDOMIZE)
+      ? Math.round((initialDelayMs * jitterShape(policy).mean) / MEAN_JITTER_FACTOR)
       : initialDelayMs;
     return {
       content: `import pRetry from 'p-retry';
@@ -44,7 +44,7 @@ export function withRetries<T>(attempt: () => Promise<T>): Promise<T> {
           maxMs: Math.min(maxDelayMs, randomize ? 2 * backoffMs : backoffMs),
         };
       },
-      waitRule: 'draws between the back-off and twice that, then cuts at the longest wait, where no jitter is left',
+      waitRule: 'waits one to two times the backoff, then caps the wait, which removes jitter at the cap',
       limits: ['deadlineMs'],
       deadlineLetsAttemptsHang: true,
     };

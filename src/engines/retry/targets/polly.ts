@@ -1,6 +1,6 @@
 /**
- * Polly 8: by default it waits 2 s each time without jitter, so the waits are computed by a function of ours; timeouts
- * are strategies around and inside of the retries.
+ * Polly 8: by default it waits a constant 2 s without jitter, so a custom function computes the waits. Timeouts are
+ * separate strategies outside and inside the retry strategy.
  */
 import { CSHARP_EXCEPTIONS, csharpPredicate, csharpTimeout, csharpWait } from './csharp-snippets.ts';
 import { httpErrors } from './http-errors.ts';
@@ -22,17 +22,17 @@ using Polly.Timeout;
 public static class Resilience
 {
     public static readonly ResiliencePipeline<HttpResponseMessage> Pipeline = new ResiliencePipelineBuilder<HttpResponseMessage>()
-${deadlineMs === undefined ? '' : `        .AddTimeout(${csharpTimeout(deadlineMs)}) // everything\n`}${
+${deadlineMs === undefined ? '' : `        .AddTimeout(${csharpTimeout(deadlineMs)}) // total timeout\n`}${
   maxAttempts < 2
     ? ''
     : `        .AddRetry(new RetryStrategyOptions<HttpResponseMessage>
         {
-            MaxRetryAttempts = ${maxAttempts - 1}, // after the first
+            MaxRetryAttempts = ${maxAttempts - 1}, // excludes the first attempt
             ShouldHandle = ${csharpPredicate(retryOn, ' '.repeat(16))},
             DelayGenerator = args => ValueTask.FromResult<TimeSpan?>(Wait(args.AttemptNumber)),
         })
 `
-}${attemptTimeoutMs === undefined ? '' : `        .AddTimeout(${csharpTimeout(attemptTimeoutMs)}) // each attempt\n`}        .Build();
+}${attemptTimeoutMs === undefined ? '' : `        .AddTimeout(${csharpTimeout(attemptTimeoutMs)}) // per attempt\n`}        .Build();
 
 ${csharpWait(policy)}
 }
@@ -42,7 +42,9 @@ ${csharpWait(policy)}
       retriedErrors: httpErrors(retryOn, CSHARP_EXCEPTIONS),
       notes:
         attemptTimeoutMs === undefined && retryOn.includes('timeout')
-          ? ['Without a limit per attempt nothing times out within the retries, so no timeout is retried.']
+          ? [
+              'Without a per-attempt timeout, nothing times out inside the retry strategy, so timeouts are never retried.',
+            ]
           : [],
     };
   },

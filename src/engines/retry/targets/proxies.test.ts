@@ -1,6 +1,6 @@
 /**
- * gRPC's config is read by its own parser; Envoy's is read as Envoy's own messages, by their rules, and no key may get
- * lost.
+ * Validates the gRPC config with gRPC's parser, and the Envoy config against Envoy's protobuf messages and their
+ * validation rules, checking that no key is dropped.
  */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -32,7 +32,7 @@ describe('gRPC', () => {
     validateServiceConfig: (config: unknown) => { methodConfig: { timeout?: { seconds: number; nanos: number } }[] };
   };
 
-  test.each(Object.entries(POLICIES))('its parser takes %s, whole', (_, policy) => {
+  test.each(Object.entries(POLICIES))('the parser preserves the config for: %s', (_, policy) => {
     const config = JSON.parse(GRPC.emit(policy, OPERATION).content);
     const read = validateServiceConfig(config);
     const [method] = read.methodConfig;
@@ -43,20 +43,20 @@ describe('gRPC', () => {
     expect(read).toMatchObject(config);
   });
 
-  test('what is not idempotent is neither hedged nor retried after a timeout', () => {
+  test('a non-idempotent operation is neither hedged nor retried after a timeout', () => {
     const policy: RetryPolicy = { ...DEFAULT_POLICY, hedgeAfterMs: 30 };
     const { content, warnings } = GRPC.emit(policy, { ...OPERATION, isIdempotent: false });
     const [method] = JSON.parse(content).methodConfig;
     expect(method.hedgingPolicy).toBeUndefined();
     expect(method.retryPolicy.retryableStatusCodes).toEqual(['UNAVAILABLE', 'RESOURCE_EXHAUSTED']);
-    expect(warnings[0]).toMatch(/^Left out: retries on timeout, hedging, because/);
+    expect(warnings[0]).toMatch(/^Omitted: retries on timeout, hedging, because/);
     expect(warnings[1]).toMatch(
-      /also retries on connection_reset, which it cannot tell apart; the operation may have taken effect/,
+      /also retries on connection_reset, which it cannot distinguish; the operation may have taken effect/,
     );
   });
 });
 
-test('gRPC: a second copy and no third, and no wait of nothing, which clients in Go refuse', () => {
+test('gRPC: hedges only once, and avoids a zero backoff, which Go clients reject', () => {
   const config = (policy: RetryPolicy) => JSON.parse(GRPC.emit(policy, OPERATION).content).methodConfig[0];
   expect(config({ ...DEFAULT_POLICY, hedgeAfterMs: 30 }).hedgingPolicy.maxAttempts).toBe(2);
   const { initialBackoff, maxBackoff } = config({ ...DEFAULT_POLICY, initialDelayMs: 0, maxDelayMs: 0 }).retryPolicy;
@@ -68,7 +68,7 @@ describe('Envoy', () => {
     JSON.parse(readFileSync(new URL('testdata/envoy-retry-messages.json', import.meta.url), 'utf8')),
   );
 
-  test.each(Object.entries(POLICIES))('its messages hold %s, whole', (_, policy) => {
+  test.each(Object.entries(POLICIES))('the protobuf messages preserve the config for: %s', (_, policy) => {
     const [route, cluster] = parseAllDocuments(ENVOY.emit(policy, OPERATION).content).map((each) => each.toJS());
     expectMessage('google.protobuf.Duration', route.timeout);
     expectMessage('envoy.config.route.v3.RetryPolicy', route.retry_policy);
@@ -76,22 +76,25 @@ describe('Envoy', () => {
     if (policy.hedgeAfterMs !== undefined) expectMessage('envoy.config.route.v3.HedgePolicy', route.hedge_policy);
   });
 
-  /** It would end slow answers, and without `reset` in retry_on the call: https://www.envoyproxy.io/docs, router filter. */
-  test('limits attempts only where that is asked for, and sends no third copy', () => {
+  /**
+   * A per-try timeout would abort slow responses, and fail the call without `reset` in retry_on:
+   * https://www.envoyproxy.io/docs, router filter.
+   */
+  test('sets per_try_timeout only on request, and hedges only once', () => {
     expect(ENVOY.emit(DEFAULT_POLICY, OPERATION).content).not.toContain('per_try_timeout');
     const hedged = ENVOY.emit({ ...DEFAULT_POLICY, hedgeAfterMs: 30 }, OPERATION);
     expect(hedged.content).toMatch(/num_retries: 1\n {2}per_try_timeout: 0.03s/);
     expect(hedged.attempts).toBe(2);
   });
 
-  test('a key that Envoy does not know, and a wait of nothing, are found', () => {
+  test('the validator detects an unknown key, a zero interval and a missing interval', () => {
     const type = 'envoy.config.route.v3.RetryPolicy';
     expect(() => expectMessage(type, { retries: 3 })).toThrow();
     expect(() => expectMessage(type, { retry_back_off: { base_interval: '0s' } })).toThrow();
     expect(() => expectMessage(type, { retry_back_off: { max_interval: '1s' } })).toThrow();
   });
 
-  /** Encoded and decoded again, the message is what it was; protobufjs drops unknown keys without a word. */
+  /** Checks that the message survives an encode-decode round trip, because protobufjs silently drops unknown keys. */
   function expectMessage(typeName: string, json: unknown): void {
     const type = root.lookupType(typeName);
     const wire = toWire(type, json);
@@ -101,7 +104,7 @@ describe('Envoy', () => {
     expect(decoded).toEqual(wire);
   }
 
-  /** The JSON form of protobuf, made the plain form: durations and wrapped numbers are messages. */
+  /** Converts protobuf's JSON mapping to plain message form, in which durations and wrapped numbers are messages. */
   function toWire(type: protobuf.Type, json: unknown): unknown {
     if (type.fullName === '.google.protobuf.Duration') return duration(json as string);
     if (type.fullName === '.google.protobuf.UInt32Value') return json === 0 ? {} : { value: json };
@@ -116,7 +119,7 @@ describe('Envoy', () => {
     );
   }
 
-  /** An empty text is the same as none, and is not sent. */
+  /** An empty string is the default value and is not serialized. */
   function present(fields: Record<string, unknown>): [string, unknown][] {
     return Object.entries(fields).filter(([, value]) => value !== '');
   }
@@ -128,7 +131,7 @@ describe('Envoy', () => {
     return { ...(Number(whole) > 0 ? { seconds: Number(whole) } : {}), ...(nanos > 0 ? { nanos } : {}) };
   }
 
-  /** The rules of these messages for durations: present, and above 0. */
+  /** Checks the validation rules for durations: required, and above 0. */
   function expectRules(field: protobuf.Field, value: unknown): void {
     const rules = field.options?.rules?.duration;
     if (rules?.required === true) expect(value, field.name).toBeDefined();
@@ -136,7 +139,7 @@ describe('Envoy', () => {
   }
 });
 
-test('Istio: two resources, and only conditions and codes that Envoy knows', () => {
+test('Istio: emits two resources, with only conditions and codes that Envoy supports', () => {
   const errors: RetryableError[] = ['unavailable', 'timeout', 'rate_limited', 'server_error'];
   const policy: RetryPolicy = { ...DEFAULT_POLICY, attemptTimeoutMs: 1500, deadlineMs: 10_000, retryOn: errors };
   const documents = parseAllDocuments(
@@ -156,8 +159,11 @@ test('Istio: two resources, and only conditions and codes that Envoy knows', () 
   expect(rule.spec.trafficPolicy.retryBudget).toEqual({ percent: 20, minRetryConcurrency: 3 });
 });
 
-/** Istio's ValidateHTTPRetry: `attempts: 0` stands alone; ConvertPolicy: an empty retryOn means its own conditions. */
-test('Istio: what cannot be retried turns retries off, and a host is a domain name', () => {
+/**
+ * Istio's ValidateHTTPRetry allows no other setting with `attempts: 0`; in ConvertPolicy, an empty retryOn selects the
+ * defaults.
+ */
+test('Istio: disables retries if no error can be retried, and uses a valid host name', () => {
   const conflicts: RetryPolicy = { ...DEFAULT_POLICY, attemptTimeoutMs: 1500.4, retryOn: ['conflict'] };
   const { content, attempts, warnings } = ISTIO.emit(conflicts, { ...OPERATION, name: 'POST /payments' });
   const [service, rule] = parseAllDocuments(content).map((each) => each.toJS());

@@ -1,8 +1,8 @@
-/** Envoy's settings that Istio takes over: what `retry_on` calls each kind of error, and the budget. */
+/** Settings shared by Envoy and Istio: the `retry_on` conditions for each kind of error, and the retry budget. */
 import type { RetryPolicy } from '../policy.ts';
 import type { ErrorNames } from './error-names.ts';
 
-/** `reset` is any attempt without an answer, so a broken connection and a timeout are one to it. */
+/** `reset` covers any attempt without a response, so connection resets and timeouts are indistinguishable. */
 export const PROXY_CONDITIONS: ErrorNames = {
   unavailable: ['connect-failure', 'refused-stream', 'unavailable'],
   timeout: ['reset'],
@@ -11,9 +11,12 @@ export const PROXY_CONDITIONS: ErrorNames = {
   server_error: ['internal'],
 };
 
-/** How many of the requests that are active at a time may be retries; a cluster alone would allow 3. */
-export function proxyBudget(budget: RetryPolicy['retryBudget']): { readonly percent: number; readonly least: number } {
+/** The share of active requests that may be retries. Without a budget, a cluster allows only 3 concurrent retries. */
+export function proxyBudget(budget: RetryPolicy['retryBudget']): {
+  readonly percent: number;
+  readonly minConcurrency: number;
+} {
   return budget === undefined
-    ? { percent: 20, least: 3 }
-    : { percent: Math.min(100, budget.ratio * 100), least: Math.max(1, Math.round(budget.burst)) };
+    ? { percent: 20, minConcurrency: 3 }
+    : { percent: Math.min(100, budget.ratio * 100), minConcurrency: Math.max(1, Math.round(budget.burst)) };
 }

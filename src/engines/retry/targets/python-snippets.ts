@@ -1,17 +1,20 @@
-/** What requests raises for each kind of error, as a predicate in Python. */
+/**
+ * Python snippets for the requests library: its exceptions for each kind of error, the retry predicate and the wait
+ * function.
+ */
 import type { RetryableError, RetryPolicy } from '../policy.ts';
 import { type ErrorNames, namesOf } from './error-names.ts';
 import { statusCodes } from './http-errors.ts';
 import { jitterShape } from './jitter-shape.ts';
 
-/** A refused and a broken connection are one exception. */
+/** Refused and reset connections raise the same exception. */
 export const PYTHON_EXCEPTIONS: ErrorNames = {
   unavailable: ['requests.ConnectionError'],
   connection_reset: ['requests.ConnectionError'],
   timeout: ['requests.Timeout'],
 };
 
-/** With a comma after the last, which a tuple of one needs. */
+/** Always adds a trailing comma, which a one-element tuple needs. */
 export function pythonTuple(names: readonly string[]): string {
   return `(${names
     .map((name) => `${name}, `)
@@ -21,14 +24,14 @@ export function pythonTuple(names: readonly string[]): string {
 
 export function pythonPredicate(errors: readonly RetryableError[]): string {
   return `def is_retryable(error: BaseException) -> bool:
-    """For calls that end with response.raise_for_status()."""
+    """Expects the call to use response.raise_for_status()."""
     response = getattr(error, "response", None)
     if response is not None:
         return response.status_code in [${statusCodes(errors).join(', ')}]
     return isinstance(error, ${pythonTuple(namesOf(PYTHON_EXCEPTIONS, errors))})`;
 }
 
-/** The body of a function; `retry` is an expression for the number of the retry, from 1. */
+/** The body of a wait function. `retry` is a Python expression for the 1-based retry number. */
 export function pythonWait(policy: RetryPolicy, retry: string): string {
   const { low, high } = jitterShape(policy);
   const first = policy.initialDelayMs / 1000;

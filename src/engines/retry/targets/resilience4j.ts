@@ -1,15 +1,15 @@
 /**
- * Resilience4j with Spring Boot: the multiplier does nothing unless exponential back-off is switched on, and the
- * longest wait has no jitter left.
+ * Resilience4j with Spring Boot: the multiplier has no effect unless exponential backoff is enabled, and there is no
+ * jitter at the maximum wait.
  */
 
-import { errorsNamed, namesOf } from './error-names.ts';
+import { effectiveErrors, namesOf } from './error-names.ts';
 import { jitterShape } from './jitter-shape.ts';
 import { resourceName } from './resource-name.ts';
 import { SPRING_EXCEPTIONS } from './spring-exceptions.ts';
 import { defineTarget } from './target.ts';
 
-/** Resilience4j wants a factor below 1. */
+/** Resilience4j requires a factor below 1. */
 const FACTOR_MAX = 0.999;
 
 export const RESILIENCE4J = defineTarget(
@@ -18,7 +18,7 @@ export const RESILIENCE4J = defineTarget(
     title: 'Resilience4j',
     format: 'yaml',
     validatedBy: 'Resilience4j 2.3 in Spring Boot 3.5, run against failures',
-    takesWholeMs: true,
+    requiresIntegerMs: true,
   },
   (policy, { name }) => {
     const { maxAttempts, initialDelayMs, maxDelayMs, multiplier, retryOn } = policy;
@@ -47,8 +47,8 @@ ${namesOf(SPRING_EXCEPTIONS, retryOn)
           maxMs: Math.min(maxDelayMs, backoffMs * (1 + factor)),
         };
       },
-      waitRule: 'cuts at the longest wait after the jitter, so that it is lost there',
-      retriedErrors: errorsNamed(SPRING_EXCEPTIONS, retryOn),
+      waitRule: 'caps the wait after adding jitter, which removes jitter at the cap',
+      retriedErrors: effectiveErrors(SPRING_EXCEPTIONS, retryOn),
     };
   },
 );

@@ -1,26 +1,28 @@
-/** Names in settings, made of what the caller calls the operation. */
+/** Derives valid resource names from the operation name. */
 
 const PLACEHOLDER = 'operation';
 
-/** Kubernetes allows lower-case letters, digits and dashes, 63 in all. */
+/** Kubernetes allows at most 63 lowercase letters, digits and dashes. */
 export function resourceName(name: string): string {
   const plain = name.toLowerCase().replaceAll(/[^a-z0-9]+/g, '-');
   return plain.slice(0, 50).replaceAll(/^-+|-+$/g, '') || PLACEHOLDER;
 }
 
-/** Labels of a domain name, the last of them no number. */
+/** A domain name whose last label is not numeric. */
 export const HOST =
   /^(?=.{1,253}$)(?:[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?\.)*(?!\d+$)[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?$/;
 
 export interface SubjectName {
   readonly subject: string;
-  /** Says what to replace, where the operation is not called like a `kind`. */
+  /** Tells the user what to replace if the operation name is not valid for this purpose. */
   readonly notes: readonly string[];
 }
 
-/** `POST /payments` is no host and no function: a valid name stands in, and the caller is told. */
+/**
+ * For a name such as `POST /payments`, which is not a valid host or function name, returns a placeholder and a note.
+ */
 export function subjectName(name: string, accepted: RegExp, kind: string): SubjectName {
   if (accepted.test(name) && name !== PLACEHOLDER) return { subject: name, notes: [] };
   const subject = resourceName(name);
-  return { subject, notes: [`Replace ${subject} with the name of the ${kind}, or give that as operation.`] };
+  return { subject, notes: [`Replace ${subject} with the name of the ${kind}, or pass that name as operation.`] };
 }

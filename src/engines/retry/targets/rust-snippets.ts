@@ -1,4 +1,4 @@
-/** What reqwest says for each kind of error, as a condition in Rust. */
+/** Rust conditions on a reqwest error for each kind of error. */
 import type { RetryableError } from '../policy.ts';
 import { type ErrorNames, namesOf } from './error-names.ts';
 import { statusCodes } from './http-errors.ts';
@@ -12,7 +12,7 @@ const CONDITIONS: ErrorNames = {
 export function rustPredicate(errors: readonly RetryableError[]): string {
   const statuses = statusCodes(errors);
   const conditions = namesOf(CONDITIONS, errors);
-  return `/// For calls that end with \`error_for_status()\`.
+  return `/// Expects the call to use \`error_for_status()\`.
 fn is_retryable(error: &reqwest::Error) -> bool {
     match error.status() {
         Some(status) => [${statuses.join(', ')}].contains(&status.as_u16()),

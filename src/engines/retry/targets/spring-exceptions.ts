@@ -1,9 +1,9 @@
-/** What Spring's RestClient and RestTemplate throw for each kind of error. */
+/** The exceptions that Spring's RestClient and RestTemplate throw for each kind of error. */
 import type { ErrorNames } from './error-names.ts';
 
 const CLIENT = 'org.springframework.web.client';
 
-/** Binary names, with `$` before nested classes. Whatever ends without an answer is one exception. */
+/** Binary class names, with `$` before nested classes. All failures without a response share one exception. */
 export const SPRING_EXCEPTIONS: ErrorNames = {
   unavailable: [`${CLIENT}.ResourceAccessException`, `${CLIENT}.HttpServerErrorException$ServiceUnavailable`],
   timeout: [`${CLIENT}.ResourceAccessException`],

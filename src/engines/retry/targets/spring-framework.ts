@@ -1,8 +1,8 @@
 /**
- * Spring Framework 7, `@Retryable` and `RetryTemplate`: `maxRetries` does not count the first call, jitter is added to
- * and taken from each wait, but no wait is shorter than the first. An empty `includes` means every exception.
+ * Spring Framework 7, `@Retryable` and `RetryTemplate`: `maxRetries` excludes the first call. Jitter is symmetric, but
+ * no wait is shorter than the initial delay. An empty `includes` matches every exception.
  */
-import { errorsNamed, namesOf } from './error-names.ts';
+import { effectiveErrors, namesOf } from './error-names.ts';
 import { jitterShape } from './jitter-shape.ts';
 import { SPRING_EXCEPTIONS } from './spring-exceptions.ts';
 import { defineTarget } from './target.ts';
@@ -13,7 +13,7 @@ export const SPRING_FRAMEWORK = defineTarget(
     title: 'Spring Framework 7',
     format: 'java',
     validatedBy: 'Spring Framework 7.1, run against failures',
-    takesWholeMs: true,
+    requiresIntegerMs: true,
   },
   (policy) => {
     const { maxAttempts, maxDelayMs, multiplier, deadlineMs, retryOn } = policy;
@@ -30,19 +30,19 @@ import java.time.Duration;
 import org.springframework.core.retry.RetryPolicy;
 import org.springframework.resilience.annotation.Retryable;
 
-/** On the methods to retry; @EnableResilientMethods on a configuration. */
+/** Annotate the methods to retry, and add @EnableResilientMethods to a configuration class. */
 @Retention(RetentionPolicy.RUNTIME)
 @Retryable(
     includes = {
       ${classes.join(',\n      ')}
     },
-    maxRetries = ${maxAttempts - 1}, // after the first
+    maxRetries = ${maxAttempts - 1}, // excludes the first attempt
     delay = ${delayMs},
     jitter = ${jitterMs},
     multiplier = ${multiplier},
     maxDelay = ${capMs}${deadlineMs === undefined ? '' : `,\n    timeout = ${deadlineMs}`})
 public @interface WithRetries {
-  /** The same in code: new RetryTemplate(WithRetries.POLICY).execute(...) */
+  /** Programmatic equivalent: new RetryTemplate(WithRetries.POLICY).execute(...) */
   RetryPolicy POLICY = RetryPolicy.builder()
 ${classes.map((name) => `      .includes(${name})\n`).join('')}      .maxRetries(${maxAttempts - 1})
       .delay(Duration.ofMillis(${delayMs}))
@@ -57,10 +57,10 @@ ${deadlineMs === undefined ? '' : `      .timeout(Duration.ofMillis(${deadlineMs
         const spreadMs = delayMs === 0 ? jitterMs : (jitterMs * backoffMs) / delayMs;
         return { minMs: Math.max(delayMs, backoffMs - spreadMs), maxMs: Math.min(capMs, backoffMs + spreadMs) };
       },
-      waitRule: 'never waits for less than the first back-off',
+      waitRule: 'never waits less than the initial delay',
       limits: ['deadlineMs'],
       deadlineLetsAttemptsHang: true,
-      retriedErrors: errorsNamed(SPRING_EXCEPTIONS, retryOn),
+      retriedErrors: effectiveErrors(SPRING_EXCEPTIONS, retryOn),
       notes: ['A call from within the same class is not retried: it bypasses Spring’s proxy.'],
     };
   },

@@ -1,8 +1,8 @@
 /**
- * Spring Retry 2: `maxAttempts` counts the first call; a random wait is the back-off times 1 to the multiplier, and
- * never less. An empty `retryFor` means every exception.
+ * Spring Retry 2: `maxAttempts` includes the first call. A random wait is the backoff times a factor between 1 and the
+ * multiplier. An empty `retryFor` matches every exception.
  */
-import { errorsNamed, namesOf } from './error-names.ts';
+import { effectiveErrors, namesOf } from './error-names.ts';
 import { jitterShape } from './jitter-shape.ts';
 import { SPRING_EXCEPTIONS } from './spring-exceptions.ts';
 import { defineTarget } from './target.ts';
@@ -13,20 +13,20 @@ export const SPRING_RETRY = defineTarget(
     title: 'Spring Retry',
     format: 'java',
     validatedBy: 'Spring Retry 2.0, run against failures',
-    takesWholeMs: true,
+    requiresIntegerMs: true,
   },
   (policy) => {
     const { maxAttempts, initialDelayMs, maxDelayMs, multiplier, jitterMode, retryOn } = policy;
     const random = jitterMode !== 'none' && multiplier > 1;
-    const meanOfRandom = random ? (1 + multiplier) / 2 : 1;
-    const delayMs = Math.max(1, Math.round((initialDelayMs * jitterShape(policy).mean) / meanOfRandom));
+    const meanJitterFactor = random ? (1 + multiplier) / 2 : 1;
+    const delayMs = Math.max(1, Math.round((initialDelayMs * jitterShape(policy).mean) / meanJitterFactor));
     const classes = namesOf(SPRING_EXCEPTIONS, retryOn).map((name) => `${name.replace('$', '.')}.class`);
     return {
       content: `// WithRetries.java
 import org.springframework.retry.annotation.Backoff;
 import org.springframework.retry.annotation.Retryable;
 
-/** On the methods to retry; @EnableRetry on a configuration. */
+/** Annotate the methods to retry, and add @EnableRetry to a configuration class. */
 @java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy.RUNTIME)
 @Retryable(
     maxAttempts = ${maxAttempts},
@@ -40,10 +40,10 @@ public @interface WithRetries {}
         const backoffMs = Math.min(maxDelayMs, delayMs * multiplier ** (retry - 1));
         return { minMs: backoffMs, maxMs: Math.min(maxDelayMs, random ? backoffMs * multiplier : backoffMs) };
       },
-      waitRule: 'draws between the back-off and the next one, so there is no jitter when the multiplier is 1',
-      retriedErrors: errorsNamed(SPRING_EXCEPTIONS, retryOn),
+      waitRule: 'picks a wait between the current and the next backoff, so there is no jitter when the multiplier is 1',
+      retriedErrors: effectiveErrors(SPRING_EXCEPTIONS, retryOn),
       notes: [
-        'Spring Retry is archived: from Spring Framework 7 (Spring Boot 4) on, use the target spring-framework.',
+        'Spring Retry is archived: with Spring Framework 7 (Spring Boot 4) or later, use the target spring-framework.',
         'A call from within the same class is not retried: it bypasses Spring’s proxy.',
       ],
     };

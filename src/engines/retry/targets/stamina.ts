@@ -1,6 +1,6 @@
 /**
- * stamina: adds between 0 and a fixed time to each back-off and cuts at the longest wait; by default it makes 10
- * attempts within 45 s.
+ * stamina: adds jitter from a fixed range to each backoff, then caps the wait. By default it makes 10 attempts within
+ * 45 s.
  */
 import { httpErrors } from './http-errors.ts';
 import { PYTHON_EXCEPTIONS, pythonPredicate } from './python-snippets.ts';
@@ -33,7 +33,7 @@ with_retries = stamina.retry(
         const backoffMs = initialDelayMs * multiplier ** (retry - 1);
         return { minMs: Math.min(maxDelayMs, backoffMs), maxMs: Math.min(maxDelayMs, backoffMs + jitterMs) };
       },
-      waitRule: 'adds the same jitter to every back-off and cuts at the longest wait',
+      waitRule: 'adds jitter from a fixed range to every backoff, then caps the wait',
       limits: ['deadlineMs'],
       deadlineLetsAttemptsHang: true,
       retriedErrors: httpErrors(retryOn, PYTHON_EXCEPTIONS),

@@ -1,6 +1,6 @@
-/** AWS Step Functions, a state machine with one task: waits are whole seconds, jitter is full or none. */
+/** AWS Step Functions state machine with one task: waits are integer seconds, with full jitter or none. */
 import type { RetryPolicy } from '../policy.ts';
-import { type ErrorNames, errorsNamed, namesOf } from './error-names.ts';
+import { type ErrorNames, effectiveErrors, namesOf } from './error-names.ts';
 import { subjectName } from './resource-name.ts';
 import { defineTarget } from './target.ts';
 
@@ -9,11 +9,11 @@ const ERRORS: ErrorNames = {
   timeout: ['States.Timeout', 'Lambda.ClientExecutionTimeoutException'],
   connection_reset: ['Lambda.SdkClientException'],
   rate_limited: ['Lambda.TooManyRequestsException'],
-  // Whatever the function itself throws, under any name.
+  // Matches any error that the function itself throws.
   server_error: ['States.TaskFailed'],
 };
 
-/** The name of a function, or all of its address. */
+/** A function name or ARN. */
 const FUNCTION = /^(?:[\w-]{1,64}(?::[\w$-]+)?|arn:aws[\w-]*:lambda:[\w:$-]+)$/;
 
 export const STEP_FUNCTIONS = defineTarget(
@@ -21,11 +21,11 @@ export const STEP_FUNCTIONS = defineTarget(
     name: 'step-functions',
     title: 'Step Functions',
     format: 'json',
-    validatedBy: 'asl-validator 4.0 and the rules it lacks',
+    validatedBy: 'asl-validator 4.0, plus checks for the rules that it omits',
   },
   (policy, { name }) => {
     const { maxAttempts, multiplier, jitterMode, attemptTimeoutMs, deadlineMs, retryOn } = policy;
-    const { intervalSeconds, maxDelaySeconds } = wholeSeconds(policy);
+    const { intervalSeconds, maxDelaySeconds } = integerSeconds(policy);
     const { subject, notes } = subjectName(name, FUNCTION, 'Lambda function');
     const errors = namesOf(ERRORS, retryOn);
     const retrier = {
@@ -55,16 +55,16 @@ export const STEP_FUNCTIONS = defineTarget(
         const backoffMs = 1000 * Math.min(maxDelaySeconds, intervalSeconds * multiplier ** (retry - 1));
         return { minMs: jitterMode === 'none' ? backoffMs : 0, maxMs: backoffMs };
       },
-      waitRule: 'waits whole seconds, with jitter from 0 or none',
+      waitRule: 'uses integer seconds, with full jitter or none',
       limits: ['attemptTimeoutMs', 'deadlineMs'],
-      retriedErrors: errorsNamed(ERRORS, retryOn),
+      retriedErrors: effectiveErrors(ERRORS, retryOn),
       notes,
     };
   },
 );
 
-/** The longest wait must be longer than the first. */
-function wholeSeconds({ initialDelayMs, maxDelayMs }: RetryPolicy) {
+/** `MaxDelaySeconds` must exceed `IntervalSeconds`. */
+function integerSeconds({ initialDelayMs, maxDelayMs }: RetryPolicy) {
   const intervalSeconds = Math.max(1, Math.round(initialDelayMs / 1000));
   return { intervalSeconds, maxDelaySeconds: Math.max(intervalSeconds + 1, Math.round(maxDelayMs / 1000)) };
 }

@@ -1,4 +1,4 @@
-/** TanStack Query 5: `retry` and `retryDelay` get the failures before this one, so the first retry is 0. */
+/** TanStack Query 5: `retry` and `retryDelay` receive the number of earlier failures, so the first retry is 0. */
 import { isRetryableFunction } from './http-errors.ts';
 import { defineTarget } from './target.ts';
 import { waitFunction } from './wait-function.ts';

@@ -1,19 +1,21 @@
 import type { RetryableError } from '../policy.ts';
 import type { WaitRange } from '../wait-range.ts';
 
-/** What a target does with `content`. */
-export interface TargetBehaviour {
+/** The actual retry behavior of a target configured with `content`. */
+export interface TargetBehavior {
   readonly content: string;
   readonly attempts: number;
   readonly wait: (retry: number) => WaitRange;
-  /** How the target waits, as a sentence that follows its name; said where the waits are not those of the policy. */
+  /**
+   * Describes the target's backoff, as a predicate that follows its name. Reported if the waits differ from the policy.
+   */
   readonly waitRule: string;
-  /** The limits of the policy that `content` sets or that the target has by itself. */
+  /** The policy limits that `content` sets or that the target enforces by default. */
   readonly limits: readonly PolicyLimit[];
-  /** Looks at the deadline between attempts only. */
+  /** The target checks the deadline only between attempts. */
   readonly deadlineLetsAttemptsHang?: true;
   readonly retriedErrors: readonly RetryableError[];
-  /** What else bites in production, as whole sentences. */
+  /** Other production pitfalls, as complete sentences. */
   readonly notes: readonly string[];
 }
 

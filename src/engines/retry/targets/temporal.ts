@@ -1,13 +1,12 @@
 /**
- * Temporal, options of an activity for each SDK: the server waits without jitter, and by default retries forever. Its
- * timers are read ahead for a second (`history.timerProcessorMaxTimeShift`), and one that is set meanwhile has to wait
- * until that is over.
+ * Temporal activity options for each SDK. The server adds no jitter and by default retries forever. It reads timers one
+ * second ahead (`history.timerProcessorMaxTimeShift`), so a timer set within that window fires only after it.
  */
 import { ALL_ERRORS, type RetryPolicy } from '../policy.ts';
 import { goDuration } from './go-snippets.ts';
 import { defineTarget, type RetryTarget, type TargetDescription } from './target.ts';
 
-/** An activity needs a limit for each attempt or for all. */
+/** Default, because an activity requires a per-attempt or total timeout. */
 const ATTEMPT_TIMEOUT_MS = 10_000;
 const READ_AHEAD_MS = 1000;
 
@@ -19,7 +18,7 @@ interface ActivityRetries extends Pick<RetryPolicy, 'maxAttempts' | 'multiplier'
   readonly capMs: number;
 }
 
-/** `nonRetryable` is how activities of this SDK say that another attempt is useless. */
+/** `nonRetryable` describes how an activity in this SDK reports a non-retryable failure. */
 function temporalTarget(
   description: TargetDescription,
   nonRetryable: string,
@@ -36,13 +35,13 @@ function temporalTarget(
         const waitMs = Math.min(capMs, firstMs * multiplier ** (retry - 1));
         return { minMs: waitMs, maxMs: Math.max(waitMs, READ_AHEAD_MS) };
       },
-      waitRule: 'has no jitter, and its shorter waits may take up to a second',
+      waitRule: 'has no jitter, and short waits may take up to a second',
       limits: ['attemptTimeoutMs', 'deadlineMs'],
       retriedErrors: ALL_ERRORS,
       notes: [
-        `${nonRetryable} for what is not worth another attempt.`,
+        `${nonRetryable} for errors that should not be retried.`,
         ...(attemptTimeoutMs === undefined
-          ? [`Temporal demands a limit: an attempt is ended after ${attemptMs} ms; set what the activity needs.`]
+          ? [`Temporal requires a timeout, so an attempt times out after ${attemptMs} ms; adjust this to the activity.`]
           : []),
       ],
     };
@@ -68,7 +67,7 @@ export const TEMPORAL = temporalTarget(
 
 /** proxyActivities<typeof activities>(ACTIVITY_OPTIONS) */
 export const ACTIVITY_OPTIONS: ActivityOptions = {
-  startToCloseTimeout: ${attemptMs}, // ms, each attempt${totalMs === undefined ? '' : `\n  scheduleToCloseTimeout: ${totalMs}, // all of them`}
+  startToCloseTimeout: ${attemptMs}, // ms, per attempt${totalMs === undefined ? '' : `\n  scheduleToCloseTimeout: ${totalMs}, // across all attempts`}
   retry: {
     maximumAttempts: ${maxAttempts},
     initialInterval: ${firstMs},
@@ -96,7 +95,7 @@ import (
 	"go.temporal.io/sdk/workflow"
 )
 
-// ActivityOptions are for workflow.WithActivityOptions(ctx, ActivityOptions): a limit for each attempt${totalMs === undefined ? '' : ', one for all'}, and the retries.
+// ActivityOptions sets the attempt timeout${totalMs === undefined ? '' : ', the total timeout'} and the retry policy. Pass it to workflow.WithActivityOptions.
 var ActivityOptions = workflow.ActivityOptions{
 ${totalMs === undefined ? '' : `	ScheduleToCloseTimeout: ${goDuration(totalMs)},\n`}	StartToCloseTimeout:${totalMs === undefined ? '' : '   '} ${goDuration(attemptMs)},
 	RetryPolicy: &temporal.RetryPolicy{
@@ -115,7 +114,7 @@ export const TEMPORAL_JAVA = temporalTarget(
     title: 'Temporal',
     format: 'java',
     validatedBy: "Temporal's Java SDK 1.34, which builds the options",
-    takesWholeMs: true,
+    requiresIntegerMs: true,
   },
   'Throw ApplicationFailure.newNonRetryableFailure',
   ({ maxAttempts, multiplier, attemptMs, totalMs, firstMs, capMs }) => `// Retries.java
@@ -127,8 +126,8 @@ public final class Retries {
   /** Workflow.newActivityStub(Orders.class, Retries.ACTIVITY_OPTIONS) */
   public static final ActivityOptions ACTIVITY_OPTIONS =
       ActivityOptions.newBuilder()
-          .setStartToCloseTimeout(Duration.ofMillis(${attemptMs})) // each attempt
-${totalMs === undefined ? '' : `          .setScheduleToCloseTimeout(Duration.ofMillis(${totalMs})) // all of them\n`}          .setRetryOptions(
+          .setStartToCloseTimeout(Duration.ofMillis(${attemptMs})) // per attempt
+${totalMs === undefined ? '' : `          .setScheduleToCloseTimeout(Duration.ofMillis(${totalMs})) // across all attempts\n`}          .setRetryOptions(
               RetryOptions.newBuilder()
                   .setInitialInterval(Duration.ofMillis(${firstMs}))
                   .setMaximumInterval(Duration.ofMillis(${capMs}))
@@ -156,8 +155,8 @@ from temporalio.common import RetryPolicy
 
 # await workflow.execute_activity(place_order, order, **ACTIVITY_OPTIONS)
 ACTIVITY_OPTIONS = {
-    "start_to_close_timeout": timedelta(milliseconds=${attemptMs}),  # each attempt
-${totalMs === undefined ? '' : `    "schedule_to_close_timeout": timedelta(milliseconds=${totalMs}),  # all of them\n`}    "retry_policy": RetryPolicy(
+    "start_to_close_timeout": timedelta(milliseconds=${attemptMs}),  # per attempt
+${totalMs === undefined ? '' : `    "schedule_to_close_timeout": timedelta(milliseconds=${totalMs}),  # across all attempts\n`}    "retry_policy": RetryPolicy(
         initial_interval=timedelta(milliseconds=${firstMs}),
         maximum_interval=timedelta(milliseconds=${capMs}),
         backoff_coefficient=${multiplier},

@@ -1,6 +1,6 @@
 /**
- * tenacity: by default it never stops and hides the error in another; its own waits lose their jitter at the cap, so a
- * function computes them.
+ * tenacity: by default it retries forever and wraps the last error. Its built-in waits lose their jitter at the cap, so
+ * a custom function computes them.
  */
 import { httpErrors } from './http-errors.ts';
 import { PYTHON_EXCEPTIONS, pythonPredicate, pythonWait } from './python-snippets.ts';

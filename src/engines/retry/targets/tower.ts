@@ -1,6 +1,6 @@
 /**
- * tower, a policy for its Retry layer over HTTP: waits double and carry jitter that is only added, so the first and the
- * jitter are set to span the policy's range.
+ * A policy for tower's Retry layer over HTTP. Waits double and jitter is only additive, so the initial wait and the
+ * jitter are scaled to span the policy's range.
  */
 import type { RetryPolicy } from '../policy.ts';
 import { type ErrorNames, namesOf } from './error-names.ts';
@@ -9,10 +9,10 @@ import { jitterShape } from './jitter-shape.ts';
 import { rustFloat } from './rust-snippets.ts';
 import { defineTarget } from './target.ts';
 
-/** tower allows at most 100 times the wait as jitter, so a wait from 0 is one from a hundredth. */
+/** tower limits jitter to 100 times the wait, so a range from 0 is approximated by a range from 1%. */
 const LOW_MIN = 0.01;
 const BUDGET_WINDOW_S = 10;
-/** Whatever ends without an answer is an error of one type. */
+/** All failures without a response share one error type. */
 const TRANSPORT: ErrorNames = { unavailable: ['Err'], timeout: ['Err'], connection_reset: ['Err'] };
 
 export const TOWER = defineTarget(
@@ -40,11 +40,11 @@ pub struct Retries {
 
 impl Retries {
     pub fn new() -> Self {
-        let (first, longest) = (Duration::from_micros(${firstUs}), Duration::from_micros(${capUs}));
-        let mut maker = ExponentialBackoffMaker::new(first, longest, ${rustFloat(jitter)}, HasherRng::default())
-            .expect("the waits are in order");
+        let (min_delay, max_delay) = (Duration::from_micros(${firstUs}), Duration::from_micros(${capUs}));
+        let mut maker = ExponentialBackoffMaker::new(min_delay, max_delay, ${rustFloat(jitter)}, HasherRng::default())
+            .expect("min_delay must not exceed max_delay");
         Self {
-            left: ${maxAttempts - 1}, // after the first
+            left: ${maxAttempts - 1}, // excludes the first attempt
             waits: maker.make_backoff(),
             budget: Arc::new(${budget(retryBudget)}),
         }
@@ -79,20 +79,20 @@ impl<Request: Clone, Body, Error> Policy<Request, http::Response<Body>, Error> f
         const backoffMs = (firstUs * 2 ** (retry - 1)) / 1000;
         return { minMs: Math.min(maxDelayMs, backoffMs), maxMs: Math.min(maxDelayMs, backoffMs * (1 + jitter)) };
       },
-      waitRule: 'always doubles, and its jitter shrinks towards the longest wait',
+      waitRule: 'always doubles the wait, and its jitter shrinks near the maximum delay',
       limits: ['retryBudget'],
       retriedErrors: httpErrors(retryOn, TRANSPORT),
       notes: [
-        'The policy and its random numbers are cloned for each request, so all requests of a process draw the same jitter.',
+        'The policy and its random number generator are cloned for each request, so all requests in a process get the same jitter.',
         ...(retryBudget === undefined
-          ? ['Tower’s budget is set to a fifth of the requests plus 10 retries a second.']
+          ? ['Tower’s budget is set to 20% of the requests plus 10 retries per second.']
           : []),
       ],
     };
   },
 );
 
-function budget(wanted: RetryPolicy['retryBudget']): string {
-  const perSecond = wanted === undefined ? 10 : Math.ceil(wanted.burst / BUDGET_WINDOW_S);
-  return `TpsBudget::new(Duration::from_secs(${BUDGET_WINDOW_S}), ${perSecond}, ${rustFloat(wanted?.ratio ?? 0.2)})`;
+function budget(requested: RetryPolicy['retryBudget']): string {
+  const perSecond = requested === undefined ? 10 : Math.ceil(requested.burst / BUDGET_WINDOW_S);
+  return `TpsBudget::new(Duration::from_secs(${BUDGET_WINDOW_S}), ${perSecond}, ${rustFloat(requested?.ratio ?? 0.2)})`;
 }

@@ -1,5 +1,8 @@
-/** undici 7 and 8, RetryAgent: it has no jitter of its own, so a function of ours decides and waits. */
-import { nodeErrorCodes, printList, statusCodes } from './http-errors.ts';
+/**
+ * undici 7 and 8, RetryAgent: it has no built-in jitter, so a custom function decides whether to retry and how long to
+ * wait.
+ */
+import { formatList, nodeErrorCodes, statusCodes } from './http-errors.ts';
 import { defineTarget } from './target.ts';
 import { waitFunction } from './wait-function.ts';
 
@@ -9,7 +12,7 @@ export const UNDICI = defineTarget(
     title: 'undici',
     format: 'typescript',
     validatedBy: 'undici 7.30 and 8.12, run against a failing server',
-    takesWholeMs: true,
+    requiresIntegerMs: true,
   },
   (policy) => {
     const { maxAttempts, attemptTimeoutMs, retryOn } = policy;
@@ -19,8 +22,8 @@ export const UNDICI = defineTarget(
     return {
       content: `import { Agent, RetryAgent } from 'undici';
 
-const STATUS_CODES = ${printList(statusCodes(retryOn))};
-const ERROR_CODES = ${printList(nodeErrorCodes(retryOn))};
+const STATUS_CODES = ${formatList(statusCodes(retryOn))};
+const ERROR_CODES = ${formatList(nodeErrorCodes(retryOn))};
 
 ${source}
 
@@ -37,12 +40,12 @@ export const dispatcher = new RetryAgent(new Agent(${timeouts}), {
       ...waits,
       limits: ['attemptTimeoutMs'],
       notes: [
-        'The function replaces undici’s own handling of Retry-After: the header is ignored.',
+        'The custom retry function replaces the built-in Retry-After handling, so the header is ignored.',
         ...(attemptTimeoutMs === undefined
           ? []
           : [
-              'undici’s timers are exact to a second: an attempt may take up to a second longer.',
-              'undici ends an attempt when the headers or the next part of the body are late; a slow body may take longer in total.',
+              'undici’s timers have one-second resolution, so an attempt may take up to a second longer.',
+              'undici times out an attempt when the headers or the next body chunk are late, so a slow body may take longer in total.',
             ]),
       ],
     };

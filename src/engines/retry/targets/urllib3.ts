@@ -1,11 +1,12 @@
 /**
- * urllib3 2, also below requests: by default it waits not at all and retries no status; the first retry never waits.
+ * urllib3 2, which requests also uses: by default it does not wait and retries no status code. The first retry is
+ * always immediate.
  */
 import { type ErrorNames, namesOf } from './error-names.ts';
 import { httpErrors, statusCodes } from './http-errors.ts';
 import { defineTarget } from './target.ts';
 
-/** What ends without an answer is counted together. */
+/** Read timeouts and connection resets share one counter. */
 const READS: ErrorNames = { timeout: ['read'], connection_reset: ['read'] };
 
 export const URLLIB3 = defineTarget(
@@ -13,7 +14,7 @@ export const URLLIB3 = defineTarget(
     name: 'urllib3',
     title: 'urllib3',
     format: 'python',
-    validatedBy: "urllib3 2's own computation, where Python has urllib3",
+    validatedBy: "urllib3 2's backoff calculation, if urllib3 is installed",
   },
   (policy) => {
     const { maxAttempts, initialDelayMs, maxDelayMs, jitterMode, attemptTimeoutMs, retryOn } = policy;
@@ -30,7 +31,7 @@ retries = urllib3.Retry(
     status=${retries},
     other=0,
     status_forcelist=[${statusCodes(retryOn).join(', ')}],
-    allowed_methods=None,  # any, also POST
+    allowed_methods=None,  # retry all methods, including POST
     backoff_factor=${initialDelayMs / 1000},
     backoff_max=${maxDelayMs / 1000},
     backoff_jitter=${jitterMs / 1000},
@@ -44,10 +45,10 @@ http = urllib3.PoolManager(retries=retries${attemptTimeoutMs === undefined ? '' 
         const backoffMs = initialDelayMs * 2 ** (retry - 1);
         return { minMs: Math.min(maxDelayMs, backoffMs), maxMs: Math.min(maxDelayMs, backoffMs + jitterMs) };
       },
-      waitRule: 'does not wait before the first retry, then doubles and adds the same jitter to each',
+      waitRule: 'does not wait before the first retry, then doubles the wait and adds jitter from a fixed range',
       limits: ['attemptTimeoutMs'],
       retriedErrors: httpErrors(retryOn, READS),
-      notes: ['A Retry-After header is obeyed, up to 6 hours.'],
+      notes: ['A Retry-After header is honored, up to 6 hours.'],
     };
   },
 );

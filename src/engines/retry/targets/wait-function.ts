@@ -1,25 +1,25 @@
 /**
- * The waits of a policy as a function in TypeScript, for libraries that let the caller compute them.
+ * Generates a TypeScript wait function for libraries that accept a custom backoff.
  *
- * It sees the number of the retry and nothing else. Decorrelated jitter needs the wait before, so full jitter takes its
- * place.
+ * The function receives only the retry number. Decorrelated jitter needs the previous wait, so it falls back to full
+ * jitter.
  */
 import type { RetryPolicy } from '../policy.ts';
 import { policyWait } from '../wait-range.ts';
-import type { TargetBehaviour } from './target-behavior.ts';
+import type { TargetBehavior } from './target-behavior.ts';
 
-type Waits = Pick<TargetBehaviour, 'wait' | 'waitRule'>;
+type Waits = Pick<TargetBehavior, 'wait' | 'waitRule'>;
 
-/** Of any function of the number of the retry, in whatever language. */
+/** The waits of a generated wait function in any language. */
 export function computedWaits(policy: RetryPolicy): Waits {
-  const stateless = withoutMemory(policy);
+  const stateless = withStatelessJitter(policy);
   return {
     wait: (retry) => policyWait(stateless, retry),
-    waitRule: 'does not know the previous wait, which decorrelated jitter needs, and uses full jitter',
+    waitRule: 'has no access to the previous wait, which decorrelated jitter needs, and uses full jitter',
   };
 }
 
-function withoutMemory(policy: RetryPolicy): RetryPolicy {
+function withStatelessJitter(policy: RetryPolicy): RetryPolicy {
   return policy.jitterMode === 'decorrelated' ? { ...policy, jitterMode: 'full' } : policy;
 }
 
@@ -27,10 +27,10 @@ function withoutMemory(policy: RetryPolicy): RetryPolicy {
 export function waitFunction(policy: RetryPolicy): Waits & { readonly source: string } {
   const { initialDelayMs, maxDelayMs, multiplier } = policy;
   return {
-    source: `/** Before attempt \`retry\` + 1. */
+    source: `/** Returns the delay before attempt \`retry\` + 1. */
 function waitMs(retry: number): number {
   const backoffMs = Math.min(${maxDelayMs}, ${initialDelayMs} * ${multiplier} ** (retry - 1));
-  return ${jitteredBackoff(withoutMemory(policy))};
+  return ${jitteredBackoff(withStatelessJitter(policy))};
 }`,
     ...computedWaits(policy),
   };

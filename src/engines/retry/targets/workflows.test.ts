@@ -1,6 +1,6 @@
 /**
- * Temporal's SDK compiles its policy, asl-validator reads the state machine, and the rules that both leave to the
- * servers are checked here.
+ * Compiles the Temporal policy with its SDK and validates the state machine with asl-validator. Rules that only the
+ * servers enforce are checked explicitly.
  */
 import { createRequire } from 'node:module';
 import { compileFunction } from 'node:vm';
@@ -30,7 +30,7 @@ const policies: fc.Arbitrary<RetryPolicy> = fc
     retryOn: ['unavailable', 'timeout'],
   }));
 
-test('Temporal compiles the policy, and the server takes it', () => {
+test('Temporal compiles the policy, and the result meets the server’s rules', () => {
   fc.assert(
     fc.property(policies, (policy) => {
       const { code } = transformSync(TEMPORAL.emit(policy, OPERATION).content, { loader: 'ts', format: 'cjs' });

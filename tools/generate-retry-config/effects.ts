@@ -1,4 +1,4 @@
-/** What a policy does to callers and servers: in ordinary times, when many clients collide, and after an outage. */
+/** The effects of a policy on callers and servers: in normal operation, under contention, and after an outage. */
 
 import { type HerdOutcome, simulateHerd } from '../../src/engines/retry/herd.ts';
 import { attemptsPerCall, successProbability } from '../../src/engines/retry/load.ts';
@@ -7,7 +7,7 @@ import { JITTERS, type JitterMode, type RetryPolicy } from '../../src/engines/re
 import { type ThrottledLoad, throttledLoad } from '../../src/engines/retry/throttled-load.ts';
 import { awsQuotaRule, type BucketRule, budgetRule, grpcThrottleRule } from '../../src/engines/retry/token-bucket.ts';
 import type { Prng } from '../../src/kernel/prng.ts';
-import { USUAL_BUDGET } from './request.ts';
+import { DEFAULT_BUDGET } from './request.ts';
 
 export interface Throttled extends ThrottledLoad {
   readonly name: string;
@@ -15,22 +15,22 @@ export interface Throttled extends ThrottledLoad {
 
 const THROTTLED_CALLS = 20_000;
 
-/** Without any throttle first. */
-export function throttledLoads(policy: RetryPolicy, failureRate: number, prng: Prng): readonly Throttled[] {
+/** The first entry is the unthrottled load. */
+export function throttledLoads(policy: RetryPolicy, failureRate: number, rng: Prng): readonly Throttled[] {
   const { maxAttempts } = policy;
-  const free = {
+  const unthrottled = {
     name: 'none',
     attemptsPerCall: attemptsPerCall(maxAttempts, failureRate),
     successProbability: successProbability(maxAttempts, failureRate),
   };
   const throttled = throttlesFor(policy).map(([name, rule]) => ({
     name,
-    ...throttledLoad(rule, maxAttempts, failureRate, THROTTLED_CALLS, prng.fork(name)),
+    ...throttledLoad(rule, maxAttempts, failureRate, THROTTLED_CALLS, rng.fork(name)),
   }));
-  return [free, ...throttled];
+  return [unthrottled, ...throttled];
 }
 
-function throttlesFor({ retryBudget = USUAL_BUDGET }: RetryPolicy): readonly (readonly [string, BucketRule])[] {
+function throttlesFor({ retryBudget = DEFAULT_BUDGET }: RetryPolicy): readonly (readonly [string, BucketRule])[] {
   return [
     [`retry budget of ${retryBudget.ratio}`, budgetRule(retryBudget)],
     ['gRPC retryThrottling 10, 0.1', grpcThrottleRule(10, 0.1)],
@@ -44,14 +44,14 @@ export interface Herd extends HerdOutcome {
   readonly mode: JitterMode;
 }
 
-/** As many events in all, however many clients there are. */
+/** Total clients across all trials, so that the work is similar for any herd size. */
 const HERD_CLIENTS_SIMULATED = 1000;
 
-export function herds(policy: RetryPolicy, clients: number, prng: Prng): readonly Herd[] {
+export function herds(policy: RetryPolicy, clients: number, rng: Prng): readonly Herd[] {
   const trials = Math.max(1, Math.ceil(HERD_CLIENTS_SIMULATED / clients));
   return JITTERS.map((mode) => ({
     mode,
-    ...simulateHerd({ ...policy, jitterMode: mode }, clients, trials, prng.fork(mode)),
+    ...simulateHerd({ ...policy, jitterMode: mode }, clients, trials, rng.fork(mode)),
   }));
 }
 
@@ -61,11 +61,11 @@ export interface Recovery extends OverloadOutcome {
 
 export const OUTAGE_MS = 10_000;
 export const CAPACITY_PER_SECOND = 100;
-/** Where the policy has no timeout for attempts. */
+/** Used if the policy has no attempt timeout. */
 export const ASSUMED_TIMEOUT_MS = 1000;
 
-export function recoveries(policy: RetryPolicy, utilization: number, prng: Prng): readonly Recovery[] {
-  const { retryBudget = USUAL_BUDGET, attemptTimeoutMs = ASSUMED_TIMEOUT_MS, ...unlimited } = policy;
+export function recoveries(policy: RetryPolicy, utilization: number, rng: Prng): readonly Recovery[] {
+  const { retryBudget = DEFAULT_BUDGET, attemptTimeoutMs = ASSUMED_TIMEOUT_MS, ...unlimited } = policy;
   const variants = [
     ['none', { ...unlimited, maxAttempts: 1 }],
     ['without_budget', unlimited],
@@ -75,6 +75,6 @@ export function recoveries(policy: RetryPolicy, utilization: number, prng: Prng)
   const overload = { capacityPerSecond: CAPACITY_PER_SECOND, callsPerSecond, outageMs: OUTAGE_MS, attemptTimeoutMs };
   return variants.map(([retries, variant]) => ({
     retries,
-    ...simulateOverload(variant, overload, prng.fork(retries)),
+    ...simulateOverload(variant, overload, rng.fork(retries)),
   }));
 }
