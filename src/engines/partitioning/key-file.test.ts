@@ -30,9 +30,9 @@ test('treats "key" below the first line as a key', () => {
 });
 
 test.each([
-  ['a short row', 'id,key,size\n1,a,5\nb,6', /row 2 .* has 2 cells, but the header 3/],
-  ['a long row', 'key,size\na,5\nb,c,6', /row 2 .* has 3 cells, but the header 2/],
-  ['an unclosed quote', 'size,key\n5,"a\n6,b', /row 1 .* a quote is never closed/],
+  ['a short row', 'id,key,size\n1,a,5\nb,6', /row 2 .* has 2 cells, but the header has 3/],
+  ['a long row', 'key,size\na,5\nb,c,6', /row 2 .* has 3 cells, but the header has 2/],
+  ['an unclosed quote', 'size,key\n5,"a\n6,b', /row 1 .* unterminated quote/],
 ])('rejects %s, because the key would come from the wrong cell', (_, text, message) => {
   expect(() => parseKeyFile(text.split('\n'))).toThrow(message);
 });

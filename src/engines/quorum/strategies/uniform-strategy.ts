@@ -158,12 +158,12 @@ function loadOf(
   nodes: NodeSet,
   families: readonly { readonly side: Side; readonly quorums: readonly NodeSet[] }[],
 ): ExactValue {
-  const figures = coefficientsOf(problem, shares, RATIONALS, NO_UNITS);
+  const coefficients = coefficientsOf(problem, shares, RATIONALS, NO_UNITS);
   let load: Rational = RATIONALS.of(0);
   for (const { side, quorums } of families) {
     const contacted = rational(BigInt(quorums[0]?.length ?? 0), BigInt(nodes.length));
-    figures.shares.forEach((share, k) => {
-      const perContact = RATIONALS.multiply(share, figures.contactLoad(side, k, nodes[0] ?? 0));
+    coefficients.shares.forEach((share, k) => {
+      const perContact = RATIONALS.multiply(share, coefficients.contactLoad(side, k, nodes[0] ?? 0));
       load = add(load, RATIONALS.multiply(contacted, perContact));
     });
   }
