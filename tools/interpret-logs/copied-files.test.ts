@@ -19,7 +19,7 @@ const files: TextFiles = {
   },
 };
 
-test('a file with the same text as an earlier one is its copy, unless both are empty', () => {
+test('treats a file with the same content as an earlier one as a copy, unless both are empty', () => {
   expect(originalsOf(Object.keys(TEXTS), files, stepBudget(1e6))).toEqual([
     undefined,
     undefined,

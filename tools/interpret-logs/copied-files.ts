@@ -1,5 +1,5 @@
 /**
- * Finds files that are copies of others, or links to them. Read as the logs of two nodes, one log would show two leaders
+ * Finds files that are copies of or links to other files. If one log were read as two nodes, it would show two leaders
  * in one term.
  */
 import type { Budget } from '../../src/kernel/budget.ts';
@@ -7,22 +7,22 @@ import type { TextFiles } from '../../src/kernel/call-services.ts';
 import { attempt } from '../../src/kernel/failure.ts';
 import { groupBy } from '../../src/kernel/group-by.ts';
 
-/** For each file the earlier one that holds the same; undefined for all others, and for empty ones. */
+/** Returns, for each file, the earlier file with the same content; undefined if the file is unique or empty. */
 export function originalsOf(
   names: readonly string[],
   files: TextFiles,
   budget: Budget,
 ): readonly (string | undefined)[] {
   const originals = names.map((): string | undefined => undefined);
-  const sized = names.map((name, place) => ({ name, place, bytes: files.read(name, (file) => file.bytes) }));
+  const sized = names.map((name, index) => ({ name, index, bytes: files.read(name, (file) => file.bytes) }));
   for (const [bytes, group] of groupBy(sized, (file) => file.bytes)) {
     if (bytes === 0 || group.length === 1) continue;
     // Rotation by size makes many files equally long, and comparing all pairs of them would be quadratic.
-    for (const alike of groupBy(group, ({ name }) => startOf(name, files, budget) ?? Symbol()).values()) {
+    for (const candidates of groupBy(group, ({ name }) => startOf(name, files, budget) ?? Symbol()).values()) {
       const distinct: string[] = [];
-      for (const { name, place } of alike) {
-        originals[place] = distinct.find((other) => haveSameText(name, other, files, budget));
-        if (originals[place] === undefined) distinct.push(name);
+      for (const { name, index } of candidates) {
+        originals[index] = distinct.find((other) => haveSameText(name, other, files, budget));
+        if (originals[index] === undefined) distinct.push(name);
       }
     }
   }

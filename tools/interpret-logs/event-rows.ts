@@ -1,17 +1,15 @@
-/**
- * Events of an incident as the answer has them: which are decisive, which only repeat another, and how each reads.
- */
+/** Selects key events, folds repeats, and formats events for the result. */
 
 import type { EventType } from '../../src/engines/logs/event.ts';
-import { START_MS, TOLD_TOGETHER_MS } from '../../src/engines/logs/thresholds.ts';
+import { DEDUPLICATION_MS, START_MS } from '../../src/engines/logs/thresholds.ts';
 import type { Incident, IncidentEvent } from '../../src/engines/logs/timeline/incident.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import type { LogSources } from './log-sources.ts';
 import type { LogReport } from './schema.ts';
-import { timeText } from './times.ts';
+import { formatTime } from './times.ts';
 
-/** What tells the story; the rest is in `events` on demand. */
-const DECISIVE: ReadonlySet<EventType> = new Set<EventType>([
+/** Event types that belong in the timeline. Other events are available in `events` on request. */
+const KEY_EVENT_TYPES: ReadonlySet<EventType> = new Set<EventType>([
   'process_started',
   'shutdown_requested',
   'process_crashed',
@@ -43,47 +41,49 @@ const DECISIVE: ReadonlySet<EventType> = new Set<EventType>([
   'deadlock',
 ]);
 
-/** Without the first start of a node; an election counts once, whoever reports it. */
-export function decisiveEvents({ events, writers }: Pick<Incident, 'events' | 'writers'>): readonly IncidentEvent[] {
+/** Excludes each node's initial startup, and keeps one event per election. */
+export function keyEvents({ events, writers }: Pick<Incident, 'events' | 'writers'>): readonly IncidentEvent[] {
   const isFirstStart = ({ type, node, timeMs }: IncidentEvent): boolean => {
     const { hasStart = false, firstMs = 0 } = writers[node] ?? {};
     return type === 'process_started' && hasStart && timeMs - firstMs < START_MS;
   };
-  return foldRepeated(electionsOnce(events.filter((event) => DECISIVE.has(event.type) && !isFirstStart(event))));
+  return foldRepeated(
+    dedupeElections(events.filter((event) => KEY_EVENT_TYPES.has(event.type) && !isFirstStart(event))),
+  );
 }
 
-/** Of all reports of one election the leader's own stays, or else the first. */
-export function electionsOnce(events: readonly IncidentEvent[]): readonly IncidentEvent[] {
-  const nameOf = ({ about, system, details }: IncidentEvent): string =>
+/** Keeps one report per election: the leader's own, or else the first. */
+export function dedupeElections(events: readonly IncidentEvent[]): readonly IncidentEvent[] {
+  const keyOf = ({ about, system, details }: IncidentEvent): string =>
     `${about} ${system} ${details.group} ${details.term}`;
   const elections = events.filter(({ type }) => type === 'leader_elected');
-  const own = new Set(elections.filter(({ about, node }) => about === node).map(nameOf));
-  const told = new Map<string, number>();
+  const selfReported = new Set(elections.filter(({ about, node }) => about === node).map(keyOf));
+  const lastReportedMs = new Map<string, number>();
   return events.filter((event) => {
     if (event.type !== 'leader_elected') return true;
-    const name = nameOf(event);
-    if (event.about !== event.node && own.has(name)) return false;
-    const lastMs = told.get(name) ?? Number.NEGATIVE_INFINITY;
-    told.set(name, event.timeMs);
+    const key = keyOf(event);
+    if (event.about !== event.node && selfReported.has(key)) return false;
+    const lastMs = lastReportedMs.get(key) ?? Number.NEGATIVE_INFINITY;
+    lastReportedMs.set(key, event.timeMs);
     // Without a term the same leader may have been elected again.
     return event.details.term === undefined
-      ? event.timeMs - lastMs >= TOLD_TOGETHER_MS
+      ? event.timeMs - lastMs >= DEDUPLICATION_MS
       : lastMs === Number.NEGATIVE_INFINITY;
   });
 }
 
-/** What a node says again soon, without having said otherwise in between, counts on the first. */
+/** Folds consecutive identical events from one node within a short interval into the first. */
 export function foldRepeated(events: readonly IncidentEvent[]): readonly IncidentEvent[] {
   const last = new Map<string, number>();
   const folded: IncidentEvent[] = [];
   for (const event of events) {
-    const name = `${event.node} ${event.type}`;
-    const place = last.get(name);
-    const first = place === undefined ? undefined : folded[place];
-    if (place !== undefined && first !== undefined && isRepeated(first, event)) {
-      folded[place] = { ...first, count: (first.count ?? 1) + (event.count ?? 1) };
+    const key = `${event.node} ${event.type}`;
+    const index = last.get(key);
+    const first = index === undefined ? undefined : folded[index];
+    if (index !== undefined && first !== undefined && isRepeated(first, event)) {
+      folded[index] = { ...first, count: (first.count ?? 1) + (event.count ?? 1) };
     } else {
-      last.set(name, folded.length);
+      last.set(key, folded.length);
       folded.push(event);
     }
   }
@@ -94,22 +94,22 @@ function isRepeated(first: IncidentEvent, { about, timeMs, details }: IncidentEv
   const { term, group, kind } = first.details;
   const isSameKind = kind === details.kind || kind === undefined || details.kind === undefined;
   const isSame = first.about === about && term === details.term && group === details.group && isSameKind;
-  return isSame && timeMs - first.timeMs < TOLD_TOGETHER_MS;
+  return isSame && timeMs - first.timeMs < DEDUPLICATION_MS;
 }
 
 export function eventRow(
   event: IncidentEvent,
   incident: Incident,
-  { placeOf }: Pick<LogSources, 'placeOf'>,
+  { fileLocationOf }: Pick<LogSources, 'fileLocationOf'>,
 ): LogReport['events'][number] {
   const { names, writers } = incident;
   const { type, node, about, details, count } = event;
   return {
     type,
     node: names.names[node] ?? '',
-    ...placeOf(event),
+    ...fileLocationOf(event),
     ...defined({
-      time: writers[node]?.firstMs === undefined ? undefined : timeText(event.timeMs, incident),
+      time: writers[node]?.firstMs === undefined ? undefined : formatTime(event.timeMs, incident),
       about: about === node ? undefined : names.names[about],
       term: details.term,
       detail: detailOf(details) || undefined,

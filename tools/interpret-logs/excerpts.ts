@@ -1,26 +1,29 @@
 /**
- * Quotations from logs: bounded, without control characters. They are untrusted data, and appear only in fields that
- * say so.
+ * Quotes log lines, truncated and without control characters. Excerpts are untrusted data, and appear only in fields
+ * that are marked as such.
  */
-import type { FilePlace, LogPlace, LogSources } from './log-sources.ts';
+import type { FileLocation, LogLocation, LogSources } from './log-sources.ts';
 
 const EXCERPT_LENGTH_MAX = 240;
 
-export interface Citation extends FilePlace {
+export interface Citation extends FileLocation {
   readonly excerpt: string;
 }
 
-/** Reads each source once for all places. */
-export function quotePlaces(sources: LogSources, places: readonly LogPlace[]): (place: LogPlace) => Citation {
-  const wanted = new Map<number, Set<number>>();
-  for (const { source, line } of places) {
-    const lines = wanted.get(source) ?? new Set();
-    wanted.set(source, lines.add(line));
+/** Reads each source once for all locations. */
+export function quoteLocations(
+  sources: LogSources,
+  locations: readonly LogLocation[],
+): (location: LogLocation) => Citation {
+  const linesBySource = new Map<number, Set<number>>();
+  for (const { source, line } of locations) {
+    const lines = linesBySource.get(source) ?? new Set();
+    linesBySource.set(source, lines.add(line));
   }
-  const texts = new Map([...wanted].map(([source, lines]) => [source, sources.quote(source, lines)]));
-  return (place) => ({
-    ...sources.placeOf(place),
-    excerpt: excerptOf(texts.get(place.source)?.get(place.line) ?? ''),
+  const texts = new Map([...linesBySource].map(([source, lines]) => [source, sources.quote(source, lines)]));
+  return (location) => ({
+    ...sources.fileLocationOf(location),
+    excerpt: excerptOf(texts.get(location.source)?.get(location.line) ?? ''),
   });
 }
 

@@ -1,6 +1,6 @@
 /** Recognizes input that is not a log, so that its words cannot produce a diagnosis. */
 import type { SourceLog } from '../../src/engines/logs/read-log.ts';
-import { STAMPED_MIN } from '../../src/engines/logs/thresholds.ts';
+import { TIMESTAMPED_SHARE_MIN } from '../../src/engines/logs/thresholds.ts';
 
 const SAMPLE_LENGTH = 4096;
 /** Random bytes have about 10%. NUL is not counted, because UTF-16 and truncated logs contain it. */
@@ -9,7 +9,7 @@ const TEXT_CONTROLS = '\t\n\r\f\b\u001b';
 /** The magic of a tar header is at byte 257; a non-ASCII file name decodes to fewer characters. */
 const TAR_HEADER = /^[^\n]{150,257}ustar[\0 ]/;
 
-/** The reason why a file that begins with this text is not read; undefined for text. */
+/** Returns the reason to skip a file that begins with this content, or undefined for a text file. */
 export function describeBinary(start: string): string | undefined {
   if (TAR_HEADER.test(start)) return 'a tar archive; unpack it';
   const sample = start.slice(0, SAMPLE_LENGTH).replaceAll('\0', '');
@@ -20,18 +20,19 @@ export function describeBinary(start: string): string | undefined {
 const DOCUMENT_NAME =
   /\.(?:md|markdown|rst|adoc|html?|xml|ya?ml|toml|ini|conf|cfg|properties|sh|py|[mc]?[jt]s|go|java|rs|tla)$/i;
 const DOCUMENT_START = /^\s*(?:# \w[^\n]*\n\r?\n|#!\/|<\?xml|<!doctype|<html)/i;
-/** A document that quotes so many known messages is an incident report, and is read as a log. */
+/** A document that quotes this many known messages is an incident report, and is read as a log. */
 const QUOTED_MESSAGES_MIN = 3;
 
 /** Whether the name or the first line marks documentation, settings or source code, and the content agrees. */
 export function isDocument(log: SourceLog, start: string): boolean {
-  const { name, lines, stamped, recognised } = log;
+  const { name, lines, timestamped, recognised } = log;
   // Prose can match a known message by chance, but it has no timestamps.
-  const isLogLike = Math.min(stamped, recognised) >= QUOTED_MESSAGES_MIN || stamped > lines * STAMPED_MIN;
+  const isLogLike =
+    Math.min(timestamped, recognised) >= QUOTED_MESSAGES_MIN || timestamped > lines * TIMESTAMPED_SHARE_MIN;
   return lines > 0 && !isLogLike && (DOCUMENT_NAME.test(name) || DOCUMENT_START.test(start));
 }
 
-/** A pasted error message is this short, and a stack trace names its error within so many lines. */
+/** A pasted error message is this short, and a stack trace names its error within this many lines. */
 const EXCERPT_LINES = 5;
 const LEVEL_SHARE_MIN = 0.1;
 
@@ -40,8 +41,8 @@ export function mayBeLog(log: SourceLog): boolean {
   if (log.lines === 0) return false;
   const withLevel = log.shapes.filter(({ level }) => level > 0);
   return (
-    Math.max(log.stamped, log.recognised) > log.lines * STAMPED_MIN ||
-    Math.min(log.stamped, log.recognised) > 0 ||
+    Math.max(log.timestamped, log.recognised) > log.lines * TIMESTAMPED_SHARE_MIN ||
+    Math.min(log.timestamped, log.recognised) > 0 ||
     log.lines <= EXCERPT_LINES ||
     withLevel.some(({ firstLine, types }) => firstLine <= EXCERPT_LINES || types.size > 0) ||
     withLevel.reduce((sum, { count }) => sum + count, 0) >= log.lines * LEVEL_SHARE_MIN

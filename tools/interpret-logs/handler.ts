@@ -1,75 +1,74 @@
 /**
- * Answers `interpret_logs`: reads all logs, puts them into one order, finds causes, and quotes the lines that show
- * them.
+ * Handles `interpret_logs`: parses the logs, merges them into one timeline, diagnoses causes and quotes the evidence.
  */
 
 import { confidenceOf, mayBeMixed } from '../../src/engines/logs/certainty.ts';
-import { asSentence, nameList } from '../../src/engines/logs/detectors/wording.ts';
+import { asSentence, formatNodes } from '../../src/engines/logs/detectors/wording.ts';
 import type { Diagnosis, Interpretation } from '../../src/engines/logs/diagnose.ts';
 import type { Incident, IncidentEvent } from '../../src/engines/logs/timeline/incident.ts';
 import { fileNameOf } from '../../src/engines/logs/timeline/node-logs.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { adviceFor } from './advice.ts';
 import { analyzeSources } from './analyze-sources.ts';
-import { drawings } from './drawn-incident.ts';
-import { decisiveEvents, eventRow, foldRepeated } from './event-rows.ts';
-import { type Citation, quotePlaces } from './excerpts.ts';
+import { eventRow, foldRepeated, keyEvents } from './event-rows.ts';
+import { type Citation, quoteLocations } from './excerpts.ts';
+import { renderDiagrams } from './incident-diagram.ts';
 import { inputNotes, partialNotice } from './input-notes.ts';
 import { chooseKeyLines, keyLineRow } from './key-line-rows.ts';
-import { leadersInWords, leadersOf } from './leaders.ts';
-import { type LogContext, type LogPlace, type LogSources, readSources } from './log-sources.ts';
-import { type Asked, eventsAskedFor } from './question.ts';
+import { describeLeaders, leadersOf } from './leaders.ts';
+import { type LogContext, type LogLocation, type LogSources, readSources } from './log-sources.ts';
+import { matchQuestion, type QuestionMatch } from './question.ts';
 import type { LogReport, LogRequest } from './schema.ts';
-import { around, storyAround } from './story.ts';
-import { shortTimeText, timeText } from './times.ts';
+import { around, timelineAround } from './timeline.ts';
+import { formatShortTime, formatTime } from './times.ts';
 import { unrecognizedLines } from './unrecognized.ts';
 
 const FINDINGS_MAX = 5;
-/** How much of each list is shown; a caller can ask for more. */
-const MOST = {
-  concise: { chapters: 12, leaders: 10, events: 10, asked: 25, quoted: 4, quotedOfOthers: 2 },
-  detailed: { chapters: 100, leaders: 100, events: 200, asked: 200, quoted: 12, quotedOfOthers: 12 },
+/** Maximum length of each list, by response format. */
+const LIMITS = {
+  concise: { timeline: 12, leaders: 10, events: 10, questionEvents: 25, quoted: 4, quotedPerOtherFinding: 2 },
+  detailed: { timeline: 100, leaders: 100, events: 200, questionEvents: 200, quoted: 12, quotedPerOtherFinding: 12 },
 } as const;
 
-export function answerLogs(input: LogRequest, context: LogContext): LogReport {
+export function handleInterpretLogs(input: LogRequest, context: LogContext): LogReport {
   const sources = readSources(input, context);
   const interpretation = analyzeSources(sources, input, context.budget);
   const { situation } = interpretation;
   const { response_format: format, include, question } = input;
-  const most = MOST[format];
-  const shown = interpretation.findings.slice(0, FINDINGS_MAX).map((finding, place): Diagnosis => {
-    const evidence = finding.evidence.slice(0, place === 0 ? most.quoted : most.quotedOfOthers);
+  const limits = LIMITS[format];
+  const topFindings = interpretation.findings.slice(0, FINDINGS_MAX).map((finding, index): Diagnosis => {
+    const evidence = finding.evidence.slice(0, index === 0 ? limits.quoted : limits.quotedPerOtherFinding);
     return { ...finding, evidence };
   });
   const keyLines = chooseKeyLines(interpretation);
-  const quoted = shown.flatMap(({ evidence }) => evidence);
+  const quoted = topFindings.flatMap(({ evidence }) => evidence);
   const unknown = unrecognizedLines(interpretation, include.includes('unrecognized') || format === 'detailed');
-  const cite = quotePlaces(sources, [...quoted, ...unknown, ...keyLines]);
-  const asked = question === undefined ? undefined : eventsAskedFor(question, situation);
-  const [first] = shown as [Diagnosis, ...Diagnosis[]];
-  const findings = shown.map((finding, place) =>
-    findingRow(finding, cite, interpretation, place === 0 || format === 'detailed'),
+  const cite = quoteLocations(sources, [...quoted, ...unknown, ...keyLines]);
+  const match = question === undefined ? undefined : matchQuestion(question, situation);
+  const [first] = topFindings as [Diagnosis, ...Diagnosis[]];
+  const findings = topFindings.map((finding, index) =>
+    findingRow(finding, cite, interpretation, index === 0 || format === 'detailed'),
   );
-  const story = storyAround(first, situation, most.chapters);
-  const opening = `${partialNotice(interpretation, sources)}${asked === undefined ? '' : answerTo(asked, situation)}`;
+  const timelineFields = timelineAround(first, situation, limits.timeline);
+  const opening = `${partialNotice(interpretation, sources)}${match === undefined ? '' : describeMatch(match, situation)}`;
   const notes = inputNotes(input, sources, situation);
   return {
-    summary: [`${opening}${summaryOf(shown, interpretation, sources)}`, ...notes].join(' '),
-    key_lines: keyLines.map((kind) => keyLineRow(kind, interpretation, cite)),
+    summary: [`${opening}${summaryOf(topFindings, interpretation, sources)}`, ...notes].join(' '),
+    key_lines: keyLines.map((group) => keyLineRow(group, interpretation, cite)),
     findings,
-    ...story,
-    leaders: leadersOf(situation, most.leaders),
-    events: eventsShown(asked, first, situation, input).map((event) => eventRow(event, situation, sources)),
+    ...timelineFields,
+    leaders: leadersOf(situation, limits.leaders),
+    events: selectEvents(match, first, situation, input).map((event) => eventRow(event, situation, sources)),
     clock_skew: clocksOf(situation),
     coverage: coverageOf(situation, format),
-    unrecognized: unknown.map((place) => ({ ...cite(place), count: place.count })),
-    ...drawings(include, { findings, timeline: story.timeline }, first, situation, cite),
+    unrecognized: unknown.map((line) => ({ ...cite(line), count: line.count })),
+    ...renderDiagrams(include, { findings, timeline: timelineFields.timeline }, first, situation, cite),
     evidence: [
       {
         kind: 'log',
         claim: first.cause,
         method: 'all logs read as events, merged into one timeline, and checked by every detector',
-        result: `${counted(first.evidence.length, 'line')} of ${counted(situation.events.length, 'event')}`,
+        result: `${formatCount(first.evidence.length, 'line')} of ${formatCount(situation.events.length, 'event')}`,
       },
     ],
     assumptions: assumptionsOf(situation, sources),
@@ -78,52 +77,55 @@ export function answerLogs(input: LogRequest, context: LogContext): LogReport {
   };
 }
 
-/** What the question asks for; all if they are wanted or few; else the decisive ones around the cause. */
-function eventsShown(
-  asked: Asked | undefined,
+/**
+ * Returns the events that the question selects, all events if requested or few, or else the key events around the
+ * cause.
+ */
+function selectEvents(
+  match: QuestionMatch | undefined,
   first: Diagnosis,
   incident: Incident,
   { include, response_format: format }: LogRequest,
 ): readonly IncidentEvent[] {
   const { events } = incident;
-  const most = MOST[format];
-  const isAsked = asked !== undefined && asked.names.length > 0;
-  if (include.includes('events')) return isAsked ? asked.events : events;
-  if (isAsked) return foldRepeated(asked.events).slice(0, most.asked);
-  if (events.length <= most.events) return events;
-  const decisive = decisiveEvents(incident).map((event) => ({ ...event, fromMs: event.timeMs }));
-  return around(decisive, first, most.events);
+  const limits = LIMITS[format];
+  const hasFilter = match !== undefined && match.filters.length > 0;
+  if (include.includes('events')) return hasFilter ? match.events : events;
+  if (hasFilter) return foldRepeated(match.events).slice(0, limits.questionEvents);
+  if (events.length <= limits.events) return events;
+  const key = keyEvents(incident).map((event) => ({ ...event, fromMs: event.timeMs }));
+  return around(key, first, limits.events);
 }
 
-function answerTo({ names, events }: Asked, { names: nodes, writers }: Incident): string {
-  if (names.length === 0) {
+function describeMatch({ filters, events }: QuestionMatch, { names: nodes, writers }: Incident): string {
+  if (filters.length === 0) {
     const known = nodes.names.slice(0, Math.min(writers.length, NAMED_MAX)).join(', ');
     return `The question names no node (${known}), term, time or kind of event. `;
   }
-  return `${names.join(', ')}: ${events.length === 0 ? 'no event' : counted(events.length, 'event')}. `;
+  return `${filters.join(', ')}: ${events.length === 0 ? 'no event' : formatCount(events.length, 'event')}. `;
 }
 
 const NAMED_MAX = 10;
 
-function counted(count: number, what: string): string {
-  return `${count} ${what}${count === 1 ? '' : 's'}`;
+function formatCount(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }
 
-/** What is only possible is called so, with its rival and with what would decide. */
-function summaryOf(found: readonly Diagnosis[], { situation }: Interpretation, sources: LogSources): string {
-  const [first, second] = found as [Diagnosis, Diagnosis | undefined];
-  const { cause, mode, certainty, wouldDecide } = first;
-  const read = counted(situation.writers.flatMap(({ sources: each }) => each).length, 'log');
-  const logs = `From ${read}${periodOf(situation)}.${leadersInWords(situation)}`;
+/** A `possible` finding is reported as uncertain, with the runner-up and the evidence that would confirm it. */
+function summaryOf(findings: readonly Diagnosis[], { situation }: Interpretation, sources: LogSources): string {
+  const [first, second] = findings as [Diagnosis, Diagnosis | undefined];
+  const { cause, mode, certainty, confirmWith } = first;
+  const read = formatCount(situation.writers.flatMap(({ sources: each }) => each).length, 'log');
+  const logs = `From ${read}${periodOf(situation)}.${describeLeaders(situation)}`;
   if (certainty !== 'possible' || !isFailure(first)) return `${asSentence(cause, situation.names)} (${mode}). ${logs}`;
-  const places = ({ evidence }: Diagnosis): string => {
-    const lines = evidence.slice(0, 2).map((cited) => sources.placeOf(cited));
+  const locations = ({ evidence }: Diagnosis): string => {
+    const lines = evidence.slice(0, 2).map((cited) => sources.fileLocationOf(cited));
     const named = lines.map(({ source, line }) => `${fileNameOf(source)}:${line}`);
     return lines.length === 0 ? '' : `, ${named.join(' and ')}`;
   };
-  const rival = second === undefined ? '' : `, or ${second.cause} (${second.mode}${places(second)})`;
-  const decides = wouldDecide === undefined ? '' : ` To decide, check ${wouldDecide}.`;
-  return `Not sure: ${cause} (${mode}${places(first)})${rival}.${decides} ${logs}`;
+  const runnerUp = second === undefined ? '' : `, or ${second.cause} (${second.mode}${locations(second)})`;
+  const confirmation = confirmWith === undefined ? '' : ` To confirm, check ${confirmWith}.`;
+  return `Uncertain: ${cause} (${mode}${locations(first)})${runnerUp}.${confirmation} ${logs}`;
 }
 
 function isFailure({ mode }: Diagnosis): boolean {
@@ -133,19 +135,19 @@ function isFailure({ mode }: Diagnosis): boolean {
 function periodOf(incident: Incident): string {
   const { fromMs, untilMs } = incident;
   if (fromMs === undefined || untilMs === undefined) return '';
-  const from = shortTimeText(fromMs, incident);
-  const until = shortTimeText(untilMs, incident);
+  const from = formatShortTime(fromMs, incident);
+  const until = formatShortTime(untilMs, incident);
   const day = from.slice(0, from.indexOf(' ') + 1);
   return `, ${from} to ${until.startsWith(day) ? until.slice(day.length) : until} UTC`;
 }
 
 function findingRow(
   finding: Diagnosis,
-  cite: (place: LogPlace) => Citation,
+  cite: (location: LogLocation) => Citation,
   { situation }: Interpretation,
   hasAdvice: boolean,
 ): LogReport['findings'][number] {
-  const { mode, certainty, cause, nodes, fromMs, untilMs, evidence, consequences, wouldDecide } = finding;
+  const { mode, certainty, cause, nodes, fromMs, untilMs, evidence, consequences, confirmWith } = finding;
   const { names, fromMs: startMs, untilMs: endMs = 0 } = situation;
   const isTimed = isFailure(finding) && startMs !== undefined;
   const advice = hasAdvice ? adviceFor(finding, situation) : undefined;
@@ -156,9 +158,9 @@ function findingRow(
     root_cause: cause,
     nodes: nodes.map((node) => names.names[node] ?? ''),
     ...defined({
-      from: isTimed ? timeText(fromMs, situation) : undefined,
-      until: isTimed && untilMs < endMs ? timeText(untilMs, situation) : undefined,
-      would_decide: wouldDecide,
+      from: isTimed ? formatTime(fromMs, situation) : undefined,
+      until: isTimed && untilMs < endMs ? formatTime(untilMs, situation) : undefined,
+      would_decide: confirmWith,
     }),
     evidence: evidence.map(cite),
     consequences: consequences.map((consequence) => `${consequence.mode}: ${consequence.cause}`),
@@ -184,7 +186,7 @@ function coverageOf(incident: Incident, format: LogRequest['response_format']): 
     logs.reduce((all, log) => all + count(log), 0);
   return {
     lines: sum(({ lines }) => lines),
-    parsed: sum(({ stamped }) => stamped),
+    parsed: sum(({ timestamped }) => timestamped),
     recognized: sum(({ recognised }) => recognised),
     sources: writers.flatMap(({ name, sources, writer, firstMs, lastMs }) =>
       sources.map((source) => ({
@@ -193,8 +195,8 @@ function coverageOf(incident: Incident, format: LogRequest['response_format']): 
         systems: [...writer.systems].sort(([, a], [, b]) => b - a).map(([system]) => system),
         lines: logs[source]?.lines ?? 0,
         ...defined({
-          from: format === 'concise' || firstMs === undefined ? undefined : timeText(firstMs, incident),
-          until: format === 'concise' || lastMs === undefined ? undefined : timeText(lastMs, incident),
+          from: format === 'concise' || firstMs === undefined ? undefined : formatTime(firstMs, incident),
+          until: format === 'concise' || lastMs === undefined ? undefined : formatTime(lastMs, incident),
         }),
       })),
     ),
@@ -203,55 +205,55 @@ function coverageOf(incident: Incident, format: LogRequest['response_format']): 
 
 function assumptionsOf({ logs, writers }: Incident, { unread }: LogSources): string[] {
   type Writer = Incident['writers'][number];
-  const ofWriters = (text: string, are: (writer: Writer) => boolean): string[] => {
-    const found = writers.filter(are).map(({ name }) => name);
-    if (found.length === 0) return [];
-    return [found.length === writers.length ? text : `${text}: ${found.join(', ')}`];
+  const assumptionFor = (text: string, applies: (writer: Writer) => boolean): string[] => {
+    const matching = writers.filter(applies).map(({ name }) => name);
+    if (matching.length === 0) return [];
+    return [matching.length === writers.length ? text : `${text}: ${matching.join(', ')}`];
   };
   const zones = writers.flatMap(({ name, offset: { zoneMs } }) =>
-    zoneMs === 0 ? [] : [`${name} (${zoneText(zoneMs)})`],
+    zoneMs === 0 ? [] : [`${name} (${formatZone(zoneMs)})`],
   );
   const read = new Set(writers.flatMap(({ sources }) => sources));
   const ignored = logs.filter(({ lines }, source) => lines > 0 && !read.has(source)).map(({ name }) => name);
   return [
     ...unread.map(({ name, reason }) => `not analyzed: ${name} (${reason})`),
-    ...(ignored.length === 0 ? [] : [`ignored, for lack of time stamps: ${ignored.join(', ')}`]),
-    ...ofWriters(
+    ...(ignored.length === 0 ? [] : [`ignored because they have no timestamps: ${ignored.join(', ')}`]),
+    ...assumptionFor(
       'times without a time zone are UTC',
       ({ writer: { clock }, offset }) => clock.firstMs !== undefined && !clock.hasZone && offset.zoneMs === 0,
     ),
     ...(zones.length === 0 ? [] : [`logged in another time zone, judging by simultaneous events: ${zones.join(', ')}`]),
-    ...ofWriters(
+    ...assumptionFor(
       writers.some(({ writer: { clock } }) => clock.hasYear)
         ? 'times without a year are from the same year as the other logs'
-        : 'the logs do not tell the year',
+        : 'the logs do not include the year',
       ({ writer: { clock } }) => clock.firstMs !== undefined && !clock.hasYear,
     ),
-    ...ofWriters(
-      'time jumps back in the log, as if several nodes wrote it one after the other: give one log for each',
+    ...assumptionFor(
+      'time jumps backward in the log, as if logs of several nodes were concatenated; pass one log per node',
       mayBeMixed,
     ),
-    ...ofWriters(
-      'clocks assumed right, for lack of common events',
+    ...assumptionFor(
+      'clocks assumed correct because there are no shared events',
       ({ offset, firstMs }) => writers.length > 1 && offset.pairs === 0 && firstMs !== undefined,
     ),
-    ...ofWriters('newest lines first', ({ isReversed }) => isReversed),
+    ...assumptionFor('newest lines first', ({ isReversed }) => isReversed),
   ];
 }
 
-/** Whole minutes as `+05:30`. */
-function zoneText(zoneMs: number): string {
+/** Formats a UTC offset as `+05:30`. */
+function formatZone(zoneMs: number): string {
   const minutes = Math.abs(zoneMs) / 60_000;
-  const two = (value: number): string => String(Math.floor(value)).padStart(2, '0');
-  return `${zoneMs < 0 ? '-' : '+'}${two(minutes / 60)}:${two(minutes % 60)}`;
+  const pad = (value: number): string => String(Math.floor(value)).padStart(2, '0');
+  return `${zoneMs < 0 ? '-' : '+'}${pad(minutes / 60)}:${pad(minutes % 60)}`;
 }
 
 function nextSteps(first: Diagnosis, { names, writers }: Incident): string[] {
-  const { mode, wouldDecide, nodes, certainty } = first;
+  const { mode, confirmWith, nodes, certainty } = first;
   const missing = nodes.filter((node) => node >= writers.length);
   return [
-    ...(wouldDecide === undefined ? [] : [`To be sure, check ${wouldDecide}.`]),
-    ...(missing.length === 0 ? [] : [`Add the logs of ${nameList(missing, names)} for the same period.`]),
+    ...(confirmWith === undefined ? [] : [`To confirm, check ${confirmWith}.`]),
+    ...(missing.length === 0 ? [] : [`Add the logs of ${formatNodes(missing, names)} for the same period.`]),
     ...(!isFailure(first) || certainty === 'possible'
       ? []
       : [`For recovery commands: plan_recovery with the system and "scenario":"${mode}".`]),

@@ -7,24 +7,25 @@ import type { IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';
 import type { Analysis } from './analyze-sources.ts';
 import type { LogSources } from './log-sources.ts';
 import type { LogRequest } from './schema.ts';
-import { shortTimeText } from './times.ts';
+import { formatShortTime } from './times.ts';
 
 const NAMED_MAX = 10;
 
 export function ignoredArguments({ paths, nodes = [] }: LogRequest): readonly IgnoredArgument[] {
-  if (paths === undefined) return [{ path: 'nodes', reason: 'it names paths; name a text with logs[].node' }];
+  if (paths === undefined)
+    return [{ path: 'nodes', reason: 'it applies only to paths; name an inline log with logs[].node' }];
   const reason = `there ${paths.length === 1 ? 'is' : 'are'} only ${plural(paths.length, 'path')}`;
   return nodes.slice(paths.length).map((_, index) => ({ path: `nodes[${paths.length + index}]`, reason }));
 }
 
-/** The opening sentence of a partial answer; otherwise empty. */
+/** Returns the opening sentence of a partial result, or an empty string. */
 export function partialNotice({ partial }: Analysis, { truncated }: LogSources): string {
   if (partial === undefined) return '';
   const limits = new Set([...truncated.values(), ...(partial.isInterrupted ? ['time limit'] : [])]);
   const remedy = limits.has('memory limit')
     ? 'pass fewer or shorter files'
     : 'raise time_limit_ms or pass shorter files';
-  return `Partial answer: the ${listed([...limits])} allowed analyzing only the first ${plural(partial.events, 'event')}; ${remedy}. `;
+  return `Partial result: the ${listed([...limits])} allowed analyzing only the first ${plural(partial.events, 'event')}; ${remedy}. `;
 }
 
 export function inputNotes(input: LogRequest, sources: LogSources, incident: Incident): readonly string[] {
@@ -52,16 +53,16 @@ function fileNotes({ logs, unread }: LogSources, { writers }: Incident): readonl
   ].map((note) => (folder.length > 1 ? note.replaceAll(folder, '') : note));
 }
 
-/** With its trailing separator; empty if the paths share none. */
+/** Returns the common folder with its trailing separator, or an empty string. */
 function commonFolder([first = '', ...others]: readonly string[]): string {
   const folders = [...first.matchAll(/[\\/]/g)].map(({ index }) => first.slice(0, index + 1));
   return folders.findLast((folder) => others.every((path) => path.startsWith(folder))) ?? '';
 }
 
 /** A log whose lines name their own nodes keeps those names. */
-function nameNotes({ given }: LogSources, { writers }: Incident): readonly string[] {
+function nameNotes({ nodeNames }: LogSources, { writers }: Incident): readonly string[] {
   const isUsed = (name: string): boolean => writers.some((writer) => `${writer.name} `.startsWith(`${name} `));
-  const unused = [...new Set(given.filter((name) => name !== undefined))].filter((name) => !isUsed(name));
+  const unused = [...new Set(nodeNames.filter((name) => name !== undefined))].filter((name) => !isUsed(name));
   if (unused.length === 0) return [];
   return [
     `The node name ${listed(shortened(unused))} had no effect: that log names its own nodes, or was not analyzed.`,
@@ -70,19 +71,20 @@ function nameNotes({ given }: LogSources, { writers }: Incident): readonly strin
 
 function systemNotes({ system }: LogRequest, { logs }: Incident): readonly string[] {
   const isUnmatched = system !== undefined && logs.every(({ recognised }) => recognised === 0);
-  return isUnmatched ? ['No line is a known message of the given system; leave system out to detect it.'] : [];
+  return isUnmatched ? ['No line is a known message of the given system; omit system to detect it.'] : [];
 }
 
 function periodNotes({ since, until }: LogRequest, incident: Incident): readonly string[] {
   const { period, fromMs, untilMs, events } = incident;
   if (period === undefined) return [];
-  const given = listed([...(since === undefined ? [] : ['since']), ...(until === undefined ? [] : ['until'])]);
-  if (fromMs === undefined || untilMs === undefined) return [`${given} had no effect: the logs have no timestamps.`];
+  const argumentNames = listed([...(since === undefined ? [] : ['since']), ...(until === undefined ? [] : ['until'])]);
+  if (fromMs === undefined || untilMs === undefined)
+    return [`${argumentNames} had no effect: the logs have no timestamps.`];
   if (period.fromMs <= fromMs && period.untilMs >= untilMs)
-    return [`${given} had no effect: the logs lie within that period.`];
+    return [`${argumentNames} had no effect: the logs lie within that period.`];
   const bounds = [
-    ...(since === undefined ? [] : [`from ${shortTimeText(period.fromMs, incident)}`]),
-    ...(until === undefined ? [] : [`until ${shortTimeText(period.untilMs, incident)}`]),
+    ...(since === undefined ? [] : [`from ${formatShortTime(period.fromMs, incident)}`]),
+    ...(until === undefined ? [] : [`until ${formatShortTime(period.untilMs, incident)}`]),
   ].join(' ');
   return [events.length === 0 ? `There is no event ${bounds} UTC.` : `Only events ${bounds} UTC were analyzed.`];
 }

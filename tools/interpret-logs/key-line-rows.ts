@@ -1,41 +1,41 @@
 /**
- * The lines that somebody must see, for the answer: one of each kind, in the order of time, with what a known one
- * means and whether a finding explains it.
+ * Builds the `key_lines` field: one line per group in chronological order, with its meaning if recognized and whether a
+ * finding explains it.
  */
 
 import type { Interpretation } from '../../src/engines/logs/diagnose.ts';
 import { EVENT_TYPES } from '../../src/engines/logs/event.ts';
-import { KEY_LINES_MAX, type KindOfLine } from '../../src/engines/logs/key-lines.ts';
+import { KEY_LINES_MAX, type LineGroup } from '../../src/engines/logs/key-lines.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import type { Citation } from './excerpts.ts';
-import type { LogPlace } from './log-sources.ts';
+import type { LogLocation } from './log-sources.ts';
 import type { LogReport } from './schema.ts';
-import { timeText } from './times.ts';
+import { formatTime } from './times.ts';
 
-/** What is left unexplained comes before what is merely rare. */
-export function chooseKeyLines({ situation: { kinds }, unexplained }: Interpretation): readonly KindOfLine[] {
-  const left = new Set(unexplained);
-  const chosen = [...unexplained, ...kinds.filter((kind) => !left.has(kind))].slice(0, KEY_LINES_MAX);
+/** Unexplained lines take priority over lines that are merely rare. */
+export function chooseKeyLines({ situation: { lineGroups }, unexplained }: Interpretation): readonly LineGroup[] {
+  const unexplainedSet = new Set(unexplained);
+  const chosen = [...unexplained, ...lineGroups.filter((group) => !unexplainedSet.has(group))].slice(0, KEY_LINES_MAX);
   return chosen.sort((a, b) => (a.timeMs ?? 0) - (b.timeMs ?? 0) || a.source - b.source || a.line - b.line);
 }
 
 export function keyLineRow(
-  kind: KindOfLine,
+  group: LineGroup,
   { situation, unexplained }: Interpretation,
-  cite: (place: LogPlace) => Citation,
+  cite: (location: LogLocation) => Citation,
 ): LogReport['key_lines'][number] {
   const { names } = situation.names;
-  const { nodes, count, timeMs, types, weight } = kind;
+  const { nodes, count, timeMs, types, weight } = group;
   const [type] = [...types].filter((each) => each !== 'identity');
   return {
-    ...cite(kind),
+    ...cite(group),
     nodes: nodes.map((node) => names[node] ?? ''),
     count,
     weight: Math.round(weight * 10) / 10,
     ...defined({
-      time: timeMs === undefined ? undefined : timeText(timeMs, situation),
+      time: timeMs === undefined ? undefined : formatTime(timeMs, situation),
       means: type === undefined ? undefined : EVENT_TYPES[type],
-      unexplained: unexplained.includes(kind) ? true : undefined,
+      unexplained: unexplained.includes(group) ? true : undefined,
     }),
   };
 }

@@ -1,8 +1,6 @@
-/**
- * Who led when, one entry an election, whoever reported it: what an engineer would otherwise count in a timeline.
- */
+/** Builds the leadership history, with one entry per election regardless of how many nodes logged it. */
 
-import type { Reign } from '../../src/engines/logs/analysis/leadership.ts';
+import type { LeadershipPeriod } from '../../src/engines/logs/analysis/leadership.ts';
 import type { Situation } from '../../src/engines/logs/detectors/finding.ts';
 import { type EventType, namesLeader } from '../../src/engines/logs/event.ts';
 import { TRANSFER_MS } from '../../src/engines/logs/thresholds.ts';
@@ -11,67 +9,71 @@ import { defined } from '../../src/kernel/defined.ts';
 import { plural } from '../../src/kernel/format.ts';
 import { groupBy } from '../../src/kernel/group-by.ts';
 import type { LogReport } from './schema.ts';
-import { shortTimeText } from './times.ts';
+import { formatShortTime } from './times.ts';
 
 type Leader = LogReport['leaders'][number];
 
-/** The latest, since the last of them leads now. */
-export function leadersOf(situation: Situation, most: number): Leader[] {
-  const { reigns, names } = situation;
-  const areSeveral = new Set(reigns.map(seatOf)).size > 1;
+/** Returns the most recent periods, because the last one identifies the current leader. */
+export function leadersOf(situation: Situation, limit: number): Leader[] {
+  const { leaderships, names } = situation;
+  const hasSeveralGroups = new Set(leaderships.map(groupKeyOf)).size > 1;
   const firstEvents = firstEventsOf(situation);
-  return reigns.slice(-most).map((reign) => {
-    const { leader, term, group, event, fromMs, untilMs } = reign;
-    const ended = endOf(reign, situation);
+  return leaderships.slice(-limit).map((leadership) => {
+    const { leader, term, group, event, fromMs, untilMs } = leadership;
+    const ended = endOf(leadership, situation);
     return {
       leader: names.names[leader] ?? '',
       ...defined({
         term,
-        of: areSeveral ? group || event.system : undefined,
-        from: ledBefore(reign, situation, firstEvents) ? undefined : shortTimeText(fromMs, situation),
-        until: ended === 'leading' ? undefined : shortTimeText(untilMs, situation),
+        of: hasSeveralGroups ? group || event.system : undefined,
+        from: predatesLogs(leadership, situation, firstEvents) ? undefined : formatShortTime(fromMs, situation),
+        until: ended === 'leading' ? undefined : formatShortTime(untilMs, situation),
       }),
       ended,
     };
   });
 }
 
-/** Of so many systems or groups a sentence tells; the list has the rest. */
-const SEATS_MAX = 2;
+/** The summary omits leadership if there are more systems or groups than this; `leaders` still lists them. */
+const GROUPS_MAX = 2;
 
-/** `2 elections; at the end etcd-1 leads, in term 41.` Empty where nobody led. */
-export function leadersInWords(situation: Situation): string {
-  const seats = groupBy(situation.reigns, seatOf);
-  if (seats.size === 0 || seats.size > SEATS_MAX) return '';
-  const told = [...seats.values()].map((reigns) => {
-    const { event, group } = reigns[0] as Reign;
-    return `${seats.size > 1 ? `${group || event.system}: ` : ''}${seatInWords(reigns, situation)}`;
+/**
+ * Returns a sentence such as `2 elections; etcd-1 leads at the end, in term 41.`, or an empty string if there was no
+ * leader.
+ */
+export function describeLeaders(situation: Situation): string {
+  const groups = groupBy(situation.leaderships, groupKeyOf);
+  if (groups.size === 0 || groups.size > GROUPS_MAX) return '';
+  const sentences = [...groups.values()].map((leaderships) => {
+    const { event, group } = leaderships[0] as LeadershipPeriod;
+    return `${groups.size > 1 ? `${group || event.system}: ` : ''}${describeGroup(leaderships, situation)}`;
   });
-  return ` ${told.join('. ')}.`;
+  return ` ${sentences.join('. ')}.`;
 }
 
-function seatInWords(reigns: readonly Reign[], situation: Situation): string {
+function describeGroup(leaderships: readonly LeadershipPeriod[], situation: Situation): string {
   const { names, writers } = situation;
-  const last = reigns.at(-1) as Reign;
+  const last = leaderships.at(-1) as LeadershipPeriod;
   const name = `${names.names[last.leader] ?? 'a node'}${last.leader < writers.length ? '' : ', whose log is missing,'}`;
   const firstEvents = firstEventsOf(situation);
-  const elections = reigns.filter((reign) => !ledBefore(reign, situation, firstEvents)).length;
+  const elections = leaderships.filter((leadership) => !predatesLogs(leadership, situation, firstEvents)).length;
   const term = last.term === undefined ? '' : `, in term ${last.term}`;
   const end = endOf(last, situation) === 'leading' ? `${name} leads at the end${term}` : `${name} led last${term}`;
   if (elections === 0) return end;
-  // Who takes a lost lock back is no new leader.
-  const areSame = reigns.length > 1 && reigns.every(({ leader }) => leader === last.leader) && last.term === undefined;
-  if (areSame)
-    return `${end}, the only leader, interrupted ${reigns.length - 1 === 1 ? 'once' : `${reigns.length - 1} times`}`;
+  // Reacquiring a lost lock is not a leader change.
+  const isSameLeader =
+    leaderships.length > 1 && leaderships.every(({ leader }) => leader === last.leader) && last.term === undefined;
+  if (isSameLeader)
+    return `${end}, the only leader, interrupted ${leaderships.length - 1 === 1 ? 'once' : `${leaderships.length - 1} times`}`;
   return `${plural(elections, 'election')}; ${end}`;
 }
 
-function seatOf({ event, group }: Reign): string {
+function groupKeyOf({ event, group }: LeadershipPeriod): string {
   return `${event.system} ${group}`;
 }
 
-/** Kinds of lines that also tell of a leader who has led for long. */
-const TELL_STATE: ReadonlySet<string | undefined> = new Set([
+/** Event kinds that an established leader also logs, so they do not imply an election. */
+const STEADY_STATE_KINDS: ReadonlySet<string | undefined> = new Set([
   'lock_held',
   'lock_owner',
   'leader_announced',
@@ -83,16 +85,22 @@ function firstEventsOf({ events }: Incident): ReadonlySet<IncidentEvent> {
   return new Set([...groupBy(events, ({ node }) => node).values()].flatMap((own) => own.slice(0, 1)));
 }
 
-/** Whether it began before the logs: the first thing that a log tells, from the middle of a node's life. */
-function ledBefore({ event }: Reign, { writers }: Incident, firstEvents: ReadonlySet<IncidentEvent>): boolean {
-  return firstEvents.has(event) && TELL_STATE.has(event.details.kind) && writers[event.node]?.hasStart === false;
+/** Whether the period began before the logs: its event is the first in a log that lacks the node's startup. */
+function predatesLogs(
+  { event }: LeadershipPeriod,
+  { writers }: Incident,
+  firstEvents: ReadonlySet<IncidentEvent>,
+): boolean {
+  return (
+    firstEvents.has(event) && STEADY_STATE_KINDS.has(event.details.kind) && writers[event.node]?.hasStart === false
+  );
 }
 
-/** Kinds of steps down that somebody asked for. */
-const ON_PURPOSE: ReadonlySet<string | undefined> = new Set(['requested', 'released']);
+/** Event kinds of a voluntary step-down. */
+const VOLUNTARY_KINDS: ReadonlySet<string | undefined> = new Set(['requested', 'released']);
 
-/** Who tells such a thing last does not know any more who leads. */
-const IN_DOUBT: ReadonlySet<EventType> = new Set<EventType>([
+/** Events after which a node no longer knows the leader. */
+const LEADER_UNKNOWN_EVENTS: ReadonlySet<EventType> = new Set<EventType>([
   'no_leader',
   'leader_lost',
   'dcs_unreachable',
@@ -100,20 +108,25 @@ const IN_DOUBT: ReadonlySet<EventType> = new Set<EventType>([
   'lease_lost',
 ]);
 
-function endOf({ leader, group, event, fromMs, untilMs, end }: Reign, situation: Situation): Leader['ended'] {
+function endOf(
+  { leader, group, event, fromMs, untilMs, end }: LeadershipPeriod,
+  situation: Situation,
+): Leader['ended'] {
   const isNear = (atMs: number): boolean => atMs >= fromMs && atMs <= untilMs && untilMs - atMs < TRANSFER_MS;
-  const { events, disturbances } = situation;
+  const { events, faults } = situation;
   if (end === undefined) {
-    const isGone = disturbances.some(
-      ({ node, kind, untilMs: backMs, fromMs: sinceMs }) =>
-        node === leader && kind !== 'cut' && backMs === Number.POSITIVE_INFINITY && sinceMs >= fromMs,
+    const isGone = faults.some(
+      ({ node, kind, untilMs: recoveredMs, fromMs: sinceMs }) =>
+        node === leader && kind !== 'partition' && recoveredMs === Number.POSITIVE_INFINITY && sinceMs >= fromMs,
     );
-    // Who told of the leader may find later that there is none.
-    const told = events.findLast(
+    // The node that reported this leader may have lost it later.
+    const lastReport = events.findLast(
       (other) =>
-        other.node === event.node && other.system === event.system && (namesLeader(other) || IN_DOUBT.has(other.type)),
+        other.node === event.node &&
+        other.system === event.system &&
+        (namesLeader(other) || LEADER_UNKNOWN_EVENTS.has(other.type)),
     );
-    return isGone || (told !== undefined && !namesLeader(told)) ? 'lost' : 'leading';
+    return isGone || (lastReport !== undefined && !namesLeader(lastReport)) ? 'lost' : 'leading';
   }
   const isTransferred = events.some(
     ({ type, system, details, timeMs }) =>
@@ -123,7 +136,8 @@ function endOf({ leader, group, event, fromMs, untilMs, end }: Reign, situation:
       details.kind !== 'failed' &&
       isNear(timeMs),
   );
-  if (isTransferred || (end.type === 'leader_stepped_down' && ON_PURPOSE.has(end.details.kind))) return 'transferred';
+  if (isTransferred || (end.type === 'leader_stepped_down' && VOLUNTARY_KINDS.has(end.details.kind)))
+    return 'transferred';
   const isStopped = events.some(
     ({ type, about, timeMs }) => type === 'shutdown_requested' && about === leader && isNear(timeMs),
   );

@@ -1,6 +1,4 @@
-/**
- * The logs of a call, wherever they are: read once for their events, and again for the few lines that are quoted.
- */
+/** Reads the logs of a call, inline or from files: once to parse events, and again to fetch the quoted lines. */
 
 import { systemNamed } from '../../src/catalog/products/catalogue.ts';
 import { LOG_FORMATS } from '../../src/catalog/products/log-formats.ts';
@@ -21,28 +19,28 @@ export interface LogContext {
   readonly files: TextFiles;
 }
 
-/** A line of a log, by the number of the log and the number of the line in all its files. */
-export interface LogPlace {
+/** A log index and a line number, counted across all rotated files of the log. */
+export interface LogLocation {
   readonly source: number;
   readonly line: number;
 }
 
-/** The same for a reader: the name of the file, and the number that an editor shows. */
-export interface FilePlace {
+/** A user-facing location: the file name and the line number that an editor shows. */
+export interface FileLocation {
   readonly source: string;
   readonly line: number;
 }
 
 export interface LogSources {
   readonly logs: readonly SourceLog[];
-  /** Names that the caller gave to nodes. */
-  readonly given: readonly (string | undefined)[];
+  /** The caller-supplied node name of each log. */
+  readonly nodeNames: readonly (string | undefined)[];
   /** Files that were skipped, or not read to their end. */
   readonly unread: readonly UnreadFile[];
-  /** The limit that ended the reading of a log, by the number of the log. */
+  /** The limit that truncated each log, by log index. */
   readonly truncated: ReadonlyMap<number, Limit>;
-  placeOf(place: LogPlace): FilePlace;
-  /** Texts of lines, by number; the source is read again. */
+  fileLocationOf(location: LogLocation): FileLocation;
+  /** Reads the source again and returns the requested lines by line number. */
   quote(source: number, lines: ReadonlySet<number>): ReadonlyMap<number, string>;
 }
 
@@ -53,14 +51,14 @@ export function readSources(input: LogRequest, context: LogContext): LogSources 
       message: 'logs and paths are both given',
       path: 'paths',
       expected: 'one of them',
-      nextStep: 'leave one out',
+      nextStep: 'pass only one of them',
     });
   }
   if (texts === undefined && paths === undefined) {
     return fail('input/missing', {
-      message: 'there are no logs',
+      message: 'no logs were given',
       path: 'logs',
-      expected: 'texts in logs, or file names in paths',
+      expected: 'log text in logs, or file names in paths',
       nextStep: 'for example: interpret_logs {"paths": ["node1.log", "node2.log"]}',
     });
   }
@@ -70,21 +68,21 @@ export function readSources(input: LogRequest, context: LogContext): LogSources 
     paths === undefined ? textLogs(texts ?? []) : fileLogs(paths, nodes, context.files, context.budget, unread);
   const sizes = logs.map((log) => log.read((files) => files.reduce((sum, { bytes }) => sum + bytes, 0)));
   const limits = new ReadingLimits(context.budget, sizes);
-  const reading: Reading = { limits, progress: context.progress, unread, truncated: new Map() };
-  const read = logs.map((log, source) => readOne(log, source, options, reading));
-  if (paths !== undefined && reading.truncated.size === 0 && read.every(({ lines }) => lines === 0))
+  const state: ReadState = { limits, progress: context.progress, unread, truncated: new Map() };
+  const read = logs.map((log, source) => readOne(log, source, options, state));
+  if (paths !== undefined && state.truncated.size === 0 && read.every(({ lines }) => lines === 0))
     failUnlessEmpty(unread);
   return {
     logs: read,
-    given: logs.map(({ node }) => node),
+    nodeNames: logs.map(({ node }) => node),
     unread,
-    truncated: reading.truncated,
-    placeOf: ({ source, line }) => {
+    truncated: state.truncated,
+    fileLocationOf: ({ source, line }) => {
       const { parts } = logs[source] as OpenableLog;
       const part = parts.findLast(({ linesBefore }) => linesBefore < line) ?? parts[0];
       return part === undefined ? { source: '', line } : { source: part.name, line: line - part.linesBefore };
     },
-    quote: (source, lines) => (logs[source] as OpenableLog).read((files) => linesOf(joined(files), lines)),
+    quote: (source, lines) => (logs[source] as OpenableLog).read((files) => linesOf(concatenate(files), lines)),
   };
 }
 
@@ -101,28 +99,28 @@ function failUnlessEmpty(unread: readonly UnreadFile[]): void {
   });
 }
 
-interface Reading {
+interface ReadState {
   readonly limits: ReadingLimits;
   readonly progress: Progress;
   readonly unread: UnreadFile[];
   readonly truncated: Map<number, Limit>;
 }
 
-function readOne(log: OpenableLog, source: number, options: ReadLogOptions, reading: Reading): SourceLog {
+function readOne(log: OpenableLog, source: number, options: ReadLogOptions, state: ReadState): SourceLog {
   const { name } = log;
-  reading.limits.startLog(source);
+  state.limits.startLog(source);
   let start: string | undefined;
   const result = log.read((files) => {
     const text = (function* (): Generator<string> {
-      for (const piece of piecesOf(log, source, files, reading)) {
-        start ??= piece;
-        yield piece;
+      for (const chunk of chunksOf(log, source, files, state)) {
+        start ??= chunk;
+        yield chunk;
       }
     })();
-    return readLog({ name, text }, source, { ...options, onRead: (items) => reading.limits.setItems(items) });
+    return readLog({ name, text }, source, { ...options, onRead: (items) => state.limits.setItems(items) });
   });
   if (!isDocument(result, start ?? '')) return result;
-  reading.unread.push({ name, reason: 'documentation, settings or source code', mayHoldLog: false });
+  state.unread.push({ name, reason: 'documentation, settings or source code', mayHoldLog: false });
   return readLog({ name, text: [] }, source, { formats: LOG_FORMATS });
 }
 
@@ -132,12 +130,12 @@ function optionsFor({ system }: LogRequest): ReadLogOptions {
   return { formats: LOG_FORMATS.filter((format) => format.id === id) };
 }
 
-/** The pieces of a log until a limit is reached; the part that was read counts. */
-function* piecesOf(
+/** Yields the chunks of a log until a limit is reached. The part that was read is still analyzed. */
+function* chunksOf(
   { parts }: OpenableLog,
   source: number,
   files: readonly TextFile[],
-  { limits, progress, unread, truncated }: Reading,
+  { limits, progress, unread, truncated }: ReadState,
 ): Generator<string> {
   let lines = 0;
   let isFirst = true;
@@ -146,8 +144,8 @@ function* piecesOf(
     part.linesBefore = lines;
     const skip = (reason: string): void => void unread.push({ name: part.name, reason, mayHoldLog: reason !== EMPTY });
     let percent = 0;
-    for (const piece of withLastLineEnd(arrayLines(textOf(file, skip)), index < files.length - 1)) {
-      const limit = limits.limitBefore(piece, isFirst);
+    for (const chunk of withLastLineEnd(arrayLines(textOf(file, skip)), index < files.length - 1)) {
+      const limit = limits.limitBefore(chunk, isFirst);
       if (limit !== undefined) {
         truncated.set(source, limit);
         skip(`${percent === 0 ? 'all or most of it' : `after about ${percent}%`}, because of the ${limit}`);
@@ -159,13 +157,13 @@ function* piecesOf(
       isFirst = false;
       percent = Math.min(99, Math.floor((100 * file.bytesRead) / Math.max(file.bytes, 1)));
       progress(file.bytesRead, file.bytes, `${part.name}: ${file.bytesRead} of ${file.bytes} bytes`);
-      if (files.length > 1) lines += lineEndsIn(piece);
-      yield piece;
+      if (files.length > 1) lines += lineEndsIn(chunk);
+      yield chunk;
     }
   }
 }
 
-/** The chunks of a text file; for any other file none, and `skip` gets the reason. */
+/** Yields the chunks of a text file. For any other file, yields nothing and passes the reason to `skip`. */
 function* textOf(file: TextFile, skip: (reason: string) => void = () => undefined): Generator<string> {
   let isBlank = true;
   try {
@@ -182,12 +180,12 @@ function* textOf(file: TextFile, skip: (reason: string) => void = () => undefine
   if (isBlank) skip(EMPTY);
 }
 
-/** A file that was cut off in the middle of a line must not run into the next. */
-function* withLastLineEnd(pieces: Iterable<string>, isNeeded: boolean): Generator<string> {
+/** Adds a missing final newline, so that a file's last line does not merge with the first line of the next file. */
+function* withLastLineEnd(chunks: Iterable<string>, isNeeded: boolean): Generator<string> {
   let last = '\n';
-  for (const piece of pieces) {
-    yield piece;
-    last = piece.at(-1) ?? last;
+  for (const chunk of chunks) {
+    yield chunk;
+    last = chunk.at(-1) ?? last;
   }
   if (isNeeded && last !== '\n') yield '\n';
 }
@@ -198,18 +196,18 @@ function lineEndsIn(text: string): number {
   return count;
 }
 
-function* joined(files: readonly TextFile[]): Generator<string> {
+function* concatenate(files: readonly TextFile[]): Generator<string> {
   for (const [index, file] of files.entries())
     yield* withLastLineEnd(arrayLines(textOf(file)), index < files.length - 1);
 }
 
-function linesOf(pieces: Iterable<string>, wanted: ReadonlySet<number>): ReadonlyMap<number, string> {
-  const found = new Map<number, string>();
+function linesOf(chunks: Iterable<string>, lineNumbers: ReadonlySet<number>): ReadonlyMap<number, string> {
+  const texts = new Map<number, string>();
   let line = 0;
-  for (const text of eachLine(pieces)) {
+  for (const text of eachLine(chunks)) {
     line++;
-    if (wanted.has(line)) found.set(line, text);
-    if (found.size === wanted.size) break;
+    if (lineNumbers.has(line)) texts.set(line, text);
+    if (texts.size === lineNumbers.size) break;
   }
-  return found;
+  return texts;
 }

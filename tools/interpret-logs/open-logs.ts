@@ -13,11 +13,11 @@ export interface UnreadFile {
   readonly mayHoldLog: boolean;
 }
 
-/** One log: a text, or a file with those that were cut from it. */
+/** One log: an inline string, or a file with its rotated predecessors. */
 export interface OpenableLog {
   readonly name: string;
   readonly node: string | undefined;
-  /** Its files, the oldest first; how many lines stand before each is known when it was read. */
+  /** The log's files, oldest first. `linesBefore` is filled in while reading. */
   readonly parts: readonly { readonly name: string; linesBefore: number }[];
   read<T>(use: (files: readonly TextFile[]) => T): T;
 }
@@ -30,15 +30,15 @@ export function textLogs(texts: NonNullable<LogRequest['logs']>): readonly Opena
   });
 }
 
-const PIECE_LENGTH = 65_536;
+const CHUNK_LENGTH = 65_536;
 
-/** In pieces, so that a limit can end the reading. */
+/** Splits the string into chunks, so that a limit can interrupt reading. */
 function textFile(text: string): TextFile {
   let bytesRead = 0;
-  function* pieces(): Generator<string> {
-    for (let at = 0; at < text.length; at += PIECE_LENGTH) {
+  function* chunks(): Generator<string> {
+    for (let at = 0; at < text.length; at += CHUNK_LENGTH) {
       bytesRead = at;
-      yield text.slice(at, at + PIECE_LENGTH);
+      yield text.slice(at, at + CHUNK_LENGTH);
     }
   }
   return {
@@ -46,18 +46,18 @@ function textFile(text: string): TextFile {
     get bytesRead() {
       return bytesRead;
     },
-    chunks: { [Symbol.iterator]: pieces },
+    chunks: { [Symbol.iterator]: chunks },
   };
 }
 
 export function fileLogs(
-  given: readonly string[],
+  inputPaths: readonly string[],
   nodes: readonly string[],
   files: TextFiles,
   budget: Budget,
   unread: UnreadFile[],
 ): readonly OpenableLog[] {
-  const all = given.flatMap((path, index) =>
+  const all = inputPaths.flatMap((path, index) =>
     files
       .list(path)
       // A path that the caller typed must exist; a file that was only found in a folder may be skipped.
@@ -69,17 +69,17 @@ export function fileLogs(
     files,
     budget,
   );
-  const named = all.filter(({ file }, place) => {
-    const original = originals[place];
+  const distinct = all.filter(({ file }, index) => {
+    const original = originals[index];
     if (original !== undefined) unread.push({ name: file, reason: `a copy of ${original}`, mayHoldLog: false });
     return original === undefined;
   });
-  const paths = named.map(({ file }) => file);
-  return joinRotated(paths).map((pieces) => {
-    const names = pieces.map((file) => paths[file] as string);
+  const paths = distinct.map(({ file }) => file);
+  return joinRotated(paths).map((parts) => {
+    const names = parts.map((file) => paths[file] as string);
     return {
       name: names.at(-1) as string,
-      node: pieces.map((file) => named[file]?.node).find((node) => node !== undefined),
+      node: parts.map((file) => distinct[file]?.node).find((node) => node !== undefined),
       parts: names.map((name) => ({ name, linesBefore: 0 })),
       read: (use) => openAll(names, files, use),
     };

@@ -2,7 +2,7 @@
  * Narrows an incident to a period that the caller names.
  */
 
-import { emptyTimeStamp, readTimeStamp } from '../../src/engines/logs/lines/time-stamp.ts';
+import { emptyTimestamp, readTimestamp } from '../../src/engines/logs/lines/timestamp.ts';
 import type { Incident } from '../../src/engines/logs/timeline/incident.ts';
 import { dateOf, dayNumber } from '../../src/kernel/calendar.ts';
 import { fail } from '../../src/kernel/failure.ts';
@@ -10,8 +10,8 @@ import type { LogRequest } from './schema.ts';
 
 export function within(incident: Incident, { since, until }: Pick<LogRequest, 'since' | 'until'>): Incident {
   if (since === undefined && until === undefined) return incident;
-  const fromMs = since === undefined ? Number.NEGATIVE_INFINITY : readMoment(since, 'since', incident);
-  const untilMs = until === undefined ? Number.POSITIVE_INFINITY : readMoment(until, 'until', incident);
+  const fromMs = since === undefined ? Number.NEGATIVE_INFINITY : readTimeArgument(since, 'since', incident);
+  const untilMs = until === undefined ? Number.POSITIVE_INFINITY : readTimeArgument(until, 'until', incident);
   if (fromMs > untilMs) {
     return fail('input/conflict', {
       message: 'since is later than until',
@@ -29,11 +29,11 @@ export function within(incident: Incident, { since, until }: Pick<LogRequest, 's
   return { ...incident, events, period: { fromMs, untilMs } };
 }
 
-function readMoment(text: string, path: string, incident: Incident): number {
+function readTimeArgument(text: string, path: string, incident: Incident): number {
   const moment = momentOf(text, incident);
   if (moment !== undefined && !Number.isNaN(moment)) return moment;
   return fail('input/invalid', {
-    message: 'not a time',
+    message: 'invalid time',
     path,
     received: JSON.stringify(text),
     expected: 'a date and time in UTC, or a time of day',
@@ -43,22 +43,22 @@ function readMoment(text: string, path: string, incident: Incident): number {
 
 const DAY_MS = 86_400_000;
 
-/** A full time, or one of the day on which the incident has it; undefined when it is neither. */
+/** Parses a full timestamp, or a time of day on the date of the incident. Returns undefined for anything else. */
 export function momentOf(text: string, { fromMs = 0, untilMs = 0 }: Incident): number | undefined {
   const { year, month, day } = dateOf(fromMs);
-  const today = `${String(year).padStart(4, '0')}-${two(month)}-${two(day)}`;
+  const today = `${String(year).padStart(4, '0')}-${pad(month)}-${pad(day)}`;
   const isTimeOfDay = /^\d{1,2}:\d\d/.test(text);
   const full = isTimeOfDay ? `${today} ${/^\d:/.test(text) ? '0' : ''}${text}` : text;
   if (/^\d{4}-\d\d-\d\d$/.test(full))
     return dayNumber(...(full.split('-').map(Number) as [number, number, number])) * DAY_MS;
-  const stamp = emptyTimeStamp();
-  // The reader of time stamps wants seconds.
+  const timestamp = emptyTimestamp();
+  // The timestamp parser requires seconds.
   const withSeconds = /:\d\d:\d\d/.test(full) ? full : full.replace(/:\d\d/, '$&:00');
-  if (!readTimeStamp(Buffer.from(withSeconds), 0, stamp)) return undefined;
-  const isNextDay = isTimeOfDay && stamp.ms < fromMs && stamp.ms + DAY_MS <= untilMs;
-  return isNextDay ? stamp.ms + DAY_MS : stamp.ms;
+  if (!readTimestamp(Buffer.from(withSeconds), 0, timestamp)) return undefined;
+  const isNextDay = isTimeOfDay && timestamp.ms < fromMs && timestamp.ms + DAY_MS <= untilMs;
+  return isNextDay ? timestamp.ms + DAY_MS : timestamp.ms;
 }
 
-function two(value: number): string {
+function pad(value: number): string {
   return String(value).padStart(2, '0');
 }

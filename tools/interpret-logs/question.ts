@@ -1,16 +1,16 @@
 /**
- * The events that a question asks for, by what it names: nodes, terms, times and types of events. It knows names, not
- * language.
+ * Selects the events that a question refers to, by matching node names, terms, times and event types. It does not
+ * interpret natural language.
  */
 import { EVENT_TYPES, type EventType } from '../../src/engines/logs/event.ts';
-import { ASKED_NEAR_MS } from '../../src/engines/logs/thresholds.ts';
+import { QUESTION_WINDOW_MS } from '../../src/engines/logs/thresholds.ts';
 import type { Incident, IncidentEvent } from '../../src/engines/logs/timeline/incident.ts';
-import { electionsOnce } from './event-rows.ts';
+import { dedupeElections } from './event-rows.ts';
 import { momentOf } from './period.ts';
 
-export interface Asked {
-  /** What was recognised in the question, as words; empty when nothing was. */
-  readonly names: readonly string[];
+export interface QuestionMatch {
+  /** Descriptions of the filters recognized in the question; empty if there are none. */
+  readonly filters: readonly string[];
   readonly events: readonly IncidentEvent[];
 }
 
@@ -19,7 +19,7 @@ interface Window {
   readonly untilMs: number;
 }
 
-export function eventsAskedFor(question: string, incident: Incident): Asked {
+export function matchQuestion(question: string, incident: Incident): QuestionMatch {
   const text = question.toLowerCase();
   const { names } = incident.names;
   const nodes = nodesIn(text, names);
@@ -34,37 +34,42 @@ export function eventsAskedFor(question: string, incident: Incident): Asked {
       (times === undefined || (timeMs >= times.window.fromMs && timeMs <= times.window.untilMs)),
   );
   return {
-    names: [
+    filters: [
       ...nodes.map((node) => names[node] ?? ''),
       ...terms.map((term) => `term ${term}`),
       ...(types.size === 0 ? [] : [[...types].join(' or ')]),
-      ...(times === undefined ? [] : [times.words]),
+      ...(times === undefined ? [] : [times.label]),
     ],
-    events: electionsOnce(events),
+    events: dedupeElections(events),
   };
 }
 
-/** `node2`, also written `node 2`, `Node-2`; a longer name that contains a shorter one counts alone. */
+/** Matches `node2`, `node 2` and `Node-2`. If one matching name contains another, only the longer one counts. */
 function nodesIn(text: string, names: readonly string[]): readonly number[] {
-  const words = ` ${plain(text)} `;
-  const found = names.flatMap((name, node) => {
-    const own = plain(name);
-    const spaced = own.replace(/([a-z])(\d+)$/, '$1 $2');
-    return own !== '' && (words.includes(` ${own} `) || words.includes(` ${spaced} `)) ? [{ node, own }] : [];
+  const label = ` ${normalize(text)} `;
+  const matches = names.flatMap((name, node) => {
+    const normalized = normalize(name);
+    const spaced = normalized.replace(/([a-z])(\d+)$/, '$1 $2');
+    return normalized !== '' && (label.includes(` ${normalized} `) || label.includes(` ${spaced} `))
+      ? [{ node, own: normalized }]
+      : [];
   });
-  return found
-    .filter(({ own }) => !found.some((other) => other.own !== own && ` ${other.own} `.includes(` ${own} `)))
+  return matches
+    .filter(
+      ({ own: normalized }) =>
+        !matches.some((other) => other.own !== normalized && ` ${other.own} `.includes(` ${normalized} `)),
+    )
     .map(({ node }) => node);
 }
 
-function plain(text: string): string {
+function normalize(text: string): string {
   return text
     .toLowerCase()
     .replaceAll(/[^\p{L}\d]+/gu, ' ')
     .trim();
 }
 
-/** As answers write them, or with blanks. */
+/** Matches event type names with underscores or spaces. */
 function typesIn(text: string): ReadonlySet<EventType> {
   const types = Object.keys(EVENT_TYPES) as EventType[];
   return new Set(types.filter((type) => text.includes(type) || text.includes(type.replaceAll('_', ' '))));
@@ -73,22 +78,22 @@ function typesIn(text: string): ReadonlySet<EventType> {
 const TIME =
   /(?:\b(after|since|from|before|until|till) )?\b(\d{4}-\d\d-\d\d[t ])?(\d{1,2}:\d\d(?::\d\d(?:\.\d{1,6})?)?)\b/g;
 
-/** Between two times; after or before one; or around it. */
-function timesIn(text: string, incident: Incident): { readonly window: Window; readonly words: string } | undefined {
-  const times = [...text.matchAll(TIME)].flatMap(([, side, date = '', time = '']) => {
+/** Returns the window between two times, or after, before or around a single time. */
+function timesIn(text: string, incident: Incident): { readonly window: Window; readonly label: string } | undefined {
+  const times = [...text.matchAll(TIME)].flatMap(([, direction, date = '', time = '']) => {
     const atMs = momentOf(date.toUpperCase() + time, incident);
-    return atMs === undefined || Number.isNaN(atMs) ? [] : [{ atMs, time, side: side ?? '' }];
+    return atMs === undefined || Number.isNaN(atMs) ? [] : [{ atMs, time, side: direction ?? '' }];
   });
   const [first, second] = times;
   if (first === undefined) return undefined;
-  const { atMs, time, side } = first;
+  const { atMs, time, side: direction } = first;
   if (second !== undefined) {
     const fromMs = Math.min(atMs, second.atMs);
     const untilMs = Math.max(atMs, second.atMs);
-    return { window: { fromMs, untilMs }, words: `${time} to ${second.time}` };
+    return { window: { fromMs, untilMs }, label: `${time} to ${second.time}` };
   }
-  if (['after', 'since', 'from'].includes(side))
-    return { window: { fromMs: atMs, untilMs: Number.POSITIVE_INFINITY }, words: `after ${time}` };
-  if (side !== '') return { window: { fromMs: Number.NEGATIVE_INFINITY, untilMs: atMs }, words: `before ${time}` };
-  return { window: { fromMs: atMs - ASKED_NEAR_MS, untilMs: atMs + ASKED_NEAR_MS }, words: `around ${time}` };
+  if (['after', 'since', 'from'].includes(direction))
+    return { window: { fromMs: atMs, untilMs: Number.POSITIVE_INFINITY }, label: `after ${time}` };
+  if (direction !== '') return { window: { fromMs: Number.NEGATIVE_INFINITY, untilMs: atMs }, label: `before ${time}` };
+  return { window: { fromMs: atMs - QUESTION_WINDOW_MS, untilMs: atMs + QUESTION_WINDOW_MS }, label: `around ${time}` };
 }

@@ -48,12 +48,12 @@ export class ReadingLimits {
   }
 
   /** The limit that forbids reading this piece. The first piece of a log may exceed the log's share. */
-  limitBefore(piece: string, isFirst: boolean): Limit | undefined {
-    if (!this.budget.spend(Math.ceil(piece.length / CHARACTERS_PER_STEP))) return 'time limit';
+  limitBefore(chunk: string, isFirst: boolean): Limit | undefined {
+    if (!this.budget.spend(Math.ceil(chunk.length / CHARACTERS_PER_STEP))) return 'time limit';
     const share = isFirst ? 1 : (this.shares[this.source] ?? 1);
     const items = this.earlierItems + this.items;
     if (items > ITEMS_MAX * share) return 'memory limit';
-    const { limitMs, share: passed } = this.budget.time ?? { limitMs: Number.POSITIVE_INFINITY, share: 0 };
-    return passed + (ANALYSIS_MS * items) / limitMs > READING_SHARE * share ? 'time limit' : undefined;
+    const { limitMs, share: elapsedShare } = this.budget.time ?? { limitMs: Number.POSITIVE_INFINITY, share: 0 };
+    return elapsedShare + (ANALYSIS_MS * items) / limitMs > READING_SHARE * share ? 'time limit' : undefined;
   }
 }

@@ -1,18 +1,18 @@
-/** Long logs: the work grows almost linearly, and a limit gives a partial answer that says so. */
+/** Tests long logs: work grows almost linearly, and hitting a limit produces a result that is marked as partial. */
 import { Session } from 'node:inspector/promises';
 import { expect, test } from 'vitest';
 import { type Budget, createBudget, stepBudget } from '../../src/kernel/budget.ts';
-import { answerLogs } from './handler.ts';
+import { handleInterpretLogs } from './handler.ts';
 import { ReadingLimits } from './reading-limits.ts';
 import { type LogReport, logRequestSchema } from './schema.ts';
 
-/** The node that logs it, the second within the round, and the message. */
+/** The logging node, the second within the round, and the message. */
 type Line = readonly [node: number, second: number, message: string];
 type Round = (round: number) => readonly Line[];
 
 const id = (node: number): string => `${(node + 16).toString(16)}${'a'.repeat(14)}`;
 const START = 'I | etcdmain: etcd Version: 3.4.23';
-const broken = (node: number): string =>
+const streamError = (node: number): string =>
   `E | rafthttp: failed to read ${id(node)} on stream MsgApp v2 (unexpected EOF)`;
 const lost = (by: number, node: number, term: number): string =>
   `I | raft: raft.node: ${id(by)} lost leader ${id(node)} at term ${term}`;
@@ -34,7 +34,7 @@ const failover: Round = (round) => {
 };
 
 const PATTERNS: Readonly<Record<string, Round>> = {
-  restarts: (round) => [...failover(round), [(round + 1) % 3, 29.9, broken(round % 3)], [round % 3, 40, START]],
+  restarts: (round) => [...failover(round), [(round + 1) % 3, 29.9, streamError(round % 3)], [round % 3, 40, START]],
   elections: (round) => [0, 1, 2].map((node) => [node, 30, follows(node, round % 3, round + 2)]),
   pauses: (round) => [...failover(round), [round % 3, 27, 'I | mvcc: tick'], [round % 3, 36, 'I | mvcc: tick']],
   partitions: (round) => [
@@ -45,21 +45,21 @@ const PATTERNS: Readonly<Record<string, Round>> = {
 };
 
 function logsOf(pattern: Round, rounds: number, nodes = 3): readonly object[] {
-  const stamp = (seconds: number): string =>
+  const timestamp = (seconds: number): string =>
     `${new Date(Date.UTC(2026, 0, 1) + seconds * 1000).toISOString().replace('T', ' ').slice(0, -1)}000`;
   const logs = Array.from({ length: nodes }, (_, node) => [
-    `${stamp(0)} ${START}`,
-    `${stamp(1)} I | etcdserver: starting member ${id(node)} in cluster cdf818194e3a8c32`,
+    `${timestamp(0)} ${START}`,
+    `${timestamp(1)} I | etcdserver: starting member ${id(node)} in cluster cdf818194e3a8c32`,
   ]);
   for (let round = 0; round < rounds; round++)
     for (const [node, second, message] of pattern(round).toSorted((a, b) => a[1] - b[1]))
-      logs[node]?.push(`${stamp(round * 90 + second)} ${message}`);
+      logs[node]?.push(`${timestamp(round * 90 + second)} ${message}`);
   return logs.map((lines, node) => ({ node: `n${node}`, text: lines.join('\n') }));
 }
 
 function interpret(logs: readonly object[], budget: Budget = stepBudget(1e12)): LogReport {
   const noFile = (): never => expect.fail('no file is read');
-  return answerLogs(logRequestSchema.parse({ logs }), {
+  return handleInterpretLogs(logRequestSchema.parse({ logs }), {
     budget,
     progress: () => undefined,
     files: { list: noFile, read: noFile },
@@ -78,7 +78,7 @@ async function countCalls(logs: readonly object[]): Promise<number> {
   session.disconnect();
   // Reading is linear, and its many calls would hide a quadratic analysis.
   return result
-    .filter(({ url }) => /src\/logs\/(?!lines|patterns|read)/.test(url))
+    .filter(({ url }) => /engines\/logs\/(?!lines|patterns|read|heuristics)|tools\/interpret-logs/.test(url))
     .flatMap(({ functions }) => functions)
     .reduce((sum, { ranges }) => sum + (ranges[0]?.count ?? 0), 0);
 }
@@ -103,31 +103,31 @@ test('four times as many nodes cost about four times the calls', async () => {
 
 const RESTARTS = logsOf(PATTERNS.restarts as Round, 600);
 
-test('every restart of a long log is a crash, and none is taken for a pause or a partition', () => {
+test('classifies every restart in a long log as a crash, not as a pause or partition', () => {
   const { summary, findings } = interpret(RESTARTS);
   expect(summary).not.toContain('Partial');
   expect(JSON.stringify(findings)).not.toMatch(/process_pause|partition/);
 });
 
-test('a budget that ends in any phase gives a partial answer, and is not overdrawn by much', () => {
+test('returns a partial result with little overrun when the budget runs out in any phase', () => {
   const whole = stepBudget(1e12);
   interpret(RESTARTS, whole);
   for (const share of [0.001, 0.05, 0.4, 0.95]) {
     const budget = stepBudget(Math.floor(whole.stepsSpent * share));
     const { summary, findings } = interpret(RESTARTS, budget);
     expect(summary, `at ${share}`).toMatch(
-      /^Partial answer: the time limit allowed analyzing only the first \d+ events?; /,
+      /^Partial result: the time limit allowed analyzing only the first \d+ events?; /,
     );
     expect(findings.filter(({ certainty }) => certainty === 'computed')).toEqual([]);
     expect(budget.stepsSpent).toBeLessThan(whole.stepsSpent * share + 5000);
   }
 });
 
-test('a time limit is shared among the logs, and a truncated log is no dead node', () => {
+test('shares the time limit among logs, and does not mistake a truncated log for a crash', () => {
   let nowMs = 0;
   const budget = createBudget({ steps: 1e12, deadline: { nowMs: () => nowMs++, atMs: 500, limitMs: 500 } });
   const { summary, findings, coverage } = interpret(logsOf(PATTERNS.elections as Round, 4000), budget);
-  expect(summary).toMatch(/^Partial answer.* Not analyzed: n0.*time limit/);
+  expect(summary).toMatch(/^Partial result.* Not analyzed: n0.*time limit/);
   expect(coverage.sources.map(({ lines }) => lines > 500 && lines < 4000)).toEqual([true, true, true]);
   expect(JSON.stringify(findings)).not.toContain('died');
 });

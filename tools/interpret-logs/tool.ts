@@ -2,7 +2,7 @@ import type { BriefAnswer } from '../../src/kernel/brief-answer.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
 import { DRAWN_PAGE } from '../../src/runtime/registry/person-page.ts';
-import { answerLogs } from './handler.ts';
+import { handleInterpretLogs } from './handler.ts';
 import { ignoredArguments } from './input-notes.ts';
 import { type LogReport, logReportSchema, logRequestSchema } from './schema.ts';
 
@@ -11,16 +11,16 @@ export const interpretLogs = defineTool({
   title: 'Find the cause in logs',
   description:
     'Reads the logs of a cluster (etcd, Kafka, Redis, PostgreSQL and others), aligns their clocks, and ranks causes, with ' +
-    'the telling lines and what to do.',
+    'the key lines and what to do.',
   useWhen: 'a cluster misbehaved',
-  notFor: 'what clients were answered (check_history)',
+  notFor: 'client-observed results (check_history)',
   input: logRequestSchema,
   output: logReportSchema,
   showsPage: true,
   drawn: DRAWN_PAGE,
   examples: [
     {
-      title: 'A follower of etcd that lost its leader',
+      title: 'An etcd follower that lost its leader',
       input: {
         logs: [
           {
@@ -35,7 +35,7 @@ export const interpretLogs = defineTool({
       },
     },
     {
-      title: 'Lines in a form of one’s own',
+      title: 'Lines in a custom format',
       input: {
         logs: [
           {
@@ -49,30 +49,30 @@ export const interpretLogs = defineTool({
     },
     { title: 'No log at all', input: {}, fails: 'input/missing' },
   ],
-  run: (request, context) => answerLogs(request, context),
+  run: (request, context) => handleInterpretLogs(request, context),
   ignored: ignoredArguments,
-  brief: ({ findings, key_lines: lines, timeline, leaders, events, coverage, ...answer }, { include, question }) => {
+  brief: ({ findings, key_lines: lines, timeline, leaders, events, coverage, ...result }, { include, question }) => {
     const isShort = coverage.lines < SHORT_LINES;
-    const changes = isShort ? [] : ofContested(leaders);
-    const ledBy = changes.length < LEADERS_MIN ? [] : changes.slice(-LEADERS_MAX);
-    const story = ledBy.length === 0 ? timeline : withoutReigns(timeline, ledBy);
-    const told = ledBy.length === 0 ? story : story.slice(0, BESIDE_LEADERS_MAX);
-    const omits = omittedFrom(told, ledBy.length, timeline, answer.timeline_omits);
+    const changes = isShort ? [] : withLeaderChanges(leaders);
+    const listedLeaders = changes.length < LEADERS_MIN ? [] : changes.slice(-LEADERS_MAX);
+    const entries = listedLeaders.length === 0 ? timeline : withoutLeaderships(timeline, listedLeaders);
+    const shownEntries = listedLeaders.length === 0 ? entries : entries.slice(0, TIMELINE_WITH_LEADERS_MAX);
+    const omits = omittedFrom(shownEntries, listedLeaders.length, timeline, result.timeline_omits);
     return {
       findings: findings
         .slice(0, isShort ? 2 : FINDINGS_MAX)
-        .map((finding, place) => briefFinding(finding, place, isShort)),
-      key_lines: isShort ? meanings(lines) : mostTelling(lines, LINES_MAX).map(briefLine),
-      timeline: isShort ? undefined : told,
+        .map((finding, index) => briefFinding(finding, index, isShort)),
+      key_lines: isShort ? meanings(lines) : mostRelevant(lines, LINES_MAX).map(briefLine),
+      timeline: isShort ? undefined : shownEntries,
       timeline_omits: isShort || omits.elections + omits.other_events === 0 ? undefined : omits,
-      leaders: ledBy.length === 0 ? undefined : ledBy.map(briefLeader),
+      leaders: listedLeaders.length === 0 ? undefined : listedLeaders.map(briefLeader),
       events: include.includes('events') ? events : question === undefined ? undefined : events.slice(0, EVENTS_MAX),
       coverage: { lines: coverage.lines, recognized: coverage.recognized },
-      unrecognized: include.includes('unrecognized') ? answer.unrecognized : undefined,
-      clock_skew: answer.clock_skew.length > 0 && !isShort ? answer.clock_skew : undefined,
-      timeline_svg: answer.timeline_svg,
-      page_html: answer.page_html,
-      // The summary says what would decide.
+      unrecognized: include.includes('unrecognized') ? result.unrecognized : undefined,
+      clock_skew: result.clock_skew.length > 0 && !isShort ? result.clock_skew : undefined,
+      timeline_svg: result.timeline_svg,
+      page_html: result.page_html,
+      // The summary already names the evidence to check.
       next_steps: undefined,
       assumptions: undefined,
     };
@@ -83,77 +83,78 @@ type Finding = LogReport['findings'][number];
 type KeyLine = LogReport['key_lines'][number];
 type Leader = LogReport['leaders'][number];
 
-/** Who sends fewer lines has them at hand: they are named by number, and not quoted. */
+/** For input with fewer lines, the caller has them at hand, so they are cited by number instead of quoted. */
 const SHORT_LINES = 100;
 const FINDINGS_MAX = 3;
 const LINES_MAX = 4;
 const MEANINGS_MAX = 3;
-/** The summary tells of fewer. */
+/** The summary is enough for fewer leaders. */
 const LEADERS_MIN = 3;
 const LEADERS_MAX = 5;
-/** Other events, where the leaders are listed. */
-const BESIDE_LEADERS_MAX = 6;
-/** Events that answer a question. */
+/** Maximum number of timeline entries when leaders are listed too. */
+const TIMELINE_WITH_LEADERS_MAX = 6;
+/** Maximum number of events returned for a question. */
 const EVENTS_MAX = 10;
 
-/** The cause with what to do now, and of what else may have happened only what it is. */
-function briefFinding(finding: Finding, place: number, isShort: boolean): BriefAnswer<Finding> {
+/** The top finding includes evidence and recovery steps; the other findings are only named. */
+function briefFinding(finding: Finding, index: number, isShort: boolean): BriefAnswer<Finding> {
   const { mode, confidence, certainty, root_cause: cause, nodes, evidence, recovery } = finding;
-  if (place > 0) return isShort ? { mode, certainty } : { mode, certainty, root_cause: cause, nodes };
-  const places = evidence.slice(0, 2).map(({ source, line }) => ({ source, line }));
-  const shown = { mode, confidence, certainty, root_cause: cause, nodes, evidence: places };
-  return recovery.length > 0 ? { ...shown, recovery } : shown;
+  if (index > 0) return isShort ? { mode, certainty } : { mode, certainty, root_cause: cause, nodes };
+  const locations = evidence.slice(0, 2).map(({ source, line }) => ({ source, line }));
+  const brief = { mode, confidence, certainty, root_cause: cause, nodes, evidence: locations };
+  return recovery.length > 0 ? { ...brief, recovery } : brief;
 }
 
-/** Of systems and groups that changed their leader; of others the summary tells. */
-function ofContested(leaders: readonly Leader[]): readonly Leader[] {
+/** Keeps the systems and groups whose leader changed. The summary covers the others. */
+function withLeaderChanges(leaders: readonly Leader[]): readonly Leader[] {
   return leaders.filter(({ of, leader }) => leaders.some((other) => other.of === of && other.leader !== leader));
 }
 
-/** A reign ends when the next begins, or nearly. */
+/** Omits `until`, which is about the same as the next entry's `from`. */
 function briefLeader(leader: Leader): BriefAnswer<Leader> {
   return { ...leader, until: undefined };
 }
 
 type Omits = NonNullable<LogReport['timeline_omits']>;
 
-const REIGN = / led(?:,|$)/;
+const LEADERSHIP_ENTRY = / led(?:,|$)/;
 
-/** Counts what neither the shortened timeline nor the list of leaders tells. */
+/** Counts the entries that appear in neither the shortened timeline nor the list of leaders. */
 function omittedFrom(
-  told: readonly string[],
+  shownEntries: readonly string[],
   listed: number,
   timeline: readonly string[],
   { elections, other_events: others }: Omits = { elections: 0, other_events: 0 },
 ): Omits {
-  const reignsIn = (lines: readonly string[]): number => lines.filter((line) => REIGN.test(line)).length;
-  const reigns = reignsIn(timeline) + elections - reignsIn(told) - listed;
-  const all = timeline.length + elections + others - told.length - listed;
-  return { elections: reigns, other_events: all - reigns };
+  const countLeaderships = (lines: readonly string[]): number =>
+    lines.filter((line) => LEADERSHIP_ENTRY.test(line)).length;
+  const leaderships = countLeaderships(timeline) + elections - countLeaderships(shownEntries) - listed;
+  const all = timeline.length + elections + others - shownEntries.length - listed;
+  return { elections: leaderships, other_events: all - leaderships };
 }
 
-/** What the list of leaders says already. */
-function withoutReigns(timeline: readonly string[], leaders: readonly Leader[]): readonly string[] {
-  const told = leaders.map(({ leader, term }) => ` ${leader} led${term === undefined ? '' : `, term ${term}`}`);
-  return timeline.filter((line) => !told.some((reign) => line.includes(reign)));
+/** Removes the timeline entries that the list of leaders already covers. */
+function withoutLeaderships(timeline: readonly string[], leaders: readonly Leader[]): readonly string[] {
+  const prefixes = leaders.map(({ leader, term }) => ` ${leader} led${term === undefined ? '' : `, term ${term}`}`);
+  return timeline.filter((line) => !prefixes.some((leadership) => line.includes(leadership)));
 }
 
-/** In the order that they had. */
-function mostTelling(lines: readonly KeyLine[], most: number): readonly KeyLine[] {
-  const rank = (line: KeyLine): number => line.weight + (line.unexplained === true ? UNEXPLAINED_FIRST : 0);
-  const chosen = new Set([...lines].sort((a, b) => rank(b) - rank(a)).slice(0, most));
+/** Preserves the original order. */
+function mostRelevant(lines: readonly KeyLine[], limit: number): readonly KeyLine[] {
+  const rank = (line: KeyLine): number => line.weight + (line.unexplained === true ? UNEXPLAINED_BONUS : 0);
+  const chosen = new Set([...lines].sort((a, b) => rank(b) - rank(a)).slice(0, limit));
   return lines.filter((line) => chosen.has(line));
 }
 
-const UNEXPLAINED_FIRST = 3;
+const UNEXPLAINED_BONUS = 3;
 
 function briefLine({ source, line, excerpt, count, unexplained }: KeyLine): BriefAnswer<KeyLine> {
   return { source, line, excerpt, ...defined({ count: count > 1 ? count : undefined, unexplained }) };
 }
 
 function meanings(lines: readonly KeyLine[]): readonly BriefAnswer<KeyLine>[] {
-  const telling = lines.filter(({ means, unexplained }) => means !== undefined || unexplained === true);
-  return mostTelling(telling, MEANINGS_MAX).map(({ line, means, unexplained }) => ({
+  const relevant = lines.filter(({ means, unexplained }) => means !== undefined || unexplained === true);
+  return mostRelevant(relevant, MEANINGS_MAX).map(({ line, means, unexplained }) => ({
     line,
     ...defined({ means, unexplained }),
   }));

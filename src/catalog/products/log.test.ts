@@ -1,7 +1,6 @@
 /**
- * What is made of the lines of each product, in files that a person can read: `NAME/testdata/log.txt` holds lines as
- * it writes them, each followed by the event that it tells of. Add lines, run `npx vitest run src/catalog/products -u`, and read
- * the diff.
+ * Snapshot tests of each product's log format. `NAME/testdata/log.txt` holds sample lines, each followed by the event
+ * parsed from it. To add samples, append the lines, run `npx vitest run src/catalog/products -u`, and review the diff.
  */
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
@@ -15,7 +14,7 @@ const NAMES = '    names: ';
 const samplesOf = (name: string): string => `${import.meta.dirname}/${name}/testdata/log.txt`;
 
 test.each(readdirSync(import.meta.dirname).filter((name) => existsSync(samplesOf(name))))(
-  'lines of %s',
+  'parses the sample lines of %s',
   async (name) => {
     const path = samplesOf(name);
     const lines = readFileSync(path, 'utf8')
@@ -30,20 +29,20 @@ function annotated(lines: readonly string[]): string {
   const events = new Map(log.events.map((event) => [event.line, event]));
   const text = lines.flatMap((line, index) => {
     const event = events.get(index + 1);
-    return event === undefined ? [line] : [line, ARROW + eventText(event)];
+    return event === undefined ? [line] : [line, ARROW + formatEvent(event)];
   });
   const names = [
     ...log.writers.map(({ ownNames }) => `own ${[...ownNames].join(' ')}`),
-    ...log.sameNames.map(sameText),
+    ...log.aliases.map(formatAliases),
   ];
   return `${[...text, ...names.map((each) => NAMES + each)].join('\n')}\n`;
 }
 
-function eventText({ type, system, details }: LogEvent): string {
-  const told = Object.entries(details).filter(([, value]) => value !== undefined);
-  return [`${system} ${type}`, ...told.map(([name, value]) => `${name}=${value}`)].join(' ');
+function formatEvent({ type, system, details }: LogEvent): string {
+  const definedDetails = Object.entries(details).filter(([, value]) => value !== undefined);
+  return [`${system} ${type}`, ...definedDetails.map(([name, value]) => `${name}=${value}`)].join(' ');
 }
 
-function sameText(names: readonly string[]): string {
+function formatAliases(names: readonly string[]): string {
   return `same ${names.join(' ')}`;
 }

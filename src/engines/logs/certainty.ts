@@ -1,20 +1,20 @@
 /**
- * How sure a finding may be called. What a cited line says is stated. What follows from a comparison of logs is
- * computed, unless something could hide the true cause: a member without a log, a log that begins with the trouble, a
- * clock that nothing confirms, or a telling line that no format knows. All else is possible.
+ * Assigns a certainty to a finding. It is `stated` if a cited line reports the failure. It is `computed` if it follows
+ * from comparing logs, unless the true cause could be hidden by a missing log, a log that begins with the failure, an
+ * unverified clock or a relevant unrecognized line. Everything else is `possible`.
  */
 import type { Finding, Situation } from './detectors/finding.ts';
-import { nameList } from './detectors/wording.ts';
+import { formatNodes } from './detectors/wording.ts';
 import type { EventType } from './event.ts';
-import type { KindOfLine } from './key-lines.ts';
+import type { LineGroup } from './key-lines.ts';
 import {
+  COMPARABLE_SILENCE_RATIO,
   EDGE_MS,
-  LOGS_APART_MS,
+  LOG_SHIFT_MS,
   MISSING_LOG_MS,
   MIXED_STEP_MS,
   NODES_MIN,
-  SILENT_AS_LONG,
-  UNREAD_MS,
+  UNRECOGNIZED_WINDOW_MS,
 } from './thresholds.ts';
 
 import type { NodeLog } from './timeline/incident.ts';
@@ -22,30 +22,38 @@ import { spansIn } from './timeline/node-clock.ts';
 
 export type Certainty = 'stated' | 'computed' | 'possible';
 
-export interface Judgement {
+export interface CertaintyAssessment {
   readonly certainty: Certainty;
-  /** What would decide it, where it is only possible. */
-  readonly wouldDecide?: string | undefined;
+  /** The evidence that would confirm a `possible` finding. */
+  readonly confirmWith?: string | undefined;
 }
 
-export function judgeFinding(finding: Finding, situation: Situation, unexplained: readonly KindOfLine[]): Judgement {
+export function assessCertainty(
+  finding: Finding,
+  situation: Situation,
+  unexplained: readonly LineGroup[],
+): CertaintyAssessment {
   if (finding.basis === 'line') return { certainty: 'stated' };
-  if (finding.basis !== 'logs') return { certainty: 'possible', wouldDecide: finding.wouldDecide ?? OTHERS };
+  if (finding.basis !== 'logs') return { certainty: 'possible', confirmWith: finding.confirmWith ?? OTHER_NODES_LOGS };
   const widest = { ...finding, fromMs: earliestOnset(finding, situation) };
-  const doubt = DOUBTS.map((find) => find(widest, situation, unexplained)).find((each) => each !== undefined);
-  return doubt === undefined ? { certainty: 'computed' } : { certainty: 'possible', wouldDecide: doubt };
+  const missingEvidence = CERTAINTY_CHECKS.map((check) => check(widest, situation, unexplained)).find(
+    (each) => each !== undefined,
+  );
+  return missingEvidence === undefined
+    ? { certainty: 'computed' }
+    : { certainty: 'possible', confirmWith: missingEvidence };
 }
 
 /** A quiet node may have failed at any time after its last line, long before its peers noticed. */
-export function earliestOnset({ nodes, fromMs, untilMs }: Finding, { disturbances }: Situation): number {
-  return disturbances
+export function earliestOnset({ nodes, fromMs, untilMs }: Finding, { faults }: Situation): number {
+  return faults
     .filter((each) => each.fromMs >= fromMs && each.fromMs <= untilMs && nodes.includes(each.node))
     .reduce((earliest, { lastLineMs = earliest }) => Math.min(earliest, lastLineMs), fromMs);
 }
 
 /**
- * How often findings were right on cuts of known incidents, see `scripts/judge-logs.ts`: those with a doubt, and
- * those that merely fit.
+ * Measured accuracy of findings on mutations of known incidents (see `scripts/judge-logs.ts`). `doubted` applies to a
+ * downgraded comparison of logs, and `possible` to circumstantial evidence.
  */
 const CONFIDENCE = { sureMin: 0.9, doubted: 0.65, possible: 0.4 } as const;
 
@@ -54,62 +62,62 @@ export function confidenceOf({ basis, score }: Finding, certainty: Certainty): n
   return basis === 'logs' ? CONFIDENCE.doubted : CONFIDENCE.possible;
 }
 
-/** Who only sees what came of something needs those who saw it begin. */
-const OTHERS = 'the logs of the other nodes for that time';
+/** A log that shows only symptoms needs the logs of the nodes that saw the cause. */
+const OTHER_NODES_LOGS = 'the logs of the other nodes for that time';
 
-type Doubt = (finding: Finding, situation: Situation, unexplained: readonly KindOfLine[]) => string | undefined;
+type CertaintyCheck = (finding: Finding, situation: Situation, unexplained: readonly LineGroup[]) => string | undefined;
 
-const DOUBTS: readonly Doubt[] = [
-  withoutLog,
-  withoutOthers,
-  withoutSuccessor,
-  beginsTooLate,
-  withoutClock,
-  ofSeveral,
-  unread,
-  unreadEdge,
-  oftenSilent,
+const CERTAINTY_CHECKS: readonly CertaintyCheck[] = [
+  checkMissingLog,
+  checkTooFewLogs,
+  checkUnknownLeader,
+  checkLateStart,
+  checkUnverifiedClock,
+  checkMixedLog,
+  checkUnrecognizedLines,
+  checkLineBeforeSilence,
+  checkIdleNode,
 ];
 
-/** A member that others miss or follow while it happened, and whose log is not here. */
-function withoutLog({ fromMs, untilMs }: Finding, situation: Situation): string | undefined {
+/** Checks for a member whose log is missing and that peers lost or followed around the time of the failure. */
+function checkMissingLog({ fromMs, untilMs }: Finding, situation: Situation): string | undefined {
   const members = missingMembers(situation);
   const missing = situation.events.flatMap(({ about, timeMs, type }) => {
-    const isThen = timeMs >= fromMs - MISSING_LOG_MS && timeMs <= untilMs + MISSING_LOG_MS;
-    return isThen && INVOLVED.has(type) && members.has(about) ? [about] : [];
+    const isInWindow = timeMs >= fromMs - MISSING_LOG_MS && timeMs <= untilMs + MISSING_LOG_MS;
+    return isInWindow && MEMBER_EVENTS.has(type) && members.has(about) ? [about] : [];
   });
-  return missing.length === 0 ? undefined : `the log of ${nameList(missing, situation.names)} for that time`;
+  return missing.length === 0 ? undefined : `the log of ${formatNodes(missing, situation.names)} for that time`;
 }
 
-/** Nodes that others speak of, and that are not another name of a node with a log. */
+/** Returns the nodes that logs mention and that are not aliases of a node with a log. */
 export function missingMembers({ writers, names }: Situation): ReadonlySet<number> {
-  const known = new Set(writers.flatMap(({ writer }) => [...writer.ownNames].map(hostOf)));
+  const ownHosts = new Set(writers.flatMap(({ writer }) => [...writer.ownNames].map(hostOf)));
   const nodes = [...names.names.keys()].slice(writers.length);
   return new Set(
-    nodes.filter((node) => !known.has(hostOf(names.names[node] ?? '')) && !isClientPort(names.names[node] ?? '')),
+    nodes.filter((node) => !ownHosts.has(hostOf(names.names[node] ?? '')) && !isClientPort(names.names[node] ?? '')),
   );
 }
 
-/** With two logs nobody can tell a cut link from a node that was cut off from all. */
-function withoutOthers({ mode }: Finding, { writers }: Situation): string | undefined {
+/** Two logs cannot distinguish a single failed link from a fully isolated node. */
+function checkTooFewLogs({ mode }: Finding, { writers }: Situation): string | undefined {
   return mode === 'network_partition' && writers.length < NODES_MIN ? 'the logs of the other nodes' : undefined;
 }
 
-/** Who led before a node died may have been that node, and then somebody took over. */
-function withoutSuccessor({ mode, nodes, fromMs }: Finding, { writers, reigns }: Situation): string | undefined {
+/** A crashed node may have been the leader, in which case there was also a failover. */
+function checkUnknownLeader({ mode, nodes, fromMs }: Finding, { writers, leaderships }: Situation): string | undefined {
   const isLeaderless = nodes.every((node) =>
     [...(writers[node]?.writer.systems.keys() ?? [])].some((system) => LEADERLESS.has(system)),
   );
   if (mode !== 'node_crash' || isLeaderless) return undefined;
-  const last = reigns.findLast((reign) => reign.fromMs <= fromMs);
+  const last = leaderships.findLast((leadership) => leadership.fromMs <= fromMs);
   const mayHaveLed = last === undefined || nodes.includes(last.leader);
-  return mayHaveLed ? 'who led before and after that time' : undefined;
+  return mayHaveLed ? 'which node was leader before and after that time' : undefined;
 }
 
-/** Systems in which every node takes writes. */
+/** Systems in which every node accepts writes. */
 const LEADERLESS: ReadonlySet<string> = new Set(['galera', 'cassandra']);
 
-const INVOLVED: ReadonlySet<EventType> = new Set<EventType>([
+const MEMBER_EVENTS: ReadonlySet<EventType> = new Set<EventType>([
   'leader_elected',
   'promotion',
   'leader_lost',
@@ -123,104 +131,112 @@ function hostOf(name: string): string {
   return name.toLowerCase().replace(/:\d+$/, '');
 }
 
-/** The near end of a connection. */
+/** Whether the address has an ephemeral port, as the client side of a connection does. */
 function isClientPort(name: string): boolean {
   return Number(/:(\d+)$/.exec(name)?.[1] ?? 0) >= 32_768;
 }
 
-/** Excerpts often begin when the trouble had begun. */
-function beginsTooLate({ fromMs, nodes }: Finding, { writers, names }: Situation): string | undefined {
+/** Log excerpts often begin after the failure has started. */
+function checkLateStart({ fromMs, nodes }: Finding, { writers, names }: Situation): string | undefined {
   const late = nodes.filter((node) => {
     const log = writers[node];
     return log?.hasStart === false && fromMs - (log.firstMs ?? fromMs) < EDGE_MS;
   });
-  return late.length === 0 ? undefined : `earlier lines of ${nameList(late, names)}`;
+  return late.length === 0 ? undefined : `earlier lines of ${formatNodes(late, names)}`;
 }
 
-/** Whether time jumps back in a log as no clock does: several nodes may have written it, whom nothing tells apart. */
+/** Whether timestamps jump backward further than a clock would, which suggests concatenated logs of several nodes. */
 export function mayBeMixed({ isReversed, writer: { clock } }: NodeLog): boolean {
   return !isReversed && spansIn(clock.steps).some(({ fromMs, untilMs }) => fromMs - untilMs > MIXED_STEP_MS);
 }
 
-function ofSeveral({ mode, nodes }: Finding, { writers, names }: Situation): string | undefined {
+function checkMixedLog({ mode, nodes }: Finding, { writers, names }: Situation): string | undefined {
   if (mode === 'clock_jump') return undefined;
   const mixed = nodes.filter((node) => {
     const log = writers[node];
     return log !== undefined && mayBeMixed(log);
   });
-  return mixed.length === 0 ? undefined : `whether ${nameList(mixed, names)} is one node: time jumps back in its log`;
+  return mixed.length === 0
+    ? undefined
+    : `whether ${formatNodes(mixed, names)} is one node: time jumps back in its log`;
 }
 
 /**
- * A log that begins and ends by as much later than the others was written by a clock that is ahead, or is of another
- * time.
+ * Checks for a log whose start and end are both shifted relative to the other logs. Either its clock is wrong or it
+ * covers a different period.
  */
-function withoutClock({ nodes }: Finding, { writers, names }: Situation): string | undefined {
-  const alone = nodes.filter((node) => {
+function checkUnverifiedClock({ nodes }: Finding, { writers, names }: Situation): string | undefined {
+  const shifted = nodes.filter((node) => {
     const log = writers[node];
     const others = writers.filter((_, other) => other !== node);
     if (log?.firstMs === undefined || log.lastMs === undefined || log.offset.pairs > 0 || others.length === 0)
       return false;
-    const beginsMs = log.firstMs - middleOf(others.map(({ firstMs = 0 }) => firstMs));
-    const endsMs = log.lastMs - middleOf(others.map(({ lastMs = 0 }) => lastMs));
-    return Math.min(Math.abs(beginsMs), Math.abs(endsMs)) > LOGS_APART_MS && beginsMs > 0 === endsMs > 0;
+    const beginsMs = log.firstMs - median(others.map(({ firstMs = 0 }) => firstMs));
+    const endsMs = log.lastMs - median(others.map(({ lastMs = 0 }) => lastMs));
+    return Math.min(Math.abs(beginsMs), Math.abs(endsMs)) > LOG_SHIFT_MS && beginsMs > 0 === endsMs > 0;
   });
-  return alone.length === 0 ? undefined : `whether the clock of ${nameList(alone, names)} was right`;
+  return shifted.length === 0 ? undefined : `whether the clock of ${formatNodes(shifted, names)} was correct`;
 }
 
-function middleOf(values: readonly number[]): number {
+function median(values: readonly number[]): number {
   return [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0;
 }
 
 /**
- * A line that no format knows, and whose words suggest another cause. Planned work is no cause while anything is
- * unexplained.
+ * Checks for an unrecognized line whose keywords suggest a different cause. Planned maintenance is not accepted as the
+ * cause while any nearby line is unexplained.
  */
-function unread({ fromMs, untilMs, mode }: Finding, { kinds }: Situation, unexplained: readonly KindOfLine[]) {
-  const isNear = ({ timeMs }: KindOfLine): boolean =>
-    timeMs !== undefined && timeMs >= fromMs - UNREAD_MS && timeMs <= untilMs + UNREAD_MS;
+function checkUnrecognizedLines(
+  { fromMs, untilMs, mode }: Finding,
+  { lineGroups }: Situation,
+  unexplained: readonly LineGroup[],
+) {
+  const isNear = ({ timeMs }: LineGroup): boolean =>
+    timeMs !== undefined && timeMs >= fromMs - UNRECOGNIZED_WINDOW_MS && timeMs <= untilMs + UNRECOGNIZED_WINDOW_MS;
   const isBenign = BENIGN.has(mode);
-  const others = isBenign ? [...unexplained, ...kinds.filter(({ reading }) => reading !== undefined)] : unexplained;
-  const other = others.find((kind) => (isBenign || kind.reading !== undefined) && isNear(kind));
-  return other === undefined ? undefined : 'the lines that are not explained';
+  const others = isBenign
+    ? [...unexplained, ...lineGroups.filter(({ keywordMatch }) => keywordMatch !== undefined)]
+    : unexplained;
+  const other = others.find((group) => (isBenign || group.keywordMatch !== undefined) && isNear(group));
+  return other === undefined ? undefined : 'the unexplained lines';
 }
 
-/** What somebody wanted. */
+/** Failure modes that are intentional operations. */
 export const BENIGN: ReadonlySet<string> = new Set(['planned_restart', 'leadership_transfer']);
 
 /**
- * A line that no format knows, where a node fell silent. It may say that somebody stopped the node, or that it ran
- * and missed the others. What it says when it speaks again is natural after a pause too.
+ * Checks for an unrecognized line at the start of a silence. It may show that an operator stopped the node, or that the
+ * node was running but isolated. Lines at the end of the silence are ignored, because a pause explains them too.
  */
-function unreadEdge({ mode, nodes, fromMs }: Finding, { kinds }: Situation): string | undefined {
+function checkLineBeforeSilence({ mode, nodes, fromMs }: Finding, { lineGroups }: Situation): string | undefined {
   const isPause = mode === 'process_pause';
-  if (!isPause && !OF_SILENCE.has(mode)) return undefined;
+  if (!isPause && !SILENCE_BASED_MODES.has(mode)) return undefined;
   const isEdge = (timeMs: number): boolean => Math.abs(timeMs - fromMs) < EDGE_MS;
-  const unknown = kinds.find(
-    ({ types, timeMs, nodes: [node = -1], text, reading, level }) =>
+  const unknown = lineGroups.find(
+    ({ types, timeMs, nodes: [node = -1], text, keywordMatch, level }) =>
       types.size === 0 &&
       timeMs !== undefined &&
       isEdge(timeMs) &&
       nodes.includes(node) &&
-      (isPause ? reading !== undefined || level > 1 : STOP.test(text)),
+      (isPause ? keywordMatch !== undefined || level > 1 : SHUTDOWN_KEYWORDS.test(text)),
   );
   if (unknown === undefined) return undefined;
-  return isPause ? 'whether the node ran all the time' : 'whether somebody stopped the node';
+  return isPause ? 'whether the node was running the whole time' : 'whether an operator stopped the node';
 }
 
-/** A node that is silent as long at other times had nothing to say. */
-function oftenSilent({ mode, nodes, fromMs, untilMs }: Finding, { writers, names }: Situation): string | undefined {
+/** A node with comparable silences at other times may have been idle rather than paused. */
+function checkIdleNode({ mode, nodes, fromMs, untilMs }: Finding, { writers, names }: Situation): string | undefined {
   if (mode !== 'process_pause') return undefined;
-  const often = nodes.filter((node) => {
+  const idleNodes = nodes.filter((node) => {
     const { silences = [] } = writers[node]?.writer.clock ?? {};
     const offsetMs = writers[node]?.offset.offsetMs ?? 0;
     const others = spansIn(silences).filter(
       (other) => other.untilMs - offsetMs < fromMs + EDGE_MS || other.fromMs - offsetMs > untilMs - EDGE_MS,
     );
-    return others.some((other) => other.untilMs - other.fromMs > (untilMs - fromMs) * SILENT_AS_LONG);
+    return others.some((other) => other.untilMs - other.fromMs > (untilMs - fromMs) * COMPARABLE_SILENCE_RATIO);
   });
-  return often.length === 0 ? undefined : `the CPU metrics of ${nameList(often, names)} at that time`;
+  return idleNodes.length === 0 ? undefined : `the CPU metrics of ${formatNodes(idleNodes, names)} at that time`;
 }
 
-const STOP = /shut|stopp?|terminat|exit|signal|closing|bye/i;
-const OF_SILENCE: ReadonlySet<string> = new Set(['quorum_loss', 'node_crash', 'node_crash_leader_failover']);
+const SHUTDOWN_KEYWORDS = /shut|stopp?|terminat|exit|signal|closing|bye/i;
+const SILENCE_BASED_MODES: ReadonlySet<string> = new Set(['quorum_loss', 'node_crash', 'node_crash_leader_failover']);

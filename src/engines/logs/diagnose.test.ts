@@ -1,6 +1,6 @@
 /**
- * Logs with a known cause. `testdata/runs/` holds what was kept of the logs of real clusters to which something was
- * done; `testdata/cases/` holds a few lines each that show what a detector must find, and what it must rule out.
+ * Tests logs with a known cause. `testdata/runs/` holds excerpts from real clusters with injected faults.
+ * `testdata/cases/` holds short logs that show what a detector must and must not report.
  */
 
 import { describe, expect, test } from 'vitest';
@@ -24,9 +24,9 @@ describe.each(['runs', 'cases'])('%s', (folder) => {
 
     for (const { source, line } of findings.flatMap(({ evidence }) => evidence)) {
       const cited = logs[source]?.text.split('\n')[line - 1] ?? '';
-      const known = incident.events.find((event) => event.source === source && event.line === line);
+      const expected = incident.events.find((event) => event.source === source && event.line === line);
       const [event] = readTestLog({ name: 'cited', text: [cited] }, 0).events;
-      expect({ line, cited, type: event?.type }).toEqual({ line, cited, type: known?.type });
+      expect({ line, cited, type: event?.type }).toEqual({ line, cited, type: expected?.type });
     }
   });
 });

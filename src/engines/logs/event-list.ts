@@ -1,64 +1,68 @@
-/**
- * The events of one source as they are read: with repetitions counted, and with the reasons that stand on
- * later lines.
- */
-import { EVENT_TYPES, type EventDetails, type EventType, type LogEvent, NO_DETAILS, STARTED_AGAIN } from './event.ts';
+/** Collects the events of one source as it is read, counting repeats and attaching reasons found on later lines. */
+import {
+  EVENT_TYPES,
+  type EventDetails,
+  type EventType,
+  INFERRED_RESTART,
+  type LogEvent,
+  NO_DETAILS,
+} from './event.ts';
 import type { Restart } from './lines/restarts.ts';
 import { errorKindOf } from './patterns/error-kind.ts';
 
-/** So many alike events of a writer are kept one by one. */
+/** Number of similar events from one writer that are stored individually. */
 const REPEATS_MAX = 50;
 /** Never folded: without them, later crashes would look like pauses or partitions. */
 const LIFECYCLE: ReadonlySet<EventType> = new Set(['process_started', 'shutdown_requested']);
-/** Events whose `kind` is why the other end was not reached, unless a format says more. */
-const UNREACHED: ReadonlySet<EventType> = new Set([
+/** Events whose `kind` is derived from the connection error, unless the format sets it. */
+const CONNECTION_FAILURES: ReadonlySet<EventType> = new Set([
   'member_unreachable',
   'replica_disconnected',
   'dcs_unreachable',
   'lock_renew_failed',
 ]);
 
-type Open<T> = { -readonly [name in keyof T]: T[name] };
-/** An event whose reason or repetitions may still come. */
-export type OpenEvent = Open<Omit<LogEvent, 'details'>> & { readonly details: Open<EventDetails> };
+type Mutable<T> = { -readonly [name in keyof T]: T[name] };
+/** An event that later lines may still update with a reason or a repeat count. */
+export type MutableEvent = Mutable<Omit<LogEvent, 'details'>> & { readonly details: Mutable<EventDetails> };
 
 export class EventList {
-  readonly events: OpenEvent[] = [];
-  /** How many there are of a type. Only where there are many it is worth to see which are alike. */
+  readonly events: MutableEvent[] = [];
+  /** Event count per type. Checking for repeats pays off only for frequent types. */
   private readonly counts = new Map<EventType, number>();
-  private readonly repeats = new Map<number, { count: number; last: OpenEvent }>();
-  /** The last event of each writer, if its message did not tell why. */
-  private readonly unexplained = new Map<number, OpenEvent>();
-  /** Writers who led no more: if they say again that they lead, that is news. */
+  private readonly repeats = new Map<number, { count: number; last: MutableEvent }>();
+  /** The last event of each writer, if its message gave no reason. */
+  private readonly unexplained = new Map<number, MutableEvent>();
+  /** Writers that stepped down. Their next `leader_elected` event is never treated as a repeat. */
   private readonly steppedDown = new Set<number>();
   private readonly withKnownStart = new Set<number>();
-  /** Starts without a time stamp. */
-  private readonly undated = new Map<number, OpenEvent>();
+  /** Startup events that have no timestamp. */
+  private readonly undated = new Map<number, MutableEvent>();
 
-  /** Takes the event over; `message` is what it was read from, on a line with a time stamp or without. */
-  add(open: OpenEvent, message: string, hasStamp: boolean): void {
-    this.unexplained.delete(open.writer);
-    if (!hasStamp && open.type === 'process_started') this.undated.set(open.writer, open);
-    if (open.details.kind === undefined && UNREACHED.has(open.type)) {
-      const kind = errorKindOf(open.details.reason ?? message);
-      if (kind === undefined) this.unexplained.set(open.writer, open);
-      else open.details.kind = kind;
+  /** Takes ownership of the event. `message` is the text that it was parsed from. */
+  add(newEvent: MutableEvent, message: string, hasTimestamp: boolean): void {
+    this.unexplained.delete(newEvent.writer);
+    if (!hasTimestamp && newEvent.type === 'process_started') this.undated.set(newEvent.writer, newEvent);
+    if (newEvent.details.kind === undefined && CONNECTION_FAILURES.has(newEvent.type)) {
+      const kind = errorKindOf(newEvent.details.reason ?? message);
+      if (kind === undefined) this.unexplained.set(newEvent.writer, newEvent);
+      else newEvent.details.kind = kind;
     }
-    const { type } = open;
-    if (type === 'leader_stepped_down') this.steppedDown.add(open.writer);
-    const isNews = LIFECYCLE.has(type) || (type === 'leader_elected' && this.steppedDown.delete(open.writer));
+    const { type } = newEvent;
+    if (type === 'leader_stepped_down') this.steppedDown.add(newEvent.writer);
+    const mustKeep = LIFECYCLE.has(type) || (type === 'leader_elected' && this.steppedDown.delete(newEvent.writer));
     const count = (this.counts.get(type) ?? 0) + 1;
     this.counts.set(type, count);
     if (count === REPEATS_MAX) for (const event of this.events) if (event.type === type) this.isRepeated(event);
-    if (isKnownStart(open)) this.withKnownStart.add(open.writer);
-    if (count < REPEATS_MAX || !this.isRepeated(open, isNews)) this.events.push(open);
+    if (isKnownStart(newEvent)) this.withKnownStart.add(newEvent.writer);
+    if (count < REPEATS_MAX || !this.isRepeated(newEvent, mustKeep)) this.events.push(newEvent);
   }
 
-  /** A start that no format knows; not of a writer whose starts are known. */
+  /** Adds an inferred restart, unless a format recognizes this writer's startup messages. */
   addRestart({ line, atMs }: Restart, source: number, writer: number): void {
     if (this.withKnownStart.has(writer)) return;
-    const place = this.events.findLastIndex((event) => event.line < line) + 1;
-    this.events.splice(place, 0, {
+    const index = this.events.findLastIndex((event) => event.line < line) + 1;
+    this.events.splice(index, 0, {
       type: 'process_started',
       system: '',
       source,
@@ -66,7 +70,7 @@ export class EventList {
       line,
       atMs,
       details: { ...NO_DETAILS },
-      statement: STARTED_AGAIN,
+      statement: INFERRED_RESTART,
     });
   }
 
@@ -74,15 +78,15 @@ export class EventList {
     for (const event of this.events) if (event.writer === writer && event.atMs !== undefined) event.atMs += byMs;
   }
 
-  /** Whether the event was counted on the last alike instead of being kept. */
-  private isRepeated(event: OpenEvent, isNews = false): boolean {
-    const key = alikeKey(event);
+  /** Whether the event was added to the count of the last similar event instead of being stored. */
+  private isRepeated(event: MutableEvent, mustKeep = false): boolean {
+    const key = similarityKey(event);
     const repeated = this.repeats.get(key);
     if (repeated === undefined) {
       this.repeats.set(key, { count: 1, last: event });
       return false;
     }
-    if (++repeated.count <= REPEATS_MAX || isNews) {
+    if (++repeated.count <= REPEATS_MAX || mustKeep) {
       repeated.last = event;
       return false;
     }
@@ -96,7 +100,7 @@ export class EventList {
     return this.unexplained.has(writer);
   }
 
-  /** A line without a time stamp belongs to the one before: Java tells there why a connection failed. */
+  /** A line without a timestamp continues the previous line. Java logs the cause of a connection failure this way. */
   explain(text: string, writer: number, line: number): void {
     const event = this.unexplained.get(writer);
     const kind = errorKindOf(text);
@@ -107,7 +111,8 @@ export class EventList {
   }
 
   /**
-   * A line with a time stamp begins something else. A start that had none belongs to it, and not to the life before.
+   * Ends the current multi-line entry when a timestamped line arrives. A pending startup event takes this timestamp,
+   * because it belongs to the new process and not to the previous one.
    */
   close(writer: number, atMs: number | undefined): void {
     if (this.unexplained.size > 0) this.unexplained.delete(writer);
@@ -118,17 +123,17 @@ export class EventList {
   }
 }
 
-function isKnownStart({ type, statement }: OpenEvent): boolean {
-  return type === 'process_started' && statement !== STARTED_AGAIN;
+function isKnownStart({ type, statement }: MutableEvent): boolean {
+  return type === 'process_started' && statement !== INFERRED_RESTART;
 }
 
 const TYPE_NUMBERS = new Map(Object.keys(EVENT_TYPES).map((type, number) => [type, number]));
 
 /**
- * Number of 53 bits for what alike events have in common. Others may meet it by chance and then count as repetitions,
- * but a text for each event would cost a tenth of the time that reading takes.
+ * Returns a 53-bit hash of the fields that similar events share. A collision makes an event count as a repeat, but
+ * string keys would cost a tenth of the parsing time.
  */
-function alikeKey({ writer, type, details: { kind, about, peer, term = -1, group } }: OpenEvent): number {
+function similarityKey({ writer, type, details: { kind, about, peer, term = -1, group } }: MutableEvent): number {
   let high = (Math.imul(writer + 1, 0x9e3779b1) + Math.imul(TYPE_NUMBERS.get(type) as number, 0x85ebca6b) + term) | 0;
   let low = Math.imul(term, 0x85ebca6b) ^ Math.floor(term / 2 ** 32);
   for (const text of [kind, about, peer, group]) {

@@ -1,81 +1,80 @@
 /**
- * Which lines somebody must see, whatever system wrote them: one of each kind, judged by how bad the line says that
- * it is, how rare its kind is, and how many words of roles and trouble it has. What servers say while they start is
- * seldom the cause.
+ * Ranks log lines by relevance, for any system. Lines with the same shape form a group, weighted by log level, rarity
+ * and the number of role and failure keywords. Startup messages rank lower, because they are rarely the cause.
  */
 import type { EventType } from './event.ts';
+import { countKeywords } from './heuristics/keywords.ts';
+import { type KeywordMatch, matchKeywords } from './heuristics/match-keywords.ts';
 import type { Level } from './lines/level.ts';
-import { type Reading, readLine } from './reading/read-line.ts';
-import { troubleIn } from './reading/words.ts';
 import type { Incident, IncidentEvent } from './timeline/incident.ts';
 
-/** A line that shows something, whether a format knows it or not. */
+/** A line cited as evidence, whether or not a format recognizes it. */
 export type CitedLine = Pick<IncidentEvent, 'source' | 'line' | 'node' | 'timeMs'>;
 
-export interface KindOfLine {
-  /** The first of its kind. */
+export interface LineGroup {
+  /** Location of the group's representative line. */
   readonly source: number;
   readonly line: number;
   readonly count: number;
-  /** Who wrote such lines. */
+  /** The nodes that logged these lines. */
   readonly nodes: readonly number[];
-  /** By the corrected clock; undefined without time stamps. */
+  /** Corrected for clock skew; undefined if the log has no timestamps. */
   readonly timeMs: number | undefined;
   readonly level: Level;
   /** The constant words of the line. */
   readonly text: string;
-  /** What a format knows it to tell. */
+  /** The event types that formats recognized in these lines. */
   readonly types: ReadonlySet<EventType | 'identity'>;
-  /** What general words make of it, where no format knows it. */
-  readonly reading: Reading | undefined;
+  /** The keyword heuristic's result, if no format recognizes the lines. */
+  readonly keywordMatch: KeywordMatch | undefined;
   readonly weight: number;
-  /** While its process started. */
-  readonly isOfStart: boolean;
+  /** Whether the lines appear only during startup. */
+  readonly isStartup: boolean;
 }
 
 export const KEY_LINES_MAX = 40;
 
-type Kind = Omit<KindOfLine, 'weight' | 'reading'>;
+type UnrankedGroup = Omit<LineGroup, 'weight' | 'keywordMatch'>;
 
-/** All kinds, the most telling first. */
-export function judgeLines({ logs, writers, period }: Incident): readonly KindOfLine[] {
+/** Returns the line groups, most relevant first. */
+export function rankLineGroups({ logs, writers, period }: Incident): readonly LineGroup[] {
   const lines = logs.reduce((sum, log) => sum + log.lines, 0);
-  // A node may have written several logs, and a log may be of several nodes.
+  // A node may have several logs, and a log may contain several nodes.
   const nodesOf = logs.map((_, source) =>
     [...writers.keys()].filter((node) => writers[node]?.sources.includes(source)),
   );
-  const kinds = new Map<string, Kind>();
+  const groups = new Map<string, UnrankedGroup>();
   for (const [source, { shapes }] of logs.entries()) {
-    for (const { shape, count, level, writers: numbers, place, isSettled, types } of shapes) {
+    for (const { shape, count, level, writers: writerIndexes, location, isSettled, types } of shapes) {
       const nodeOf = (writer: number): number => nodesOf[source]?.[writer] ?? nodesOf[source]?.[0] ?? 0;
-      const node = writers[nodeOf(place.writer)];
-      const timeMs = place.atMs === undefined ? undefined : place.atMs - (node?.offset.offsetMs ?? 0);
-      const isAsked =
+      const node = writers[nodeOf(location.writer)];
+      const timeMs = location.atMs === undefined ? undefined : location.atMs - (node?.offset.offsetMs ?? 0);
+      const isInPeriod =
         period === undefined || timeMs === undefined || (timeMs >= period.fromMs && timeMs <= period.untilMs);
-      if (!isAsked) continue;
-      const isOfStart = !isSettled && node?.hasStart === true;
-      const nodes = [...new Set([place.writer, ...numbers].map(nodeOf))];
-      const kind = { source, line: place.line, count, nodes, timeMs, level, text: shape.text, types, isOfStart };
-      const known = kinds.get(shape.text);
-      kinds.set(shape.text, known === undefined ? kind : joined(known, kind));
+      if (!isInPeriod) continue;
+      const isStartup = !isSettled && node?.hasStart === true;
+      const nodes = [...new Set([location.writer, ...writerIndexes].map(nodeOf))];
+      const group = { source, line: location.line, count, nodes, timeMs, level, text: shape.text, types, isStartup };
+      const existing = groups.get(shape.text);
+      groups.set(shape.text, existing === undefined ? group : mergeGroups(existing, group));
     }
   }
-  return [...kinds.values()]
-    .filter(isTelling)
-    .map((kind) => ({ ...kind, weight: weightOf(kind, lines) }))
+  return [...groups.values()]
+    .filter(isRelevant)
+    .map((group) => ({ ...group, weight: weightOf(group, lines) }))
     .sort((a, b) => b.weight - a.weight || a.source - b.source || a.line - b.line)
-    .map((kind, place) => ({
-      ...kind,
-      reading: kind.types.size === 0 && place < READ_MAX ? readLine(kind.text) : undefined,
+    .map((group, rank) => ({
+      ...group,
+      keywordMatch: group.types.size === 0 && rank < KEYWORD_MATCHES_MAX ? matchKeywords(group.text) : undefined,
     }));
 }
 
-/** Beyond these nothing is likely to tell a cause. */
-const READ_MAX = 1000;
+/** Lines ranked below this are unlikely to reveal a cause, so keyword matching skips them. */
+const KEYWORD_MATCHES_MAX = 1000;
 
-function joined(one: Kind, other: Kind): Kind {
-  // Outside of a start a line means more.
-  const [first, second] = (one.isOfStart && !other.isOfStart) || isEarlier(other, one) ? [other, one] : [one, other];
+function mergeGroups(one: UnrankedGroup, other: UnrankedGroup): UnrankedGroup {
+  // Prefer an occurrence outside startup as the representative.
+  const [first, second] = (one.isStartup && !other.isStartup) || isEarlier(other, one) ? [other, one] : [one, other];
   return {
     ...first,
     count: one.count + other.count,
@@ -85,23 +84,23 @@ function joined(one: Kind, other: Kind): Kind {
   };
 }
 
-function isEarlier({ timeMs, isOfStart }: Kind, other: Kind): boolean {
-  return isOfStart === other.isOfStart && timeMs !== undefined && timeMs < (other.timeMs ?? Number.POSITIVE_INFINITY);
+function isEarlier({ timeMs, isStartup }: UnrankedGroup, other: UnrankedGroup): boolean {
+  return isStartup === other.isStartup && timeMs !== undefined && timeMs < (other.timeMs ?? Number.POSITIVE_INFINITY);
 }
 
-/** Lines without any sign of trouble, role or level say nothing of an incident. */
-function isTelling({ level, text, types }: Kind): boolean {
-  return level > 0 || types.size > 0 || troubleIn(text) > 0;
+/** A line is irrelevant if it has no keyword, no event type and a level below warning. */
+function isRelevant({ level, text, types }: UnrankedGroup): boolean {
+  return level > 0 || types.size > 0 || countKeywords(text) > 0;
 }
 
-export function citedLine({ source, line, nodes, timeMs = 0 }: KindOfLine): CitedLine {
+export function citedLine({ source, line, nodes, timeMs = 0 }: LineGroup): CitedLine {
   return { source, line, node: nodes[0] ?? 0, timeMs };
 }
 
-const WORDS_MAX = 4;
+const KEYWORDS_MAX = 4;
 
-function weightOf({ count, level, text, isOfStart, types }: Kind, lines: number): number {
+function weightOf({ count, level, text, isStartup, types }: UnrankedGroup, lines: number): number {
   const rarity = 0.5 * Math.log(lines / count);
-  const known = types.size > 0 && !types.has('identity') ? 1 : 0;
-  return rarity + 1.5 * level + Math.min(troubleIn(text), WORDS_MAX) + known - (isOfStart ? 3 : 0);
+  const recognizedBonus = types.size > 0 && !types.has('identity') ? 1 : 0;
+  return rarity + 1.5 * level + Math.min(countKeywords(text), KEYWORDS_MAX) + recognizedBonus - (isStartup ? 3 : 0);
 }

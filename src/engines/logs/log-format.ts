@@ -1,30 +1,29 @@
 /**
- * How the messages of one system translate into events: a table, a row for each message.
+ * A log format is a table that translates one system's messages into events.
  *
- * A row is a type of event, the message as a pattern (`patterns/pattern.ts`), and what the message does not say
- * itself. Rows of type `identity` say who is who: `{self}` is a name of the node that wrote the log, and all `{same}`
- * of a message are names of one node (its id, its address, its host name). Rows stand in the order in which they are
- * tried; the first that matches counts.
+ * Each row has an event type, a message pattern (`patterns/pattern.ts`) and optional constant details. Rows of type
+ * `identity` only identify nodes: `{self}` is a name of the node that wrote the log, and all `{same}` values in a
+ * message are aliases of one node (id, address, host name). Rows are tried in order, and the first match wins.
  */
 import { EVENT_TYPES, type EventDetails, type EventType } from './event.ts';
 
 export interface LogLines {
   readonly rows: readonly FormatRow[];
-  /** Whether each type of event is also told by its name: `] leader_lost: by whatever reason`. */
+  /** Whether event types are also recognized by name, as in `] leader_lost: some reason`. */
   readonly namesTypes?: true;
 }
 
 export interface LogFormat extends LogLines {
-  /** Name of the system as events carry it: `etcd`, `redis-sentinel`. */
+  /** The system name that events carry, such as `etcd` or `redis-sentinel`. */
   readonly id: string;
 }
 
-export type FormatRow = readonly [type: EventType | 'identity', match: string, known?: RowConstants];
+export type FormatRow = readonly [type: EventType | 'identity', match: string, constants?: RowConstants];
 
 export interface RowConstants extends EventDetails {
-  /** The row does not count for messages that hold this text. */
+  /** The row does not match messages that contain this string. */
   readonly unless?: string;
-  /** The operating system says why; so it counts before rows that say what came of it. */
+  /** The row matches an operating system error, and takes precedence over rows that match its symptoms. */
   readonly isReason?: true;
 }
 

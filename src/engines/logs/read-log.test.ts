@@ -9,8 +9,8 @@ function read(text: string | readonly string[]): SourceLog {
   return readTestLog({ name: 'x.log', text: typeof text === 'string' ? [text] : text }, 0);
 }
 
-/** Writer, line, time and type of each event. */
-function told(log: SourceLog): readonly string[] {
+/** Formats the writer, line, time and type of each event. */
+function formatEvents(log: SourceLog): readonly string[] {
   return log.events.map(({ writer, line, atMs, type }) => {
     const time = atMs === undefined ? 'never' : new Date(atMs).toISOString();
     return `${log.writers[writer]?.name}:${line} ${time} ${type}`;
@@ -23,13 +23,17 @@ test.each([
     { log: `2026-11-22 10:21:09.358000 ${SLOW}\n`, stream: 'stderr', time: '2026-11-22T10:21:10Z' },
     '',
   ],
-  ['a log without a stamp of its own', { log: `${SLOW}\n`, stream: 'stderr', time: '2026-11-22T10:21:09.358Z' }, ''],
+  [
+    'an embedded line without a timestamp',
+    { log: `${SLOW}\n`, stream: 'stderr', time: '2026-11-22T10:21:09.358Z' },
+    '',
+  ],
   [
     'journalctl -o json',
     { __REALTIME_TIMESTAMP: '1795342869358000', _HOSTNAME: 'db-a', SYSLOG_IDENTIFIER: 'etcd', MESSAGE: SLOW },
     'db-a',
   ],
-  ['a shipper', { '@timestamp': '2026-11-22T10:21:11Z', message: `2026-11-22 10:21:09.358 ${SLOW}` }, ''],
+  ['a log shipper', { '@timestamp': '2026-11-22T10:21:11Z', message: `2026-11-22 10:21:09.358 ${SLOW}` }, ''],
   [
     'JSON in JSON',
     {
@@ -38,23 +42,23 @@ test.each([
     },
     '',
   ],
-  ['seconds since 1970', { level: 'warn', ts: 1795342869.358, msg: 'slow fdatasync', took: '1.6s' }, ''],
+  ['Unix time in seconds', { level: 'warn', ts: 1795342869.358, msg: 'slow fdatasync', took: '1.6s' }, ''],
 ])('%s', (_, line, writer) => {
-  expect(told(read(JSON.stringify(line)))).toEqual([`${writer}:1 2026-11-22T10:21:09.358Z slow_disk`]);
+  expect(formatEvents(read(JSON.stringify(line)))).toEqual([`${writer}:1 2026-11-22T10:21:09.358Z slow_disk`]);
 });
 
-test('the time of an object is its own, not that of a build of which its message tells', () => {
+test('uses the timestamp field of a JSON line, not a build date in its message', () => {
   const message = 'version[3.5.0], pid[29533], build[tar/unknown/2026-03-25T22:55:12.341Z], OS[Linux]';
   const line = `{"type": "server", "timestamp": "2026-12-23T13:15:16,681+0000", "message": "${message}" }`;
-  expect(told(read(line))).toEqual([':1 2026-12-23T13:15:16.681Z process_started']);
+  expect(formatEvents(read(line))).toEqual([':1 2026-12-23T13:15:16.681Z process_started']);
 });
 
-test('a start without a stamp belongs to the line that follows', () => {
+test('gives a startup line without a timestamp the time of the next line', () => {
   const log = `2026-12-23T13:43:20Z ${SLOW}\n==> Nomad agent started! Log data will stream in below:\n\n2026-12-23T13:43:53Z ${SLOW}`;
-  expect(told(read(log))[1]).toBe(':2 2026-12-23T13:43:53.000Z process_started');
+  expect(formatEvents(read(log))[1]).toBe(':2 2026-12-23T13:43:53.000Z process_started');
 });
 
-test('lines without a stamp belong to the one before, and tell why a node was not reached', () => {
+test('takes the cause of a connection failure from continuation lines', () => {
   const log = read(
     [
       '2026-11-22 10:28:37,125 [myid:1] - WARN  [x:QuorumCnxManager@401] - Cannot open channel to 3 at election address /10.0.0.3:3888',
@@ -65,44 +69,44 @@ test('lines without a stamp belong to the one before, and tell why a node was no
     ].join('\n'),
   );
   expect(log.events.map(({ details }) => details.kind)).toEqual(['refused', undefined]);
-  expect([log.lines, log.stamped]).toEqual([5, 3]);
+  expect([log.lines, log.timestamped]).toEqual([5, 3]);
 });
 
-test('each container of a common log is a writer of its own', () => {
+test('treats each container in a combined log as a separate writer', () => {
   const line = (name: string, second: string): string => `${name}  | 2026-11-22 10:21:${second}.000000 ${SLOW}`;
-  expect(told(read([line('etcd-1', '09'), line('etcd-2', '08'), line('etcd-1', '10')].join('\n')))).toEqual([
+  expect(formatEvents(read([line('etcd-1', '09'), line('etcd-2', '08'), line('etcd-1', '10')].join('\n')))).toEqual([
     'etcd-1:1 2026-11-22T10:21:09.000Z slow_disk',
     'etcd-2:2 2026-11-22T10:21:08.000Z slow_disk',
     'etcd-1:3 2026-11-22T10:21:10.000Z slow_disk',
   ]);
 });
 
-test('lines are the same however the text is cut into pieces', () => {
+test('produces the same events regardless of chunk boundaries', () => {
   const text = `2026-11-22 10:21:09.358000 ${SLOW}\r\n\r\n2026-11-22 10:21:10.358000 ${SLOW}`;
-  expect(told(read(Array.from(text)))).toEqual(told(read(text)));
-  expect(told(read(text))).toHaveLength(2);
+  expect(formatEvents(read(Array.from(text)))).toEqual(formatEvents(read(text)));
+  expect(formatEvents(read(text))).toHaveLength(2);
 });
 
-test('lines of a megabyte, cut-off JSON and binary content are counted, and cost no event around them', () => {
+test('counts megabyte lines, truncated JSON and binary content without losing nearby events', () => {
   const long = `2026-11-22 10:21:09.358000 ${'x'.repeat(1_000_000)}`;
-  const cut = `{"ts":"2026-11-22T10:21:09.358Z","msg":"slow fdatasync","took":"1.6s","more":"${'y'.repeat(LINE_LENGTH_MAX)}"}`;
+  const truncated = `{"ts":"2026-11-22T10:21:09.358Z","msg":"slow fdatasync","took":"1.6s","more":"${'y'.repeat(LINE_LENGTH_MAX)}"}`;
   const binary = String.fromCharCode(...Array.from({ length: 5000 }, (_, at) => (at * 7919) % 256)).replaceAll(
     '\n',
     '',
   );
-  const log = read([long, cut, binary, `2026-11-22 10:21:11.000000 ${SLOW}`].join('\n'));
+  const log = read([long, truncated, binary, `2026-11-22 10:21:11.000000 ${SLOW}`].join('\n'));
   expect(log.lines).toBe(4);
-  expect(told(log)).toEqual([':4 2026-11-22T10:21:11.000Z slow_disk']);
+  expect(formatEvents(log)).toEqual([':4 2026-11-22T10:21:11.000Z slow_disk']);
 });
 
-test('of many alike events the first are kept and the rest counted', () => {
+test('stores the first repeats of an event and only counts the rest', () => {
   const log = read(Array.from({ length: 1000 }, () => `2026-11-22 10:21:09.358000 ${SLOW}\n`));
   const last = log.events.at(-1);
   expect(log.events.reduce((sum, { count = 1 }) => sum + count, 0)).toBe(1000);
   expect([log.events.length < 100, last?.lastLine]).toEqual([true, 1000]);
 });
 
-test('what no format knows is counted by its shape, with its first and last line', () => {
+test('counts unrecognized lines by shape, with their first and last line numbers', () => {
   const { shapes, recognised } = read('job 1 of a ended\nnothing\njob 22 of a ended');
   expect(shapes.map(({ shape, count, firstLine, lastLine }) => [shape.text, count, firstLine, lastLine])).toEqual([
     ['job <*> of a ended', 2, 1, 3],

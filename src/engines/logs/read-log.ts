@@ -1,106 +1,106 @@
 /**
- * Reads the log of one source: what happened by its account, who is who in it, and what no format knows.
+ * Parses one log source into events, node aliases and counts of message shapes, in a single pass.
  *
- * Costs one pass. The caller bounds memory: it ends the text when `onRead` reports too many items. Lines are never reordered, and keep
- * their numbers.
+ * The caller bounds memory by ending the input when `onRead` reports too many items. Lines keep their order and their
+ * line numbers.
  */
-import { BY_ITS_FORM, type EventType, type LogEvent, NO_DETAILS } from './event.ts';
+import { type EventType, HEURISTIC_STATEMENT, type LogEvent, NO_DETAILS } from './event.ts';
 import { EventList } from './event-list.ts';
-import { messageOfJson, parseObject, readMemberTime, valueAt } from './lines/json-line.ts';
+import { clusterIdIn } from './heuristics/cluster-id.ts';
+import { messageOfJson, parseObject, readFieldTime, valueAt } from './lines/json-line.ts';
 import { type Level, levelOf } from './lines/level.ts';
 import { emptyLineHead, type LineHead, type LineLayout, messageOf, readLineHead } from './lines/line-head.ts';
 import { findLayout } from './lines/line-layout.ts';
 import { eachBlock, LINE_LENGTH_MAX, plainText } from './lines/lines.ts';
-import { Restarts } from './lines/restarts.ts';
+import { RestartDetector } from './lines/restarts.ts';
 import { Sections } from './lines/section.ts';
-import { emptyTimeStamp } from './lines/time-stamp.ts';
+import { emptyTimestamp } from './lines/timestamp.ts';
 import { unwrapLine } from './lines/wrapped-line.ts';
 import type { LogFormat } from './log-format.ts';
-import { emptyFields, type Fields, readField, sameNamesOf } from './patterns/fields.ts';
+import { aliasesOf, emptyFields, type Fields, readField } from './patterns/fields.ts';
 import { readShapeKey } from './patterns/message-shape.ts';
 import { matchPattern } from './patterns/pattern.ts';
 import type { IndexedRow } from './patterns/row-index.ts';
-import { createShapeCatalogue, type MessageShape, type ShapeCatalogue } from './patterns/shape-catalogue.ts';
-import { clusterIdIn } from './reading/cluster-id.ts';
+import { createShapeCache, type MessageShape, type ShapeCache } from './patterns/shape-cache.ts';
 import { START_MS } from './thresholds.ts';
 import { type NodeClock, newNodeClock, tick } from './timeline/node-clock.ts';
 
 export interface LogSource {
-  /** File name or whatever the caller calls it. */
+  /** A file name or a caller-supplied label. */
   readonly name: string;
-  /** In pieces of any size. */
+  /** Chunks of any size. */
   readonly text: Iterable<string>;
 }
 
 export interface SourceLog {
   readonly name: string;
   readonly lines: number;
-  /** Lines with a time stamp, and lines that a format knows. */
-  readonly stamped: number;
+  /** Number of lines with a timestamp, and number of lines that a format recognizes. */
+  readonly timestamped: number;
   readonly recognised: number;
-  /** Whoever wrote into this source: one, unless a wrapper names several. */
+  /** One writer, unless a wrapper identifies several. */
   readonly writers: readonly LogWriter[];
   readonly events: readonly LogEvent[];
-  /** Names of one node that the log says belong together. */
-  readonly sameNames: readonly (readonly string[])[];
-  /** What the lines look like, most frequent first. */
-  readonly shapes: readonly ShapeCount[];
+  /** Groups of names that the log identifies as the same node. */
+  readonly aliases: readonly (readonly string[])[];
+  /** Message shapes, most frequent first. */
+  readonly shapes: readonly ShapeStats[];
 }
 
 export interface LogWriter {
-  /** As a wrapper names it; empty for a plain log. */
+  /** The name from the wrapper; empty for a plain log. */
   readonly name: string;
-  /** What the writer calls itself: names, addresses, ids. */
+  /** The names, addresses and ids that the writer uses for itself. */
   readonly ownNames: ReadonlySet<string>;
-  /** How many lines each system's format knows. */
+  /** Number of recognized lines per system. */
   readonly systems: ReadonlyMap<string, number>;
   readonly clock: NodeClock;
 }
 
-export interface LinePlace {
+export interface LineLocation {
   readonly line: number;
   readonly writer: number;
-  /** By the clock that wrote the line; undefined before the first time stamp. */
+  /** Time by the writer's clock; undefined before the first timestamp. */
   readonly atMs: number | undefined;
 }
 
-export interface ShapeCount {
-  /** As {@link readShapeKey} has it. */
+export interface ShapeStats {
+  /** The hash from {@link readShapeKey}. */
   readonly key: number;
   readonly shape: MessageShape;
   count: number;
   readonly firstLine: number;
   lastLine: number;
-  /** How bad the first line is by its own account. */
+  /** The level of the first line. */
   readonly level: Level;
-  /** Who wrote such lines, by number. */
+  /** Indexes of the writers that logged this shape. */
   writers: readonly number[];
-  /** The first that its writer wrote when it had run for a while; else the first of them. */
-  place: LinePlace;
+  /** The first occurrence after startup, or else the first occurrence. */
+  location: LineLocation;
   isSettled: boolean;
-  /** What those that a format knows tell; `identity` where they tell who is who. */
+  /** The event types recognized in lines of this shape, including `identity`. */
   types: ReadonlySet<EventType | 'identity'>;
 }
 
-/** Shapes that are kept; a log of a server has some hundreds. */
+/** Maximum number of shapes per log. A typical server log has a few hundred. */
 const SHAPES_MAX = 20_000;
-/** So many times of silences cost about as much memory and analysis as one event. */
+/** This many silence timestamps cost about as much memory and analysis time as one event. */
 const NUMBERS_PER_ITEM = 16;
 const RECENT_MASK = 0xff;
 const WRITERS_MAX = 200;
-/** Shared by all kinds of lines until there is something to say. */
-const NOBODY: readonly number[] = [];
-const NOWHERE: LinePlace = { line: 0, writer: 0, atMs: undefined };
-const NOTHING: ReadonlySet<EventType | 'identity'> = new Set();
+/** Shared initial values, to avoid allocations for each shape. */
+const NO_WRITERS: readonly number[] = [];
+const NO_LOCATION: LineLocation = { line: 0, writer: 0, atMs: undefined };
+const NO_TYPES: ReadonlySet<EventType | 'identity'> = new Set();
 
-/** The lines that are being read, filled again and again. A character takes three bytes at most. */
+/** Reusable buffer for the current block. A UTF-16 code unit takes at most three bytes. */
 const TEXT = Buffer.alloc(3 * LINE_LENGTH_MAX + 100);
 
 /** Keyed by the array of formats, so that logs read with the same array share the row index and the shape cache. */
-const SHAPE_CACHES = new WeakMap<readonly LogFormat[], ShapeCatalogue>();
+const SHAPE_CACHES = new WeakMap<readonly LogFormat[], ShapeCache>();
 
-function shapeCacheFor(formats: readonly LogFormat[]): ShapeCatalogue {
-  const cache = SHAPE_CACHES.get(formats) ?? createShapeCatalogue(formats);
+function shapeCacheFor(formats: readonly LogFormat[]): ShapeCache {
+  const cache = SHAPE_CACHES.get(formats) ?? createShapeCache(formats);
   SHAPE_CACHES.set(formats, cache);
   return cache;
 }
@@ -108,7 +108,7 @@ function shapeCacheFor(formats: readonly LogFormat[]): ShapeCatalogue {
 export interface ReadLogOptions {
   /** The formats to recognize. Reuse the same array across calls to reuse its caches. */
   readonly formats: readonly LogFormat[];
-  /** Called now and then with the number of events, shapes and names that are kept so far. */
+  /** Called after each block with the number of events, shapes and names stored so far. */
   readonly onRead?: (items: number) => void;
 }
 
@@ -121,98 +121,103 @@ export function readLog(source: LogSource, sourceNumber: number, options: ReadLo
   return reader.finish(source.name);
 }
 
-type OpenWriter = Omit<LogWriter, 'name'> & {
+type MutableWriter = Omit<LogWriter, 'name'> & {
   name: string;
   readonly ownNames: Set<string>;
   readonly systems: Map<string, number>;
-  readonly restarts: Restarts;
-  /** When its process last said that it starts. */
+  readonly restarts: RestartDetector;
+  /** Time of the writer's most recent startup event. */
   startedMs: number | undefined;
   readonly number: number;
 };
 
 class LogReader {
   private readonly source: number;
-  private readonly catalogue: ShapeCatalogue;
+  private readonly shapeCache: ShapeCache;
   private readonly head = emptyLineHead();
-  private readonly stamp = emptyTimeStamp();
-  /** That of the line. */
-  private now = this.stamp;
+  private readonly timestamp = emptyTimestamp();
+  /** The timestamp of the current line. */
+  private now = this.timestamp;
   private readonly shapeKey = { key: 0, lineEnd: 0 };
-  private readonly shapes = new Map<number, ShapeCount>();
-  /** Those of the last lines, by some digits of their keys. */
-  private readonly recent: (ShapeCount | undefined)[] = [];
-  private readonly writers = new Map<string, OpenWriter>();
+  private readonly shapes = new Map<number, ShapeStats>();
+  /** Direct-mapped cache of recent shapes, indexed by the low bits of the key. */
+  private readonly recent: (ShapeStats | undefined)[] = [];
+  private readonly writers = new Map<string, MutableWriter>();
   private readonly events = new EventList();
-  private readonly sameNames = new Map<string, readonly string[]>();
+  private readonly aliases = new Map<string, readonly string[]>();
   private readonly sections = new Sections();
   private layout: LineLayout | undefined;
-  private writer: OpenWriter | undefined;
+  private writer: MutableWriter | undefined;
   private line = 0;
-  private stamped = 0;
+  private timestamped = 0;
   private recognised = 0;
 
-  constructor(source: number, catalogue: ShapeCatalogue) {
+  constructor(source: number, shapeCache: ShapeCache) {
     this.source = source;
-    this.catalogue = catalogue;
+    this.shapeCache = shapeCache;
   }
 
   get itemCount(): number {
-    let count = this.events.events.length + this.shapes.size + this.sameNames.size;
+    let count = this.events.events.length + this.shapes.size + this.aliases.size;
     for (const { ownNames, clock } of this.writers.values())
       count += ownNames.size + clock.silences.length / NUMBERS_PER_ITEM;
     return count;
   }
 
-  /** Reads whole lines, each with its end. */
+  /** Parses a block of newline-terminated lines. */
   readBlock(block: string): void {
     if (this.line === 0) this.layout = findLayout(block);
     const length = TEXT.write(block);
     for (let start = 0; start < length; start = this.readLine(start) + 1);
   }
 
-  /** Returns where the line ends that begins at `start`. */
+  /** Parses the line that starts at `start` and returns the offset of its end. */
   private readLine(start: number): number {
     this.line++;
     const { head, layout } = this;
     readLineHead(TEXT, start, head, layout);
-    let counted = this.countedShape(start);
+    let stats = this.shapeStatsOf(start);
     const { end } = head;
-    const { isWrapped, isJson } = counted.shape;
-    const mayHoldLine = isWrapped || (isJson && layout?.lineMember !== undefined);
-    if (mayHoldLine && unwrapLine(head, layout)) counted = this.countedShape(0);
-    else if (counted.shape.isJson && layout?.writerMember !== undefined) this.readWriterMember(layout.writerMember);
-    if (counted.shape.isHeading) this.sections.read(messageOf(head), this.line);
-    this.readMessage(counted);
+    const { isWrapped, isJson } = stats.shape;
+    const mayEmbedLine = isWrapped || (isJson && layout?.lineField !== undefined);
+    if (mayEmbedLine && unwrapLine(head, layout)) stats = this.shapeStatsOf(0);
+    else if (stats.shape.isJson && layout?.writerField !== undefined) this.readWriterField(layout.writerField);
+    if (stats.shape.isHeading) this.sections.read(messageOf(head), this.line);
+    this.readMessage(stats);
     return end;
   }
 
-  private readWriterMember(path: readonly string[]): void {
-    const members = parseObject(messageOf(this.head));
-    this.head.writer = (members === undefined ? undefined : valueAt(members, path)) ?? this.head.writer;
+  private readWriterField(path: readonly string[]): void {
+    const fields = parseObject(messageOf(this.head));
+    this.head.writer = (fields === undefined ? undefined : valueAt(fields, path)) ?? this.head.writer;
   }
 
-  private readMessage(counted: ShapeCount): void {
+  private readMessage(stats: ShapeStats): void {
     const { head } = this;
-    counted.count++;
-    counted.lastLine = this.line;
-    const { shape } = counted;
-    const hasStamp = this.readTime(shape);
-    const writer = this.writerOf(hasStamp);
-    if (hasStamp) this.passTime(writer, counted);
-    if (counted.writers[0] !== writer.number && !counted.writers.includes(writer.number))
-      counted.writers = [...counted.writers, writer.number];
-    if (!counted.isSettled) this.place(counted, writer);
-    if (hasStamp) this.events.close(writer.number, writer.clock.nowMs);
+    stats.count++;
+    stats.lastLine = this.line;
+    const { shape } = stats;
+    const hasTimestamp = this.readTime(shape);
+    const writer = this.writerOf(hasTimestamp);
+    if (hasTimestamp) this.advanceClock(writer, stats);
+    if (stats.writers[0] !== writer.number && !stats.writers.includes(writer.number))
+      stats.writers = [...stats.writers, writer.number];
+    if (!stats.isSettled) this.updateLocation(stats, writer);
+    if (hasTimestamp) this.events.close(writer.number, writer.clock.nowMs);
     else if (this.events.isUnexplained(writer.number)) this.events.explain(messageOf(head), writer.number, this.line);
-    if (shape.rows.length === 0 && !shape.mayTellCluster) return;
+    if (shape.rows.length === 0 && !shape.mayHaveClusterId) return;
     const text = messageOf(head);
-    const type = this.recognise(writer, shape.rows, (shape.isJson ? messageOfJson(text) : undefined) ?? text, hasStamp);
-    if (type !== undefined && !counted.types.has(type)) counted.types = new Set([...counted.types, type]);
-    if (type === undefined && shape.mayTellCluster) this.addCluster(clusterIdIn(text), writer, text, hasStamp);
+    const type = this.recognize(
+      writer,
+      shape.rows,
+      (shape.isJson ? messageOfJson(text) : undefined) ?? text,
+      hasTimestamp,
+    );
+    if (type !== undefined && !stats.types.has(type)) stats.types = new Set([...stats.types, type]);
+    if (type === undefined && shape.mayHaveClusterId) this.addCluster(clusterIdIn(text), writer, text, hasTimestamp);
   }
 
-  private addCluster(group: string | undefined, writer: OpenWriter, text: string, hasStamp: boolean): void {
+  private addCluster(group: string | undefined, writer: MutableWriter, text: string, hasTimestamp: boolean): void {
     if (group === undefined) return;
     const { source, line } = this;
     const { clock, number } = writer;
@@ -226,63 +231,63 @@ class LogReader {
       atMs: clock.nowMs,
       details,
     };
-    this.events.add({ ...event, statement: BY_ITS_FORM }, text, hasStamp);
+    this.events.add({ ...event, statement: HEURISTIC_STATEMENT }, text, hasTimestamp);
   }
 
-  private passTime(writer: OpenWriter, { count, types }: ShapeCount): void {
+  private advanceClock(writer: MutableWriter, { count, types }: ShapeStats): void {
     const { clock, number, restarts } = writer;
     let beforeMs = clock.nowMs;
     const movedMs = tick(clock, this.now);
     if (movedMs !== 0 && beforeMs !== undefined) {
       beforeMs += movedMs;
-      this.moveTimes(writer, movedMs);
+      this.shiftTimes(writer, movedMs);
     }
     const { nowMs = 0 } = clock;
     const silentMs = nowMs - (beforeMs ?? nowMs);
     if (!restarts.isWatching(silentMs)) return;
-    // Elections come back too, but a start says what no format knows, or who is who.
-    const mayBeOfStart = types.size === 0 || types.has('identity');
-    const shape = mayBeOfStart ? this.shapeKey.key : Number.NaN;
+    // Election messages also recur, so only unrecognized and identity lines count as possible startup messages.
+    const mayBeStartup = types.size === 0 || types.has('identity');
+    const shape = mayBeStartup ? this.shapeKey.key : Number.NaN;
     const restart = restarts.next(shape, count, this.line, nowMs, silentMs);
     if (restart !== undefined) this.events.addRestart(restart, this.source, number);
   }
 
-  /** What a writer wrote before its first stamp with a year. */
-  private moveTimes(writer: OpenWriter, byMs: number): void {
+  /** Shifts the times that a writer logged before its first timestamp with a year. */
+  private shiftTimes(writer: MutableWriter, byMs: number): void {
     this.events.move(writer.number, byMs);
     if (writer.startedMs !== undefined) writer.startedMs += byMs;
-    for (const counted of this.shapes.values()) {
-      const { place } = counted;
-      if (place.writer === writer.number && place.atMs !== undefined)
-        counted.place = { ...place, atMs: place.atMs + byMs };
+    for (const stats of this.shapes.values()) {
+      const { location } = stats;
+      if (location.writer === writer.number && location.atMs !== undefined)
+        stats.location = { ...location, atMs: location.atMs + byMs };
     }
   }
 
-  private place(
-    counted: ShapeCount,
-    { number: writer, startedMs, clock: { firstMs = 0, nowMs: atMs } }: OpenWriter,
+  private updateLocation(
+    stats: ShapeStats,
+    { number: writer, startedMs, clock: { firstMs = 0, nowMs: atMs } }: MutableWriter,
   ): void {
     const isSettled = atMs !== undefined && atMs - (startedMs ?? firstMs) >= START_MS;
-    if (counted.place !== NOWHERE && !isSettled) return;
-    counted.place = { line: this.line, writer, atMs };
-    counted.isSettled = isSettled;
+    if (stats.location !== NO_LOCATION && !isSettled) return;
+    stats.location = { line: this.line, writer, atMs };
+    stats.isSettled = isSettled;
   }
 
-  /** A line whose writer no wrapper names belongs to the section in which it stands. */
-  private writerOf(hasStamp: boolean): OpenWriter {
+  /** If no wrapper names the writer, the line belongs to the current section. */
+  private writerOf(hasTimestamp: boolean): MutableWriter {
     const { head, sections } = this;
     if (head.writer !== '') return this.writerNamed(head.writer);
     const { name } = sections;
-    // A blank line, or one that continues another, is no writer of its own.
-    if (!hasStamp && name === '' && this.writer !== undefined && !this.writers.has('')) return this.writer;
+    // A blank line or continuation line does not create a new writer.
+    if (!hasTimestamp && name === '' && this.writer !== undefined && !this.writers.has('')) return this.writer;
     const writer = this.writerNamed(name);
-    if (!hasStamp) return writer;
-    sections.pass(this.now.ms, writer.clock.nowMs, this.line);
+    if (!hasTimestamp) return writer;
+    sections.readTime(this.now.ms, writer.clock.nowMs, this.line);
     return sections.name === name ? writer : this.writerNamed(sections.name);
   }
 
   finish(name: string): SourceLog {
-    const { line: lines, stamped, recognised } = this;
+    const { line: lines, timestamped, recognised } = this;
     const { events } = this.events;
     const shapes = [...this.shapes.values()]
       .filter(({ count }) => count > 0)
@@ -291,38 +296,38 @@ class LogReader {
     return {
       name,
       lines,
-      stamped,
+      timestamped,
       recognised,
       writers,
       events,
-      sameNames: [...this.sameNames.values()],
+      aliases: [...this.aliases.values()],
       shapes,
     };
   }
 
-  private writerNamed(name: string): OpenWriter {
-    // Mostly the one of the line before.
+  private writerNamed(name: string): MutableWriter {
+    // Usually the same writer as on the previous line.
     if (this.writer?.name !== name) this.writer = this.writers.get(name) ?? this.newWriter(name);
     return this.writer;
   }
 
-  private newWriter(name: string): OpenWriter {
-    const nameless = this.writers.get('');
-    // Nothing but headings stood before the first name.
-    if (nameless !== undefined && this.writers.size === 1 && nameless.clock.firstMs === undefined) {
-      nameless.name = name;
+  private newWriter(name: string): MutableWriter {
+    const unnamed = this.writers.get('');
+    // Only headings preceded the first named writer, so reuse the unnamed entry.
+    if (unnamed !== undefined && this.writers.size === 1 && unnamed.clock.firstMs === undefined) {
+      unnamed.name = name;
       this.writers.clear();
-      this.writers.set(name, nameless);
-      return nameless;
+      this.writers.set(name, unnamed);
+      return unnamed;
     }
-    if (this.writers.size >= WRITERS_MAX) return this.writers.values().next().value as OpenWriter;
+    if (this.writers.size >= WRITERS_MAX) return this.writers.values().next().value as MutableWriter;
     const number = this.writers.size;
     const writer = {
       name,
       number,
       ownNames: new Set<string>(),
       systems: new Map<string, number>(),
-      restarts: new Restarts(),
+      restarts: new RestartDetector(),
       startedMs: undefined,
       clock: newNodeClock(),
     };
@@ -330,65 +335,65 @@ class LogReader {
     return writer;
   }
 
-  /** `start` is where the whole line begins, whose head may hold the level. */
-  private countedShape(start: number): ShapeCount {
+  /** `start` is the offset of the whole line, because the level may be in the head. */
+  private shapeStatsOf(start: number): ShapeStats {
     const { head, shapeKey } = this;
     readShapeKey(head.text, head.messageAt, shapeKey);
     head.end = shapeKey.lineEnd;
     const { key } = shapeKey;
-    // A search among all costs several times as much.
+    // A map lookup is several times slower than this cache.
     const recent = this.recent[key & RECENT_MASK];
     if (recent?.key === key) return recent;
-    const known = this.shapes.get(key) ?? this.newShape(key, start);
-    this.recent[key & RECENT_MASK] = known;
-    return known;
+    const stats = this.shapes.get(key) ?? this.newShape(key, start);
+    this.recent[key & RECENT_MASK] = stats;
+    return stats;
   }
 
-  private newShape(key: number, start: number): ShapeCount {
+  private newShape(key: number, start: number): ShapeStats {
     const { head } = this;
-    const shape = this.catalogue.find(key, () => messageOf(head));
-    const counted = {
+    const shape = this.shapeCache.find(key, () => messageOf(head));
+    const stats = {
       key,
       shape,
       count: 0,
       firstLine: this.line,
       lastLine: this.line,
       level: hasWordsBefore(head, start) ? levelOf(head.text.toString('latin1', start, head.end)) : shape.level,
-      writers: NOBODY,
-      place: NOWHERE,
+      writers: NO_WRITERS,
+      location: NO_LOCATION,
       isSettled: false,
-      types: NOTHING,
+      types: NO_TYPES,
     };
-    if (this.shapes.size < SHAPES_MAX) this.shapes.set(key, counted);
-    return counted;
+    if (this.shapes.size < SHAPES_MAX) this.shapes.set(key, stats);
+    return stats;
   }
 
-  /** Whether the line has a time, which is `now` then. */
-  private readTime({ timeMember }: MessageShape): boolean {
-    const { head, stamp } = this;
+  /** Returns whether the line has a timestamp, and if so stores it in `now`. */
+  private readTime({ timeField }: MessageShape): boolean {
+    const { head, timestamp } = this;
     const { text, messageAt, end } = head;
-    const isMember = timeMember !== undefined && readMemberTime(text, messageAt, end, timeMember, stamp);
-    if (!isMember && !head.hasStamp) return false;
-    this.stamped++;
-    this.now = isMember ? stamp : head.stamp;
+    const isInField = timeField !== undefined && readFieldTime(text, messageAt, end, timeField, timestamp);
+    if (!isInField && !head.hasTimestamp) return false;
+    this.timestamped++;
+    this.now = isInField ? timestamp : head.timestamp;
     return true;
   }
 
-  /** What the line tells; undefined when no row matches. */
-  private recognise(
-    writer: OpenWriter,
+  /** Records the line's event and returns its type, or undefined if no row matches. */
+  private recognize(
+    writer: MutableWriter,
     rows: readonly IndexedRow[],
     text: string,
-    hasStamp: boolean,
+    hasTimestamp: boolean,
   ): EventType | 'identity' | undefined {
     const message = text.length > MESSAGE_LENGTH_MAX ? text.slice(0, MESSAGE_LENGTH_MAX) : text;
-    const found = this.firstMatch(writer, rows, message);
-    if (found === undefined) return undefined;
-    const { row, fields } = found;
+    const match = this.firstMatch(writer, rows, message);
+    if (match === undefined) return undefined;
+    const { row, fields } = match;
     this.recognised++;
     writer.systems.set(row.system, (writer.systems.get(row.system) ?? 0) + 1);
     for (const name of fields.self) writer.ownNames.add(name);
-    for (const names of sameNamesOf(fields)) this.sameNames.set(names.join(' '), names);
+    for (const names of aliasesOf(fields)) this.aliases.set(names.join(' '), names);
     const { type, system } = row;
     if (type === 'identity') return type;
     const { source, line } = this;
@@ -399,15 +404,15 @@ class LogReader {
     this.events.add(
       { type, system, source, writer: number, line, atMs: clock.nowMs, details, statement },
       message,
-      hasStamp,
+      hasTimestamp,
     );
     return type;
   }
 
-  private firstMatch({ systems }: OpenWriter, rows: readonly IndexedRow[], text: string) {
+  private firstMatch({ systems }: MutableWriter, rows: readonly IndexedRow[], text: string) {
     let best: { readonly row: IndexedRow; readonly fields: Fields } | undefined;
     for (const row of rows) {
-      if (best !== undefined && !saysMore(row, best.row, systems)) continue;
+      if (best !== undefined && !isBetterMatch(row, best.row, systems)) continue;
       if (row.unless !== undefined && text.includes(row.unless)) continue;
       const fields = emptyFields(row.details);
       if (matchPattern(row.pattern, text, fields, readField)) best = { row, fields };
@@ -417,24 +422,24 @@ class LogReader {
 }
 
 /**
- * The first row of a system counts; where formats of several systems know a message, the system that knows more of
- * this writer's lines, or else says more of this one. What the operating system gives as the reason goes first.
+ * Within one format, the first matching row wins. Across formats, the one that has recognized more of this writer's
+ * lines wins, then the more specific pattern. Operating system errors take precedence over both rules.
  */
-function saysMore(row: IndexedRow, best: IndexedRow, systems: ReadonlyMap<string, number>): boolean {
+function isBetterMatch(row: IndexedRow, best: IndexedRow, systems: ReadonlyMap<string, number>): boolean {
   const isSame = row.type === best.type && row.details.kind === best.details.kind;
   if (row.isReason !== best.isReason && !isSame) return row.isReason;
   if (row.system === best.system) return false;
-  const known = (systems.get(row.system) ?? 0) - (systems.get(best.system) ?? 0);
-  return known > 0 || (known === 0 && row.pattern.words.length > best.pattern.words.length);
+  const lineAdvantage = (systems.get(row.system) ?? 0) - (systems.get(best.system) ?? 0);
+  return lineAdvantage > 0 || (lineAdvantage === 0 && row.pattern.words.length > best.pattern.words.length);
 }
 
-/** Some write the level before the time: `E0224 03:15:44`, `WARN  [main] 2026-11-22`. */
+/** Some formats put the level before the timestamp: `E0224 03:15:44`, `WARN  [main] 2026-11-22`. */
 function hasWordsBefore({ text, messageAt }: LineHead, start: number): boolean {
   const first = (text[start] ?? 0) | 32;
   return messageAt > start && first >= 97 && first <= 122;
 }
 
-/** `node1` of `pod/node1/server` and `pod/node2/server`, or of `node1.log`. */
+/** Strips common path segments and extensions, so `pod/node1/server` and `node1.log` both become `node1`. */
 function withShortNames(writers: readonly LogWriter[]): readonly LogWriter[] {
   const paths = writers.map(({ name }) =>
     name
@@ -442,12 +447,12 @@ function withShortNames(writers: readonly LogWriter[]): readonly LogWriter[] {
       .replace(/\.(?:log|txt|out)$/i, '')
       .split(/[\\/]/),
   );
-  const isCommon = (place: number): boolean =>
-    paths.length > 1 && paths.every((path) => path.length > 1 && path.at(place) === paths[0]?.at(place));
+  const isCommon = (index: number): boolean =>
+    paths.length > 1 && paths.every((path) => path.length > 1 && path.at(index) === paths[0]?.at(index));
   while (isCommon(0)) for (const path of paths) path.shift();
   while (isCommon(-1)) for (const path of paths) path.pop();
-  return writers.map((writer, place) => ({ ...writer, name: paths[place]?.join('/') ?? '' }));
+  return writers.map((writer, index) => ({ ...writer, name: paths[index]?.join('/') ?? '' }));
 }
 
-/** Longer lines are read up to here. */
+/** Longer messages are truncated before matching. */
 const MESSAGE_LENGTH_MAX = 4000;

@@ -1,180 +1,177 @@
 /**
- * Every threshold that decides how logs are read and what is found in them, with its reason. They were set on runs of
- * real clusters; `scripts/judge-logs.ts` shows what a change does. Limits on size stand beside what they bound.
+ * The thresholds for parsing and diagnosing logs. They were tuned on logs from real clusters; `scripts/judge-logs.ts`
+ * measures the effect of a change. Size limits are defined next to the code that they bound.
  */
 
-// Who wrote a line, and when a log begins anew.
-/** So many of the lines at least are alike in a layout; a collector may add a line of its own. */
-export const NEARLY_ALL = 0.97;
-/** Such a share of the lines decides where some always differ. */
-export const MOST = 0.5;
-/** Servers may write a lot that has no time stamp; what has fewer is no log. */
-export const STAMPED_MIN = 0.2;
-/** Nodes say the same things: such a share of the lines has its like under another name in the column of the writer. */
-export const SHARED_KINDS_MIN = 0.15;
-/** So many lines at most stand between a heading and the first line of its log. */
+// Writer and section detection.
+/** Minimum share of lines that must fit a layout. A collector may add a few lines of its own. */
+export const LAYOUT_SHARE_MIN = 0.97;
+/** Share of lines required for properties that some lines always lack. */
+export const MAJORITY_SHARE = 0.5;
+/** Minimum share of timestamped lines in a log. Servers can write many lines without a timestamp. */
+export const TIMESTAMPED_SHARE_MIN = 0.2;
+/** Minimum share of lines whose shape also occurs under another value of a candidate writer column. */
+export const SHARED_SHAPES_MIN = 0.15;
+/** Maximum distance in lines between a heading and the first line of its log. */
 export const HEADING_NEAR_LINES = 8;
-/** A heading has no more words; a sentence has. */
+/** A line with more words is a sentence, not a heading. */
 export const HEADING_WORDS_MAX = 4;
-/** The next log in a text begins by more before the last line; threads that write at once may go back by less. */
-export const NEXT_LOG_BACK_MIN_MS = 1000;
-/** So many lines are the beginning of a log, or of what follows a silence. */
+/** Minimum backward time jump that starts a new log. Concurrent threads can cause smaller jumps. */
+export const NEW_LOG_JUMP_MIN_MS = 1000;
+/** Number of lines compared at the start of a log and after a silence. */
 export const BEGINNING_LINES = 12;
-/** So many of the first lines at least come back when a process starts again. */
-export const SAME_BEGINNING_MIN = 3;
-/** A process is not back sooner. */
+/** Minimum number of those initial lines that must recur to infer a restart. */
+export const REPEATED_LINES_MIN = 3;
+/** Minimum time that a restart takes. */
 export const RESTART_SILENCE_MIN_MS = 1000;
 
-// Clocks of nodes against each other.
-/** Shorter times without a line are no silence. */
+// Clock offset estimation.
+/** Minimum gap between lines that counts as a silence. */
 export const SILENCE_MIN_MS = 400;
-/** Offsets below this are taken for delays. */
+/** Smaller offsets are attributed to message delay. */
 export const OFFSET_MIN_MS = 200;
-/** What two moments say of the clocks agrees when it differs by no more. */
+/** Two offset samples agree if they differ by at most this much. */
 export const AGREEMENT_MS = 300;
-/** One of two nodes may have learned so much later of a moment that no other confirms. */
+/** Uncertainty of an offset that is based on a single sample. */
 export const UNCONFIRMED_MS = 1000;
-/** What it takes to believe in clocks that are apart. */
+/** Minimum support needed to report a clock offset. */
 export const SUPPORT_MIN = 1.5;
-/** The same where they are apart by little: it could as well be delays that are alike. */
-export const SUPPORT_OF_LITTLE_MIN = 2.5;
-/** Nodes of one cluster are mostly started within this time. */
+/** Minimum support for a small offset, which consistent delays could also explain. */
+export const SMALL_OFFSET_SUPPORT_MIN = 2.5;
+/** The nodes of a cluster usually start within this interval. */
 export const STARTED_TOGETHER_MS = 5000;
-/** What is logged within this time belongs to one moment, and counts once. */
+/** Events within this interval count as one sample. */
 export const MOMENT_MS = 4000;
-/** The same said again within this time is still of the first moment. */
-export const SAID_AGAIN_MS = 12_000;
-/** Clocks that are kept in step are rarely further apart, so that the rest of an offset is a time zone. */
+/** A repeated event within this interval belongs to the first occurrence. */
+export const REPEAT_WINDOW_MS = 12_000;
+/** An offset this close to a whole quarter hour is a time zone; synchronized clocks rarely differ by more. */
 export const ZONE_TOLERANCE_MS = 1000;
 
-// What a start, a stop and a silence look like.
-/** While a process starts it says much, and misses whoever has not started yet. */
+// Startups, shutdowns and silences.
+/** Length of the startup phase, in which a process logs heavily and may not reach its peers yet. */
 export const START_MS = 4000;
-/** A log begins with a start when its first event is one, or nearly. */
+/** A log includes the startup if a startup event occurs within this time of its first line. */
 export const BEGINS_WITH_START_MS = 2000;
-/** So long at most a start may take until the process says that it is ready. */
+/** Maximum time from process start until it logs that it is ready. */
 export const SLOW_START_MS = 300_000;
-/** What runs beside the server, such as its supervisor, may write so long before it. */
+/** A companion process, such as a supervisor, may log this long before the server starts. */
 export const LATE_FIRST_START_MS = 60_000;
-/** Some starts say the same for several parts at once. */
+/** Within this interval, a repeated startup message comes from another component, not from a restart. */
 export const START_REPEATED_MS = 1000;
-/** An orderly stop is announced no longer before it. */
+/** Maximum time between a shutdown message and the process exit. */
 export const STOP_ANNOUNCED_MS = 60_000;
-/** Who gives way to another side restarts within this time. */
-export const GIVING_WAY_MS = 600_000;
-/** What a node writes at the edges of a silence may overlap with what others say of it. */
+/** A node that yields to the other side of a partition restarts within this time. */
+export const YIELD_RESTART_MS = 600_000;
+/** Tolerated overlap between a node's lines at the edges of a silence and its peers' reports. */
 export const SILENCE_OVERLAP_MS = 1500;
-/** The share of the time in which it was missed that a node must have been silent, and how long at least. */
+/** Minimum share of an outage during which the node must have been silent, and minimum length of that overlap. */
 export const SILENT_SHARE_MIN = 0.6;
 export const SILENT_MIN_MS = 300;
-/** Nobody is missed for standing still for less. */
-export const STANDSTILL_MIN_MS = 1400;
-/** The same for a pause of which the node itself tells. */
-export const TOLD_PAUSE_MIN_MS = 1000;
-/** Whole seconds and threads that write at once may go back by less. */
+/** Peers do not notice shorter pauses. */
+export const PAUSE_MIN_MS = 1400;
+/** Minimum length of a pause that the node reports itself. */
+export const REPORTED_PAUSE_MIN_MS = 1000;
+/** One-second timestamps and concurrent threads can cause smaller backward steps. */
 export const CLOCK_STEP_MIN_MS = 1500;
 
-// When others miss a node.
-/**
- * Complaints further apart are of two outages: some wait ten seconds for an answer, and two more until they ask
- * again.
- */
+// Outages reported by peers.
+/** Reports further apart are separate outages. Some systems use a 10 s timeout and retry 2 s later. */
 export const OUTAGE_GAP_MS = 15_000;
-/** So long it may take until others notice that a node is gone, or back. */
-export const NOTICED_MS = 15_000;
-/** Nodes that fall silent together in the last moment were stopped with their logs. */
+/** Maximum time for peers to detect that a node has failed or recovered. */
+export const DETECTION_MS = 15_000;
+/** Nodes that go silent this close to the end of the logs were stopped when log collection ended. */
 export const END_MS = 1000;
-/** A suspicion becomes a certainty, or is taken back, within this time. */
+/** A suspicion is confirmed or withdrawn within this time. */
 export const SUSPICION_MS = 8000;
-/** A quiet log may end so long before the others. */
+/** The log of an idle node may end this long before the other logs. */
 export const QUIET_END_MS = 8000;
-/** Stamps may be whole seconds. */
-export const STAMP_STEP_MS = 1000;
-/** So soon a node says that it is alone when it speaks again. */
-export const ALONE_MS = 3000;
-/** Between logs, differences up to this are the clocks' and not the order's. */
+/** Timestamps may have a resolution of one second. */
+export const TIMESTAMP_RESOLUTION_MS = 1000;
+/** After a silence, an isolated node reports its isolation within this time. */
+export const ISOLATION_REPORT_MS = 3000;
+/** Ordering errors between logs up to this size are attributed to clock skew. */
 export const ORDER_TOLERANCE_MS = 1000;
-/** Who loses a leader also misses that node so soon. */
+/** A follower that loses its leader reports that node as unreachable within this time. */
 export const SAME_LOSS_MS = 500;
-/** Nobody waits so long for a member that is to come back by itself. */
-export const LONG_GONE_MS = 3_600_000;
+/** A member that has been unreachable for longer is not expected to return by itself. */
+export const LONG_ABSENCE_MS = 3_600_000;
 
-// What makes a failure.
-/** Crashes no further apart are one incident. */
+// Failure detection.
+/** Crashes within this interval belong to one incident. */
 export const ONE_INCIDENT_MS = 60_000;
-/** A leader that falls silent may be replaced so long before anybody says that it is gone. */
-export const UNNOTICED_MS = 2000;
-/** Some win an election, and cannot have their first decision confirmed. */
-export const FAILED_AT_ONCE_MS = 500;
-/** One election in vain may be chance. */
-export const VAIN_ELECTIONS_MIN = 2;
-/** Who leaves is alone for a moment. */
+/** A silent leader may be replaced this long before any peer reports it as unreachable. */
+export const UNDETECTED_FAILOVER_MS = 2000;
+/** An election failure this soon after a win means that the winner could not commit its first entry. */
+export const IMMEDIATE_FAILURE_MS = 500;
+/** A single failed election may be a coincidence. */
+export const FAILED_ELECTIONS_MIN = 2;
+/** A node that is shutting down may report quorum loss this long before it exits. */
 export const LEAVING_MS = 5000;
-/** So soon the winner of an election is known. */
+/** Maximum time until the winner of an election is known. */
 export const WINNER_KNOWN_MS = 1000;
-/** Fewer changes are a fail-over and the way back. */
+/** Fewer changes are just a failover and a failback. */
 export const LEADER_CHANGES_MIN = 3;
-/** Changes further apart have reasons of their own. */
+/** Changes further apart are unrelated. */
 export const FLAPPING_WINDOW_MS = 600_000;
-/** A member that comes back so often is no single outage. */
-export const RETURNS_MIN = 3;
-/** So many elections in vain, by nodes that reach each other, stand in each other's way. */
+/** Number of rejoins or restarts that indicates a recurring problem. */
+export const RECURRENCES_MIN = 3;
+/** Number of failed elections among mutually reachable nodes that indicates a livelock. */
 export const LIVELOCK_ELECTIONS_MIN = 4;
-/** Followers that lose their leader within this time lose it at once. */
-export const AT_ONCE_MS = 1000;
-/** A hand-over may take this long. */
+/** Followers that lose their leader within this interval lose it simultaneously. */
+export const SIMULTANEOUS_MS = 1000;
+/** Maximum duration of a normal leadership handover. */
 export const HANDOVER_MS = 2000;
-/** A server that has just started has not lost anything yet. */
-export const YOUNG_SERVER_MS = 30_000;
-/** So many slow writes are no accident. */
-export const SLOW_MANY = 3;
-/** A heartbeat that is late by less harms nobody. */
+/** A server that started this recently has no writes to lose. */
+export const RECENT_START_MS = 30_000;
+/** More slow writes than this are not a coincidence. */
+export const SLOW_WRITES_TOLERATED = 3;
+/** Shorter heartbeat delays are harmless. */
 export const HEARTBEAT_LATE_MIN_MS = 50;
 /** Smaller offsets only harm systems that rely on clocks. */
 export const HARMFUL_OFFSET_MS = 500;
-/** Two lines of one moment, by corrected clocks. */
+/** Maximum difference between two lines that record the same event, after clock correction. */
 export const SAME_MOMENT_MS = 300;
-/** Shorter times explain nothing. */
-export const TOLD_MIN_MS = 10;
+/** Shorter durations and offsets are omitted from findings. */
+export const MEASUREMENT_MIN_MS = 10;
 
-// Causes, and how sure they are.
-/** From this score on, what began first is the cause. */
-export const SURE_SCORE = 0.8;
-/** So much earlier a cause began clearly before another. */
+// Ranking and certainty.
+/** Among findings with at least this score, the earliest is the cause. */
+export const HIGH_SCORE = 0.8;
+/** Minimum lead for one finding to clearly precede another. */
 export const CLEARLY_BEFORE_MS = 2000;
-/** A cause may be noticed so long after its consequences. */
+/** A cause may be detected this long after its consequences. */
 export const CONSEQUENCE_LATE_MS = 60_000;
-/** A log that ends so long before the others does not show that its node was well. */
+/** A log that ends this long before the others does not show that its node stayed healthy. */
 export const ENDED_EARLY_MS = 10_000;
-/** Fewer nodes form no majority without one of them. */
+/** Smallest cluster that keeps a majority after losing one node. */
 export const NODES_MIN = 3;
-/** A node without a log matters if others speak of it so near to the failure. */
+/** A node without a log is relevant if peers mention it this close to the failure. */
 export const MISSING_LOG_MS = 10_000;
-/** A log that begins so shortly before the failure, or a line so near to a silence, may hide its cause. */
+/** A log that starts this close to a failure, or a line this close to a silence, may hide the cause. */
 export const EDGE_MS = 2000;
-/** Threads and time servers set a clock back by less. */
+/** Thread interleaving and NTP corrections cause smaller backward steps. */
 export const MIXED_STEP_MS = 5000;
-/** Logs of one cluster begin and end together, or a clock is wrong. */
-export const LOGS_APART_MS = 5000;
-/** A line that nobody understands may tell the cause if it is so near. */
-export const UNREAD_MS = 30_000;
-/** A node that was silent for such a share of the pause at other times had nothing to say. */
-export const SILENT_AS_LONG = 0.5;
-/** General words never outdo a line that a format knows. */
-export const UNREAD_SCORE_MAX = 0.6;
-/** So many words of one frame are trouble even in a note. */
-export const NOTE_STRENGTH_MIN = 3;
+/** If a log is shifted further than this relative to the others, its clock may be wrong. */
+export const LOG_SHIFT_MS = 5000;
+/** An unrecognized line this close to a failure may reveal its cause. */
+export const UNRECOGNIZED_WINDOW_MS = 30_000;
+/** A node with another silence of this length, relative to the suspected pause, may have been idle. */
+export const COMPARABLE_SILENCE_RATIO = 0.5;
+/** Keyword matches never outrank a recognized line. */
+export const KEYWORD_SCORE_MAX = 0.6;
+/** Number of matching keywords that makes even an info-level line suspicious. */
+export const INFO_KEYWORDS_MIN = 3;
 
-// How an answer tells it.
-/** The same from several nodes, or again from one, within this time is told once. */
-export const TOLD_TOGETHER_MS = 5000;
-/** A new leader that begins so soon after a transfer or a shutdown was asked for follows from it. */
+// Reporting.
+/** Identical events within this interval, from one node or several, are reported once. */
+export const DEDUPLICATION_MS = 5000;
+/** A leader change this soon after a transfer or shutdown request is attributed to that request. */
 export const TRANSFER_MS = 10_000;
-/** Shorter times between two events are not worth a word. */
-export const TOLD_AFTER_MIN_MS = 500;
-/** What happened so near to a moment that a question names. */
-export const ASKED_NEAR_MS = 30_000;
-/** An incident that takes a smaller share of the logs would be too small to see, and is drawn alone. */
-export const DRAWN_SHARE_MIN = 0.15;
-/** With so much of the time around it. */
-export const DRAWN_AROUND_MS = 5000;
+/** Shorter durations are omitted from the timeline. */
+export const TIMELINE_DURATION_MIN_MS = 500;
+/** Half-width of the window around a time mentioned in a question. */
+export const QUESTION_WINDOW_MS = 30_000;
+/** The diagram zooms in on an incident that covers a smaller share of the logs. */
+export const ZOOM_SHARE_MIN = 0.15;
+/** Minimum margin around the incident when zoomed in. */
+export const ZOOM_MARGIN_MS = 5000;

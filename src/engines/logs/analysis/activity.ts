@@ -1,20 +1,18 @@
-/**
- * What the log of one node shows of the node's own life: when it started again, when it was silent, when it ended.
- */
+/** Derives the lifecycle of each node from its own log: restarts, silent periods and the final shutdown. */
 
 import { groupBy } from '../../../kernel/group-by.ts';
-import { type EventType, STARTED_AGAIN } from '../event.ts';
+import { type EventType, INFERRED_RESTART } from '../event.ts';
 import type { Meter } from '../meter.ts';
 import {
-  GIVING_WAY_MS,
   LATE_FIRST_START_MS,
+  PAUSE_MIN_MS,
   SILENCE_OVERLAP_MS,
   SILENT_MIN_MS,
   SILENT_SHARE_MIN,
-  STANDSTILL_MIN_MS,
   START_MS,
   START_REPEATED_MS,
   STOP_ANNOUNCED_MS,
+  YIELD_RESTART_MS,
 } from '../thresholds.ts';
 import type { Incident, IncidentEvent, NodeLog } from '../timeline/incident.ts';
 import { spansIn } from '../timeline/node-clock.ts';
@@ -24,41 +22,41 @@ export interface Activity {
   readonly node: number;
   readonly restarts: readonly Restart[];
   readonly lastMs: number;
-  /** That it stops, said shortly before its last line. */
+  /** The shutdown event logged shortly before the node's last line, if any. */
   readonly finalStop: IncidentEvent | undefined;
   /** Whether the node logged a fatal error shortly before this time. */
   readonly hasLoggedCrash: (atMs: number) => boolean;
-  /** The silence that covers most of a period; undefined when the node wrote during it. */
+  /** Returns the silence that covers most of a period, or undefined if the node logged during that period. */
   readonly silenceOver: (fromMs: number, untilMs: number) => Span | undefined;
 }
 
 export interface Restart {
-  /** Last line before, and the start. */
+  /** Time of the last line before the restart. */
   readonly downMs: number;
   readonly startMs: number;
   readonly start: IncidentEvent;
-  /** That it stops, said before; undefined when it was killed or crashed. */
+  /** The preceding shutdown event; undefined if the node crashed or was killed. */
   readonly stop: IncidentEvent | undefined;
 }
 
-/** One for each node with a log. */
+/** Returns one entry per node that has a log. */
 export function findActivities({ events, writers, meter }: Incident): readonly Activity[] {
-  const own = groupBy(
+  const ownEvents = groupBy(
     events.filter(({ node, about }) => node === about),
     ({ node }) => node,
   );
-  return writers.map((log, node) => activityOf(log, node, own.get(node) ?? [], meter));
+  return writers.map((log, node) => activityOf(log, node, ownEvents.get(node) ?? [], meter));
 }
 
-function activityOf(log: NodeLog, node: number, own: readonly IncidentEvent[], meter: Meter): Activity {
+function activityOf(log: NodeLog, node: number, ownEvents: readonly IncidentEvent[], meter: Meter): Activity {
   const silences = indexSpans(silencesOf(log), () => ANY, meter);
   const ends = indexMoments(
-    own.filter(({ type }) => type === 'shutdown_requested' || type === 'process_crashed'),
+    ownEvents.filter(({ type }) => type === 'shutdown_requested' || type === 'process_crashed'),
     ({ type }) => type,
     meter,
   );
-  const givingWay = indexMoments(
-    own.filter(({ details }) => GIVES_WAY.has(details.kind)),
+  const yieldEvents = indexMoments(
+    ownEvents.filter(({ details }) => YIELD_KINDS.has(details.kind)),
     () => ANY,
     meter,
   );
@@ -66,18 +64,18 @@ function activityOf(log: NodeLog, node: number, own: readonly IncidentEvent[], m
     const fromMs = atMs - STOP_ANNOUNCED_MS;
     return ends.findLast(type, { fromMs, untilMs: atMs }, ({ timeMs }) => timeMs > fromMs);
   };
-  const restarts = restartsOf(own, log).map((start): Restart => {
+  const restarts = restartsOf(ownEvents, log).map((start): Restart => {
     const { timeMs: startMs } = start;
     const isJustBefore = ({ untilMs }: Span): boolean => untilMs <= startMs && untilMs > startMs - START_MS;
     const silence = silences.findLast(ANY, { fromMs: startMs - START_MS, untilMs: startMs }, isJustBefore);
     const downMs = silence?.fromMs ?? startMs;
     return { downMs, startMs, start, stop: endBefore('shutdown_requested', downMs + SILENCE_OVERLAP_MS) };
   });
-  const hasGivenWay = ({ startMs }: Restart): boolean =>
-    givingWay.has(ANY, { fromMs: startMs - GIVING_WAY_MS, untilMs: startMs }, ({ timeMs }) => timeMs < startMs);
+  const hasYielded = ({ startMs }: Restart): boolean =>
+    yieldEvents.has(ANY, { fromMs: startMs - YIELD_RESTART_MS, untilMs: startMs }, ({ timeMs }) => timeMs < startMs);
   return {
     node,
-    restarts: restarts.filter((restart) => !hasGivenWay(restart)),
+    restarts: restarts.filter((restart) => !hasYielded(restart)),
     lastMs: log.lastMs ?? 0,
     finalStop: endBefore('shutdown_requested', log.lastMs ?? 0),
     hasLoggedCrash: (atMs) => endBefore('process_crashed', atMs + SILENCE_OVERLAP_MS) !== undefined,
@@ -85,7 +83,7 @@ function activityOf(log: NodeLog, node: number, own: readonly IncidentEvent[], m
       silences.find(ANY, { fromMs, untilMs: fromMs + SILENCE_OVERLAP_MS }, (silence) => {
         const covered = Math.min(silence.untilMs, untilMs + SILENT_MIN_MS) - Math.max(silence.fromMs, fromMs);
         return (
-          silence.untilMs - silence.fromMs >= STANDSTILL_MIN_MS &&
+          silence.untilMs - silence.fromMs >= PAUSE_MIN_MS &&
           covered >= Math.max(SILENT_MIN_MS, (untilMs - fromMs) * SILENT_SHARE_MIN)
         );
       }),
@@ -93,31 +91,31 @@ function activityOf(log: NodeLog, node: number, own: readonly IncidentEvent[], m
 }
 
 /**
- * Who is cut off with the minority, or loses when sides are joined again, may restart by itself: that is no event of
- * its own.
+ * A node on the minority side of a partition may restart itself, during the partition or when it heals. Such a restart
+ * is not a separate fault.
  */
-const GIVES_WAY: ReadonlySet<string | undefined> = new Set(['pause_minority', 'member_restarting']);
+const YIELD_KINDS: ReadonlySet<string | undefined> = new Set(['pause_minority', 'member_restarting']);
 
 /**
- * A start says several things once, some of them a minute later. A process has started again when it says the same a
- * second time, or when a log that began in the middle of its life tells of a stop or, later, of a start.
+ * A startup logs several distinct messages, sometimes a minute apart. A restart is detected when a startup message
+ * repeats, or when the first startup message follows a shutdown or appears late in the log.
  */
-function restartsOf(own: readonly IncidentEvent[], { firstMs = 0 }: NodeLog): readonly IncidentEvent[] {
+function restartsOf(ownEvents: readonly IncidentEvent[], { firstMs = 0 }: NodeLog): readonly IncidentEvent[] {
   const restarts: IncidentEvent[] = [];
-  let said = new Map<string, number>();
+  let lastSeenMs = new Map<string, number>();
   let hasStopped = false;
-  for (const event of own) {
+  for (const event of ownEvents) {
     if (event.type === 'shutdown_requested') hasStopped = true;
     if (event.type !== 'process_started') continue;
     const { statement, timeMs } = event;
-    const before = said.get(statement);
-    const isRepeated = statement === STARTED_AGAIN || (before !== undefined && timeMs - before > START_REPEATED_MS);
-    const isFirst = said.size === 0 && (hasStopped || timeMs - firstMs > LATE_FIRST_START_MS);
+    const before = lastSeenMs.get(statement);
+    const isRepeated = statement === INFERRED_RESTART || (before !== undefined && timeMs - before > START_REPEATED_MS);
+    const isFirst = lastSeenMs.size === 0 && (hasStopped || timeMs - firstMs > LATE_FIRST_START_MS);
     if (isRepeated || isFirst) {
       restarts.push(event);
-      said = new Map();
+      lastSeenMs = new Map();
     }
-    said.set(statement, timeMs);
+    lastSeenMs.set(statement, timeMs);
   }
   return restarts;
 }

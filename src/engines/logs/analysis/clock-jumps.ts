@@ -1,26 +1,26 @@
 /**
- * Whose clock jumped: a node that compares its clock with its own work (a Sentinel in tilt mode) sees the same when
- * it stood still. It was the clock if its stamps went back, or if the others, whose logs are here, never missed it.
+ * Finds clock jumps. A Redis Sentinel enters tilt mode after either a clock jump or a process pause. The cause was the
+ * clock if the node's timestamps went backward, or if peers whose logs are available never lost contact with it.
  */
 
 import { CLOCK_STEP_MIN_MS } from '../thresholds.ts';
 import type { Incident, IncidentEvent } from '../timeline/incident.ts';
 import { spansIn } from '../timeline/node-clock.ts';
-import type { Disturbance } from './disturbances.ts';
+import type { NodeFault } from './node-faults.ts';
 
 export function findClockJumps(
   { events, writers }: Pick<Incident, 'events' | 'writers'>,
-  disturbances: readonly Disturbance[],
+  faults: readonly NodeFault[],
 ): readonly IncidentEvent[] {
-  const told = events.filter(({ type, details }) => type === 'clock_jump' && details.kind === 'tilt');
+  const tiltEvents = events.filter(({ type, details }) => type === 'clock_jump' && details.kind === 'tilt');
   const wentBack = writers.map(
     ({ writer, isReversed }) =>
       !isReversed && spansIn(writer.clock.steps).some(({ fromMs, untilMs }) => fromMs - untilMs > CLOCK_STEP_MIN_MS),
   );
-  const disturbed = new Set(disturbances.map(({ node }) => node));
-  return told.filter(({ node, system }) => {
+  const faultyNodes = new Set(faults.map(({ node }) => node));
+  return tiltEvents.filter(({ node, system }) => {
     if (wentBack[node] === true) return true;
     const hasWitness = writers.some(({ writer }, other) => other !== node && writer.systems.has(system));
-    return hasWitness && !disturbed.has(node);
+    return hasWitness && !faultyNodes.has(node);
   });
 }

@@ -1,41 +1,42 @@
-/**
- * Who led when: the reigns of each group, from what leaders said of themselves and others of them.
- */
+/** Reconstructs the leadership periods of each group from the events of leaders and followers. */
 import { namesLeader } from '../event.ts';
 import type { Incident, IncidentEvent } from '../timeline/incident.ts';
 
-export interface Reign {
-  /** The Raft group, partition or master name; empty where a log speaks of one only. */
+export interface LeadershipPeriod {
+  /** The Raft group, partition or master name; empty if the log has only one. */
   readonly group: string;
   readonly leader: number;
   readonly term: number | undefined;
-  /** When it was first heard of, and that event; the leader's own where there is one. */
+  /** Time of the first event that names this leader. */
   readonly fromMs: number;
   readonly event: IncidentEvent;
-  /** When the next began, or the leader said that it leads no more. */
+  /** Time at which the next leader was elected or this leader stepped down. */
   readonly untilMs: number;
   readonly end: IncidentEvent | undefined;
 }
 
-/** In the order in which they began. */
-export function findReigns({ events, untilMs = Number.POSITIVE_INFINITY }: Incident): readonly Reign[] {
-  const open = new Map<string, Reign>();
-  const reigns: Reign[] = [];
+/** Returns the periods sorted by start time. */
+export function findLeadershipPeriods({
+  events,
+  untilMs = Number.POSITIVE_INFINITY,
+}: Incident): readonly LeadershipPeriod[] {
+  const open = new Map<string, LeadershipPeriod>();
+  const leaderships: LeadershipPeriod[] = [];
   const ended = new Set<string>();
   const close = (group: string, end: IncidentEvent): void => {
-    const reign = open.get(group);
-    if (reign === undefined) return;
-    reigns.push({ ...reign, untilMs: end.timeMs, end });
-    ended.add(nameOf(reign));
+    const leadership = open.get(group);
+    if (leadership === undefined) return;
+    leaderships.push({ ...leadership, untilMs: end.timeMs, end });
+    ended.add(keyOf(leadership));
     open.delete(group);
   };
-  const termOf = new TermsOfNodes();
-  for (const told of events) {
-    const event = termOf.complete(told);
+  const termTracker = new TermTracker();
+  for (const rawEvent of events) {
+    const event = termTracker.complete(rawEvent);
     const group = `${event.system} ${event.details.group ?? ''}`;
-    const now = open.get(group);
+    const current = open.get(group);
     if (namesLeader(event)) {
-      if (isKnown(event, now, ended)) continue;
+      if (isDuplicate(event, current, ended)) continue;
       close(group, event);
       const { details, about: leader, timeMs: fromMs } = event;
       open.set(group, {
@@ -47,15 +48,15 @@ export function findReigns({ events, untilMs = Number.POSITIVE_INFINITY }: Incid
         untilMs,
         end: undefined,
       });
-    } else if (event.type === 'leader_stepped_down' && now?.leader === event.about) {
+    } else if (event.type === 'leader_stepped_down' && current?.leader === event.about) {
       close(group, event);
     }
   }
-  return [...reigns, ...open.values()].sort((a, b) => a.fromMs - b.fromMs);
+  return [...leaderships, ...open.values()].sort((a, b) => a.fromMs - b.fromMs);
 }
 
-/** Some systems tell the term when a node stands for election, and not again when it wins. */
-class TermsOfNodes {
+/** Tracks each node's term, because some systems log it when an election starts but not when the node wins. */
+class TermTracker {
   private readonly terms = new Map<string, number>();
 
   complete(event: IncidentEvent): IncidentEvent {
@@ -68,18 +69,24 @@ class TermsOfNodes {
   }
 }
 
-/** The same leader told again, also by another name of its own, or an old one of whom somebody learned late. */
-function isKnown({ node, about, details }: IncidentEvent, now: Reign | undefined, ended: ReadonlySet<string>): boolean {
-  if (details.term !== undefined && now?.term === details.term && now.leader === node) return true;
-  if (now?.leader === about && (details.term === undefined || now.term === undefined || now.term === details.term))
+/** Whether the event repeats the current leader (possibly under an alias) or belatedly reports a previous leader. */
+function isDuplicate(
+  { node, about, details }: IncidentEvent,
+  current: LeadershipPeriod | undefined,
+  ended: ReadonlySet<string>,
+): boolean {
+  if (details.term !== undefined && current?.term === details.term && current.leader === node) return true;
+  if (
+    current?.leader === about &&
+    (details.term === undefined || current.term === undefined || current.term === details.term)
+  )
     return true;
   if (details.term === undefined) return false;
   const { term } = details;
-  if (now?.term !== undefined && term < now.term) return true;
-  return ended.has(nameOf({ leader: about, term, group: details.group ?? '' }));
+  if (current?.term !== undefined && term < current.term) return true;
+  return ended.has(keyOf({ leader: about, term, group: details.group ?? '' }));
 }
 
-/** Who led which group in which term. */
-function nameOf({ leader, term, group }: Pick<Reign, 'leader' | 'term' | 'group'>): string {
+function keyOf({ leader, term, group }: Pick<LeadershipPeriod, 'leader' | 'term' | 'group'>): string {
   return `${leader} ${term} ${group}`;
 }

@@ -1,29 +1,29 @@
 /**
- * When others missed a node: their complaints, put together to outages. Whether the node was down, stood still or was
- * cut off is decided in `disturbances.ts`.
+ * Groups reports of unreachable nodes into outages. `node-faults.ts` decides whether the node was down, paused or
+ * partitioned.
  *
- * Leaves out what says nothing of the other node: complaints of a node that starts or stops, those about one that had
- * not started yet, and those that name another reason.
+ * Ignores reports from a node that is starting or stopping, reports about a node that had not started yet, and reports
+ * that give a different cause.
  */
 
 import type { EventType } from '../event.ts';
 import { END_MS, OUTAGE_GAP_MS, START_MS } from '../thresholds.ts';
 import type { Incident, IncidentEvent } from '../timeline/incident.ts';
-import { findReigns, type Reign } from './leadership.ts';
-import { readyTimes, startingAt } from './readiness.ts';
+import { findLeadershipPeriods, type LeadershipPeriod } from './leadership.ts';
+import { createStartupCheck, readyTimes } from './readiness.ts';
 import { indexMoments, indexSpans, since, type TimeIndex, widened } from './time-index.ts';
 
 export interface Outage {
   readonly node: number;
-  readonly complaints: readonly IncidentEvent[];
-  /** The nodes that complained. */
+  readonly reports: readonly IncidentEvent[];
+  /** The nodes that reported the outage. */
   readonly observers: readonly number[];
   readonly fromMs: number;
   readonly untilMs: number;
 }
 
-/** Saying that another node is not there. */
-const COMPLAINTS: ReadonlySet<EventType> = new Set<EventType>([
+/** Event types that report another node as unreachable. */
+const REPORT_TYPES: ReadonlySet<EventType> = new Set<EventType>([
   'member_unreachable',
   'suspected_down',
   'confirmed_down',
@@ -32,8 +32,8 @@ const COMPLAINTS: ReadonlySet<EventType> = new Set<EventType>([
   'member_left',
 ]);
 
-/** Kinds of these that name another reason than that the node is not there. */
-const OTHER_REASONS: ReadonlySet<string | undefined> = new Set([
+/** Event kinds that indicate a cause other than an unreachable node. */
+const OTHER_CAUSE_KINDS: ReadonlySet<string | undefined> = new Set([
   'auth',
   'forbidden',
   'decommissioned',
@@ -50,25 +50,25 @@ const OTHER_REASONS: ReadonlySet<string | undefined> = new Set([
   'wrongly_down',
 ]);
 
-/** In the order in which they began. */
+/** Returns the outages sorted by start time. */
 export function findOutages(incident: Incident): readonly Outage[] {
-  const complaints = [...settledComplaints(incident), ...replacements(incident)].sort((a, b) => a.timeMs - b.timeMs);
+  const reports = [...steadyStateReports(incident), ...replacements(incident)].sort((a, b) => a.timeMs - b.timeMs);
   const recoveries = indexMoments(
     incident.events.filter(({ type }) => RECOVERIES.has(type)),
     ({ node, about }) => `${node} ${about}`,
     incident.meter,
   );
-  return joinComplaints(complaints).map((outage) => untilRecovery(outage, recoveries));
+  return groupReports(reports).map((outage) => untilRecovery(outage, recoveries));
 }
 
 /**
- * Complaints without those of a node that has just started or is stopping, and those about a node that had not
+ * Returns the reports, except those from a node that is starting or stopping and those about a node that had not
  * started yet.
  */
-function settledComplaints(incident: Incident): readonly IncidentEvent[] {
+function steadyStateReports(incident: Incident): readonly IncidentEvent[] {
   const { events, writers, untilMs = 0 } = incident;
   const readyAt = readyTimes(incident);
-  const isStarting = startingAt(incident);
+  const isStarting = createStartupCheck(incident);
   const startedAt = new Map<number, number>();
   const isStopping = new Set<number>();
   return events.filter(({ type, node, about, timeMs, details }) => {
@@ -77,10 +77,10 @@ function settledComplaints(incident: Incident): readonly IncidentEvent[] {
       isStopping.delete(node);
     }
     if (type === 'shutdown_requested' && about === node) isStopping.add(node);
-    if (about === node || !COMPLAINTS.has(type) || OTHER_REASONS.has(details.kind)) return false;
-    // Whoever ended the logs may have ended the nodes.
-    const endsWithIt = timeMs > untilMs - END_MS && (writers[about]?.lastMs ?? 0) > untilMs - END_MS;
-    if (isStopping.has(node) || endsWithIt) return false;
+    if (about === node || !REPORT_TYPES.has(type) || OTHER_CAUSE_KINDS.has(details.kind)) return false;
+    // The cluster may have been shut down when log collection ended.
+    const isAtEndOfLogs = timeMs > untilMs - END_MS && (writers[about]?.lastMs ?? 0) > untilMs - END_MS;
+    if (isStopping.has(node) || isAtEndOfLogs) return false;
     return (
       !isStarting(about, timeMs) &&
       timeMs >= (readyAt[about] ?? Number.NEGATIVE_INFINITY) &&
@@ -90,12 +90,12 @@ function settledComplaints(incident: Incident): readonly IncidentEvent[] {
 }
 
 /**
- * A leader that is replaced without having given up is missed too, even if nobody says so: the event is the next
- * one's election, and is about the old leader.
+ * Creates an implicit report for each leader that was replaced without stepping down: a copy of the successor's
+ * election event, with the old leader as its subject.
  */
 function replacements(incident: Incident): readonly IncidentEvent[] {
-  const last = new Map<string, Reign>();
-  return findReigns(incident).flatMap((next) => {
+  const last = new Map<string, LeadershipPeriod>();
+  return findLeadershipPeriods(incident).flatMap((next) => {
     const name = `${next.event.system} ${next.group}`;
     const old = last.get(name);
     last.set(name, next);
@@ -108,13 +108,13 @@ function replacements(incident: Incident): readonly IncidentEvent[] {
   });
 }
 
-function joinComplaints(complaints: readonly IncidentEvent[]): readonly Outage[] {
+function groupReports(reports: readonly IncidentEvent[]): readonly Outage[] {
   const open = new Map<number, IncidentEvent[]>();
   const all: IncidentEvent[][] = [];
-  for (const event of complaints) {
-    const now = open.get(event.about);
-    if (now !== undefined && event.timeMs - (now.at(-1) as IncidentEvent).timeMs <= OUTAGE_GAP_MS) {
-      now.push(event);
+  for (const event of reports) {
+    const current = open.get(event.about);
+    if (current !== undefined && event.timeMs - (current.at(-1) as IncidentEvent).timeMs <= OUTAGE_GAP_MS) {
+      current.push(event);
       continue;
     }
     const next = [event];
@@ -125,13 +125,13 @@ function joinComplaints(complaints: readonly IncidentEvent[]): readonly Outage[]
     const first = group[0] as IncidentEvent;
     const last = group.at(-1) as IncidentEvent;
     const observers = [...new Set(group.map(({ node }) => node))];
-    return { node: first.about, complaints: group, observers, fromMs: first.timeMs, untilMs: last.timeMs };
+    return { node: first.about, reports: group, observers, fromMs: first.timeMs, untilMs: last.timeMs };
   });
 }
 
 const RECOVERIES: ReadonlySet<EventType> = new Set<EventType>(['member_recovered', 'member_joined']);
 
-/** Many say once that they miss a node, and next that it is back. */
+/** Extends an outage to the first recovery event, because many systems report an unreachable node only once. */
 function untilRecovery(outage: Outage, recoveries: TimeIndex<IncidentEvent>): Outage {
   const { node, observers, untilMs } = outage;
   const times = observers.flatMap(
@@ -141,12 +141,12 @@ function untilRecovery(outage: Outage, recoveries: TimeIndex<IncidentEvent>): Ou
   return times.length === 0 ? outage : { ...outage, untilMs: Math.min(...times) };
 }
 
-/** Compares an outage with the others of the same time, to tell whether the fault lies with its observers. */
+/** Compares an outage with concurrent outages to determine whether its observers are the faulty nodes. */
 export interface ObserverChecks {
-  /** Whether every observer is itself missed by a third node: then the observers are away or cut off. */
-  isMissed(outage: Outage): boolean;
-  /** Whether the only observer misses other nodes too: one node cut off is likelier than several away. */
-  isMissedByLoner(outage: Outage): boolean;
+  /** Whether a third node reports every observer as unreachable, which means the observers are down or partitioned. */
+  areObserversUnreachable(outage: Outage): boolean;
+  /** Whether the only observer also lost other nodes. One isolated node is more likely than several failed nodes. */
+  isObserverIsolated(outage: Outage): boolean;
 }
 
 export function createObserverChecks(outages: readonly Outage[], { meter }: Incident): ObserverChecks {
@@ -156,13 +156,13 @@ export function createObserverChecks(outages: readonly Outage[], { meter }: Inci
   );
   const byObserver = indexSpans(observed, ({ observer }) => observer, meter);
   return {
-    isMissed: (outage) =>
+    areObserversUnreachable: (outage) =>
       outage.observers.every((observer) =>
         byNode.has(observer, widened(outage, START_MS), (other) =>
           other.observers.some((node) => node !== outage.node),
         ),
       ),
-    isMissedByLoner: (outage) =>
+    isObserverIsolated: (outage) =>
       outage.observers.length === 1 &&
       byObserver.has(outage.observers[0] as number, widened(outage, START_MS), ({ node }) => node !== outage.node),
   };

@@ -1,6 +1,6 @@
 /**
- * When nodes had started: what goes wrong among nodes that are still starting is no incident, however long a busy
- * machine takes for it.
+ * Determines when nodes finished starting. Errors between starting nodes are not an incident, even if startup is slow
+ * on a busy machine.
  */
 
 import { groupBy } from '../../../kernel/group-by.ts';
@@ -9,8 +9,8 @@ import type { Incident } from '../timeline/incident.ts';
 import { indexMoments, since, upTo } from './time-index.ts';
 
 /**
- * By when each node whose log has its start was ready: a start says several things once, the last of them when others
- * can reach it.
+ * Returns the time at which each node became ready, if its log includes the startup. A startup logs several distinct
+ * messages, and peers can reach the node after the last one.
  */
 export function readyTimes({ events, writers }: Incident): readonly (number | undefined)[] {
   const starts = groupBy(
@@ -19,34 +19,33 @@ export function readyTimes({ events, writers }: Incident): readonly (number | un
   );
   return writers.map(({ hasStart, firstMs = 0 }, node) => {
     if (!hasStart) return undefined;
-    const said = new Map<string, number>();
+    const seen = new Map<string, number>();
     for (const { statement, timeMs } of starts.get(node) ?? []) {
-      if (timeMs - firstMs >= SLOW_START_MS || said.has(statement)) break;
-      said.set(statement, timeMs);
+      if (timeMs - firstMs >= SLOW_START_MS || seen.has(statement)) break;
+      seen.set(statement, timeMs);
     }
-    return Math.max(firstMs + START_MS, ...said.values());
+    return Math.max(firstMs + START_MS, ...seen.values());
   });
 }
 
 /**
- * Whether a node is in the middle of a start, the first or a later one: between two of the things that a start says,
- * in the order in which its first one said them. What stands the other way round is the end of one life and the
- * beginning of the next.
+ * Returns a predicate for whether a node is starting or restarting: it is between two startup messages that appear in
+ * the same order as in its first startup. Messages in the opposite order belong to two different startups.
  */
-export function startingAt({ events, meter }: Incident): (node: number, timeMs: number) => boolean {
+export function createStartupCheck({ events, meter }: Incident): (node: number, timeMs: number) => boolean {
   const all = events.filter(({ type, about, node }) => type === 'process_started' && about === node);
   const starts = indexMoments(all, ({ node }) => node, meter);
   const orders = new Map(
-    [...groupBy(all, ({ node }) => node)].map(([node, own]) => [
+    [...groupBy(all, ({ node }) => node)].map(([node, nodeStarts]) => [
       node,
-      [...new Set(own.map(({ statement }) => statement))],
+      [...new Set(nodeStarts.map(({ statement }) => statement))],
     ]),
   );
   return (node, timeMs) => {
-    const said = starts.findLast(node, upTo(timeMs));
-    const toSay = starts.find(node, since(timeMs), (start) => start.timeMs > timeMs);
-    if (said === undefined || toSay === undefined || toSay.timeMs - said.timeMs > SLOW_START_MS) return false;
+    const previous = starts.findLast(node, upTo(timeMs));
+    const next = starts.find(node, since(timeMs), (start) => start.timeMs > timeMs);
+    if (previous === undefined || next === undefined || next.timeMs - previous.timeMs > SLOW_START_MS) return false;
     const order = orders.get(node) ?? [];
-    return order.indexOf(said.statement) < order.indexOf(toSay.statement);
+    return order.indexOf(previous.statement) < order.indexOf(next.statement);
   };
 }

@@ -1,6 +1,6 @@
 /**
- * An interval tree for each key, so that a detector can ask "what happened to this node around that time" without a
- * scan of the whole log. A query costs O(log n) plus the items that it visits, and both are charged to the meter.
+ * One interval tree per key, so that detectors can look up a node's events in a time range without scanning the whole
+ * log. A query costs O(log n) plus the items that it visits, and both are charged to the meter.
  */
 import { groupBy } from '../../../kernel/group-by.ts';
 import type { Meter } from '../meter.ts';
@@ -81,7 +81,7 @@ export class TimeIndex<Item> {
   }
 }
 
-/** Indexes items that happen at one moment. */
+/** Indexes items that have a single timestamp. */
 export function indexMoments<Item extends { readonly timeMs: number }>(
   items: readonly Item[],
   keyOf: (item: Item) => Key,
@@ -117,7 +117,7 @@ export function upTo(untilMs: number): Span {
   return { ...ALWAYS, untilMs };
 }
 
-/** The smallest span that contains all. */
+/** Returns the smallest span that contains all spans. */
 export function hullOf(spans: readonly Span[]): Span {
   return {
     fromMs: -largest(spans, ({ fromMs }) => -fromMs),

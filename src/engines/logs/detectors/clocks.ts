@@ -1,18 +1,18 @@
 /**
- * Clocks that jumped, and clocks that disagree, measured by events that several nodes logged at the same moment
- * (`timeline/clock-offsets.ts`). What systems report about their own clocks is in `stated.ts`.
+ * Detects clock jumps and clock skew. Skew is measured from events that several nodes logged simultaneously
+ * (`timeline/clock-offsets.ts`); `reported-failures.ts` handles clock problems that a system reports itself.
  *
- * Rules out logs that are written in another time zone.
+ * A time zone difference is not reported as skew.
  */
 import { measuredTime } from '../../../kernel/measured-time.ts';
 import { findClockJumps } from '../analysis/clock-jumps.ts';
 import { HARMFUL_OFFSET_MS, SAME_MOMENT_MS } from '../thresholds.ts';
 import type { IncidentEvent } from '../timeline/incident.ts';
 import { type Finding, type Situation, spanOf } from './finding.ts';
-import { nameList } from './wording.ts';
+import { formatNodes } from './wording.ts';
 
 export function detectClockJumps(situation: Situation): readonly Finding[] {
-  const jumps = findClockJumps(situation, situation.disturbances);
+  const jumps = findClockJumps(situation, situation.faults);
   if (jumps.length === 0) return [];
   const nodes = [...new Set(jumps.map(({ node }) => node))];
   return [
@@ -20,7 +20,7 @@ export function detectClockJumps(situation: Situation): readonly Finding[] {
       mode: 'clock_jump',
       basis: 'logs',
       score: 0.85,
-      cause: `the clock of ${nameList(nodes, situation.names)} jumped: it saw time pass in which it did nothing, yet no other node missed it`,
+      cause: `the clock of ${formatNodes(nodes, situation.names)} jumped: it saw a gap in time, but no peer lost contact with it`,
       nodes,
       ...spanOf(jumps),
       evidence: jumps.slice(0, 4),
@@ -30,39 +30,39 @@ export function detectClockJumps(situation: Situation): readonly Finding[] {
 
 export function detectClockSkew(situation: Situation): readonly Finding[] {
   const { writers, names, fromMs = 0, untilMs = 0 } = situation;
-  const apart = writers.flatMap(({ offset }, node) => {
+  const skewed = writers.flatMap(({ offset }, node) => {
     const skewMs = offset.offsetMs - offset.zoneMs;
     return Math.abs(skewMs) < HARMFUL_OFFSET_MS ? [] : [{ node, skewMs, uncertaintyMs: offset.uncertaintyMs }];
   });
-  if (apart.length === 0) return [];
-  const told = apart.map(({ node, skewMs, uncertaintyMs }) => {
-    const side = skewMs > 0 ? 'ahead' : 'behind';
-    return `that of ${nameList([node], names)} is ${measuredTime(Math.abs(skewMs), uncertaintyMs)} ${side}`;
+  if (skewed.length === 0) return [];
+  const descriptions = skewed.map(({ node, skewMs, uncertaintyMs }) => {
+    const direction = skewMs > 0 ? 'ahead' : 'behind';
+    return `${formatNodes([node], names)} is ${measuredTime(Math.abs(skewMs), uncertaintyMs)} ${direction}`;
   });
   return [
     {
       mode: 'clock_skew',
       basis: 'logs',
       score: 0.78,
-      cause: `clocks disagree: ${told.join(', ')}`,
-      nodes: apart.map(({ node }) => node),
+      cause: `clocks disagree: ${descriptions.join(', ')}`,
+      nodes: skewed.map(({ node }) => node),
       fromMs,
       untilMs,
-      evidence: apart.flatMap(({ node }) => oneMoment(node, situation)).slice(0, 6),
+      evidence: skewed.flatMap(({ node }) => matchingLines(node, situation)).slice(0, 6),
     },
   ];
 }
 
-/** Two lines of one moment with different stamps: one of the node, and one of another that says the same. */
-function oneMoment(node: number, { events }: Situation): readonly IncidentEvent[] {
-  const said = new Map<string, IncidentEvent>();
+/** Returns two lines that record the same event, one from this node and one from another node. */
+function matchingLines(node: number, { events }: Situation): readonly IncidentEvent[] {
+  const lastByKey = new Map<string, IncidentEvent>();
   for (const event of events) {
     const { type, about, details, timeMs } = event;
-    const name = `${type} ${details.term === undefined ? about : details.term}`;
-    const other = said.get(name);
+    const key = `${type} ${details.term === undefined ? about : details.term}`;
+    const other = lastByKey.get(key);
     const isOther = other !== undefined && (other.node === node) !== (event.node === node);
     if (isOther && timeMs - other.timeMs < SAME_MOMENT_MS) return [other, event];
-    said.set(name, event);
+    lastByKey.set(key, event);
   }
   return [];
 }

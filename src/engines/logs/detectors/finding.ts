@@ -1,16 +1,14 @@
-/**
- * What a detector finds: a mode of failure, how sure it is, and the lines that show it.
- */
+/** The result of a detector: a failure mode, a score and the supporting lines. */
 
-import type { Disturbance } from '../analysis/disturbances.ts';
-import type { Reign } from '../analysis/leadership.ts';
+import type { LeadershipPeriod } from '../analysis/leadership.ts';
+import type { NodeFault } from '../analysis/node-faults.ts';
 import type { FailureMode } from '../failure-modes.ts';
-import type { CitedLine, KindOfLine } from '../key-lines.ts';
+import type { CitedLine, LineGroup } from '../key-lines.ts';
 import type { Incident } from '../timeline/incident.ts';
 
 /**
- * What a finding rests on: a line that says it, the comparison of several logs, general words of a line that no
- * format knows, or lines that merely fit.
+ * The basis of a finding: an explicit log line, a comparison of several logs, keywords in an unrecognized line, or
+ * circumstantial evidence.
  */
 export type Basis = 'line' | 'logs' | 'words' | 'hint';
 
@@ -19,26 +17,26 @@ export interface Finding {
   readonly basis: Basis;
   /** From 0 to 1: how well the evidence fits, not a probability. */
   readonly score: number;
-  /** What went wrong, with whom, in a sentence. */
+  /** One sentence that describes the failure and names the affected nodes. */
   readonly cause: string;
   readonly nodes: readonly number[];
   readonly fromMs: number;
   readonly untilMs: number;
-  /** The most telling first. */
+  /** Most relevant first. */
   readonly evidence: readonly CitedLine[];
-  /** The file or figure that would decide it, where it is not certain. */
-  readonly wouldDecide?: string;
+  /** The log or metric that would confirm an uncertain finding. */
+  readonly confirmWith?: string;
 }
 
-/** All that detectors read. */
+/** The input of every detector. */
 export interface Situation extends Incident {
-  /** One line of each kind, the most telling first. */
-  readonly kinds: readonly KindOfLine[];
-  readonly disturbances: readonly Disturbance[];
-  readonly reigns: readonly Reign[];
+  /** Most relevant first. */
+  readonly lineGroups: readonly LineGroup[];
+  readonly faults: readonly NodeFault[];
+  readonly leaderships: readonly LeadershipPeriod[];
 }
 
-/** From the first of these to the last. */
+/** Returns the time span from the earliest line to the latest. */
 export function spanOf(lines: readonly Pick<CitedLine, 'timeMs'>[]): Pick<Finding, 'fromMs' | 'untilMs'> {
   let fromMs = Number.POSITIVE_INFINITY;
   let untilMs = Number.NEGATIVE_INFINITY;

@@ -1,8 +1,8 @@
 /**
- * Two nodes that run under one identity: both say so when they start, and both run at the same time.
+ * Detects two nodes that run concurrently and log the same identity at startup.
  *
- * Rules out what one node wrote into several logs (another system, the same start, or one log after the other), and
- * addresses and ports, which each machine has.
+ * Ignores one node that wrote several logs (different systems, the same startup, or consecutive logs). Also ignores
+ * addresses and ports, which can be the same on every machine.
  */
 import type { IncidentEvent, NodeLog } from '../timeline/incident.ts';
 import { type Finding, type Situation, spanOf } from './finding.ts';
@@ -10,18 +10,23 @@ import { type Finding, type Situation, spanOf } from './finding.ts';
 const ADDRESS = /^\d{4,5}$|[.:]|^localhost$/;
 
 export function detectSharedIdentity(situation: Situation): readonly Finding[] {
-  return [...situation.names.claimedTwice]
+  return [...situation.names.duplicateClaims]
     .filter(([name]) => !ADDRESS.test(name))
-    .flatMap(([name, nodes]) => sharedBy(name, nodes, situation));
+    .flatMap(([name, nodes]) => sharedIdentityFindings(name, nodes, situation));
 }
 
-function sharedBy(name: string, nodes: readonly number[], { events, writers }: Situation): readonly Finding[] {
+function sharedIdentityFindings(
+  name: string,
+  nodes: readonly number[],
+  { events, writers }: Situation,
+): readonly Finding[] {
   const starts = nodes.flatMap((node) => {
     const start = events.find((event) => event.node === node && event.type === 'process_started');
     return start === undefined ? [] : [start];
   });
   const [first, second] = starts.filter(
-    (start) => start.system === starts[0]?.system && (start === starts[0] || isApart(start, starts[0], writers)),
+    (start) =>
+      start.system === starts[0]?.system && (start === starts[0] || areConcurrentProcesses(start, starts[0], writers)),
   );
   if (first === undefined || second === undefined) return [];
   const [one, other] = [first, second].map(({ node }) => writers[node]?.name);
@@ -38,8 +43,8 @@ function sharedBy(name: string, nodes: readonly number[], { events, writers }: S
   ];
 }
 
-/** Whether the logs are of two processes that ran at one time. */
-function isApart(start: IncidentEvent, other: IncidentEvent, writers: readonly NodeLog[]): boolean {
+/** Whether the logs belong to two distinct processes that ran concurrently. */
+function areConcurrentProcesses(start: IncidentEvent, other: IncidentEvent, writers: readonly NodeLog[]): boolean {
   const a = writers[start.node];
   const b = writers[other.node];
   const fromMs = Math.max(a?.firstMs ?? 0, b?.firstMs ?? 0);

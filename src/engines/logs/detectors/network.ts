@@ -1,57 +1,60 @@
 /**
- * Nodes that ran but could not reach each other: one side cut off, or only one link.
+ * Detects network partitions between running nodes: an isolated side, or a single failed link.
  *
- * Rules out nodes that were down or stood still (`analysis/disturbances.ts`). A partition is partial when somebody
- * reached both ends.
+ * Nodes that were down or paused are excluded (`analysis/node-faults.ts`). A partition is partial if a third node
+ * reached both sides.
  */
 
-import type { Disturbance } from '../analysis/disturbances.ts';
+import type { NodeFault } from '../analysis/node-faults.ts';
 import { createSuccessorFinder } from '../analysis/successors.ts';
 import { indexMoments, type TimeIndex } from '../analysis/time-index.ts';
 import type { EventType } from '../event.ts';
-import { AT_ONCE_MS, LONG_GONE_MS } from '../thresholds.ts';
+import { LONG_ABSENCE_MS, SIMULTANEOUS_MS } from '../thresholds.ts';
 import { type Finding, type Situation, spanOf } from './finding.ts';
-import { lengthOf, nameList } from './wording.ts';
+import { formatDuration, formatNodes } from './wording.ts';
 
 export function detectNetwork(situation: Situation): readonly Finding[] {
-  const cuts = situation.disturbances.filter(({ kind }) => kind === 'cut');
-  const stated = situation.events.filter(({ type }) => type === 'partial_partition_detected');
-  const meetings = indexMeetings(situation);
-  const found = [...cuts.map((cut) => cutFinding(cut, situation, meetings)), ...goneFindings(situation)];
-  if (stated.length === 0) return found;
-  const nodes = [...new Set(stated.flatMap(({ node, about }) => [node, about]))];
+  const partitions = situation.faults.filter(({ kind }) => kind === 'partition');
+  const reported = situation.events.filter(({ type }) => type === 'partial_partition_detected');
+  const contacts = indexContacts(situation);
+  const findings = [
+    ...partitions.map((partition) => partitionFinding(partition, situation, contacts)),
+    ...unreachableFindings(situation),
+  ];
+  if (reported.length === 0) return findings;
+  const nodes = [...new Set(reported.flatMap(({ node, about }) => [node, about]))];
   return [
-    ...found,
+    ...findings,
     {
       mode: 'partial_partition',
       basis: 'line',
       score: 0.97,
-      cause: `${nameList(nodes, situation.names)} could not reach each other, although other nodes reached both`,
+      cause: `${formatNodes(nodes, situation.names)} could not reach each other, although other nodes reached both`,
       nodes,
-      ...spanOf(stated),
-      evidence: stated.slice(0, 4),
+      ...spanOf(reported),
+      evidence: reported.slice(0, 4),
     },
   ];
 }
 
-function cutFinding(
-  { node, apart, fromMs, untilMs, evidence }: Disturbance,
+function partitionFinding(
+  { node, apart, fromMs, untilMs, evidence }: NodeFault,
   { names, writers }: Situation,
-  meetings: TimeIndex<Meeting>,
+  contacts: TimeIndex<Contact>,
 ): Finding {
   const others = writers.map((_, other) => other).filter((other) => other !== node && !apart.includes(other));
   const observers = new Set(evidence.flatMap((event) => (event.about === node ? [event.node] : [])));
-  const between = others.filter((other) => !observers.has(other));
-  const isPartial = apart.length === 1 && between.length > 0 && writers.length > 2;
-  // That a node complained of neither proves nothing; that it heard from both does.
-  const reached = between.filter((other) =>
-    [node, ...apart].every((end) => meetings.has(pairOf(other, end), { fromMs, untilMs })),
+  const thirdParties = others.filter((other) => !observers.has(other));
+  const isPartial = apart.length === 1 && thirdParties.length > 0 && writers.length > 2;
+  // The absence of errors proves nothing. A third node must have heard from both sides.
+  const reached = thirdParties.filter((other) =>
+    [node, ...apart].every((end) => contacts.has(pairOf(other, end), { fromMs, untilMs })),
   );
-  const who = nameList([node], names);
-  const whom = nameList(apart, names);
+  const nodeName = formatNodes([node], names);
+  const peerNames = formatNodes(apart, names);
   const cause = isPartial
-    ? `${who} and ${whom} could not reach each other, while ${nameList(reached.length > 0 ? reached : between, names)} ${reached.length > 0 ? 'reached both' : 'missed neither'}`
-    : `${who} was cut off from ${whom}${untilMs > fromMs ? ` for ${lengthOf(untilMs - fromMs)}` : ''}; both sides kept running`;
+    ? `${nodeName} and ${peerNames} could not reach each other, while ${formatNodes(reached.length > 0 ? reached : thirdParties, names)} ${reached.length > 0 ? 'reached both' : 'lost neither'}`
+    : `${nodeName} was partitioned from ${peerNames}${untilMs > fromMs ? ` for ${formatDuration(untilMs - fromMs)}` : ''}; both sides kept running`;
   return {
     mode: isPartial ? 'partial_partition' : 'network_partition',
     basis: isPartial && reached.length === 0 ? 'hint' : 'logs',
@@ -64,28 +67,28 @@ function cutFinding(
   };
 }
 
-/** One node of the pair heard from the other. */
-interface Meeting {
+/** Evidence that one node of the pair received a message from the other. */
+interface Contact {
   readonly pair: string;
   readonly timeMs: number;
 }
 
-function indexMeetings({ events, meter }: Situation): TimeIndex<Meeting> {
-  const meetings = events
-    .filter(({ type }) => MEETINGS.has(type))
+function indexContacts({ events, meter }: Situation): TimeIndex<Contact> {
+  const contacts = events
+    .filter(({ type }) => CONTACT_EVENTS.has(type))
     .flatMap(({ node, about, peer, timeMs }) =>
       [about, peer].flatMap((other) =>
         other === undefined || other === node ? [] : [{ pair: pairOf(node, other), timeMs }],
       ),
     );
-  return indexMoments(meetings, ({ pair }) => pair, meter);
+  return indexMoments(contacts, ({ pair }) => pair, meter);
 }
 
 function pairOf(one: number, other: number): string {
   return `${Math.min(one, other)} ${Math.max(one, other)}`;
 }
 
-const MEETINGS: ReadonlySet<EventType> = new Set<EventType>([
+const CONTACT_EVENTS: ReadonlySet<EventType> = new Set<EventType>([
   'leader_elected',
   'became_follower',
   'vote_granted',
@@ -97,35 +100,35 @@ const MEETINGS: ReadonlySet<EventType> = new Set<EventType>([
   'resync',
 ]);
 
-/** Nodes whose own logs are missing: only how the connections ended hints at whether they died or were cut off. */
-function goneFindings(situation: Situation): readonly Finding[] {
-  const gone = situation.disturbances.filter(({ kind }) => kind === 'gone');
-  if (gone.length === 0) return [];
+/** Handles nodes without a log. Only the connection errors hint at whether they crashed or were partitioned. */
+function unreachableFindings(situation: Situation): readonly Finding[] {
+  const unreachable = situation.faults.filter(({ kind }) => kind === 'unreachable');
+  if (unreachable.length === 0) return [];
   const successorOf = createSuccessorFinder(situation);
   const longestAbsences = new Map<number, number>();
   for (const { about, details } of situation.events)
     longestAbsences.set(about, Math.max(longestAbsences.get(about) ?? 0, details.durationMs ?? 0));
-  return gone.flatMap((disturbance): readonly Finding[] => {
-    const { node, apart, fromMs, untilMs, evidence } = disturbance;
-    const successor = successorOf([disturbance]);
+  return unreachable.flatMap((fault): readonly Finding[] => {
+    const { node, apart, fromMs, untilMs, evidence } = fault;
+    const successor = successorOf([fault]);
     const isClosed = evidence.some(({ details }) => details.kind === 'reset' || details.kind === 'closed');
-    const who = nameList([node], situation.names);
+    const nodeName = formatNodes([node], situation.names);
     const common = {
       basis: 'hint' as const,
       nodes: [node, ...apart],
       fromMs,
       untilMs,
       evidence: evidence.slice(0, 6),
-      wouldDecide: `the log of ${who} for that time`,
+      confirmWith: `the log of ${nodeName} for that time`,
     };
-    const missed = `${nameList(apart, situation.names)} lost contact with ${who}`;
-    const goneMs = longestAbsences.get(node) ?? 0;
-    if (goneMs > LONG_GONE_MS) {
-      const cause = `${who} has been gone for ${lengthOf(goneMs)}, and the others still count it as a member`;
+    const lostContact = `${formatNodes(apart, situation.names)} lost contact with ${nodeName}`;
+    const absenceMs = longestAbsences.get(node) ?? 0;
+    if (absenceMs > LONG_ABSENCE_MS) {
+      const cause = `${nodeName} has been unreachable for ${formatDuration(absenceMs)}, but is still a cluster member`;
       return [{ ...common, mode: 'membership_mistake', score: 0.65, cause }];
     }
     if (successor !== undefined) {
-      const cause = `${missed}, and ${nameList([successor.about], situation.names)} took over as leader`;
+      const cause = `${lostContact}, and ${formatNodes([successor.about], situation.names)} took over as leader`;
       return [
         {
           ...common,
@@ -135,29 +138,29 @@ function goneFindings(situation: Situation): readonly Finding[] {
         },
       ];
     }
-    const hasLed = evidence.some(({ type }) => type === 'leader_lost');
-    if (hasLed && isClosed) {
-      const cause = `${missed}, their leader, whose connections closed at once: it may have died`;
+    const wasLeader = evidence.some(({ type }) => type === 'leader_lost');
+    if (wasLeader && isClosed) {
+      const cause = `${lostContact}, their leader, whose connections closed at once: it may have died`;
       return [{ ...common, mode: 'node_crash_leader_failover', score: 0.65, cause }];
     }
     const losses = evidence.filter(({ type }) => type === 'leader_lost').map(({ timeMs }) => timeMs);
-    const isAtOnce = losses.length > 1 && Math.max(...losses) - Math.min(...losses) < AT_ONCE_MS;
+    const isSimultaneous = losses.length > 1 && Math.max(...losses) - Math.min(...losses) < SIMULTANEOUS_MS;
     const starved = {
       ...common,
       mode: 'leader_starvation_or_network' as const,
       score: 0.5,
-      cause: `${missed}, their leader, all at once: it had no time to answer, or its network failed`,
+      cause: `${lostContact}, their leader, simultaneously: it was starved, or its network failed`,
     };
-    // These lines cannot tell them apart, so that it is one guess, under the likelier name.
+    // The lines cannot distinguish these causes, so they form one finding with the more likely mode.
     const cause = isClosed
-      ? `${missed}: it died, was cut off, or moved to another address`
-      : `${missed}: it was cut off, died, or moved to another address`;
-    const gone = {
+      ? `${lostContact}: it died, was partitioned, or changed its address`
+      : `${lostContact}: it was partitioned, died, or changed its address`;
+    const unreachable = {
       ...common,
       mode: isClosed ? 'node_crash' : 'network_partition',
       score: isClosed ? 0.6 : 0.55,
       cause,
     };
-    return [...(isAtOnce ? [starved] : []), gone as Finding];
+    return [...(isSimultaneous ? [starved] : []), unreachable as Finding];
   });
 }

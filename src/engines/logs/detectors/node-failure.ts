@@ -1,18 +1,18 @@
 /**
- * Nodes that went away: died or were stopped; whether one of them led and was replaced, and whether enough were left.
+ * Detects crashes and shutdowns, including whether a leader failed over and whether a quorum remained.
  *
- * Rules out a network partition and a standstill (`analysis/disturbances.ts` looks at the node's own log), and
- * orderly restarts.
+ * Partitions, pauses and clean restarts are not reported as crashes; `analysis/node-faults.ts` distinguishes them using
+ * the node's own log.
  */
 import { groupBy } from '../../../kernel/group-by.ts';
-import type { Disturbance } from '../analysis/disturbances.ts';
+import type { NodeFault } from '../analysis/node-faults.ts';
 import { createSuccessorFinder, type SuccessorFinder } from '../analysis/successors.ts';
 import { hullOf } from '../analysis/time-index.ts';
-import { STARTED_AGAIN } from '../event.ts';
-import { ONE_INCIDENT_MS, RETURNS_MIN } from '../thresholds.ts';
+import { INFERRED_RESTART } from '../event.ts';
+import { ONE_INCIDENT_MS, RECURRENCES_MIN } from '../thresholds.ts';
 import type { IncidentEvent } from '../timeline/incident.ts';
 import type { Finding, Situation } from './finding.ts';
-import { nameList } from './wording.ts';
+import { formatNodes } from './wording.ts';
 
 /** Computed once for all crashes. */
 interface ClusterFacts {
@@ -23,126 +23,130 @@ interface ClusterFacts {
 }
 
 export function detectNodeFailure(situation: Situation): readonly Finding[] {
-  const crashes = situation.disturbances.filter(({ kind }) => kind === 'crash');
-  const stops = situation.disturbances.filter(({ kind }) => kind === 'stop');
+  const crashes = situation.faults.filter(({ kind }) => kind === 'crash');
+  const stops = situation.faults.filter(({ kind }) => kind === 'stop');
   const facts: ClusterFacts = {
     successorOf: createSuccessorFinder(situation),
     systems: situation.writers.map(({ writer }) => [...writer.systems].sort((a, b) => b[1] - a[1])[0]?.[0]),
     isQuorumLost: situation.events.some(({ type }) => type === 'quorum_lost'),
   };
   return [
-    ...crashGroups(crashes.filter((crash) => !isKnownByForm(crash))).map((group) => crashed(group, situation, facts)),
-    ...startedAgain(crashes.filter(isKnownByForm), situation),
-    ...(stops.length === 0 ? [] : [stopped(stops, situation)]),
+    ...crashGroups(crashes.filter((crash) => !isInferredRestart(crash))).map((group) =>
+      crashFinding(group, situation, facts),
+    ),
+    ...inferredRestartFindings(crashes.filter(isInferredRestart), situation),
+    ...(stops.length === 0 ? [] : [shutdownFinding(stops, situation)]),
   ];
 }
 
-/** No format knows the lines of this start, so that an orderly stop would not be known either. */
-export function isKnownByForm({ evidence }: Disturbance): boolean {
-  return evidence.every(({ statement }) => statement === STARTED_AGAIN);
+/**
+ * Whether the restart was only inferred from repeated lines. In such a log, a clean shutdown would go unrecognized too.
+ */
+export function isInferredRestart({ evidence }: NodeFault): boolean {
+  return evidence.every(({ statement }) => statement === INFERRED_RESTART);
 }
 
-/** What looks like a start once may be chance, but not when it comes back again and again. */
-function startedAgain(starts: readonly Disturbance[], { names }: Situation): readonly Finding[] {
+/** A single inferred restart may be a coincidence, but repeated restarts are not. */
+function inferredRestartFindings(starts: readonly NodeFault[], { names }: Situation): readonly Finding[] {
   if (starts.length === 0) return [];
   const nodes = [...new Set(starts.map(({ node }) => node))];
-  const who = nameList(nodes, names);
-  const isOften = starts.length >= RETURNS_MIN;
-  const cause = isOften
-    ? `${who} started again ${starts.length} times${nodes.length > 1 ? ' in all' : ''}, judging by what the log says each time`
-    : `${who} ${nodes.length > 1 ? 'seem' : 'seems'} to have started again: after a silence the log went on as it had begun`;
+  const nodeNames = formatNodes(nodes, names);
+  const isRecurring = starts.length >= RECURRENCES_MIN;
+  const cause = isRecurring
+    ? `${nodeNames} restarted ${starts.length} times${nodes.length > 1 ? ' in total' : ''}, judging by repeated startup lines`
+    : `${nodeNames} ${nodes.length > 1 ? 'seem' : 'seems'} to have restarted: after a gap, the log repeats its first lines`;
   return [
     {
       mode: 'node_crash',
-      basis: isOften ? 'logs' : 'hint',
-      score: isOften ? 0.7 : 0.5,
+      basis: isRecurring ? 'logs' : 'hint',
+      score: isRecurring ? 0.7 : 0.5,
       cause,
       nodes,
       ...hullOf(starts),
       evidence: starts.flatMap(({ evidence }) => evidence.slice(0, 1)).slice(0, 5),
-      wouldDecide: isOften ? 'the last lines before each start' : `what ended ${who}, if it did`,
+      confirmWith: isRecurring ? 'the last lines before each start' : `whether and why ${nodeNames} exited`,
     },
   ];
 }
 
-function crashGroups(crashes: readonly Disturbance[]): readonly (readonly Disturbance[])[] {
-  const groups: Disturbance[][] = [];
+function crashGroups(crashes: readonly NodeFault[]): readonly (readonly NodeFault[])[] {
+  const groups: NodeFault[][] = [];
   for (const crash of crashes) {
     const group = groups.at(-1);
-    const isTogether = group !== undefined && crash.fromMs - (group.at(-1) as Disturbance).fromMs < ONE_INCIDENT_MS;
-    if (isTogether) group.push(crash);
+    const isSameIncident = group !== undefined && crash.fromMs - (group.at(-1) as NodeFault).fromMs < ONE_INCIDENT_MS;
+    if (isSameIncident) group.push(crash);
     else groups.push([crash]);
   }
   return groups;
 }
 
-function crashed(group: readonly Disturbance[], situation: Situation, facts: ClusterFacts): Finding {
+function crashFinding(group: readonly NodeFault[], situation: Situation, facts: ClusterFacts): Finding {
   const { names } = situation;
   const nodes = [...new Set(group.map(({ node }) => node))];
   const successor = facts.successorOf(group);
-  const evidence = eachLineOnce(group.flatMap((crash) => crash.evidence.slice(0, 3)));
-  const who = nameList(nodes, names);
+  const evidence = uniqueByLine(group.flatMap((crash) => crash.evidence.slice(0, 3)));
+  const nodeNames = formatNodes(nodes, names);
   const common = { basis: 'logs' as const, nodes, ...hullOf(group), evidence };
-  const members = membersLike(nodes, facts);
-  const down = together(group.filter(({ node }) => members.includes(node)));
+  const members = sameSystemMembers(nodes, facts);
+  const down = maxConcurrentlyDown(group.filter(({ node }) => members.includes(node)));
   if (down * 2 >= members.length && members.length > 2) {
-    const cause = `${who} died, leaving ${members.length - down} of ${members.length} nodes: no quorum`;
+    const cause = `${nodeNames} died, leaving ${members.length - down} of ${members.length} nodes: no quorum`;
     return { ...common, mode: 'quorum_loss', score: 0.95, cause };
   }
   if (successor !== undefined) {
-    const cause = `${who}, the leader, died; ${names.names[successor.about]} took over`;
+    const cause = `${nodeNames}, the leader, died; ${names.names[successor.about]} took over`;
     return {
       ...common,
       mode: 'node_crash_leader_failover',
       score: 0.95,
       cause,
-      evidence: eachLineOnce([...evidence, successor]),
+      evidence: uniqueByLine([...evidence, successor]),
     };
   }
   // Without its log, a node that died looks like one that has not been started yet.
   const hasLog = nodes.some((node) => node < situation.writers.length);
-  if (hasLog) return { ...common, mode: 'node_crash', score: 0.9, cause: `${who} died` };
-  const cause = `${who} refused connections: the process was not running, or listens at another address`;
-  return { ...common, basis: 'hint', mode: 'node_crash', score: 0.7, cause, wouldDecide: `the log of ${who}` };
+  if (hasLog) return { ...common, mode: 'node_crash', score: 0.9, cause: `${nodeNames} died` };
+  const cause = `${nodeNames} refused connections: the process was not running, or listens at another address`;
+  return { ...common, basis: 'hint', mode: 'node_crash', score: 0.7, cause, confirmWith: `the log of ${nodeNames}` };
 }
 
-/** One crash may show as two: in the links that broke, and in the leader that was replaced. */
-function eachLineOnce(evidence: readonly IncidentEvent[]): readonly IncidentEvent[] {
+/** One crash can appear twice: as failed connections and as a leader change. */
+function uniqueByLine(evidence: readonly IncidentEvent[]): readonly IncidentEvent[] {
   return [...groupBy(evidence, ({ source, line }) => `${source}:${line}`).values()].flatMap((same) => same.slice(0, 1));
 }
 
 /**
- * Those that run the same system as the nodes, among those with a log; a log that says nothing known may be of any.
- * The nodes themselves count without a log where the quorum is said to be lost.
+ * Returns the nodes with a log that run the same system as `nodes`; an unrecognized log matches any system. If a quorum
+ * loss was logged, `nodes` are included even without a log.
  */
-function membersLike(nodes: readonly number[], { systems, isQuorumLost }: ClusterFacts): readonly number[] {
-  const theirs = new Set(nodes.map((node) => systems[node]).filter((system) => system !== undefined));
-  const isLike = (system: string | undefined): boolean =>
-    system === undefined || theirs.size === 0 || theirs.has(system);
-  const logged = [...systems.keys()].filter((node) => isLike(systems[node]));
+function sameSystemMembers(nodes: readonly number[], { systems, isQuorumLost }: ClusterFacts): readonly number[] {
+  const nodeSystems = new Set(nodes.map((node) => systems[node]).filter((system) => system !== undefined));
+  const isSameSystem = (system: string | undefined): boolean =>
+    system === undefined || nodeSystems.size === 0 || nodeSystems.has(system);
+  const logged = [...systems.keys()].filter((node) => isSameSystem(systems[node]));
   return isQuorumLost ? [...new Set([...logged, ...nodes])] : logged;
 }
 
-/** The most nodes that were away at one time; `group` is sorted by start. */
-function together(group: readonly Disturbance[]): number {
-  const awayUntil = new Map<number, number>();
-  let most = 0;
+/** Returns the maximum number of nodes that were down at the same time. `group` must be sorted by start time. */
+function maxConcurrentlyDown(group: readonly NodeFault[]): number {
+  const downUntil = new Map<number, number>();
+  let max = 0;
   for (const { node, fromMs, untilMs } of group) {
-    awayUntil.set(node, Math.max(untilMs, awayUntil.get(node) ?? untilMs));
-    for (const [other, backMs] of awayUntil) if (backMs <= fromMs) awayUntil.delete(other);
-    most = Math.max(most, awayUntil.size);
+    downUntil.set(node, Math.max(untilMs, downUntil.get(node) ?? untilMs));
+    for (const [other, recoveredMs] of downUntil) if (recoveredMs <= fromMs) downUntil.delete(other);
+    max = Math.max(max, downUntil.size);
   }
-  return most;
+  return max;
 }
 
-function stopped(stops: readonly Disturbance[], { names }: Situation): Finding {
+function shutdownFinding(stops: readonly NodeFault[], { names }: Situation): Finding {
   const nodes = [...new Set(stops.map(({ node }) => node))];
   const evidence: readonly IncidentEvent[] = stops.flatMap((stop) => stop.evidence.slice(0, 2));
   return {
     mode: 'planned_restart',
     basis: 'logs',
     score: 0.8,
-    cause: `${nameList(nodes, names)} shut down cleanly`,
+    cause: `${formatNodes(nodes, names)} shut down cleanly`,
     nodes,
     ...hullOf(stops),
     evidence,

@@ -1,27 +1,31 @@
 /**
- * Two primaries at a time: two nodes that each acted as leader of one group, or a system that says that its sides
- * diverged.
+ * Detects split brain: two nodes acted as leader of the same group at the same time, or the system reports that its
+ * sides diverged.
  *
- * Not every second leader is one. In Raft, an old leader that has not heard of a higher term commits nothing: a stale
- * leader for a moment. Two leaders in *one* term cannot happen in a correct Raft; where logs say so, a vote was not
- * persisted, an identity was copied, or they speak of different groups.
+ * A second leader does not always mean split brain. In Raft, an old leader that has not seen the higher term commits
+ * nothing and is only briefly stale. A correct Raft cannot have two leaders in one term; if the logs show that, a vote
+ * was not persisted, an identity was duplicated, or the lines refer to different groups.
  */
 
-import type { Reign } from '../analysis/leadership.ts';
+import type { LeadershipPeriod } from '../analysis/leadership.ts';
 import { around, indexMoments, indexSpans, since, type TimeIndex, upTo } from '../analysis/time-index.ts';
 import { namesLeader } from '../event.ts';
-import { HANDOVER_MS, YOUNG_SERVER_MS } from '../thresholds.ts';
+import { HANDOVER_MS, RECENT_START_MS } from '../thresholds.ts';
 import type { IncidentEvent } from '../timeline/incident.ts';
 import type { Finding, Situation } from './finding.ts';
-import { nameList } from './wording.ts';
+import { formatNodes } from './wording.ts';
 
 export function detectSplitBrain(situation: Situation): readonly Finding[] {
-  const found = [...stated(situation), ...oneTerm(situation), ...overlapping(situation)];
-  return found.length > 0 ? found : discarded(situation);
+  const findings = [
+    ...reportedSplitBrain(situation),
+    ...twoLeadersInOneTerm(situation),
+    ...overlappingPrimaries(situation),
+  ];
+  return findings.length > 0 ? findings : discardedWrites(situation);
 }
 
-/** Not where one side had paused itself: the systems say the same when it comes back. */
-function stated({ events, names }: Situation): readonly Finding[] {
+/** Ignores the report if the minority side had paused itself, because systems log the same message when it rejoins. */
+function reportedSplitBrain({ events, names }: Situation): readonly Finding[] {
   const hasPaused = events.some(({ type, details }) => type === 'member_paused' && details.kind === 'pause_minority');
   const evidence = events.filter(
     ({ type, details }) => !hasPaused && type === 'partition_detected' && details.kind === 'split_brain',
@@ -32,7 +36,7 @@ function stated({ events, names }: Situation): readonly Finding[] {
   const { term } = first.details;
   const cause =
     term === undefined
-      ? `${nameList(nodes, names)} ran apart from each other, so that both sides may have served clients`
+      ? `${formatNodes(nodes, names)} ran as separate partitions, so both sides may have served clients`
       : `two leaders were seen in term ${term}. ${TWO_IN_ONE_TERM}`;
   const untilMs = evidence.at(-1)?.timeMs ?? first.timeMs;
   return [
@@ -52,30 +56,30 @@ function stated({ events, names }: Situation): readonly Finding[] {
 const TWO_IN_ONE_TERM =
   'Consensus rules that out, so a vote was lost in a restart, two nodes share an identity, these are different groups, or a label is stale';
 
-function oneTerm({ reigns, names }: Situation): readonly Finding[] {
-  const byTerm = new Map<string, Reign>();
-  for (const reign of reigns) {
-    if (reign.term === undefined) continue;
-    const key = `${reign.event.system} ${reign.group} ${reign.term}`;
+function twoLeadersInOneTerm({ leaderships, names }: Situation): readonly Finding[] {
+  const byTerm = new Map<string, LeadershipPeriod>();
+  for (const leadership of leaderships) {
+    if (leadership.term === undefined) continue;
+    const key = `${leadership.event.system} ${leadership.group} ${leadership.term}`;
     const other = byTerm.get(key);
-    if (other === undefined || other.leader === reign.leader) {
-      byTerm.set(key, reign);
+    if (other === undefined || other.leader === leadership.leader) {
+      byTerm.set(key, leadership);
       continue;
     }
-    const nodes = [other.leader, reign.leader];
-    const cause = `${nameList(nodes, names)} both led term ${reign.term}. ${TWO_IN_ONE_TERM}`;
+    const nodes = [other.leader, leadership.leader];
+    const cause = `${formatNodes(nodes, names)} both led term ${leadership.term}. ${TWO_IN_ONE_TERM}`;
     return [
       {
         mode: 'split_brain',
-        // Each of the reasons is another mistake.
+        // Each possible explanation is a different failure mode.
         basis: 'hint',
         score: 0.9,
         cause,
         nodes,
         fromMs: other.fromMs,
-        untilMs: reign.fromMs,
-        evidence: [other.event, reign.event],
-        wouldDecide: 'the stored vote and the identity of both nodes',
+        untilMs: leadership.fromMs,
+        evidence: [other.event, leadership.event],
+        confirmWith: 'the stored vote and the identity of both nodes',
       },
     ];
   }
@@ -83,14 +87,14 @@ function oneTerm({ reigns, names }: Situation): readonly Finding[] {
 }
 
 /**
- * A primary that was replaced without noticing, and was made a replica of the new one later, took writes in between
- * that are gone.
+ * Detects a primary that kept running after it was replaced and was demoted only later. The writes that it accepted in
+ * between are lost.
  */
-function overlapping(situation: Situation): readonly Finding[] {
-  const { reigns, events, disturbances, names, meter } = situation;
+function overlappingPrimaries(situation: Situation): readonly Finding[] {
+  const { leaderships, events, faults, names, meter } = situation;
   const roles = indexMoments(events.filter(isOwnRole), ({ node }) => node, meter);
   const downtimes = indexSpans(
-    disturbances.filter(({ kind }) => kind !== 'cut'),
+    faults.filter(({ kind }) => kind !== 'partition'),
     ({ node }) => node,
     meter,
   );
@@ -101,12 +105,12 @@ function overlapping(situation: Situation): readonly Finding[] {
     ({ node }) => node,
     meter,
   );
-  const last = new Map<string, Reign>();
-  for (const next of reigns) {
+  const last = new Map<string, LeadershipPeriod>();
+  for (const next of leaderships) {
     const old = last.get(next.group);
     last.set(next.group, next);
     if (old === undefined || old.leader === next.leader || hasTerms(old, next)) continue;
-    // Others may take a node for the leader long after it stepped down.
+    // Peers may still consider a node the leader long after it stepped down.
     if (roles.findLast(old.leader, upTo(next.fromMs))?.type === 'leader_stepped_down') continue;
     const wasDown = downtimes.has(old.leader, around(next.fromMs, 0));
     const demoted = demotions.find(old.leader, since(next.fromMs), ({ timeMs }) => timeMs > next.fromMs)?.event;
@@ -124,7 +128,7 @@ function overlapping(situation: Situation): readonly Finding[] {
         fromMs: next.fromMs,
         untilMs: demoted.timeMs,
         evidence,
-        wouldDecide: 'the writes that the old primary acknowledged in that time',
+        confirmWith: 'the writes that the old primary acknowledged in that time',
       },
     ];
   }
@@ -141,15 +145,15 @@ function fullResyncs({ events, meter }: Situation): TimeIndex<IncidentEvent> {
   return indexMoments(resyncs, ({ node }) => node, meter);
 }
 
-/** Where leaders have terms, one that was replaced commits nothing. */
-function hasTerms(...reigns: readonly Reign[]): boolean {
-  return reigns.some(({ term }) => term !== undefined);
+/** In a protocol with terms, a replaced leader cannot commit. */
+function hasTerms(...leaderships: readonly LeadershipPeriod[]): boolean {
+  return leaderships.some(({ term }) => term !== undefined);
 }
 
 const DEMOTED = new Set(['leader_stepped_down', 'became_follower']);
 
-/** A primary that is told to follow another, and has to fetch all data anew, had written what nobody else has. */
-function discarded(situation: Situation): readonly Finding[] {
+/** A demoted primary that needs a full resync had writes that no other node has. */
+function discardedWrites(situation: Situation): readonly Finding[] {
   const { events, names } = situation;
   const resyncs = fullResyncs(situation);
   const startedAt = new Map<number, number>();
@@ -157,13 +161,13 @@ function discarded(situation: Situation): readonly Finding[] {
     if (type === 'process_started' && about === node) startedAt.set(node, timeMs);
   for (const demoted of events) {
     if (demoted.type !== 'leader_stepped_down' || demoted.about !== demoted.node) continue;
-    if (demoted.timeMs - (startedAt.get(demoted.node) ?? Number.NEGATIVE_INFINITY) < YOUNG_SERVER_MS) continue;
-    const untilMs = demoted.timeMs + YOUNG_SERVER_MS;
+    if (demoted.timeMs - (startedAt.get(demoted.node) ?? Number.NEGATIVE_INFINITY) < RECENT_START_MS) continue;
+    const untilMs = demoted.timeMs + RECENT_START_MS;
     const resync = resyncs.find(demoted.node, { fromMs: demoted.timeMs, untilMs }, ({ timeMs }) => timeMs < untilMs);
     if (resync === undefined) continue;
-    const cause = `${names.names[demoted.node]} acted as primary until it was told to follow another node, and then replaced its data with that node's: the writes that it had accepted meanwhile are lost`;
+    const cause = `${names.names[demoted.node]} acted as primary until it was demoted, then fully resynced from another node: the writes that it had accepted meanwhile are lost`;
     const evidence = [demoted, resync];
-    const wouldDecide = 'when the other node was promoted, and what clients have written here since';
+    const confirmWith = 'when the other node was promoted, and what clients have written here since';
     return [
       {
         mode: 'split_brain',
@@ -174,7 +178,7 @@ function discarded(situation: Situation): readonly Finding[] {
         fromMs: demoted.timeMs,
         untilMs: resync.timeMs,
         evidence,
-        wouldDecide,
+        confirmWith,
       },
     ];
   }

@@ -1,6 +1,4 @@
-/**
- * What a finding says of a node is what its lines show, and no more.
- */
+/** A finding must not claim more about a node than the cited lines show. */
 
 import { expect, test } from 'vitest';
 import { diagnose } from '../diagnose.ts';
@@ -11,21 +9,24 @@ function findingsIn(...lines: readonly string[]) {
   return diagnose(incident).findings;
 }
 
-test('it is the replica that could not keep up, and not the master that says so', () => {
+test('attributes replication lag to the replica, not to the master that logs it', () => {
   const [first] = findingsIn(
     '1:M 22 Nov 2026 10:28:31.000 # Client id=4 addr=10.0.0.7:41000 fd=9 flags=S db=0 scheduled to be closed ASAP for overcoming of output buffer limits.',
   );
-  expect(first).toMatchObject({ mode: 'replication_lag', cause: expect.stringMatching(/^10\.0\.0\.7 took changes/) });
+  expect(first).toMatchObject({
+    mode: 'replication_lag',
+    cause: expect.stringMatching(/^10\.0\.0\.7 consumed changes/),
+  });
 });
 
-test('a node of which nobody knows how it went is one guess', () => {
+test('reports a single finding for a node that became unreachable for an unknown reason', () => {
   const findings = findingsIn('1:M 22 Nov 2026 10:28:31.000 # Connection with replica 10.0.0.7:6379 lost.');
   expect(findings.map(({ certainty, cause, consequences }) => [certainty, cause, consequences])).toEqual([
-    ['possible', 'n1 lost contact with 10.0.0.7:6379: it was cut off, died, or moved to another address', []],
+    ['possible', 'n1 lost contact with 10.0.0.7:6379: it was partitioned, died, or changed its address', []],
   ]);
 });
 
-test('the line that tells why is cited with the one that it explains', () => {
+test('cites the exception line together with the error that it explains', () => {
   const [first] = findingsIn(
     '[2026-11-22 10:28:31,000] WARN Cannot open channel to 2 at election address zk2:3888 (org.apache.zookeeper.server.quorum.QuorumCnxManager)',
     'java.net.UnknownHostException: zk2',
@@ -33,24 +34,24 @@ test('the line that tells why is cited with the one that it explains', () => {
   expect(first).toMatchObject({ mode: 'dns_failure', evidence: [{ line: 1 }, { line: 2 }] });
 });
 
-test('a program that goes on as it began has not died for certain', () => {
+test('reports a restart inferred from repeated startup lines as only possible', () => {
   const start = ['reading rules', 'opening the ledger', 'waiting for carts', 'gate is open'];
-  const work = Array.from({ length: 40 }, (_, place) => `cart ${place} passed`);
+  const work = Array.from({ length: 40 }, (_, index) => `cart ${index} passed`);
   const at = (time: string, texts: readonly string[]) => texts.map((text) => `2026-11-22 ${time} ${text}`);
   const [first] = findingsIn(...at('10:00:00', [...start, ...work]), ...at('10:00:30', start));
   expect(first).toMatchObject({
     mode: 'node_crash',
     certainty: 'possible',
-    cause: expect.stringMatching(/^n1 seems to have started again/),
+    cause: expect.stringMatching(/^n1 seems to have restarted/),
   });
 
-  const [often] = findingsIn(
+  const [recurring] = findingsIn(
     ...['00', '10', '20', '30'].flatMap((minute) => at(`10:${minute}:00`, [...start, ...work])),
   );
-  expect(often?.cause).toMatch(/^n1 started again 3 times/);
+  expect(recurring?.cause).toMatch(/^n1 restarted 3 times/);
 });
 
-test('a quiet log of a program that nobody knows is neither healthy nor full of trouble', () => {
+test('reports insufficient evidence for an uneventful log in an unknown format', () => {
   const [first] = findingsIn('2026-11-22 10:00:00 INFO a cart passed', '2026-11-22 10:00:09 INFO a cart passed');
   expect(first).toMatchObject({
     mode: 'insufficient_evidence',

@@ -1,17 +1,17 @@
-/**
- * How findings put nodes and times into words.
- */
+/** Formats node names and durations for findings. */
 import { listed } from '../../../kernel/format.ts';
 import type { NodeNames } from '../timeline/names.ts';
 
 const NAMED_MAX = 4;
-/** The one text of a call is called so where nothing in it names its node. */
-const ALONE = /^(?:log|standard-input)$/;
+/** Placeholder names for a single log that does not identify its node. */
+const PLACEHOLDER_NAME = /^(?:log|standard-input)$/;
 
 /** `node1`, `node1 and node2`, `node1, node2, node3, node4 and 3 more`. */
-export function nameList(nodes: readonly number[], { names }: NodeNames): string {
+export function formatNodes(nodes: readonly number[], { names }: NodeNames): string {
   const unique = [...new Set(nodes)];
-  const named = unique.slice(0, NAMED_MAX).map((node) => names[node]?.replace(ALONE, 'this node') ?? 'a node');
+  const named = unique
+    .slice(0, NAMED_MAX)
+    .map((node) => names[node]?.replace(PLACEHOLDER_NAME, 'this node') ?? 'a node');
   const more = unique.length - named.length;
   const all = more > 0 ? [...named, `${more} more`] : named;
   return all.length === 0 ? 'a node' : listed(all);
@@ -24,7 +24,7 @@ export function asSentence(text: string, { names }: NodeNames): string {
 }
 
 /** `350 ms`, `8.0 s`, `3 min`, `5 h`, `14 days`. */
-export function lengthOf(ms: number): string {
+export function formatDuration(ms: number): string {
   if (!Number.isFinite(ms)) return 'to the end of the logs';
   if (ms < 1000) return `${Math.round(ms)} ms`;
   if (ms < 120_000) return `${(ms / 1000).toFixed(1)} s`;

@@ -1,49 +1,49 @@
 /**
- * A JSON array of objects, as journald and collectors export it, with each object on the line where it begins: what
- * follows reads an object a line, and finds it by the number that an editor shows.
+ * Converts a JSON array of objects, as exported by journald and log collectors, to one object per line. Each object
+ * stays on the line where it starts, so cited line numbers match an editor's.
  */
-export function* arrayLines(pieces: Iterable<string>): Generator<string> {
+export function* arrayLines(chunks: Iterable<string>): Generator<string> {
   const lines = new ArrayLines();
-  let before: string | undefined = '';
-  for (const piece of pieces) {
-    if (before === undefined) {
-      yield lines.isArray ? lines.read(piece) : piece;
+  let pending: string | undefined = '';
+  for (const chunk of chunks) {
+    if (pending === undefined) {
+      yield lines.isArray ? lines.read(chunk) : chunk;
       continue;
     }
-    before += piece;
-    const [, start] = /^\s*(\S\s*\S)/.exec(before) ?? [];
-    if (start === undefined && before.length < START_LENGTH_MAX) continue;
+    pending += chunk;
+    const [, start] = /^\s*(\S\s*\S)/.exec(pending) ?? [];
+    if (start === undefined && pending.length < START_LENGTH_MAX) continue;
     lines.isArray = start !== undefined && /^\[\s*\{$/.test(start);
-    yield lines.isArray ? lines.read(before) : before;
-    before = undefined;
+    yield lines.isArray ? lines.read(pending) : pending;
+    pending = undefined;
   }
-  if (before !== undefined && before !== '') yield before;
+  if (pending !== undefined && pending !== '') yield pending;
 }
 
-/** More blanks stand before no array. */
+/** Input with more leading whitespace than this is not treated as an array. */
 const START_LENGTH_MAX = 1_000;
 
 class ArrayLines {
   isArray = false;
   private depth = 0;
-  private isInText = false;
+  private isInString = false;
   private isEscaped = false;
-  /** Line ends within the object, which follow it instead. */
+  /** Newlines inside the current object, which are emitted after it. */
   private lineEnds = 0;
-  /** An object has ended, and its line has not. */
+  /** Whether an object has ended on the current output line. */
   private isOpen = false;
 
-  read(piece: string): string {
+  read(chunk: string): string {
     let result = '';
-    for (const character of piece) {
-      if (character === '\n' && !this.isInText) {
+    for (const character of chunk) {
+      if (character === '\n' && !this.isInString) {
         if (this.depth > 0) this.lineEnds++;
         else result += this.endLine();
         continue;
       }
       if (this.isOpen && character === '{' && this.depth === 0) result += this.endLine();
       if (this.depth > 0 || character === '{') result += character;
-      if (this.follow(character)) {
+      if (this.advance(character)) {
         result += '\n'.repeat(this.lineEnds);
         this.isOpen = this.lineEnds === 0;
         this.lineEnds = 0;
@@ -57,15 +57,15 @@ class ArrayLines {
     return '\n';
   }
 
-  /** Whether the character ends an object of the array. */
-  private follow(character: string): boolean {
-    if (this.isInText) {
+  /** Advances the scanner and returns whether the character closes an array element. */
+  private advance(character: string): boolean {
+    if (this.isInString) {
       if (this.isEscaped) this.isEscaped = false;
       else if (character === '\\') this.isEscaped = true;
-      else if (character === '"') this.isInText = false;
+      else if (character === '"') this.isInString = false;
       return false;
     }
-    if (character === '"') this.isInText = true;
+    if (character === '"') this.isInString = true;
     else if (character === '{') this.depth++;
     else if (character === '}') {
       this.depth--;

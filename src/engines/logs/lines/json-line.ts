@@ -1,11 +1,11 @@
 /**
- * Log lines that are JSON objects, or end in one: where their time stands, and their content as one message that the
- * same patterns match as the text form of the log.
+ * Parses log lines that are or end in a JSON object. Extracts the timestamp, and flattens the content into a message so
+ * that the patterns for the text format also match it.
  */
-import { readTimeStamp, type TimeStamp } from './time-stamp.ts';
+import { readTimestamp, type Timestamp } from './timestamp.ts';
 
-/** Members that hold the time, as they begin in the text. */
-const TIME_MEMBERS = [
+/** Prefixes of the fields that hold the timestamp. */
+const TIME_FIELDS = [
   '"ts":',
   '"t":{"$date":',
   '"@timestamp":',
@@ -15,10 +15,10 @@ const TIME_MEMBERS = [
   '"datetime":',
   '"date":',
 ] as const;
-/** Members that hold the message itself. */
-const MESSAGE_MEMBERS = ['msg', 'message', '@message', 'M', 'event'] as const;
-/** Members that a message does not need: its time, its level and the place in the code. */
-const LEFT_OUT = new Set([
+/** Fields that hold the message. */
+const MESSAGE_FIELDS = ['msg', 'message', '@message', 'M', 'event'] as const;
+/** Fields omitted from the message: time, level and source location. */
+const OMITTED_FIELDS = new Set([
   'ts',
   't',
   '@timestamp',
@@ -35,14 +35,14 @@ const LEFT_OUT = new Set([
 ]);
 const DEPTH_MAX = 6;
 
-/** How the member with the time begins in this object; undefined when it has none of the known ones. */
-export function timeMemberOf(text: string): string | undefined {
-  return TIME_MEMBERS.find((member) => text.includes(member));
+/** Returns the prefix of the object's timestamp field, or undefined if it has no known one. */
+export function timeFieldOf(text: string): string | undefined {
+  return TIME_FIELDS.find((field) => text.includes(field));
 }
 
 /**
- * Where an object begins that ends the message: at its start, or behind a tab as zap's console form has it; -1 if
- * there is none.
+ * Returns the offset of the JSON object that ends the message: 0, or after a tab as in zap's console format. Returns -1
+ * if there is none.
  */
 export function objectStart(text: string): number {
   if (text.startsWith('{')) return 0;
@@ -51,16 +51,16 @@ export function objectStart(text: string): number {
 }
 
 /**
- * `{"msg":"slow fdatasync","took":"1.6s"}` as `slow fdatasync took=1.6s`. Members of nested objects stand by their
- * own names. Undefined when there is no JSON object, or one that was cut off.
+ * Converts `{"msg":"slow fdatasync","took":"1.6s"}` to `slow fdatasync took=1.6s`. Nested fields appear under their own
+ * names. Returns undefined if the JSON object is missing or truncated.
  */
 export function messageOfJson(text: string): string | undefined {
   const start = objectStart(text);
-  const members = start < 0 ? undefined : parseObject(text.slice(start));
-  if (members === undefined) return undefined;
-  const name = start > 0 ? undefined : MESSAGE_MEMBERS.find((member) => typeof members[member] === 'string');
-  const words = start > 0 ? [text.slice(0, start - 1)] : name === undefined ? [] : [String(members[name])];
-  addMembers(members, name, words, 0);
+  const fields = start < 0 ? undefined : parseObject(text.slice(start));
+  if (fields === undefined) return undefined;
+  const name = start > 0 ? undefined : MESSAGE_FIELDS.find((field) => typeof fields[field] === 'string');
+  const words = start > 0 ? [text.slice(0, start - 1)] : name === undefined ? [] : [String(fields[name])];
+  appendFields(fields, name, words, 0);
   return words.join(' ');
 }
 
@@ -73,75 +73,79 @@ export function parseObject(text: string): Readonly<Record<string, unknown>> | u
   }
 }
 
-function addMembers(
-  members: Readonly<Record<string, unknown>>,
+function appendFields(
+  fields: Readonly<Record<string, unknown>>,
   skipped: string | undefined,
   words: string[],
   depth: number,
 ): void {
-  for (const [name, value] of Object.entries(members)) {
-    if (name === skipped || LEFT_OUT.has(name)) continue;
-    // A number called `time` is a duration of hashicorp's; a text is the time of the line.
+  for (const [name, value] of Object.entries(fields)) {
+    if (name === skipped || OMITTED_FIELDS.has(name)) continue;
+    // A numeric `time` is a duration in HashiCorp logs; a string is the line's timestamp.
     if (name === 'time' && typeof value === 'string') continue;
     if (typeof value === 'object' && value !== null && !Array.isArray(value)) {
-      if (depth < DEPTH_MAX) addMembers(value as Readonly<Record<string, unknown>>, undefined, words, depth + 1);
+      if (depth < DEPTH_MAX) appendFields(value as Readonly<Record<string, unknown>>, undefined, words, depth + 1);
     } else {
       words.push(`${name}=${Array.isArray(value) ? value.map(String).join(',') : String(value)}`);
     }
   }
 }
 
-/**
- * Reads the time of an object in `text`, whose member begins with `member`; false when it has none between `from` and
- * `end`.
- */
-export function readMemberTime(text: Buffer, from: number, end: number, member: Uint8Array, stamp: TimeStamp): boolean {
-  const at = endOf(member, text, from, end);
-  return at >= 0 && readTimeAt(text, at, stamp);
+/** Parses the timestamp field with the given prefix. Returns false if there is none between `from` and `end`. */
+export function readFieldTime(
+  text: Buffer,
+  from: number,
+  end: number,
+  field: Uint8Array,
+  timestamp: Timestamp,
+): boolean {
+  const at = endOf(field, text, from, end);
+  return at >= 0 && readTimeAt(text, at, timestamp);
 }
 
-/** Where the text goes on behind the first place of `part`; -1 if it has none. */
+/** Returns the offset just after the first occurrence of `part`, or -1. */
 function endOf(part: Uint8Array, text: Uint8Array, from: number, end: number): number {
   const { length } = part;
   for (let start = from; start + length <= end; start++) {
-    let same = 0;
-    while (same < length && text[start + same] === part[same]) same++;
-    if (same === length) return start + length;
+    let matched = 0;
+    while (matched < length && text[start + matched] === part[matched]) matched++;
+    if (matched === length) return start + length;
   }
   return -1;
 }
 
-/** Reads a quoted stamp, or a number, quoted or not. */
-function readTimeAt(text: Buffer, from: number, stamp: TimeStamp): boolean {
-  // Elasticsearch has a blank behind each colon.
+/** Parses a quoted timestamp, or a number with or without quotes. */
+function readTimeAt(text: Buffer, from: number, timestamp: Timestamp): boolean {
+  // Elasticsearch writes a space after each colon.
   const at = text[from] === 32 ? from + 1 : from;
   const isQuoted = text[at] === 34;
   const start = isQuoted ? at + 1 : at;
   return (
-    (isQuoted && readTimeStamp(text, start, stamp)) || readEpoch(text.toString('latin1', start, start + 24), stamp)
+    (isQuoted && readTimestamp(text, start, timestamp)) ||
+    readEpoch(text.toString('latin1', start, start + 24), timestamp)
   );
 }
 
-/** The same for a value that was parsed. */
-export function readTimeValue(value: unknown, stamp: TimeStamp): boolean {
+/** Parses a timestamp from a decoded JSON value. */
+export function readTimeValue(value: unknown, timestamp: Timestamp): boolean {
   if (typeof value !== 'string' && typeof value !== 'number') return false;
-  return readTimeAt(Buffer.from(`"${value}"`), 0, stamp);
+  return readTimeAt(Buffer.from(`"${value}"`), 0, timestamp);
 }
 
-/** Seconds, milliseconds, microseconds or nanoseconds since 1970, told apart by their size. */
-function readEpoch(text: string, stamp: TimeStamp): boolean {
+/** Parses a Unix time in seconds, milliseconds, microseconds or nanoseconds, inferring the unit from its magnitude. */
+function readEpoch(text: string, timestamp: Timestamp): boolean {
   const value = Number.parseFloat(text);
   if (!(value > 1e8)) return false;
   const unitMs = value < 1e11 ? 1000 : value < 1e14 ? 1 : value < 1e17 ? 1e-3 : 1e-6;
-  stamp.ms = value * unitMs;
-  stamp.hasYear = true;
-  stamp.hasZone = true;
-  stamp.resolutionMs = 0.001;
+  timestamp.ms = value * unitMs;
+  timestamp.hasYear = true;
+  timestamp.hasZone = true;
+  timestamp.resolutionMs = 0.001;
   return true;
 }
 
-export function valueAt(members: Readonly<Record<string, unknown>>, path: readonly string[]): string | undefined {
-  let value: unknown = members;
+export function valueAt(fields: Readonly<Record<string, unknown>>, path: readonly string[]): string | undefined {
+  let value: unknown = fields;
   for (const name of path)
     value = typeof value === 'object' && value !== null ? (value as Record<string, unknown>)[name] : undefined;
   return typeof value === 'string' ? value : undefined;

@@ -1,6 +1,4 @@
-/**
- * How bad a line is by its own account: the word or letter for its level, or what run times write when a program dies.
- */
+/** Determines the severity of a line from its level word or letter, or from a runtime's crash message. */
 
 export type Level = 0 | 1 | 2 | 3;
 
@@ -21,24 +19,24 @@ const LEVELS: Readonly<Record<string, Level>> = {
   emergency: 3,
 };
 
-/** The first word for a level, where levels stand: not within a sentence. */
+/** Matches the first delimited level word. */
 const WORD =
   /(?:^|[[\s"|<(=:])(trace|debug|dbg|info|inf|notice|note|log|warn|warning|wrn|error|err|severe|fatal|ftl|panic|crit|critical|alert|emerg|emergency)(?=[\]\s"|>):,/]|$)/i;
 /** `E | `, `E0224 03:15`, `F260607 16:21`, `"s":"E"`; Redis marks warnings with `#`. */
 const LETTER = /(?:^|\s)([DIWECF])(?= \| |\d{4,6} \d\d:)|"s": ?"([DIWEF])"| (#) /;
 const LETTERS: Readonly<Record<string, Level>> = { W: 1, E: 2, C: 3, F: 3, '#': 1 };
-/** A program that ends, and why: lines without a level. */
-const DEATH =
+/** Crash messages, which have no level. */
+const CRASH =
   /^\s*(?:panic:|fatal error:|Traceback |thread .{1,40} panicked|Out of memory|.{0,20}oom-kill|.{0,20}segmentation violation)/i;
 const EXCEPTION = /^(?:Caused by: |Exception in thread .{1,80} )?[a-z][\w$]*(?:\.[\w$]+)+(?:Exception|Error)\b/;
 const COLUMN_MAX = 160;
 
-/** `line` without its time stamps would do as well. */
+/** `line` may include or omit its timestamps. */
 export function levelOf(line: string): Level {
-  if (DEATH.test(line)) return 3;
+  if (CRASH.test(line)) return 3;
   const begin = line.slice(0, COLUMN_MAX);
-  const [, letter, member, mark] = LETTER.exec(begin) ?? [];
-  const short = letter ?? member ?? mark;
+  const [, letter, field, mark] = LETTER.exec(begin) ?? [];
+  const short = letter ?? field ?? mark;
   if (short !== undefined) return LETTERS[short] ?? 0;
   const word = WORD.exec(begin)?.[1]?.toLowerCase();
   if (word !== undefined) return LEVELS[word] ?? 0;

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { emptyLineHead, messageOf, readHeadOf } from './line-head.ts';
 
-/** Who wrote it, when (ISO, by the innermost stamp), and what. */
+/** Returns the writer, the innermost timestamp in ISO format, and the message. */
 function read(line: string): readonly [writer: string, time: string, message: string] {
   const head = emptyLineHead();
   readHeadOf(line, head);
-  const time = head.hasStamp ? new Date(head.stamp.ms).toISOString() : '';
+  const time = head.hasTimestamp ? new Date(head.timestamp.ms).toISOString() : '';
   return [head.writer, time, messageOf(head)];
 }
 
@@ -30,12 +30,12 @@ test.each([
     ['db-a', '2026-11-22T10:21:10.500Z', 'hello'],
   ],
   [
-    'syslog by RFC 5424',
+    'RFC 5424 syslog',
     '<165>1 2026-11-22T10:21:10.003Z db-a etcd 812 ID47 [a@1 b="c"] hello',
     ['db-a', '2026-11-22T10:21:10.003Z', 'hello'],
   ],
   [
-    'kubectl with stamps and prefix',
+    'kubectl with timestamps and prefix',
     '[pod/etcd-0/etcd] 2026-11-22T10:21:10.123456789Z 2026-11-22 10:21:09.358000 I | hello',
     ['etcd-0/etcd', '2026-11-22T10:21:09.358Z', 'I | hello'],
   ],
@@ -46,12 +46,12 @@ test.each([
     ['', '2026-11-22T10:21:09.358Z', 'hello'],
   ],
   [
-    'a doubled stamp behind an unknown zone',
+    'a second timestamp after an unknown time zone',
     '2021-12-06 22:10:02.331 ICT[1] 2021/12/06 15:10:02.331002 [WRN] hello',
     ['', '2021-12-06T15:10:02.331Z', '[WRN] hello'],
   ],
   [
-    'colours',
+    'ANSI colors',
     '\u001b[32m2026-11-22 10:21:09.358\u001b[0m \u001b[1mhello\u001b[0m',
     ['', '2026-11-22T10:21:09.358Z', 'hello'],
   ],
@@ -61,17 +61,17 @@ test.each([
     ['', '2026-11-22T10:21:09.358Z', 'backup of 2025-01-02 03:04:05 done'],
   ],
   [
-    'a stamp at the end',
+    'a trailing timestamp',
     'WSREP_SST: [INFO] Streaming (20261122 10:35:16.874)',
     ['', '', 'WSREP_SST: [INFO] Streaming (20261122 10:35:16.874)'],
   ],
   ['JSON', '{"ts":"2026-11-22T10:21:09.358Z","msg":"a"}', ['', '', '{"ts":"2026-11-22T10:21:09.358Z","msg":"a"}']],
   [
-    'no stamp',
+    'no timestamp',
     '\tat java.base/java.net.Socket.connect(Socket.java:609)',
     ['', '', '\tat java.base/java.net.Socket.connect(Socket.java:609)'],
   ],
-  ['nothing', '', ['', '', '']],
+  ['an empty line', '', ['', '', '']],
 ])('%s', (_, line, expected) => {
   expect(read(line)).toEqual(expected);
 });

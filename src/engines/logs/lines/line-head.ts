@@ -1,110 +1,110 @@
 /**
- * Takes the head off a line: what programs around the server wrote (journald, syslog, docker compose, kubectl), the
- * time stamps, and colours.
+ * Parses the head of a line: wrapper prefixes (journald, syslog, docker compose, kubectl), timestamps and color codes.
  *
- * The innermost time stamp counts, as the server wrote it; an outer one was written by whoever received the line.
+ * The innermost timestamp is used, because the server wrote it. Outer timestamps come from log collectors.
  */
 import { plainText } from './lines.ts';
-import { emptyTimeStamp, inNearestYear, readTimeStamp, type TimeStamp } from './time-stamp.ts';
+import { emptyTimestamp, inNearestYear, readTimestamp, type Timestamp } from './timestamp.ts';
 
 export interface LineLayout {
-  /** Matches what stands before the server's own line; its first group is the writer, if it has one. */
+  /** Matches the prefix before the server's own line. Its first group, if any, captures the writer. */
   readonly prefix?: RegExp;
-  /** Where the server's own line stands in one that is an object, and where the writer's name. */
-  readonly lineMember?: readonly string[];
-  readonly writerMember?: readonly string[];
-  /** Servers write their own time stamps, so that those of the collector say nothing. */
-  readonly hasInnerStamps: boolean;
+  /** For JSON lines: the paths of the fields that hold the server's own line and the writer's name. */
+  readonly lineField?: readonly string[];
+  readonly writerField?: readonly string[];
+  /** Whether the servers write their own timestamps, in which case the collector's are ignored. */
+  readonly hasInnerTimestamps: boolean;
 }
 
-/** One object is filled again and again. */
+/** Mutable, so that one instance can be reused for every line. */
 export interface LineHead {
-  /** In UTF-8, which is read several times as fast as the characters of a string. */
+  /** UTF-8 bytes, which are several times faster to scan than a string. */
   text: Buffer;
   /**
-   * Who wrote the line where a wrapper says so: a container, a pod with its container, or a host, whose programs
-   * count as one; else empty.
+   * The writer named by a wrapper: a container, a pod and container, or a host (all its programs count as one writer).
+   * Empty if there is no wrapper.
    */
   writer: string;
-  hasStamp: boolean;
-  /** A collector's stamp stands before the server's. */
-  hasTwoStamps: boolean;
-  readonly stamp: TimeStamp;
-  /** Where the message begins, and where the line ends. */
+  hasTimestamp: boolean;
+  /** Whether a collector's timestamp precedes the server's. */
+  hasTwoTimestamps: boolean;
+  readonly timestamp: Timestamp;
+  /** Offsets of the start of the message and the end of the line. */
   messageAt: number;
   end: number;
 }
 
-/** Behind this column a time stamp is part of the message. */
-const STAMP_COLUMN_MAX = 80;
-/** A server's stamp begins at most so far behind a wrapper's head: `[21895] `, `22119:X `, `raft`. */
+/** A timestamp beyond this column is part of the message. */
+const TIMESTAMP_COLUMN_MAX = 80;
+/** Maximum distance between a wrapper prefix and the server's timestamp: `[21895] `, `22119:X `, `raft`. */
 const INNER_COLUMN_MAX = 16;
 
 export function emptyLineHead(): LineHead {
   return {
     text: Buffer.alloc(0),
     writer: '',
-    hasStamp: false,
-    hasTwoStamps: false,
-    stamp: emptyTimeStamp(),
+    hasTimestamp: false,
+    hasTwoTimestamps: false,
+    timestamp: emptyTimestamp(),
     messageAt: 0,
     end: 0,
   };
 }
 
-const inner = emptyTimeStamp();
+const inner = emptyTimestamp();
 
-/** Reads the line that begins at `start`. There is a line end in `text`, which belongs to no time stamp. */
+/** Parses the line that starts at `start`. `text` must contain a newline, which terminates every scan. */
 export function readLineHead(text: Buffer, start: number, head: LineHead, layout?: LineLayout): void {
   head.text = text;
   head.writer = '';
-  head.hasStamp = false;
-  head.hasTwoStamps = false;
-  const { stamp } = head;
+  head.hasTimestamp = false;
+  head.hasTwoTimestamps = false;
+  const { timestamp } = head;
   head.messageAt =
     layout?.prefix === undefined ? readWriter(text, start, head) : readPrefix(text, start, head, layout.prefix);
-  // The time of a JSON object is one of its members.
+  // A JSON line has its timestamp in a field.
   if (text[head.messageAt] === OPENING_BRACE) return;
-  if (!findStamp(text, head.messageAt, STAMP_COLUMN_MAX, stamp)) return;
-  if (isAtEnd(text, stamp.end)) return;
-  head.hasStamp = true;
-  head.messageAt = messageStart(text, stamp.end);
-  const isWrapped = readWrapper(text, start, head) || stamp.resolutionMs < KUBECTL_RESOLUTION_MS;
+  if (!findTimestamp(text, head.messageAt, TIMESTAMP_COLUMN_MAX, timestamp)) return;
+  if (isAtEnd(text, timestamp.end)) return;
+  head.hasTimestamp = true;
+  head.messageAt = messageStart(text, timestamp.end);
+  const isWrapped = readWrapper(text, start, head) || timestamp.resolutionMs < KUBECTL_RESOLUTION_MS;
   const columns = isWrapped ? INNER_COLUMN_MAX : columnsBeforeWord(text, head.messageAt);
-  // The time of an object is one of its members here too.
-  if (text[head.messageAt] === OPENING_BRACE || !findStamp(text, head.messageAt, columns, inner)) {
-    // Lines that continue another have the collector's stamp alone, which may be of another day.
-    if (isWrapped && layout?.hasInnerStamps === true && text[head.messageAt] !== OPENING_BRACE) head.hasStamp = false;
+  // The same applies to a JSON object inside a wrapper.
+  if (text[head.messageAt] === OPENING_BRACE || !findTimestamp(text, head.messageAt, columns, inner)) {
+    // Continuation lines have only the collector's timestamp, which may be from a different day.
+    if (isWrapped && layout?.hasInnerTimestamps === true && text[head.messageAt] !== OPENING_BRACE)
+      head.hasTimestamp = false;
     return;
   }
-  head.hasTwoStamps = true;
-  completeStamp(inner, stamp);
-  Object.assign(stamp, inner);
+  head.hasTwoTimestamps = true;
+  completeTimestamp(inner, timestamp);
+  Object.assign(timestamp, inner);
   head.messageAt = messageStart(text, inner.end);
 }
 
-/** Takes the year and the zone from the collector's stamp where the server's has none. */
-export function completeStamp(own: TimeStamp, collected: TimeStamp): void {
-  if (!own.hasYear && collected.hasYear) {
-    own.ms = inNearestYear(own.ms, collected.ms);
-    own.hasYear = true;
+/** Fills in a missing year or time zone from the collector's timestamp. */
+export function completeTimestamp(server: Timestamp, collector: Timestamp): void {
+  if (!server.hasYear && collector.hasYear) {
+    server.ms = inNearestYear(server.ms, collector.ms);
+    server.hasYear = true;
   }
-  if (own.hasZone || !collected.hasZone) return;
-  const zoneMs = Math.round((own.ms - collected.ms) / QUARTER_HOUR_MS) * QUARTER_HOUR_MS;
-  if (Math.abs(own.ms - zoneMs - collected.ms) > DELAY_MAX_MS || Math.abs(zoneMs) > ZONE_MAX_MS) return;
-  own.ms -= zoneMs;
-  own.zoneMs = zoneMs;
-  own.hasZone = true;
+  if (server.hasZone || !collector.hasZone) return;
+  const zoneMs = Math.round((server.ms - collector.ms) / QUARTER_HOUR_MS) * QUARTER_HOUR_MS;
+  if (Math.abs(server.ms - zoneMs - collector.ms) > DELAY_MAX_MS || Math.abs(zoneMs) > ZONE_MAX_MS) return;
+  server.ms -= zoneMs;
+  server.zoneMs = zoneMs;
+  server.hasZone = true;
 }
 
 const QUARTER_HOUR_MS = 900_000;
 const ZONE_MAX_MS = 14 * 3_600_000;
-/** So long at most a line takes from the server to its collector. */
+/** Maximum delay between the server and its collector. */
 const DELAY_MAX_MS = 120_000;
 
 const PREFIX_LENGTH_MAX = 400;
 
-/** What stands before the server's own line, as the whole source has it. */
+/** Parses the prefix that was detected for the whole source. */
 function readPrefix(text: Buffer, start: number, head: LineHead, prefix: RegExp): number {
   const end = text.indexOf(LINE_END, start);
   const line = text.toString('latin1', start, Math.min(end, start + PREFIX_LENGTH_MAX));
@@ -113,7 +113,7 @@ function readPrefix(text: Buffer, start: number, head: LineHead, prefix: RegExp)
   return start + whole.length;
 }
 
-/** The same for a line that stands alone. */
+/** Parses the head of a standalone line. */
 export function readHeadOf(line: string, head: LineHead): void {
   const text = Buffer.from(`${plainText(line)}\n`);
   readLineHead(text, 0, head);
@@ -128,21 +128,21 @@ export function messageOf({ text, messageAt, end }: LineHead): string {
 const LINE_END = 10;
 const OPENING_BRACE = 123;
 
-/** kubectl and the container runtime write nine decimals, less trailing zeros; no server that we know does. */
+/** kubectl and container runtimes write nine decimals (minus trailing zeros); no known server does. */
 const KUBECTL_RESOLUTION_MS = 0.0005;
 
-/** Scripts of Galera and the headlines of old RabbitMQ have their time at the end. */
+/** Galera's scripts and old RabbitMQ report headers put the timestamp at the end of the line. */
 function isAtEnd(text: Buffer, from: number): boolean {
   let at = from;
-  while (isMark(text[at])) at++;
+  while (isTrailingPunctuation(text[at])) at++;
   return text[at] === LINE_END;
 }
 
-function isMark(code: number | undefined): boolean {
+function isTrailingPunctuation(code: number | undefined): boolean {
   return code === 32 || code === 41 || code === 61 || code === 93;
 }
 
-/** Behind the blanks and the bracket that follow a stamp. */
+/** Skips the whitespace and closing bracket after a timestamp. */
 function messageStart(text: Buffer, end: number): number {
   let at = end;
   while (text[at] === 93 || text[at] === 32 || text[at] === 9) at++;
@@ -150,8 +150,8 @@ function messageStart(text: Buffer, end: number): number {
 }
 
 /**
- * A second stamp may follow a zone or a number, `ICT[1] `, but not words: there it belongs to the message. -1 when no
- * number stands there.
+ * Returns how far to search for a second timestamp, or -1 if no digit comes first. It may follow a time zone or a
+ * number (`ICT[1] `), but after a word it is part of the message.
  */
 function columnsBeforeWord(text: Buffer, from: number): number {
   let hasDigit = false;
@@ -164,7 +164,7 @@ function columnsBeforeWord(text: Buffer, from: number): number {
   return hasDigit ? at - from : -1;
 }
 
-/** `etcd-1  | ` of docker compose, `[pod/etcd-0/etcd] ` of kubectl; returns where the line goes on. */
+/** Parses `etcd-1  | ` (docker compose) or `[pod/etcd-0/etcd] ` (kubectl) and returns the offset after it. */
 function readWriter(text: Buffer, start: number, head: LineHead): number {
   if (text[start] === 91 && text[start + 1] === 112) return readPod(text, start, head);
   if (!isLetter(text[start])) return start;
@@ -181,12 +181,12 @@ function readWriter(text: Buffer, start: number, head: LineHead): number {
 const POD = /^\[pod\/([^\]\n]*)\] /;
 
 function readPod(text: Buffer, start: number, head: LineHead): number {
-  const [whole, name = ''] = POD.exec(text.toString('latin1', start, start + STAMP_COLUMN_MAX)) ?? [''];
+  const [whole, name = ''] = POD.exec(text.toString('latin1', start, start + TIMESTAMP_COLUMN_MAX)) ?? [''];
   head.writer = name;
   return start + whole.length;
 }
 
-/** What stands between a wrapper's stamp and the server's line. */
+/** Text between a wrapper's timestamp and the server's line. */
 const CONTAINER_STREAM = /^std(?:out|err) [FP] /;
 const SYSLOG_TAG = /^([\w.-]+) [\w.@/()-]+(?:\[\d+\])?: /;
 /**
@@ -196,20 +196,20 @@ const SYSLOG_TAG = /^([\w.-]+) [\w.@/()-]+(?:\[\d+\])?: /;
 const SYSLOG_HEADER = /^([\w.-]+) [\w.@/-]+ [\w.-]+ [\w.-]+ (?:-|\[[^\]]*\]) (?:\xef\xbb\xbf)?/;
 
 function readWrapper(text: Buffer, start: number, head: LineHead): boolean {
-  const { hasYear } = head.stamp;
+  const { hasYear } = head.timestamp;
   const first = text[head.messageAt] ?? 0;
-  // All begin with a word; most servers go on with a bracket.
+  // All wrappers continue with a word; most servers continue with a bracket.
   if (first < 48 || first === 91) return false;
   const isHeader = text[start] === 60 && hasYear;
   const isStream = first === 115 && text[head.messageAt + 1] === 116;
   if (!isHeader && !isStream && !hasColonAfterTwoWords(text, head.messageAt)) return false;
-  // A character for each byte, so that places in both are the same.
+  // latin1 maps each byte to one character, so string and buffer offsets match.
   const rest = text.toString('latin1', head.messageAt, text.indexOf(LINE_END, head.messageAt));
   const stream = CONTAINER_STREAM.exec(rest);
-  const found = stream ?? (isHeader ? SYSLOG_HEADER : SYSLOG_TAG).exec(rest);
-  if (found === null) return false;
-  const [whole, host = ''] = found;
-  // With a year it is syslog only if it tells the process; else `2026-11-22 10:42:41 main INFO: ` would be a host and
+  const match = stream ?? (isHeader ? SYSLOG_HEADER : SYSLOG_TAG).exec(rest);
+  if (match === null) return false;
+  const [whole, host = ''] = match;
+  // With a year, a syslog tag must include a pid. Otherwise `2026-11-22 10:42:41 main INFO: ` would parse as a host and
   // a program.
   if (stream === null && !isHeader && hasYear && !whole.endsWith(']: ')) return false;
   head.messageAt += whole.length;
@@ -217,40 +217,40 @@ function readWrapper(text: Buffer, start: number, head: LineHead): boolean {
   return true;
 }
 
-/** As every tag of syslog has; it costs less to look than to match. */
+/** A cheap precheck that every syslog tag passes, to avoid running the regular expression. */
 function hasColonAfterTwoWords(text: Buffer, from: number): boolean {
   const end = wordEnd(text, wordEnd(text, from) + 1);
   return text[end - 1] === 58;
 }
 
-/** Where the next blank or control character stands. */
+/** Returns the offset of the next space or control character. */
 function wordEnd(text: Buffer, from: number): number {
   let at = from;
   while ((text[at] ?? 0) > 32) at++;
   return at;
 }
 
-/** Looks where a number or a word with a capital begins, up to `columns` behind `from`. */
-function findStamp(text: Buffer, from: number, columns: number, stamp: TimeStamp): boolean {
+/** Tries to parse a timestamp at each number or capitalized word within `columns` bytes of `from`. */
+function findTimestamp(text: Buffer, from: number, columns: number, timestamp: Timestamp): boolean {
   for (let at = from; at <= from + columns; at++) {
-    const kind = STAMP_BEGINS[text[at] as number] as number;
-    if (kind === NOT_HERE) continue;
+    const kind = CHARACTER_CLASSES[text[at] as number] as number;
+    if (kind === OTHER) continue;
     if (kind === LINE_END) return false;
     const before = at === from ? 32 : (text[at - 1] as number);
     const isInside = kind === DIGIT ? before >= 48 && before <= 57 : isLetter(before);
-    if (!isInside && readTimeStamp(text, at, stamp)) return true;
+    if (!isInside && readTimestamp(text, at, timestamp)) return true;
   }
   return false;
 }
 
-const NOT_HERE = 0;
+const OTHER = 0;
 const DIGIT = 1;
 const CAPITAL = 2;
-/** By byte. */
-const STAMP_BEGINS = Uint8Array.from({ length: 256 }, (_, code) => {
+/** Character class by byte value. */
+const CHARACTER_CLASSES = Uint8Array.from({ length: 256 }, (_, code) => {
   if (code === LINE_END) return LINE_END;
   if (code >= 48 && code <= 57) return DIGIT;
-  return code >= 65 && code <= 90 ? CAPITAL : NOT_HERE;
+  return code >= 65 && code <= 90 ? CAPITAL : OTHER;
 });
 
 function isNameCharacter(code = 0): boolean {

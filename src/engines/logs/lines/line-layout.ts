@@ -1,33 +1,35 @@
 /**
- * Who wrote a line, where many nodes write into one stream: found in the first lines of a source and not in a list of
- * the programs that join logs.
+ * Detects how a stream that interleaves several nodes identifies the writer of each line. The layout is inferred from
+ * the first lines of the source, not from a list of known collectors. Examples:
  *
- *     node1 srv 2026-12-18 02:35:12 …          2026-12-18T02:35:12Z {pod="node1"} …          {"labels":{"pod":"node1"},"line":"…"}
+ * - `node1 srv 2026-12-18 02:35:12 …`
+ * - `2026-12-18T02:35:12Z {pod="node1"} …`
+ * - `{"labels":{"pod":"node1"},"line":"…"}`
  *
- * A column or member names the writer when it has few values, all of them names, and the same things are said under
- * several of them. A level or a component has few values too, but each says its own. In text such columns stand
- * before the server's own time stamp, and on every line, also those that continue another.
+ * A column or JSON field identifies the writer if it has few distinct values, all of them names, and the same messages
+ * occur under several values. Levels and components also have few values, but each has its own messages. In text, the
+ * column precedes the server's timestamp and is on every line, including continuation lines.
  */
 import { defined } from '../../../kernel/defined.ts';
 import { shapeText } from '../patterns/message-shape.ts';
-import { MOST, NEARLY_ALL, SHARED_KINDS_MIN, STAMPED_MIN } from '../thresholds.ts';
+import { LAYOUT_SHARE_MIN, MAJORITY_SHARE, SHARED_SHAPES_MIN, TIMESTAMPED_SHARE_MIN } from '../thresholds.ts';
 import { parseObject, valueAt } from './json-line.ts';
 import { emptyLineHead, type LineLayout, readHeadOf } from './line-head.ts';
-import { readTimeStamp } from './time-stamp.ts';
+import { readTimestamp } from './timestamp.ts';
 import { lineIn } from './wrapped-line.ts';
 
 const SAMPLE_LINES = 300;
-/** So many lines show whether there is any wrapper at all. */
+/** Number of lines inspected to decide whether there is a wrapper at all. */
 const FIRST_LINES = 30;
 const LENGTH_MAX = 400;
-const FIELDS_MAX = 16;
+const COLUMNS_MAX = 16;
 const WRITERS_MAX = 200;
 
 export function findLayout(sample: string): LineLayout | undefined {
-  // Most logs begin with their own time stamps, and have no wrapper to look for.
+  // Fast path: most lines start with the server's timestamp and have no wrapper.
   const first = sample.split('\n', FIRST_LINES);
   const plain = first.filter((line) => PLAIN.test(line.slice(0, LENGTH_MAX)));
-  if (plain.length > MOST * first.length && !first.some((line) => TWO_TIMES.test(line.slice(0, LENGTH_MAX))))
+  if (plain.length > MAJORITY_SHARE * first.length && !first.some((line) => TWO_TIMES.test(line.slice(0, LENGTH_MAX))))
     return undefined;
   const lines = sample.split('\n', SAMPLE_LINES).filter((line) => line.trim() !== '');
   if (lines.length === 0) return undefined;
@@ -37,14 +39,14 @@ export function findLayout(sample: string): LineLayout | undefined {
     : layoutOfObjects(objects);
 }
 
-/** Undefined as soon as too many lines are none: an object that was cut off takes longest. */
-function objectsIn(lines: readonly string[]): readonly Members[] | undefined {
-  const objects: Members[] = [];
+/** Returns undefined as soon as too many lines are not JSON objects, because truncated objects are slow to reject. */
+function objectsIn(lines: readonly string[]): readonly JsonObject[] | undefined {
+  const objects: JsonObject[] = [];
   let others = 0;
   for (const line of lines) {
-    const members = line.startsWith('{') ? parseObject(line) : undefined;
-    if (members !== undefined) objects.push(members);
-    else if (lines.length - ++others < NEARLY_ALL * lines.length) return undefined;
+    const object = line.startsWith('{') ? parseObject(line) : undefined;
+    if (object !== undefined) objects.push(object);
+    else if (lines.length - ++others < LAYOUT_SHARE_MIN * lines.length) return undefined;
   }
   return objects;
 }
@@ -52,184 +54,194 @@ function objectsIn(lines: readonly string[]): readonly Members[] | undefined {
 const PLAIN = /^\W{0,2}\d.{0,30}\d\d:\d\d:\d\d/;
 const TWO_TIMES = /\d\d:\d\d:\d\d.*\d\d:\d\d:\d\d/;
 
-type Members = Readonly<Record<string, unknown>>;
+type JsonObject = Readonly<Record<string, unknown>>;
 
-/** Members that often name a writer: they go first where several do, and count where there is one writer only. */
-const WRITER_MEMBER = /pod|host|node|instance|container|stream|file|member|server|replica|broker/i;
+/** Field names that often identify a writer. They win ties, and are accepted even if there is only one writer. */
+const WRITER_FIELD = /pod|host|node|instance|container|stream|file|member|server|replica|broker/i;
 const DEPTH_MAX = 3;
 
-function layoutOfObjects(objects: readonly Members[]): LineLayout | undefined {
-  const inner = objects.map((members) => lineIn(members));
-  const shapeAt = (place: number): string => shapeText(inner[place]?.line ?? messageIn(objects[place] as Members));
+function layoutOfObjects(objects: readonly JsonObject[]): LineLayout | undefined {
+  const inner = objects.map((object) => lineIn(object));
+  const shapeAt = (index: number): string => shapeText(inner[index]?.line ?? messageIn(objects[index] as JsonObject));
   const head = emptyLineHead();
-  const stamped = inner.filter((each) => {
+  const timestamped = inner.filter((each) => {
     if (each === undefined) return false;
     readHeadOf(each.line, head);
-    return head.hasStamp || each.line.startsWith('{');
+    return head.hasTimestamp || each.line.startsWith('{');
   });
-  const hasInnerStamps = stamped.length > MOST * objects.length;
-  const lineMember = hasInnerStamps ? inner.find((each) => each !== undefined)?.path : undefined;
-  const paths = [...new Set(objects.slice(0, 20).flatMap((members) => pathsIn(members)))];
+  const hasInnerTimestamps = timestamped.length > MAJORITY_SHARE * objects.length;
+  const lineField = hasInnerTimestamps ? inner.find((each) => each !== undefined)?.path : undefined;
+  const paths = [...new Set(objects.slice(0, 20).flatMap((object) => pathsIn(object)))];
   const columns = paths.flatMap((path) => {
-    const writerMember = path.split('\n');
-    const values = objects.map((members) => valueAt(members, writerMember));
-    const isWhole = values.filter((value) => value !== undefined).length >= NEARLY_ALL * objects.length;
-    if (!isWhole) return [];
+    const writerField = path.split('\n');
+    const values = objects.map((object) => valueAt(object, writerField));
+    const isComplete = values.filter((value) => value !== undefined).length >= LAYOUT_SHARE_MIN * objects.length;
+    if (!isComplete) return [];
     const names = values.map((value) => value ?? '');
     const count = new Set(names).size;
-    const isNamed = WRITER_MEMBER.test(writerMember.at(-1) ?? '');
-    const isOne = count === 1 && isNamed && isHostName(names[0]);
-    // A server's own members name its threads and sessions too.
-    const isWriter = (isNamed || hasInnerStamps) && isWriterColumn(names, shapeAt);
-    return isOne || isWriter ? [{ writerMember, rank: (count > 1 ? 2 : 0) + Number(isNamed) }] : [];
+    const isNamed = WRITER_FIELD.test(writerField.at(-1) ?? '');
+    const isSingleHost = count === 1 && isNamed && isHostName(names[0]);
+    // A server's own JSON fields also name threads and sessions.
+    const isWriter = (isNamed || hasInnerTimestamps) && isWriterColumn(names, shapeAt);
+    return isSingleHost || isWriter ? [{ writerField, rank: (count > 1 ? 2 : 0) + Number(isNamed) }] : [];
   });
   const [best] = columns.sort((a, b) => b.rank - a.rank);
-  if (best === undefined && !hasInnerStamps) return undefined;
-  return { ...defined({ lineMember, writerMember: best?.writerMember }), hasInnerStamps };
+  if (best === undefined && !hasInnerTimestamps) return undefined;
+  return { ...defined({ lineField, writerField: best?.writerField }), hasInnerTimestamps };
 }
 
-function pathsIn(members: Members, before = '', depth = 0): string[] {
-  return Object.entries(members).flatMap(([name, value]) => {
+function pathsIn(object: JsonObject, before = '', depth = 0): string[] {
+  return Object.entries(object).flatMap(([name, value]) => {
     if (typeof value === 'string') return value.length <= 100 ? [before + name] : [];
     const isObject = typeof value === 'object' && value !== null && !Array.isArray(value) && depth < DEPTH_MAX;
-    return isObject ? pathsIn(value as Members, `${before}${name}\n`, depth + 1) : [];
+    return isObject ? pathsIn(value as JsonObject, `${before}${name}\n`, depth + 1) : [];
   });
 }
 
-function messageIn(members: Members): string {
-  const texts = Object.values(members).filter((value) => typeof value === 'string');
+function messageIn(object: JsonObject): string {
+  const texts = Object.values(object).filter((value) => typeof value === 'string');
   return texts.reduce((longest, text) => (text.length > longest.length ? text : longest), '');
 }
 
-interface Field {
+interface Column {
   readonly pattern: string;
   readonly kind: 'constant' | 'writer';
   readonly isName: boolean;
 }
 
-/** Also in quotes, with a comma behind it, as tables have it. */
-const OUTER_STAMP = String.raw`(?:"?\d{4}-\d\d-\d\d[T ][\d:.,]+\d(?:Z|[+-]\d\d:?\d\d)?"?[,;\s]\s*)`;
+/** Also matches a quoted timestamp followed by a comma, as in CSV exports. */
+const OUTER_TIMESTAMP = String.raw`(?:"?\d{4}-\d\d-\d\d[T ][\d:.,]+\d(?:Z|[+-]\d\d:?\d\d)?"?[,;\s]\s*)`;
 
 function layoutOfText(lines: readonly string[]): LineLayout | undefined {
-  const outer = new RegExp(`^${OUTER_STAMP}`);
-  const isStampedOutside = lines.every((line) => outer.test(line));
-  const fields = fieldsOf(isStampedOutside ? lines.map((line) => line.replace(outer, '')) : lines);
-  const hasInnerStamps = fields.length > 0 ? isStampedOutside : holdsForMore(lines, MOST * lines.length, hasTwoStamps);
-  if (fields.length === 0) return hasInnerStamps ? { hasInnerStamps } : undefined;
-  const writer = fields.findLastIndex(({ kind }) => kind === 'writer');
-  const named = writer < 0 ? fields.findIndex(({ isName }) => isName) : writer;
-  const pattern = fields.map((field, place) => (place === named ? field.pattern : field.pattern.replace('(', '(?:')));
-  return { prefix: new RegExp(`^${isStampedOutside ? OUTER_STAMP : ''}${pattern.join('')}[ \\t]*`), hasInnerStamps };
+  const outer = new RegExp(`^${OUTER_TIMESTAMP}`);
+  const hasOuterTimestamp = lines.every((line) => outer.test(line));
+  const columns = columnsOf(hasOuterTimestamp ? lines.map((line) => line.replace(outer, '')) : lines);
+  const hasInnerTimestamps =
+    columns.length > 0 ? hasOuterTimestamp : countExceeds(lines, MAJORITY_SHARE * lines.length, hasTwoTimestamps);
+  if (columns.length === 0) return hasInnerTimestamps ? { hasInnerTimestamps } : undefined;
+  const writer = columns.findLastIndex(({ kind }) => kind === 'writer');
+  const named = writer < 0 ? columns.findIndex(({ isName }) => isName) : writer;
+  const pattern = columns.map((column, index) =>
+    index === named ? column.pattern : column.pattern.replace('(', '(?:'),
+  );
+  return {
+    prefix: new RegExp(`^${hasOuterTimestamp ? OUTER_TIMESTAMP : ''}${pattern.join('')}[ \\t]*`),
+    hasInnerTimestamps,
+  };
 }
 
-/** Looks at no more lines than it must. */
-function holdsForMore(lines: readonly string[], count: number, test: (line: string) => boolean): boolean {
-  let held = 0;
-  let left = lines.length;
+/** Whether more than `count` lines pass the test. Stops as soon as the result is known. */
+function countExceeds(lines: readonly string[], count: number, test: (line: string) => boolean): boolean {
+  let passed = 0;
+  let remaining = lines.length;
   for (const line of lines) {
-    if (held > count || held + left <= count) break;
-    if (test(line)) held++;
-    left--;
+    if (passed > count || passed + remaining <= count) break;
+    if (test(line)) passed++;
+    remaining--;
   }
-  return held > count;
+  return passed > count;
 }
 
-function hasTwoStamps(line: string): boolean {
+function hasTwoTimestamps(line: string): boolean {
   if (!TWO_MINUTES.test(line)) return false;
   readHeadOf(line, head);
-  return head.hasTwoStamps;
+  return head.hasTwoTimestamps;
 }
 
-/** Every time stamp holds this, and few lines do twice. */
+/** Cheap precheck: every timestamp contains `:mm:ss`, and few lines contain it twice. */
 const TWO_MINUTES = /:\d\d:\d\d.*?:\d\d:\d\d/s;
 
 const head = emptyLineHead();
 
-/** What stands between two names, and the name. An object is the server's own line. */
-const FIELD = /^((?:[^\p{L}\p{N}{]|\{(?!"))*)([\p{L}\p{N}_][\p{L}\p{N}_./@-]*)?/u;
+/** Matches a separator and the name after it. Stops at a JSON object, which is the server's own line. */
+const COLUMN = /^((?:[^\p{L}\p{N}{]|\{(?!"))*)([\p{L}\p{N}_][\p{L}\p{N}_./@-]*)?/u;
 
-/** The columns before the servers' own lines. */
-function fieldsOf(lines: readonly string[]): readonly Field[] {
-  const fields: Field[] = [];
-  let rests = lines;
-  while (fields.length < FIELDS_MAX) {
-    const field = fieldAt(rests, fields.at(-1)?.isName === true);
-    if (field === undefined) break;
-    const pattern = new RegExp(`^${field.pattern}`);
-    const next = rests.flatMap((rest) => (pattern.test(rest) ? [rest.replace(pattern, '')] : []));
-    if (next.length < NEARLY_ALL * lines.length) break;
-    fields.push(field);
-    rests = next;
+/** Returns the columns that precede the server's own line. */
+function columnsOf(lines: readonly string[]): readonly Column[] {
+  const columns: Column[] = [];
+  let remainders = lines;
+  while (columns.length < COLUMNS_MAX) {
+    const column = nextColumn(remainders, columns.at(-1)?.isName === true);
+    if (column === undefined) break;
+    const pattern = new RegExp(`^${column.pattern}`);
+    const next = remainders.flatMap((rest) => (pattern.test(rest) ? [rest.replace(pattern, '')] : []));
+    if (next.length < LAYOUT_SHARE_MIN * lines.length) break;
+    columns.push(column);
+    remainders = next;
   }
-  if (fields.length === 0) return fields;
-  // What follows must be what servers write: mostly lines with a time stamp, or objects.
-  return holdsForMore(rests, STAMPED_MIN * lines.length, isServersOwn) ? fields : [];
+  if (columns.length === 0) return columns;
+  // The remainder must look like server output: enough timestamped lines or JSON objects.
+  return countExceeds(remainders, TIMESTAMPED_SHARE_MIN * lines.length, isServerLine) ? columns : [];
 }
 
-function isServersOwn(line: string): boolean {
+function isServerLine(line: string): boolean {
   readHeadOf(line, head);
-  return line.trimStart().startsWith('{') || (head.hasStamp && head.messageAt > 0);
+  return line.trimStart().startsWith('{') || (head.hasTimestamp && head.messageAt > 0);
 }
 
-function fieldAt(rests: readonly string[], isAfterName: boolean): Field | undefined {
-  // A few lines show it where servers write their time or a level first, as most do.
-  if (rests.some(beginsWord) && holdsForMore(rests, rests.length - NEARLY_ALL * rests.length, beginsWithoutName))
+function nextColumn(remainders: readonly string[], isAfterName: boolean): Column | undefined {
+  // Fast path: most servers start with a timestamp or level, and a few lines suffice to detect that.
+  if (
+    remainders.some(startsWithWord) &&
+    countExceeds(remainders, remainders.length - LAYOUT_SHARE_MIN * remainders.length, startsWithoutName)
+  )
     return undefined;
-  const found = rests.map((rest) => FIELD.exec(rest) ?? ['', '', '']);
-  const gaps = found.map(([, before = '']) => plainBlanks(before));
+  const matches = remainders.map((rest) => COLUMN.exec(rest) ?? ['', '', '']);
+  const gaps = matches.map(([, before = '']) => collapseWhitespace(before));
   const gap = commonGap(gaps);
-  const literal = escaped(gap).replaceAll(/\s+/g, '\\s+');
-  const names = found.map(([whole = '', , name = ''], place) => {
-    const isName = gaps[place] === gap && !beginsStamp((rests[place] as string).slice(whole.length - name.length));
+  const literal = escapeRegExp(gap).replaceAll(/\s+/g, '\\s+');
+  const names = matches.map(([whole = '', , name = ''], index) => {
+    const isName =
+      gaps[index] === gap && !startsWithTimestamp((remainders[index] as string).slice(whole.length - name.length));
     return isName ? name : '';
   });
   const counts = new Map<string, number>();
   for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1);
-  const [[name, most] = ['', 0]] = [...counts].sort((a, b) => b[1] - a[1]);
-  if (name === '' || NO_NAME.test(name)) {
-    // A quotation mark of Markdown has a blank behind it; the bracket around a time stamp has not.
+  const [[name, maxCount] = ['', 0]] = [...counts].sort((a, b) => b[1] - a[1]);
+  if (name === '' || NON_WRITER_NAME.test(name)) {
+    // A Markdown quote marker is followed by a space; the bracket before a timestamp is not.
     const delimiter = gap.includes(' ') ? gap.slice(0, gap.lastIndexOf(' ') + 1) : isAfterName ? gap : '';
-    const pattern = escaped(delimiter).replaceAll(/\s+/g, '\\s+');
+    const pattern = escapeRegExp(delimiter).replaceAll(/\s+/g, '\\s+');
     return delimiter.trim() === '' ? undefined : { pattern, kind: 'constant', isName: false };
   }
-  if (most >= NEARLY_ALL * rests.length) {
+  if (maxCount >= LAYOUT_SHARE_MIN * remainders.length) {
     const isName = isHostName(name);
-    return { pattern: `${literal}(${isName ? NAME : escaped(name)})`, kind: 'constant', isName };
+    return { pattern: `${literal}(${isName ? NAME : escapeRegExp(name)})`, kind: 'constant', isName };
   }
-  const shapeAt = (place: number): string =>
-    shapeText((rests[place] as string).slice((found[place]?.[0] ?? '').length));
+  const shapeAt = (index: number): string =>
+    shapeText((remainders[index] as string).slice((matches[index]?.[0] ?? '').length));
   const hosts = [...counts.keys()].filter(isHostName);
-  // Servers put levels before their time stamps, but no hosts.
-  const sharedMin = hosts.length * 2 >= counts.size ? 0 : SHARED_KINDS_MIN;
+  // Servers may write a level before the timestamp, but never a host name.
+  const sharedMin = hosts.length * 2 >= counts.size ? 0 : SHARED_SHAPES_MIN;
   return isWriterColumn(names, shapeAt, sharedMin)
     ? { pattern: `${literal}(${NAME})`, kind: 'writer', isName: true }
     : undefined;
 }
 
-function beginsWord(rest: string): boolean {
+function startsWithWord(rest: string): boolean {
   return /^[a-z\d]/i.test(rest);
 }
 
-function beginsWithoutName(rest: string): boolean {
-  const [, before = '', name = ''] = FIELD.exec(rest) ?? [];
-  return before !== '' || name === '' || NO_NAME.test(name) || beginsStamp(rest);
+function startsWithoutName(rest: string): boolean {
+  const [, before = '', name = ''] = COLUMN.exec(rest) ?? [];
+  return before !== '' || name === '' || NON_WRITER_NAME.test(name) || startsWithTimestamp(rest);
 }
 
-function beginsStamp(text: string): boolean {
-  return STAMP_START.test(text) && readTimeStamp(Buffer.from(`${text.slice(0, 40)}\n`), 0, head.stamp);
+function startsWithTimestamp(text: string): boolean {
+  return TIMESTAMP_START.test(text) && readTimestamp(Buffer.from(`${text.slice(0, 40)}\n`), 0, head.timestamp);
 }
 
-/** A number, `E0224`, or three letters: whatever else stands there costs no buffer. */
-const STAMP_START = /^(?:[a-z]?\d|[a-z].{1,2}[ ,])/i;
+/** Precheck for a number, `E0224` or three letters, to avoid allocating a buffer for other text. */
+const TIMESTAMP_START = /^(?:[a-z]?\d|[a-z].{1,2}[ ,])/i;
 
 const NAME = String.raw`[\w./@-]+`;
 
-/** However many blanks align a column. */
-function plainBlanks(text: string): string {
+/** Collapses the whitespace that aligns columns. */
+function collapseWhitespace(text: string): string {
   return text === '' ? text : text.replaceAll(/\s+/g, ' ');
 }
 
-/** What all begin with. */
+/** Returns the longest common prefix. */
 function commonGap(gaps: readonly string[]): string {
   const shortest = gaps.reduce((best, gap) => (gap.length < best.length ? gap : best), gaps[0] ?? '');
   let length = shortest.length;
@@ -237,35 +249,35 @@ function commonGap(gaps: readonly string[]): string {
   return shortest.slice(0, length);
 }
 
-function escaped(text: string): string {
+function escapeRegExp(text: string): string {
   return text.replaceAll(/[.*+?^${}()|[\]\\/-]/g, String.raw`\$&`);
 }
 
-/** Levels, streams and numbers of processes name nobody. */
-const NO_NAME =
+/** Levels, stream names and process ids, which never identify a writer. */
+const NON_WRITER_NAME =
   /^(?:[\d.:-]+|\w|info|warn|warning|error|err|debug|trace|notice|note|fatal|panic|critical|severe|stdout|stderr|log|std\w+)$/i;
 
-/** A host, a pod or a file has a digit, a dash or a dot somewhere; a program or a word has not. */
+/** Host, pod and file names contain a digit, dash or dot; program names and ordinary words do not. */
 function isHostName(name = ''): boolean {
-  return /^(?=.*[a-z])(?=.*[\d.-])[\w./@-]{2,100}$/i.test(name) && !NO_NAME.test(name);
+  return /^(?=.*[a-z])(?=.*[\d.-])[\w./@-]{2,100}$/i.test(name) && !NON_WRITER_NAME.test(name);
 }
 
-/** `shapeAt` tells what is said in a line, which few columns need. */
+/** `shapeAt` computes a line's message shape lazily, because few columns need it. */
 function isWriterColumn(
   names: readonly string[],
-  shapeAt: (place: number) => string,
-  sharedMin = SHARED_KINDS_MIN,
+  shapeAt: (index: number) => string,
+  sharedMin = SHARED_SHAPES_MIN,
 ): boolean {
   const values = new Set(names);
   if (values.size < 2 || values.size > WRITERS_MAX || values.size * 2 > names.length) return false;
   for (const name of values) {
-    if (NO_NAME.test(name) || !/^[\w./@:-]{2,100}$/.test(name) || beginsStamp(name)) return false;
+    if (NON_WRITER_NAME.test(name) || !/^[\w./@:-]{2,100}$/.test(name) || startsWithTimestamp(name)) return false;
   }
   if (sharedMin === 0) return true;
-  const shapes = names.map((_, place) => shapeAt(place));
-  const tellers = new Map<string, Set<string>>();
-  for (const [place, shape] of shapes.entries())
-    tellers.set(shape, (tellers.get(shape) ?? new Set()).add(names[place] as string));
-  const shared = shapes.filter((shape) => (tellers.get(shape)?.size ?? 0) > 1);
+  const shapes = names.map((_, index) => shapeAt(index));
+  const writersByShape = new Map<string, Set<string>>();
+  for (const [index, shape] of shapes.entries())
+    writersByShape.set(shape, (writersByShape.get(shape) ?? new Set()).add(names[index] as string));
+  const shared = shapes.filter((shape) => (writersByShape.get(shape)?.size ?? 0) > 1);
   return shared.length >= sharedMin * shapes.length;
 }

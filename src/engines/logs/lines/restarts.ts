@@ -1,47 +1,48 @@
 /**
- * That a process started again, known by its lines and not by their meaning: after a silence a writer says again what
- * its log began with, and has hardly said since.
+ * Infers restarts without recognizing the messages: after a silence, a writer repeats lines from the beginning of its
+ * log that have rarely appeared since.
  */
-import { BEGINNING_LINES, RESTART_SILENCE_MIN_MS, SAME_BEGINNING_MIN } from '../thresholds.ts';
+import { BEGINNING_LINES, REPEATED_LINES_MIN, RESTART_SILENCE_MIN_MS } from '../thresholds.ts';
 
 export interface Restart {
   readonly line: number;
   readonly atMs: number;
 }
 
-export class Restarts {
-  private readonly first = new Set<number>();
-  private read = 0;
+export class RestartDetector {
+  private readonly initialShapes = new Set<number>();
+  private linesRead = 0;
   private restarts = 0;
   private candidate: Restart | undefined;
-  private left = 0;
-  private same = 0;
+  private linesLeft = 0;
+  private matches = 0;
 
-  /** Whether a line that follows such a silence may tell anything; no other need be taken. */
+  /** Whether the line after a silence of this length must be passed to `next`. */
   isWatching(silentMs: number): boolean {
-    return this.left > 0 || silentMs >= RESTART_SILENCE_MIN_MS || this.read < BEGINNING_LINES;
+    return this.linesLeft > 0 || silentMs >= RESTART_SILENCE_MIN_MS || this.linesRead < BEGINNING_LINES;
   }
 
   /**
-   * Takes a line with its shape and how often that was seen, or NaN for one that is of no start; returns the restart
-   * that is certain with it.
+   * Processes a line and returns the restart that it confirms, if any. `shape` is NaN if the line cannot be a startup
+   * message, and `count` is the number of occurrences of the shape so far.
    */
   next(shape: number, count: number, line: number, atMs: number, silentMs: number): Restart | undefined {
-    if (this.read < BEGINNING_LINES) {
-      this.read++;
-      if (!Number.isNaN(shape)) this.first.add(shape);
+    if (this.linesRead < BEGINNING_LINES) {
+      this.linesRead++;
+      if (!Number.isNaN(shape)) this.initialShapes.add(shape);
       return undefined;
     }
     if (silentMs >= RESTART_SILENCE_MIN_MS) {
       this.candidate = { line, atMs };
-      this.left = BEGINNING_LINES;
-      this.same = 0;
+      this.linesLeft = BEGINNING_LINES;
+      this.matches = 0;
     }
-    if (this.left === 0) return undefined;
-    this.left--;
-    // Most lines are frequent, and need no search.
-    if (count > this.restarts + 2 || !this.first.has(shape) || ++this.same < SAME_BEGINNING_MIN) return undefined;
-    this.left = 0;
+    if (this.linesLeft === 0) return undefined;
+    this.linesLeft--;
+    // Most shapes are frequent, so the count check avoids the set lookup.
+    if (count > this.restarts + 2 || !this.initialShapes.has(shape) || ++this.matches < REPEATED_LINES_MIN)
+      return undefined;
+    this.linesLeft = 0;
     this.restarts++;
     return this.candidate;
   }

@@ -1,27 +1,27 @@
 /**
- * Logs of several nodes one after the other in one text, each below a line that says whose it is: `==> node1.log <==`
- * of tail, a heading above a Markdown fence, or any name that stands alone where time jumps back.
+ * Splits concatenated logs of several nodes at the headings that name them: `==> node1.log <==` from `tail`, a heading
+ * above a Markdown fence, or a standalone name where timestamps jump backward.
  */
-import { HEADING_NEAR_LINES, HEADING_WORDS_MAX, NEXT_LOG_BACK_MIN_MS } from '../thresholds.ts';
+import { HEADING_NEAR_LINES, HEADING_WORDS_MAX, NEW_LOG_JUMP_MIN_MS } from '../thresholds.ts';
 
 const TAIL = /^==> (.{1,200}) <==$/;
 const FENCE = /^(?:```|~~~)/;
-/** Marks around a name, or a colon behind it. */
+/** Matches a name that is enclosed in punctuation or followed by a colon. */
 const MARKED = /^(?:[*#=<>~[(-]+\s*)(\S.{0,60}?)\s*[*#=<>~\])-]*:?$|^(\S.{0,60}?):$/;
 
-/** Whether a line of this shape could say whose lines follow. */
+/** Whether a line of this shape could be a section heading. */
 export function mayBeHeading(text: string): boolean {
   return text.length < 200 && (FENCE.test(text) || headingIn(text) !== undefined);
 }
 
 export class Sections {
-  /** Whose lines these are; empty where nothing said so. */
+  /** The writer of the current section; empty if no heading named it. */
   name = '';
   private heading: { readonly name: string; readonly line: number } | undefined;
   private unnamed = 1;
   private hasFence = false;
 
-  /** Takes a line that may be a heading. */
+  /** Processes a line that may be a heading. */
   read(text: string, line: number): void {
     const tail = TAIL.exec(text)?.[1];
     if (tail !== undefined) {
@@ -36,16 +36,16 @@ export class Sections {
     }
   }
 
-  /** Takes the time of a line, and that of the line before in the same section. */
-  pass(ms: number, beforeMs: number | undefined, line: number): void {
+  /** Processes a line's timestamp. `beforeMs` is the previous timestamp in the same section. */
+  readTime(ms: number, beforeMs: number | undefined, line: number): void {
     const { heading, hasFence } = this;
     if (heading === undefined && !hasFence) return;
     this.heading = undefined;
     this.hasFence = false;
-    const isBack = beforeMs !== undefined && ms < beforeMs - NEXT_LOG_BACK_MIN_MS;
+    const jumpsBack = beforeMs !== undefined && ms < beforeMs - NEW_LOG_JUMP_MIN_MS;
     const isNear = heading !== undefined && line - heading.line < HEADING_NEAR_LINES;
-    if (isNear && (isBack || (beforeMs === undefined && isHost(heading.name)))) this.name = heading.name;
-    else if (hasFence && isBack) this.name = `part ${++this.unnamed}`;
+    if (isNear && (jumpsBack || (beforeMs === undefined && isHost(heading.name)))) this.name = heading.name;
+    else if (hasFence && jumpsBack) this.name = `part ${++this.unnamed}`;
   }
 }
 

@@ -1,79 +1,86 @@
 /**
- * Lines of a server that a collector put whole into a JSON object: `{"log":"…","time":"…"}` of Docker,
- * `{"labels":{…},"line":"…"}` of Loki, `{"MESSAGE":"…"}` of journald, and whatever else has a member that is itself a
- * line with a time stamp, or an object.
+ * Unwraps server lines that a collector embedded in a JSON object: `{"log":"…","time":"…"}` (Docker),
+ * `{"labels":{…},"line":"…"}` (Loki), `{"MESSAGE":"…"}` (journald), or any field whose value is a timestamped line or a
+ * JSON object.
  */
 import { parseObject, readTimeValue, valueAt } from './json-line.ts';
-import { completeStamp, emptyLineHead, type LineHead, type LineLayout, messageOf, readHeadOf } from './line-head.ts';
+import {
+  completeTimestamp,
+  emptyLineHead,
+  type LineHead,
+  type LineLayout,
+  messageOf,
+  readHeadOf,
+} from './line-head.ts';
 
-interface Wrapped {
+interface EmbeddedLine {
   readonly line: string;
-  /** Names of the members that lead to it. */
+  /** Path of the field that holds the line. */
   readonly path: readonly string[];
-  /** When the collector got the line. */
+  /** Time at which the collector received the line. */
   readonly time: unknown;
 }
 
-/** Whether the object holds a line of another program. */
+/** Whether the JSON object embeds another program's line. */
 export function isWrappedLine(text: string): boolean {
-  const members = parseObject(text);
-  return members !== undefined && lineIn(members) !== undefined;
+  const fields = parseObject(text);
+  return fields !== undefined && lineIn(fields) !== undefined;
 }
 
-/** Puts the head of the inner line in the place of the collector's; false when there is none. */
+/** Replaces `head` with the head of the embedded line. Returns false if there is no embedded line. */
 export function unwrapLine(head: LineHead, layout?: LineLayout): boolean {
-  const members = parseObject(messageOf(head));
-  const wrapped = members === undefined ? undefined : lineIn(members, layout?.lineMember);
-  if (members === undefined || wrapped === undefined) return false;
-  const { writer, hasStamp } = head;
-  const collected = { ...head.stamp };
+  const fields = parseObject(messageOf(head));
+  const wrapped = fields === undefined ? undefined : lineIn(fields, layout?.lineField);
+  if (fields === undefined || wrapped === undefined) return false;
+  const { writer, hasTimestamp } = head;
+  const collectorTimestamp = { ...head.timestamp };
   readHeadOf(wrapped.line, head);
-  const named = layout?.writerMember === undefined ? undefined : valueAt(members, layout.writerMember);
-  head.writer = named ?? (head.writer || writer || hostIn(members));
-  const hasTime = readTimeValue(wrapped.time, outer) || hasStamp;
-  if (hasStamp) Object.assign(outer, collected);
-  if (head.hasStamp) {
-    if (hasTime) completeStamp(head.stamp, outer);
+  const named = layout?.writerField === undefined ? undefined : valueAt(fields, layout.writerField);
+  head.writer = named ?? (head.writer || writer || hostIn(fields));
+  const hasTime = readTimeValue(wrapped.time, outer) || hasTimestamp;
+  if (hasTimestamp) Object.assign(outer, collectorTimestamp);
+  if (head.hasTimestamp) {
+    if (hasTime) completeTimestamp(head.timestamp, outer);
     return true;
   }
-  if (hasTime) Object.assign(head.stamp, outer);
-  // A line that continues another has no time of its own.
-  head.hasStamp = hasTime && layout?.hasInnerStamps !== true;
+  if (hasTime) Object.assign(head.timestamp, outer);
+  // A continuation line has no timestamp of its own.
+  head.hasTimestamp = hasTime && layout?.hasInnerTimestamps !== true;
   return true;
 }
 
-const outer = emptyLineHead().stamp;
+const outer = emptyLineHead().timestamp;
 const inner = emptyLineHead();
 
-type Members = Readonly<Record<string, unknown>>;
+type JsonObject = Readonly<Record<string, unknown>>;
 
-function hostIn({ _HOSTNAME: host }: Members): string {
+function hostIn({ _HOSTNAME: host }: JsonObject): string {
   return typeof host === 'string' ? host : '';
 }
 
-/** Members that hold a line even if it has no time stamp. */
-const LINE_MEMBERS = ['MESSAGE', 'log', 'line', 'textPayload'] as const;
-const TIME_MEMBERS = ['__REALTIME_TIMESTAMP', 'time', '@timestamp', 'timestamp', 'ts', 'date'] as const;
+/** Fields that are treated as a line even if the value has no timestamp. */
+const LINE_FIELDS = ['MESSAGE', 'log', 'line', 'textPayload'] as const;
+const TIME_FIELDS = ['__REALTIME_TIMESTAMP', 'time', '@timestamp', 'timestamp', 'ts', 'date'] as const;
 
-/** `path` leads to the line where others of the same source had it. */
-export function lineIn(members: Members, path?: readonly string[]): Wrapped | undefined {
-  const known = LINE_MEMBERS.find((name) => typeof members[name] === 'string');
-  const found = known === undefined ? (pathOfLine(members) ?? path) : [known];
-  const line = found === undefined ? undefined : valueAt(members, found);
-  if (found === undefined || line === undefined) return undefined;
-  const time = TIME_MEMBERS.find((name) => members[name] !== undefined);
-  return { line: firstLine(line), path: found, time: time === undefined ? undefined : members[time] };
+/** `path` is the fallback: the field that held the line in other entries of the same source. */
+export function lineIn(fields: JsonObject, path?: readonly string[]): EmbeddedLine | undefined {
+  const knownField = LINE_FIELDS.find((name) => typeof fields[name] === 'string');
+  const linePath = knownField === undefined ? (pathOfLine(fields) ?? path) : [knownField];
+  const line = linePath === undefined ? undefined : valueAt(fields, linePath);
+  if (linePath === undefined || line === undefined) return undefined;
+  const time = TIME_FIELDS.find((name) => fields[name] !== undefined);
+  return { line: firstLine(line), path: linePath, time: time === undefined ? undefined : fields[time] };
 }
 
 const DEPTH_MAX = 2;
 
-/** The text that begins with a time stamp and goes on, as only a line does, or is itself an object. */
-function pathOfLine(members: Members, depth = 0): readonly string[] | undefined {
-  for (const [name, value] of Object.entries(members)) {
+/** Finds a string field that holds a timestamp followed by a message, or a serialized JSON object. */
+function pathOfLine(fields: JsonObject, depth = 0): readonly string[] | undefined {
+  for (const [name, value] of Object.entries(fields)) {
     if (typeof value === 'string' && isLine(value)) return [name];
     if (typeof value !== 'object' || value === null || Array.isArray(value) || depth >= DEPTH_MAX) continue;
-    const found = pathOfLine(value as Members, depth + 1);
-    if (found !== undefined) return [name, ...found];
+    const nestedPath = pathOfLine(value as JsonObject, depth + 1);
+    if (nestedPath !== undefined) return [name, ...nestedPath];
   }
   return undefined;
 }
@@ -82,15 +89,15 @@ function isLine(text: string): boolean {
   if (text.length < LINE_LENGTH_MIN) return false;
   if (text.startsWith('{"') && parseObject(firstLine(text)) !== undefined) return true;
   readHeadOf(firstLine(text), inner);
-  const { hasStamp, messageAt, stamp, end } = inner;
-  return hasStamp && messageAt > 0 && stamp.end <= INNER_STAMP_END_MAX && end - messageAt > 2;
+  const { hasTimestamp, messageAt, timestamp, end } = inner;
+  return hasTimestamp && messageAt > 0 && timestamp.end <= INNER_STAMP_END_MAX && end - messageAt > 2;
 }
 
 const LINE_LENGTH_MIN = 24;
-/** A stamp that ends further behind belongs to the message, such as the date of a build. */
+/** A timestamp that ends beyond this column is part of the message, such as a build date. */
 const INNER_STAMP_END_MAX = 60;
 
-/** What was logged over several lines is told by the first. */
+/** A multi-line entry is represented by its first line. */
 function firstLine(text: string): string {
   const end = text.indexOf('\n');
   return end < 0 ? text : text.slice(0, end);

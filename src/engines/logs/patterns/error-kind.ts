@@ -1,14 +1,14 @@
 /**
- * Why a node was not reached, by the words that operating systems and run times have for it. A refused connection
- * means that nobody listens there any more; a time-out that nobody answers, be it the network or the node; and names
- * and credentials make nodes look dead that are not.
+ * Classifies connection failures by the error messages of operating systems and runtimes. A refused connection means
+ * that no process is listening. A timeout can be caused by the network or the node. DNS and authentication errors make
+ * healthy nodes look dead.
  */
 
 export type ErrorKind = 'dns' | 'auth' | 'forbidden' | 'refused' | 'timeout' | 'reset';
 
 /**
- * In lower case. The first that is found counts: a name server may refuse or time out, and a refused log-in also
- * closes the connection.
+ * Lowercase keywords. The first matching kind wins, because a DNS server can also refuse or time out, and a failed
+ * login also closes the connection.
  */
 const WORDS: readonly (readonly [ErrorKind, readonly string[]])[] = [
   [
@@ -49,10 +49,10 @@ const WORDS: readonly (readonly [ErrorKind, readonly string[]])[] = [
       'no pg_hba.conf entry',
     ],
   ],
-  // Who asked may not: its credentials can be right, and its name or address those of somebody else.
+  // Not authorized: the credentials may be valid while the name or address belongs to another node.
   ['forbidden', ['forbidden', 'not authorized', 'access denied', 'permission denied', 'status code 403']],
   ['refused', ['refused', '(111)']],
-  // A host that no route leads to is as silent as one that does not answer.
+  // A host without a route is indistinguishable from a host that does not respond.
   [
     'timeout',
     [
@@ -73,7 +73,7 @@ const WORDS: readonly (readonly [ErrorKind, readonly string[]])[] = [
   ['reset', ['reset by peer', 'connection reset', 'broken pipe', 'eof', 'closed', 'aborted']],
 ];
 
-/** One search for all words of a kind takes half the time of one for each. */
+/** One regular expression per kind is twice as fast as one search per keyword. */
 const PATTERNS = WORDS.map(([kind, words]) => [kind, new RegExp(words.join('|').replace(/[()]/g, '\\$&'))] as const);
 
 export function errorKindOf(message: string): ErrorKind | undefined {

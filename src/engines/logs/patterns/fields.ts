@@ -1,14 +1,15 @@
-/**
- * The values that a pattern can take out of a message, each with what it accepts.
- */
+/** The fields that a pattern can capture from a message, and the values that each field accepts. */
 import { type EventDetails, NO_DETAILS } from '../event.ts';
 import { errorKindOf } from './error-kind.ts';
 
 /**
- * Members of {@link EventDetails}, and names: `self` is a name of the node that wrote the log, all `same` of a
- * message are names of one node, of the one that it is `about` if it names it, and `members` is a list of nodes with
- * their names, `{ID:n1 Address:10.0.0.1:8300} {ID:n2 …}`, which may be empty. `port` stands apart from the host that
- * the field before it read, and completes it to `host:port`. `error` is a reason whose cause becomes the kind.
+ * The fields of {@link EventDetails}, plus:
+ *
+ * - `self`: a name of the node that wrote the log.
+ * - `same`: aliases of one node, which is the `about` node if the message has one.
+ * - `members`: a possibly empty list of nodes, such as `{ID:n1 Address:10.0.0.1:8300} {ID:n2 …}`.
+ * - `port`: appended to the host captured by the previous field, to form `host:port`.
+ * - `error`: a reason whose error class becomes the event's kind.
  */
 export type FieldName = keyof EventDetails | 'self' | 'same' | 'members' | 'port' | 'error';
 
@@ -17,26 +18,26 @@ export interface Fields {
   self: readonly string[];
   same: readonly string[];
   members: readonly (readonly string[])[];
-  /** What was read last. */
+  /** The most recently captured field. */
   last: FieldName | undefined;
 }
 
 const NONE: readonly never[] = [];
 
-/** `known` is what the message need not say. */
-export function emptyFields(known = NO_DETAILS): Fields {
-  return { details: { ...known }, self: NONE, same: NONE, members: NONE, last: undefined };
+/** `constants` are the details that the format row supplies. */
+export function emptyFields(constants = NO_DETAILS): Fields {
+  return { details: { ...constants }, self: NONE, same: NONE, members: NONE, last: undefined };
 }
 
-/** Whether a value at the end of a pattern goes to the end of the message, and not only to the end of a word. */
-export function isSentence(field: FieldName): boolean {
+/** Whether this field, at the end of a pattern, captures the rest of the message instead of one word. */
+export function isFreeText(field: FieldName): boolean {
   return field === 'reason' || field === 'error';
 }
 
-/** Longer reasons are cut off. */
+/** Longer reasons are truncated. */
 const REASON_LENGTH_MAX = 200;
 
-/** Puts a value where it belongs; false when it cannot be one for this field. */
+/** Stores a captured value. Returns false if the value is invalid for the field. */
 export function readField(fields: Fields, field: FieldName, text: string, unit: string | undefined): boolean {
   const before = fields.last;
   fields.last = field;
@@ -60,7 +61,7 @@ export function readField(fields: Fields, field: FieldName, text: string, unit: 
     case 'term':
     case 'have':
     case 'need':
-      return setNumber(fields, field, unit === 'items' ? countItems(text) : wholeNumber(text));
+      return setNumber(fields, field, unit === 'items' ? countItems(text) : parseInteger(text));
     case 'durationMs':
     case 'offsetMs':
       return setNumber(fields, field, durationMs(text, unit));
@@ -89,14 +90,14 @@ function addPort(fields: Fields, field: FieldName | undefined, port: string): bo
   return true;
 }
 
-/** Java writes an address without a host name as `/10.0.0.1:3888`; CockroachDB marks what may be secret as `‹n1›`. */
+/** Java writes an address without a host name as `/10.0.0.1:3888`; CockroachDB marks redactable values as `‹n1›`. */
 function nameOf(text: string): string {
   const name = withoutQuotes(text);
   if (name.startsWith('/')) return name.slice(1);
   return name.includes('‹') ? name.replace(/[‹›]/g, '') : name;
 }
 
-/** Erlang quotes the names of nodes where they hold a dot or a dash. */
+/** Erlang quotes node names that contain a dot or a dash. */
 function withoutQuotes(value: string): string {
   const isQuoted = value.length > 2 && value.startsWith("'") && value.endsWith("'");
   return isQuoted ? value.slice(1, -1) : value;
@@ -108,31 +109,31 @@ function setNumber(
   value: number,
 ): boolean {
   if (Number.isNaN(value)) return false;
-  // A microsecond is finer than any log means.
+  // Round to microseconds; no log is more precise.
   fields.details[field] = Math.round(value * 1000) / 1000;
   return true;
 }
 
-/** What names a node in the lists that logs have. */
-const NAME_MEMBER = /(?:ID|Address|Name)[:=]([^\s{},"]+)/g;
+/** Matches the keys that identify a node in a member list. */
+const NAME_KEY = /(?:ID|Address|Name)[:=]([^\s{},"]+)/g;
 
 function readMembers(text: string): string[][] {
   return text
     .split('{')
-    .map((member) => Array.from(member.matchAll(NAME_MEMBER), ([, name]) => name as string))
+    .map((member) => Array.from(member.matchAll(NAME_KEY), ([, name]) => name as string))
     .filter((names) => names.length > 0);
 }
 
-/** Names that belong together by one message. */
-export function sameNamesOf({ details, same, members }: Fields): readonly (readonly string[])[] {
+/** Returns the groups of aliases that one message establishes. */
+export function aliasesOf({ details, same, members }: Fields): readonly (readonly string[])[] {
   if (same.length === 0) return members;
   const { about } = details;
   const names = about === undefined ? same : [about, ...same];
   return names.length > 1 ? [names, ...members] : members;
 }
 
-/** Decimal, or hexadecimal behind `0x`. */
-function wholeNumber(text: string): number {
+/** Parses a decimal integer, or a hexadecimal integer with a `0x` prefix. */
+function parseInteger(text: string): number {
   return /^(?:\d{1,16}|0x[0-9a-f]{1,13})$/i.test(text) ? Number(text) : Number.NaN;
 }
 
@@ -160,7 +161,7 @@ const UNIT_MS: Readonly<Record<string, number>> = {
   h: 3_600_000,
 };
 
-/** `1.6s`, `153.2ms`, `1m2.5s`, `-12 ms`, or a bare number in `unit`, which is ms if absent. */
+/** Parses `1.6s`, `153.2ms`, `1m2.5s`, `-12 ms`, or a bare number in `unit`. */
 function durationMs(text: string, unit = 'ms'): number {
   const sign = text.startsWith('-') ? -1 : 1;
   const rest = text.replace(/^[+-]/, '');

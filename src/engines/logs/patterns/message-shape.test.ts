@@ -8,12 +8,12 @@ function keyOf(line: string, from = 0): number {
   return shape.key;
 }
 
-test('a shape reads as the message with its numbered words masked', () => {
+test('masks words that contain a digit', () => {
   expect(shapeText('raft: b6f04fff became leader at term 12')).toBe('raft: <*> became leader at term <*>');
 });
 
-test('two messages have one key exactly when they have one shape', () => {
-  // Few pieces, so that equal shapes are common; `Aa` and `BB` meet in weak hashes.
+test('two messages have the same key if and only if they have the same shape', () => {
+  // A small alphabet makes equal shapes common. `Aa` and `BB` collide in weak hashes.
   const piece = fc.constantFrom(
     'Aa',
     'BB',
@@ -44,6 +44,6 @@ test('two messages have one key exactly when they have one shape', () => {
   expect(equal).toBeGreaterThan(50);
 });
 
-test('what stands before the message does not count', () => {
+test('ignores text before the message', () => {
   expect(keyOf('10:21:09 hello n1', 9)).toBe(keyOf('hello n2'));
 });

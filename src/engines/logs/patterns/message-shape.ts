@@ -1,25 +1,28 @@
 /**
- * The shape of a message: what is left when every word that holds a digit is masked. Messages of one statement of a
- * program have one shape, or few, so that whatever depends on the constant words alone is worked out once for a shape
- * and not for each line. It also counts lines that no pattern knows (the masking of P. He et al., "Drain", ICWS 2017,
- * without its tree: a shape is found by its hash).
+ * The shape of a message is its text with every word that contains a digit masked. One log statement produces one or a
+ * few shapes, so anything that depends only on the constant words is computed per shape instead of per line. Shapes
+ * also group unrecognized lines. This is the masking step of P. He et al., "Drain", ICWS 2017, with a hash lookup in
+ * place of the parse tree.
  *
- * A word is a run of letters, digits and `_`. Words without a digit that vary, such as names, make a shape each.
+ * A word is a run of letters, digits and `_`. Variable words without a digit, such as names, each produce a new shape.
  */
 
-/** Beyond this a message is not looked at for its shape, nor for the words of patterns. */
+/** Only this prefix of a message is used for its shape and for finding candidate patterns. */
 export const SHAPE_LENGTH_MAX = 2000;
 const MASK = '<*>';
 
-/** One object is filled again and again. */
+/** Mutable, so that one instance can be reused for every line. */
 export interface ShapeKey {
-  /** Number of 53 bits. Two shapes may meet by chance or malice; whoever acts on a shape looks at the line itself. */
+  /**
+   * A 53-bit hash. Collisions are possible, by chance or by design, so patterns are always matched against the actual
+   * line.
+   */
   key: number;
-  /** Where the line ends that the message stands in. */
+  /** Offset of the end of the line. */
   lineEnd: number;
 }
 
-/** Reads the message from `from` to the end of its line, which `text` must hold. */
+/** Hashes the message from `from` to the end of the line. `text` must contain the terminating newline. */
 export function readShapeKey(text: Buffer, from: number, into: ShapeKey): void {
   let high = 0x811c9dc5 | 0;
   let low = 0x1b873593;
@@ -33,13 +36,13 @@ export function readShapeKey(text: Buffer, from: number, into: ShapeKey): void {
       const lower = code | 32;
       if (lower < 97 || lower > 122) {
         if (code >= 48 && code <= 57) hasDigit = true;
-        // Whatever is not ASCII counts as a letter.
+        // Non-ASCII bytes count as letters.
         else if (code !== 95 && code < 128) break;
       }
       word = (Math.imul(word, 0x01000193) + code) | 0;
       code = text[++at] as number;
     }
-    // Only the place of such a word counts.
+    // A word with a digit contributes only its position.
     if (hasDigit) word = MASKED;
     high = (Math.imul(high ^ word, 0x01000193) + code) | 0;
     low = (Math.imul(low ^ word, 0x85ebca6b) + code) | 0;
@@ -55,10 +58,10 @@ export function readShapeKey(text: Buffer, from: number, into: ShapeKey): void {
 }
 
 const LINE_END = 10;
-/** Stands for a word with a digit. */
+/** Hash value of any word that contains a digit. */
 const MASKED = 0x5bd1e995;
 
-/** The shape as a person reads it: `<*> became leader at term <*>`. */
+/** Returns the shape in readable form: `<*> became leader at term <*>`. */
 export function shapeText(message: string): string {
   return message.slice(0, SHAPE_LENGTH_MAX).replace(/[A-Za-z0-9_\u0080-\uffff]*\d[A-Za-z0-9_\u0080-\uffff]*/g, MASK);
 }

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { emptyFields, readField, sameNamesOf } from './fields.ts';
+import { aliasesOf, emptyFields, readField } from './fields.ts';
 import { compilePattern, matchPattern, type Pattern } from './pattern.ts';
 
-/** Fields and their values; undefined when the text does not match. */
+/** Returns the captured fields, or undefined if the text does not match. */
 function match(pattern: Pattern, text: string): readonly string[] | undefined {
   const values: string[] = [];
   const matches = matchPattern(pattern, text, values, (into, field, value) => into.push(`${field}=${value}`) > 0);
@@ -25,12 +25,12 @@ test.each([
   expect(match(compilePattern(source), text)).toEqual(expected);
 });
 
-test('the names of a message belong together', () => {
+test('groups the aliases in a message', () => {
   const fields = emptyFields();
   const text = 'servers="[{Suffrage:Voter ID:c1 Address:10.0.0.1:8300} {Suffrage:Voter ID:c2 Address:10.0.0.2:8300}]"';
   expect(matchPattern(compilePattern('servers="[{members}]'), text, fields, readField)).toBe(true);
   expect(matchPattern(compilePattern('peer {about} at {same}'), 'peer c3 at 10.0.0.3', fields, readField)).toBe(true);
-  expect(sameNamesOf(fields)).toEqual([
+  expect(aliasesOf(fields)).toEqual([
     ['c3', '10.0.0.3'],
     ['c1', '10.0.0.1:8300'],
     ['c2', '10.0.0.2:8300'],
@@ -40,28 +40,28 @@ test('the names of a message belong together', () => {
 const WORD = '[A-Za-z0-9_]';
 
 /**
- * The same as a regular expression, without its habit of trying again further on: each piece of text is its first
- * occurrence behind the piece before. Only for patterns whose values are followed by text.
+ * Builds an equivalent regular expression that does not backtrack: each literal matches its first occurrence after the
+ * previous one. Supports only patterns in which every field is followed by a literal.
  */
 function asRegExp(source: string): RegExp {
   const quoted = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
   const pieces = source.split(/(…|\{[a-z]+\})/i).filter((piece) => piece !== '');
   const parts = pieces.map((piece, index) => {
     const after = pieces[index + 1] ?? '';
-    const isAfterLoose = index + 2 === pieces.length || pieces[index + 2] === '…';
-    const next = `${quoted(after)}${isAfterLoose && /\w$/.test(after) ? `(?!${WORD})` : ''}`;
+    const isNextUnanchored = index + 2 === pieces.length || pieces[index + 2] === '…';
+    const next = `${quoted(after)}${isNextUnanchored && /\w$/.test(after) ? `(?!${WORD})` : ''}`;
     if (piece === '…') return '';
     if (piece.startsWith('{')) return `((?:(?!${next})[^])+)`;
-    const isFree = index === 0 || pieces[index - 1] === '…';
-    const begins = isFree && /^\w/.test(piece) ? `(?<!${WORD})` : '';
+    const isUnanchored = index === 0 || pieces[index - 1] === '…';
+    const begins = isUnanchored && /^\w/.test(piece) ? `(?<!${WORD})` : '';
     const isLast = index === pieces.length - 1 || pieces[index + 1] === '…';
     const text = `${begins}${quoted(piece)}${isLast && /\w$/.test(piece) ? `(?!${WORD})` : ''}`;
-    return isFree ? `(?:(?!${text})[^])*${text}` : text;
+    return isUnanchored ? `(?:(?!${text})[^])*${text}` : text;
   });
   return new RegExp(`^${parts.join('')}`);
 }
 
-test('patterns match what a plain regular expression matches', () => {
+test('agrees with an equivalent regular expression', () => {
   const sources = ['ab', 'ab…ba', 'a {peer} b', 'ab {peer}: {about} b', '(a…b)', 'a…a {peer} a…b'];
   const patterns = sources.map((source) => [compilePattern(source), asRegExp(source)] as const);
   const piece = fc.constantFrom('a', 'b', 'ab', 'ba', ' ', ': ', '(', ')', 'a ', ' b', 'ab ');
@@ -71,9 +71,9 @@ test('patterns match what a plain regular expression matches', () => {
       const text = pieces.join('');
       const isMatch = matchPattern(pattern, text, undefined, () => true);
       if (isMatch) matches++;
-      // A value of blanks alone is none.
-      const found = expression.exec(text)?.slice(1);
-      expect([text, isMatch]).toEqual([text, found?.every((value) => value.trim() !== '') ?? false]);
+      // A whitespace-only value is not a match.
+      const values = expression.exec(text)?.slice(1);
+      expect([text, isMatch]).toEqual([text, values?.every((value) => value.trim() !== '') ?? false]);
     }),
     { seed: 11, numRuns: 20_000 },
   );

@@ -1,32 +1,31 @@
 /**
- * Patterns for messages, written as the messages read:
+ * Message patterns, which look like the messages that they match:
  *
  *     {about} became leader at term {term}
  *     failed to send out heartbeat on time (exceeded the {durationMs} timeout
  *     slow fdatasync … took={durationMs}
  *
- * Text stands for itself, `…` for anything, `{field}` for a value of the message. Matching searches each piece of
- * text once, from left to right and without going back, so it costs no more than the length of the line times the
- * number of pieces, whatever the line holds.
+ * Text matches literally, `…` matches anything, and `{field}` captures a value. Each literal is searched for once,
+ * left to right and without backtracking, so matching costs at most the line length times the number of literals.
  *
- * A pattern may begin anywhere in a message. It begins and ends where a word does: `leader` does not stand for
+ * A match may start anywhere in a message, but must start and end at word boundaries: `leader` does not match
  * `leaderless`.
  */
 import { invariant } from '../../../kernel/invariant.ts';
-import { type FieldName, isSentence } from './fields.ts';
+import { type FieldName, isFreeText } from './fields.ts';
 
 export interface Pattern {
   readonly source: string;
   readonly parts: readonly Part[];
-  /** Words that every matching message holds, without those that hold a digit. */
+  /** Words that every matching message contains, excluding words with a digit. */
   readonly words: readonly string[];
 }
 
-type Part = Text | ValuePart | 'anything';
+type Part = Literal | ValuePart | 'anything';
 
-interface Text {
+interface Literal {
   readonly text: string;
-  /** Nothing follows directly, so that a word must end with it. */
+  /** Whether the literal must end at a word boundary, because no field follows it directly. */
   readonly endsWord: boolean;
 }
 
@@ -35,13 +34,13 @@ interface ValuePart {
   readonly unit: string | undefined;
 }
 
-/** Puts a value of a message into `into`; false when it is none for this field, and the message does not match. */
-export type Take<Into> = (into: Into, field: FieldName, value: string, unit: string | undefined) => boolean;
+/** Stores a captured value in `into`. Returning false rejects the value and fails the match. */
+export type Capture<Into> = (into: Into, field: FieldName, value: string, unit: string | undefined) => boolean;
 
-/** A value longer than this is no name or number but a piece of text that the pattern did not mean. */
+/** A longer value cannot be a name or a number, so the pattern matched by accident. */
 const VALUE_LENGTH_MAX = 200;
-/** Lists and sentences are cut off here. */
-const LONG_MAX = 4000;
+/** Member lists and free text are truncated at this length. */
+const LONG_VALUE_LENGTH_MAX = 4000;
 
 export function compilePattern(source: string): Pattern {
   const parts = source
@@ -50,7 +49,7 @@ export function compilePattern(source: string): Pattern {
     .map(partOf);
   invariant(
     parts.some((part) => part !== 'anything' && 'text' in part),
-    `the pattern ${source} holds text`,
+    `the pattern ${source} contains literal text`,
   );
   return { source, parts, words: requiredWords(parts) };
 }
@@ -58,15 +57,15 @@ export function compilePattern(source: string): Pattern {
 function partOf(piece: string, index: number, pieces: readonly string[]): Part {
   if (piece === '…') return 'anything';
   if (!piece.startsWith('{') || !piece.endsWith('}')) {
-    // What was cut from a text with `…` takes two bytes a character, and is found more slowly.
+    // Slices of a string that contains `…` use two bytes per character and are slower to search for, so copy them.
     return { text: Buffer.from(piece).toString(), endsWord: (pieces[index + 1] ?? '…') === '…' };
   }
   const [field, unit] = piece.slice(1, -1).split(':');
   return { field: field as FieldName, unit };
 }
 
-/** Whether `text` matches; `take` gets the values in their order. */
-export function matchPattern<Into>({ parts }: Pattern, text: string, into: Into, take: Take<Into>): boolean {
+/** Whether `text` matches. `capture` receives the values in order. */
+export function matchPattern<Into>({ parts }: Pattern, text: string, into: Into, capture: Capture<Into>): boolean {
   let at = 0;
   let isAnchored = false;
   for (let index = 0; index < parts.length; index++) {
@@ -74,20 +73,20 @@ export function matchPattern<Into>({ parts }: Pattern, text: string, into: Into,
     if (part === 'anything') {
       isAnchored = false;
     } else if ('text' in part) {
-      // Text that follows a value directly was found when the value was read.
-      const found = isAnchored ? at : findText(text, part, at, true);
-      if (found < 0) return false;
-      at = found + part.text.length;
+      // A literal directly after a field was already located when the field was captured.
+      const position = isAnchored ? at : findText(text, part, at, true);
+      if (position < 0) return false;
+      at = position + part.text.length;
       isAnchored = true;
     } else {
       const next = textAfter(parts, index);
       const span =
         index === 0
           ? valueBefore(text, next)
-          : valueAt(text, at, next, isSentence(part.field) && index + 1 === parts.length);
+          : valueAt(text, at, next, isFreeText(part.field) && index + 1 === parts.length);
       const value = span === undefined ? '' : valueIn(text, span, part.field);
       const isMissing = value === '' && part.field !== 'members';
-      if (span === undefined || isMissing || !take(into, part.field, value, part.unit)) return false;
+      if (span === undefined || isMissing || !capture(into, part.field, value, part.unit)) return false;
       at = span.end;
       isAnchored = true;
     }
@@ -95,24 +94,24 @@ export function matchPattern<Into>({ parts }: Pattern, text: string, into: Into,
   return true;
 }
 
-/** What follows a value directly. */
-function textAfter(parts: readonly Part[], index: number): Text | undefined {
+/** Returns the literal that directly follows a field, if any. */
+function textAfter(parts: readonly Part[], index: number): Literal | undefined {
   const next = parts[index + 1];
   return next === undefined || next === 'anything' || !('text' in next) ? undefined : next;
 }
 
-/** The first place of `part`, if it must, beginning and ending where a word does; -1 if there is none. */
-function findText(text: string, { text: part, endsWord }: Text, from: number, beginsWord: boolean): number {
-  for (let found = text.indexOf(part, from); found >= 0; found = text.indexOf(part, found + 1)) {
-    const end = found + part.length;
-    const begins = !beginsWord || !isWord(part.charCodeAt(0)) || !isWord(text.charCodeAt(found - 1));
+/** Returns the first occurrence of the literal that respects the required word boundaries, or -1. */
+function findText(text: string, { text: part, endsWord }: Literal, from: number, beginsWord: boolean): number {
+  for (let position = text.indexOf(part, from); position >= 0; position = text.indexOf(part, position + 1)) {
+    const end = position + part.length;
+    const begins = !beginsWord || !isWord(part.charCodeAt(0)) || !isWord(text.charCodeAt(position - 1));
     const ends = !endsWord || !isWord(part.charCodeAt(part.length - 1)) || !isWord(text.charCodeAt(end));
-    if (begins && ends) return found;
+    if (begins && ends) return position;
   }
   return -1;
 }
 
-/** Letters, digits and `_`; not the NaN before and behind a text. */
+/** True for letters, digits and `_`; false for the NaN that an out-of-range `charCodeAt` returns. */
 function isWord(code: number): boolean {
   const lower = code | 32;
   return (lower >= 97 && lower <= 122) || (code >= 48 && code <= 57) || code === 95;
@@ -123,20 +122,20 @@ interface Span {
   readonly end: number;
 }
 
-/** Without the blanks that align columns; empty when there is none, or too much for this field. */
+/** Returns the trimmed value, or an empty string if it is too long for the field. */
 function valueIn(text: string, { start, end }: Span, field: FieldName): string {
   return end - start > VALUE_LENGTH_MAX && !isLong(field)
     ? ''
-    : text.slice(start, Math.min(end, start + LONG_MAX)).trim();
+    : text.slice(start, Math.min(end, start + LONG_VALUE_LENGTH_MAX)).trim();
 }
 
 function isLong(field: FieldName): boolean {
-  return field === 'members' || isSentence(field);
+  return field === 'members' || isFreeText(field);
 }
 
-/** A value at the beginning of a pattern is the word before the text that follows. */
-function valueBefore(text: string, next: Text | undefined): Span | undefined {
-  invariant(next !== undefined, 'text follows the value at the beginning of a pattern');
+/** A field at the start of a pattern captures the word before the next literal. */
+function valueBefore(text: string, next: Literal | undefined): Span | undefined {
+  invariant(next !== undefined, 'a literal follows the field at the start of a pattern');
   const end = findText(text, next, 1, false);
   if (end < 0) return undefined;
   let start = end;
@@ -145,10 +144,10 @@ function valueBefore(text: string, next: Text | undefined): Span | undefined {
 }
 
 /**
- * A value ends where the text that follows begins; else where its quotes or the name end, and a sentence at the end
- * of the message.
+ * A value ends at the next literal. Without one, it ends at the closing quote or the end of the word, or at the end of
+ * the message for free text.
  */
-function valueAt(text: string, at: number, next: Text | undefined, isRest: boolean): Span | undefined {
+function valueAt(text: string, at: number, next: Literal | undefined, isRest: boolean): Span | undefined {
   if (next !== undefined) {
     const end = findText(text, next, at, false);
     return end < 0 ? undefined : { start: at, end };
@@ -162,12 +161,12 @@ function valueAt(text: string, at: number, next: Text | undefined, isRest: boole
   let end = at;
   while (text.charCodeAt(end) === 32) end++;
   while (end < text.length && !isBoundary(text.charCodeAt(end))) end++;
-  // A full stop or colon ends the sentence, not the name.
+  // A trailing period or colon is not part of the name.
   while (end > at && (text.charCodeAt(end - 1) === 46 || text.charCodeAt(end - 1) === 58)) end--;
   return { start: at, end };
 }
 
-/** Space, tab, and what stands around names: , ; " ' ` ( ) [ ] { } < > = */
+/** Whitespace and the punctuation that delimits names: , ; " ' ` ( ) [ ] { } < > = */
 const BOUNDARIES = Uint8Array.from({ length: 128 }, (_, code) =>
   Number(' \t\r,;"\'`()[]{}<>='.includes(String.fromCharCode(code))),
 );
@@ -181,7 +180,7 @@ function requiredWords(parts: readonly Part[]): string[] {
     if (part === 'anything' || !('text' in part)) return [];
     const before = parts[index - 1];
     const after = parts[index + 1];
-    // A word that touches a value may be only a part of one.
+    // A word adjacent to a field may be only part of a word in the message.
     const text = `${isField(before) ? '0' : ''}${part.text}${isField(after) ? '0' : ''}`;
     return text.match(/[A-Za-z0-9_]+/g) ?? [];
   });

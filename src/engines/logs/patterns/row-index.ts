@@ -1,6 +1,6 @@
 /**
- * Finds the rows of all formats that may match a message, by its words: each row is filed under its longest word, and
- * looked at only for shapes that hold all of its words. So it does not matter how many formats there are.
+ * An inverted index that finds the format rows that may match a message. Each row is indexed by its longest word, and
+ * is a candidate only for shapes that contain all its words, so the cost does not depend on the number of formats.
  */
 import { invariant } from '../../../kernel/invariant.ts';
 import { type EventDetails, NO_DETAILS } from '../event.ts';
@@ -14,53 +14,54 @@ export interface IndexedRow {
   readonly unless: string | undefined;
   readonly isReason: boolean;
   readonly details: EventDetails;
-  /** Place among the rows of its format. */
-  readonly place: number;
+  /** Position of the row in its format. */
+  readonly position: number;
 }
 
 export type RowIndex = ReadonlyMap<string, readonly IndexedRow[]>;
 
 export function indexRows(formats: readonly LogFormat[]): RowIndex {
   const index = new Map<string, IndexedRow[]>();
-  for (const { word, row } of formats.flatMap(compiled)) {
-    const filed = index.get(word) ?? [];
-    if (filed.length === 0) index.set(word, filed);
-    filed.push(row);
+  for (const { word, row } of formats.flatMap(compileFormat)) {
+    const bucket = index.get(word) ?? [];
+    if (bucket.length === 0) index.set(word, bucket);
+    bucket.push(row);
   }
   return index;
 }
 
-interface FiledRow {
+interface KeyedRow {
   readonly word: string;
   readonly row: IndexedRow;
 }
 
-/** Formats never change: a choice of them costs nothing more. */
-const COMPILED = new WeakMap<LogFormat, readonly FiledRow[]>();
+/** Formats are immutable, so each is compiled once and shared by every index that includes it. */
+const COMPILED = new WeakMap<LogFormat, readonly KeyedRow[]>();
 
-function compiled(format: LogFormat): readonly FiledRow[] {
-  const known = COMPILED.get(format);
-  if (known !== undefined) return known;
+function compileFormat(format: LogFormat): readonly KeyedRow[] {
+  const cached = COMPILED.get(format);
+  if (cached !== undefined) return cached;
   const { id: system } = format;
-  const rows = format.rows.map(([type, match, constants = {}], place): FiledRow => {
+  const rows = format.rows.map(([type, match, constants = {}], position): KeyedRow => {
     const { unless, isReason = false, ...details } = constants;
     const pattern = compilePattern(match);
     const word = longest(pattern.words);
-    invariant(word !== undefined, `the pattern ${match} of ${system} holds a whole word without digits`);
-    return { word, row: { system, type, pattern, unless, isReason, details: { ...NO_DETAILS, ...details }, place } };
+    invariant(word !== undefined, `the pattern ${match} of ${system} contains a complete word without digits`);
+    return { word, row: { system, type, pattern, unless, isReason, details: { ...NO_DETAILS, ...details }, position } };
   });
   COMPILED.set(format, rows);
   return rows;
 }
 
-/** Rows whose words are all in `text`, in the order of their formats. */
+/** Returns the rows whose words all occur in `text`, ordered by position in their formats. */
 export function rowsFor(index: RowIndex, text: string): readonly IndexedRow[] {
   const words = new Set(text.match(/[A-Za-z0-9_]+/g));
-  const found: IndexedRow[] = [];
+  const candidates: IndexedRow[] = [];
   for (const word of words) {
-    for (const row of index.get(word) ?? []) if (row.pattern.words.every((each) => words.has(each))) found.push(row);
+    for (const row of index.get(word) ?? [])
+      if (row.pattern.words.every((each) => words.has(each))) candidates.push(row);
   }
-  return found.sort((a, b) => a.place - b.place);
+  return candidates.sort((a, b) => a.position - b.position);
 }
 
 function longest(words: readonly string[]): string | undefined {

@@ -1,16 +1,16 @@
 /**
- * Known incidents made into others that need no new logs: a message reworded, a whole system unknown, windows cut
- * out, a node hidden, a clock shifted, and the wrappings in which people paste logs. What is still right, open or
- * confidently wrong then says more than the incidents that the interpreter was made with.
+ * Derives new test incidents from known ones by mutation: rewording a message, removing a format, taking excerpts,
+ * hiding a node, shifting a clock, or wrapping the lines as log collectors do. Accuracy on the mutations is more
+ * informative than accuracy on the incidents that the engine was tuned on.
  */
 import { LOG_FORMATS } from '../../../catalog/products/log-formats.ts';
 import { earliestOnset } from '../certainty.ts';
 import { momentText } from '../../../kernel/calendar.ts';
 import type { LogFormat } from '../log-format.ts';
 import { diagnose, type Interpretation } from '../diagnose.ts';
-import { readMemberTime, timeMemberOf } from '../lines/json-line.ts';
+import { readFieldTime, timeFieldOf } from '../lines/json-line.ts';
 import { emptyLineHead, readHeadOf } from '../lines/line-head.ts';
-import { emptyTimeStamp } from '../lines/time-stamp.ts';
+import { emptyTimestamp } from '../lines/timestamp.ts';
 import { readLog, type SourceLog } from '../read-log.ts';
 import { assembleIncident } from '../timeline/incident.ts';
 import { movedClock } from '../timeline/node-clock.ts';
@@ -22,7 +22,7 @@ export interface LogText {
 
 export interface KnownIncident {
   readonly name: string;
-  /** Modes that are right. */
+  /** Failure modes that count as correct. */
   readonly accept: readonly string[];
   readonly logs: readonly LogText[];
 }
@@ -31,29 +31,29 @@ export interface Cut {
   readonly name: string;
   readonly logs: readonly LogText[];
   readonly formats?: readonly LogFormat[];
-  /** How far the clock of a log is ahead, by its place. */
+  /** Clock offset of each log, by index. */
   readonly shifts?: readonly number[];
 }
 
 export type Verdict = 'right' | 'open' | 'wrong';
 
 export function readAll({ logs, formats = LOG_FORMATS, shifts = [] }: Cut): Interpretation {
-  const read = logs.map(({ name, text }, source) =>
+  const parsed = logs.map(({ name, text }, source) =>
     readLog({ name, text: [text] }, source, { formats }),
   );
-  return diagnose(assembleIncident(read.map((log, source) => withShift(log, shifts[source] ?? 0)), LOG_FORMATS));
+  return diagnose(assembleIncident(parsed.map((log, source) => withShift(log, shifts[source] ?? 0)), LOG_FORMATS));
 }
 
-/** Open is what the answer itself calls uncertain. */
+/** A mismatch is `open` rather than `wrong` if the diagnosis itself is marked as uncertain. */
 export function judge({ findings: [first] }: Interpretation, accept: readonly string[]): Verdict {
   if (first === undefined || accept.includes(first.mode)) return 'right';
   return first.mode !== 'insufficient_evidence' && first.certainty !== 'possible' ? 'wrong' : 'open';
 }
 
-/** The message of the first line of evidence is not known any more. */
-export function reworded({ logs }: KnownIncident, whole: Interpretation): readonly Cut[] {
-  const [cited] = whole.findings[0]?.evidence ?? [];
-  const line = whole.situation.events.find((event) => event.source === cited?.source && event.line === cited.line);
+/** Removes the format row that matches the first line of evidence. */
+export function reworded({ logs }: KnownIncident, baseline: Interpretation): readonly Cut[] {
+  const [cited] = baseline.findings[0]?.evidence ?? [];
+  const line = baseline.situation.events.find((event) => event.source === cited?.source && event.line === cited.line);
   if (line === undefined) return [];
   const formats = LOG_FORMATS.map((format) =>
     format.id === line.system
@@ -68,12 +68,12 @@ export function unknownSystem({ logs }: KnownIncident, { situation }: Interpreta
   return [{ name: 'unknown system', logs, formats: LOG_FORMATS.filter(({ id }) => !systems.has(id)) }];
 }
 
-/** The first lines of each node after the fault began, and as many of each node alone. */
-export function windows({ logs }: KnownIncident, whole: Interpretation, length: number): readonly Cut[] {
-  const [finding] = whole.findings;
-  const fromMs = finding === undefined ? 0 : earliestOnset(finding, whole.situation);
-  const cut = logs.flatMap(({ name, text }, source) => {
-    const first = whole.situation.events.find((event) => event.source === source && event.timeMs >= fromMs);
+/** Takes the first `length` lines of each log after the fault began, for all nodes together and for each node alone. */
+export function windows({ logs }: KnownIncident, baseline: Interpretation, length: number): readonly Cut[] {
+  const [finding] = baseline.findings;
+  const fromMs = finding === undefined ? 0 : earliestOnset(finding, baseline.situation);
+  const excerpts = logs.flatMap(({ name, text }, source) => {
+    const first = baseline.situation.events.find((event) => event.source === source && event.timeMs >= fromMs);
     if (first === undefined) return [];
     return [
       {
@@ -85,10 +85,10 @@ export function windows({ logs }: KnownIncident, whole: Interpretation, length: 
       },
     ];
   });
-  if (cut.length === 0) return [];
+  if (excerpts.length === 0) return [];
   return [
-    { name: `${length} lines of each node`, logs: cut },
-    ...cut.map((log) => ({ name: `${length} lines of one node`, logs: [log] })),
+    { name: `${length} lines of each node`, logs: excerpts },
+    ...excerpts.map((log) => ({ name: `${length} lines of one node`, logs: [log] })),
   ];
 }
 
@@ -101,8 +101,8 @@ const SHIFTS_MS = [42_000, -7_200_000, 19_123.456];
 
 export function shiftedClocks({ logs }: KnownIncident): readonly Cut[] {
   if (logs.length < 2) return [];
-  return SHIFTS_MS.map((shiftMs, place) => {
-    const shifted = place % logs.length;
+  return SHIFTS_MS.map((shiftMs, index) => {
+    const shifted = index % logs.length;
     return { name: 'a clock shifted', logs, shifts: logs.map((_, source) => (source === shifted ? shiftMs : 0)) };
   });
 }
@@ -114,15 +114,15 @@ function withShift(log: SourceLog, shiftMs: number): SourceLog {
   return { ...log, writers, events: log.events.map((event) => ({ ...event, atMs: move(event.atMs) })) };
 }
 
-interface PastedLine {
+interface NodeLine {
   readonly node: string;
   readonly line: string;
   readonly atMs: number;
 }
 
-type Wrap = (line: PastedLine) => string;
+type Wrap = (line: NodeLine) => string;
 
-/** What programs write before or around the lines of several nodes that they put into one stream. */
+/** Formats in which collectors interleave the lines of several nodes. */
 const STREAMS: Readonly<Record<string, Wrap>> = {
   'docker compose': ({ node, line }) => `${node}  | ${line}`,
   'kubectl --prefix': ({ node, line }) => `[pod/${node}/srv] ${line}`,
@@ -133,7 +133,9 @@ const STREAMS: Readonly<Record<string, Wrap>> = {
   'loki text': ({ node, line, atMs }) => `${momentText(atMs)} {namespace="db", pod="${node}"} ${line}`,
   'fluent bit': ({ node, line, atMs }) =>
     JSON.stringify({
-      ...{ '@timestamp': momentText(atMs), log: line, stream: 'stderr' },
+      '@timestamp': momentText(atMs),
+      log: line,
+      stream: 'stderr',
       kubernetes: { pod_name: node, namespace_name: 'db' },
     }),
   cloudwatch: ({ node, line, atMs }) =>
@@ -141,19 +143,24 @@ const STREAMS: Readonly<Record<string, Wrap>> = {
   'aws logs tail': ({ node, line, atMs }) => `${momentText(atMs)} db/srv/${node} ${line}`,
   'google cloud': ({ node, line, atMs }) =>
     JSON.stringify({
-      ...{ textPayload: line, insertId: `${atMs}`, severity: 'ERROR', timestamp: momentText(atMs) },
+      textPayload: line,
+      insertId: `${atMs}`,
+      severity: 'ERROR',
+      timestamp: momentText(atMs),
       resource: { type: 'k8s_container', labels: { pod_name: node, namespace_name: 'db', container_name: 'srv' } },
     }),
   syslog: ({ node, line, atMs }) => `<14>1 ${momentText(atMs)} ${node} srv 812 - - ${line}`,
   ansible: ({ node, line }) => `${node} => ${line}`,
   'journald json': ({ node, line, atMs }) =>
     JSON.stringify({
-      ...{ __REALTIME_TIMESTAMP: `${Math.round(atMs * 1000)}`, _HOSTNAME: node, SYSLOG_IDENTIFIER: 'srv' },
+      __REALTIME_TIMESTAMP: `${Math.round(atMs * 1000)}`,
+      _HOSTNAME: node,
+      SYSLOG_IDENTIFIER: 'srv',
       MESSAGE: line,
     }),
 };
 
-/** The same for lines that stay together. */
+/** Formats that concatenate whole logs. */
 const SECTIONS: Readonly<Record<string, (log: LogText) => string>> = {
   'grep prefix': ({ name, text }) => text.replaceAll(/^/gm, `${name}.log:`),
   'tail headers': ({ name, text }) => `==> ${name}.log <==\n${text}\n`,
@@ -164,7 +171,7 @@ const FILES: Readonly<Record<string, (text: string) => string>> = {
   crlf: (text) => text.replaceAll('\n', '\r\n'),
   'markdown quote': (text) => text.replaceAll(/^/gm, '> '),
   'byte order mark': (text) => `\ufeff${text}`,
-  // Read as UTF-8, as every other file is.
+  // Decoded as UTF-8, like every other file.
   'utf-16': (text) => Buffer.from(`\ufeff${text}`, 'utf16le').toString('utf8'),
 };
 
@@ -187,29 +194,30 @@ export function wrapped({ logs }: KnownIncident): readonly Cut[] {
   ];
 }
 
-/** Each line with its time, or that of the line before. */
-function linesOf({ name, text }: LogText): readonly PastedLine[] {
-  const [head, stamp] = [emptyLineHead(), emptyTimeStamp()];
+/** Returns each line with its timestamp, or with the previous line's if it has none. */
+function linesOf({ name, text }: LogText): readonly NodeLine[] {
+  const head = emptyLineHead();
+  const timestamp = emptyTimestamp();
   let atMs: number | undefined;
   const lines = text.split('\n').map((line) => {
     readHeadOf(line, head);
-    const member = timeMemberOf(line);
-    if (head.hasStamp) atMs = head.stamp.ms;
-    else if (member !== undefined && readMemberTime(head.text, 0, head.end, Buffer.from(member), stamp)) atMs = stamp.ms;
+    const timePrefix = timeFieldOf(line);
+    if (head.hasTimestamp) atMs = head.timestamp.ms;
+    else if (timePrefix !== undefined && readFieldTime(head.text, 0, head.end, Buffer.from(timePrefix), timestamp)) atMs = timestamp.ms;
     return { node: name, line, atMs };
   });
   const first = lines.find((line) => line.atMs !== undefined)?.atMs ?? 0;
   return lines.map((line) => ({ ...line, atMs: line.atMs ?? first }));
 }
 
-export function allCuts(known: KnownIncident, whole: Interpretation): readonly Cut[] {
+export function allCuts(incident: KnownIncident, baseline: Interpretation): readonly Cut[] {
   return [
-    ...reworded(known, whole),
-    ...unknownSystem(known, whole),
-    ...windows(known, whole, 20),
-    ...windows(known, whole, 40),
-    ...hiddenNodes(known),
-    ...shiftedClocks(known),
-    ...wrapped(known),
+    ...reworded(incident, baseline),
+    ...unknownSystem(incident, baseline),
+    ...windows(incident, baseline, 20),
+    ...windows(incident, baseline, 40),
+    ...hiddenNodes(incident),
+    ...shiftedClocks(incident),
+    ...wrapped(incident),
   ];
 }

@@ -1,8 +1,12 @@
 /**
- * The incidents in `runs/` and `cases/`. Their first lines say what must come `first:` (any of these modes) and what
- * must be reported `never:`; `clocks:` are the offsets in ms in the order of the logs; `source:` is where a public
- * incident comes from, with other names, times and ids. Each log begins with `== its
- * name`.
+ * Loads the incidents in `runs/` and `cases/`. Each file starts with a header:
+ *
+ * - `first:` the modes accepted as the top finding.
+ * - `never:` the modes that must not be reported.
+ * - `clocks:` the clock offset of each log in ms.
+ * - `source:` the origin of a public incident, whose names, times and ids were changed.
+ *
+ * Each log then starts with `== <name>`.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import type { KnownIncident } from './cuts.ts';
@@ -15,14 +19,14 @@ export interface TestIncident extends KnownIncident {
 export function readRuns(folder = 'runs'): readonly TestIncident[] {
   const path = `${import.meta.dirname}/${folder}`;
   return readdirSync(path).map((file) => {
-    const [head = '', ...logs] = readFileSync(`${path}/${file}`, 'utf8').split(/^== /m);
-    const told = (name: string): readonly string[] =>
-      new RegExp(`^${name}: (.*)$`, 'm').exec(head)?.[1]?.split(' ') ?? [];
+    const [header = '', ...logs] = readFileSync(`${path}/${file}`, 'utf8').split(/^== /m);
+    const headerValues = (name: string): readonly string[] =>
+      new RegExp(`^${name}: (.*)$`, 'm').exec(header)?.[1]?.split(' ') ?? [];
     return {
       name: file,
-      accept: told('first'),
-      never: told('never'),
-      clocks: told('clocks').map(Number),
+      accept: headerValues('first'),
+      never: headerValues('never'),
+      clocks: headerValues('clocks').map(Number),
       logs: logs.map((text) => {
         const [name = '', ...lines] = text.trimEnd().split('\n');
         return { name, text: lines.join('\n') };

@@ -1,11 +1,11 @@
 /**
- * Estimates how far the clocks of the nodes are apart, from what several nodes logged at about the same moment
+ * Estimates the clock offsets between nodes from events that several nodes logged at about the same time
  * (`shared-moments.ts`).
  *
- * What one node learns later than another looks like an offset, so each pair of moments votes for one: the offset of
- * two nodes is where most votes agree, and none where enough agree with clocks in step. Nodes are joined by their
- * surest offsets first, and all offsets that fit these are balanced by least squares. Delays of less than what is
- * tolerated stay hidden; where no moments agree, nothing is found.
+ * A delayed message looks like an offset, so each pair of matching events votes for one. The offset between two nodes
+ * is the value with the most agreeing votes, or zero if enough votes support synchronized clocks. Nodes are connected
+ * by the best-supported offsets first, and all consistent offsets are then fitted by least squares. Delays below the
+ * tolerance are undetectable. If no votes agree, no offset is reported.
  */
 
 import { groupBy } from '../../../kernel/group-by.ts';
@@ -14,34 +14,36 @@ import {
   AGREEMENT_MS,
   MOMENT_MS,
   OFFSET_MIN_MS,
+  SMALL_OFFSET_SUPPORT_MIN,
   STARTED_TOGETHER_MS,
   SUPPORT_MIN,
-  SUPPORT_OF_LITTLE_MIN,
   UNCONFIRMED_MS,
   ZONE_TOLERANCE_MS,
 } from '../thresholds.ts';
 import { findSharedMoments, type NodeEvent } from './shared-moments.ts';
 
 export interface ClockOffset {
-  /** What to subtract from the node's stamps. */
+  /** The amount to subtract from the node's timestamps. */
   readonly offsetMs: number;
-  /** How far the truth may be from it. */
+  /** Estimated maximum error of `offsetMs`. */
   readonly uncertaintyMs: number;
-  /** Moments whose events agree with it; 0 when nothing was found and the clock is taken as it is. */
+  /** Number of supporting samples; 0 if there are none and the clock is assumed to be correct. */
   readonly pairs: number;
-  /** The part of it that is another time zone, and not a wrong clock: whole quarter hours. */
+  /** The part of the offset that is due to a time zone rather than skew, in whole quarter hours. */
   readonly zoneMs: number;
 }
 
-/** What is known of the clock of a node beside its events. */
+/** Properties of a node's clock that do not come from its events. */
 export interface ClockFacts {
-  /** When the node started, by that clock, where its log begins with that. */
+  /** Startup time by the node's clock, if its log includes the startup. */
   readonly startedMs: number | undefined;
-  /** 1000 where stamps are whole seconds. */
+  /** 1000 for one-second timestamps. */
   readonly resolutionMs: number;
 }
 
-/** Each node is compared with so many first nodes and so many next ones; all pairs would be quadratic. */
+/**
+ * Each node is compared with the first `PARTNERS` nodes and the next `PARTNERS` nodes; all pairs would be quadratic.
+ */
 const PARTNERS = 8;
 
 export function estimateOffsets(
@@ -52,30 +54,30 @@ export function estimateOffsets(
   const moments = clocks.map((): Moment[] => []);
   for (const byNode of findSharedMoments(events).values())
     for (const node of byNode.keys()) moments[node]?.push(byNode);
-  const edges = clocks.flatMap((ofA, a) =>
-    clocks.slice(a + 1, a < PARTNERS ? undefined : a + 1 + PARTNERS).flatMap((ofB, place): readonly Edge[] => {
-      const b = a + 1 + place;
-      const startedApartMs = (ofB.startedMs ?? Number.NaN) - (ofA.startedMs ?? Number.NaN);
+  const edges = clocks.flatMap((clockA, a) =>
+    clocks.slice(a + 1, a < PARTNERS ? undefined : a + 1 + PARTNERS).flatMap((clockB, index): readonly Edge[] => {
+      const b = a + 1 + index;
+      const startedApartMs = (clockB.startedMs ?? Number.NaN) - (clockA.startedMs ?? Number.NaN);
       const ownMoments = moments[b] ?? [];
       meter(ownMoments.length);
       const edge = edgeBetween(a, b, votesOf(a, b, ownMoments), startedApartMs, meter);
-      const resolutionMs = Math.max(ofA.resolutionMs, ofB.resolutionMs);
+      const resolutionMs = Math.max(clockA.resolutionMs, clockB.resolutionMs);
       return edge === undefined ? [] : [{ ...edge, spreadMs: Math.max(edge.spreadMs, resolutionMs / 2) }];
     }),
   );
   return fitOffsets(joinNodes(edges, clocks.length));
 }
 
-/** When each node logged one thing. */
+/** The times at which each node logged one shared event. */
 type Moment = ReadonlyMap<number, readonly number[]>;
 
 interface Edge {
   readonly a: number;
   readonly b: number;
-  /** b's clock less a's. */
+  /** b's clock minus a's clock. */
   readonly differenceMs: number;
   readonly spreadMs: number;
-  /** Moments at which both logged the same. */
+  /** Number of moments at which both nodes logged the same event. */
   readonly pairs: number;
 }
 
@@ -83,7 +85,7 @@ interface Vote {
   readonly aMs: number;
   readonly bMs: number;
   readonly differenceMs: number;
-  /** Less than 1 where both logged it several times, and any two may belong together. */
+  /** Less than 1 if a node logged the event several times, which makes the pairing ambiguous. */
   readonly weight: number;
 }
 
@@ -92,7 +94,8 @@ const VOTES_MAX = 2000;
 function votesOf(a: number, b: number, moments: readonly Moment[]): readonly Vote[] {
   const votes: Vote[] = [];
   for (const byNode of moments) {
-    const [timesOfA = [], timesOfB = []] = [byNode.get(a), byNode.get(b)];
+    const timesOfA = byNode.get(a) ?? [];
+    const timesOfB = byNode.get(b) ?? [];
     const weight = 1 / Math.max(timesOfA.length, timesOfB.length);
     for (const aMs of timesOfA) for (const bMs of timesOfB) votes.push({ aMs, bMs, differenceMs: bMs - aMs, weight });
     if (votes.length > VOTES_MAX) break;
@@ -107,62 +110,62 @@ function edgeBetween(
   startedApartMs: number,
   meter: Meter,
 ): Edge | undefined {
-  const inStep = votes.filter(({ differenceMs }) => Math.abs(differenceMs) <= AGREEMENT_MS);
-  // No other difference can have more support than all votes together and a hint.
-  const isDecided = momentsOf(inStep) * 2 >= momentsOf(votes) + 1;
+  const zeroVotes = votes.filter(({ differenceMs }) => Math.abs(differenceMs) <= AGREEMENT_MS);
+  // No other offset can have more support than all votes combined plus the prior.
+  const isDecided = countMoments(zeroVotes) * 2 >= countMoments(votes) + 1;
   const agreeing = isDecided ? [] : mostAgreeing(votes, startedApartMs, meter);
   const support = supportOf(agreeing, startedApartMs);
-  // Clocks in step and a node that learned late are likelier than clocks that are apart.
-  const isInStep = momentsOf(inStep) * 2 >= support;
-  const chosen = isInStep ? inStep : agreeing;
+  // Synchronized clocks with a delayed message are more likely than clock skew.
+  const isSynchronized = countMoments(zeroVotes) * 2 >= support;
+  const chosen = isSynchronized ? zeroVotes : agreeing;
   const first = chosen[0];
   const middle = chosen[Math.floor(chosen.length / 2)];
   const last = chosen.at(-1);
   if (first === undefined || middle === undefined || last === undefined) return undefined;
-  const isLittle = Math.abs(middle.differenceMs) < 2 * STARTED_TOGETHER_MS;
-  if (!isInStep && support < (isLittle ? SUPPORT_OF_LITTLE_MIN : SUPPORT_MIN)) return undefined;
-  const pairs = momentsOf(chosen);
+  const isSmall = Math.abs(middle.differenceMs) < 2 * STARTED_TOGETHER_MS;
+  if (!isSynchronized && support < (isSmall ? SMALL_OFFSET_SUPPORT_MIN : SUPPORT_MIN)) return undefined;
+  const pairs = countMoments(chosen);
   const spreadMs = pairs > 1 ? (last.differenceMs - first.differenceMs) / 2 : UNCONFIRMED_MS;
   return { a, b, differenceMs: middle.differenceMs, spreadMs, pairs };
 }
 
-/** The votes within the agreement that are supported best. */
+/** Returns the best-supported window of votes that agree within `AGREEMENT_MS`. */
 function mostAgreeing(sorted: readonly Vote[], startedApartMs: number, meter: Meter): readonly Vote[] {
   let best: readonly Vote[] = [];
-  let most = 0;
-  let previousHint = 0;
+  let bestSupport = 0;
+  let previousPrior = 0;
   for (let from = 0, to = 0; from < sorted.length; from++) {
     const { differenceMs } = sorted[from] as Vote;
     const previousTo = to;
     while (to < sorted.length && (sorted[to] as Vote).differenceMs <= differenceMs + AGREEMENT_MS) to++;
-    const hint = hintFor(differenceMs, startedApartMs);
-    // A part of the previous window cannot have more support than that window.
-    const isPart = to === previousTo && hint <= previousHint;
-    previousHint = hint;
-    if (isPart || to - from + 1 < most) continue;
+    const prior = priorFor(differenceMs, startedApartMs);
+    // A subset of the previous window cannot have more support than that window.
+    const isSubset = to === previousTo && prior <= previousPrior;
+    previousPrior = prior;
+    if (isSubset || to - from + 1 < bestSupport) continue;
     meter(to - from);
     const votes = sorted.slice(from, to);
-    // Among as many moments, the one at which more was said alike.
+    // Break ties by the number of distinct events.
     const support = supportOf(votes, startedApartMs) + new Set(votes.map(({ aMs }) => aMs)).size / VOTES_MAX;
-    if (support > most) {
+    if (support > bestSupport) {
       best = votes;
-      most = support;
+      bestSupport = support;
     }
   }
   return best;
 }
 
-/** Their moments, and what else speaks for or against such a difference. */
+/** The number of moments among the votes, plus the prior for their offset. */
 function supportOf(votes: readonly Vote[], startedApartMs: number): number {
   const [first] = votes;
-  return first === undefined ? 0 : momentsOf(votes) + hintFor(first.differenceMs, startedApartMs);
+  return first === undefined ? 0 : countMoments(votes) + priorFor(first.differenceMs, startedApartMs);
 }
 
 /**
- * As much as one moment for or against it. Whole quarter hours are hardly chance, and often one script starts all
- * nodes; but that says nothing of differences as small as the time between the starts.
+ * Returns a prior for or against an offset, worth one moment. Whole quarter hours are rarely a coincidence, and nodes
+ * are often started together by one script. Neither applies to offsets as small as the gap between startups.
  */
-function hintFor(differenceMs: number, startedApartMs: number): number {
+function priorFor(differenceMs: number, startedApartMs: number): number {
   if (Math.abs(differenceMs) < 2 * STARTED_TOGETHER_MS) return 0;
   if (zoneOf(differenceMs) !== 0) return 1;
   if (Math.abs(startedApartMs - differenceMs) < STARTED_TOGETHER_MS) return 1;
@@ -170,10 +173,10 @@ function hintFor(differenceMs: number, startedApartMs: number): number {
 }
 
 /**
- * Events of one moment have one cause and one delay, so that they count once; and a node that learns all at once
- * after it was cut off has had one moment, however many the others had.
+ * Counts independent moments. Simultaneous events share one cause and one delay, so they count once. A node that
+ * catches up all at once after a partition contributes one moment, however many the other node had.
  */
-function momentsOf(votes: readonly Vote[]): number {
+function countMoments(votes: readonly Vote[]): number {
   const count = (timeOf: (vote: Vote) => number): number => {
     const weights = new Map<number, number>();
     for (const vote of votes) {
@@ -190,37 +193,35 @@ function momentsOf(votes: readonly Vote[]): number {
 
 interface Network {
   readonly edges: readonly Edge[];
-  /** For each node the number of its group: between groups nothing is known. */
+  /** The connected component of each node. Offsets between components are unknown. */
   readonly groups: readonly number[];
 }
 
-/**
- * Joins the nodes by the best supported edges first; any that disagrees with the way that exists already is dropped.
- */
+/** Connects nodes by the best-supported edges first, and drops any edge that contradicts an existing path. */
 function joinNodes(edges: readonly Edge[], nodes: number): Network {
   const groups = Array.from({ length: nodes }, (_, node) => node);
-  /** Each node's clock less that of the first node of its group. */
+  /** Each node's clock offset relative to the first node of its component. */
   const clock = new Float64Array(nodes);
-  const joining = ({ a, b, differenceMs }: Edge): boolean => {
-    const surplus = (clock[a] as number) + differenceMs - (clock[b] as number);
+  const tryJoin = ({ a, b, differenceMs }: Edge): boolean => {
+    const residual = (clock[a] as number) + differenceMs - (clock[b] as number);
     const group = groups[a] as number;
     const joined = groups[b];
-    if (group === joined) return Math.abs(surplus) <= AGREEMENT_MS;
+    if (group === joined) return Math.abs(residual) <= AGREEMENT_MS;
     for (let node = 0; node < nodes; node++) {
       if (groups[node] !== joined) continue;
       groups[node] = group;
-      clock[node] = (clock[node] as number) + surplus;
+      clock[node] = (clock[node] as number) + residual;
     }
     return true;
   };
-  return { edges: [...edges].sort((x, y) => y.pairs - x.pairs).filter(joining), groups };
+  return { edges: [...edges].sort((x, y) => y.pairs - x.pairs).filter(tryJoin), groups };
 }
 
 const ROUNDS = 100;
 
 /**
- * Least squares by relaxation, weighted by pairs: each node's offset becomes the mean of what its neighbours say. One
- * node of each group is taken to be right.
+ * Fits offsets by iterative least squares, weighted by `pairs`: each node's offset becomes the mean of its neighbors'
+ * estimates. One node in each component is the reference.
  */
 function fitOffsets({ edges, groups }: Network): readonly ClockOffset[] {
   const offsets = new Float64Array(groups.length);
@@ -245,15 +246,20 @@ function fitOffsets({ edges, groups }: Network): readonly ClockOffset[] {
   return Array.from(offsets, (offset, node) => offsetOf(offset, references.has(node), edgesOf[node] ?? [], offsets));
 }
 
-/** `own` holds the edges of the node, the best supported first. */
-function offsetOf(offset: number, isReference: boolean, own: readonly Edge[], offsets: Float64Array): ClockOffset {
-  const pairs = own.reduce((sum, edge) => sum + edge.pairs, 0);
-  const [surest] = own;
-  if (isReference || surest === undefined) return { offsetMs: 0, uncertaintyMs: 0, pairs, zoneMs: 0 };
-  const residuals = own.map(({ a, b, differenceMs }) =>
+/** `nodeEdges` is sorted by support, best first. */
+function offsetOf(
+  offset: number,
+  isReference: boolean,
+  nodeEdges: readonly Edge[],
+  offsets: Float64Array,
+): ClockOffset {
+  const pairs = nodeEdges.reduce((sum, edge) => sum + edge.pairs, 0);
+  const [bestEdge] = nodeEdges;
+  if (isReference || bestEdge === undefined) return { offsetMs: 0, uncertaintyMs: 0, pairs, zoneMs: 0 };
+  const residuals = nodeEdges.map(({ a, b, differenceMs }) =>
     Math.abs((offsets[b] as number) - (offsets[a] as number) - differenceMs),
   );
-  const uncertaintyMs = Math.max(surest.spreadMs, ...residuals);
+  const uncertaintyMs = Math.max(bestEdge.spreadMs, ...residuals);
   const isOffset = Math.abs(offset) > Math.max(OFFSET_MIN_MS, 3 * uncertaintyMs);
   return { offsetMs: isOffset ? offset : 0, uncertaintyMs, pairs, zoneMs: isOffset ? zoneOf(offset) : 0 };
 }
@@ -265,7 +271,7 @@ function zoneOf(offsetMs: number): number {
   return Math.abs(offsetMs - zoneMs) < ZONE_TOLERANCE_MS ? zoneMs : 0;
 }
 
-/** The node of the group whose clock agrees with most others; the first of them. */
+/** Returns the first node of the component whose clock agrees with the most other nodes. */
 function referenceOf(group: number, edges: readonly Edge[], groups: readonly number[]): number {
   const agreeing = groups.map((each): number => (each === group ? 0 : -1));
   for (const { a, b, differenceMs } of edges) {

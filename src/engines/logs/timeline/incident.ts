@@ -1,9 +1,9 @@
 /**
- * All logs put together: one list of events in one order, by clocks that were set right, with nodes by number. This
- * is what detectors read.
+ * Merges all logs into the input of the detectors: one ordered list of events, with corrected clocks and numbered
+ * nodes.
  *
- * Events of one log stay in the order of its lines. Between logs the order is that of the corrected time, except that
- * nobody can learn of a leader before it leads.
+ * Events from one log keep their line order. Across logs, events are ordered by corrected time, except that no node can
+ * learn of a leader before it is elected.
  */
 
 import { groupBy } from '../../../kernel/group-by.ts';
@@ -20,67 +20,70 @@ import type { NodeEvent } from './shared-moments.ts';
 import { withYears } from './years.ts';
 
 export interface Incident {
-  /** As they were read; a node may have written several. */
+  /** The parsed logs. A node may have several. */
   readonly logs: readonly SourceLog[];
   readonly names: NodeNames;
-  /** Nodes that wrote a log; the first of `names`. */
+  /** The nodes that have a log. They come first in `names`. */
   readonly writers: readonly NodeLog[];
   readonly events: readonly IncidentEvent[];
   readonly fromMs: number | undefined;
   readonly untilMs: number | undefined;
   /** Every loop that is not linear in the events charges its steps here. */
   readonly meter: Meter;
-  /** Where the caller asks for a part only. */
+  /** The requested time range, if the caller restricted it. */
   readonly period?: { readonly fromMs: number; readonly untilMs: number };
 }
 
 export interface NodeLog {
   readonly name: string;
-  /** Numbers of its logs. */
+  /** Indexes of the node's logs. */
   readonly sources: readonly number[];
   readonly writer: LogWriter;
   readonly offset: ClockOffset;
-  /** Newest lines come first in its source. */
+  /** Whether the source lists the newest lines first. */
   readonly isReversed: boolean;
   readonly firstMs: number | undefined;
   readonly lastMs: number | undefined;
-  /** Whether the log begins with the start of the process, and not in the middle of its life. */
+  /** Whether the log begins with the startup of the process. */
   readonly hasStart: boolean;
 }
 
 export interface IncidentEvent extends LogEvent {
-  /** Who logged it. */
+  /** The node that logged the event. */
   readonly node: number;
-  /** Whom it is about: the node that logged it unless the message names another. */
+  /** The subject of the event: the logging node, unless the message names another. */
   readonly about: number;
-  /** The other end, where the message names one. */
+  /** The other party, if the message names one. */
   readonly peer: number | undefined;
-  /** By the corrected clock, in ms since 1970; events before the first stamp of a log have the time of that stamp. */
+  /** Unix time in ms, corrected for clock skew. Events before a log's first timestamp use that timestamp. */
   readonly timeMs: number;
 }
 
 export function assembleIncident(
-  read: readonly SourceLog[],
+  parsed: readonly SourceLog[],
   formats: readonly LogFormat[],
-  given: readonly (string | undefined)[] = [],
+  nodeNames: readonly (string | undefined)[] = [],
   meter: Meter = UNMETERED,
 ): Incident {
-  const logs = withYears(read);
-  const joined = joinNodeLogs(logs, formats, given);
-  const known = nameNodes(joined);
+  const logs = withYears(parsed);
+  const joined = joinNodeLogs(logs, formats, nodeNames);
+  const resolvedNames = nameNodes(joined);
   const writers = joined.flatMap(({ log, sources }) => log.writers.map((writer) => ({ sources, writer })));
-  const placed = joined.flatMap(({ log }, index) =>
-    log.events.map((event) => placeEvent(event, index, known, writers)),
+  const nodeEvents = joined.flatMap(({ log }, index) =>
+    log.events.map((event) => resolveEvent(event, index, resolvedNames, writers)),
   );
-  meter(placed.length);
-  const missing = findMissingMember(placed, known.names, writers);
-  const names = missing === undefined ? known : { ...known, names: known.names.with(missing.node, missing.name) };
-  const starts = startsOf(placed, writers);
+  meter(nodeEvents.length);
+  const missing = findMissingMember(nodeEvents, resolvedNames.names, writers);
+  const names =
+    missing === undefined
+      ? resolvedNames
+      : { ...resolvedNames, names: resolvedNames.names.with(missing.node, missing.name) };
+  const starts = startsOf(nodeEvents, writers);
   const clocks = writers.map(({ writer }, node) => ({
     startedMs: starts[node],
     resolutionMs: writer.clock.resolutionMs,
   }));
-  const offsets = estimateOffsets(placed, clocks, meter);
+  const offsets = estimateOffsets(nodeEvents, clocks, meter);
   const nodes = writers.map(({ sources, writer }, node): NodeLog => {
     const offset = offsets[node] as ClockOffset;
     const { firstMs, nowMs, forward, backward } = writer.clock;
@@ -103,7 +106,7 @@ export function assembleIncident(
     meter,
     names,
     writers: nodes,
-    events: nameLostLeaders(mergeEvents(placed, nodes)),
+    events: nameLostLeaders(mergeEvents(nodeEvents, nodes)),
     fromMs: times.length === 0 ? undefined : Math.min(...times),
     untilMs: times.length === 0 ? undefined : Math.max(...times),
   };
@@ -123,14 +126,14 @@ function startsOf(
   });
 }
 
-type PlacedEvent = NodeEvent & { readonly peer: number | undefined };
+type ResolvedEvent = NodeEvent & { readonly peer: number | undefined };
 
-function placeEvent(
+function resolveEvent(
   event: LogEvent,
   log: number,
   names: NodeNames,
   writers: readonly { readonly writer: LogWriter }[],
-): PlacedEvent {
+): ResolvedEvent {
   const node = names.nodeOf(log, event.writer);
   const { about, peer } = event.details;
   return {
@@ -142,19 +145,19 @@ function placeEvent(
   };
 }
 
-function mergeEvents(placed: readonly PlacedEvent[], nodes: readonly NodeLog[]): readonly IncidentEvent[] {
-  const events = placed.map(({ node, event, atMs, about, peer }): IncidentEvent => {
+function mergeEvents(nodeEvents: readonly ResolvedEvent[], nodes: readonly NodeLog[]): readonly IncidentEvent[] {
+  const events = nodeEvents.map(({ node, event, atMs, about, peer }): IncidentEvent => {
     const { offset } = nodes[node] as NodeLog;
     return { ...event, node, about: about ?? node, peer, timeMs: atMs - offset.offsetMs };
   });
   const lists = nodes.map((): IncidentEvent[] => []);
-  for (const event of learnedAfter(events)) lists[event.node]?.push(event);
+  for (const event of orderAfterElection(events)) lists[event.node]?.push(event);
   for (const [node, list] of lists.entries()) if (nodes[node]?.isReversed === true) list.reverse();
-  // The sort is stable, so that events of one log at one time keep their order.
+  // The sort is stable, so simultaneous events from one log keep their order.
   return lists.flatMap(inLineOrder).sort((a, b) => a.timeMs - b.timeMs);
 }
 
-/** A clock that went back must not change the order of a log's lines: what follows is at least as late. */
+/** Makes times monotonic, so that a backward clock step cannot reorder the lines of a log. */
 function inLineOrder(events: readonly IncidentEvent[]): readonly IncidentEvent[] {
   let latest = Number.NEGATIVE_INFINITY;
   return events.map((event) => {
@@ -163,44 +166,45 @@ function inLineOrder(events: readonly IncidentEvent[]): readonly IncidentEvent[]
   });
 }
 
-function learnedAfter(events: readonly IncidentEvent[]): IncidentEvent[] {
-  const led = new Map<string, number>();
-  const nameOf = ({ about, details }: IncidentEvent): string => `${about} ${details.group} ${details.term}`;
+function orderAfterElection(events: readonly IncidentEvent[]): IncidentEvent[] {
+  const electedMs = new Map<string, number>();
+  const keyOf = ({ about, details }: IncidentEvent): string => `${about} ${details.group} ${details.term}`;
   for (const event of events) {
-    if (event.type === 'leader_elected' && event.about === event.node) led.set(nameOf(event), event.timeMs);
+    if (event.type === 'leader_elected' && event.about === event.node) electedMs.set(keyOf(event), event.timeMs);
   }
   return events.map((event) => {
     if (event.type !== 'leader_elected' || event.about === event.node) return event;
-    const since = led.get(nameOf(event));
+    const since = electedMs.get(keyOf(event));
     const isEarly = since !== undefined && event.timeMs < since && since - event.timeMs < ORDER_TOLERANCE_MS;
     return isEarly ? { ...event, timeMs: since } : event;
   });
 }
 
 /**
- * A follower that lost its leader often does not say whom: the one that led when it said so, or else the one that it
- * missed at that moment.
+ * Fills in the subject of `leader_lost` events that omit it: the current leader, or else the node that the follower
+ * reported as unreachable at the same time.
  */
 function nameLostLeaders(events: readonly IncidentEvent[]): readonly IncidentEvent[] {
   const leaders = new Map<string, number>();
-  return events.map((event, place) => {
+  return events.map((event, index) => {
     const group = `${event.system} ${event.details.group}`;
     if (namesLeader(event)) leaders.set(group, event.about);
-    const isNameless = event.type === 'leader_lost' && event.about === event.node && event.details.about === undefined;
-    const leader = isNameless ? (leaders.get(group) ?? missedWith(event, events, place)) : undefined;
+    const lacksSubject =
+      event.type === 'leader_lost' && event.about === event.node && event.details.about === undefined;
+    const leader = lacksSubject ? (leaders.get(group) ?? findUnreachablePeer(event, events, index)) : undefined;
     return leader === undefined ? event : { ...event, about: leader };
   });
 }
 
-function missedWith(
+function findUnreachablePeer(
   { node, timeMs }: IncidentEvent,
   events: readonly IncidentEvent[],
-  place: number,
+  index: number,
 ): number | undefined {
   return events
-    .slice(place + 1, place + NEAR)
+    .slice(index + 1, index + LOOKAHEAD_EVENTS)
     .find((event) => event.node === node && event.type === 'member_unreachable' && event.timeMs - timeMs < SAME_LOSS_MS)
     ?.about;
 }
 
-const NEAR = 20;
+const LOOKAHEAD_EVENTS = 20;

@@ -9,7 +9,7 @@ const IDS: Readonly<Record<string, string>> = {
   'etcd-4': '6743c49a26cce58e',
 };
 
-/** Each member tells that one without a log was elected. */
+/** Builds logs in which every member reports the election of a node that has no log. */
 function namesIn(members: readonly string[], before = ''): readonly string[] {
   const logs = members.map((name) => ({
     name,
@@ -23,11 +23,11 @@ test.each([
   [['etcd-1', 'etcd-2', 'etcd-4'], `${ID} (presumably etcd-3)`],
   [['etcd-1', 'etcd-2', 'etcd-3'], `${ID} (presumably etcd-0 or etcd-4)`],
   [['etcd-1', 'etcd-4'], ID],
-])('of %j the missing one is called %s', (members, name) => {
+])('given %j, names the missing member %s', (members, name) => {
   expect(namesIn(members).at(-1)).toBe(name);
 });
 
-test('who is called by a name in the list of members keeps it', () => {
+test('prefers the name from a logged member list', () => {
   const list = `2026-03-04 08:18:10.000000 I | etcdserver/membership: added member ${ID} [http://blue:2380] to cluster 1c\n`;
   expect(namesIn(['etcd-2', 'etcd-3', 'etcd-4'], list).at(-1)).toBe('blue');
 });

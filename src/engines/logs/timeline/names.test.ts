@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { readTestLog } from '../testdata/all-formats.ts';
 import { nameNodes } from './names.ts';
 
-test('a host is found by its name without the domain', () => {
+test('resolves a fully qualified host name to the log with its short name', () => {
   const line = '2026-12-23T13:19:14.313+0000 I  REPL     [replexec-2] transition to SECONDARY from PRIMARY';
   const logs = ['db1', 'db2'].map((name, source) => readTestLog({ name, text: [line] }, source));
   const names = nameNodes(logs.map((log, source) => ({ name: log.name, log, sources: [source] })));

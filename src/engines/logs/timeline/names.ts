@@ -1,49 +1,49 @@
 /**
- * Finds out who is who: a node has a file, a host name, addresses and a member id, and each log speaks of it by
- * another of these.
+ * Resolves node identities. Logs may refer to the same node by file name, host name, address or member id.
  *
- * A name that two writers claim for themselves, such as `localhost`, names neither.
+ * A name that two writers claim, such as `localhost`, identifies neither.
  */
-import { findNameLeftOver } from './name-left-over.ts';
+
 import type { JoinedLog, NodeLogs } from './node-logs.ts';
+import { findUnclaimedName } from './unclaimed-name.ts';
 
 export interface NodeNames {
-  /** Nodes with a log first, in the order of their sources; then those that others only speak of. */
+  /** Nodes with a log come first, in source order, followed by nodes that are only mentioned. */
   readonly names: readonly string[];
-  /** How many of them wrote a log. */
+  /** Number of nodes that have a log. */
   readonly writers: number;
   nodeOf(log: number, writer: number): number;
   /**
-   * Number of the node called `name`. One that is not known becomes a node of its own; undefined when there are too
-   * many of them.
+   * Returns the index of the node called `name`. An unknown name creates a new node, or returns undefined once the node
+   * limit is reached.
    */
   find(name: string): number | undefined;
   /** Names that several writers claim for themselves, with their nodes. */
-  readonly claimedTwice: ReadonlyMap<string, readonly number[]>;
+  readonly duplicateClaims: ReadonlyMap<string, readonly number[]>;
 }
 
 const NODES_MAX = 500;
 const ADDRESS = /^(\d+\.\d+\.\d+\.\d+):(\d+)/;
-/** Ports that are given to the near end of a connection begin here; servers listen below. */
+/** Start of the ephemeral port range. Servers listen on lower ports. */
 const CLIENT_PORT_MIN = 32_768;
-/** Names that mean whoever says them. */
-const NOBODY = /^(?:0{8}(?:-0{4}.*)?|127\.\d+\.\d+\.\d+|localhost|0\.0\.0\.0|::1?|)$/;
+/** Loopback, wildcard and null addresses and ids, which do not identify a node. */
+const NON_IDENTIFYING = /^(?:0{8}(?:-0{4}.*)?|127\.\d+\.\d+\.\d+|localhost|0\.0\.0\.0|::1?|)$/;
 
-/** A text without a name is called so. */
+/** Placeholder names of unnamed logs. */
 const UNNAMED = /^(?:log(?: \d+)?|standard-input)$/;
 
-/** What a node calls itself, if that is a name and no id or address. */
+/** Returns the first of a node's own names that is not an id or an address. */
 function ownNameIn(ownNames: ReadonlySet<string>): string | undefined {
   return [...ownNames].find((name) => /^[a-z][\w-]{1,40}$/i.test(name) && !/^[\da-f-]{8,}$/i.test(name));
 }
 
-export function nameNodes(named: readonly NodeLogs[]): NodeNames {
-  const logs = named.map(({ log }) => log);
+export function nameNodes(nodeLogs: readonly NodeLogs[]): NodeNames {
+  const logs = nodeLogs.map(({ log }) => log);
   const names: string[] = [];
-  const firstOfLog = named.map(() => 0);
-  const known = new Map<string, number>();
+  const firstOfLog = nodeLogs.map(() => 0);
+  const nodeByName = new Map<string, number>();
   const claims = new Map<string, number[]>();
-  for (const [index, { name: nameOfLog, log }] of named.entries()) {
+  for (const [index, { name: nameOfLog, log }] of nodeLogs.entries()) {
     firstOfLog[index] = names.length;
     for (const { name, ownNames } of log.writers) {
       const node = names.length;
@@ -52,80 +52,86 @@ export function nameNodes(named: readonly NodeLogs[]): NodeNames {
     }
   }
   const writers = names.length;
-  for (const [node, name] of names.entries()) known.set(plainName(name), node);
-  for (const [name, [node = 0, ...others]] of claims) if (others.length === 0) known.set(name, node);
-  const leftOver = findNameLeftOver(logs, (name) => known.has(plainName(name)) || known.has(hostOf(plainName(name))));
-  if (leftOver !== undefined)
-    known.set(plainName(leftOver.name), (firstOfLog[leftOver.source] as number) + leftOver.writer);
+  for (const [node, name] of names.entries()) nodeByName.set(plainName(name), node);
+  for (const [name, [node = 0, ...others]] of claims) if (others.length === 0) nodeByName.set(name, node);
+  const unclaimed = findUnclaimedName(
+    logs,
+    (name) => nodeByName.has(plainName(name)) || nodeByName.has(hostOf(plainName(name))),
+  );
+  if (unclaimed !== undefined)
+    nodeByName.set(plainName(unclaimed.name), (firstOfLog[unclaimed.source] as number) + unclaimed.writer);
   const machines = new Map<string, number | undefined>();
-  const knownAs = (plain: string): number | undefined =>
-    known.get(plain) ??
-    known.get(hostOf(plain)) ??
+  const lookUp = (plain: string): number | undefined =>
+    nodeByName.get(plain) ??
+    nodeByName.get(hostOf(plain)) ??
     machines.get(machineOf(plain)) ??
-    known.get(hostWithoutDomain(plain));
+    nodeByName.get(hostWithoutDomain(plain));
   const find = (name: string): number | undefined => {
     const plain = plainName(name);
-    const found = knownAs(plain);
-    if (found !== undefined || machines.has(plain) || names.length >= NODES_MAX || NOBODY.test(plain)) return found;
-    known.set(plain, names.length);
+    const existing = lookUp(plain);
+    if (existing !== undefined || machines.has(plain) || names.length >= NODES_MAX || NON_IDENTIFYING.test(plain))
+      return existing;
+    nodeByName.set(plain, names.length);
     return names.push(name) - 1;
   };
-  spreadNames(logs, known);
-  for (const [name, node] of known) {
+  propagateAliases(logs, nodeByName);
+  for (const [name, node] of nodeByName) {
     const machine = ADDRESS.exec(name)?.[1];
-    // Where several servers run on one machine its address alone names none of them.
+    // If several servers run on one machine, its bare address identifies none of them.
     if (machine !== undefined)
       machines.set(machine, machines.has(machine) && machines.get(machine) !== node ? undefined : node);
   }
-  for (const same of logs.flatMap(({ sameNames }) => sameNames)) {
-    const plain = same.map(plainName);
-    const node = plain.map(knownAs).find((each) => each !== undefined) ?? find(same[0] as string);
-    for (const name of plain) if (node !== undefined && !known.has(name)) known.set(name, node);
+  for (const group of logs.flatMap(({ aliases }) => aliases)) {
+    const plain = group.map(plainName);
+    const node = plain.map(lookUp).find((each) => each !== undefined) ?? find(group[0] as string);
+    for (const name of plain) if (node !== undefined && !nodeByName.has(name)) nodeByName.set(name, node);
   }
-  nameStrangers(logs, names, writers, knownAs);
+  preferHostNames(logs, names, writers, lookUp);
   return {
     names,
     writers,
     nodeOf: (log, writer) => (firstOfLog[log] as number) + writer,
     find,
-    claimedTwice: new Map([...claims].filter(([, nodes]) => nodes.length > 1)),
+    duplicateClaims: new Map([...claims].filter(([, nodes]) => nodes.length > 1)),
   };
 }
 
-/** Who wrote no log was called by the first of its names that was met: `8e9e05c52164694d`, not `etcd-1`. */
-function nameStrangers(
+/**
+ * Gives nodes without a log a readable name, such as `etcd-1`, if the first name seen was an id like
+ * `8e9e05c52164694d`.
+ */
+function preferHostNames(
   logs: readonly JoinedLog[],
   names: string[],
   writers: number,
-  knownAs: (plain: string) => number | undefined,
+  lookUp: (plain: string) => number | undefined,
 ): void {
-  for (const name of logs.flatMap(({ sameNames }) => sameNames.flat())) {
-    const node = knownAs(plainName(name)) ?? 0;
+  for (const name of logs.flatMap(({ aliases }) => aliases.flat())) {
+    const node = lookUp(plainName(name)) ?? 0;
     const host = hostOf(plainName(name));
-    if (node < writers || isNumber(host)) continue;
-    if (isNumber(hostOf(plainName(names[node] as string)))) names[node] = host;
+    if (node < writers || isIdOrAddress(host)) continue;
+    if (isIdOrAddress(hostOf(plainName(names[node] as string)))) names[node] = host;
   }
 }
 
-/** An id or an address, which no engineer knows by heart. */
-function isNumber(name: string): boolean {
-  return /^(?:[\da-f-]{8,}|[\d.]+|\[.*)$/.test(name) || NOBODY.test(name);
+function isIdOrAddress(name: string): boolean {
+  return /^(?:[\da-f-]{8,}|[\d.]+|\[.*)$/.test(name) || NON_IDENTIFYING.test(name);
 }
 
-/** A chain of names may take several rounds: id to address in one log, address to host name in another. */
+/** Resolving an alias chain may take several rounds: id to address in one log, address to host name in another. */
 const ROUNDS = 4;
 
-function spreadNames(logs: readonly JoinedLog[], known: Map<string, number>): void {
+function propagateAliases(logs: readonly JoinedLog[], nodeByName: Map<string, number>): void {
   for (let round = 0; round < ROUNDS; round++) {
-    for (const same of logs.flatMap(({ sameNames }) => sameNames)) {
-      const plain = same.map(plainName);
-      const node = plain.map((name) => known.get(name)).find((each) => each !== undefined);
-      if (node !== undefined) for (const name of plain) if (!known.has(name)) known.set(name, node);
+    for (const group of logs.flatMap(({ aliases }) => aliases)) {
+      const plain = group.map(plainName);
+      const node = plain.map((name) => nodeByName.get(name)).find((each) => each !== undefined);
+      if (node !== undefined) for (const name of plain) if (!nodeByName.has(name)) nodeByName.set(name, node);
     }
   }
 }
 
-/** Without scheme, path and case: `http://10.0.0.1:2380/` and `10.0.0.1:2380` are one address. */
+/** Lowercases and strips the scheme and path, so `http://10.0.0.1:2380/` equals `10.0.0.1:2380`. */
 function plainName(name: string): string {
   return name
     .toLowerCase()
@@ -133,7 +139,7 @@ function plainName(name: string): string {
     .replace(/\/.*$/, '');
 }
 
-/** The machine of the near end of a connection: its port says nothing. */
+/** Strips an ephemeral port, which does not identify a server. */
 function machineOf(name: string): string {
   const [, machine = name, port = '0'] = ADDRESS.exec(name) ?? [];
   return Number(port) < CLIENT_PORT_MIN ? name : machine;
@@ -144,7 +150,7 @@ function hostOf(name: string): string {
   return /^[a-z\d][\w.-]*:\d{1,5}$/.test(name) ? name.slice(0, name.indexOf(':')) : name;
 }
 
-/** `db1` for `db1.shop.example:27017`: logs are often called after the host alone. */
+/** Returns `db1` for `db1.shop.example:27017`, because log files are often named after the short host name. */
 function hostWithoutDomain(name: string): string {
   return /^([a-z][\w-]*)\.[a-z][\w.-]*:\d{1,5}$/.exec(name)?.[1] ?? name;
 }

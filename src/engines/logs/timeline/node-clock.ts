@@ -1,33 +1,30 @@
-/**
- * What one writer's time stamps tell: when it wrote, in which order, when it was silent, and when its clock jumped
- * back.
- */
+/** Tracks one writer's timestamps: their range and order, silent periods, and backward jumps. */
 import { nearestYear } from '../../../kernel/calendar.ts';
-import { inNearestYear, type TimeStamp } from '../lines/time-stamp.ts';
+import { inNearestYear, type Timestamp } from '../lines/timestamp.ts';
 import { SILENCE_MIN_MS } from '../thresholds.ts';
 
 export interface NodeClock {
-  /** Of the last line with a stamp; undefined before the first. */
+  /** The most recent timestamp; undefined before the first. */
   nowMs: number | undefined;
   firstMs: number | undefined;
-  /** Steps from one stamp to the next; a log whose newest lines come first has more that go back. */
+  /** Counts of forward and backward steps between timestamps. A newest-first log has more backward steps. */
   forward: number;
   backward: number;
-  /** Whether any of its stamps has a year; the others are of the nearest. */
+  /** Whether any timestamp has a year. Timestamps without one use the nearest year. */
   hasYear: boolean;
   hasZone: boolean;
-  /** Digits of the stamps: 1000 for whole seconds. */
+  /** Timestamp precision: 1000 for whole seconds. */
   resolutionMs: number;
-  /** Times without a line, as {@link spansIn} reads them. */
+  /** Gaps between lines, as flat start and end pairs (see {@link spansIn}). */
   silences: number[];
-  /** Where time went back, in a log that otherwise goes forward; written the same way. */
+  /** Backward jumps, in the same encoding. */
   steps: number[];
   yearsAdded: number;
-  /** The last zone that was written, ahead of UTC. */
+  /** UTC offset of the most recent time zone. */
   zoneMs: number;
 }
 
-/** From the stamp of one line to that of the next. */
+/** The interval between the timestamps of two consecutive lines. */
 export interface Silence {
   readonly fromMs: number;
   readonly untilMs: number;
@@ -39,15 +36,15 @@ const SILENCES_MAX = 50_000;
 const HALF_YEAR_MS = 183 * 86_400_000;
 const YEAR_MS = 366 * 86_400_000;
 
-/** Numbers that follow each other take a quarter of the memory, and logs of servers have thousands. */
+/** Decodes flat start and end pairs. They take a quarter of the memory of objects, and a server log has thousands. */
 export function spansIn(times: readonly number[]): readonly Silence[] {
-  return Array.from({ length: times.length / 2 }, (_, place) => ({
-    fromMs: times[2 * place] as number,
-    untilMs: times[2 * place + 1] as number,
+  return Array.from({ length: times.length / 2 }, (_, index) => ({
+    fromMs: times[2 * index] as number,
+    untilMs: times[2 * index + 1] as number,
   }));
 }
 
-/** The same clock, set forward. */
+/** Returns a copy of the clock with all times shifted by `byMs`. */
 export function movedClock(clock: NodeClock, byMs: number): NodeClock {
   const move = (ms: number): number => ms + byMs;
   const { firstMs, nowMs, silences, steps } = clock;
@@ -76,25 +73,27 @@ export function newNodeClock(): NodeClock {
   };
 }
 
-/** Returns by how much the stamps so far were set forward: they had no year until this one told it. */
-export function tick(clock: NodeClock, stamp: TimeStamp): number {
-  const movedMs = stamp.hasYear && !clock.hasYear && clock.nowMs !== undefined ? datedBy(clock, stamp.ms) : 0;
-  pass(clock, stamp);
+/**
+ * Records a timestamp. If it is the first with a year, earlier times are shifted to match and the shift is returned.
+ */
+export function tick(clock: NodeClock, timestamp: Timestamp): number {
+  const movedMs = timestamp.hasYear && !clock.hasYear && clock.nowMs !== undefined ? applyYear(clock, timestamp.ms) : 0;
+  advance(clock, timestamp);
   return movedMs;
 }
 
-function datedBy(clock: NodeClock, referenceMs: number): number {
+function applyYear(clock: NodeClock, referenceMs: number): number {
   const { nowMs = 0 } = clock;
   const movedMs = nearestYear(nowMs, referenceMs) - nowMs;
   Object.assign(clock, movedClock(clock, movedMs));
   return movedMs;
 }
 
-function pass(clock: NodeClock, stamp: TimeStamp): void {
-  let { ms } = stamp;
-  clock.hasZone &&= stamp.hasZone;
-  if (stamp.resolutionMs > clock.resolutionMs) clock.resolutionMs = stamp.resolutionMs;
-  if (stamp.hasYear) {
+function advance(clock: NodeClock, timestamp: Timestamp): void {
+  let { ms } = timestamp;
+  clock.hasZone &&= timestamp.hasZone;
+  if (timestamp.resolutionMs > clock.resolutionMs) clock.resolutionMs = timestamp.resolutionMs;
+  if (timestamp.hasYear) {
     clock.hasYear = true;
   } else if (clock.hasYear) {
     ms = inNearestYear(ms, clock.nowMs ?? ms);
@@ -106,8 +105,8 @@ function pass(clock: NodeClock, stamp: TimeStamp): void {
       ms += YEAR_MS;
     }
   }
-  if (stamp.hasZone) clock.zoneMs = stamp.zoneMs;
-  // One program writes its zone and another does not, on one machine.
+  if (timestamp.hasZone) clock.zoneMs = timestamp.zoneMs;
+  // Two programs on one machine may share a log, and only one of them may write the time zone.
   else if (clock.zoneMs !== 0 && isNearer(ms - clock.zoneMs, ms, clock.nowMs)) ms -= clock.zoneMs;
   const before = clock.nowMs;
   if (ms === before) return;
@@ -123,22 +122,22 @@ function pass(clock: NodeClock, stamp: TimeStamp): void {
   }
 }
 
-/** The clock of a node that wrote several logs at once: it was silent when none of them was written. */
+/** Merges the clocks of one node's concurrent logs. The node is silent only when all its logs are. */
 export function joinClocks(clocks: readonly NodeClock[]): NodeClock {
   const [first, ...others] = clocks as [NodeClock];
   const sum = (count: (clock: NodeClock) => number): number => clocks.reduce((all, clock) => all + count(clock), 0);
-  const known = (time: (clock: NodeClock) => number | undefined): number[] =>
+  const definedTimes = (time: (clock: NodeClock) => number | undefined): number[] =>
     clocks.map(time).filter((each) => each !== undefined);
   return {
-    nowMs: Math.max(...known(({ nowMs }) => nowMs)),
-    firstMs: Math.min(...known(({ firstMs }) => firstMs)),
+    nowMs: Math.max(...definedTimes(({ nowMs }) => nowMs)),
+    firstMs: Math.min(...definedTimes(({ firstMs }) => firstMs)),
     forward: sum(({ forward }) => forward),
     backward: sum(({ backward }) => backward),
     hasYear: clocks.some(({ hasYear }) => hasYear),
     hasZone: clocks.every(({ hasZone }) => hasZone),
     resolutionMs: Math.max(...clocks.map(({ resolutionMs }) => resolutionMs)),
     silences: others
-      .reduce((common, clock) => commonSilences(common, quietTimes(clock)), quietTimes(first))
+      .reduce((common, clock) => commonSilences(common, allSilences(clock)), allSilences(first))
       .filter(({ fromMs, untilMs }) => Number.isFinite(fromMs) && Number.isFinite(untilMs))
       .flatMap(({ fromMs, untilMs }) => [fromMs, untilMs]),
     steps: clocks.flatMap(({ steps }) => steps),
@@ -151,8 +150,8 @@ function isNearer(ms: number, otherMs: number, nowMs = 0): boolean {
   return Math.abs(ms - nowMs) < Math.abs(otherMs - nowMs);
 }
 
-/** Also before the first line and after the last. */
-function quietTimes({ silences, firstMs = Infinity, nowMs = firstMs }: NodeClock): Silence[] {
+/** Returns the silences, including the time before the first line and after the last. */
+function allSilences({ silences, firstMs = Infinity, nowMs = firstMs }: NodeClock): Silence[] {
   return [
     { fromMs: Number.NEGATIVE_INFINITY, untilMs: firstMs },
     ...spansIn(silences),
@@ -160,10 +159,10 @@ function quietTimes({ silences, firstMs = Infinity, nowMs = firstMs }: NodeClock
   ];
 }
 
-function commonSilences(some: readonly Silence[], others: readonly Silence[]): Silence[] {
+function commonSilences(silences: readonly Silence[], others: readonly Silence[]): Silence[] {
   const common: Silence[] = [];
   let next = 0;
-  for (const one of some) {
+  for (const one of silences) {
     while (next < others.length && (others[next] as Silence).untilMs <= one.fromMs) next++;
     for (let at = next; at < others.length && (others[at] as Silence).fromMs < one.untilMs; at++) {
       const other = others[at] as Silence;

@@ -4,7 +4,7 @@ import { diagnose } from '../diagnose.ts';
 import { assembleTestIncident, readTestLog } from '../testdata/all-formats.ts';
 import type { Incident } from './incident.ts';
 
-const RUNS = ['patroni-isolated-primary', 'patroni-replica-cut', 'patroni-dcs-outage'];
+const RUNS = ['patroni-isolated-primary', 'patroni-partition-replica', 'patroni-dcs-outage'];
 
 function logsOf(run: string) {
   const text = readFileSync(new URL(`../testdata/runs/${run}.txt`, import.meta.url), 'utf8');
@@ -15,8 +15,8 @@ function logsOf(run: string) {
   });
 }
 
-/** Patroni writes milliseconds behind a comma; what has no time belongs to the line before. */
-const OF_PATRONI = /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3} /;
+/** Patroni separates milliseconds with a comma. */
+const PATRONI_LINE = /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3} /;
 
 function read(logs: readonly { readonly name: string; readonly lines: readonly string[] }[]): Incident {
   return assembleTestIncident(
@@ -30,14 +30,14 @@ const LAYOUTS = [
 ] as const;
 
 test.each(RUNS.flatMap((run) => LAYOUTS.map(([layout, pathOf]) => [run, layout, pathOf] as const)))(
-  '%s: a node with two logs is the same node, in %s',
+  '%s: merges the two logs of a node, given %s',
   (run, _, pathOf) => {
     const logs = logsOf(run);
     const divided = logs.flatMap(({ name, lines }) =>
       name.startsWith('pg')
         ? [
-            { name: pathOf(name, 'patroni'), lines: lines.filter((line) => OF_PATRONI.test(line)) },
-            { name: pathOf(name, 'postgresql'), lines: lines.filter((line) => !OF_PATRONI.test(line)) },
+            { name: pathOf(name, 'patroni'), lines: lines.filter((line) => PATRONI_LINE.test(line)) },
+            { name: pathOf(name, 'postgresql'), lines: lines.filter((line) => !PATRONI_LINE.test(line)) },
           ]
         : [{ name: `logs/${name}.log`, lines }],
     );
@@ -45,8 +45,8 @@ test.each(RUNS.flatMap((run) => LAYOUTS.map(([layout, pathOf]) => [run, layout, 
     const parts = read(divided);
     expect(parts.names.names).toEqual(whole.names.names);
     const expected = diagnose(whole).findings[0];
-    const found = diagnose(parts).findings[0];
-    expect([found?.mode, found?.nodes, found?.cause]).toEqual([expected?.mode, expected?.nodes, expected?.cause]);
+    const actual = diagnose(parts).findings[0];
+    expect([actual?.mode, actual?.nodes, actual?.cause]).toEqual([expected?.mode, expected?.nodes, expected?.cause]);
   },
 );
 

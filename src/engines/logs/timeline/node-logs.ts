@@ -1,80 +1,80 @@
 /**
- * Which logs were written on one node, and what it is called when nobody says.
+ * Groups logs by node and derives default node names.
  *
- * Logs of many nodes lie in files named after them (`db1-patroni.log`, `db1-postgresql.log`) or in a folder for each
- * (`db1/patroni.log`). A database and what supervises it are one node, since they live and die together; other
- * servers of one machine are not.
+ * Log files are either named after their node (`db1-patroni.log`, `db1-postgresql.log`) or stored in one folder per
+ * node (`db1/patroni.log`). A database and its supervisor count as one node, because they start and fail together.
+ * Other servers on the same machine are separate nodes.
  */
 import type { LogFormat } from '../log-format.ts';
 import type { LogWriter, SourceLog } from '../read-log.ts';
-import { STAMPED_MIN } from '../thresholds.ts';
+import { TIMESTAMPED_SHARE_MIN } from '../thresholds.ts';
 import { joinClocks } from './node-clock.ts';
 
 export interface NodeLogs {
   readonly name: string;
-  /** As if all had been written into one file. */
+  /** The node's logs merged into one. */
   readonly log: JoinedLog;
-  /** Numbers of the logs that it was made of. */
+  /** Indexes of the merged logs. */
   readonly sources: readonly number[];
 }
 
-export type JoinedLog = Pick<SourceLog, 'name' | 'writers' | 'events' | 'sameNames'>;
+export type JoinedLog = Pick<SourceLog, 'name' | 'writers' | 'events' | 'aliases'>;
 
-/** `given` holds the names that the caller gave to logs. */
+/** `nodeNames` holds the caller-supplied node name of each log. */
 export function joinNodeLogs(
   logs: readonly SourceLog[],
   formats: readonly LogFormat[],
-  given: readonly (string | undefined)[],
+  nodeNames: readonly (string | undefined)[],
 ): readonly NodeLogs[] {
-  const places = placesOf(
+  const origins = originsOf(
     logs.map(({ name }) => name),
     productWordsOf(formats),
   );
-  const groups: { readonly place: string; readonly sources: number[] }[] = [];
-  const areAny = logs.some(isLog);
+  const groups: { readonly machine: string; readonly sources: number[] }[] = [];
+  const hasAnyLog = logs.some(isLog);
   for (const [source, log] of logs.entries()) {
-    if (areAny && !isLog(log)) continue;
-    const place = given[source] ?? (places[source] as Place).machine;
+    if (hasAnyLog && !isLog(log)) continue;
+    const machine = nodeNames[source] ?? (origins[source] as Origin).machine;
     const group = groups.find(
-      (each) => each.place === place && each.sources.every((other) => isSameServer(logs[other] as SourceLog, log)),
+      (each) => each.machine === machine && each.sources.every((other) => isSameServer(logs[other] as SourceLog, log)),
     );
-    if (group === undefined) groups.push({ place, sources: [source] });
+    if (group === undefined) groups.push({ machine, sources: [source] });
     else group.sources.push(source);
   }
-  const named = groups.map(({ place, sources }): NodeLogs => {
+  const named = groups.map(({ machine, sources }): NodeLogs => {
     const [first = 0] = sources;
-    const name = sources.length > 1 ? place : (given[first] ?? (places[first] as Place).name);
+    const name = sources.length > 1 ? machine : (nodeNames[first] ?? (origins[first] as Origin).name);
     return { name, log: joinLogs(sources.map((source) => logs[source] as SourceLog)), sources };
   });
-  return named.map((node) => ({ ...node, name: nameAmong(node, named) }));
+  return named.map((node) => ({ ...node, name: uniqueName(node, named) }));
 }
 
-/** From short to long. */
+/** Candidate labels, shortest first. */
 const LABELS: readonly ((node: NodeLogs) => string)[] = [
   ({ name }) => name,
   ({ name, log }) => `${name} ${mainSystemOf(log) ?? stemOf(log.name)}`,
   ({ name, log }) => `${name} ${stemOf(log.name)}`,
 ];
 
-/** The shortest that tells the servers of one machine apart. */
-function nameAmong(node: NodeLogs, all: readonly NodeLogs[]): string {
+/** Returns the shortest label that distinguishes the servers on one machine. */
+function uniqueName(node: NodeLogs, all: readonly NodeLogs[]): string {
   const label = LABELS.find((each) => all.every((other) => other === node || each(other) !== each(node)));
   return label?.(node) ?? node.name;
 }
 
-/** Folders also hold settings and notes. Most lines of a log have a time, or say something that a format knows. */
-function isLog({ lines, stamped, recognised }: SourceLog): boolean {
-  return recognised > 0 || stamped > lines * STAMPED_MIN;
+/** Folders also contain configuration files and notes. A log has timestamps or recognized messages. */
+function isLog({ lines, timestamped, recognised }: SourceLog): boolean {
+  return recognised > 0 || timestamped > lines * TIMESTAMPED_SHARE_MIN;
 }
 
-interface Place {
+interface Origin {
   /** The same for logs of one machine. */
   readonly machine: string;
   readonly name: string;
 }
 
-/** By the names of the files, unless those repeat in several folders: then by the folders. */
-function placesOf(paths: readonly string[], productWords: ReadonlySet<string>): readonly Place[] {
+/** Uses the file names, or the folder names if file names repeat across folders. */
+function originsOf(paths: readonly string[], productWords: ReadonlySet<string>): readonly Origin[] {
   const stems = paths.map(stemOf);
   if (new Set(stems).size === stems.length)
     return stems.map((name) => ({ machine: machineIn(name, productWords), name }));
@@ -94,13 +94,13 @@ function productWordsOf(formats: readonly LogFormat[]): ReadonlySet<string> {
   return new Set([...formats.flatMap(({ id }) => id.split('-')), ...PROGRAM_WORDS]);
 }
 
-/** `db1` of `db1-postgresql`; the whole where nothing would be left. */
+/** Returns `db1` for `db1-postgresql`, or the whole stem if it consists only of product words. */
 function machineIn(stem: string, productWords: ReadonlySet<string>): string {
   const words = stem.split(/[-_. ]/).filter((word) => !productWords.has(word.toLowerCase()));
   return words.length === 0 ? stem : words.join('-');
 }
 
-/** Either kind on every platform, because logs from Windows are also analyzed elsewhere. */
+/** Accepts both separators on every platform, because logs from Windows are also analyzed elsewhere. */
 const SEPARATOR = /[\\/]/;
 
 export function fileNameOf(path: string): string {
@@ -112,7 +112,7 @@ function stemOf(path: string): string {
   return file.replace(/(\.(log|txt|out|err|md|gz|jsonl?|\d+))+$/i, '') || file;
 }
 
-/** Systems that supervise a database which has a log of its own. */
+/** Maps each supervisor to its database, which writes a separate log. */
 const SUPERVISED: Readonly<Record<string, string>> = {
   patroni: 'postgresql',
   repmgr: 'postgresql',
@@ -122,26 +122,26 @@ const SUPERVISED: Readonly<Record<string, string>> = {
 };
 
 /**
- * Two servers of one system have numbers in the names of their logs, such as their ports, or both say that they
- * start.
+ * Two logs of the same system belong to different servers if their file names contain different numbers, such as ports,
+ * or if both include a startup.
  */
 function isSameServer(one: SourceLog, other: SourceLog): boolean {
   const a = mainSystemOf(one);
   const b = mainSystemOf(other);
   if (a === undefined || b === undefined || one.writers.length > 1 || other.writers.length > 1) return false;
-  if ((SUPERVISED[a] ?? a) !== (SUPERVISED[b] ?? b) || !areOfOneTime(one, other)) return false;
+  if ((SUPERVISED[a] ?? a) !== (SUPERVISED[b] ?? b) || !overlapInTime(one, other)) return false;
   if (a !== b) return true;
   const [number, otherNumber] = [one, other].map(({ name }) => stemOf(name).replaceAll(/\D/g, ''));
-  const areStarted = [one, other].every(({ events }) => events.some(({ type }) => type === 'process_started'));
-  return number === otherNumber && !areStarted;
+  const bothStarted = [one, other].every(({ events }) => events.some(({ type }) => type === 'process_started'));
+  return number === otherNumber && !bothStarted;
 }
 
 function mainSystemOf({ writers: [writer] }: JoinedLog): string | undefined {
   return [...(writer?.systems ?? [])].sort(([, a], [, b]) => b - a)[0]?.[0];
 }
 
-/** Clocks of one machine agree, unless the logs are of different days or zones. */
-function areOfOneTime({ writers: [one] }: SourceLog, { writers: [other] }: SourceLog): boolean {
+/** Logs from one machine overlap in time, unless they cover different days or use different time zones. */
+function overlapInTime({ writers: [one] }: SourceLog, { writers: [other] }: SourceLog): boolean {
   if (one === undefined || other === undefined || isReversed(one) || isReversed(other)) return false;
   const { firstMs = Infinity, nowMs = -Infinity } = one.clock;
   const gapMs = Math.max(firstMs - (other.clock.nowMs ?? -Infinity), (other.clock.firstMs ?? Infinity) - nowMs);
@@ -163,17 +163,17 @@ function joinLogs(logs: readonly SourceLog[]): JoinedLog {
   for (const [system, lines] of writers.flatMap((writer) => [...writer.systems]))
     systems.set(system, (systems.get(system) ?? 0) + lines);
   const ownNames = new Set(writers.flatMap((writer) => [...writer.ownNames]));
-  const events = logs.flatMap((log) => timed(log.events)).sort((a, b) => a.atMs - b.atMs);
+  const events = logs.flatMap((log) => withMonotonicTimes(log.events)).sort((a, b) => a.atMs - b.atMs);
   return {
     name: first.name,
     writers: [{ name: '', ownNames, systems, clock: joinClocks(writers.map(({ clock }) => clock)) }],
     events: events.map(({ event }) => event),
-    sameNames: logs.flatMap(({ sameNames }) => sameNames),
+    aliases: logs.flatMap(({ aliases }) => aliases),
   };
 }
 
-/** With times that never go back, so that sorting keeps the order of the lines. */
-function timed(events: SourceLog['events']) {
+/** Attaches monotonic times, so that sorting preserves line order. */
+function withMonotonicTimes(events: SourceLog['events']) {
   let atMs = Number.NEGATIVE_INFINITY;
   return events.map((event) => {
     atMs = Math.max(atMs, event.atMs ?? atMs);

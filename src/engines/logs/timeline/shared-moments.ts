@@ -1,41 +1,40 @@
 /**
- * What several nodes log at about the same moment: the same said of the same node, both ends of one link, the first
- * sight of a term, a view with as many members.
+ * Finds events that several nodes log at about the same time: the same event about the same node, both ends of a
+ * connection, the first sighting of a term, or a view of the same size.
  *
- * Something that is said again and again counts when it begins. What is said too often to tell one time from another
- * is left out.
+ * A repeated event counts at its first occurrence. Events that recur too often to be matched reliably are ignored.
  */
 import type { EventType, LogEvent } from '../event.ts';
-import { SAID_AGAIN_MS } from '../thresholds.ts';
+import { REPEAT_WINDOW_MS } from '../thresholds.ts';
 
 export interface NodeEvent {
   readonly node: number;
   readonly event: LogEvent;
   readonly atMs: number;
-  /** Number of the node that the event is about, where it says. */
+  /** The subject of the event, if the message names one. */
   readonly about: number | undefined;
 }
 
-/** For each thing that was logged, when each node did, by its own clock. */
+/** For each shared event, the times at which each node logged it, by that node's clock. */
 type SharedMoments = ReadonlyMap<string, ReadonlyMap<number, readonly number[]>>;
 
 const TIMES_MAX = 6;
 
 export function findSharedMoments(events: readonly NodeEvent[]): SharedMoments {
-  const all = new Map<string, Map<number, Beginnings>>();
-  for (const { node, atMs, names } of [...events.map(named), ...newTerms(events)]) {
-    for (const name of names) {
-      const byNode = all.get(name) ?? new Map<number, Beginnings>();
-      if (byNode.size === 0) all.set(name, byNode);
-      const known = byNode.get(node);
-      if (known === undefined) byNode.set(node, { times: [atMs], lastMs: atMs });
-      else add(known, atMs);
+  const all = new Map<string, Map<number, Occurrences>>();
+  for (const { node, atMs, keys } of [...events.map(toMoment), ...newTerms(events)]) {
+    for (const key of keys) {
+      const byNode = all.get(key) ?? new Map<number, Occurrences>();
+      if (byNode.size === 0) all.set(key, byNode);
+      const occurrences = byNode.get(node);
+      if (occurrences === undefined) byNode.set(node, { times: [atMs], lastMs: atMs });
+      else add(occurrences, atMs);
     }
   }
   const shared = [...all].filter(([, byNode]) => byNode.size > 1);
   return new Map(
-    shared.map(([name, byNode]) => [
-      name,
+    shared.map(([key, byNode]) => [
+      key,
       new Map([...byNode].flatMap(([node, { times }]) => (times.length > TIMES_MAX ? [] : [[node, times]]))),
     ]),
   );
@@ -44,21 +43,21 @@ export function findSharedMoments(events: readonly NodeEvent[]): SharedMoments {
 interface Moment {
   readonly node: number;
   readonly atMs: number;
-  readonly names: readonly string[];
+  readonly keys: readonly string[];
 }
 
-interface Beginnings {
+interface Occurrences {
   readonly times: number[];
   lastMs: number;
 }
 
-function add(known: Beginnings, atMs: number): void {
-  if (Math.abs(atMs - known.lastMs) > SAID_AGAIN_MS) known.times.push(atMs);
-  known.lastMs = atMs;
+function add(occurrences: Occurrences, atMs: number): void {
+  if (Math.abs(atMs - occurrences.lastMs) > REPEAT_WINDOW_MS) occurrences.times.push(atMs);
+  occurrences.lastMs = atMs;
 }
 
-/** What one node says long before or after another, or of itself alone. */
-const PRIVATE: ReadonlySet<EventType> = new Set<EventType>([
+/** Events that concern only the logging node, or that nodes log at very different times. */
+const LOCAL_EVENTS: ReadonlySet<EventType> = new Set<EventType>([
   'process_started',
   'slow_disk',
   'slow_apply',
@@ -69,11 +68,8 @@ const PRIVATE: ReadonlySet<EventType> = new Set<EventType>([
   'clock_skew',
   'clock_jump',
 ]);
-/**
- * What is tried or looked up now and then, so that the time says when somebody tried or looked; and what a node went
- * through alone.
- */
-const POLLED: ReadonlySet<string | undefined> = new Set([
+/** Event kinds that result from polling or retries, so their time is that of the poll, and local state changes. */
+const POLLED_KINDS: ReadonlySet<string | undefined> = new Set([
   'fail',
   'lock_held',
   'lock_owner',
@@ -82,8 +78,8 @@ const POLLED: ReadonlySet<string | undefined> = new Set([
   'own_state',
   'replication_connecting',
 ]);
-/** What is true of the whole cluster, whoever says it. */
-const OF_CLUSTER: ReadonlySet<EventType> = new Set<EventType>([
+/** Cluster-wide events, regardless of which node logs them. */
+const CLUSTER_EVENTS: ReadonlySet<EventType> = new Set<EventType>([
   'view_change',
   'quorum_lost',
   'quorum_regained',
@@ -91,32 +87,33 @@ const OF_CLUSTER: ReadonlySet<EventType> = new Set<EventType>([
   'leader_lost',
   'replica_disconnected',
 ]);
-/** One stands for election, and the others hear of a new term. */
-const OF_ELECTION: ReadonlySet<EventType> = new Set<EventType>(['election_started', 'term_advanced']);
-/** Both ends of a link notice at once that it is there; that it broke each notices in its own time. */
-const OF_LINK: ReadonlySet<EventType> = new Set<EventType>([
+/** When one node starts an election, the others see a new term. */
+const ELECTION_EVENTS: ReadonlySet<EventType> = new Set<EventType>(['election_started', 'term_advanced']);
+/** Both ends of a connection notice at once that it is established, but detect its failure at different times. */
+const CONNECTION_EVENTS: ReadonlySet<EventType> = new Set<EventType>([
   'member_joined',
   'member_recovered',
   'replica_connected',
   'resync',
 ]);
 
-function named({ node, event, about, atMs }: NodeEvent): Moment {
+function toMoment({ node, event, about, atMs }: NodeEvent): Moment {
   const { type, system, details } = event;
   const { group = '', kind = '', have = '' } = details;
-  if (PRIVATE.has(type) || POLLED.has(kind)) return { node, atMs, names: [] };
-  const ofNode = `${type} ${system} ${group} of ${about ?? node}`;
-  const names = kind === '' ? [ofNode] : [ofNode, `${kind} ${ofNode}`];
+  if (LOCAL_EVENTS.has(type) || POLLED_KINDS.has(kind)) return { node, atMs, keys: [] };
+  const nodeKey = `${type} ${system} ${group} of ${about ?? node}`;
+  const keys = kind === '' ? [nodeKey] : [nodeKey, `${kind} ${nodeKey}`];
   if (about !== undefined && about !== node) {
-    if (OF_LINK.has(type)) names.push(`link ${system} of ${Math.min(node, about)} and ${Math.max(node, about)}`);
-  } else if (OF_CLUSTER.has(type)) names.push(`${type} ${system} ${group} ${kind} ${have}`);
-  else if (OF_ELECTION.has(type)) names.push(`election ${system} ${group}`);
-  return { node, atMs, names };
+    if (CONNECTION_EVENTS.has(type))
+      keys.push(`link ${system} of ${Math.min(node, about)} and ${Math.max(node, about)}`);
+  } else if (CLUSTER_EVENTS.has(type)) keys.push(`${type} ${system} ${group} ${kind} ${have}`);
+  else if (ELECTION_EVENTS.has(type)) keys.push(`election ${system} ${group}`);
+  return { node, atMs, keys };
 }
 
 /**
- * When each node first spoke of a term. Nodes that stood for election in one term may have done so apart from each
- * other, and at different times.
+ * Returns the first time each node mentioned each term. Terms with several candidates are excluded, because partitioned
+ * candidates can reach the same term at different times.
  */
 function newTerms(events: readonly NodeEvent[]): readonly Moment[] {
   const seen = new Set<string>();
@@ -126,7 +123,7 @@ function newTerms(events: readonly NodeEvent[]): readonly Moment[] {
     if (details.term === undefined || seen.has(`${node} ${term}`)) return [];
     seen.add(`${node} ${term}`);
     if (type === 'election_started') candidates.set(term, (candidates.get(term) ?? 0) + 1);
-    return [{ node, atMs, names: [term] }];
+    return [{ node, atMs, keys: [term] }];
   });
-  return moments.filter(({ names: [term = ''] }) => (candidates.get(term) ?? 0) < 2);
+  return moments.filter(({ keys: [term = ''] }) => (candidates.get(term) ?? 0) < 2);
 }

@@ -1,6 +1,6 @@
 /**
- * Gives the logs whose time stamps have no year that of the others. Where no log has one they stay in the year in
- * which they were read.
+ * Infers the year of logs whose timestamps lack one from the other logs. If no log has a year, the placeholder year is
+ * kept.
  */
 import { nearestYear } from '../../../kernel/calendar.ts';
 import type { SourceLog } from '../read-log.ts';

@@ -1,8 +1,6 @@
-/**
- * General words of roles and trouble in distributed systems: no messages, and of no system.
- */
+/** System-independent keywords for roles and failures in distributed systems. */
 
-const WORDS = [
+const KEYWORDS = [
   'leader|master|primary|coordinator|controller',
   'follower|replica|secondary|slave|standby',
   'elect\\w*|candidate|vot(?:e|es|ed|ing)|promot\\w*|campaign\\w*',
@@ -28,7 +26,7 @@ const WORDS = [
   'step\\w* down|demot\\w*|resign\\w*|read-only|fenc\\w*',
 ].map((words) => new RegExp(`(?<![a-z])(?:${words})(?![a-z])`, 'i'));
 
-/** How many different things of these a line speaks of. */
-export function troubleIn(text: string): number {
-  return WORDS.reduce((count, word) => count + Number(word.test(text)), 0);
+/** Counts the keyword categories that occur in the text. */
+export function countKeywords(text: string): number {
+  return KEYWORDS.reduce((count, word) => count + Number(word.test(text)), 0);
 }

@@ -1,53 +1,50 @@
 /**
- * Reads the time stamps of the logs of the systems people run, without regular expressions: it runs on every line.
+ * Parses common log timestamp formats. Avoids regular expressions, because it runs on every line.
  *
  *     2026-11-22T10:21:09.358Z      2016-12-20 21:44:08.310877     2017/05/02 01:00:13        2023/03/28 21:10:44.902 +00:00
  *     2026-11-22 10:28:37,107       22 Nov 2026 10:29:14.500       01 Dec 21:52:15.658        22-Jan-2016::10:11:12
  *     Apr  5 11:07:19               171224  1:19:03                E0224 03:15:44.918330      W191014 22:11:30.402117
  *     20261122 10:35:16.874         Tue Jan 24 10:11:12 2017       Nov 22, 2026 @ 10:21:09.358
- *     26/11/22 10:21:09               1613558516.011502 (where a field says that it is a time)
+ *     26/11/22 10:21:09               1613558516.011502 (only in a JSON timestamp field)
  */
 
 import { dayNumber, nearestYear } from '../../../kernel/calendar.ts';
 
-/** What was read. One object is filled again and again. */
-export interface TimeStamp {
-  /**
-   * Since 1970 by the written zone, else as if UTC. Without a year: since the beginning of year 0 of the log, see
-   * `hasYear`.
-   */
+/** Mutable, so that one instance can be reused for every line. */
+export interface Timestamp {
+  /** Unix time in ms, assuming UTC if no time zone is given. A timestamp without a year uses `PLACEHOLDER_YEAR`. */
   ms: number;
   hasYear: boolean;
   hasZone: boolean;
-  /** How far the written zone is ahead of UTC. */
+  /** Offset of the time zone from UTC. */
   zoneMs: number;
-  /** Step of the written digits: 1000 for whole seconds, 1 for three decimals, 0.001 for six. */
+  /** Precision: 1000 for whole seconds, 1 for three decimals, 0.001 for six. */
   resolutionMs: number;
-  /** Where the text goes on. */
+  /** Offset just after the timestamp. */
   end: number;
 }
 
-export function emptyTimeStamp(): TimeStamp {
+export function emptyTimestamp(): Timestamp {
   return { ms: 0, hasYear: false, hasZone: false, zoneMs: 0, resolutionMs: 1000, end: 0 };
 }
 
-/** Stamps without a year are counted in this leap year, so that February 29 exists; the log's year replaces it. */
+/** Timestamps without a year use this leap year, so that February 29 is valid. The log's year replaces it later. */
 export const PLACEHOLDER_YEAR = 1972;
 
-/** Three letters each, as one number. */
+/** Three-letter month names, each packed into an integer. */
 const MONTHS = Int32Array.from(
   ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'],
   (name) => Buffer.from(name).readUIntBE(0, 3),
 );
 const DAY_MS = 86_400_000;
 
-/** Whether a time stamp begins at `from`; if so, `into` holds it. */
-export function readTimeStamp(text: Uint8Array, from: number, into: TimeStamp): boolean {
+/** Parses a timestamp at `from` into `into`, and returns whether there was one. */
+export function readTimestamp(text: Uint8Array, from: number, into: Timestamp): boolean {
   const code = text[from];
   return isDigit(code) ? startsWithDigits(text, from, into) : isLetter(code) && startsWithLetters(text, from, into);
 }
 
-function startsWithDigits(text: Uint8Array, from: number, into: TimeStamp): boolean {
+function startsWithDigits(text: Uint8Array, from: number, into: Timestamp): boolean {
   let at = from;
   let value = 0;
   for (; at - from < 9 && isDigit(text[at]); at++) value = value * 10 + digit(text, at);
@@ -69,7 +66,7 @@ function startsWithDigits(text: Uint8Array, from: number, into: TimeStamp): bool
 }
 
 /** `2026-11-22T…`, `2026/11/22 …`, `2026-11-22  9:…`; `at` is the first separator. */
-function numericDate(text: Uint8Array, at: number, year: number, into: TimeStamp): boolean {
+function numericDate(text: Uint8Array, at: number, year: number, into: Timestamp): boolean {
   const month = twoDigits(text, at + 1);
   const day = twoDigits(text, at + 4);
   if (month < 0 || day < 0 || text[at + 3] !== text[at]) return false;
@@ -81,7 +78,7 @@ function numericDate(text: Uint8Array, at: number, year: number, into: TimeStamp
 }
 
 /** `26/11/22 10:…`, as Hadoop and Spark write it on a console; `at` is the first separator. */
-function shortDate(text: Uint8Array, at: number, year: number, into: TimeStamp): boolean {
+function shortDate(text: Uint8Array, at: number, year: number, into: Timestamp): boolean {
   const month = twoDigits(text, at + 1);
   const day = twoDigits(text, at + 4);
   return (
@@ -90,7 +87,7 @@ function shortDate(text: Uint8Array, at: number, year: number, into: TimeStamp):
 }
 
 /** `22 Nov 2026 10:…`, `01 Dec 21:…`, `22-Jan-2016::10:…`, `22/Nov/2026:10:…`; `at` is the month. */
-function dayFirst(text: Uint8Array, at: number, day: number, into: TimeStamp): boolean {
+function dayFirst(text: Uint8Array, at: number, day: number, into: Timestamp): boolean {
   const month = text[at + 3] === text[at - 1] ? monthAt(text, at) : -1;
   if (month < 0) return false;
   let next = at + 4;
@@ -102,27 +99,27 @@ function dayFirst(text: Uint8Array, at: number, day: number, into: TimeStamp): b
 }
 
 /** `171224  1:19:03`, `20261122 10:35:16.874`; `at` is the space. */
-function compactDate(text: Uint8Array, at: number, year: number, monthAndDay: number, into: TimeStamp): boolean {
+function compactDate(text: Uint8Array, at: number, year: number, monthAndDay: number, into: Timestamp): boolean {
   const next = text[at + 1] === 32 ? at + 2 : at + 1;
   return timeOfDay(text, next, dayNumber(year, Math.floor(monthAndDay / 100), monthAndDay % 100), true, into);
 }
 
-function startsWithLetters(text: Uint8Array, from: number, into: TimeStamp): boolean {
+function startsWithLetters(text: Uint8Array, from: number, into: Timestamp): boolean {
   const second = text[from + 1];
   if (isDigit(second)) return severityFirst(text, from, into);
-  // A level such as INFO goes on, and costs no search among the months.
+  // Reject longer words such as INFO before searching the month names.
   const next = text[from + 3];
   if (next !== 32 && next !== 44) return false;
   const month = next === 32 ? monthAt(text, from) : -1;
   if (month >= 0) return monthFirst(text, from + 4, month, into);
-  // A weekday stands before the month.
+  // Skip a weekday before the month.
   const afterWeekday = next === 44 ? from + 5 : from + 4;
   const weekdayMonth = text[afterWeekday - 1] === 32 ? monthAt(text, afterWeekday) : -1;
   return weekdayMonth >= 0 && monthFirst(text, afterWeekday + 4, weekdayMonth, into);
 }
 
 /** `E0224 03:15:44.918330` (klog), `W191014 22:11:30.402117` (CockroachDB). */
-function severityFirst(text: Uint8Array, from: number, into: TimeStamp): boolean {
+function severityFirst(text: Uint8Array, from: number, into: Timestamp): boolean {
   const letter = text[from];
   // D, E, F, I, W.
   if (letter !== 68 && letter !== 69 && letter !== 70 && letter !== 73 && letter !== 87) return false;
@@ -134,7 +131,7 @@ function severityFirst(text: Uint8Array, from: number, into: TimeStamp): boolean
   }
   const third = twoDigits(text, from + 5);
   if (third < 0) return false;
-  // `F20250811 07:08:01` has the whole year.
+  // `F20250811 07:08:01` has a four-digit year.
   if (text[from + 9] === 32)
     return timeOfDay(text, from + 10, dayNumber(first * 100 + second, third, twoDigits(text, from + 7)), true, into);
   if (text[from + 7] !== 32) return false;
@@ -142,7 +139,7 @@ function severityFirst(text: Uint8Array, from: number, into: TimeStamp): boolean
 }
 
 /** `Apr  5 11:07:19`, `Jan 24 10:11:12 2017`, `Jan 24 2017 10:11:12`; `at` is the day. */
-function monthFirst(text: Uint8Array, at: number, month: number, into: TimeStamp): boolean {
+function monthFirst(text: Uint8Array, at: number, month: number, into: Timestamp): boolean {
   let next = text[at] === 32 ? at + 1 : at;
   let day = 0;
   while (isDigit(text[next]) && day < 100) day = day * 10 + digit(text, next++);
@@ -160,10 +157,10 @@ function monthFirst(text: Uint8Array, at: number, month: number, into: TimeStamp
 }
 
 /**
- * `10:21:09.358Z`, `1:19:03`, `10:28:37,107`, with a zone or without; Kibana writes `@ ` before it. `day` is NaN for a
- * date that does not exist.
+ * Parses `10:21:09.358Z`, `1:19:03` or `10:28:37,107`, with an optional time zone and Kibana's `@ ` prefix. `day` is
+ * NaN for an invalid date.
  */
-function timeOfDay(text: Uint8Array, begin: number, day: number, hasYear: boolean, into: TimeStamp): boolean {
+function timeOfDay(text: Uint8Array, begin: number, day: number, hasYear: boolean, into: Timestamp): boolean {
   const from = text[begin] === 64 ? begin + 2 : begin;
   const hasTwo = text[from + 1] !== 58;
   const hour = hasTwo ? twoDigits(text, from) : digit(text, from);
@@ -178,13 +175,13 @@ function timeOfDay(text: Uint8Array, begin: number, day: number, hasYear: boolea
   into.resolutionMs = 1000;
   into.end = at + 6;
   readFraction(text, into);
-  readHalfOfDay(text, hour, into);
+  readAmPm(text, hour, into);
   readZone(text, into);
   return true;
 }
 
-/** `1:15:16 PM`, as Java's own logger writes it. */
-function readHalfOfDay(text: Uint8Array, hour: number, into: TimeStamp): void {
+/** Parses the suffix of `1:15:16 PM`, as written by java.util.logging. */
+function readAmPm(text: Uint8Array, hour: number, into: Timestamp): void {
   const { end } = into;
   const isAfternoon = text[end + 1] === 80;
   if (text[end] !== 32 || text[end + 2] !== 77 || (!isAfternoon && text[end + 1] !== 65)) return;
@@ -193,13 +190,13 @@ function readHalfOfDay(text: Uint8Array, hour: number, into: TimeStamp): void {
   into.end = end + 3;
 }
 
-function readFraction(text: Uint8Array, into: TimeStamp): void {
+function readFraction(text: Uint8Array, into: Timestamp): void {
   const point = text[into.end];
   if ((point !== 46 && point !== 44) || !isDigit(text[into.end + 1])) return;
   const from = into.end + 1;
   let at = from;
   let fraction = 0;
-  // Digits beyond the ninth say nothing that a number of ms could hold.
+  // Digits beyond the ninth exceed the precision of a millisecond value.
   for (; at - from < STEPS_MS.length && isDigit(text[at]); at++) fraction = fraction * 10 + digit(text, at);
   const step = STEPS_MS[at - from - 1] as number;
   while (isDigit(text[at])) at++;
@@ -208,13 +205,10 @@ function readFraction(text: Uint8Array, into: TimeStamp): void {
   into.end = at;
 }
 
-/** What the last of so many decimals of a second is worth. */
+/** Value in ms of the last digit, by number of decimals. */
 const STEPS_MS = [100, 10, 1, 0.1, 0.01, 0.001, 0.0001, 0.00001, 0.000001];
 
-/**
- * Hours from UTC of the zone names that logs have; names that mean different zones in different countries are not
- * here.
- */
+/** UTC offsets in hours for common time zone abbreviations. Ambiguous abbreviations are omitted. */
 const ZONE_HOURS: Readonly<Record<string, number>> = {
   UTC: 0,
   GMT: 0,
@@ -234,17 +228,17 @@ const ZONE_HOURS: Readonly<Record<string, number>> = {
   JST: 9,
   KST: 9,
 };
-/** By the number of the name: a level such as INFO often stands where a zone would, and costs no string. */
+/** Keyed by the packed name to avoid allocating a string, because a level such as INFO often follows the time. */
 const ZONES = new Map(
   Object.entries(ZONE_HOURS).map(([name, hours]) => [Array.from(name).reduce(withLetter, 0), hours] as const),
 );
 
-/** Capitals as digits of base 32. */
+/** Packs capital letters as base-32 digits. */
 function withLetter(number: number, letter: string): number {
   return number * 32 + letter.charCodeAt(0) - 64;
 }
 
-function readZone(text: Uint8Array, into: TimeStamp): void {
+function readZone(text: Uint8Array, into: Timestamp): void {
   into.hasZone = false;
   into.zoneMs = 0;
   let at = into.end;
@@ -260,7 +254,7 @@ function readZone(text: Uint8Array, into: TimeStamp): void {
     const minutesAt = text[at + 3] === 58 ? at + 4 : at + 3;
     const minutes = twoDigits(text, minutesAt);
     if (hours < 0 || hours > 14) return;
-    // A bare `+00` is PostgreSQL's; a number that goes on is none.
+    // PostgreSQL writes a bare `+00`; a three-digit number is not a time zone.
     if (minutes < 0 && isDigit(text[at + 3])) return;
     into.zoneMs = (sign === 43 ? 1 : -1) * (hours * 60 + Math.max(minutes, 0)) * 60_000;
     into.ms -= into.zoneMs;
@@ -280,7 +274,7 @@ function readZone(text: Uint8Array, into: TimeStamp): void {
   into.end = end;
 }
 
-/** Number of the month whose English name begins at `at`, from 1; -1 if none does. */
+/** Returns the one-based month whose English name starts at `at`, or -1. */
 function monthAt(text: Uint8Array, at: number): number {
   const letters = (lowerCase(text[at]) << 16) | (lowerCase(text[at + 1]) << 8) | lowerCase(text[at + 2]);
   return MONTHS.indexOf(letters) + 1 || -1;
@@ -290,7 +284,7 @@ let undatedDay = 0;
 let addedMs = 0;
 const HALF_YEAR_MS = 182 * DAY_MS;
 
-/** The same day and time in the year that brings it closest to `referenceMs`: mostly that of the line before. */
+/** Moves the time to the year that puts it closest to `referenceMs`, which is usually the previous line's time. */
 export function inNearestYear(ms: number, referenceMs: number): number {
   const day = Math.floor(ms / DAY_MS);
   if (day !== undatedDay || Math.abs(ms + addedMs - referenceMs) > HALF_YEAR_MS) {

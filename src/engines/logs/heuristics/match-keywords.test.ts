@@ -14,7 +14,7 @@ test.each(lines)('suggests %s: %s', (modes, text) => {
   expect(modes.split(' ')).toContain(findings[0]?.mode);
 });
 
-test('what general words suggest is never called certain', () => {
+test('never reports a keyword match as certain', () => {
   const text = '2026-06-02T10:11:12Z ERROR cluster ids differ: expected 7, got 8';
   const { findings } = diagnose(assembleTestIncident([readTestLog({ name: 'x.log', text: [text] }, 0)]));
   expect(findings[0]).toMatchObject({ mode: 'membership_mistake', certainty: 'possible' });

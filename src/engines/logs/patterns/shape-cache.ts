@@ -1,14 +1,14 @@
 /**
- * What depends on the shape of a message alone, worked out once for all logs: how it reads, and which rows of the
- * formats may match it.
+ * Caches everything that depends only on a message's shape, such as its masked text and candidate format rows. The
+ * cache is shared by all logs.
  */
 
-import { objectStart, timeMemberOf } from '../lines/json-line.ts';
+import { mayHaveClusterId } from '../heuristics/cluster-id.ts';
+import { objectStart, timeFieldOf } from '../lines/json-line.ts';
 import { type Level, levelOf } from '../lines/level.ts';
 import { mayBeHeading } from '../lines/section.ts';
 import { isWrappedLine } from '../lines/wrapped-line.ts';
 import type { LogFormat } from '../log-format.ts';
-import { mayTellCluster } from '../reading/cluster-id.ts';
 import { SHAPE_LENGTH_MAX, shapeText } from './message-shape.ts';
 import { type IndexedRow, indexRows, rowsFor } from './row-index.ts';
 
@@ -17,44 +17,44 @@ export interface MessageShape {
   readonly rows: readonly IndexedRow[];
   /** The message is or ends in a JSON object. */
   readonly isJson: boolean;
-  /** For a JSON object: how the member with the time begins. */
-  readonly timeMember: Uint8Array | undefined;
-  /** It is a line of another program that a collector put into an object. */
+  /** For a JSON object: the prefix of its timestamp field. */
+  readonly timeField: Uint8Array | undefined;
+  /** Whether the message is a collector's JSON object that embeds another program's line. */
   readonly isWrapped: boolean;
-  /** By its own words. */
+  /** The level found in the message text. */
   readonly level: Level;
-  /** It may tell the id of the writer's cluster. */
-  readonly mayTellCluster: boolean;
-  /** It may say whose lines follow. */
+  /** Whether the message may contain the id of the writer's cluster. */
+  readonly mayHaveClusterId: boolean;
+  /** Whether the message may be a section heading. */
   readonly isHeading: boolean;
 }
 
-export interface ShapeCatalogue {
-  /** `message` is read when its shape, whose number is `key`, is not known yet. */
+export interface ShapeCache {
+  /** Looks up a shape by key. `message` is called only on a cache miss. */
   find(key: number, message: () => string): MessageShape;
 }
 
-/** When there are more, all are forgotten and worked out again as they occur. */
+/** The cache is cleared when it reaches this size. */
 const SHAPES_MAX = 50_000;
 
-export function createShapeCatalogue(formats: readonly LogFormat[]): ShapeCatalogue {
+export function createShapeCache(formats: readonly LogFormat[]): ShapeCache {
   const index = indexRows(formats);
   const shapes = new Map<number, MessageShape>();
   return {
     find(key, message) {
-      const known = shapes.get(key);
-      if (known !== undefined) return known;
+      const cached = shapes.get(key);
+      if (cached !== undefined) return cached;
       const text = message();
       const objectAt = objectStart(text);
-      const timeMember = objectAt === 0 ? timeMemberOf(text) : undefined;
+      const timeField = objectAt === 0 ? timeFieldOf(text) : undefined;
       const shape: MessageShape = {
         text: shapeText(text),
         rows: rowsFor(index, text.slice(0, SHAPE_LENGTH_MAX)),
         isJson: objectAt >= 0,
-        timeMember: timeMember === undefined ? undefined : Buffer.from(timeMember),
+        timeField: timeField === undefined ? undefined : Buffer.from(timeField),
         isWrapped: objectAt === 0 && isWrappedLine(text),
         level: levelOf(text),
-        mayTellCluster: mayTellCluster(text),
+        mayHaveClusterId: mayHaveClusterId(text),
         isHeading: mayBeHeading(text),
       };
       if (shapes.size >= SHAPES_MAX) shapes.clear();

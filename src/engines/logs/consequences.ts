@@ -1,10 +1,11 @@
 /**
- * What each kind of failure brings about. Found beside it, these are its consequences and not causes of their own.
+ * The possible consequences of each failure mode. A finding that is a consequence of another finding is not reported as
+ * a separate cause.
  */
 import type { FailureMode } from './failure-modes.ts';
 
-/** What others go through when a node is gone. */
-const GONE: readonly FailureMode[] = [
+/** Consequences of losing a node. */
+const NODE_LOSS_CONSEQUENCES: readonly FailureMode[] = [
   'leadership_transfer',
   'leader_flapping',
   'network_partition',
@@ -28,22 +29,29 @@ function without(modes: readonly FailureMode[], ...others: readonly FailureMode[
   return modes.filter((mode) => !others.includes(mode));
 }
 
-/** What follows when nodes that run do not reach each other. */
-const CUT: readonly FailureMode[] = [
-  ...without(GONE, 'leadership_transfer', 'process_pause', 'network_partition', 'partial_partition'),
+/** Consequences of a partition between running nodes. */
+const PARTITION_CONSEQUENCES: readonly FailureMode[] = [
+  ...without(NODE_LOSS_CONSEQUENCES, 'leadership_transfer', 'process_pause', 'network_partition', 'partial_partition'),
   'data_divergence',
 ];
 
-export const BRINGS: Partial<Record<FailureMode, readonly FailureMode[]>> = {
+export const CONSEQUENCES: Partial<Record<FailureMode, readonly FailureMode[]>> = {
   unsafe_bootstrap: ['split_brain', 'data_divergence', 'membership_mistake', 'leader_flapping', 'planned_restart'],
   disk_stall: [
-    ...without(GONE, 'leadership_transfer', 'quorum_loss', 'data_loss_risk', 'no_failover', 'membership_flapping'),
+    ...without(
+      NODE_LOSS_CONSEQUENCES,
+      'leadership_transfer',
+      'quorum_loss',
+      'data_loss_risk',
+      'no_failover',
+      'membership_flapping',
+    ),
     'clock_skew',
     'clock_jump',
     'timestamp_oracle_fallback',
   ],
   disk_error: [
-    ...GONE,
+    ...NODE_LOSS_CONSEQUENCES,
     'node_crash_leader_failover',
     'disk_stall',
     'data_divergence',
@@ -89,7 +97,11 @@ export const BRINGS: Partial<Record<FailureMode, readonly FailureMode[]>> = {
     'partial_partition',
     'leader_starvation_or_network',
   ],
-  process_pause: [...without(GONE, 'leadership_transfer', 'process_pause', 'no_failover'), 'clock_jump', 'clock_skew'],
+  process_pause: [
+    ...without(NODE_LOSS_CONSEQUENCES, 'leadership_transfer', 'process_pause', 'no_failover'),
+    'clock_jump',
+    'clock_skew',
+  ],
   membership_mistake: [
     'quorum_loss',
     'election_failed',
@@ -100,14 +112,14 @@ export const BRINGS: Partial<Record<FailureMode, readonly FailureMode[]>> = {
     'node_crash_leader_failover',
     'planned_restart',
   ],
-  network_partition: [...CUT, 'partial_partition'],
-  partial_partition: [...CUT, 'network_partition'],
-  node_crash: GONE,
-  node_crash_leader_failover: GONE,
-  // Who cannot catch up after an orderly stop has more to mend than that: the log which it needs is gone.
-  planned_restart: without(GONE, 'replication_lag'),
+  network_partition: [...PARTITION_CONSEQUENCES, 'partial_partition'],
+  partial_partition: [...PARTITION_CONSEQUENCES, 'network_partition'],
+  node_crash: NODE_LOSS_CONSEQUENCES,
+  node_crash_leader_failover: NODE_LOSS_CONSEQUENCES,
+  // A replica that cannot catch up after a clean shutdown is a separate problem: the log it needs has been removed.
+  planned_restart: without(NODE_LOSS_CONSEQUENCES, 'replication_lag'),
   replication_topology_error: ['replica_lost', 'replication_lag', 'split_brain'],
-  // A change that repeats goes before its single rounds.
+  // Repeated membership changes take precedence over each individual change.
   membership_flapping: ['network_partition', 'node_crash', 'membership_mistake'],
   deadlock: ['overload'],
   data_divergence: [

@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { emptyTimeStamp, readTimeStamp } from './time-stamp.ts';
+import { emptyTimestamp, readTimestamp } from './timestamp.ts';
 
-/** The stamp as ISO text, with `?` for a year or a zone that is not written; undefined when there is none. */
+/** Returns the timestamp in ISO format with `?` for a missing year or time zone, or undefined if parsing fails. */
 function read(text: string): string | undefined {
-  const stamp = emptyTimeStamp();
-  if (!readTimeStamp(Buffer.from(text), 0, stamp)) return undefined;
-  const iso = new Date(stamp.ms).toISOString();
-  return `${stamp.hasYear ? iso.slice(0, 4) : '?'}${iso.slice(4, -1)}${stamp.hasZone ? 'Z' : '?'}`;
+  const timestamp = emptyTimestamp();
+  if (!readTimestamp(Buffer.from(text), 0, timestamp)) return undefined;
+  const iso = new Date(timestamp.ms).toISOString();
+  return `${timestamp.hasYear ? iso.slice(0, 4) : '?'}${iso.slice(4, -1)}${timestamp.hasZone ? 'Z' : '?'}`;
 }
 
 test.each([
@@ -57,11 +57,11 @@ test.each([
   'E02',
   '127.0.0.1 - -',
   '',
-])('%s is no time stamp', (text) => {
+])('rejects %s', (text) => {
   expect(read(text)).toBeUndefined();
 });
 
-test('stamps of any time are read as Date does', () => {
+test('parses arbitrary ISO timestamps like Date.parse', () => {
   const minutes = fc.integer({ min: -14 * 60, max: 14 * 60 });
   fc.assert(
     fc.property(fc.integer({ min: 0, max: 4_102_444_800_000 }), minutes, (ms, zone) => {
@@ -69,10 +69,10 @@ test('stamps of any time are read as Date does', () => {
       const sign = zone < 0 ? '-' : '+';
       const hours = String(Math.floor(Math.abs(zone) / 60)).padStart(2, '0');
       const text = `${local}${sign}${hours}:${String(Math.abs(zone) % 60).padStart(2, '0')}`;
-      const stamp = emptyTimeStamp();
-      expect(readTimeStamp(Buffer.from(text), 0, stamp)).toBe(true);
-      expect(Math.round(stamp.ms)).toBe(Date.parse(text));
-      expect(stamp.end).toBe(text.length);
+      const timestamp = emptyTimestamp();
+      expect(readTimestamp(Buffer.from(text), 0, timestamp)).toBe(true);
+      expect(Math.round(timestamp.ms)).toBe(Date.parse(text));
+      expect(timestamp.end).toBe(text.length);
     }),
     { seed: 7, numRuns: 500 },
   );

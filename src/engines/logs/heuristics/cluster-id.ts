@@ -1,10 +1,10 @@
 /**
- * The id of the cluster to which a node says that it belongs, in any system's words: `Cluster ID = qRsw8a4k`,
- * `"clusterId":"7e2bb6fc"`. Nodes of one cluster have one.
+ * Extracts the cluster id that a node logs, in any system's format: `Cluster ID = qRsw8a4k`, `"clusterId":"7e2bb6fc"`.
+ * All nodes of a cluster share the id.
  */
 
-/** Whether a line of this shape may tell it. A line that compares ids tells of a mistake instead. */
-export function mayTellCluster(text: string): boolean {
+/** Whether a line of this shape may contain the node's cluster id. Lines that report an id mismatch are excluded. */
+export function mayHaveClusterId(text: string): boolean {
   return /cluster[ _-]?(?:uu)?id/i.test(text) && !/match|differ|other|remote|peer|previous|stored/i.test(text);
 }
 

@@ -1,16 +1,13 @@
-/**
- * Every line that sounds like trouble is accounted for: explained by a finding, or left over. Only where nothing is
- * left over may a log be called healthy.
- */
-import { BRINGS } from './brings.ts';
+/** Finds suspicious log lines that no finding explains. Logs are reported as healthy only if there are none. */
+import { CONSEQUENCES } from './consequences.ts';
 import type { Finding, Situation } from './detectors/finding.ts';
 import type { EventType } from './event.ts';
 import type { FailureMode } from './failure-modes.ts';
-import type { KindOfLine } from './key-lines.ts';
-import { NOTE_STRENGTH_MIN, START_MS } from './thresholds.ts';
+import type { LineGroup } from './key-lines.ts';
+import { INFO_KEYWORDS_MIN, START_MS } from './thresholds.ts';
 
-/** What happens to others when a node is away, whatever the reason. */
-const OF_ABSENCE: readonly FailureMode[] = [
+/** Failure modes that can make a node unreachable for its peers. */
+const UNREACHABILITY_MODES: readonly FailureMode[] = [
   'node_crash',
   'node_crash_leader_failover',
   'quorum_loss',
@@ -38,9 +35,11 @@ const OF_ABSENCE: readonly FailureMode[] = [
   'data_divergence',
 ];
 
-/** Which findings explain an event that is not an absence; what is in neither list is harmless. */
+/**
+ * Failure modes that explain each event type. Types listed neither here nor in `UNREACHABILITY_EVENTS` are harmless.
+ */
 const EXPLAINED_BY: Partial<Record<EventType, readonly FailureMode[]>> = {
-  process_crashed: OF_ABSENCE,
+  process_crashed: UNREACHABILITY_MODES,
   membership_mistake: ['membership_mistake', 'unsafe_bootstrap', 'configuration_mistake'],
   partition_detected: ['split_brain', 'network_partition', 'partial_partition', 'process_pause'],
   partial_partition_detected: ['split_brain', 'network_partition', 'partial_partition'],
@@ -65,8 +64,8 @@ const EXPLAINED_BY: Partial<Record<EventType, readonly FailureMode[]>> = {
   deadlock: ['deadlock'],
 };
 
-/** Trouble in which a node does not answer another. */
-const ABSENCE: ReadonlySet<EventType> = new Set<EventType>([
+/** Events that a node logs when a peer does not respond. */
+const UNREACHABILITY_EVENTS: ReadonlySet<EventType> = new Set<EventType>([
   'leader_lost',
   'election_failed',
   'no_leader',
@@ -82,46 +81,46 @@ const ABSENCE: ReadonlySet<EventType> = new Set<EventType>([
   'lease_lost',
 ]);
 
-/** Kinds of lines that sound like trouble and that none of the findings explains, the most telling first. */
+/** Returns the suspicious line groups that no finding explains, most relevant first. */
 export function unexplainedLines(
-  { kinds, events, reigns }: Situation,
+  { lineGroups, events, leaderships }: Situation,
   findings: readonly Finding[],
-): readonly KindOfLine[] {
-  // Before there was a leader nodes could only fail to find one.
-  const settledMs = (reigns[0]?.fromMs ?? Number.NEGATIVE_INFINITY) + START_MS;
+): readonly LineGroup[] {
+  // Failures to find a leader are expected until shortly after the first election.
+  const settledMs = (leaderships[0]?.fromMs ?? Number.NEGATIVE_INFINITY) + START_MS;
   const laterTypes = new Set(events.filter(({ timeMs }) => timeMs > settledMs).map(({ type }) => type));
-  const isSettling = (type: EventType): boolean => ABSENCE.has(type) && !laterTypes.has(type);
+  const isSettling = (type: EventType): boolean => UNREACHABILITY_EVENTS.has(type) && !laterTypes.has(type);
   const modes = new Set(findings.map(({ mode }) => mode));
-  const sure = findings.filter(({ basis }) => basis === 'line' || basis === 'logs');
-  const sureModes = [...new Set(sure.map(({ mode }) => mode))];
-  const cited = new Set(sure.flatMap(({ evidence }) => evidence.map(({ source, line }) => `${source}:${line}`)));
-  return kinds.filter((kind) => {
-    if (cited.has(`${kind.source}:${kind.line}`)) return false;
-    const types = [...kind.types].filter((type) => type !== 'identity');
-    if (types.length === 0) return isTrouble(kind) && !isExplained(kind, sureModes);
-    // While nodes start, they miss each other.
-    if (types.every((type) => isSettling(type) || (kind.isOfStart && ABSENCE.has(type)))) return false;
+  const confirmed = findings.filter(({ basis }) => basis === 'line' || basis === 'logs');
+  const confirmedModes = [...new Set(confirmed.map(({ mode }) => mode))];
+  const cited = new Set(confirmed.flatMap(({ evidence }) => evidence.map(({ source, line }) => `${source}:${line}`)));
+  return lineGroups.filter((group) => {
+    if (cited.has(`${group.source}:${group.line}`)) return false;
+    const types = [...group.types].filter((type) => type !== 'identity');
+    if (types.length === 0) return isSuspicious(group) && !isExplained(group, confirmedModes);
+    // Nodes are expected to be unreachable during startup.
+    if (types.every((type) => isSettling(type) || (group.isStartup && UNREACHABILITY_EVENTS.has(type)))) return false;
     return types.some((type) => {
-      const causes = ABSENCE.has(type) ? OF_ABSENCE : EXPLAINED_BY[type];
+      const causes = UNREACHABILITY_EVENTS.has(type) ? UNREACHABILITY_MODES : EXPLAINED_BY[type];
       return causes !== undefined && !causes.some((mode) => modes.has(mode));
     });
   });
 }
 
-/** Whether a finding, or what it brings about, is what the words of an unknown line suggest. */
-function isExplained({ reading }: KindOfLine, modes: readonly FailureMode[]): boolean {
-  if (reading === undefined) return false;
+/** Whether the failure mode that an unrecognized line suggests matches a finding or one of its consequences. */
+function isExplained({ keywordMatch }: LineGroup, modes: readonly FailureMode[]): boolean {
+  if (keywordMatch === undefined) return false;
   return modes.some(
     (mode) =>
-      mode === reading.mode ||
-      BRINGS[mode]?.includes(reading.mode) ||
-      (reading.isOfOther === true && OF_ABSENCE.includes(mode)),
+      mode === keywordMatch.mode ||
+      CONSEQUENCES[mode]?.includes(keywordMatch.mode) ||
+      (keywordMatch.isAboutPeer === true && UNREACHABILITY_MODES.includes(mode)),
   );
 }
 
-/** Whether a line that no format knows could be what somebody is looking for. */
-export function isTrouble({ level, isOfStart, reading }: KindOfLine): boolean {
+/** Whether an unrecognized line may indicate a failure. */
+export function isSuspicious({ level, isStartup, keywordMatch }: LineGroup): boolean {
   if (level >= 2) return true;
-  if (isOfStart || reading === undefined) return false;
-  return level === 1 || reading.strength >= NOTE_STRENGTH_MIN;
+  if (isStartup || keywordMatch === undefined) return false;
+  return level === 1 || keywordMatch.strength >= INFO_KEYWORDS_MIN;
 }

@@ -1,11 +1,11 @@
 /**
- * Clients of a coordination store (Patroni's nodes and their etcd) that alone lose it: they are cut off. Were it
- * down, all would lose it, which `stated.ts` reports; and a refused connection is no cut link.
+ * Detects a partition between some clients and their coordination store, such as Patroni nodes and etcd. If the store
+ * itself were down, every client would lose it, which `reported-failures.ts` reports. A refused connection is not a partition.
  */
 import type { Finding, Situation } from './finding.ts';
-import { nameList } from './wording.ts';
+import { formatNodes } from './wording.ts';
 
-export function detectLostStore({ events, writers, names }: Situation): readonly Finding[] {
+export function detectStorePartition({ events, writers, names }: Situation): readonly Finding[] {
   const lost = events.filter(({ type, details }) => type === 'dcs_unreachable' && details.kind !== 'refused');
   const first = lost[0];
   const last = lost.at(-1);
@@ -21,7 +21,7 @@ export function detectLostStore({ events, writers, names }: Situation): readonly
   );
   const others = [...new Set(reached.map(({ node }) => node))].filter((node) => node < writers.length);
   if (others.length === 0) return [];
-  const cause = `${nameList(nodes, names)} could not reach the coordination store, which ${nameList(others, names)} reached at that time`;
+  const cause = `${formatNodes(nodes, names)} could not reach the coordination store, which ${formatNodes(others, names)} reached at that time`;
   return [
     {
       mode: 'network_partition',

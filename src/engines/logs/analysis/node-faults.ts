@@ -1,0 +1,281 @@
+/**
+ * Classifies per-node faults: crash, clean shutdown, pause or network partition. The faulty node's log is often silent,
+ * so the silence is interpreted together with its peers' reports. While peers report a node as unreachable:
+ *
+ * - If it restarted, its log ended, or it refused connections, it was down: a crash, unless it logged a shutdown.
+ * - If it logged nothing and then resumed without a restart, it was paused.
+ * - If it kept logging, it was partitioned.
+ *
+ * A node without a log can be classified only by a refused connection or a shutdown that it announced to peers.
+ * Otherwise it is `unreachable`, for an unknown reason.
+ */
+import { groupBy } from '../../../kernel/group-by.ts';
+import type { EventType } from '../event.ts';
+import {
+  DETECTION_MS,
+  ISOLATION_REPORT_MS,
+  QUIET_END_MS,
+  REPORTED_PAUSE_MIN_MS,
+  SILENCE_OVERLAP_MS,
+  START_MS,
+  SUSPICION_MS,
+  TIMESTAMP_RESOLUTION_MS,
+} from '../thresholds.ts';
+import type { Incident, IncidentEvent } from '../timeline/incident.ts';
+import { type Activity, findActivities, type Restart } from './activity.ts';
+import { mergePartitions } from './merge-partitions.ts';
+import { createObserverChecks, findOutages, type ObserverChecks, type Outage } from './outages.ts';
+import { ANY, indexMoments, indexSpans, type Span, TimeIndex, widened } from './time-index.ts';
+
+export interface NodeFault {
+  readonly kind: 'crash' | 'stop' | 'pause' | 'partition' | 'unreachable';
+  readonly node: number;
+  readonly fromMs: number;
+  /** Infinity if the fault lasts beyond the end of the logs. */
+  readonly untilMs: number;
+  /** Supporting events, most relevant first. */
+  readonly evidence: readonly IncidentEvent[];
+  /** For a partition: the nodes on the other side. */
+  readonly apart: readonly number[];
+  /** The time of the node's last line, if the node was quiet long before `fromMs`, when its peers lost it. */
+  readonly lastLineMs?: number;
+}
+
+export function findNodeFaults(incident: Incident): readonly NodeFault[] {
+  const { meter } = incident;
+  const activities = findActivities(incident);
+  const outages = findOutages(incident).filter((outage) => !wasFalseAlarm(outage, activities[outage.node]));
+  const context = outageContextOf(outages, activities, incident);
+  const classified = outages.map((outage) => classifyOutage(outage, context));
+  const detected = indexSpans(classified, ({ node }) => node, meter);
+  const undetected = activities.flatMap(({ restarts, node }) =>
+    restarts
+      .filter(({ startMs }) => !detected.has(node, { fromMs: startMs - DETECTION_MS, untilMs: startMs }))
+      .map((restart) => restartFault(node, restart, { fromMs: restart.downMs }, [])),
+  );
+  const all = [...mergeDuplicates(mergePartitions(classified, meter)), ...undetected];
+  // An address that matches no log is assumed to belong to a node that had a fault at that time, if there is one.
+  const identified = indexSpans(
+    all.filter(({ kind }) => kind !== 'unreachable'),
+    () => ANY,
+    meter,
+  );
+  const isExplained = (each: NodeFault): boolean =>
+    each.kind === 'unreachable' && identified.has(ANY, widened(each, START_MS), ({ node }) => node !== each.node);
+  return all.filter((each) => !isExplained(each)).sort((a, b) => a.fromMs - b.fromMs);
+}
+
+/** Suspicions are confirmed or withdrawn within seconds, so a node that stayed silent much longer was merely idle. */
+function wasFalseAlarm({ reports, fromMs, untilMs }: Outage, activity: Activity | undefined): boolean {
+  const silence = activity?.silenceOver(fromMs, untilMs);
+  return (
+    silence !== undefined &&
+    silence.untilMs > untilMs + SUSPICION_MS &&
+    reports.every(({ type }) => type === 'suspected_down')
+  );
+}
+
+/**
+ * Merges outages caused by the same crash or shutdown. Peers may report a node once until it is replaced as leader, and
+ * again when it returns.
+ */
+function mergeDuplicates(faults: readonly NodeFault[]): readonly NodeFault[] {
+  const groups = groupBy(faults, (each) => (DOWN.has(each.kind) ? `${each.kind} ${each.node} ${each.untilMs}` : each));
+  return [...groups.values()].map((group) => ({
+    ...group.reduce((first, each) => (each.fromMs < first.fromMs ? each : first)),
+    evidence: [...new Set(group.flatMap(({ evidence }) => evidence))],
+  }));
+}
+
+const DOWN: ReadonlySet<NodeFault['kind']> = new Set(['crash', 'stop']);
+
+interface OutageContext extends ObserverChecks {
+  readonly activities: readonly Activity[];
+  readonly incident: Incident;
+  /** The next four indexes are keyed by the node that logged the event. */
+  readonly events: TimeIndex<IncidentEvent>;
+  readonly reports: TimeIndex<IncidentEvent>;
+  readonly pauses: TimeIndex<IncidentEvent>;
+  readonly restarts: TimeIndex<Restart>;
+  /** Shutdowns that a peer logged, by the node that stopped. */
+  readonly announcedShutdowns: TimeIndex<IncidentEvent>;
+}
+
+function outageContextOf(
+  outages: readonly Outage[],
+  activities: readonly Activity[],
+  incident: Incident,
+): OutageContext {
+  const { events, meter } = incident;
+  const writerOf = ({ node }: IncidentEvent): number => node;
+  const pauses = events.filter(
+    ({ type, details }) => type === 'process_pause' && (details.durationMs ?? 0) >= REPORTED_PAUSE_MIN_MS,
+  );
+  const announcedShutdowns = events.filter(({ type, node, about }) => type === 'shutdown_requested' && node !== about);
+  const restarts = activities.flatMap((activity) => activity.restarts);
+  const downtimeOf = ({ downMs, startMs }: Restart): Span => ({ fromMs: downMs, untilMs: startMs });
+  return {
+    ...createObserverChecks(outages, incident),
+    activities,
+    incident,
+    events: indexMoments(events, writerOf, meter),
+    reports: indexMoments(
+      outages.flatMap(({ reports }) => reports),
+      writerOf,
+      meter,
+    ),
+    pauses: new TimeIndex(pauses, writerOf, pauseOf, meter),
+    restarts: new TimeIndex(restarts, ({ start }) => start.node, downtimeOf, meter),
+    announcedShutdowns: indexMoments(announcedShutdowns, ({ about }) => about, meter),
+  };
+}
+
+/** A node logs a pause at its end. */
+function pauseOf({ timeMs, details: { durationMs = 0 } }: IncidentEvent): Span {
+  return { fromMs: timeMs - durationMs, untilMs: timeMs };
+}
+
+function classifyOutage(outage: Outage, context: OutageContext): NodeFault {
+  const { node, reports, fromMs, untilMs } = outage;
+  const activity = context.activities[node];
+  const evidence = firstOfEachKind(reports);
+  const restart = context.restarts.find(
+    node,
+    widened(outage, START_MS),
+    ({ downMs, startMs }) => startMs > fromMs - START_MS && downMs < untilMs + START_MS,
+  );
+  if (restart !== undefined) {
+    const isExitLogged = restart.stop !== undefined || activity?.hasLoggedCrash(restart.downMs) === true;
+    return restartFault(
+      node,
+      restart,
+      onsetOf(outage, restart.downMs, isExitLogged || fromMs >= restart.startMs),
+      evidence,
+    );
+  }
+  const areObserversFaulty = context.areObserversUnreachable(outage);
+  if (activity !== undefined && !areObserversFaulty && hasEnded(outage, activity, context))
+    return finalFault(activity, outage, evidence);
+  const pause = context.pauses.find(node, outage);
+  if (pause !== undefined) return { kind: 'pause', node, ...pauseOf(pause), evidence, apart: [] };
+  const shutdown =
+    activity === undefined
+      ? context.announcedShutdowns.find(node, { fromMs: fromMs - DETECTION_MS, untilMs })
+      : undefined;
+  if (shutdown !== undefined)
+    return { kind: 'stop', node, fromMs, untilMs, evidence: [shutdown, ...evidence], apart: [] };
+  const isRefused = reports.some(({ details }) => details.kind === 'refused');
+  const isUnresponsive = !areObserversFaulty && (isRefused || !context.isObserverIsolated(outage));
+  const silence = activity !== undefined && isUnresponsive ? pauseSilence(outage, activity, context) : undefined;
+  if (isRefused && (activity === undefined || silence !== undefined))
+    return { kind: 'crash', node, fromMs, untilMs, ...silence, evidence: refusedFirst(evidence), apart: [] };
+  if (silence !== undefined) return { kind: 'pause', node, ...silence, evidence, apart: [] };
+  const isolationEvents =
+    activity === undefined || areObserversFaulty ? [] : isolationEventsAfter(outage, activity, context);
+  const apart = [
+    ...new Set(
+      reports.filter((report) => isExplicit(report) || isolationEvents.length > 0).map((report) => report.node),
+    ),
+  ];
+  return {
+    kind: activity === undefined ? 'unreachable' : 'partition',
+    node,
+    fromMs,
+    untilMs,
+    evidence: [...evidence, ...isolationEvents],
+    apart,
+  };
+}
+
+type Onset = Pick<NodeFault, 'fromMs' | 'lastLineMs'>;
+
+/** Peers notice these at once; other failures only after a timeout. */
+const IMMEDIATE: ReadonlySet<string | undefined> = new Set(['closed', 'reset']);
+
+/**
+ * When a silent node failed. A healthy node may log nothing for hours, so its last line counts only if the peers lost
+ * it soon after, or if `isLastLineTheEnd`.
+ */
+function onsetOf({ reports: [first], fromMs }: Outage, lastLineMs: number, isLastLineTheEnd = false): Onset {
+  const detectionMs = IMMEDIATE.has(first?.details.kind) ? SILENCE_OVERLAP_MS : DETECTION_MS;
+  const wasQuiet = !isLastLineTheEnd && fromMs - lastLineMs > detectionMs;
+  return wasQuiet ? { fromMs, lastLineMs } : { fromMs: Math.min(lastLineMs, fromMs) };
+}
+
+function restartFault(
+  node: number,
+  { start, stop, startMs }: Restart,
+  onset: Onset,
+  reportEvents: readonly IncidentEvent[],
+): NodeFault {
+  const evidence = stop === undefined ? [start, ...reportEvents] : [stop, start, ...reportEvents];
+  return { kind: stop === undefined ? 'crash' : 'stop', node, ...onset, untilMs: startMs, evidence, apart: [] };
+}
+
+/** False for an implicit report, which is inferred from the election of a new leader. */
+function isExplicit({ type }: IncidentEvent): boolean {
+  return type !== 'leader_elected';
+}
+
+function hasEnded({ reports, fromMs }: Outage, { lastMs }: Activity, { incident }: OutageContext): boolean {
+  const { untilMs = 0 } = incident;
+  return reports.some(isExplicit) && lastMs < fromMs + START_MS && untilMs - lastMs > QUIET_END_MS;
+}
+
+function finalFault(activity: Activity, outage: Outage, reportEvents: readonly IncidentEvent[]): NodeFault {
+  const { node, lastMs, finalStop } = activity;
+  const evidence = finalStop === undefined ? reportEvents : [finalStop, ...reportEvents];
+  const kind = finalStop === undefined ? 'crash' : 'stop';
+  const onset = onsetOf(outage, lastMs, finalStop !== undefined || activity.hasLoggedCrash(lastMs));
+  return { kind, node, ...onset, untilMs: Number.POSITIVE_INFINITY, evidence, apart: [] };
+}
+
+/**
+ * Returns the silence of an unreachable node if it indicates a pause. The node was idle rather than paused if it
+ * reported unreachable peers before the silence, or stayed isolated for a while after it.
+ */
+function pauseSilence(outage: Outage, activity: Activity, context: OutageContext): (Span & Onset) | undefined {
+  const { node, fromMs, untilMs } = outage;
+  const silence = activity.silenceOver(fromMs, untilMs);
+  if (silence === undefined || isolationEventsAfter(outage, activity, context).length > 0) return undefined;
+  const before = {
+    fromMs: Math.min(fromMs, silence.fromMs) - START_MS,
+    untilMs: silence.fromMs + TIMESTAMP_RESOLUTION_MS,
+  };
+  if (context.reports.has(node, before, ({ timeMs }) => timeMs > before.fromMs)) return undefined;
+  return silence.fromMs < fromMs ? { ...silence, ...onsetOf(outage, silence.fromMs) } : silence;
+}
+
+/**
+ * Returns the events that show a node was still isolated after a silence; empty if it reached its peers soon. A node
+ * that resumes from a pause sees all its timeouts expire at once, but then reconnects.
+ */
+function isolationEventsAfter(
+  { fromMs, untilMs }: Outage,
+  { node, lastMs, silenceOver }: Activity,
+  { events }: OutageContext,
+): readonly IncidentEvent[] {
+  const atMs = silenceOver(fromMs, untilMs)?.untilMs;
+  if (atMs === undefined || lastMs < atMs + TIMESTAMP_RESOLUTION_MS) return [];
+  const logged = events.all(node, { fromMs: atMs, untilMs: atMs + ISOLATION_REPORT_MS });
+  const isBack = logged.some(
+    ({ type, about }) => type === 'became_follower' || (about !== node && !ISOLATION_EVENTS.has(type)),
+  );
+  return isBack ? [] : logged.filter(({ type }) => ISOLATION_EVENTS.has(type));
+}
+
+const ISOLATION_EVENTS: ReadonlySet<EventType> = new Set<EventType>(['quorum_lost', 'no_leader']);
+
+/** Keeps the first event of each type and kind from each node. */
+function firstOfEachKind(events: readonly IncidentEvent[]): readonly IncidentEvent[] {
+  const seen = new Set<string>();
+  return events.filter(({ node, type, details }) => {
+    const name = `${node} ${type} ${details.kind}`;
+    return !seen.has(name) && seen.add(name).size > 0;
+  });
+}
+
+function refusedFirst(events: readonly IncidentEvent[]): readonly IncidentEvent[] {
+  const isRefused = ({ details }: IncidentEvent): boolean => details.kind === 'refused';
+  return [...events.filter(isRefused), ...events.filter((event) => !isRefused(event))];
+}

@@ -1,0 +1,45 @@
+/**
+ * Detects leader flapping: at least three leader changes after the first election, with increasing terms. Flapping is a
+ * symptom; its cause is a separate finding if the logs show it.
+ */
+import type { LeadershipPeriod } from '../analysis/leadership.ts';
+import { readyTimes } from '../analysis/readiness.ts';
+import { FLAPPING_WINDOW_MS, LEADER_CHANGES_MIN } from '../thresholds.ts';
+import type { Finding, Situation } from './finding.ts';
+import { formatDuration, formatNodes } from './wording.ts';
+
+export function detectLeaderFlapping(situation: Situation): readonly Finding[] {
+  const { leaderships, names, faults } = situation;
+  const groups = new Map<string, LeadershipPeriod[]>();
+  const readyAt = readyTimes(situation);
+  for (const leadership of leaderships) {
+    const name = `${leadership.event.system} ${leadership.group}`;
+    const group = groups.get(name) ?? [];
+    group.push(leadership);
+    groups.set(name, group);
+  }
+  return [...groups.values()].flatMap((group) => {
+    const changes = group
+      .slice(1)
+      .filter((leadership, index) => leadership.fromMs - (group[index] as LeadershipPeriod).fromMs < FLAPPING_WINDOW_MS)
+      .filter(({ leader, fromMs }) => fromMs >= (readyAt[leader] ?? 0));
+    const [first] = changes;
+    if (first === undefined || changes.length < LEADER_CHANGES_MIN) return [];
+    const last = changes.at(-1) as LeadershipPeriod;
+    const restarts = faults.filter(({ kind }) => kind === 'stop' || kind === 'crash').length;
+    const nodes = [...new Set(changes.map(({ leader }) => leader))];
+    return [
+      {
+        mode: 'leader_flapping' as const,
+        basis: 'logs' as const,
+        score: restarts * 2 >= changes.length ? 0.5 : 0.97,
+        cause: `the leader changed ${changes.length} times in ${formatDuration(last.fromMs - first.fromMs)}, among ${formatNodes(nodes, names)}`,
+        nodes,
+        fromMs: first.fromMs,
+        untilMs: last.fromMs,
+        evidence: changes.slice(0, 5).map(({ event }) => event),
+        confirmWith: 'disk latency, pauses and packet loss on each leader just before it was replaced',
+      },
+    ];
+  });
+}

@@ -1,0 +1,160 @@
+/**
+ * Builds the incident timeline from leadership periods, node faults and other key events. Each entry appears once,
+ * however many nodes logged it. The diagram shows the same information.
+ */
+
+import type { LeadershipPeriod } from '../../src/engines/logs/analysis/leadership.ts';
+import type { NodeFault } from '../../src/engines/logs/analysis/node-faults.ts';
+import type { Finding, Situation } from '../../src/engines/logs/detectors/finding.ts';
+import { isInferredRestart } from '../../src/engines/logs/detectors/node-failure.ts';
+import { formatDuration, formatNodes } from '../../src/engines/logs/detectors/wording.ts';
+import type { EventType } from '../../src/engines/logs/event.ts';
+import { DEDUPLICATION_MS, TIMELINE_DURATION_MIN_MS } from '../../src/engines/logs/thresholds.ts';
+import type { Incident, IncidentEvent } from '../../src/engines/logs/timeline/incident.ts';
+import { momentText, timeOfDayText } from '../../src/kernel/calendar.ts';
+import { defined } from '../../src/kernel/defined.ts';
+import { detailOf, keyEvents } from './event-rows.ts';
+import type { LogReport } from './schema.ts';
+
+interface TimelineEntry {
+  readonly fromMs: number;
+  readonly text: string;
+  readonly isElection?: boolean;
+}
+
+/** Event types already covered by leadership periods and faults. */
+const COVERED_EVENT_TYPES: ReadonlySet<EventType> = new Set<EventType>([
+  'leader_elected',
+  'leader_stepped_down',
+  'process_started',
+  'shutdown_requested',
+  'process_crashed',
+]);
+
+/** Returns up to `limit` entries, starting shortly before the finding, and counts the omitted entries. */
+export function timelineAround(
+  first: Pick<Finding, 'fromMs'>,
+  incident: Situation,
+  limit: number,
+): Pick<LogReport, 'timeline' | 'timeline_omits'> {
+  const entries = buildTimeline(incident);
+  const selected = around(entries, first, limit);
+  const omitted = entries.filter((entry) => !selected.includes(entry));
+  const elections = omitted.filter(({ isElection }) => isElection).length;
+  return {
+    timeline: selected.map(({ fromMs, text }) =>
+      incident.fromMs === undefined ? text : `${formatEntryTime(fromMs, incident)} ${text}`,
+    ),
+    ...(omitted.length > 0 && { timeline_omits: { elections, other_events: omitted.length - elections } }),
+  };
+}
+
+/** Formats `10:20:57.255`, or `11-22T10:20:57.255` if the logs span several days. */
+function formatEntryTime(ms: number, { fromMs = ms, untilMs = ms }: Situation): string {
+  const isOneDay = momentText(fromMs).slice(0, 10) === momentText(untilMs).slice(0, 10);
+  return isOneDay ? timeOfDayText(ms) : momentText(ms).slice(5, -1);
+}
+
+export function around<T extends { readonly fromMs: number }>(
+  all: readonly T[],
+  { fromMs }: Pick<Finding, 'fromMs'>,
+  limit: number,
+): readonly T[] {
+  if (all.length <= limit) return all;
+  const begin = all.findIndex((each) => each.fromMs >= fromMs);
+  const from = Math.max(0, Math.min(begin - Math.floor(limit / 4), all.length - limit));
+  return all.slice(from, from + limit);
+}
+
+/** Returns all entries in chronological order. */
+function buildTimeline(incident: Situation): readonly TimelineEntry[] {
+  const faults = incident.faults.filter(
+    ({ kind, fromMs, untilMs }) => kind !== 'unreachable' || untilMs - fromMs >= TIMELINE_DURATION_MIN_MS,
+  );
+  const entries = [
+    ...startOf(incident),
+    ...incident.leaderships.map((leadership) => ({
+      fromMs: leadership.fromMs,
+      text: describeLeadership(leadership, incident),
+      isElection: true,
+    })),
+    ...faults.map((each) => ({ fromMs: each.fromMs, text: describeFault(each, incident) })),
+    ...otherEvents(incident),
+  ];
+  return entries.sort((a, b) => a.fromMs - b.fromMs);
+}
+
+function startOf({ writers, events, names }: Incident): readonly TimelineEntry[] {
+  const started = writers.flatMap(({ hasStart }, node) => (hasStart ? [node] : []));
+  const first = events.find(({ type }) => type === 'process_started');
+  return started.length === 0 || first === undefined
+    ? []
+    : [{ fromMs: first.timeMs, text: `${formatNodes(started, names)} started` }];
+}
+
+function describeLeadership({ leader, term, group, untilMs, end }: LeadershipPeriod, { names }: Incident): string {
+  const details = [
+    ...(term === undefined ? [] : [`term ${term}`]),
+    ...(group === '' ? [] : [group]),
+    ...(end?.type === 'leader_stepped_down' ? [`until it stepped down at ${timeOfDayText(untilMs)}`] : []),
+  ];
+  return [`${names.names[leader] ?? 'a node'} led`, ...details].join(', ');
+}
+
+/** A crash is dated by the node's last line or, if the node was quiet, by its peers. */
+export function describeFault(fault: NodeFault, { names, writers }: Incident): string {
+  const { kind, node, fromMs, untilMs, apart } = fault;
+  const name = names.names[node] ?? 'a node';
+  const hasLog = node < writers.length;
+  const length = untilMs - fromMs;
+  const recovery = Number.isFinite(length) ? `back after ${formatDuration(length)}` : 'not back by the end of the logs';
+  const duration =
+    length < TIMELINE_DURATION_MIN_MS
+      ? ''
+      : Number.isFinite(length)
+        ? ` for ${formatDuration(length)}`
+        : ' to the end of the logs';
+  switch (kind) {
+    case 'crash':
+      if (hasLog && isInferredRestart(fault))
+        return `${name} went silent and seems to have restarted after ${formatDuration(length)}`;
+      if (fault.lastLineMs !== undefined) return `${name} died: its peers lost it; ${recovery}`;
+      return hasLog ? `${name} logged its last line before it died; ${recovery}` : `${name} was down${duration}`;
+    case 'stop':
+      return hasLog ? `${name} was stopped; ${recovery}` : `${name} was stopped`;
+    case 'pause':
+      return `${name} paused${duration}`;
+    case 'partition':
+      return `${name} was partitioned from ${formatNodes(apart, names)}${duration}`;
+    case 'unreachable':
+      return `${name}, whose log is missing, was unreachable${duration}`;
+  }
+}
+
+function otherEvents({ events, writers, names }: Incident): readonly TimelineEntry[] {
+  const groups: { readonly label: string; readonly events: IncidentEvent[] }[] = [];
+  const latest = new Map<string, (typeof groups)[number]>();
+  for (const event of keyEvents({ events: events.filter(({ type }) => !COVERED_EVENT_TYPES.has(type)), writers })) {
+    const label = labelOf(event);
+    const group = latest.get(label);
+    const isSameGroup = group !== undefined && event.timeMs - (group.events.at(-1)?.timeMs ?? 0) < DEDUPLICATION_MS;
+    if (isSameGroup) {
+      group.events.push(event);
+      continue;
+    }
+    const next = { label, events: [event] };
+    groups.push(next);
+    latest.set(label, next);
+  }
+  return groups.map(({ label, events: groupEvents }) => {
+    const others = [...new Set(groupEvents.flatMap(({ about, node }) => (about === node ? [] : [about])))];
+    const about = others.length === 0 ? '' : `, about ${formatNodes(others, names)}`;
+    const reporters = groupEvents.map(({ node }) => node);
+    return { fromMs: groupEvents[0]?.timeMs ?? 0, text: `${formatNodes(reporters, names)}: ${label}${about}` };
+  });
+}
+
+function labelOf({ type, details }: IncidentEvent): string {
+  const detail = detailOf(defined({ ...details, reason: undefined, durationMs: undefined }));
+  return `${type.replaceAll('_', ' ')}${detail === '' ? '' : ` (${detail.replaceAll('_', ' ')})`}`;
+}
