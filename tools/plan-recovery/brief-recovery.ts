@@ -1,5 +1,5 @@
 /**
- * The brief form of a runbook. It keeps every instruction, precondition and warning, because an action often holds a
+ * The brief form of a runbook. It keeps every instruction, precondition and warning, because an action often states a
  * condition that its command does not enforce.
  */
 import type { RecoveryReport } from './schema.ts';

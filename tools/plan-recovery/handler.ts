@@ -1,10 +1,10 @@
 /**
- * Answers `plan_recovery`: the runbook for what happened, with the commands filled in, what it rests on, and what to
- * ask for when the right commands depend on something that was not said.
+ * Handles `plan_recovery`: returns the runbook for a scenario with its commands filled in, its sources, and any missing
+ * information that the commands depend on.
  */
 
 import { RUNBOOK_LIBRARY } from '../../src/catalog/products/runbook-library.ts';
-import type { GivenNode, Topology } from '../../src/engines/recovery/cluster.ts';
+import type { NodeSpec, Topology } from '../../src/engines/recovery/cluster.ts';
 import { fillTemplate } from '../../src/engines/recovery/fill-template.ts';
 import { type PlannedStep, planRecovery, type RecoveryPlan } from '../../src/engines/recovery/plan-recovery.ts';
 import { SCENARIOS } from '../../src/engines/recovery/scenarios.ts';
@@ -13,25 +13,25 @@ import { listed } from '../../src/kernel/format.ts';
 import type { RecoveryReport, RecoveryRequest } from './schema.ts';
 import { unusedArgumentNotes } from './unused-arguments.ts';
 
-export function answerRecovery({ topology, ...request }: RecoveryRequest): RecoveryReport {
-  const question = { ...request, topology: topology && topologyOf(topology) };
-  const plan = planRecovery(question, RUNBOOK_LIBRARY);
+export function handlePlanRecovery({ topology, ...request }: RecoveryRequest): RecoveryReport {
+  const planRequest = { ...request, topology: topology && topologyOf(topology) };
+  const plan = planRecovery(planRequest, RUNBOOK_LIBRARY);
   const { system, scenario, runbook, cluster } = plan;
   const [survivor] = cluster.groups.survivor;
-  const filled = (text: string): string =>
+  const fill = (text: string): string =>
     survivor === undefined ? text : fillTemplate(text, survivor, system, cluster);
   return {
-    summary: [summaryOf(plan), ...unusedArgumentNotes(question, plan), ...unknownStateNotes(topology)].join(' '),
+    summary: [summaryOf(plan), ...unusedArgumentNotes(planRequest, plan), ...unknownStateNotes(topology)].join(' '),
     scenario,
     deployment: plan.deployed.name,
-    preconditions: [...guessesOf(plan), ...runbook.preconditions.map(filled)],
-    never: runbook.never.map(filled),
-    data_loss: filled(runbook.dataLoss),
+    preconditions: [...assumedPreconditions(plan), ...runbook.preconditions.map(fill)],
+    never: runbook.never.map(fill),
+    data_loss: fill(runbook.dataLoss),
     steps: plan.steps.map(stepRow),
     evidence: [
       {
         kind: 'reference',
-        claim: `This is how ${system.title} is brought back.`,
+        claim: `This is the recovery procedure for ${system.title}.`,
         method: [plan.deployed.deployment.proof, runbook.proof].filter(Boolean).join(' '),
         result: plan.sources.map(({ url }) => url).join(', '),
       },
@@ -44,9 +44,9 @@ export function answerRecovery({ topology, ...request }: RecoveryRequest): Recov
   };
 }
 
-type GivenTopology = NonNullable<RecoveryRequest['topology']>;
+type TopologyInput = NonNullable<RecoveryRequest['topology']>;
 
-function topologyOf({ nodes, affected, leader, replacement, settings }: GivenTopology): Topology {
+function topologyOf({ nodes, affected, leader, replacement, settings }: TopologyInput): Topology {
   return {
     nodes: nodes.map((node) => (typeof node === 'string' ? { name: node, settings: {} } : nodeOf(node))),
     affected,
@@ -56,7 +56,7 @@ function topologyOf({ nodes, affected, leader, replacement, settings }: GivenTop
   };
 }
 
-function nodeOf({ name, host, ...rest }: NonNullable<GivenTopology['replacement']>): GivenNode {
+function nodeOf({ name, host, ...rest }: NonNullable<TopologyInput['replacement']>): NodeSpec {
   return {
     name,
     host,
@@ -64,10 +64,10 @@ function nodeOf({ name, host, ...rest }: NonNullable<GivenTopology['replacement'
   };
 }
 
-/** `naturalTopology` leaves these on a node only if it did not understand their values. */
+/** `normalizeTopology` leaves these keys on a node only if their values are unrecognized. */
 const STATE_KEYS = ['role', 'status', 'state'];
 
-function unknownStateNotes(topology: GivenTopology | undefined): readonly string[] {
+function unknownStateNotes(topology: TopologyInput | undefined): readonly string[] {
   const nodes = [...(topology?.nodes ?? []), topology?.replacement].filter((node) => typeof node === 'object');
   const unknown = nodes.flatMap((node) =>
     STATE_KEYS.filter((key) => key in node).map((key) => `the ${key} of ${node.name}`),
@@ -76,32 +76,36 @@ function unknownStateNotes(topology: GivenTopology | undefined): readonly string
   return [`No effect: ${listed(unknown)}; name lost nodes in topology.affected and the leader in topology.leader.`];
 }
 
-function summaryOf({ system, runbook, asksForVersion, isGeneral }: RecoveryPlan): string {
-  const question = asksForVersion ? `Which version of ${system.title}? Steps that differ say for which they are. ` : '';
+function summaryOf({ system, runbook, needsVersion, isGeneric }: RecoveryPlan): string {
+  const versionPrompt = needsVersion ? `Which version of ${system.title}? Version-specific steps are labeled. ` : '';
   const origin =
-    isGeneral && system.id !== 'generic'
-      ? ` This holds for any replicated system, with the commands of ${system.title}.`
-      : '';
-  return `${question}${runbook.summary}${origin}`;
+    isGeneric && system.id !== 'generic' ? ` This is the generic runbook, with the commands of ${system.title}.` : '';
+  return `${versionPrompt}${runbook.summary}${origin}`;
 }
 
-/** What would make the commands wrong if it were not so; it is read before the first of them. */
-function guessesOf({ deployed, asksForLeader, cluster, scenario, isScenarioGuessed }: RecoveryPlan): string[] {
+/** Lists the assumptions that the commands depend on, so that the operator reads them before the first step. */
+function assumedPreconditions({
+  deployed,
+  needsLeaderName,
+  cluster,
+  scenario,
+  isScenarioGuessed,
+}: RecoveryPlan): string[] {
   const { name, isGuessed, system, deployment } = deployed;
   const others = Object.keys(system.deployments).filter((each) => each !== name);
   const [survivor] = cluster.groups.survivor;
   const otherScenarios = Object.keys(SCENARIOS).filter((each) => each !== scenario);
   return [
     ...(isScenarioGuessed
-      ? [`What happened is ${scenario}. If it is ${listed(otherScenarios, 'or')}, give that as scenario.`]
+      ? [`Assumed scenario: ${scenario}. If it is ${listed(otherScenarios, 'or')}, set scenario.`]
       : []),
     ...(isGuessed
       ? [
-          `${system.title} runs under ${name}. If it is ${listed(others, 'or')}, say so by deployment; these commands would be wrong.`,
+          `${system.title} runs under ${name}. If it is ${listed(others, 'or')}, set deployment; these commands would be wrong.`,
         ]
       : []),
-    ...(asksForLeader && deployment.runsAt !== 'kubectl'
-      ? [`${survivor?.name} is the most up to date of those left; else name the one that is, as topology.leader.`]
+    ...(needsLeaderName && deployment.runsAt !== 'kubectl'
+      ? [`${survivor?.name} is the most up-to-date surviving node; otherwise set topology.leader.`]
       : []),
     ...deployment.preconditions,
   ];
@@ -115,7 +119,7 @@ function stepRow(step: PlannedStep): RecoveryReport['steps'][number] {
     command,
     verify: { ...defined({ command: check }), expect, ...defined({ wait_seconds: waitSeconds }) },
     ...defined({ stop_if_verified: endsHere, continue_if_unverified: mayFail }),
-    danger: danger ?? (kind === 'backup' ? 'none: it only adds a copy' : 'none: it only looks'),
+    danger: danger ?? (kind === 'backup' ? 'none: only creates a backup' : 'none: read-only'),
     ...defined({ versions }),
   };
 }
@@ -124,19 +128,19 @@ function assumptionsOf({ system, cluster, isNewerThanKnown }: RecoveryPlan): str
   return [
     ...cluster.assumptions,
     ...(isNewerThanKnown
-      ? [`nothing changed since ${system.title} ${system.versions.at(-1)}, the newest that was compared`]
+      ? [`the procedure is unchanged since ${system.title} ${system.versions.at(-1)}, the newest release checked`]
       : []),
-    'the commands are run by root, in bash',
+    'the commands are run as root, in bash',
   ];
 }
 
-function nextSteps({ system, scenario, cluster, asksForVersion }: RecoveryPlan): string[] {
+function nextSteps({ system, scenario, cluster, needsVersion }: RecoveryPlan): string[] {
   const names = cluster.groups.members.map(({ name }) => name);
   return [
-    ...(asksForVersion
-      ? [`Ask for the version, and call it again with it: ${system.versions.join(', ')} are known.`]
+    ...(needsVersion
+      ? [`Find out the version and call again with it; known versions: ${system.versions.join(', ')}.`]
       : []),
-    ...cluster.later.map((name) => `When this is done, call it again for ${name}: one member at a time.`),
+    ...cluster.deferred.map((name) => `When this is done, call it again for ${name}: one member at a time.`),
     ...(cluster.assumptions.length === 0
       ? []
       : [

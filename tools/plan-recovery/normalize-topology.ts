@@ -1,9 +1,9 @@
 /**
- * Clusters as people write them down, brought into the one form that the schema of `plan_recovery` describes: a bare
- * list of nodes, `members` for `nodes`, `ip` for `host`, and roles and states told with the node. Unrecognised values
- * stay as they are, so that the schema refuses them.
+ * Normalizes informal topologies to the form that the `plan_recovery` schema describes. Accepts a bare list of nodes,
+ * aliases such as `object` for `nodes` and `ip` for `host`, and per-node roles and states. Unrecognized values are
+ * left unchanged for the schema to reject.
  */
-const OTHER_NAMES: Readonly<Record<string, string>> = {
+const FIELD_ALIASES: Readonly<Record<string, string>> = {
   members: 'nodes',
   servers: 'nodes',
   brokers: 'nodes',
@@ -15,40 +15,42 @@ const OTHER_NAMES: Readonly<Record<string, string>> = {
   master: 'leader',
   new_node: 'replacement',
 };
-const OTHER_NAMES_OF_NODES: Readonly<Record<string, string>> = {
+const NODE_FIELD_ALIASES: Readonly<Record<string, string>> = {
   ip: 'host',
   address: 'host',
   hostname: 'host',
   id: 'name',
   client_port: 'port',
 };
-const OWN_MEMBERS = new Set(['nodes', 'affected', 'leader', 'replacement', 'settings']);
+const TOPOLOGY_FIELDS = new Set(['nodes', 'affected', 'leader', 'replacement', 'settings']);
 
-const IN_TROUBLE =
+const FAILED_STATE =
   /down|fail|lost|dead|unreach|crash|offline|corrupt|isolat|fenced|minority|diverg|stale|full|stopped/i;
-const ORDINARY =
+const NORMAL_STATE =
   /^(?:up|ok|healthy|alive|online|running|streaming|follower|replica|secondary|standby|slave|voter|member)$/i;
-const LEADING = /^(?:leader|primary|master)$/i;
+const LEADER_ROLE = /^(?:leader|primary|master)$/i;
 
-type Members = Record<string, unknown>;
+type JsonObject = Record<string, unknown>;
 
-export function naturalTopology(given: unknown): unknown {
-  if (Array.isArray(given)) return naturalTopology({ nodes: given });
-  if (!isObject(given)) return given;
-  const { nodes, affected, leader, settings, ...rest } = renamed(given, OTHER_NAMES);
+export function normalizeTopology(input: unknown): unknown {
+  if (Array.isArray(input)) return normalizeTopology({ nodes: input });
+  if (!isObject(input)) return input;
+  const { nodes, affected, leader, settings, ...rest } = applyAliases(input, FIELD_ALIASES);
   if (!Array.isArray(nodes)) return { ...rest, nodes, affected, leader, settings };
-  const found: { affected: unknown[]; leader: unknown } = { affected: listOf(affected), leader };
-  const plain = nodes.map((node) => (isObject(node) ? withoutRole(renamed(node, OTHER_NAMES_OF_NODES), found) : node));
-  const ownSettings = Object.entries(rest).filter(([key]) => !OWN_MEMBERS.has(key));
+  const roles: { affected: unknown[]; leader: unknown } = { affected: listOf(affected), leader };
+  const plain = nodes.map((node) =>
+    isObject(node) ? withoutRole(applyAliases(node, NODE_FIELD_ALIASES), roles) : node,
+  );
+  const ownSettings = Object.entries(rest).filter(([key]) => !TOPOLOGY_FIELDS.has(key));
   return {
     nodes: plain,
-    ...found,
+    ...roles,
     ...('replacement' in rest ? { replacement: rest.replacement } : {}),
-    settings: ownSettings.length > 0 ? { ...Object.fromEntries(ownSettings), ...(settings as Members) } : settings,
+    settings: ownSettings.length > 0 ? { ...Object.fromEntries(ownSettings), ...(settings as JsonObject) } : settings,
   };
 }
 
-function isObject(value: unknown): value is Members {
+function isObject(value: unknown): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
@@ -57,28 +59,30 @@ function listOf(value: unknown): unknown[] {
   return Array.isArray(value) ? value : [value];
 }
 
-function renamed(members: Members, names: Readonly<Record<string, string>>): Members {
+function applyAliases(object: JsonObject, names: Readonly<Record<string, string>>): JsonObject {
   return Object.fromEntries(
-    Object.entries(members).map(([key, value]) => {
+    Object.entries(object).map(([key, value]) => {
       const name = Object.hasOwn(names, key) ? (names[key] ?? key) : key;
-      return [name in members ? key : name, value];
+      return [name in object ? key : name, value];
     }),
   );
 }
 
-/** The node without the role and state that were understood, which are noted in `found`. The summary names the others. */
-function withoutRole(node: Members, found: { affected: unknown[]; leader: unknown }): Members {
+/**
+ * Removes the recognized role and state from a node and records them in `roles`. The summary reports unrecognized ones.
+ */
+function withoutRole(node: JsonObject, roles: { affected: unknown[]; leader: unknown }): JsonObject {
   const { role, status, state, ...rest } = node;
-  const says = (value: unknown, words: RegExp): boolean => typeof value === 'string' && words.test(value);
-  const isInTrouble = says(status, IN_TROUBLE) || says(state, IN_TROUBLE);
-  if (isInTrouble && !found.affected.includes(node.name)) found.affected.push(node.name);
-  const isLeading = [role, status, state].some((value) => says(value, LEADING));
-  if (isLeading && !isInTrouble) found.leader ??= node.name;
-  const isUnderstood = (key: string, value: unknown): boolean =>
+  const matches = (value: unknown, words: RegExp): boolean => typeof value === 'string' && words.test(value);
+  const isFailed = matches(status, FAILED_STATE) || matches(state, FAILED_STATE);
+  if (isFailed && !roles.affected.includes(node.name)) roles.affected.push(node.name);
+  const isLeader = [role, status, state].some((value) => matches(value, LEADER_ROLE));
+  if (isLeader && !isFailed) roles.leader ??= node.name;
+  const isRecognized = (key: string, value: unknown): boolean =>
     value === undefined ||
-    says(value, ORDINARY) ||
-    (key !== 'role' && says(value, IN_TROUBLE)) ||
-    (says(value, LEADING) && (isInTrouble || found.leader === node.name));
-  const unknown = Object.entries({ role, status, state }).filter(([key, value]) => !isUnderstood(key, value));
+    matches(value, NORMAL_STATE) ||
+    (key !== 'role' && matches(value, FAILED_STATE)) ||
+    (matches(value, LEADER_ROLE) && (isFailed || roles.leader === node.name));
+  const unknown = Object.entries({ role, status, state }).filter(([key, value]) => !isRecognized(key, value));
   return { ...rest, ...Object.fromEntries(unknown.map(([key, value]) => [key, String(value).slice(0, 64) || '""'])) };
 }

@@ -11,7 +11,7 @@ const { answerTo, refusalOf } = askTool<RecoveryReport>('plan_recovery');
 const THREE = ['n1', 'n2', 'n3'];
 
 /** https://etcd.io/docs/v3.6/op-guide/runtime-configuration/: remove before add. */
-test('a lost member of etcd is removed before the new one is added, with the addresses of the topology', async () => {
+test('removes a lost etcd member before adding its replacement, using the addresses in the topology', async () => {
   const topology = {
     nodes: [
       { name: 'n1', host: '10.0.0.1' },
@@ -34,42 +34,42 @@ test('a lost member of etcd is removed before the new one is added, with the add
   );
 });
 
-test('every system answers every scenario in full sentences, with a source', async () => {
+test('renders every scenario of every product completely, with a source', async () => {
   for (const system of systemsWith('recovery')) {
     for (const scenario of Object.keys(SCENARIOS)) {
-      const answer = await answerTo({ system: system.id, scenario });
-      expect(JSON.stringify(answer), `${system.id} ${scenario}`).not.toMatch(/\{\{[a-z]|undefined/);
-      expect(answer.references.length).toBeGreaterThan(0);
+      const result = await answerTo({ system: system.id, scenario });
+      expect(JSON.stringify(result), `${system.id} ${scenario}`).not.toMatch(/\{\{[a-z]|undefined/);
+      expect(result.references.length).toBeGreaterThan(0);
     }
   }
 });
 
-test('a lost quorum without a survivor is a cluster that is down', async () => {
+test('treats quorum loss without a survivor as all-down', async () => {
   const topology = { nodes: THREE, affected: THREE };
   expect((await answerTo({ system: 'galera', scenario: 'quorum-lost', topology })).scenario).toBe('all-down');
 });
 
-test('without the version it is asked for, and the steps say for which one they are', async () => {
+test('asks for a missing version and labels version-specific steps', async () => {
   const { summary, steps, next_steps: next } = await answerTo({ system: 'tikv', scenario: 'quorum_loss' });
   expect(summary).toContain('Which version');
   expect(new Set(steps.map(({ versions }) => versions))).toEqual(new Set([undefined, '< 6.1', '>= 6.1']));
   expect(next.join()).toContain('5.4, 6.1, 6.5');
 });
 
-test('clusters are understood as people write them', async () => {
+test('accepts informal topologies', async () => {
   const nodes = [{ name: 'n1', ip: '10.0.0.1', role: 'leader' }, { name: 'n2' }, { name: 'n3', status: 'down' }];
   const expected = { nodes: [{ name: 'n1', host: '10.0.0.1' }, 'n2', 'n3'], affected: ['n3'], leader: 'n1' };
-  const question = { system: 'etcd', version: '3.6', scenario: 'member-lost' };
-  const { steps } = await answerTo({ ...question, topology: expected });
+  const request = { system: 'etcd', version: '3.6', scenario: 'member-lost' };
+  const { steps } = await answerTo({ ...request, topology: expected });
   for (const topology of [nodes, { members: nodes }, { servers: nodes, failed: ['n3'] }, { nodes, down: 'n3' }]) {
-    expect((await answerTo({ ...question, topology })).steps).toEqual(steps);
+    expect((await answerTo({ ...request, topology })).steps).toEqual(steps);
   }
 });
 
-test('the commands are those of the deployment, and of no other', async () => {
+test('uses only the commands of the selected deployment', async () => {
   const topology = { nodes: THREE, affected: ['n2', 'n3'] };
-  const commandsOf = async (question: object): Promise<string> => {
-    const { steps } = await answerTo({ system: 'etcd', scenario: 'quorum-lost', topology, ...question });
+  const commandsOf = async (request: object): Promise<string> => {
+    const { steps } = await answerTo({ system: 'etcd', scenario: 'quorum-lost', topology, ...request });
     return steps.map(({ command }) => command).join('\n');
   };
   const kubeadm = await commandsOf({ deployment: 'kubeadm' });
@@ -83,21 +83,21 @@ test('the commands are those of the deployment, and of no other', async () => {
   expect(compose).not.toContain('systemctl');
 });
 
-test('what was guessed stands before the first step', async () => {
+test('lists assumptions in the preconditions', async () => {
   const topology = { nodes: THREE, affected: ['n3'] };
   const { preconditions } = await answerTo({ system: 'etcd', scenario: 'member-lost', topology });
   expect(preconditions[0]).toMatch(/runs under systemd.*kubeadm, k3s or docker-compose/);
-  expect(preconditions[1]).toMatch(/^n1 is the most up to date/);
+  expect(preconditions[1]).toMatch(/^n1 is the most up-to-date/);
 });
 
-test('the first step finds where the data is, unless that was said', async () => {
-  const question = { system: 'mongodb', scenario: 'member-lost' };
+test('starts by locating the data directory, unless it was given', async () => {
+  const request = { system: 'mongodb', scenario: 'member-lost' };
   const topology = { nodes: THREE, affected: ['n3'] };
-  const { steps } = await answerTo({ ...question, topology });
-  expect(steps[0]).toMatchObject({ on: ['n3'], verify: { expect: 'DATA_DIR=/' }, danger: 'none: it only looks' });
+  const { steps } = await answerTo({ ...request, topology });
+  expect(steps[0]).toMatchObject({ on: ['n3'], verify: { expect: 'DATA_DIR=/' }, danger: 'none: read-only' });
   const settings = { data_dir: '/data/mongo db', service: 'mongod' };
-  const told = await answerTo({ ...question, topology: { ...topology, settings } });
-  const commands = told.steps.map(({ command }) => command).join('\n');
+  const withSettings = await answerTo({ ...request, topology: { ...topology, settings } });
+  const commands = withSettings.steps.map(({ command }) => command).join('\n');
   expect(commands).toContain("find '/data/mongo db' -mindepth 1");
   expect(commands).not.toMatch(/DATA_DIR|SERVICE/);
 });
@@ -122,20 +122,20 @@ test.each([
   [{ topology: { nodes: THREE, affected: ['n4'] } }, 'topology.affected[0]', /n1, n2, n3/],
   [{ topology: { nodes: THREE, affected: ['n1', 'n2'] } }, 'topology.affected', /quorum-lost/],
   [{ scenario: 'quorum-lost', topology: { nodes: THREE, affected: ['n1'] } }, 'topology.affected', /member-lost/],
-  [{ topology: { nodes: ['n1', 'n1'], affected: ['n1'] } }, 'topology.nodes[1].name', /tell the nodes apart/],
-  [{ topology: { nodes: [{ name: 'n1', colour: 'red' }, 'n2'] } }, 'topology.nodes[0].colour', /peer_port/],
+  [{ topology: { nodes: ['n1', 'n1'], affected: ['n1'] } }, 'topology.nodes[1].name', /unique node names/],
+  [{ topology: { nodes: [{ name: 'n1', color: 'red' }, 'n2'] } }, 'topology.nodes[0].color', /peer_port/],
   [
     { topology: { nodes: THREE, affected: ['n1'], settings: { data_dir: '/var/lib' } } },
     'topology.data_dir',
-    /of its own/,
+    /dedicated directory/,
   ],
-])('%j is refused at %s, with what is known', async (change, path, expected) => {
+])('rejects %j at %s and lists the valid values', async (change, path, expected) => {
   const failure = await refusalOf({ system: 'etcd', version: '3.5', scenario: 'member-lost', ...change });
   expect(failure.path).toBe(path);
   expect(`${failure.expected} ${failure.nextStep}`).toMatch(expected);
 });
 
-test('no name reaches a command in which a shell would read more than a name', async () => {
+test('rejects names that contain shell metacharacters', async () => {
   const special = fc.constantFrom(...' \t\n\'"`$;&|<>(){}[]*?~!#\\^'.split(''));
   await fc.assert(
     fc.asyncProperty(fc.string(), special, fc.string(), async (before, character, after) => {
@@ -149,23 +149,23 @@ test('no name reaches a command in which a shell would read more than a name', a
   );
 });
 
-test('no name is taken for an option', async () => {
+test('rejects names that look like options', async () => {
   const topology = { nodes: ['n1', '--force', 'n3'], affected: ['n1'] };
   expect((await refusalOf({ system: 'etcd', scenario: 'member-lost', topology })).path).toBe('topology.nodes[1].name');
 });
 
-test('a brief answer keeps every instruction, precondition and warning', async () => {
+test('the brief result keeps every instruction, precondition and warning', async () => {
   for (const system of systemsWith('recovery')) {
     for (const scenario of ['quorum-lost', 'member-lost', 'shards-unavailable']) {
-      const answer = await answerTo({ system: system.id, scenario });
-      const { preconditions, never, data_loss: loss, steps } = answer;
+      const result = await answerTo({ system: system.id, scenario });
+      const { preconditions, never, data_loss: loss, steps } = result;
       const expected = steps.map(({ danger, ...step }) => (danger.startsWith('none') ? step : { ...step, danger }));
-      expect(briefRecovery(answer)).toMatchObject({ preconditions, never, data_loss: loss, steps: expected });
+      expect(briefRecovery(result)).toMatchObject({ preconditions, never, data_loss: loss, steps: expected });
     }
   }
 });
 
-/** `npm run e2e -- recovery` executes these runbooks; this test keeps their order. */
+/** `npm run e2e -- recovery` executes these runbooks; this test pins the order of their steps. */
 test.each([
   ['redis-cluster', 'quorum-lost', /repl-offset/, /CLUSTER FAILOVER TAKEOVER/],
   ['redis-cluster', 'member-lost', /repl-offset/, /CLUSTER FAILOVER FORCE/],
@@ -187,7 +187,7 @@ test.each([
   },
 );
 
-test('a general runbook warns against starting a stale master', async () => {
+test('a generic runbook warns against starting a stale master', async () => {
   const { never } = await answerTo({ system: 'redis-cluster', scenario: 'disk-full' });
   expect(never[0]).toMatch(/Do not start a master that is down/);
 });
@@ -219,11 +219,11 @@ test.each([
     /on topology.affected/,
   ],
   [{ topology: { nodes: ['n1', { name: 'n2', status: 'syncing' }, 'n3'], affected: ['n3'] } }, /the status of n2/],
-])('the summary names what %j leaves without effect', async (change, note) => {
+])('the summary reports the ineffective argument in %j', async (change, note) => {
   expect((await answerTo({ system: 'etcd', scenario: 'member-lost', ...change })).summary).toMatch(note);
 });
 
-test('arguments that shape the commands get no note, even with their default values', async () => {
+test('does not report arguments that affect the commands, even with default values', async () => {
   const nodes = [{ name: 'n1', host: '10.0.0.1', role: 'follower' }, 'n2', 'n3'];
   const topology = { nodes, affected: ['n3'], leader: 'n2', replacement: { name: 'n4' }, settings: { port: 2379 } };
   const { summary } = await answerTo({ system: 'etcd', scenario: 'member-lost', topology });

@@ -1,6 +1,6 @@
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
 import { briefRecovery } from './brief-recovery.ts';
-import { answerRecovery } from './handler.ts';
+import { handlePlanRecovery } from './handler.ts';
 import { recoveryReportSchema, recoveryRequestSchema } from './schema.ts';
 
 export const planRecovery = defineTool({
@@ -13,7 +13,7 @@ export const planRecovery = defineTool({
   output: recoveryReportSchema,
   examples: [
     {
-      title: 'etcd lost a member for good',
+      title: 'etcd lost a member permanently',
       input: {
         system: 'etcd',
         version: '3.5',
@@ -22,7 +22,7 @@ export const planRecovery = defineTool({
       },
     },
     {
-      title: 'The control plane of Kubernetes lost its majority',
+      title: 'The Kubernetes control plane lost its quorum',
       input: {
         system: 'etcd',
         scenario: 'quorum-lost',
@@ -30,9 +30,9 @@ export const planRecovery = defineTool({
         topology: { nodes: ['cp-1', 'cp-2', 'cp-3'], affected: ['cp-2', 'cp-3'] },
       },
     },
-    { title: 'The version decides and is not known', input: { system: 'rabbitmq', scenario: 'quorum-lost' } },
+    { title: 'The steps depend on an unknown version', input: { system: 'rabbitmq', scenario: 'quorum-lost' } },
     {
-      title: 'A name that is a command',
+      title: 'A node name that contains a shell command',
       input: { system: 'etcd', scenario: 'member-lost', topology: { nodes: ['a', 'b; reboot'], affected: ['a'] } },
       fails: 'input/invalid',
     },
@@ -43,6 +43,6 @@ export const planRecovery = defineTool({
     },
     { title: 'A system without runbooks', input: { system: 'ectd', scenario: 'quorum-lost' }, fails: 'input/invalid' },
   ],
-  run: (request) => answerRecovery(request),
+  run: (request) => handlePlanRecovery(request),
   brief: briefRecovery,
 });

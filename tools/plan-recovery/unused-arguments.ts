@@ -1,36 +1,36 @@
 /**
- * Finds the arguments of `plan_recovery` that do not affect the runbook, by planning again with another value. That stays
- * right when a runbook changes, which a table of arguments would not.
+ * Finds the arguments of `plan_recovery` that do not affect the runbook, by planning again with another value. Unlike a
+ * table of arguments, this stays correct when a runbook changes.
  */
 
 import { RUNBOOK_LIBRARY } from '../../src/catalog/products/runbook-library.ts';
-import type { GivenNode, Settings, Topology } from '../../src/engines/recovery/cluster.ts';
+import type { NodeSpec, Settings, Topology } from '../../src/engines/recovery/cluster.ts';
 import { fillTemplate } from '../../src/engines/recovery/fill-template.ts';
-import { planRecovery, type RecoveryPlan, type RecoveryQuestion } from '../../src/engines/recovery/plan-recovery.ts';
+import { type PlanRequest, planRecovery, type RecoveryPlan } from '../../src/engines/recovery/plan-recovery.ts';
 import { attempt } from '../../src/kernel/failure.ts';
 import { listed } from '../../src/kernel/format.ts';
 
-/** An argument's name, and the question with another value for it. */
-type Variation = readonly [argument: string, changed: Partial<RecoveryQuestion>];
+/** An argument's name, and the request fields that give it another value. */
+type Variation = readonly [argument: string, changed: Partial<PlanRequest>];
 
-export function unusedArgumentNotes(question: RecoveryQuestion, plan: RecoveryPlan): readonly string[] {
-  const { version, topology } = question;
-  const { later, groups } = plan.cluster;
+export function unusedArgumentNotes(request: PlanRequest, plan: RecoveryPlan): readonly string[] {
+  const { version, topology } = request;
+  const { deferred, groups } = plan.cluster;
   const variations: readonly Variation[] = [
     ...(version === undefined ? [] : [['version', { version: undefined }] as const]),
     ...(topology === undefined ? [] : topologyVariations(topology, plan)),
   ];
   const text = textOf(plan);
   const unused = variations.flatMap(([argument, changed]) => {
-    const other = attempt(() => planRecovery({ ...question, ...changed }, RUNBOOK_LIBRARY));
+    const other = attempt(() => planRecovery({ ...request, ...changed }, RUNBOOK_LIBRARY));
     return other.ok && textOf(other.value) === text ? [argument] : [];
   });
   const isLeaderLost = topology?.leader !== undefined && topology.leader !== groups.survivor[0]?.name;
   return [
-    ...(later.length === 0
+    ...(deferred.length === 0
       ? []
       : [
-          `These steps recover only ${groups.affected[0]?.name}; afterwards call plan_recovery again for ${listed(later)}, one at a time.`,
+          `These steps recover only ${groups.affected[0]?.name}; afterwards call plan_recovery again for ${listed(deferred)}, one at a time.`,
         ]),
     ...(isLeaderLost
       ? [`topology.leader had no effect: ${topology.leader} is affected; name the most up-to-date healthy node.`]
@@ -53,12 +53,12 @@ function topologyVariations(topology: Topology, { cluster: { groups } }: Recover
   ];
   const otherLeader = groups.healthy.find(({ name }) => name !== leader)?.name;
   const isLeaderUsable = leader === groups.survivor[0]?.name && otherLeader !== undefined;
-  // An empty list may default to the very nodes that were given, so the variation names others.
+  // An empty list may default to the same nodes that were given, so the variation names different ones.
   const unaffected = nodes.map(({ name }) => name).filter((name) => !affected.includes(name));
   const otherAffected = [...affected.slice(1), ...unaffected.slice(-1)];
   const hasSomeAffected = affected.length > 0 && unaffected.length > 0;
   const nodeSettings = [...new Set(nodes.flatMap((node) => Object.keys(node.settings)))];
-  const moved = (node: GivenNode): GivenNode => ({ ...node, host: 'other.example' });
+  const moved = (node: NodeSpec): NodeSpec => ({ ...node, host: 'other.example' });
   return [
     ...(hasSomeAffected ? [varied('topology.affected', { affected: otherAffected })] : []),
     ...(isLeaderUsable ? [varied('topology.leader', { leader: otherLeader })] : []),

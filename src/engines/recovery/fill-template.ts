@@ -1,7 +1,7 @@
 /**
- * Fills in the `{{…}}` of a command for one node. Values are settings of the node, `{{group.setting}}` those of the
- * first node of another group, `{{group.count}}` its size, and the lists and phrases of the system, which may hold
- * placeholders themselves.
+ * Expands the `{{…}}` placeholders of a command for one node. A placeholder is a setting of the node,
+ * `{{group.setting}}` for the first node of a group, `{{group.count}}` for the group's size, or one of the product's
+ * lists and phrases, which are expanded recursively.
  */
 import { invariant } from '../../kernel/invariant.ts';
 import type { Cluster, ClusterNode } from './cluster.ts';
@@ -15,11 +15,11 @@ export function fillTemplate(template: string, node: ClusterNode, system: System
   const { groups } = cluster;
   const fill = (text: string, scope: ClusterNode, depth: number): string => {
     invariant(depth <= DEPTH_MAX, `a placeholder of ${system.id} contains itself`);
-    return text.replaceAll(PLACEHOLDER, (_, name: string, member?: string) => {
-      const value = member === undefined ? settingOf(name, scope, depth) : memberOf(name as NodeGroup, member, depth);
+    return text.replaceAll(PLACEHOLDER, (_, name: string, field?: string) => {
+      const value = field === undefined ? settingOf(name, scope, depth) : groupFieldOf(name as NodeGroup, field, depth);
       invariant(
         value !== undefined,
-        `${system.id} has no placeholder ${name}${member === undefined ? '' : `.${member}`}`,
+        `${system.id} has no placeholder ${name}${field === undefined ? '' : `.${field}`}`,
       );
       return value;
     });
@@ -30,10 +30,10 @@ export function fillTemplate(template: string, node: ClusterNode, system: System
     const list = lists[name];
     return list && groups[list.of].map((each) => fill(list.each, each, depth + 1)).join(list.join);
   };
-  const memberOf = (group: NodeGroup, member: string, depth: number): string | undefined => {
-    if (member === 'count') return String(groups[group].length);
+  const groupFieldOf = (group: NodeGroup, field: string, depth: number): string | undefined => {
+    if (field === 'count') return String(groups[group].length);
     const [first] = groups[group];
-    return first && settingOf(member, first, depth);
+    return first && settingOf(field, first, depth);
   };
   return fill(template, node, 0);
 }

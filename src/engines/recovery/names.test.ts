@@ -1,7 +1,7 @@
-/** What people say at three in the morning. */
+/** Tests the informal product and scenario names that operators use. */
 
 import { expect, test } from 'vitest';
-import { answerRecovery } from '../../../tools/plan-recovery/handler.ts';
+import { handlePlanRecovery } from '../../../tools/plan-recovery/handler.ts';
 import { systemNamed } from '../../catalog/products/catalogue.ts';
 import { RUNBOOK_LIBRARY } from '../../catalog/products/runbook-library.ts';
 import { attempt } from '../../kernel/failure.ts';
@@ -23,8 +23,8 @@ test.each([
   ['Apache Kafka 3.9 (KRaft)', 'kafka'],
   ['MariaDB Galera Cluster', 'galera'],
   ['Amazon OpenSearch 2.11', 'opensearch'],
-])('%s is %s', (given, system) => {
-  expect(systemNamed(given, 'recovery').id).toBe(system);
+])('resolves "%s" to the product %s', (input, system) => {
+  expect(systemNamed(input, 'recovery').id).toBe(system);
 });
 
 test.each([
@@ -50,20 +50,23 @@ test.each([
   ['red index', 'shards-unavailable'],
   ['no failover', 'member-lost'],
   ['the primary is gone', 'member-lost'],
-])('%s is %s', (given, scenario) => {
-  expect(findScenario(given, RUNBOOK_LIBRARY.failureModeScenarios)).toBe(scenario);
+])('resolves "%s" to the scenario %s', (input, scenario) => {
+  expect(findScenario(input, RUNBOOK_LIBRARY.failureModeScenarios)).toBe(scenario);
 });
 
-test.each(['add a node', 'replica does not sync', 'broker will not start'])('%s removes nobody', (given) => {
-  expect(attempt(() => findScenario(given, RUNBOOK_LIBRARY.failureModeScenarios))).toMatchObject({
-    ok: false,
-    failure: { code: 'input/invalid' },
-  });
-});
+test.each(['add a node', 'replica does not sync', 'broker will not start'])(
+  'rejects "%s" instead of choosing a runbook that removes a node',
+  (input) => {
+    expect(attempt(() => findScenario(input, RUNBOOK_LIBRARY.failureModeScenarios))).toMatchObject({
+      ok: false,
+      failure: { code: 'input/invalid' },
+    });
+  },
+);
 
-test('a scenario that was guessed is stated before the first step', () => {
+test('states a guessed scenario in the preconditions', () => {
   const first = (scenario: string) =>
-    answerRecovery({ system: 'etcd', scenario, response_format: 'concise' }).preconditions[0];
-  expect(first('a machine died')).toMatch(/^What happened is member-lost\. If it is quorum-lost, all-down, /);
-  expect(first('member-lost')).not.toContain('What happened');
+    handlePlanRecovery({ system: 'etcd', scenario, response_format: 'concise' }).preconditions[0];
+  expect(first('a machine died')).toMatch(/^Assumed scenario: member-lost\. If it is quorum-lost, all-down, /);
+  expect(first('member-lost')).not.toContain('Assumed scenario');
 });

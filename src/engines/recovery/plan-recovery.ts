@@ -1,46 +1,46 @@
 /**
- * From a system, its version, what went wrong and who its nodes are to the commands that bring it back.
+ * Turns a product, version, scenario and topology into recovery commands.
  *
- * Nothing is found out here: the procedures are data (`recovery.yaml` of each system), chosen by scenario, cut to the version
- * and filled in for the nodes. Where the version decides and is unknown, the steps of all versions are given, each with
- * those that it is for. A system without a procedure of its own for a scenario gets the general one with its own
- * service, ports and checks.
+ * The procedures are data (each product's `recovery.yaml`): they are selected by scenario, filtered by version and
+ * filled in for the nodes. If the version matters but is unknown, the steps for all versions are returned, each labeled
+ * with its version range. A product without a runbook for the scenario gets the generic one, with its own service,
+ * ports and checks.
  */
 
 import { fail, renderReceived } from '../../kernel/failure.ts';
 import { invariant } from '../../kernel/invariant.ts';
 import { assembleCluster, type Cluster, type ClusterNode, type Topology } from './cluster.ts';
-import { type DeployedSystem, deploySystem } from './deployments.ts';
+import { type DeployedSystem, resolveDeployment } from './deployments.ts';
 import { fillTemplate } from './fill-template.ts';
 import type { Runbook, RunbookLibrary, RunbookSource, RunbookStep, SystemRunbooks } from './runbook.ts';
 import { findScenario, isNamedScenario, type Scenario } from './scenarios.ts';
 import { isNewerThanKnown, isWithin, readVersion } from './versions.ts';
 
-export interface RecoveryQuestion {
+export interface PlanRequest {
   readonly system: string;
   readonly scenario: string;
   readonly version?: string | undefined;
-  /** What runs the servers, e.g. `kubeadm`. */
+  /** How the servers are deployed, e.g. `kubeadm`. */
   readonly deployment?: string | undefined;
   readonly topology?: Topology | undefined;
 }
 
 export interface PlannedStep {
-  /** Names of the nodes on which it is run, in this order. */
+  /** Names of the nodes on which to run the step, in order. */
   readonly on: readonly string[];
   readonly action: string;
   readonly kind: RunbookStep['kind'];
   readonly command: string;
   readonly check?: string;
   readonly expect: string;
-  /** If the check passes, the steps after it are not needed. */
+  /** If the check passes, the remaining steps are unnecessary. */
   readonly endsHere?: true;
   readonly mayFail?: true;
   readonly waitSeconds?: number;
-  /** What is expected may be seen without a leader. */
+  /** The expected output can appear even without a leader. */
   readonly seesOutage?: true;
   readonly danger?: string;
-  /** Releases that it is for, where the version is not known. */
+  /** The version range of the step; set only if the version is unknown. */
   readonly versions?: string;
 }
 
@@ -48,67 +48,75 @@ export interface RecoveryPlan {
   readonly system: SystemRunbooks;
   readonly deployed: DeployedSystem;
   readonly scenario: Scenario;
-  /** It was taken from a description, and may be another. */
+  /** Whether the scenario was inferred from a free-form description. */
   readonly isScenarioGuessed: boolean;
   readonly runbook: Runbook;
-  readonly isGeneral: boolean;
+  readonly isGeneric: boolean;
   readonly steps: readonly PlannedStep[];
   readonly sources: readonly (RunbookSource & { readonly id: string })[];
   readonly cluster: Cluster;
   /** The steps depend on the version, and it was not given. */
-  readonly asksForVersion: boolean;
+  readonly needsVersion: boolean;
   readonly isNewerThanKnown: boolean;
-  /** A survivor was chosen for lack of a better knowledge of who is the most up to date. */
-  readonly asksForLeader: boolean;
+  /** Whether the survivor was chosen arbitrarily, because the most up-to-date node is unknown. */
+  readonly needsLeaderName: boolean;
 }
 
-export function planRecovery(question: RecoveryQuestion, library: RunbookLibrary): RecoveryPlan {
+export function planRecovery(request: PlanRequest, library: RunbookLibrary): RecoveryPlan {
   const { generic, failureModeScenarios } = library;
-  const deployed = deploySystem(library, question.system, question.deployment);
+  const deployed = resolveDeployment(library, request.system, request.deployment);
   const { system } = deployed;
-  const scenario = unlessAllAreDown(findScenario(question.scenario, failureModeScenarios), question.topology);
-  const version = question.version === undefined ? undefined : readVersion(question.version, system);
-  const cluster = assembleCluster(system, scenario, question.topology);
-  const own = findRunbook(deployed, scenario);
-  const home = own === undefined ? generic : system;
-  const runbook = own ?? generalRunbook(generic, deployed, scenario);
-  const all = [...stepsOf(home, runbook, deployed.name), ...rebuildOf(deployed, runbook)];
+  const scenario = escalateIfAllDown(findScenario(request.scenario, failureModeScenarios), request.topology);
+  const version = request.version === undefined ? undefined : readVersion(request.version, system);
+  const cluster = assembleCluster(system, scenario, request.topology);
+  const productRunbook = findRunbook(deployed, scenario);
+  const owner = productRunbook === undefined ? generic : system;
+  const runbook = productRunbook ?? genericRunbook(generic, deployed, scenario);
+  const all = [...stepsOf(owner, runbook, deployed.name), ...rebuildOf(deployed, runbook)];
   const steps = all.filter(
     ({ versions }) => versions === undefined || version === undefined || isWithin(version, versions),
   );
-  const planned = joinAlike(steps.flatMap((step) => forEachNode(step, system, cluster, version === undefined)));
+  const planned = mergeIdenticalSteps(
+    steps.flatMap((step) => forEachNode(step, system, cluster, version === undefined)),
+  );
   return {
     system,
     deployed,
     scenario,
-    isScenarioGuessed: !isNamedScenario(question.scenario, failureModeScenarios),
+    isScenarioGuessed: !isNamedScenario(request.scenario, failureModeScenarios),
     runbook,
-    isGeneral: own === undefined,
-    steps: atWorkstation(deployed, [...findPlace(planned, system, cluster), ...planned]),
-    sources: runbook.sources.map((id) => ({ id, ...(home.sources[id] as RunbookSource) })),
+    isGeneric: productRunbook === undefined,
+    steps: retargetRemoteSteps(deployed, [...discoverySteps(planned, system, cluster), ...planned]),
+    sources: runbook.sources.map((id) => ({ id, ...(owner.sources[id] as RunbookSource) })),
     cluster,
-    asksForVersion: version === undefined && all.some(({ versions }) => versions !== undefined),
+    needsVersion: version === undefined && all.some(({ versions }) => versions !== undefined),
     isNewerThanKnown: version !== undefined && isNewerThanKnown(version, system),
-    asksForLeader:
-      question.topology?.leader === undefined && cluster.groups.healthy.length > 1 && all.some(needsLeader),
+    needsLeaderName:
+      request.topology?.leader === undefined && cluster.groups.healthy.length > 1 && all.some(needsLeader),
   };
 }
 
-/** Shell variables that a command refuses to run without. */
+/** Matches a required shell variable, such as `${DATA_DIR:?}`. */
 const VARIABLE = '\\$\\{[A-Z_]+:\\?\\}';
 
-/** Where the service and its data are is looked up before anything else, on every node whose commands need to know. */
-function findPlace(steps: readonly PlannedStep[], system: SystemRunbooks, cluster: Cluster): readonly PlannedStep[] {
+/** Returns the initial step that locates the service and its data, for every node whose commands need them. */
+function discoverySteps(
+  steps: readonly PlannedStep[],
+  system: SystemRunbooks,
+  cluster: Cluster,
+): readonly PlannedStep[] {
   const { place, place_shows: expect, place_needed_by: others = VARIABLE } = system.phrases;
-  const needsPlace = new RegExp(`${VARIABLE}|${others}`);
-  const needing = new Set(steps.flatMap(({ on, command, check = '' }) => (needsPlace.test(command + check) ? on : [])));
-  if (place === undefined || expect === undefined || needing.size === 0) return [];
+  const needsDiscovery = new RegExp(`${VARIABLE}|${others}`);
+  const nodeNames = new Set(
+    steps.flatMap(({ on, command, check = '' }) => (needsDiscovery.test(command + check) ? on : [])),
+  );
+  if (place === undefined || expect === undefined || nodeNames.size === 0) return [];
   const nodes = new Map([...cluster.groups.members, ...cluster.groups.replacement].map((node) => [node.name, node]));
-  return joinAlike(
-    [...needing].flatMap((name) => {
+  return mergeIdenticalSteps(
+    [...nodeNames].flatMap((name) => {
       const node = nodes.get(name) as ClusterNode;
       const fill = (text: string): string => fillTemplate(text, node, system, cluster);
-      const action = 'Find the service and its data; set what this prints in the same shell before the next steps';
+      const action = 'Find the service and its data; set the printed variables in this shell before continuing';
       return {
         on: [name],
         action,
@@ -121,21 +129,21 @@ function findPlace(steps: readonly PlannedStep[], system: SystemRunbooks, cluste
   );
 }
 
-/** Some clusters are managed from anywhere, by `kubectl` for one. */
-function atWorkstation(
+/** Retargets the steps for deployments that are managed remotely, for example with `kubectl`. */
+function retargetRemoteSteps(
   { deployment: { runsAt } }: DeployedSystem,
   steps: readonly PlannedStep[],
 ): readonly PlannedStep[] {
   return runsAt === undefined
     ? steps
-    : joinAlike(
+    : mergeIdenticalSteps(
         steps.map((step) => ({ ...step, on: [runsAt] })),
         1,
       );
 }
 
-/** Without a survivor there is no majority to replace: the disks are what is left. */
-function unlessAllAreDown(scenario: Scenario, topology: Topology | undefined): Scenario {
+/** Without any survivor, quorum loss becomes `all-down`: only the disks remain. */
+function escalateIfAllDown(scenario: Scenario, topology: Topology | undefined): Scenario {
   const isAllDown = topology?.nodes.every(({ name }) => topology.affected.includes(name)) ?? false;
   return scenario === 'quorum-lost' && isAllDown ? 'all-down' : scenario;
 }
@@ -144,37 +152,40 @@ function findRunbook({ system, name }: DeployedSystem, scenario: string): Runboo
   return system.runbooks.find((each) => each.scenario === scenario && each.deployments.includes(name));
 }
 
-/** The general ones are for services on machines; what an operator or a chart looks after needs its own. */
-function generalRunbook(generic: SystemRunbooks, { system, name }: DeployedSystem, scenario: Scenario): Runbook {
-  const found = generic.runbooks.find((each) => each.scenario === scenario);
-  invariant(found !== undefined, `there is no general runbook for ${scenario}`);
-  if (found.deployments.includes(name)) return { ...found, never: [...(system.generalNever ?? []), ...found.never] };
-  const known = [...system.runbooks, ...generic.runbooks]
+/** Generic runbooks assume services on machines. Operators and Helm charts need product-specific runbooks. */
+function genericRunbook(generic: SystemRunbooks, { system, name }: DeployedSystem, scenario: Scenario): Runbook {
+  const runbook = generic.runbooks.find((each) => each.scenario === scenario);
+  invariant(runbook !== undefined, `there is no generic runbook for ${scenario}`);
+  if (runbook.deployments.includes(name))
+    return { ...runbook, never: [...(system.generalNever ?? []), ...runbook.never] };
+  const available = [...system.runbooks, ...generic.runbooks]
     .filter(({ deployments }) => deployments.includes(name))
     .map((each) => each.scenario);
   return fail('input/invalid', {
     message: `there is no runbook for ${scenario} of ${system.title} under ${name}`,
     path: 'scenario',
     received: renderReceived(scenario),
-    expected: `one of ${[...new Set(known)].join(', ')}`,
-    nextStep: `Call it again with scenario="${known[0]}" if that is what happened.`,
+    expected: `one of ${[...new Set(available)].join(', ')}`,
+    nextStep: `Call it again with scenario="${available[0]}" if that is what happened.`,
   });
 }
 
-function stepsOf(home: SystemRunbooks, { steps, continuesWith }: Runbook, deployment: string): readonly RunbookStep[] {
+function stepsOf(owner: SystemRunbooks, { steps, continuesWith }: Runbook, deployment: string): readonly RunbookStep[] {
   if (continuesWith === undefined) return steps;
-  const next = home.runbooks.find((each) => each.scenario === continuesWith && each.deployments.includes(deployment));
-  invariant(next !== undefined, `${home.id} has no runbook for ${continuesWith} under ${deployment}`);
-  return [...steps, ...stepsOf(home, next, deployment)];
+  const next = owner.runbooks.find((each) => each.scenario === continuesWith && each.deployments.includes(deployment));
+  invariant(next !== undefined, `${owner.id} has no runbook for ${continuesWith} under ${deployment}`);
+  return [...steps, ...stepsOf(owner, next, deployment)];
 }
 
-/** How the affected node is filled anew after a general runbook. */
+/** Returns the steps that rebuild the affected node after a generic runbook. */
 function rebuildOf({ system, name }: DeployedSystem, { rebuild = [] }: Runbook): readonly RunbookStep[] {
-  const own = system.runbooks.find(({ replacesNode, deployments }) => replacesNode && deployments.includes(name));
-  return rebuild.length === 0 || own === undefined ? rebuild : own.steps;
+  const productRunbook = system.runbooks.find(
+    ({ replacesNode, deployments }) => replacesNode && deployments.includes(name),
+  );
+  return rebuild.length === 0 || productRunbook === undefined ? rebuild : productRunbook.steps;
 }
 
-/** Only what changes something turns on the right choice of the survivor. */
+/** The choice of survivor matters only for destructive steps. */
 function needsLeader({ for: group = 'survivor', kind }: RunbookStep): boolean {
   return group === 'survivor' && kind === 'destroy';
 }
@@ -183,7 +194,7 @@ function forEachNode(
   step: RunbookStep,
   system: SystemRunbooks,
   cluster: Cluster,
-  tellsVersions: boolean,
+  labelVersions: boolean,
 ): PlannedStep[] {
   const { for: group = 'survivor', atSurvivor = false, action, kind, command, check, expect, danger, versions } = step;
   const [survivor] = cluster.groups.survivor;
@@ -201,19 +212,23 @@ function forEachNode(
       ...(step.waitSeconds === undefined ? {} : { waitSeconds: step.waitSeconds }),
       ...(step.seesOutage ? { seesOutage: true as const } : {}),
       ...(danger === undefined ? {} : { danger: fill(danger) }),
-      ...(versions === undefined || !tellsVersions ? {} : { versions }),
+      ...(versions === undefined || !labelVersions ? {} : { versions }),
     };
   });
 }
 
-/** One step for all nodes on which the same is done; `nodesMax` limits how many are named. */
-function joinAlike(steps: readonly PlannedStep[], nodesMax = Number.POSITIVE_INFINITY): readonly PlannedStep[] {
-  const joined: PlannedStep[] = [];
+/** Merges consecutive steps that differ only in their nodes. `nodesMax` limits the nodes listed per step. */
+function mergeIdenticalSteps(
+  steps: readonly PlannedStep[],
+  nodesMax = Number.POSITIVE_INFINITY,
+): readonly PlannedStep[] {
+  const merged: PlannedStep[] = [];
   for (const step of steps) {
-    const last = joined.at(-1);
-    const isAlike = last !== undefined && JSON.stringify({ ...last, on: [] }) === JSON.stringify({ ...step, on: [] });
-    if (isAlike) joined[joined.length - 1] = { ...last, on: [...last.on, ...step.on].slice(0, nodesMax) };
-    else joined.push(step);
+    const last = merged.at(-1);
+    const isIdentical =
+      last !== undefined && JSON.stringify({ ...last, on: [] }) === JSON.stringify({ ...step, on: [] });
+    if (isIdentical) merged[merged.length - 1] = { ...last, on: [...last.on, ...step.on].slice(0, nodesMax) };
+    else merged.push(step);
   }
-  return joined;
+  return merged;
 }

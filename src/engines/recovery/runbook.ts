@@ -1,71 +1,77 @@
 /**
- * What a runbook is. Those of a product are written as YAML in its folder, `src/catalog/products/etcd/recovery.yaml`; checked
- * and turned into `src/catalog/products/runbooks.generated.ts` by `npm run codegen`. What all of them need, such as stopping a
- * service or copying its data, stands once in `steps-and-deployments.yaml`.
+ * Runbook types. Each product defines its runbooks in YAML, such as `src/catalog/products/etcd/recovery.yaml`, and `npm
+ * run codegen` validates and compiles them to `src/catalog/products/runbooks.generated.ts`. Shared steps, such as
+ * stopping a service or backing up its data, are in `steps-and-deployments.yaml`.
  *
- * Commands are templates: `{{port}}` is a setting of the node for which the step is, `{{survivor.host}}` one of another
- * node, and `{{endpoints}}` a list or phrase that the system defines. Everything else is shell, and runs as it stands.
+ * Commands are templates: `{{port}}` is a setting of the step's node, `{{survivor.host}}` is a setting of another node,
+ * and `{{endpoints}}` is a list or phrase that the product defines. Everything else is literal shell.
  */
 import type { FailureModeScenarios } from './scenarios.ts';
 
 /**
- * Nodes by what has become of them. `members`: all that the configuration names; `affected`: those in trouble, the
- * others are `healthy`; `survivor`: the healthy one that leads or is most up to date, else the first; `others`: all
- * members but it; `replacement`: what takes the place of the affected one; `renewed`: the members that are up once it
- * has; `lost`: the affected one and those that are left for a later call.
+ * Groups of nodes that a step can target:
+ *
+ * - `members`: all configured nodes.
+ * - `affected`: the failed nodes that this plan recovers.
+ * - `healthy`: the nodes that have not failed.
+ * - `survivor`: the healthy node that is leader or most up to date, or else the first.
+ * - `others`: all members except the survivor.
+ * - `replacement`: the node that replaces the affected node.
+ * - `renewed`: the members that are up after the replacement.
+ * - `lost`: the affected nodes, including those deferred to a later call.
  */
 export type NodeGroup = 'members' | 'healthy' | 'affected' | 'survivor' | 'others' | 'replacement' | 'renewed' | 'lost';
 
-/** `look` changes nothing, `backup` only adds, `change` can be undone, `destroy` cannot. */
+/** `look` is read-only, `backup` only adds files, `change` is reversible, and `destroy` is not. */
 export type StepKind = 'look' | 'backup' | 'change' | 'destroy';
 
 export interface RunbookStep {
   readonly action: string;
   readonly kind: StepKind;
-  /** For which nodes; once for each. Default: the survivor. */
+  /** The step runs once for each node in this group. Default: the survivor. */
   readonly for?: NodeGroup;
-  /** Run on the survivor instead of on the node that it is for. */
+  /** Run on the survivor instead of on the target node. */
   readonly atSurvivor?: boolean;
   /** Releases that need this step, as `< 3.5`, `>= 3.5` or `>= 6.1 < 7`. Default: all. */
   readonly versions?: string;
   readonly command: string;
-  /** Shows whether it worked. Default: the output of the command itself does. */
+  /** Command that verifies the step. Default: the step's own output is checked. */
   readonly check?: string;
-  /** What then stands in the output, and in no outage, unless the step is there to see one. */
+  /** Expected substring of the output. It must not appear during an outage, unless `seesOutage` is set. */
   readonly expect: string;
-  /** It is to show the outage itself, so what it expects may be seen without a leader. */
+  /** The step inspects the outage itself, so its expected output can appear without a leader. */
   readonly seesOutage?: boolean;
-  /** The safest way out: if its check passes, the steps after it are not needed. */
+  /** If the check passes, the remaining steps are unnecessary. Marks the safest recovery path. */
   readonly endsHere?: boolean;
-  /** An attempt: the next step follows whether or not the check passes. */
+  /** The next step follows whether or not the check passes. */
   readonly mayFail?: boolean;
   /** How long to repeat the check before it counts as failed. */
   readonly waitSeconds?: number;
-  /** What can go wrong; said of every step that changes something. */
+  /** The risks of the step. Required for every step that changes something. */
   readonly danger?: string;
 }
 
 export interface Runbook {
   readonly scenario: string;
-  /** Names of the deployments in which its commands are right. */
+  /** Names of the deployments to which the commands apply. */
   readonly deployments: readonly string[];
-  /** The way out, in one sentence. */
+  /** The procedure in one sentence. */
   readonly summary: string;
-  /** What is known of it: run against a real cluster, or compared with the sources. */
+  /** The validation method: executed against a real cluster, or checked against the sources. */
   readonly proof: string;
   readonly sources: readonly string[];
   readonly dataLoss: string;
   readonly preconditions: readonly string[];
-  /** What must not be done. */
+  /** Actions that the operator must avoid. */
   readonly never: readonly string[];
   readonly steps: readonly RunbookStep[];
-  /** Scenario of the same system whose steps follow. */
+  /** Another scenario of the same product whose steps are appended. */
   readonly continuesWith?: string;
-  /** Its steps put an empty node in the place of the affected one, whatever is left on its disk. */
+  /** Whether the steps replace the affected node with an empty one, regardless of the state of its disk. */
   readonly replacesNode?: boolean;
   /**
-   * In general runbooks, the end for systems that have no runbook of their own that replaces a node; with the others
-   * that one follows.
+   * For generic runbooks: the final steps, unless the product has a `replacesNode` runbook, whose steps are then used
+   * instead.
    */
   readonly rebuild?: readonly RunbookStep[];
 }
@@ -77,30 +83,30 @@ export interface RunbookSource {
   readonly url: string;
 }
 
-/** What runs the servers. Its settings and phrases take the place of those of the system. */
+/** A way of running the servers. Its settings and phrases override the product's. */
 export interface Deployment {
   readonly title: string;
   readonly aliases: readonly string[];
   readonly settings: Readonly<Record<string, string | number>>;
   readonly phrases: Readonly<Record<string, string>>;
-  /** Where all commands are run, if that is not on the nodes themselves. */
+  /** The machine on which all commands run, if not the nodes themselves. */
   readonly runsAt?: string;
-  /** What is known of the commands as they are written for it, before what the runbook says. */
+  /** Validation status for this deployment, prepended to the runbook's `proof`. */
   readonly proof?: string;
   readonly preconditions: readonly string[];
 }
 
-/** How a product is brought back. */
+/** A product's recovery data. */
 export interface Recovery {
   /** Whether every node has a vote, and a majority of them decides. */
   readonly hasVotingNodes: boolean;
-  /** What differs between installations, with the usual value. */
+  /** Installation-specific settings, with their defaults. */
   readonly settings: Readonly<Record<string, string | number>>;
   readonly lists: Readonly<Record<string, { readonly of: NodeGroup; readonly each: string; readonly join: string }>>;
   readonly phrases: Readonly<Record<string, string>>;
-  /** Added to `never` when a general runbook answers for this product. */
+  /** Added to `never` when a generic runbook is used for this product. */
   readonly generalNever?: readonly string[];
-  /** By name; the first is taken where none is given. */
+  /** Keyed by name. The first is the default. */
   readonly deployments: Readonly<Record<string, Deployment>>;
   readonly sources: Readonly<Record<string, RunbookSource>>;
   readonly runbooks: readonly Runbook[];
@@ -110,12 +116,13 @@ export interface SystemRunbooks extends Recovery {
   readonly id: string;
   readonly title: string;
   /**
-   * Releases that the commands were compared with, oldest first; one alone is the newest, and older ones are as good.
+   * Releases that the commands were checked against, oldest first. A single entry is the newest checked release, and
+   * older releases are also accepted.
    */
   readonly versions: readonly string[];
 }
 
-/** All the data that recovery planning draws on. */
+/** The data that recovery planning uses. */
 export interface RunbookLibrary {
   readonly products: readonly SystemRunbooks[];
   /** Runbooks that apply to any replicated system. */

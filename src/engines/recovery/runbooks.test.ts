@@ -1,6 +1,4 @@
-/**
- * Lint of all runbooks, as they are answered: filled in for every system, scenario and version.
- */
+/** Lints all runbooks, rendered for every product, scenario and version. */
 
 import { spawnSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
@@ -17,16 +15,16 @@ const isRebuilt = ({ scenario, deployment }: NamedPlan): boolean =>
 
 const SCENARIO_NAMES = Object.keys(SCENARIOS);
 
-/** What cannot be taken back, by the words of the commands themselves. A failover can: it deletes nothing. */
+/** Matches irreversible commands. A failover is reversible, because it deletes nothing. */
 const IRREVERSIBLE =
   /(?<!-)\brm |-delete\b|member remove|snapshot restore|REPLICAOF|forget_cluster_node|force_boot|force_reset|unsafe|force: true|detach-cluster|reinit|remove-peer|pc\.bootstrap|galera_new_cluster|apply-plan|cluster-reset|force-new-cluster|pd-recover|forceBootstrap=true|raft(?:_dir\}\})?\/peers\.json$/m;
 
-/** Checks that read the copy itself, or compare it with what was copied. */
-const IS_WHOLE =
+/** Matches checks that read a backup or compare it with the original. */
+const VERIFIES_BACKUP =
   /tar -C .* -dz?f |snapshot (?:status|inspect)|\| sha256sum \| grep|tar -tz?f|redis-check-rdb|--dryRun|tail -1 .*sql|"members":|"rabbitmq_version":/;
 
 describe.each(systemsWith('recovery').map((system) => [system.id, system] as const))(
-  '%s, as it is answered for every scenario, deployment and version',
+  '%s, rendered for every scenario, deployment and version',
   (_, system) => {
     const plans = everyPlan().filter((plan) => plan.system === system.id);
 
@@ -37,7 +35,7 @@ describe.each(systemsWith('recovery').map((system) => [system.id, system] as con
       }
     });
 
-    test('every command is shell', () => {
+    test('every command is valid shell', () => {
       const commands = plans.flatMap(({ steps }) => steps.flatMap(({ command, check = 'true' }) => [command, check]));
       const { status, stderr } = spawnSync('bash', ['-n'], {
         input: [...new Set(commands)].join('\n'),
@@ -47,7 +45,7 @@ describe.each(systemsWith('recovery').map((system) => [system.id, system] as con
       expect(status).toBe(0);
     });
 
-    test('what is corrupt or has diverged is not started again from its own disk', () => {
+    test('never restarts a corrupt or diverged node from its old data', () => {
       for (const { name, steps } of plans.filter(isRebuilt)) {
         const commands = steps.map(({ command }) => command);
         const start = commands.findLastIndex((command) =>
@@ -57,19 +55,19 @@ describe.each(systemsWith('recovery').map((system) => [system.id, system] as con
       }
     });
 
-    test('before each step that cannot be undone there is a copy, and a look at whether it is whole', () => {
+    test('takes and verifies a backup before every irreversible step', () => {
       for (const { name, steps } of plans) {
         for (const [index, { kind, action }] of steps.entries()) {
           if (kind !== 'destroy') continue;
-          const copies = steps
+          const backups = steps
             .slice(0, index)
-            .filter((step) => step.kind === 'backup' && IS_WHOLE.test(step.check ?? ''));
-          expect(copies.length, `${name}: ${action}`).toBeGreaterThan(0);
+            .filter((step) => step.kind === 'backup' && VERIFIES_BACKUP.test(step.check ?? ''));
+          expect(backups.length, `${name}: ${action}`).toBeGreaterThan(0);
         }
       }
     });
 
-    test('a copy looks for room first, and is one of a server that is stopped', () => {
+    test('checks disk space and stops the server before a backup', () => {
       for (const { name, steps } of plans) {
         for (const [index, { command, on }] of steps.entries()) {
           if (!/tar -C .* -cf /.test(command) || command.includes('kubectl')) continue;
@@ -86,7 +84,7 @@ describe.each(systemsWith('recovery').map((system) => [system.id, system] as con
       }
     });
 
-    test('what moves data says so', () => {
+    test('describes every step that moves data as a move', () => {
       for (const { name, steps } of plans) {
         const moves = steps.filter(({ command }) => /\bmv (?:-T|-t|\{)/.test(command) && !command.includes('restored'));
         expect(
@@ -101,24 +99,24 @@ describe.each(systemsWith('recovery').map((system) => [system.id, system] as con
 describe.each(systemsWith('recovery').map((system) => [system.id, system] as const))('%s', (_, system) => {
   const steps = system.runbooks.flatMap((runbook) => runbook.steps);
 
-  test('every step that changes something says what can go wrong', () => {
+  test('every step that changes something states its danger', () => {
     expect(
       steps.filter(({ kind, danger }) => (kind === 'change' || kind === 'destroy') && danger === undefined),
     ).toEqual([]);
   });
 
-  test('every command that cannot be undone is marked as such', () => {
-    // A program that asks first, and is told no, only shows what it would do.
+  test('every irreversible command is marked as destructive', () => {
+    // Answering no to the confirmation prompt makes the command a dry run.
     const isUnmarked = ({ kind, command }: RunbookStep): boolean =>
       kind !== 'destroy' && IRREVERSIBLE.test(command) && !command.startsWith('echo n | ');
     expect(steps.filter(isUnmarked).map(({ command }) => command)).toEqual([]);
   });
 
-  test('hosts stand before a port in the form that IPv6 needs', () => {
+  test('URLs use the IPv6-safe address placeholder', () => {
     expect(JSON.stringify([system.phrases, system.lists, steps])).not.toMatch(/\/\/\{\{(?:\w+\.)?host\}\}/);
   });
 
-  test('continues only with scenarios that it has', () => {
+  test('refers only to scenarios and deployments that it defines', () => {
     const own = system.runbooks.flatMap(({ scenario, deployments }) =>
       deployments.map((each) => `${scenario}, ${each}`),
     );
@@ -132,13 +130,13 @@ describe.each(systemsWith('recovery').map((system) => [system.id, system] as con
     }
   });
 
-  test('every source that it names is used', () => {
+  test('cites every source that it lists', () => {
     const used = new Set(system.runbooks.flatMap(({ sources }) => sources));
     expect(Object.keys(system.sources).filter((source) => !used.has(source))).toEqual([]);
   });
 });
 
-test('every failure that logs can show leads to a runbook, by both spellings', () => {
+test('every failure mode maps to a runbook, with hyphens or underscores', () => {
   for (const { id } of failureModes()) {
     const scenario = findScenario(id, RUNBOOK_LIBRARY.failureModeScenarios);
     expect(findScenario(id.replaceAll('-', '_'), RUNBOOK_LIBRARY.failureModeScenarios)).toBe(scenario);
@@ -146,14 +144,14 @@ test('every failure that logs can show leads to a runbook, by both spellings', (
   }
 });
 
-test('a server of ZooKeeper keeps the file that says who it is', () => {
+test('a ZooKeeper server keeps its myid file', () => {
   const { steps } = planRecovery({ system: 'zookeeper', scenario: 'leader-corrupted' }, RUNBOOK_LIBRARY);
   expect(steps.filter(({ command }) => /-delete|\bmv /.test(command)).map(({ command }) => command)).toEqual([
     expect.stringMatching(/mv -T .*\/version-2 /),
   ]);
 });
 
-test('a version cuts the steps to those for it, and what is left says no version', () => {
+test('filters steps by version, and labels them only if the version is unknown', () => {
   const versionsFor = (version?: string): readonly unknown[] => {
     const { steps } = planRecovery({ system: 'tikv', scenario: 'quorum-lost', version }, RUNBOOK_LIBRARY);
     return steps

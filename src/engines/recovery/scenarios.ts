@@ -1,14 +1,12 @@
-/**
- * What a runbook can be asked for, by the names that people and `interpret_logs` use.
- */
+/** The recovery scenarios, and their resolution from user input and `interpret_logs` failure modes. */
 
 import { closestName } from '../../kernel/closest-name.ts';
 import { fail, renderReceived } from '../../kernel/failure.ts';
 import { plainName } from '../../kernel/plain-name.ts';
 
 /**
- * Who is in trouble: `one` node at a time, while the others go on; a `majority` of them; or `any` number, all unless
- * said.
+ * The number of nodes that a scenario affects: `one` at a time while the rest keep running, a `majority`, or `any`
+ * number (all by default).
  */
 export type Extent = 'one' | 'majority' | 'any';
 
@@ -36,8 +34,8 @@ export type Scenario = keyof typeof SCENARIOS;
 /** Maps the id of a failure mode, as `interpret_logs` reports it, to a scenario. */
 export type FailureModeScenarios = Readonly<Record<string, Scenario>>;
 
-/** Words that settle it where the whole name is not known; the first that fits counts. */
-const BY_WORDS: readonly (readonly [RegExp, Scenario])[] = [
+/** Keyword fallbacks for free-form descriptions. The first match wins. */
+const SCENARIO_KEYWORDS: readonly (readonly [RegExp, Scenario])[] = [
   [
     /(?:address|host|ip)[a-z]*-(?:has-|have-)?(?:changed|moved|new)|(?:new|changed|other)-(?:ip|host|address)|clusterdown|not-a-member/,
     'addresses-changed',
@@ -60,14 +58,14 @@ const BY_WORDS: readonly (readonly [RegExp, Scenario])[] = [
   [/flap|election|unstable|chang/, 'leader-unstable'],
   [/lock|in-doubt|transaction/, 'transaction-blocked'],
   [/config|\b(?:dns|auth|join)\b/, 'misconfigured'],
-  // A node that is merely mentioned may be healthy, and these steps remove it.
+  // Require a failure keyword: this runbook removes a node, and a node that is merely mentioned may be healthy.
   [/hardware|replac|failover|crash|\b(?:dead|died|gone|down|lost)\b/, 'member-lost'],
 ];
 
 const NUMBERS = ['zero', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
-/** `2 of 3 nodes dead`: what is left decides. */
-function byCount(name: string): Scenario | undefined {
+/** Resolves descriptions such as `2 of 3 nodes dead` by whether a majority remains. */
+function scenarioFromCounts(name: string): Scenario | undefined {
   const digits = name.replaceAll(/[a-z]+/g, (word) => (NUMBERS.includes(word) ? String(NUMBERS.indexOf(word)) : word));
   const [, lost, all] = /\b(\d+)-(?:[a-z]+-)?(?:(?:out-)?of-)(?:the-)?(\d+)\b/.exec(digits) ?? [];
   if (lost === undefined || Number(lost) > Number(all)) return undefined;
@@ -75,39 +73,39 @@ function byCount(name: string): Scenario | undefined {
   return 2 * (Number(all) - Number(lost)) > Number(all) ? 'member-lost' : 'quorum-lost';
 }
 
-const SKIPS_THE_COPY = /(?:skip|omit|leave-out)[a-z-]*(?:cop(?:y|ies)|backup|snapshot)/;
+const SKIP_BACKUP = /(?:skip|omit|leave-out)[a-z-]*(?:cop(?:y|ies)|backup|snapshot)/;
 
-function failOnSkippedCopy(given: string): never {
+function failOnSkippedBackup(input: string): never {
   fail('input/invalid', {
-    message: 'no runbook leaves out the copy; it is the only way back from the steps that destroy',
+    message: 'the backup cannot be skipped; it is the only way to undo the destructive steps',
     path: 'scenario',
-    received: renderReceived(given),
+    received: renderReceived(input),
     expected: 'what happened, e.g. "quorum-lost"',
     nextStep:
-      'Call it again with the scenario alone. If there is no room for a copy, name another disk as topology.settings.backup_dir.',
+      'Call it again with only the scenario. If there is no space for a backup, set topology.settings.backup_dir to another disk.',
   });
 }
 
-/** Whether the scenario was named, and not guessed from a description. */
-export function isNamedScenario(given: string, failureModes: FailureModeScenarios): boolean {
-  const name = plainName(given);
+/** Whether the input is an exact scenario or failure mode name rather than a description. */
+export function isNamedScenario(input: string, failureModes: FailureModeScenarios): boolean {
+  const name = plainName(input);
   return Object.hasOwn(SCENARIOS, name) || Object.hasOwn(failureModes, name);
 }
 
-/** The scenario that is meant; fails with all that are known. */
-export function findScenario(given: string, failureModes: FailureModeScenarios): Scenario {
-  const name = plainName(given);
+/** Resolves a name or description to a scenario, or fails with the list of valid scenarios. */
+export function findScenario(input: string, failureModes: FailureModeScenarios): Scenario {
+  const name = plainName(input);
   if (Object.hasOwn(SCENARIOS, name)) return name as Scenario;
-  if (SKIPS_THE_COPY.test(name)) failOnSkippedCopy(given);
+  if (SKIP_BACKUP.test(name)) failOnSkippedBackup(input);
   if (Object.hasOwn(failureModes, name)) return failureModes[name] as Scenario;
-  const described = byCount(name) ?? BY_WORDS.find(([words]) => words.test(name))?.[1];
-  if (described !== undefined) return described;
-  const known = Object.keys(SCENARIOS);
+  const inferred = scenarioFromCounts(name) ?? SCENARIO_KEYWORDS.find(([words]) => words.test(name))?.[1];
+  if (inferred !== undefined) return inferred;
+  const scenarios = Object.keys(SCENARIOS);
   return fail('input/invalid', {
     message: 'there is no runbook for this scenario',
     path: 'scenario',
-    received: renderReceived(given),
-    expected: `one of ${known.join(', ')}, or a mode that interpret_logs found`,
-    nextStep: `Call it again with scenario="${closestName(name, [...known, ...Object.keys(failureModes)]) ?? 'member-lost'}".`,
+    received: renderReceived(input),
+    expected: `one of ${scenarios.join(', ')}, or a mode that interpret_logs found`,
+    nextStep: `Call it again with scenario="${closestName(name, [...scenarios, ...Object.keys(failureModes)]) ?? 'member-lost'}".`,
   });
 }

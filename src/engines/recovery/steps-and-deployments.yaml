@@ -1,10 +1,10 @@
-# What the runbooks of all systems share. A runbook takes a step from here by `use: copy`, and writes beside it what is different. Its commands are
-# made of phrases, which each deployment says in its own way, and of what the system says of itself:
-#   units, config_files, data_key, default_dir   where the service and its data are found
-#   holds                                        a file that stands in every data directory of the system, and in no other
-#   status, health                               one node, or the whole cluster, works and has a leader
-# `{{inside}}` stands before a program that asks a running server, `{{files}}` before one that needs its data, and
-# `{{offline_tool}}` before one of the system's own that needs the data of a stopped server. Only containers tell them apart.
+# Steps and deployments shared by all runbooks. A runbook includes a step with `use: copy` and may override its fields. Commands are
+# built from phrases, which each deployment defines, and from these product settings:
+#   units, config_files, data_key, default_dir   locate the service and its data
+#   holds                                        a file that exists in every data directory of this product and in no other
+#   status, health                               check that one node, or the whole cluster, is working and has a leader
+# `{{inside}}` prefixes a client of a running server, `{{files}}` a program that needs the server's data, and
+# `{{offline_tool}}` a product tool that needs the data of a stopped server. They differ only for containers.
 settings:
   backup_dir: /var/tmp
 lists:
@@ -22,7 +22,7 @@ phrases:
   owner: '"$(stat -c %U {{data_dir}})"'
   has_data: '{{files}}find {{to_copy}} -maxdepth 5 -path ''*{{holds}}*'' 2>/dev/null | grep -q .'
   has_room: '[ "$({{files}}du -sk {{to_copy}} | cut -f1)" -lt "$(df -kP {{backup_dir}} | awk ''END {print $4}'')" ]'
-  # Within one file system nothing is copied.
+  # A move within one file system needs no extra space.
   has_room_aside: >-
     { [ "$(stat -c %d {{data_dir}})" = "$(stat -c %d {{aside}})" ] || [ "$(du -sk {{data_dir}} | cut -f1)" -lt "$(df -kP {{aside}} | awk 'END {print $4}')" ]; }
 deployments:
@@ -33,23 +33,23 @@ deployments:
       service: '"${SERVICE:?}"'
       data_dir: '"${DATA_DIR:?}"'
     phrases:
-      # The last setting counts: of the unit, of the files that it names, then of the program's own.
+      # The last setting wins, in this order: the unit, its environment files, the program's configuration files.
       place: >-
         SERVICE=$(systemctl list-unit-files --type=service --no-legend {{units}} | awk '$1 !~ /@/ && $2 != "alias" {print $1; exit}');
         DATA_DIR=$({ systemctl cat "$SERVICE"; cat $(systemctl show -p EnvironmentFiles --value "$SERVICE" | sed 's/ (.*//') {{config_files}}; }
         2>/dev/null | sed -nE "s/^{{data_key}}[\"']?[ :=]+[\"']?([^\"']*[^\"' ]).*/\1/p" | sed 's/ -.*//' | tail -1);
         printf 'SERVICE=%q DATA_DIR=%q\n' "${SERVICE:?no such service}" "${DATA_DIR:-{{default_dir}}}"
       place_shows: DATA_DIR=/
-      # The same for a system whose unit names a file with all settings.
+      # Variant for a product whose unit names a single configuration file.
       place_with_config: >-
         SERVICE=$(systemctl list-unit-files --type=service --no-legend {{units}} | awk '$1 !~ /@/ && $2 != "alias" {print $1; exit}');
         CONFIG_FILE=$(systemctl cat "$SERVICE" | grep -oE '/[^ "=]*\.{{config_suffix}}' | tail -1); CONFIG_FILE=${CONFIG_FILE:-{{default_config}}};
         DATA_DIR=$(sed -nE "s/^{{data_key}} *[:=] *[\"']?([^\"']*[^\"' ]).*/\1/p" "$CONFIG_FILE" | tail -1);
         printf 'SERVICE=%q CONFIG_FILE=%q DATA_DIR=%q\n' "${SERVICE:?no such service}" "$CONFIG_FILE" "${DATA_DIR:-{{default_dir}}}"
-      # Packages leave it to the server to make its directory.
+      # Packages rely on the server to create its directory.
       make_dir: '[ -d {{data_dir}} ] || install -d -m 700 -o "$(systemctl show -p User --value {{service}} | grep . || echo root)" {{data_dir}}'
       stop: systemctl stop {{service}}
-      # A service that crashed stays "failed" when it is stopped; one that does not exist counts as "inactive".
+      # A crashed service stays "failed" after a stop, and a nonexistent one is reported as "inactive".
       stopped: systemctl show -p LoadState -p ActiveState {{service}} | sort | paste -sd' ' | grep -E '=(inactive|failed) LoadState=loaded'
       stopped_shows: LoadState=loaded
       start: systemctl start {{service}}
@@ -63,7 +63,7 @@ deployments:
     runsAt: docker
     proof: 'Not executed under Docker Compose. The same steps on machines:'
     preconditions:
-      - All nodes are services in one compose file, and the commands are run in its folder. A node whose name is not that of its service has a service in the topology.
+      - All nodes are services in one compose file, and you run the commands in its folder. If a node's name differs from its service name, set its service in the topology.
       - These commands have not been run under Docker Compose; read each one before you run it.
     settings:
       service: '{{name}}'
@@ -73,7 +73,7 @@ deployments:
       inside: 'docker compose exec -T {{service}} '
       files: 'docker run --rm --volumes-from "$(docker compose ps -aq {{service}})" -v {{backup_dir}}:{{backup_dir}} {{helper_image}} '
       offline_tool: 'docker compose run --rm --no-deps -T -v {{backup_dir}}:{{backup_dir}} {{service}} '
-      # Found by what lies in it; a new volume is empty.
+      # The data directory is identified by its contents; a new volume is empty.
       place: >-
         ID=$(docker compose ps -aq {{survivor.service}}); DATA_DIR=$({{survivor.files}}find $(docker inspect -f '{{ range .Mounts }}{{ println .Destination }}{{ end }}' "$ID")
         -maxdepth 5 -path '*{{holds}}*' | awk '{print length, $0}' | sort -n | sed -E '1!d; s|^[0-9]+ ||; s|/[^/]*{{holds}}.*||');
@@ -88,11 +88,11 @@ deployments:
       stopped_shows: exited
       start: docker compose start {{service}}
       start_without_waiting: '{{start}}'
-      # All by one command, as what is expected then is seen only when all run.
+      # A single command, because the check passes only once all nodes are running.
       start_all: docker compose start {{services}}
       restart: docker compose restart {{service}}
       enable: docker compose up -d --no-deps --no-recreate {{service}}
-  # A StatefulSet, whoever made it: a chart or an operator.
+  # Any StatefulSet, whether created by a chart or an operator.
   kubernetes:
     title: Kubernetes
     aliases: [k8s, helm, chart, operator, statefulset, bitnami]
@@ -103,7 +103,7 @@ deployments:
       place_shows: SET=
 steps:
   revive:
-    action: Start each lost one whose data is still there; if the cluster then works, stop here, and nothing is lost
+    action: Start each lost node that still has its data; if the cluster then works, stop here with no data loss
     kind: change
     command: "{{has_data}} && {{start_without_waiting}}"
     check: '{{write}}'
@@ -111,7 +111,7 @@ steps:
     endsHere: true
     danger: None; a machine without the data is left alone.
   parallel:
-    action: Let all pods start at once; by default each waits until the one before it is ready, which needs the others
+    action: Let all pods start in parallel; by default each waits for the previous pod, which cannot become ready alone
     kind: change
     command: >-
       {{kubectl}} get statefulset "${SET:?}" -o json > {{backup_dir}}/"$SET".json &&
@@ -120,9 +120,9 @@ steps:
       {{kubectl}} create -f -
     check: "{{kubectl}} get statefulset \"${SET:?}\" -o jsonpath='{.spec.podManagementPolicy}'"
     expect: Parallel
-    danger: Pods and volumes stay. An operator may make the set anew by itself; then "already exists" is no error.
+    danger: Pods and volumes are kept. An operator may recreate the StatefulSet first; "already exists" is then harmless.
   healthy:
-    action: See that the others go on
+    action: Verify that the other nodes are healthy
     kind: look
     command: '{{health}}'
     expect: '{{healthy}}'
@@ -132,55 +132,55 @@ steps:
     command: '{{stop}}'
     check: '{{stopped}}'
     expect: '{{stopped_shows}}'
-    danger: Its clients are cut off, and one failure less is tolerated until it is back.
+    danger: Its clients are disconnected, and the cluster tolerates one failure fewer until it is back.
   copy:
-    action: Copy the data of {{name}}, which is stopped, if there is room for it
+    action: Back up the data of the stopped node {{name}}, if there is enough space
     kind: backup
     command: >-
       {{has_room}} &&
       {{files}}tar -C {{to_copy}} -cf {{copy_file}} . || df -h {{backup_dir}}
     check: '{{files}}tar -C {{to_copy}} -df {{copy_file}} && tar -tf {{copy_file}} | grep -m1 ''{{holds}}'''
     expect: '{{holds}}'
-  # Unlike `copy`, this accepts an empty directory; an earlier step must have looked at what the directory holds.
+  # Unlike `copy`, this accepts an empty directory, so an earlier step must have inspected its contents.
   back_up:
-    action: Back up the data directory of {{name}}, which is stopped. If there is no room, name another disk as topology.settings.backup_dir
+    action: Back up the data directory of the stopped node {{name}}. If space is short, set topology.settings.backup_dir to another disk
     kind: backup
     command: '{{has_room}} && {{files}}tar -C {{to_copy}} -cf {{copy_file}} . || df -h {{backup_dir}}'
     check: "{{files}}tar -C {{to_copy}} -df {{copy_file}} && tar -tf {{copy_file}} | grep -q . && echo 'backup matches'"
     expect: backup matches
   aside:
-    action: Move what is in the data directory aside
+    action: Move the contents of the data directory aside
     kind: change
     command: >-
       {{make_dir}}; mkdir -p {{aside}} && {{has_room_aside}} &&
       {{files}}find {{data_dir}} -mindepth 1 -maxdepth 1 -exec mv -t {{aside}} {} +
     check: "{{files}}find {{data_dir}} -maxdepth 0 -empty -printf 'empty now\\n'"
     expect: empty now
-    danger: The data is moved, not copied; it is only there from now on.
+    danger: The data is moved, not copied; it then exists only in the new location.
   empty:
     action: Empty the data directory
     kind: destroy
     command: '{{files}}find {{data_dir}} -mindepth 1 -delete'
     check: "{{files}}find {{data_dir}} -maxdepth 0 -empty -printf 'empty now\\n'"
     expect: empty now
-    danger: Its data is then only in the copy.
+    danger: Its data then exists only in the backup.
   start:
     action: Start {{name}}
     kind: change
     command: '{{start}}'
     check: '{{status}}'
     expect: '{{status_shows}}'
-    danger: It may copy much from the others, which then answer more slowly.
+    danger: It may copy a lot of data from the other nodes and slow them down.
   start_all:
-    action: Start them all, without waiting for one before the next
+    action: Start all nodes, without waiting between them
     kind: change
     command: '{{start_all}}'
     check: '{{health}}'
     expect: '{{healthy}}'
-    danger: Clients come back all at once; let them retry with jitter.
+    danger: All clients reconnect at once; have them retry with jitter.
   write:
-    action: See that a write succeeds
+    action: Verify that a write succeeds
     kind: change
     command: '{{write}}'
     expect: '{{written}}'
-    danger: None; what it writes means nothing.
+    danger: None; it writes only a test value.

@@ -1,31 +1,31 @@
 /**
- * Releases: read from what people write (`v3.5.9`, `7.0.15-1~deb12u10`, `redis 7`), and compared with ranges such as
- * `>= 3.5 < 4`.
+ * Parses free-form versions (`v3.5.9`, `7.0.15-1~deb12u10`, `redis 7`) and compares them with ranges such as `>= 3.5 <
+ * 4`.
  */
 import { fail, renderReceived } from '../../kernel/failure.ts';
 import type { SystemRunbooks } from './runbook.ts';
 
-/** Major and minor; what comes behind decides no command. A major release without a minor one stands for its newest. */
+/** No command depends on the patch level. A major version without a minor means its newest release. */
 export type Version = readonly [major: number, minor: number];
 
-/** The version as it is compared; fails where the runbooks say nothing about it. */
-export function readVersion(given: string, { title, versions }: SystemRunbooks): Version {
+/** Parses a version, and fails if it is invalid or older than the runbooks cover. */
+export function readVersion(input: string, { title, versions }: SystemRunbooks): Version {
   const newest = versions.at(-1);
   const oldest = versions.length > 1 ? versions[0] : undefined;
-  if (newest !== undefined && /^\s*(?:latest|newest|current|stable)\s*$/i.test(given)) return parts(newest);
-  const [, major, minor] = /^\D*?(\d{1,4})(?:\.(\d{1,4}))?(?![\d])/.exec(given) ?? [];
+  if (newest !== undefined && /^\s*(?:latest|newest|current|stable)\s*$/i.test(input)) return parts(newest);
+  const [, major, minor] = /^\D*?(\d{1,4})(?:\.(\d{1,4}))?(?![\d])/.exec(input) ?? [];
   const version: Version = [Number(major), minor === undefined ? Number.POSITIVE_INFINITY : Number(minor)];
   if (major !== undefined && (oldest === undefined || compare(version, parts(oldest)) >= 0)) return version;
   return fail('input/invalid', {
-    message: major === undefined ? 'this is no version' : `the runbooks for ${title} begin with ${oldest}`,
+    message: major === undefined ? 'invalid version' : `the runbooks for ${title} require ${oldest} or newer`,
     path: 'version',
-    received: renderReceived(given),
+    received: renderReceived(input),
     expected: oldest === undefined ? 'a version such as "3.2"' : `one of ${versions.join(', ')}, or newer`,
-    nextStep: `Ask the program itself (most know --version), or leave version out: the answer then shows what differs.`,
+    nextStep: `Get the version from the program (usually --version), or omit version to see the steps for all versions.`,
   });
 }
 
-/** Whether it is newer than everything that the commands were compared with. */
+/** Whether the version is newer than every release that the commands were checked against. */
 export function isNewerThanKnown([major, minor]: Version, { versions }: SystemRunbooks): boolean {
   const newest = versions.at(-1);
   return newest !== undefined && compare([major, Number.isFinite(minor) ? minor : 0], parts(newest)) > 0;

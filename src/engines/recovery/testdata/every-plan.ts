@@ -1,4 +1,4 @@
-/** Every answer that there is: each system, deployment, scenario and version. */
+/** Generates the plan for every combination of product, deployment, scenario and version. */
 import { RUNBOOK_LIBRARY } from '../../../catalog/products/runbook-library.ts';
 import { systemsWith } from '../../../catalog/products/catalogue.ts';
 import { type PlannedStep, planRecovery } from '../plan-recovery.ts';
@@ -12,12 +12,12 @@ export interface NamedPlan {
   readonly steps: readonly PlannedStep[];
 }
 
-let known: readonly NamedPlan[] | undefined;
+let cached: readonly NamedPlan[] | undefined;
 
-/** Made once, for every test that looks at them. */
+/** Cached, because several tests use the plans. */
 export function everyPlan(): readonly NamedPlan[] {
-  known ??= allPlans();
-  return known;
+  cached ??= allPlans();
+  return cached;
 }
 
 function allPlans(): readonly NamedPlan[] {

@@ -1,9 +1,9 @@
 #!/bin/bash
-# Stands in for every program that a check asks, in an outage: $OUTAGE says in which. Checks must not take any of these answers for a good one.
+# Stub for every program that a check runs. $OUTAGE selects the simulated outage. No check may accept any of this output as success.
 program=${0##*/}
 asked="$program $*"
 
-# What systemd 252 says of a unit that does not exist, and of one that crashed.
+# Output of systemd 252 for a nonexistent unit and for a crashed one.
 systemd() {
   local load=loaded state=failed
   [ "$OUTAGE" = crashed ] || { load=not-found state=inactive; }
@@ -18,7 +18,7 @@ systemd() {
   esac
 }
 
-# What each program answers, with its headings, while the cluster has no leader or the service is up and empty.
+# Output of each program, including headers, while the cluster has no leader or the service is up but empty.
 leaderless() {
   case $asked in
     consul*) echo 'Error getting peers: Failed to retrieve raft configuration: Unexpected response code: 500 (No cluster leader)' >&2; exit 1 ;;
@@ -56,7 +56,7 @@ leaderless() {
   esac
 }
 
-# What Docker says of a service whose container ended, or that the compose file does not have; other programs are asked inside of containers.
+# Docker output for a service that has exited or is not in the compose file. Other programs run inside containers.
 compose() {
   local words=" $* "
   [ "$OUTAGE" = absent ] && { echo "no such service: ${*: -1}" >&2; exit 1; }
@@ -69,7 +69,7 @@ compose() {
   esac
 }
 
-# Drops the words of Docker up to the program that it is to run; what follows is then answered as by that program.
+# Skips the Docker arguments up to the program to run, then responds as that program.
 if [ "$program" = docker ] && [[ $OUTAGE =~ ^(leaderless|absent|crashed)$ ]]; then
   case $1 in
     compose) compose "$@" ;;
