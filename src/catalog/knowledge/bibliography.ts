@@ -1,14 +1,14 @@
-/** The literature that answers cite. */
+/** The literature that tool results cite. */
 
 import type { BibliographyEntry } from './entries.ts';
 import { BIBLIOGRAPHY, type ReferenceId } from './knowledge.generated.ts';
 
-/** The entry of `id`; a misspelt id does not compile. */
+/** Looks up an entry. A misspelled id is a compile error. */
 export function reference(id: ReferenceId): BibliographyEntry {
   return BIBLIOGRAPHY[id];
 }
 
-/** All entries, in the order of the file. */
+/** Returns all entries in file order. */
 export function bibliography(): readonly BibliographyEntry[] {
   return Object.values(BIBLIOGRAPHY);
 }

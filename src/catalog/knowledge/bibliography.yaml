@@ -1,4 +1,4 @@
-# The literature that answers cite. A DOI stands here only where it was looked up; `url` where there is none.
+# Literature cited in tool results. Entries have a `doi` only if it was verified, and otherwise a `url` where available.
 - id: ongaro2014
   title: In Search of an Understandable Consensus Algorithm
   authors: D. Ongaro, J. Ousterhout

@@ -1,18 +1,18 @@
 /**
- * What is known by heart: literature, protocols, failure modes, terms. Written as YAML beside this file, in the form
- * that the schemas here demand, and turned into `knowledge.generated.ts` before anything runs, since engines read no
- * files. The product takes only the types from here.
+ * Schemas of the knowledge base: literature, protocols, failure modes and terms. The data is in the YAML files in this
+ * folder, and is validated and compiled to `knowledge.generated.ts` ahead of time, because engines cannot read files.
+ * Runtime code imports only the types from this module.
  */
 import * as z from 'zod';
 import type { ReferenceId } from './knowledge.generated.ts';
 
-/** All calls share the entries, so nobody may change them, however deep. */
-type Fixed<Entry> = { readonly [Name in keyof Entry]: Fixed<Entry[Name]> };
+/** Deeply readonly, because all calls share the entries. */
+type DeepReadonly<Entry> = { readonly [Name in keyof Entry]: DeepReadonly<Entry[Name]> };
 
 const text = z.string().min(3);
-const texts = z.array(text).min(1);
+const textList = z.array(text).min(1);
 const id = z.string().regex(/^[a-z][a-z0-9-]*$/, 'a lower-case id');
-/** Whether there is such an entry is looked up when all files are read. */
+/** Code generation checks that the referenced entry exists, after reading all files. */
 const reference = id.transform((name) => name as ReferenceId);
 
 export const bibliographyEntry = z.strictObject({
@@ -27,25 +27,25 @@ export const bibliographyEntry = z.strictObject({
     .optional(),
   url: z.url({ protocol: /^https$/ }).optional(),
 });
-export type BibliographyEntry = Fixed<z.output<typeof bibliographyEntry>>;
+export type BibliographyEntry = DeepReadonly<z.output<typeof bibliographyEntry>>;
 
-/** Places in the literature: section, figure or theorem, and what it contributes. */
+/** Each citation names a section, figure or theorem, and what it contributes. */
 const citations = z.array(z.strictObject({ reference, section: text })).min(1);
 
 const proof = z.strictObject({
   theorem: text,
   lemma: text,
   /** The steps, in order. */
-  argument: texts,
-  /** What the argument rests on; without it the theorem is false. */
+  argument: textList,
+  /** The assumption without which the theorem is false. */
   restriction: text,
   sources: citations,
 });
-export type ProofArgument = Fixed<z.output<typeof proof>>;
+export type ProofArgument = DeepReadonly<z.output<typeof proof>>;
 
 const behavior = z.strictObject({ behavior: text, recovery: text });
 
-/** The failure scenarios that every consensus answer covers, in the order in which they are shown. */
+/** The failure scenarios that every consensus protocol card covers, in display order. */
 const behaviors = z.strictObject({
   none_down: behavior,
   one_down: behavior,
@@ -61,23 +61,23 @@ const behaviors = z.strictObject({
 export type ScenarioId = keyof z.output<typeof behaviors>;
 
 const performance = z.strictObject({
-  /** Messages of one committed operation between replicas, e.g. `2(n − 1)`. */
+  /** Messages between replicas per committed operation, e.g. `2(n − 1)`. */
   messageFormula: text,
   latency: text,
   throughput: text,
   availability: text,
 });
 
-/** Default timeouts for a LAN, and where the figures come from. */
+/** Default timeouts for a LAN, with their sources. */
 const timeouts = z.strictObject({
   electionTimeoutMinMs: z.int().min(1).max(60_000),
   electionTimeoutMaxMs: z.int().min(1).max(60_000),
-  /** Absent where the leader sends none. */
+  /** Absent if the leader sends no heartbeats. */
   heartbeatIntervalMs: z.int().min(1).max(60_000).optional(),
   sources: citations,
   note: text,
 });
-export type ProtocolTimeouts = Fixed<z.output<typeof timeouts>>;
+export type ProtocolTimeouts = DeepReadonly<z.output<typeof timeouts>>;
 
 const plainCard = z.strictObject({
   id,
@@ -88,20 +88,20 @@ const plainCard = z.strictObject({
   /** Nodes needed for f failures, e.g. `n ≥ 2f + 1`. */
   nodesNeeded: text,
   quorum: z.strictObject({ formula: text, intersection: text }),
-  /** By the names that the paper gives them. */
+  /** Named as in the paper. */
   safetyProperties: z.array(z.strictObject({ name: text, statement: text })).min(1),
   proof,
-  /** Conditions under which it makes progress. */
-  liveness: texts,
+  /** Conditions under which the protocol makes progress. */
+  liveness: textList,
   behaviors: behaviors.partial(),
   performance,
-  implementations: texts,
-  /** Where it is the wrong choice. */
+  implementations: textList,
+  /** Use cases for which the protocol is unsuitable. */
   notFor: text,
   references: z.array(reference),
 });
 
-/** A consensus protocol: every scenario is described, and its costs are numbers. */
+/** A consensus protocol card must cover every scenario and give numeric costs. */
 const consensusCard = plainCard.extend({
   problem: z.literal('consensus'),
   behaviors,
@@ -111,30 +111,30 @@ const consensusCard = plainCard.extend({
     messageTerms: z.strictObject({ quadratic: z.int(), linear: z.int(), constant: z.int() }),
     /** Round trips between replicas until an operation commits; half a round trip is one message delay. */
     roundTripsPerCommit: z.number().positive(),
-    /** The same with the client's own. */
+    /** Round trips including the client's. */
     clientRoundTrips: z.number().positive(),
   }),
 });
-export type ConsensusCard = Fixed<z.output<typeof consensusCard>>;
+export type ConsensusCard = DeepReadonly<z.output<typeof consensusCard>>;
 
 export const protocolCard = z.discriminatedUnion('problem', [plainCard, consensusCard]);
-export type ProtocolCard = Fixed<z.output<typeof protocolCard>>;
+export type ProtocolCard = DeepReadonly<z.output<typeof protocolCard>>;
 
 export const failureMode = z.strictObject({
   id,
   name: text,
-  symptoms: texts,
-  causes: texts,
-  resolutions: texts,
+  symptoms: textList,
+  causes: textList,
+  resolutions: textList,
   /** Steps in order. */
-  recovery: texts,
+  recovery: textList,
   references: z.array(reference).min(1),
 });
-export type FailureMode = Fixed<z.output<typeof failureMode>>;
+export type FailureMode = DeepReadonly<z.output<typeof failureMode>>;
 
 export const glossaryEntry = z.strictObject({
   term: text,
   definition: text,
   references: z.array(reference).min(1).optional(),
 });
-export type GlossaryEntry = Fixed<z.output<typeof glossaryEntry>>;
+export type GlossaryEntry = DeepReadonly<z.output<typeof glossaryEntry>>;

@@ -1,14 +1,14 @@
-/** What goes wrong in replicated systems, and what to do about it. */
+/** Failure modes of replicated systems, with their resolutions and recovery steps. */
 
 import type { FailureMode } from './entries.ts';
 import { FAILURE_MODES, type FailureModeId } from './knowledge.generated.ts';
 
-/** The failure mode of `id`; a misspelt id does not compile. */
+/** Looks up a failure mode. A misspelled id is a compile error. */
 export function failureMode(id: FailureModeId): FailureMode {
   return FAILURE_MODES[id];
 }
 
-/** All failure modes, in the order of the file. */
+/** Returns all failure modes in file order. */
 export function failureModes(): readonly FailureMode[] {
   return Object.values(FAILURE_MODES);
 }

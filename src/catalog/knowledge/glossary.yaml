@@ -1,4 +1,4 @@
-# The field's terms as answers use them.
+# Definitions of the terms used in tool results.
 - { term: ballot, definition: "Number of one attempt to choose a value in Paxos; ballots are totally ordered and never shared by two proposers.", references: [lamport2001] }
 - { term: Byzantine failure, definition: "A failed node may do anything: stay silent, lie, or tell different nodes different things.", references: [lamport1982] }
 - { term: CAP, definition: "While the network is partitioned, no system can be both linearizable and available at every node.", references: [gilbert2002] }
@@ -7,42 +7,42 @@
 - { term: commitIndex, definition: "Highest log index that a Raft server knows to be committed.", references: [ongaro2014] }
 - { term: consensus, definition: "Agreement of nodes on one value, such that the value was proposed, no two nodes decide differently, and every correct node decides.", references: [fischer1985] }
 - { term: coterie, definition: "A set of quorums that pairwise intersect, none of which contains another.", references: [garciamolina1985] }
-- { term: crash failure, definition: "A failed node stops and says nothing wrong; it may restart with what it stored durably." }
+- { term: crash failure, definition: "A failed node stops without sending incorrect messages; it may restart with what it stored durably." }
 - { term: CRDT, definition: "Data type whose concurrent updates merge to the same value in every order, by a join or by commuting operations.", references: [shapiro2011] }
 - { term: dissemination quorum system, definition: "Byzantine quorum system for self-verifying (signed) data: two quorums share at least one correct node; n is at least 3f + 1.", references: [malkhi1998] }
-- { term: dual, definition: "The smallest sets that meet every quorum of a system; or becomes and, choose(k of n) becomes choose(n - k + 1 of n).", references: [whittaker2021] }
-- { term: election timeout, definition: "Time without a heartbeat after which a follower becomes a candidate; randomised so that elections rarely tie.", references: [ongaro2014] }
-- { term: eventual consistency, definition: "When updates stop, all replicas converge to the same value; nothing is said about when.", references: [decandia2007] }
+- { term: dual, definition: "The smallest sets that intersect every quorum of a system; OR becomes AND, and choose(k of n) becomes choose(n - k + 1 of n).", references: [whittaker2021] }
+- { term: election timeout, definition: "Time without a heartbeat after which a follower becomes a candidate; randomized so that elections rarely tie.", references: [ongaro2014] }
+- { term: eventual consistency, definition: "When updates stop, all replicas converge to the same value; there is no bound on when.", references: [decandia2007] }
 - { term: failure detector, definition: "Component that suspects failed nodes; it trades detection time against false suspicions.", references: [chandra1996] }
 - { term: failure tolerance, definition: "Number of node failures, f, that a system survives whichever nodes fail; also called resilience." }
-- { term: fencing, definition: "Keeping a deposed leader from doing harm: cutting it off (STONITH), or having the storage reject its older token." }
+- { term: fencing, definition: "Keeping a deposed leader from doing harm: powering it off or isolating it (STONITH), or having the storage reject its older token." }
 - { term: Flexible Paxos, definition: "Paxos in which only phase-1 and phase-2 quorums need to intersect, so phase-2 quorums may be smaller than majorities.", references: [howard2016] }
 - { term: FLP, definition: "No deterministic protocol solves consensus in an asynchronous system if a single node may crash.", references: [fischer1985] }
 - { term: heartbeat, definition: "Message by which a leader shows that it is alive, before an election timeout passes.", references: [ongaro2014] }
 - { term: hybrid failure model, definition: "Some failures are crashes and some Byzantine; for b Byzantine and c crash failures 3b + 2c + 1 nodes are needed.", references: [clement2009] }
-- { term: lease, definition: "Right that expires at a known time, such as serving reads locally; safe only while clock drift stays within a bound." }
+- { term: lease, definition: "A time-limited right, such as to serve reads locally; safe only while clock drift stays within a bound." }
 - { term: linearizability, definition: "Every operation appears to take effect at one instant between its invocation and its response.", references: [herlihy1990] }
 - { term: liveness, definition: "Something good eventually happens, such as a decision." }
 - { term: load, definition: "Access probability of the busiest node under the best strategy; weighted by capacity, seconds of work per operation.", references: [naor1998] }
 - { term: masking quorum system, definition: "Byzantine quorum system for unsigned data: two quorums share at least 2f + 1 nodes; n is at least 4f + 1.", references: [malkhi1998] }
-- { term: opaque quorum system, definition: "Byzantine quorum system whose clients need not know which failures are possible; its load is above one half.", references: [malkhi1998] }
+- { term: opaque quorum system, definition: "Byzantine quorum system whose clients need not know which failures are possible; its load exceeds 1/2.", references: [malkhi1998] }
 - { term: operational transformation, definition: "Rewriting concurrent edits against each other so that all replicas reach the same text.", references: [ellis1989] }
 - { term: PACELC, definition: "If partitioned, choose availability or consistency; else, choose latency or consistency.", references: [abadi2012] }
 - { term: partial synchrony, definition: "Message delay is bounded, but the bound is unknown or holds only from some moment on.", references: [dwork1988] }
-- { term: partition, definition: "Network failure that splits the nodes into groups which cannot talk to each other." }
-- { term: quorum, definition: "Set of nodes whose agreement is enough for an operation; any two that must see each other intersect.", references: [gifford1979, naor1998] }
-- { term: quorum system, definition: "The read quorums and write quorums of a system; every read quorum meets every write quorum.", references: [whittaker2021] }
+- { term: partition, definition: "Network failure that splits the nodes into groups that cannot communicate." }
+- { term: quorum, definition: "Set of nodes whose agreement is enough for an operation; quorums of conflicting operations must intersect.", references: [gifford1979, naor1998] }
+- { term: quorum system, definition: "The read quorums and write quorums of a system; every read quorum intersects every write quorum.", references: [whittaker2021] }
 - { term: read-repair, definition: "A reader that sees different versions writes the newest back to the replicas that are behind.", references: [decandia2007] }
 - { term: replication lag, definition: "How far a replica is behind the primary, in time or in log positions; it bounds what asynchronous failover loses." }
 - { term: resilience, definition: "Largest number of nodes whose failure, whichever they are, still leaves a quorum.", references: [whittaker2021] }
 - { term: safety, definition: "Nothing bad ever happens, such as two different decisions." }
 - { term: sequential consistency, definition: "All operations appear in one order that keeps each process's own order, though not real time." }
-- { term: session guarantees, definition: "Read your writes, monotonic reads, writes follow reads, monotonic writes: promises to one client of a weakly consistent store.", references: [terry1994] }
-- { term: split-brain, definition: "Two nodes act as leader at the same time, and both are believed." }
-- { term: state machine replication, definition: "Replicas that start alike and apply the same deterministic commands in the same order stay alike.", references: [schneider1990] }
-- { term: strategy, definition: "Probability with which each quorum is contacted; the best one minimises load, network traffic or latency.", references: [naor1998, whittaker2021] }
+- { term: session guarantees, definition: "Read your writes, monotonic reads, writes follow reads, monotonic writes: guarantees to one client of a weakly consistent store.", references: [terry1994] }
+- { term: split-brain, definition: "Two nodes act as leader at the same time, and both serve clients." }
+- { term: state machine replication, definition: "Replicas that start in the same state and apply the same deterministic commands in the same order stay identical.", references: [schneider1990] }
+- { term: strategy, definition: "Probability with which each quorum is contacted; the best one minimizes load, network traffic or latency.", references: [naor1998, whittaker2021] }
 - { term: term, definition: "Raft's logical time: a number that grows with every election and has at most one leader.", references: [ongaro2014] }
 - { term: vector clock, definition: "One counter per node. A version precedes another if none of its counters is larger; if neither precedes the other, they are concurrent.", references: [decandia2007] }
 - { term: view, definition: "Period with one fixed primary in Viewstamped Replication and PBFT; a view change starts the next.", references: [oki1988, castro1999] }
 - { term: weighted voting, definition: "Nodes have votes; r and w votes are needed with r + w > V for reads to see writes and 2w > V for writes to be ordered.", references: [gifford1979] }
-- { term: witness, definition: "Node that votes but stores no data; it breaks ties at low cost and preserves nothing.", references: [paris1986] }
+- { term: witness, definition: "Node that votes but stores no data; it breaks ties at low cost and adds no durability.", references: [paris1986] }

@@ -16,7 +16,7 @@ describe('the bibliography', () => {
     },
   );
 
-  test('is found by id', () => {
+  test('looks up an entry by id', () => {
     expect(reference('ongaro2014').title).toBe('In Search of an Understandable Consensus Algorithm');
   });
 
@@ -44,7 +44,7 @@ describe('consensus cards', () => {
   });
 
   test.each(cards.map((card) => [card.name, card] as const))(
-    '%s: a heartbeat may be lost without an election',
+    '%s: one lost heartbeat does not trigger an election',
     (_, { timeouts }) => {
       const { electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatIntervalMs = 0 } = timeouts;
       expect(electionTimeoutMinMs).toBeLessThan(electionTimeoutMaxMs);
@@ -69,7 +69,7 @@ describe('consensus cards', () => {
     }
   });
 
-  test('a commit takes one message delay a phase, and the client adds a round trip', () => {
+  test('a commit takes one message delay per phase, and the client adds a round trip', () => {
     const delays: Readonly<Record<string, number>> = { pbft: 3, paxos: 4 };
     for (const { id, performance } of cards) {
       expect(performance.roundTripsPerCommit, id).toBe((delays[id] ?? 2) / 2);
@@ -77,7 +77,7 @@ describe('consensus cards', () => {
     }
   });
 
-  test("Raft's default timeouts are those of the paper", () => {
+  test("Raft's default timeouts match the paper", () => {
     expect(protocolCard('raft').timeouts).toMatchObject({
       electionTimeoutMinMs: 150,
       electionTimeoutMaxMs: 300,
@@ -107,19 +107,19 @@ describe('failure modes', () => {
     expect(rejoin).toBeGreaterThan(fence);
   });
 
-  test('all of them are listed', () => {
+  test('lists all failure modes', () => {
     expect(failureModes().length).toBeGreaterThanOrEqual(6);
   });
 });
 
-test('the glossary is sorted, so that a reader finds a term', () => {
+test('the glossary is sorted alphabetically', () => {
   const terms = GLOSSARY.map(({ term }) => term.toLowerCase());
   expect(terms).toEqual(terms.toSorted());
 });
 
 type Phase = (sender: number, receiver: number) => boolean;
 
-/** Node 0 is the primary; nobody sends to itself. */
+/** Node 0 is the primary. Nodes do not send to themselves. */
 const toBackups: Phase = (sender) => sender === 0;
 const toPrimary: Phase = (sender, receiver) => sender !== 0 && receiver === 0;
 const backupsToAll: Phase = (sender) => sender !== 0;

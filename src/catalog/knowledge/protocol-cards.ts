@@ -1,14 +1,14 @@
-/** The protocols that answers choose from. */
+/** The protocols that tools can recommend. */
 
 import type { ProtocolCard } from './entries.ts';
 import { PROTOCOL_CARDS, type ProtocolCards, type ProtocolId } from './knowledge.generated.ts';
 
-/** The card of `id`; consensus protocols have the fuller `ConsensusCard`. A misspelt id does not compile. */
+/** Looks up a card; consensus protocols have the extended `ConsensusCard`. A misspelled id is a compile error. */
 export function protocolCard<Id extends ProtocolId>(id: Id): ProtocolCards[Id] {
   return PROTOCOL_CARDS[id];
 }
 
-/** All cards, in the order of the file. */
+/** Returns all cards in file order. */
 export function protocolCards(): readonly ProtocolCard[] {
   return Object.values(PROTOCOL_CARDS);
 }

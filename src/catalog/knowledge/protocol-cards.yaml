@@ -1,6 +1,6 @@
-# One card per protocol: what it guarantees, why, under which conditions, and how it behaves when things fail.
-# Symbols: n nodes, f failures tolerated, Q a quorum. `messageTerms` gives the messages of one committed operation between
-# replicas as quadratic·n² + linear·n + constant, client messages not counted.
+# One card per protocol: its guarantees, proof sketch, assumptions and behavior under failures. Symbols: n nodes, f tolerated failures, Q a quorum.
+# `messageTerms` gives the number of messages between replicas per committed operation as quadratic·n² + linear·n + constant, excluding client
+# messages.
 
 - id: raft
   name: Raft
@@ -30,7 +30,7 @@
     argument:
       - >-
         Election Safety: votedFor is durable and set at most once per term, so two leaders of one term would need two
-        majorities without a common voter, against the lemma.
+        majorities without a common voter, contradicting the lemma.
       - >-
         Log Matching, by induction on appends: AppendEntries is accepted only where (prevLogIndex, prevLogTerm) agrees,
         and a leader creates at most one entry for an (index, term).
@@ -39,21 +39,21 @@
         term whose leader L_U lacks e. L_U won votes from a majority Q_U; take v ∈ Q_e ∩ Q_U. v stored e before it
         voted, and granted its vote only because L_U's log was at least as up to date as its own. If their last terms
         are equal, L_U's log is at least as long as v's and by Log Matching holds e. If L_U's last term is larger, the
-        leader of that term, which held e by the choice of U, made L_U's prefix, which therefore holds e. Both
+        leader of that term, which held e by the choice of U, created L_U's prefix, which therefore holds e. Both
         contradict the assumption.
       - >-
         State Machine Safety: the lowest term in which any server applies index i commits e; by Leader Completeness
         every later leader has e at i, so by Log Matching every server applies e there.
     restriction: >-
-      A leader commits by counting replicas only entries of its own term; entries of earlier terms become committed
-      with them (otherwise the scenario of figure 8 of the paper loses a committed entry).
+      A leader commits an entry by counting replicas only if the entry is from its own term; entries of earlier terms are committed
+      indirectly (otherwise the scenario in figure 8 of the paper loses a committed entry).
     sources:
       - { reference: ongaro2014, section: '§5.4.3, figures 3 and 8' }
       - { reference: ongaro2014dissertation, section: '§3.6, appendix B' }
   liveness:
-    - A majority of the nodes is up and can talk to each other.
+    - A majority of the nodes are up and can communicate.
     - 'broadcast time ≪ election timeout ≪ mean time between failures (§5.6).'
-    - Randomised election timeouts let one candidate win before another starts; progress is certain only in that sense, since no deterministic protocol decides in a fully asynchronous system (FLP).
+    - Randomized election timeouts let one candidate win before another starts. Progress is only probabilistic, since no deterministic protocol guarantees a decision in a fully asynchronous system (FLP).
   behaviors:
     none_down:
       behavior: One leader replicates every entry; each commits after one round trip to the fastest majority.
@@ -65,18 +65,18 @@
       recovery: The node restarts, learns the term, and the leader brings its log up to date, by snapshot if it is far behind.
     f_down:
       behavior: The remaining nodes are exactly a majority, so reads and writes continue; one more failure stops them.
-      recovery: Restart or replace the failed nodes one at a time; each catches up as a follower before the next is touched.
+      recovery: Restart or replace the failed nodes one at a time, letting each catch up as a follower before the next.
     more_than_f_down:
       behavior: >-
         No majority remains, so no entry commits and no leader can be elected; writes and linearizable reads are
-        refused. Nothing committed is lost while a majority of the disks survives.
+        rejected. Nothing committed is lost while a majority of the disks survives.
       recovery: >-
         Restart nodes until a majority is up. If a majority of the disks is lost, restore from a backup into a new
-        cluster; entries committed after it may be gone.
+        cluster; entries committed after the backup may be lost.
     minority_partition:
       behavior: >-
         The minority side commits nothing. A leader caught there keeps its role until it sees a higher term or steps
-        down for want of a quorum, and its uncommitted entries are discarded later.
+        down for lack of a quorum, and its uncommitted entries are discarded later.
       recovery: When the partition heals, its nodes adopt the higher term and the leader overwrites their conflicting uncommitted suffix.
     majority_partition:
       behavior: The majority side keeps or elects a leader in a higher term and continues.
@@ -92,13 +92,13 @@
         retried command is applied twice unless the state machine deduplicates by client and serial number.
       recovery: None needed between replicas; keep client sessions in the state machine (dissertation §6.3).
     slow_leader:
-      behavior: A leader that still sends heartbeats in time keeps its role, so every write is as slow as it is.
+      behavior: A leader that still sends timely heartbeats keeps its role, so it slows down every write.
       recovery: Transfer leadership (dissertation §3.10) and repair the node; alert on commit latency, not on liveness alone.
     crash_during_recovery:
       behavior: >-
-        Term, vote and log are durable before any answer is sent, so a node that crashes while it catches up resumes
+        Term, vote and log are durable before any response is sent, so a node that crashes while it catches up resumes
         where it stopped.
-      recovery: Restart it again; an incomplete snapshot is discarded and sent anew.
+      recovery: Restart it again; an incomplete snapshot is discarded and resent.
   timeouts:
     electionTimeoutMinMs: 150
     electionTimeoutMaxMs: 300
@@ -107,14 +107,14 @@
       - { reference: ongaro2014, section: '§5.2 and §9.3: election timeouts of 150-300 ms' }
     note: >-
       For a LAN. The heartbeat is a third of the shortest election timeout, so that one lost heartbeat starts no
-      election. On slower links scale all three: the election timeout at least ten times the round-trip time.
+      election. On slower links scale all three: the election timeout should be at least ten times the round-trip time.
   performance:
     messageFormula: '2(n − 1)'
     messageTerms: { quadratic: 0, linear: 2, constant: -2 }
     roundTripsPerCommit: 1
     clientRoundTrips: 2
     latency: One round trip from the leader to the fastest majority plus one durable write on each of its nodes; a client adds one round trip to the leader.
-    throughput: Bounded by the leader, which sends every entry to n − 1 followers; batching and pipelining amortise messages and disk writes.
+    throughput: Bounded by the leader, which sends every entry to n − 1 followers; batching and pipelining amortize messages and disk writes.
     availability: Reads and writes while a majority is up; failover takes an election timeout plus one or more vote rounds.
   implementations:
     - etcd
@@ -122,7 +122,7 @@
     - CockroachDB
     - TiKV
     - hashicorp/raft
-  notFor: Nodes that may lie; more than f failures; writes at every site without a round trip to a majority.
+  notFor: Byzantine nodes; more than f failures; writes at every site without a round trip to a majority.
   references: [ongaro2014, ongaro2014dissertation, howard2015, fischer1985]
 
 - id: multi-paxos
@@ -130,10 +130,10 @@
   problem: consensus
   faultModel: crash
   summary: >-
-    Chooses one value a log slot by ballots; a distinguished proposer that completed phase 1 once runs only phase 2 for
+    Chooses one value per log slot by ballots; a distinguished proposer that completed phase 1 once runs only phase 2 for
     each further slot.
   nodesNeeded: 'n ≥ 2f + 1'
-  quorum: { formula: '⌊n/2⌋ + 1', intersection: 'every phase-1 quorum meets every phase-2 quorum' }
+  quorum: { formula: '⌊n/2⌋ + 1', intersection: 'every phase-1 quorum intersects every phase-2 quorum' }
   safetyProperties:
     - name: Validity
       statement: Only a value that has been proposed may be chosen.
@@ -151,19 +151,19 @@
         The proposer of b′ collected promises from a phase-1 quorum Q₁; the acceptors that accepted (b, v) contain a
         phase-2 quorum Q₂. Take a ∈ Q₁ ∩ Q₂.
       - >-
-        a accepted (b, v) before it promised b′, since after that promise it refuses b < b′. So a reported an accepted
+        a accepted (b, v) before it promised b′, since after that promise it rejects b < b′. So a reported an accepted
         ballot of at least b, and the highest ballot reported lies in [b, b′).
       - >-
         By induction every proposal of a ballot in [b, b′) carries v, and the proposer must take the value of the
         highest ballot reported: it proposes v.
-    restriction: Promises and acceptances are durable before they are answered, and ballots of different proposers never coincide.
+    restriction: Promises and acceptances are persisted before the acceptor responds, and different proposers never share a ballot.
     sources:
       - { reference: lamport2001, section: '§2.2, invariants P2a-P2c' }
       - { reference: lamport1998, section: '§2 and appendix' }
-      - { reference: howard2016, section: 'phase quorums need only meet across phases' }
+      - { reference: howard2016, section: 'phase quorums need only intersect across phases' }
   liveness:
-    - A majority of the acceptors is up and can talk to one proposer.
-    - Exactly one proposer is distinguished for long enough; duelling proposers can outbid each other for ever (FLP), so leaders are elected with randomised back-off.
+    - A majority of the acceptors is up and can reach one proposer.
+    - Exactly one proposer is distinguished for long enough; dueling proposers can preempt each other forever (FLP), so leaders are elected with randomized backoff.
   behaviors:
     none_down:
       behavior: The distinguished proposer chooses a value with one accept round to the fastest majority.
@@ -189,14 +189,14 @@
       behavior: Safety does not depend on clocks; only leader election and master leases do.
       recovery: Bound the drift that leases assume, or read through an accept round.
     message_reordering_and_duplication:
-      behavior: Ballots order everything; late messages of lower ballots are refused, repeated ones change nothing.
+      behavior: Ballots order everything; late messages of lower ballots are rejected, and duplicates have no effect.
       recovery: None needed between replicas; deduplicate client commands by request id.
     slow_leader:
       behavior: Every slot waits for the slow proposer while its leadership lasts; another may take over with a higher ballot at any time without loss.
       recovery: Move the distinguished role to a healthy node and repair the slow one.
     crash_during_recovery:
       behavior: A new proposer that crashes in phase 1 leaves promises behind; the next one uses a higher ballot and sees every acceptance.
-      recovery: Elect again; unfinished slots are re-proposed.
+      recovery: Run another election; unfinished slots are re-proposed.
   timeouts:
     electionTimeoutMinMs: 150
     electionTimeoutMaxMs: 300
@@ -217,7 +217,7 @@
     - Google Spanner
     - OceanBase
     - Apache Cassandra lightweight transactions (single-decree Paxos)
-  notFor: Nodes that may lie; teams that need one fully specified protocol with membership changes and log compaction.
+  notFor: Byzantine nodes; teams that need one fully specified protocol with membership changes and log compaction.
   references: [lamport1998, lamport2001, howard2016, fischer1985]
 
 - id: viewstamped-replication
@@ -247,13 +247,13 @@
         Logs of one normal view agree on their common prefix since one primary ordered them, so the chosen log holds r
         at k when its normal view is v.
       - When the chosen log's normal view lies between v and v′, it holds r at k by induction over the views.
-    restriction: A recovering replica takes part in no view change until it got its state from the primary of the current view.
+    restriction: A recovering replica takes part in no view change until it has received its state from the primary of the current view.
     sources:
       - { reference: liskov2012, section: '§4 protocol, §8 correctness' }
       - { reference: oki1988, section: 'the original protocol' }
   liveness:
-    - f + 1 replicas are up and can talk to each other.
-    - Message delay is bounded from some moment on, and view-change timeouts grow beyond it.
+    - f + 1 replicas are up and can communicate.
+    - Message delay is eventually bounded, and view-change timeouts grow beyond the bound.
   behaviors:
     none_down:
       behavior: The primary commits a request once f backups acknowledged PREPARE.
@@ -283,9 +283,9 @@
       recovery: None needed.
     slow_leader:
       behavior: Requests are as slow as the primary until a backup's timeout starts a view change.
-      recovery: Let the view change happen; lower the timeout if it comes too late.
+      recovery: Wait for the view change; lower the timeout if it starts too late.
     crash_during_recovery:
-      behavior: The replica starts recovery again with a new nonce; answers to the old nonce are ignored.
+      behavior: The replica starts recovery again with a new nonce; responses to the old nonce are ignored.
       recovery: Restart it again.
   timeouts:
     electionTimeoutMinMs: 150
@@ -293,7 +293,7 @@
     heartbeatIntervalMs: 50
     sources:
       - { reference: ongaro2014, section: '§9.3; the VR papers give no figures' }
-    note: View-change timeouts play the part of Raft's election timeouts; the figures are Raft's, for a LAN.
+    note: View-change timeouts correspond to Raft's election timeouts; the figures are Raft's, for a LAN.
   performance:
     messageFormula: '2(n − 1)'
     messageTerms: { quadratic: 0, linear: 2, constant: -2 }
@@ -304,7 +304,7 @@
     availability: While f + 1 replicas are up; failover takes a view-change timeout and three message delays.
   implementations:
     - TigerBeetle
-  notFor: Nodes that may lie; correlated power loss when replicas keep nothing on disk.
+  notFor: Byzantine nodes; correlated power loss when replicas keep nothing on disk.
   references: [oki1988, liskov2012]
 
 - id: pbft
@@ -312,7 +312,7 @@
   problem: consensus
   faultModel: byzantine
   summary: >-
-    Orders requests among replicas of which f may lie: pre-prepare, prepare and commit among all replicas, and a view
+    Orders requests among replicas of which f may be Byzantine: pre-prepare, prepare and commit among all replicas, and a view
     change with certificates when the primary is faulty.
   nodesNeeded: 'n ≥ 3f + 1'
   quorum: { formula: '⌈(n + f + 1)/2⌉, which is 2f + 1 at n = 3f + 1', intersection: 'any two quorums share at least f + 1 replicas, so at least one correct one' }
@@ -344,7 +344,7 @@
       - { reference: castro2002, section: 'full protocol and proof outline' }
       - { reference: lamport1982, section: 'no solution with n ≤ 3f for unsigned messages' }
   liveness:
-    - At most f replicas are faulty and a quorum of correct ones can talk to each other.
+    - At most f replicas are faulty, and a quorum of correct replicas can communicate.
     - Message delay does not grow faster than the view-change timeout indefinitely (§4.5.2); the timeout doubles with every unsuccessful view change.
   behaviors:
     none_down:
@@ -360,17 +360,17 @@
       recovery: Replace the faulty replicas and their keys before another fails.
     more_than_f_down:
       behavior: >-
-        With fewer replicas up than a quorum the service stops. If more than f replicas lie, safety itself is lost: correct replicas may commit different requests, and nothing detects it from within.
+        With fewer replicas up than a quorum the service stops. If more than f replicas lie, safety itself is lost: correct replicas may commit different requests, and the protocol cannot detect it.
       recovery: Stop the service, audit the logs and checkpoints of all replicas, and restart from a state that f + 1 known-correct replicas signed.
     minority_partition:
       behavior: A side without a quorum commits nothing; its view changes do not complete.
       recovery: When the partition heals, they fetch the latest stable checkpoint and join the current view.
     majority_partition:
-      behavior: A side with a quorum of correct replicas continues, after a view change if the primary is on the other side; with fewer, nobody continues.
+      behavior: A side with a quorum of correct replicas continues, after a view change if the primary is on the other side; with fewer, neither side makes progress.
       recovery: When the partition heals, the others transfer state.
     clock_skew:
       behavior: Safety does not depend on clocks; skewed timeouts cause early or late view changes.
-      recovery: Base timeouts on local intervals, never on wall clocks of others.
+      recovery: Base timeouts on local intervals, never on other nodes' wall clocks.
     message_reordering_and_duplication:
       behavior: View and sequence numbers with watermarks discard stale and repeated messages; request timestamps give exactly-once execution.
       recovery: None needed.
@@ -385,14 +385,14 @@
     electionTimeoutMaxMs: 300
     sources:
       - { reference: castro1999, section: '§4.5.2: the timeout doubles with each view change; no figure is prescribed' }
-    note: View-change timeout; the figures are a LAN starting point of the size of Raft's. There is no heartbeat; client requests arm the timer.
+    note: View-change timeout; the figures are a starting point for a LAN, similar to Raft's. There is no heartbeat; client requests arm the timer.
   performance:
     messageFormula: '2n(n − 1)'
     messageTerms: { quadratic: 2, linear: -2, constant: 0 }
     roundTripsPerCommit: 1.5
     clientRoundTrips: 2.5
     latency: Three message delays among replicas (pre-prepare, prepare, commit) and authentication of every message; five delays for the client.
-    throughput: Bounded by 2n(n − 1) messages per operation between replicas; batching amortises them.
+    throughput: Bounded by 2n(n − 1) messages per operation between replicas; batching amortizes them.
     availability: While a quorum of correct replicas is up and connected.
   implementations:
     - BFT-SMaRt
@@ -406,11 +406,11 @@
   problem: consensus
   faultModel: byzantine
   summary: >-
-    Agreement in two message delays among nodes of which f may lie, as long as no more than t of them fail: the leader
-    proposes, acceptors accept, and whoever counts enough acceptances learns the value. Commit proofs and a view change on a progress
-    certificate serve the other cases.
+    Agreement in two message delays with up to f Byzantine nodes, as long as at most t nodes fail: the leader proposes, acceptors accept,
+    and a learner that counts enough acceptances learns the value. Commit proofs and a view change based on a progress certificate handle
+    the other cases.
   nodesNeeded: 'n ≥ 3f + 2t + 1'
-  quorum: { formula: '⌈(n + 3f + 1)/2⌉ acceptances to learn at once, ⌈(n + f + 1)/2⌉ for a commit proof, ⌈(n + f + 1)/2⌉ commit proofs to learn', intersection: 'what was learned at once is in ⌈(n − f + 1)/2⌉ of any n − f reports; what was learned by commit proofs has its proof in at least one' }
+  quorum: { formula: '⌈(n + 3f + 1)/2⌉ acceptances to learn on the fast path, ⌈(n + f + 1)/2⌉ for a commit proof, ⌈(n + f + 1)/2⌉ commit proofs to learn', intersection: 'a value learned on the fast path is in ⌈(n − f + 1)/2⌉ of any n − f reports; a value learned by commit proofs has its proof in at least one' }
   safetyProperties:
     - name: CS1
       statement: Only a value that has been proposed may be chosen.
@@ -421,25 +421,25 @@
   proof:
     theorem: 'If v is chosen in view w, correct acceptors accept only v in every view after w.'
     lemma: >-
-      Among n − f reports at least ⌈(n − f + 1)/2⌉ are of correct acceptors that accepted v in w, where v was learned at
-      once; at most one value has that many. Where v was learned by commit proofs, a correct acceptor that holds one is among them.
+      If v was learned on the fast path, at least ⌈(n − f + 1)/2⌉ of any n − f reports come from correct acceptors that accepted v in w, and
+      at most one value has that many. If v was learned by commit proofs, the reports include a correct acceptor that holds one.
     argument:
       - >-
-        By induction over the views after w: all that correct acceptors accepted since w is v, so their reports of views
-        from w on name v, and so do all commit proofs of views from w on, since each holds a correct acceptance.
+        By induction over the views after w, correct acceptors have accepted only v since w. So their reports for views from w on name v,
+        and so do all commit proofs for those views, since each contains a correct acceptance.
       - >-
-        Learned at once: v has enough reports whose views are w or later. A proof of another value is of a view before w, or in w
-        together with v it would have a correct acceptor that accepted both. So the certificate vouches for v alone.
+        Fast path: v has enough reports from view w or later. A commit proof for another value must be from a view before w, since in w it
+        would require a correct acceptor to accept both values. So the certificate vouches only for v.
       - >-
-        Learned by proofs: a proof of v of view w or later is in the certificate. Another value with enough reports has
-        a correct one among them, of a view before w, or in w, where the proof goes before. So it vouches for v alone.
-    restriction: Signatures cannot be forged, at most f nodes are faulty, and an acceptor's word is on disk before it is given.
+        Commit proofs: the certificate contains a proof for v from view w or later. Another value with enough reports has a correct report
+        among them, from a view before w or from w, where the proof takes precedence. So the certificate vouches only for v.
+    restriction: Signatures cannot be forged, at most f nodes are faulty, and an acceptor persists its state before it responds.
     sources:
       - { reference: martin2006, section: '§5.3 recovery and vouching, and the parameterized protocol' }
       - { reference: abraham2017, section: '§3: a progress certificate that vouches for no value' }
       - { reference: abraham2018, section: '§2 Thelma: the view change that compares views' }
   liveness:
-    - At most f nodes are faulty and the correct ones can talk to each other.
+    - At most f nodes are faulty, and the correct nodes can communicate.
     - Message delay does not grow faster than the view timeout indefinitely.
     - >-
       Every progress certificate vouches for some value. As published, one may vouch for none after an equivocating leader; comparing the views of
@@ -450,19 +450,19 @@
       recovery: Nothing to recover.
     one_down:
       behavior: >-
-        Up to t silent acceptors cost nothing, more cost the third delay of the commit proofs. A silent or equivocating leader is replaced after a timeout.
+        Up to t silent acceptors add no latency; more add a third message delay for the commit proofs. A silent or equivocating leader is replaced after a timeout.
       recovery: Restart it with its disk; it pulls the outcome.
     f_down:
       behavior: Commit proofs still form and are learned, in three message delays.
       recovery: Replace the faulty nodes before another fails.
     more_than_f_down:
-      behavior: With more than f nodes silent nothing is decided. With more than f liars correct nodes may learn different values.
+      behavior: With more than f silent nodes, nothing is decided. With more than f Byzantine nodes, correct nodes may learn different values.
       recovery: Stop, audit what each node has signed, and restart from a state that f + 1 known-correct nodes confirm.
     minority_partition:
-      behavior: A side with fewer than n − f nodes changes views at most and decides nothing.
+      behavior: A side with fewer than n − f nodes may change views but decides nothing.
       recovery: When the partition heals, its nodes pull the outcome from f + 1 others, or join the view of the others.
     majority_partition:
-      behavior: A side with n − f correct nodes decides, after a view change where the leader is on the other side.
+      behavior: A side with n − f correct nodes decides, after a view change if the leader is on the other side.
       recovery: When the partition heals, the others pull the outcome.
     clock_skew:
       behavior: Safety does not depend on clocks; skewed timeouts cause early or late view changes.
@@ -472,10 +472,10 @@
       recovery: None needed.
     slow_leader:
       behavior: A leader slower than the timeout is replaced; the next one is bound by the progress certificate.
-      recovery: Timeouts double with each view until a leader has the time it needs.
+      recovery: Timeouts double with each view until a leader has enough time.
     crash_during_recovery:
-      behavior: What an acceptor accepted, proved and reported is on disk, and so is what a leader proposed in its view.
-      recovery: Restart it; it pulls what it missed.
+      behavior: An acceptor's acceptances, commit proofs and reports are on disk, as is a leader's proposal for its view.
+      recovery: Restart it; it fetches the state that it missed.
   timeouts:
     electionTimeoutMinMs: 500
     electionTimeoutMaxMs: 1000
@@ -492,7 +492,7 @@
     availability: While n − f correct nodes are up and connected.
   implementations:
     - ByzzBench (Java, a research simulator)
-  notFor: Cases where three delays are acceptable but only 3f + 1 nodes are (PBFT); crash faults only.
+  notFor: Deployments with only 3f + 1 nodes where three message delays are acceptable (use PBFT); crash faults only.
   references: [martin2006, abraham2017, abraham2018, castro1999, lamport2001]
 
 - id: paxos
@@ -500,7 +500,7 @@
   problem: consensus
   faultModel: crash
   summary: >-
-    Chooses one value once and for all: a proposer collects promises from a majority, adopts the value of the highest
+    Chooses a single value permanently: a proposer collects promises from a majority, adopts the value of the highest
     ballot that they accepted, and has it accepted by a majority.
   nodesNeeded: 'n ≥ 2f + 1'
   quorum: { formula: '⌊n/2⌋ + 1', intersection: 'any two majorities share at least one acceptor' }
@@ -518,66 +518,66 @@
       - 'Claim (P2b): if (b, v) is chosen, every proposal issued with a ballot b′ > b has the value v. Strong induction over b′.'
       - >-
         The proposer of b′ holds promises of a majority Q₁; a majority Q₂ accepted (b, v). Some a ∈ Q₁ ∩ Q₂ accepted
-        (b, v) before it promised b′, since after that it refuses b < b′.
+        (b, v) before it promised b′, since after that it rejects b < b′.
       - >-
         So the highest ballot reported by Q₁ lies in [b, b′), and by induction its value is v. The proposer must take it
         (P2c): it proposes v.
-    restriction: Promises and acceptances are on disk before they are answered; ballots of different proposers never coincide, and a proposer never issues two values with one ballot.
+    restriction: Promises and acceptances are persisted before the acceptor responds, different proposers never share a ballot, and a proposer never issues two values in one ballot.
     sources:
       - { reference: lamport2001, section: '§2.2, P2a to P2c' }
       - { reference: lamport1998, section: '§2, the synod' }
   liveness:
-    - A majority of the acceptors is up and can talk to one proposer.
-    - No other proposer outbids it meanwhile; duelling proposers may go on forever (FLP), so they back off at random.
+    - A majority of the acceptors is up and can reach one proposer.
+    - No other proposer preempts it; dueling proposers can livelock (FLP), so they use randomized backoff.
   behaviors:
     none_down:
       behavior: A lone proposer chooses its value in two round trips to the fastest majority.
       recovery: Nothing to recover.
     one_down:
-      behavior: A failed acceptor costs only redundancy. When the proposer fails between its phases, another with a higher ballot finds and finishes what it may have chosen.
+      behavior: A failed acceptor only reduces redundancy. If the proposer fails between phases, another proposer with a higher ballot finds and completes any value that may have been chosen.
       recovery: The acceptor restarts with its durable promise and acceptance.
     f_down:
-      behavior: Exactly a majority of the acceptors remains; a value can still be chosen and learnt.
+      behavior: Exactly a majority of the acceptors remains; a value can still be chosen and learned.
       recovery: Restart the failed acceptors with their disks.
     more_than_f_down:
-      behavior: No majority answers, so nothing is chosen; a value chosen before stays chosen, but may not be learnable.
-      recovery: Restart acceptors until a majority is up. One that lost its disk must not answer under its old identity.
+      behavior: No majority responds, so nothing is chosen; a value chosen before stays chosen, but may not be learnable.
+      recovery: Restart acceptors until a majority is up. An acceptor that lost its disk must not rejoin under its old identity.
     minority_partition:
       behavior: Proposers there get no majority of promises and choose nothing.
       recovery: When the partition heals, they learn the chosen value, or raise their ballot.
     majority_partition:
-      behavior: A proposer there chooses a value, or the one that may be chosen already.
+      behavior: A proposer there chooses a new value, or the value that may already be chosen.
       recovery: When the partition heals, the others learn it.
     clock_skew:
       behavior: Clocks only pace retries; agreement does not depend on them.
       recovery: Nothing to recover.
     message_reordering_and_duplication:
-      behavior: Messages of lower ballots are refused, repeated ones are answered alike.
+      behavior: Messages with lower ballots are rejected, and duplicates get the same response.
       recovery: None needed.
     slow_leader:
-      behavior: There is no leader; a slow proposer is outbid by a faster one, which carries its value on if an acceptor reported it.
-      recovery: None needed; lengthen the back-off if proposers outbid each other.
+      behavior: There is no leader; a slow proposer is preempted by a faster one, which adopts its value if an acceptor reported it.
+      recovery: None needed; increase the backoff if proposers keep preempting each other.
     crash_during_recovery:
-      behavior: A proposer that crashes while it repeats phase 1 leaves promises behind, which only force the next to a higher ballot.
+      behavior: A proposer that crashes while it repeats phase 1 leaves promises behind, which only force the next proposer to use a higher ballot.
       recovery: Propose again with a higher ballot.
   timeouts:
     electionTimeoutMinMs: 150
     electionTimeoutMaxMs: 300
     sources:
       - { reference: ongaro2014, section: '§9.3; the Paxos papers give no figures' }
-    note: The time after which a proposer tries again with a higher ballot, at random in the range. The figures are Raft's, for a LAN; there are no heartbeats.
+    note: A proposer retries with a higher ballot after a random time in this range. The figures are Raft's, for a LAN; there are no heartbeats.
   performance:
     messageFormula: '5(n − 1)'
     messageTerms: { quadratic: 0, linear: 5, constant: -5 }
     roundTripsPerCommit: 2
     clientRoundTrips: 3
-    latency: Prepare and accept, two round trips to the fastest majority, each with a durable write on its acceptors; learners hear half a round trip later.
+    latency: Prepare and accept, two round trips to the fastest majority, each with a durable write on its acceptors; learners are notified half a round trip later.
     throughput: One value per instance; for a sequence of values, Multi-Paxos saves phase 1.
     availability: While a majority of the acceptors and one proposer are up and connected.
   implementations:
     - Apache Cassandra lightweight transactions
     - Gryadka (CASPaxos)
-  notFor: A log of many commands, which Multi-Paxos or Raft replicate with one round trip each; nodes that may lie.
+  notFor: A log of many commands, which Multi-Paxos or Raft replicate with one round trip each; Byzantine nodes.
   references: [lamport1998, lamport2001, fischer1985]
 
 - id: flexible-paxos
@@ -585,10 +585,10 @@
   problem: consensus
   faultModel: crash
   summary: >-
-    Paxos in which only the quorums of different phases must meet, so that the frequent phase 2 may use fewer nodes than
+    Paxos in which only the quorums of different phases must intersect, so that the frequent phase 2 may use fewer nodes than
     a majority and the rare phase 1 uses more.
-  nodesNeeded: 'n ≥ 2f + 1 to elect and commit with f failures; to go on committing only, n ≥ q₂ + f'
-  quorum: { formula: 'q₁ + q₂ > n', intersection: 'every phase-1 quorum meets every phase-2 quorum; two phase-2 quorums need not meet' }
+  nodesNeeded: 'n ≥ 2f + 1 to elect and commit with f failures; n ≥ q₂ + f to only keep committing'
+  quorum: { formula: 'q₁ + q₂ > n', intersection: 'every phase-1 quorum intersects every phase-2 quorum; two phase-2 quorums need not intersect' }
   safetyProperties:
     - name: Validity
       statement: Only a value that has been proposed may be chosen.
@@ -600,36 +600,36 @@
     argument:
       - Two values chosen in one ballot are the same, since a ballot has one proposer and it proposes one value.
       - >-
-        For b < b′ the proposer of b′ has promises of a Q₁, and the acceptances of (b, v) contain a Q₂. By the lemma
+        For b < b′ the proposer of b′ has promises from a Q₁, and the acceptances of (b, v) contain a Q₂. By the lemma
         some acceptor accepted (b, v) before it promised b′, and reported it or a higher ballot below b′.
       - By induction over the ballots every proposal from b on has the value v, so the proposer of b′ proposes v.
-      - Nowhere do two phase-1 quorums, or two phase-2 quorums, have to share a node.
+      - The argument never requires two phase-1 quorums, or two phase-2 quorums, to share a node.
     restriction: All proposers use the same quorum system; changing q₁ or q₂ is a reconfiguration.
     sources:
       - { reference: howard2016, section: 'quorum intersection of phases, with the proof' }
       - { reference: lamport2001, section: '§2.2' }
   liveness:
-    - To commit under a leader that is established, a phase-2 quorum is up; to establish one, a phase-1 quorum.
+    - A phase-2 quorum is up to commit under an established leader, and a phase-1 quorum is up to elect one.
     - One proposer is distinguished for long enough.
   behaviors:
     none_down:
-      behavior: The leader commits once q₂ nodes, itself among them, have accepted.
+      behavior: The leader commits once q₂ nodes, including itself, have accepted.
       recovery: Nothing to recover.
     one_down:
-      behavior: 'A failed follower costs only redundancy while q₂ nodes remain. After a failed leader a new one needs q₁ promises: with q₁ = n, one node down already prevents that.'
+      behavior: A failed follower only reduces redundancy while q₂ nodes remain. A new leader needs q₁ promises, so with q₁ = n a single failed node prevents an election.
       recovery: Restart the node with its durable state.
     f_down:
-      behavior: With n − f ≥ max(q₁, q₂) both phases go on; with n − f between q₂ and q₁ the present leader commits, but none can be elected.
+      behavior: With n − f ≥ max(q₁, q₂) both phases continue; with n − f between q₂ and q₁ the current leader commits, but no new leader can be elected.
       recovery: Restart nodes before the leader fails too.
     more_than_f_down:
-      behavior: With fewer than q₂ nodes nothing commits; with fewer than q₁ no leader is elected. What is chosen stays chosen.
+      behavior: With fewer than q₂ nodes nothing commits; with fewer than q₁ no leader is elected. Chosen values stay chosen.
       recovery: Restart nodes until q₁ are up. Losing the disks of q₂ nodes can lose a chosen value, and q₂ is smaller than a majority.
     minority_partition:
-      behavior: A leader with q₂ nodes on its side goes on even there; the others cannot get q₁ promises, so no second leader arises.
+      behavior: A leader with q₂ nodes on its side continues; the other side cannot collect q₁ promises, so no second leader is elected.
       recovery: When the partition heals, the others learn the chosen slots.
     majority_partition:
-      behavior: It elects a leader only if it has q₁ nodes. With fewer, it waits although it is the majority.
-      recovery: When the partition heals, the leader with the higher ballot goes on.
+      behavior: The majority side elects a leader only if it has q₁ nodes. With fewer, it must wait.
+      recovery: When the partition heals, the leader with the higher ballot continues.
     clock_skew:
       behavior: Safety does not depend on clocks; only election and leases do.
       recovery: Bound the drift that leases assume.
@@ -637,11 +637,11 @@
       behavior: Ballots order everything, as in Paxos.
       recovery: None needed between replicas.
     slow_leader:
-      behavior: Every slot waits for the leader; a small q₂ spares it the slow followers, not itself.
-      recovery: Move the leadership, for which q₁ nodes must answer.
+      behavior: Every slot waits for the leader; a small q₂ avoids slow followers, but not a slow leader.
+      recovery: Transfer leadership, which requires responses from q₁ nodes.
     crash_during_recovery:
-      behavior: Promises left by a candidate that crashed force the next to a higher ballot; nothing accepted is lost.
-      recovery: Elect again with a higher ballot.
+      behavior: Promises left by a candidate that crashed force the next candidate to use a higher ballot; nothing accepted is lost.
+      recovery: Run another election with a higher ballot.
   timeouts:
     electionTimeoutMinMs: 150
     electionTimeoutMaxMs: 300
@@ -650,17 +650,17 @@
       - { reference: ongaro2014, section: '§9.3; the Flexible Paxos paper gives no figures' }
     note: As for Multi-Paxos, the figures are Raft's, for a LAN. With a large q₁ elections are expensive, so err on the long side.
   performance:
-    messageFormula: '2(n − 1), or 2(q₂ − 1) when only one phase-2 quorum is asked'
+    messageFormula: '2(n − 1), or 2(q₂ − 1) when only one phase-2 quorum is contacted'
     messageTerms: { quadratic: 0, linear: 2, constant: -2 }
     roundTripsPerCommit: 1
     clientRoundTrips: 2
-    latency: One accept round trip to the (q₂ − 1)-th nearest follower, where majorities wait for the ⌊n/2⌋-th.
-    throughput: Bounded by the leader, which with a small q₂ may ask fewer nodes.
+    latency: One accept round trip to the (q₂ − 1)-th nearest follower, whereas majorities wait for the ⌊n/2⌋-th.
+    throughput: Bounded by the leader, which with a small q₂ may contact fewer nodes.
     availability: Writes under a leader tolerate n − q₂ failures, elections n − q₁.
   implementations:
     - WPaxos
     - LogDevice
-  notFor: Clusters whose leader fails often; anything where the disks of q₂ nodes may be lost together.
+  notFor: Clusters whose leader fails often; deployments where the disks of q₂ nodes may be lost together.
   references: [howard2016, lamport2001, ailijiang2020]
 
 - id: zab
@@ -669,7 +669,7 @@
   faultModel: crash
   summary: >-
     Atomic broadcast of a primary's state changes: a leader of an epoch proposes, followers acknowledge in order, and a
-    new leader first synchronises a quorum with the most recent history.
+    new leader first synchronizes a quorum with the most recent history.
   nodesNeeded: 'n ≥ 2f + 1'
   quorum: { formula: '⌊n/2⌋ + 1', intersection: 'any two majorities share at least one process' }
   safetyProperties:
@@ -678,15 +678,15 @@
     - name: Total order
       statement: If a process delivers t before t′, every process that delivers t′ delivers t before it.
     - name: Agreement
-      statement: Of two processes, one has delivered everything that the other has, up to the shorter history.
+      statement: For any two processes, the delivered history of one is a prefix of the other's.
     - name: Local primary order
       statement: Transactions of one primary are delivered in the order in which it broadcast them.
     - name: Global primary order
       statement: A transaction of an earlier epoch is delivered before any of a later epoch.
     - name: Primary integrity
-      statement: A primary broadcasts only after it delivered everything of earlier epochs that is ever delivered.
+      statement: A primary broadcasts only after it has delivered every transaction of earlier epochs that is ever delivered.
   proof:
-    theorem: 'Primary integrity and agreement: if transaction t of epoch e is committed, the initial history of every later epoch e′ > e contains t, in its place.'
+    theorem: 'Primary integrity and agreement: if transaction t of epoch e is committed, the initial history of every later epoch e′ > e contains t, at the same position.'
     lemma: 'Quorum intersection: majorities Q, Q′ of the ensemble share a process.'
     argument:
       - t was acknowledged by a quorum Q, each of which had it in its history before it took part in an epoch above e.
@@ -697,44 +697,44 @@
         The leader takes the history with the highest epoch, and of these the highest zxid. If its epoch is e, it
         extends what the one leader of e proposed in order, so it contains t; if it is between e and e′, it does by
         induction over the epochs.
-      - The leader proposes nothing before a quorum took over that history (synchronisation), so t keeps its place.
+      - The leader proposes nothing until a quorum has adopted that history (synchronization), so t keeps its position.
     restriction: 'Channels between two processes are FIFO; the accepted epoch, the current epoch and the history are durable before they are acknowledged.'
     sources:
       - { reference: junqueira2011, section: '§III properties, §IV phases, §V analysis' }
   liveness:
-    - A quorum is up, can talk to one leader, and that leader stays long enough to synchronise it.
+    - A quorum is up and can reach one leader, and that leader stays long enough to synchronize it.
     - Message delay stays below the timeouts of followers and leader.
   behaviors:
     none_down:
-      behavior: The leader commits a proposal once a quorum acknowledged it, and tells all followers in zxid order.
+      behavior: The leader commits a proposal once a quorum acknowledged it, and notifies all followers in zxid order.
       recovery: Nothing to recover.
     one_down:
-      behavior: A failed follower costs only redundancy. After a failed leader the ensemble elects, discovers and synchronises; until then nothing is broadcast.
-      recovery: The process rejoins, and the leader sends it what it lacks, truncates what it has too much, or sends a snapshot.
+      behavior: A failed follower costs only redundancy. After a failed leader the ensemble elects, discovers and synchronizes; until then nothing is broadcast.
+      recovery: The process rejoins, and the leader sends the missing transactions, truncates the extra ones, or sends a snapshot.
     f_down:
-      behavior: Exactly a quorum remains, so broadcast goes on; one more failure stops it.
+      behavior: Exactly a quorum remains, so broadcast continues; one more failure stops it.
       recovery: Restart the failed servers one at a time.
     more_than_f_down:
-      behavior: The leader loses its quorum and gives up; no leader is established, so writes stop. Delivered transactions remain.
+      behavior: The leader loses its quorum and steps down; no leader is established, so writes stop. Delivered transactions remain.
       recovery: Restart servers until a quorum is up with its disks.
     minority_partition:
-      behavior: A leader there loses its quorum after the sync limit and steps down; servers refuse writes, and in ZooKeeper also reads unless read-only mode is on.
+      behavior: A leader there loses its quorum after the sync limit and steps down; servers reject writes, and in ZooKeeper also reads unless read-only mode is on.
       recovery: When the partition heals, they follow the leader of the higher epoch, which truncates their uncommitted proposals.
     majority_partition:
-      behavior: It elects a leader, synchronises and goes on in a higher epoch.
-      recovery: When the partition heals, the others are synchronised.
+      behavior: It elects a leader, synchronizes and continues in a higher epoch.
+      recovery: When the partition heals, the others are synchronized.
     clock_skew:
       behavior: Order and agreement do not depend on clocks; sessions expire by the leader's ticks.
       recovery: Nothing to recover.
     message_reordering_and_duplication:
-      behavior: Zab needs FIFO channels and takes them from TCP; across connections, epochs and zxids discard what is stale.
-      recovery: Reconnect, which synchronises anew.
+      behavior: Zab requires FIFO channels, which TCP provides; across connections, epochs and zxids identify stale messages.
+      recovery: Reconnect, which triggers a new synchronization.
     slow_leader:
       behavior: All writes are as slow as the leader's disk and network; it keeps its role while its pings arrive in time.
-      recovery: Restart it, so that another is elected, and give the transaction log a disk of its own.
+      recovery: Restart it so that another server is elected, and give the transaction log a dedicated disk.
     crash_during_recovery:
-      behavior: A leader that crashes in discovery or synchronisation leaves an accepted epoch behind; the next has a higher one and finds the same history.
-      recovery: The servers elect again.
+      behavior: A leader that crashes in discovery or synchronization leaves an accepted epoch behind; the next has a higher one and finds the same history.
+      recovery: The servers hold another election.
   timeouts:
     electionTimeoutMinMs: 10000
     electionTimeoutMaxMs: 20000
@@ -743,7 +743,7 @@
       - { reference: apache2022, section: 'tickTime, initLimit, syncLimit' }
     note: >-
       ZooKeeper's sample configuration: a follower may lag syncLimit = 5 ticks of 2 s, and has initLimit = 10 ticks to
-      connect and synchronise. Both are limits, not a random range. The leader pings twice a tick.
+      connect and synchronize. Both are limits, not a random range. The leader pings twice per tick.
   performance:
     messageFormula: '3(n − 1)'
     messageTerms: { quadratic: 0, linear: 3, constant: -3 }
@@ -751,10 +751,10 @@
     clientRoundTrips: 2
     latency: One round trip from the leader to the fastest majority plus a durable write there; followers deliver half a round trip later, on COMMIT.
     throughput: Bounded by the leader; many proposals are outstanding at once and keep their order.
-    availability: While a quorum is up and synchronised; failover takes the detection, an election, and two phases of recovery.
+    availability: While a quorum is up and synchronized; failover takes the detection, an election, and two phases of recovery.
   implementations:
     - Apache ZooKeeper
-  notFor: Nodes that may lie; linearizable reads at followers without a sync first.
+  notFor: Byzantine nodes; linearizable reads at followers without a sync first.
   references: [junqueira2011, apache2022]
 
 - id: primary-backup
@@ -763,9 +763,9 @@
   faultModel: crash
   summary: >-
     One primary executes operations and ships them to backups, synchronously, semi-synchronously or asynchronously; an
-    outside authority decides who is primary.
+    external authority decides who is primary.
   nodesNeeded: 'n ≥ f + 1'
-  quorum: { formula: 'n (synchronous), 2 (semi-synchronous with one acknowledgement), 1 (asynchronous)', intersection: 'the set that acknowledges a write must contain the next primary' }
+  quorum: { formula: 'n (synchronous), 2 (semi-synchronous with one acknowledgment), 1 (asynchronous)', intersection: 'the set that acknowledges a write must contain the next primary' }
   safetyProperties:
     - name: Single primary
       statement: At any time at most one server acts as primary.
@@ -788,14 +788,14 @@
       behavior: A failed primary stops writes until the authority promotes a backup; asynchronous mode loses the updates within the lag.
       recovery: Fence the old primary, promote the most advanced backup, rebuild the old one from it.
     minority_partition:
-      behavior: A primary cut off from the authority must stop when its lease ends; without a lease or fencing, two primaries accept writes.
-      recovery: Fence one side, keep the other's history, and reconcile what the fenced side acknowledged.
+      behavior: A primary partitioned from the authority must stop when its lease ends; without a lease or fencing, two primaries accept writes.
+      recovery: Fence one side, keep the other's history, and reconcile the writes that the fenced side acknowledged.
     clock_skew:
       behavior: Leases are safe only within the drift bound they assume.
-      recovery: Add fencing tokens that storage checks, so that safety does not rest on clocks.
+      recovery: Add fencing tokens that storage checks, so that safety does not depend on clocks.
   performance:
     messageFormula: '2(n − 1)'
-    latency: Synchronous, a round trip to the slowest backup; semi-synchronous, to the fastest; asynchronous, none.
+    latency: One round trip to the slowest backup (synchronous) or the fastest (semi-synchronous); none when asynchronous.
     throughput: Bounded by the primary.
     availability: While the primary is up; failover needs the authority.
   implementations:
@@ -810,8 +810,8 @@
   problem: replication
   faultModel: crash
   summary: >-
-    Every key has N replicas; a write waits for W acknowledgements, a read for R answers, and versions reconcile
-    conflicting writes afterwards.
+    Every key has N replicas; a write waits for W acknowledgments, a read for R responses, and versions reconcile
+    conflicting writes afterward.
   nodesNeeded: 'N ≥ f + max(R, W)'
   quorum: { formula: 'R + W > N for overlapping reads and writes', intersection: 'read and write quorums share a replica when R + W > N and quorums are strict' }
   safetyProperties:
@@ -823,7 +823,7 @@
     theorem: 'With strict quorums and R + W > N, every read quorum contains a replica that stored the latest completed write.'
     lemma: '|Q_R| + |Q_W| = R + W > N, hence Q_R ∩ Q_W ≠ ∅.'
     argument:
-      - By the lemma some replica of the read quorum acknowledged the write, so its version is among the answers.
+      - By the lemma some replica of the read quorum acknowledged the write, so its version is among the responses.
       - A partly completed write may be returned by one read and missed by the next, so reads are not linearizable without write-back.
       - Sloppy quorums with hinted handoff use other nodes, and the lemma no longer applies.
     restriction: Strict quorums, and versions that order the write after its predecessors.
@@ -832,43 +832,43 @@
       - { reference: gifford1979, section: 'r + w > v' }
       - { reference: bailis2012, section: 'staleness of partial quorums' }
   liveness:
-    - R (for reads) or W (for writes) replicas of the key answer.
+    - R (for reads) or W (for writes) replicas of the key respond.
   behaviors:
     none_down:
-      behavior: Any node coordinates; a write is answered after W acknowledgements and reaches the other replicas afterwards.
+      behavior: Any node coordinates; a write succeeds after W acknowledgments and reaches the other replicas afterward.
       recovery: Nothing to recover.
     one_down:
-      behavior: Reads and writes continue while R and W replicas answer; hints wait for the one that is down.
+      behavior: Reads and writes continue while R and W replicas respond; hints are stored for the failed replica.
       recovery: Hinted handoff and anti-entropy (Merkle trees) bring it up to date.
     f_down:
-      behavior: Stand-ins take the writes of replicas that are down and keep them as hints.
-      recovery: The hints are handed over when the replicas are back; anti-entropy finds what hints have missed.
+      behavior: Fallback nodes accept the writes for failed replicas and store them as hints.
+      recovery: Hints are delivered when the replicas return; anti-entropy repairs anything that the hints missed.
     more_than_f_down:
       behavior: A key can be written while W nodes are up, and read while a node that has it is up.
       recovery: Restart nodes; replace one whose disk is lost only after a repair from the other replicas.
     minority_partition:
-      behavior: With sloppy quorums both sides accept writes and keys get siblings; with strict quorums the smaller side refuses.
+      behavior: With sloppy quorums both sides accept writes and keys get siblings; with strict quorums the smaller side rejects writes.
       recovery: When the partition heals, versions are exchanged; concurrent ones are merged by the application, a CRDT, or last-writer-wins with loss.
     majority_partition:
-      behavior: This side does not see what the other writes until the partition heals.
+      behavior: This side does not see the other side's writes until the partition heals.
       recovery: When the partition heals, versions are exchanged, and concurrent ones merged.
     clock_skew:
       behavior: Last-writer-wins drops the write with the smaller timestamp, even if it came later.
       recovery: Use vector clocks or CRDTs instead, or bound the skew.
     message_reordering_and_duplication:
-      behavior: Versions carry their causal past, so a late or repeated one is recognised and changes nothing.
+      behavior: Versions carry their causal history, so a late or duplicate version is detected and has no effect.
       recovery: None needed.
     slow_leader:
-      behavior: There is no leader; a slow node costs the requests that it coordinates, and others answer in its place.
-      recovery: Send requests to the coordinator that answers fastest.
+      behavior: There is no leader; a slow node delays only the requests that it coordinates, because other replicas respond first.
+      recovery: Send requests to the fastest coordinator.
     crash_during_recovery:
-      behavior: Hints stay with the stand-in until the owner has confirmed them, so a second crash only delays them.
+      behavior: Hints stay on the fallback node until the owner acknowledges them, so a second crash only delays them.
       recovery: Restart it; handoff and anti-entropy begin again.
   performance:
     messageFormula: '2N for N replicas'
-    latency: The W-th fastest acknowledgement for writes, the R-th fastest answer for reads.
+    latency: The W-th fastest acknowledgment for writes, the R-th fastest response for reads.
     throughput: Grows with the nodes, since every key has its own replicas and no leader.
-    availability: Writes while W, reads while R replicas of the key are up.
+    availability: Writes while W replicas of the key are up; reads while R are.
   implementations:
     - Apache Cassandra
     - Riak
@@ -888,12 +888,12 @@
       statement: No two participants decide differently, and commit is decided only if all voted yes.
   proof:
     theorem: No participant commits while another aborts.
-    lemma: A participant that voted yes decides only what the coordinator logged.
+    lemma: A participant that voted yes follows only the decision that the coordinator logged.
     argument:
       - The coordinator logs exactly one decision before it sends any; commit requires a yes from every participant.
-      - A participant that voted no aborts alone; the coordinator then cannot have decided commit.
-      - One that voted yes waits for the logged decision, so all of them decide alike.
-    restriction: Logs are durable. The protocol blocks, and must, while the coordinator is down after a yes vote.
+      - A participant that voted no aborts unilaterally; the coordinator then cannot have decided commit.
+      - A participant that voted yes waits for the logged decision, so all participants reach the same decision.
+    restriction: Logs are durable. The protocol necessarily blocks while the coordinator is down after a yes vote.
     sources:
       - { reference: gray1978, section: 'two-phase commit' }
       - { reference: skeen1981, section: 'blocking of two-phase commit' }
@@ -904,13 +904,13 @@
       behavior: >-
         A participant down before its vote aborts the transaction. A coordinator down after the votes blocks every
         participant that voted yes, with its locks held.
-      recovery: The coordinator restarts and finishes from its log; replicate that log by consensus so that it restarts elsewhere.
+      recovery: The coordinator restarts and finishes from its log; replicate that log with consensus so that it can restart elsewhere.
     minority_partition:
-      behavior: Prepared participants cut off from the coordinator stay in doubt and hold their locks.
-      recovery: They ask for the decision on heal; deciding by hand before that may break atomicity.
+      behavior: Prepared participants partitioned from the coordinator stay in doubt and hold their locks.
+      recovery: They request the decision when the partition heals; deciding manually before then may violate atomicity.
   performance:
     messageFormula: '4(n − 1)'
-    latency: Two round trips to the slowest participant and two forced log writes on the way.
+    latency: Two round trips to the slowest participant and two forced log writes on the critical path.
     throughput: Bounded by lock hold time, which is at least the two rounds.
     availability: While the coordinator and all participants are up; the product of their availabilities.
   implementations:
@@ -934,16 +934,16 @@
     theorem: 'A saga T₁ … T_n ends as T₁ … T_n or as T₁ … T_j C_j … C₁ for some j < n.'
     lemma: Every step and compensation is idempotent and its completion is logged durably.
     argument:
-      - The log tells, after any crash, which steps completed; the saga is resumed forward or backward from there.
+      - After any crash, the log records which steps completed; the saga resumes forward or backward from there.
       - Compensations are retried until they succeed, so the backward path ends.
-    restriction: Compensations cannot fail for good; steps that cannot be compensated come last.
+    restriction: Compensations cannot fail permanently; steps that cannot be compensated come last.
     sources:
       - { reference: garciamolina1987, section: '§2 and §5' }
   liveness:
     - Every participant is up eventually, and every compensation succeeds eventually.
   behaviors:
     one_down:
-      behavior: The saga waits and retries at the step of the absent participant; other sagas see the intermediate state.
+      behavior: The saga waits and retries at the step of the failed participant; other sagas see the intermediate state.
       recovery: It resumes from its log, forward or by compensation.
   performance:
     messageFormula: '2n for n steps'
@@ -961,23 +961,23 @@
   name: Try-Confirm-Cancel
   problem: transaction
   faultModel: crash
-  summary: Every participant first reserves, then confirms or cancels the reservation; a reservation expires on its own.
+  summary: Every participant first reserves, then confirms or cancels the reservation; a reservation expires automatically.
   nodesNeeded: 'all participants'
   quorum: { formula: 'n (every try succeeds)', intersection: 'every participant is in every decision' }
   safetyProperties:
     - name: Reservation isolation
-      statement: A reserved resource is given to nobody else until it is confirmed, cancelled, or expires.
+      statement: A reserved resource is unavailable to others until the reservation is confirmed, is canceled, or expires.
   proof:
     theorem: All participants confirm or none does, provided that confirmation starts only after every try succeeded and ends before any reservation expires.
-    lemma: Confirm and cancel are idempotent and always succeed within the reservation's life.
+    lemma: Confirm and cancel are idempotent and always succeed within the reservation's lifetime.
     argument:
       - The decision is logged after all tries succeeded; confirm is retried until every participant acknowledged it.
-      - A participant whose reservation expired before its confirm arrived breaks the theorem; the outcome is then mixed and must be repaired by hand or compensation.
+      - If a reservation expires before its confirm arrives, the theorem does not hold; the outcome is then mixed and needs manual repair or compensation.
     restriction: Reservations outlive the longest retry of confirm.
     sources:
       - { reference: helland2007, section: 'tentative operations, confirmation and cancellation' }
   liveness:
-    - Every participant answers within its reservation's life.
+    - Every participant responds within its reservation's lifetime.
   behaviors:
     one_down:
       behavior: A failed try cancels the others. A participant down at confirm is retried until its reservation expires.
@@ -986,7 +986,7 @@
     messageFormula: '4n for n participants'
     latency: Two round trips to the slowest participant.
     throughput: Reservations hold resources, not locks.
-    availability: While all participants are up, within the life of a reservation.
+    availability: While all participants are up, within the lifetime of a reservation.
   implementations:
     - Apache Seata (TCC mode)
     - ByteTCC
@@ -998,10 +998,10 @@
   problem: replication
   faultModel: crash
   summary: >-
-    Servers form a chain: updates enter at the head and are answered by the tail, which also serves all reads; a master
+    Servers form a chain: updates enter at the head and are acknowledged by the tail, which also serves all reads; a master
     repairs the chain.
   nodesNeeded: 'n ≥ f + 1, and a master that is fault-tolerant itself'
-  quorum: { formula: 'n for updates, 1 (the tail) for reads', intersection: 'every acknowledged update is on every server of the chain, the tail among them' }
+  quorum: { formula: 'n for updates, 1 (the tail) for reads', intersection: 'every acknowledged update is on every server of the chain, including the tail' }
   safetyProperties:
     - name: Update propagation
       statement: 'For servers i before j in the chain, the history of j is a prefix of that of i: Hist_j ⪯ Hist_i.'
@@ -1011,46 +1011,46 @@
     theorem: 'Every acknowledged update survives f failures of f + 1 servers, and reads see it.'
     lemma: 'Update Propagation Invariant: i ≤ j along the chain implies Hist_j ⪯ Hist_i.'
     argument:
-      - The invariant holds at first, and when a server forwards updates in the order in which it received them over FIFO channels.
+      - The invariant holds initially, and is preserved when servers forward updates in the order received over FIFO channels.
       - 'When the head fails, its successor is head; when the tail fails, its predecessor is tail, whose history is longer or equal: only updates not yet acknowledged are added or lost.'
       - >-
         When a middle server fails, its predecessor first forwards Sent, the updates not yet acknowledged from the tail,
         which restores the invariant across the gap.
-      - The tail alone answers, so the tail's order is the linearization; what it acknowledged is in all histories.
-    restriction: Servers are fail-stop, so the master never takes a live server for dead without stopping it; with unreliable detection epochs must fence removed servers.
+      - Only the tail responds, so its order is the linearization, and every update that it acknowledged is in all histories.
+    restriction: Servers are fail-stop, so the master never declares a live server dead without stopping it; with unreliable detection, epochs must fence removed servers.
     sources:
       - { reference: vanrenesse2004, section: '§3 protocol, §3.2 coping with server failures' }
   liveness:
     - At least one server and the master are up, and failures are detected.
   behaviors:
     none_down:
-      behavior: An update passes down the whole chain before it is answered; a read asks the tail alone.
+      behavior: An update passes down the whole chain before it is acknowledged; a read contacts only the tail.
       recovery: Nothing to recover.
     one_down:
-      behavior: Updates stop until the master took the server out of the chain; reads stop only when it was the tail.
-      recovery: The master links its neighbours; a new server is added behind the tail once it copied the tail's history.
+      behavior: Updates stop until the master removes the server from the chain; reads stop only if it was the tail.
+      recovery: The master links its neighbors; a new server is added after the tail once it has copied the tail's history.
     f_down:
-      behavior: One server remains, head and tail at once, and serves reads and updates without redundancy.
+      behavior: One server remains, as both head and tail, and serves reads and updates without redundancy.
       recovery: Add servers at the tail, one at a time.
     more_than_f_down:
       behavior: No server remains; nothing is served.
       recovery: Restore the last server of the chain from its disk, never one that was removed earlier.
     minority_partition:
-      behavior: Servers that the master cannot reach are taken out. A tail cut off from the master must stop answering reads, by lease or epoch, or they become stale.
-      recovery: Removed servers come back as new ones, behind the tail.
+      behavior: Servers that the master cannot reach are removed. A tail partitioned from the master must stop serving reads, enforced by a lease or epoch, or reads become stale.
+      recovery: Removed servers rejoin as new servers after the tail.
     slow_leader:
       behavior: One slow server anywhere slows every update; reads suffer only from a slow tail.
       recovery: Have the master remove it.
   performance:
-    messageFormula: '2(n − 1): n − 1 down the chain, n − 1 acknowledgements up, off the critical path'
+    messageFormula: '2(n − 1): n − 1 down the chain, n − 1 acknowledgments up, off the critical path'
     latency: n + 1 message delays for an update, from the client through all servers and back; two for a read.
     throughput: Higher than with a primary that sends to all, since every server sends each update once; reads are bounded by the tail.
-    availability: While one server and the master are up; a failure interrupts for detection and repair.
+    availability: While one server and the master are up; a failure interrupts service for detection and repair.
   implementations:
     - HDFS write pipelines
     - Hibari
     - 3FS (CRAQ, with reads at every server)
-  notFor: Links across wide areas, whose delays add up along the chain; networks without a master that can fence.
+  notFor: Wide-area links, whose delays add up along the chain; deployments without a master that can fence servers.
   references: [vanrenesse2004, schneider1990]
 
 - id: abd-register
@@ -1058,8 +1058,8 @@
   problem: replication
   faultModel: crash
   summary: >-
-    An atomic register over majorities, without leader or consensus: a write gets a higher tag from a majority and stores
-    at a majority; a read writes back what it is about to return.
+    An atomic register over majority quorums, without a leader or consensus: a write picks a tag above those of a majority and stores its
+    value on a majority; a read writes back the value that it is about to return.
   nodesNeeded: 'n ≥ 2f + 1'
   quorum: { formula: '⌊n/2⌋ + 1', intersection: 'any two majorities share at least one replica' }
   safetyProperties:
@@ -1072,15 +1072,15 @@
     lemma: 'Majorities intersect, and the tag at a replica never decreases.'
     argument:
       - An operation that completed left its tag, or a higher one, at a majority; a write by storing, a read by writing back.
-      - The first phase of any later operation asks a majority, which by the lemma reports that tag or a higher one.
+      - The first phase of any later operation queries a majority, which by the lemma reports that tag or a higher one.
       - A read returns the highest reported; a write chooses a tag above it, made unique by the writer's id.
       - So tags respect real time, and without the write-back of reads two successive reads could return new, then old.
-    restriction: Replicas keep tag and value durably, and each writer has an id of its own.
+    restriction: Replicas keep tag and value durably, and each writer has a unique id.
     sources:
       - { reference: attiya1995, section: 'single-writer register over majorities' }
       - { reference: lynch1997, section: 'several writers and quorums' }
   liveness:
-    - A majority of the replicas is up and reachable; nothing else, so every operation is wait-free even without synchrony.
+    - A majority of the replicas is up and reachable. Nothing else is required, so every operation is wait-free even without synchrony.
   behaviors:
     none_down:
       behavior: Every operation takes two round trips to the fastest majority; many reads find all tags equal and may skip the second.
@@ -1089,27 +1089,27 @@
       behavior: No failover is needed; operations wait for the others.
       recovery: The replica restarts with its disk and gets newer values by later writes or write-backs.
     f_down:
-      behavior: Exactly a majority remains; reads and writes go on.
+      behavior: Exactly a majority remains; reads and writes continue.
       recovery: Restart replicas with their disks; one with an empty disk must copy from a majority before it answers.
     more_than_f_down:
-      behavior: Operations wait; none returns a wrong answer. A write under way may or may not take effect later.
+      behavior: Operations block, but none returns a wrong result. A write in progress may or may not take effect later.
       recovery: Restart replicas until a majority is up.
     minority_partition:
       behavior: Clients there cannot complete reads or writes.
       recovery: When the partition heals, they retry.
     majority_partition:
-      behavior: Clients there notice nothing.
+      behavior: Clients there are unaffected.
       recovery: Nothing to recover.
     clock_skew:
       behavior: Tags are counters and not clocks, so skew does not matter.
       recovery: Nothing to recover.
     message_reordering_and_duplication:
-      behavior: A replica keeps the highest tag, so stale and repeated messages change nothing; answers carry the number of their phase.
+      behavior: A replica keeps the highest tag, so stale and repeated messages change nothing; responses carry their phase number.
       recovery: None needed.
   performance:
     messageFormula: '4n (two round trips to all n replicas)'
     latency: Two round trips to the fastest majority, for reads and writes alike.
-    throughput: No leader is a bottleneck, but every operation loads at least a majority.
+    throughput: There is no leader bottleneck, but every operation loads at least a majority.
     availability: While a majority is up; no failover time.
   implementations:
     - Apache Cassandra with QUORUM reads, QUORUM writes and blocking read repair (up to last-writer-wins by clock)
@@ -1124,7 +1124,7 @@
   summary: >-
     A leader's log is pulled by followers; a record is committed when all in-sync replicas have it, and a replica that
     lags leaves that set, which a controller backed by consensus maintains.
-  nodesNeeded: 'n ≥ f + 1 replicas a partition, and a controller quorum; with min.insync.replicas = m, writes tolerate n − m failures'
+  nodesNeeded: 'n ≥ f + 1 replicas per partition, and a controller quorum; with min.insync.replicas = m, writes tolerate n − m failures'
   quorum: { formula: 'all of the in-sync set (ISR), at least min.insync.replicas with acks=all', intersection: 'the next leader is chosen from the ISR, so it has every committed record' }
   safetyProperties:
     - name: No committed record is lost
@@ -1138,9 +1138,9 @@
       - The high watermark passes a record only when every member of the ISR has fetched it, so each of them holds it.
       - The controller names a leader from the ISR it agreed on; that leader holds the record.
       - >-
-        A follower truncates to where its log departs from the leader's, found by leader epoch and end offset. Truncating
+        A follower truncates to where its log diverges from the leader's, found by leader epoch and end offset. Truncating
         to its own high watermark instead, which lags by a fetch, can lose or fork committed records.
-      - The leader shrinks or extends the ISR only with the controller's assent, so no record commits by a set that the controller does not know.
+      - The leader shrinks or expands the ISR only with the controller's approval, so no record is committed by a set unknown to the controller.
     restriction: Unclean leader election is off, min.insync.replicas ≥ 2 with acks=all, and requests of old leader epochs are fenced.
     sources:
       - { reference: wang2015, section: 'replication and the in-sync set' }
@@ -1155,28 +1155,28 @@
       behavior: Writes wait until the failed follower is dropped from the ISR; a failed leader is replaced by another member of it.
       recovery: The replica truncates by leader epoch, fetches what it lacks and rejoins the ISR.
     f_down:
-      behavior: With fewer than min.insync.replicas in sync, acks=all writes are refused while reads go on.
-      recovery: Restart brokers; the ISR grows again by itself.
+      behavior: With fewer than min.insync.replicas in sync, acks=all writes are rejected while reads continue.
+      recovery: Restart brokers; the ISR grows again automatically.
     more_than_f_down:
       behavior: With all of the last ISR down the partition is offline; an unclean election would lose committed records.
-      recovery: Bring back a member of the last ISR; elect uncleanly only when its disk is gone, and say what was lost.
+      recovery: Bring back a member of the last ISR; use an unclean election only if its disk is gone, and record what was lost.
     minority_partition:
-      behavior: A leader cut off from the controller cannot shrink its ISR, so acks=all writes do not commit there; acks=1 writes are accepted and later truncated.
+      behavior: A leader partitioned from the controller cannot shrink its ISR, so acks=all writes do not commit there; acks=1 writes are accepted and later truncated.
       recovery: When the partition heals, it learns of the higher epoch, truncates and follows.
     clock_skew:
       behavior: Replication orders by epoch and offset and not by time; only retention and timestamps of records are affected.
       recovery: Nothing to recover.
     slow_leader:
-      behavior: All writes of its partitions are slow; it keeps its role while its session with the controller lives.
+      behavior: All writes to its partitions are slow; it keeps its role while its controller session is alive.
       recovery: Move leadership to another in-sync replica.
     crash_during_recovery:
-      behavior: A follower that crashes after truncation and then becomes leader is what loses records under truncation to the high watermark; by leader epoch it does not.
+      behavior: With truncation to the high watermark, a follower that crashes after truncating and then becomes leader loses records; truncation by leader epoch prevents this.
       recovery: Restart it; it asks for the end offset of its last epoch again.
   performance:
-    messageFormula: '2(n − 1) a fetch round, for a batch'
-    latency: One round trip to the slowest in-sync follower, and until its next fetch.
+    messageFormula: '2(n − 1) per fetch round, for a whole batch'
+    latency: One round trip to the slowest in-sync follower, plus the wait for its next fetch.
     throughput: Bounded by the leader of the partition; batches and many partitions spread the load.
-    availability: Writes while min.insync.replicas are in sync, reads while one of the ISR is; f + 1 replicas tolerate f failures, where majorities need 2f + 1.
+    availability: Writes while min.insync.replicas are in sync, reads while one of the ISR is; f + 1 replicas tolerate f failures, whereas majorities need 2f + 1.
   implementations:
     - Apache Kafka
   notFor: Durability with min.insync.replicas = 1; latency bounded by the fastest majority.
@@ -1187,10 +1187,10 @@
   problem: replication
   faultModel: crash
   summary: >-
-    Every replica accepts updates at once and tells its state, or the change, to random others; states form a
+    Every replica accepts updates immediately and gossips its state or delta to random peers; states form a
     join-semilattice, so merging in any order converges.
-  nodesNeeded: 'n ≥ 1; n ≥ f + 1 copies survive f failures once an update has spread'
-  quorum: { formula: '1 (any replica)', intersection: 'none needed: merge takes the place of agreement' }
+  nodesNeeded: 'n ≥ 1; n ≥ f + 1 replicas survive f failures once an update has spread'
+  quorum: { formula: '1 (any replica)', intersection: 'none needed: merge replaces agreement' }
   safetyProperties:
     - name: Strong eventual consistency
       statement: Replicas that received the same set of updates are in equal states.
@@ -1201,49 +1201,49 @@
     lemma: 'The merge ⊔ is commutative, associative and idempotent, and every update is an inflation: s ⊑ u(s).'
     argument:
       - By the lemma a state is the least upper bound of the updates merged into it; bounds do not depend on order or repetition.
-      - Hence reordered, repeated or lost messages cannot make states depart for good; loss only delays.
+      - Hence reordered, duplicated or lost messages cannot make states diverge permanently; loss only delays convergence.
       - Gossip of whole states, or of deltas with retransmission, brings every update to every connected replica with probability one.
-    restriction: Replica ids are unique and never reused after a disk was lost, or counters and dots of two lives collide.
+    restriction: Replica ids are unique and never reused after a disk is lost; otherwise the counters and dots of two incarnations collide.
     sources:
       - { reference: shapiro2011, section: 'state-based objects and strong eventual consistency' }
-      - { reference: demers1987, section: 'anti-entropy and rumour mongering' }
+      - { reference: demers1987, section: 'anti-entropy and rumor mongering' }
   liveness:
-    - Every pair of replicas is connected again and again, directly or through others.
+    - Every pair of replicas is connected infinitely often, directly or through others.
   behaviors:
     none_down:
-      behavior: Updates are acknowledged at once and spread to all in O(log n) rounds of gossip, in expectation.
+      behavior: Updates are acknowledged immediately and spread to all in O(log n) rounds of gossip, in expectation.
       recovery: Nothing to recover.
     one_down:
-      behavior: The others go on; updates that only the failed replica had wait for it, and are lost with its disk.
+      behavior: The others continue; updates that only the failed replica had are unavailable until it returns, and are lost if its disk is.
       recovery: It merges with any other replica; with an empty disk it takes a new id.
     f_down:
-      behavior: Every replica left goes on reading and writing.
+      behavior: Every remaining replica continues to serve reads and writes.
       recovery: They merge with any other replica when they are back.
     more_than_f_down:
-      behavior: One replica is enough to go on; only updates that no replica left has seen are missing until theirs is back.
+      behavior: One replica is enough to continue; only updates that no remaining replica has seen are missing until their origin returns.
       recovery: They merge with any other replica when they are back.
     minority_partition:
       behavior: Both sides accept reads and writes and diverge.
-      recovery: When the partition heals, they merge; nothing is discarded that the type does not discard.
+      recovery: When the partition heals, the replicas merge; only the data type's own merge rule can discard updates.
     majority_partition:
-      behavior: This side does not see what the other does until they merge.
+      behavior: This side does not see the other side's updates until they merge.
       recovery: When the partition heals, they merge.
     clock_skew:
-      behavior: Types that count or use dots are immune; a last-writer-wins register loses the write of the slower clock.
+      behavior: Types based on counters or dots are unaffected; a last-writer-wins register loses the write from the slower clock.
       recovery: Use hybrid logical clocks, or a multi-value register.
     message_reordering_and_duplication:
       behavior: Harmless for states; deltas must be joined in causal order or carry their interval, and operation-based types need causal delivery exactly once.
       recovery: None needed.
     slow_leader:
-      behavior: There is no leader; a slow replica is behind the others and slows down nobody but its own clients.
+      behavior: There is no leader; a slow replica lags behind and slows down only its own clients.
       recovery: None needed.
     crash_during_recovery:
-      behavior: Merging is idempotent, so a replica that crashes while it catches up begins again with what it has.
-      recovery: Restart it; the next gossip goes on.
+      behavior: Merging is idempotent, so a replica that crashes while catching up resumes from its current state.
+      recovery: Restart it; the next gossip round continues the repair.
   performance:
-    messageFormula: 'fanout messages a replica a round'
+    messageFormula: 'fanout messages per replica per round'
     latency: None for the client; staleness is the time to spread, about log₂ n rounds.
-    throughput: Grows with the replicas until merging every update everywhere fills them; states grow by metadata and tombstones.
+    throughput: Grows with the replicas until merging every update saturates them; state grows with metadata and tombstones.
     availability: While one replica is up.
   implementations:
     - Riak data types
@@ -1258,23 +1258,23 @@
   problem: transaction
   faultModel: crash
   summary: >-
-    A lock granted for a time by a lock service, or by a majority of independent stores (Redlock); fencing tokens make
+    A lock granted for a limited time by a lock service, or by a majority of independent stores (Redlock); fencing tokens make
     late holders harmless.
   nodesNeeded: 'n ≥ 2f + 1 stores, or a lock service on consensus'
-  quorum: { formula: '⌊n/2⌋ + 1 stores for Redlock; the quorum of the service else', intersection: 'two majorities share a store, which grants the lock once until it expires' }
+  quorum: { formula: '⌊n/2⌋ + 1 stores for Redlock; otherwise the quorum of the service', intersection: 'two majorities share a store, which grants the lock once until it expires' }
   safetyProperties:
     - name: Mutual exclusion
-      statement: At most one client believes to hold the lock at a time. Holds only within the bounds on clocks and pauses.
+      statement: At most one client believes that it holds the lock at any time. Holds only within the bounds on clock drift and pauses.
     - name: Fencing
       statement: The protected resource accepts no write with a token lower than one it has seen; holds without any bound.
   proof:
     theorem: With tokens that grow with every grant and are checked by the resource, no write of an earlier holder is accepted after one of a later holder.
     lemma: 'Grants are ordered: the service gives each a token greater than all before.'
     argument:
-      - A holder whose lease expired in a pause cannot know it at the moment it writes, so exclusion alone cannot be enforced by the holder.
-      - The resource remembers the greatest token seen and refuses lower ones; a later holder has a greater token by the lemma.
-      - 'Without tokens exclusion needs: message delay, pauses and clock drift together stay below the time left of the lease.'
-    restriction: Redlock gives no growing token, and a store that forgets a grant at restart, or whose clock jumps, breaks exclusion.
+      - A holder whose lease expired during a pause cannot know that when it writes, so the holder alone cannot enforce mutual exclusion.
+      - The resource records the greatest token seen and rejects lower ones; a later holder has a greater token by the lemma.
+      - Without tokens, mutual exclusion requires that message delay, pauses and clock drift together stay below the remaining lease time.
+    restriction: Redlock provides no increasing token, and a store that loses a grant at restart, or whose clock jumps, violates mutual exclusion.
     sources:
       - { reference: gray1989, section: 'leases and the clock assumptions' }
       - { reference: burrows2006, section: '§2.4 locks and sequencers' }
@@ -1295,25 +1295,25 @@
       behavior: No lock is granted or renewed; holders must stop when their lease ends.
       recovery: Restore the service, wait for the longest lease, then grant.
     minority_partition:
-      behavior: A holder there cannot renew and must stop by its own clock, before the service grants the lock to another.
+      behavior: A holder there cannot renew and must stop based on its own clock, before the service grants the lock to another.
       recovery: It asks for the lock again and gets a greater token.
     clock_skew:
-      behavior: A holder with a slow clock, or a store with a fast one or one that jumps, makes two holders.
+      behavior: A holder with a slow clock, or a store with a fast or jumping clock, results in two holders.
       recovery: Measure with monotonic clocks, allow for drift, and check tokens at the resource.
     slow_leader:
       behavior: A paused holder wakes after its lease ended and writes; only the token stops it.
-      recovery: Refuse its token at the resource, and make it ask again.
+      recovery: Reject its token at the resource, and make it reacquire the lock.
   performance:
     messageFormula: '2n to acquire and 2n to release, for n stores'
     latency: One round trip to the service, or to the majority of the stores.
-    throughput: One holder a lock; contention costs retries with jitter.
-    availability: While the service is up; after a holder crashed, one lease without progress.
+    throughput: One holder per lock; contention causes retries with jitter.
+    availability: While the service is up; after a holder crashes, there is no progress for one lease period.
   implementations:
     - Google Chubby
     - etcd leases
     - ZooKeeper ephemeral nodes
     - Redis Redlock
-  notFor: Correctness without fencing tokens; a lock that only saves double work needs one store and no more.
+  notFor: Correctness without fencing tokens; a lock that only avoids duplicate work needs just one store.
   references: [gray1989, burrows2006, kleppmann2016]
 
 - id: three-phase-commit
@@ -1331,14 +1331,14 @@
     - name: Non-blocking
       statement: Participants that are up decide even if the coordinator and others are down.
   proof:
-    theorem: With fail-stop sites and synchronous links, all participants that decide, decide alike, and those that are up decide.
+    theorem: With fail-stop sites and synchronous links, all participants that decide reach the same decision, and every running participant decides.
     lemma: >-
       No state has both a commit and an abort state concurrent with it, and no uncertain state is concurrent with a commit
       state (the fundamental non-blocking theorem).
     argument:
-      - A participant commits only after every one was told to prepare to commit, so while one is uncertain none has committed.
+      - A participant commits only after all participants were told to prepare to commit, so none has committed while any is uncertain.
       - 'When the coordinator fails the survivors compare states: if one is prepared to commit or committed they commit, after bringing all to that state; otherwise they abort.'
-      - In the second case nobody committed, by the lemma; in the first nobody aborted, since all had voted yes.
+      - In the second case no participant committed, by the lemma; in the first none aborted, since all had voted yes.
     restriction: A partition with a prepared-to-commit site on one side and only uncertain ones on the other makes the sides decide differently; quorum-based commit or Paxos Commit avoid that.
     sources:
       - { reference: skeen1981, section: 'non-blocking theorem and the three-phase protocol' }
@@ -1349,23 +1349,23 @@
       behavior: Three rounds, then commit.
       recovery: Nothing to recover.
     one_down:
-      behavior: A participant down before its vote aborts the transaction; a coordinator down is replaced and the survivors decide by their states.
+      behavior: A participant that fails before voting aborts the transaction; a failed coordinator is replaced, and the survivors decide from their states.
       recovery: The node asks the others for the decision before it serves again.
     minority_partition:
-      behavior: Each side takes the other for crashed and decides alone; they may decide differently, which breaks atomicity.
-      recovery: Find transactions decided both ways and repair them by hand or by compensation; use consensus for the decision instead.
+      behavior: Each side assumes that the other crashed and decides alone; they may decide differently, which violates atomicity.
+      recovery: Find transactions with conflicting decisions and repair them manually or by compensation; use consensus for the decision instead.
     clock_skew:
-      behavior: Timeouts stand for failure detection; a clock that runs fast takes live nodes for dead, with the effect of a partition.
+      behavior: Timeouts serve as the failure detector; a fast clock declares live nodes dead, with the same effect as a partition.
       recovery: As for a partition.
     message_reordering_and_duplication:
-      behavior: A message later than the timeout acts like a partition; repeated ones are ignored by state.
-      recovery: As for a partition, if a decision was taken meanwhile.
+      behavior: A message that arrives after the timeout has the effect of a partition; duplicates are ignored.
+      recovery: As for a partition, if a decision was made in the meantime.
   performance:
-    messageFormula: '6(n − 1) with all acknowledgements, for n nodes with the coordinator'
+    messageFormula: '6(n − 1) with all acknowledgments, for n nodes with the coordinator'
     latency: Three round trips to the slowest participant, with a forced write in each.
     throughput: Lower than with two-phase commit, since locks are held one round longer.
     availability: Does not block on crashes; all participants are needed to commit.
   implementations:
     - Textbooks and teaching systems; production systems prefer two-phase commit over consensus groups
-  notFor: Networks that can partition or delay without bound, which is to say most.
+  notFor: Networks that can partition or delay messages without bound, which includes most real networks.
   references: [skeen1981, gray1978]

@@ -1,22 +1,20 @@
-/**
- * The number of nodes, which a count and the sites may both state.
- */
+/** Reconciles an explicit node count with the node counts of the sites. */
 import { fail, renderReceived } from '../../kernel/failure.ts';
 
-/** `path` names the count in the input. */
+/** `path` is the input path of the explicit count. */
 export function nodesAtSites(
   sites: Readonly<Record<string, number>> | undefined,
-  given: number | undefined,
+  explicitCount: number | undefined,
   path: string,
 ): number | undefined {
-  if (sites === undefined) return given;
+  if (sites === undefined) return explicitCount;
   const count = Object.values(sites).reduce((sum, each) => sum + each, 0);
-  if (given === undefined || given === count) return count;
+  if (explicitCount === undefined || explicitCount === count) return count;
   return fail('input/conflict', {
-    message: `${path} is ${given}, but ${count} nodes are at the sites`,
+    message: `${path} is ${explicitCount}, but the sites have ${count} nodes`,
     path,
-    received: renderReceived(given),
+    received: renderReceived(explicitCount),
     expected: String(count),
-    nextStep: `Leave ${path} out.`,
+    nextStep: `Omit ${path}.`,
   });
 }

@@ -1,14 +1,14 @@
 /**
- * How a product replicates: who votes, who acknowledges a write, what its settings do. Names, defaults and limits are
- * those of its documentation.
+ * A product's replication model: which members vote, which acknowledge a write, and how its settings affect that.
+ * Names, defaults and limits follow the product's documentation.
  */
 import type { GivenSetUp } from '../../engines/consistency/guarantees/set-up.ts';
 import type { Setting, SettingValue, SettingValues } from '../../engines/protocols/settings.ts';
 import type { Expression } from '../../engines/quorum/expressions/expression.ts';
 
-/** A member of a cluster as its quorums see it. */
+/** A cluster member, as relevant to quorums. */
 export interface Member {
-  /** Place in the list of nodes. */
+  /** Index in the list of nodes. */
   readonly index: number;
   readonly votes: number;
   /** Arbiters and witnesses vote without data. */
@@ -17,37 +17,37 @@ export interface Member {
 }
 
 export interface SystemQuorums {
-  /** Sets of members that serve reads, and writes. */
+  /** The sets of members that can serve reads and writes. */
   readonly reads: Expression;
   readonly writes: Expression;
-  /** How they follow, in one line. */
+  /** A one-line explanation of the quorums. */
   readonly formula: string;
   /**
-   * Whether clients use a leader that has every acknowledged write, chosen by others than these quorums. Then reads and
-   * writes need no node in common.
+   * Whether clients use a leader that has every acknowledged write and is elected outside these quorums. If so, read
+   * and write quorums need not intersect.
    */
   readonly isLed?: boolean;
-  /** What these members and settings bring with them, worst first. */
+  /** Caveats of these members and settings, most severe first. */
   readonly remarks?: readonly string[];
   readonly assumes?: readonly string[];
 }
 
-/** The protocol of the simulator that behaves as the system does. */
+/** The simulator protocol that models the product. */
 export interface SimulatedAs {
   readonly protocol: string;
   readonly settings: Readonly<Record<string, SettingValue>>;
-  /** What the protocol cannot show of the system. */
+  /** How the model differs from the product. */
   readonly differs?: string;
 }
 
 export interface Replication {
-  /** Most members that vote. */
+  /** Maximum number of voting members. */
   readonly votersMax?: number;
-  /** What it calls members that vote without data; absent: it has none. */
+  /** The product's term for members that vote without holding data; absent if it has none. */
   readonly witness?: string;
   readonly settings: readonly Setting[];
   readonly quorums: (members: readonly Member[], settings: SettingValues) => SystemQuorums;
-  /** What clients can observe; absent: its data are no registers. */
+  /** The client-visible consistency configuration; absent if the product's data is not modeled as registers. */
   readonly consistency?: (settings: SettingValues, replicas: number) => Omit<GivenSetUp, 'replicas'>;
   readonly simulation?: (settings: SettingValues, nodes: number) => SimulatedAs;
   readonly source: string;

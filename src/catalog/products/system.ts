@@ -1,6 +1,6 @@
 /**
- * A product that people run: its names, and one side for each kind of question, a file of its folder each:
- * `etcd/replication.ts`. A product of which one side is known has it beside its names.
+ * A product has names and one facet per kind of analysis. Each facet is a file in the product's folder, such as
+ * `etcd/replication.ts`. A product with a single facet defines it in its main file.
  */
 import type { ElectionSettings } from '../../engines/elections/election-system.ts';
 import type { LogLines } from '../../engines/logs/log-format.ts';
@@ -18,18 +18,18 @@ export type Side = keyof Sides;
 
 export interface System extends Partial<Sides> {
   readonly title: string;
-  /** Other names of the same product, as `plainName` writes them and without versions. */
+  /** Other names of the product, in `plainName` form and without versions. */
   readonly aliases?: readonly string[];
   /**
-   * Releases that its facts were compared with, oldest first. One alone is the release that they are of, and says
-   * nothing of older ones.
+   * Releases that the data was checked against, oldest first. A single entry is the release that the data describes,
+   * and implies nothing about older releases.
    */
   readonly versions?: readonly string[];
-  /** Names of other products for which a side holds too: PostgreSQL's elections are those of Patroni. */
-  readonly alsoFor?: { readonly [side in Side]?: readonly string[] };
+  /** Other products to which a facet also applies. For example, PostgreSQL uses Patroni's elections facet. */
+  readonly alsoFor?: { readonly [facet in Side]?: readonly string[] };
 }
 
-/** One side of a product, under its names. */
+/** One facet of a product, together with the product's id, title and versions. */
 export type Known<S extends Side> = Sides[S] & {
   readonly id: string;
   readonly title: string;

@@ -6,7 +6,10 @@ import type { Member } from './replication.ts';
 import type { Side, System } from './system.ts';
 import { SYSTEMS } from './systems.ts';
 
-/** `"d d a"`: two members with data and an arbiter; `"d@x d@y"`: at sites x and y. */
+/**
+ * Parses a cluster description. `"d d a"` is two data members and an arbiter; `"d@x d@y"` places members at sites x and
+ * y.
+ */
 function membersOf(text: string): Member[] {
   return text.split(' ').map((word, index) => {
     const [kind, site] = word.split('@');
@@ -14,14 +17,19 @@ function membersOf(text: string): Member[] {
   });
 }
 
-/** Whether writes and reads succeed while the members of these numbers are down. */
-function goesOn(name: string, members: string, settings: Record<string, string | number>, down: readonly number[]) {
+/** Whether writes and reads succeed while the members with these indexes are down. */
+function availability(
+  name: string,
+  members: string,
+  settings: Record<string, string | number>,
+  down: readonly number[],
+) {
   const system = systemNamed(name, 'replication');
   const { reads, writes } = system.quorums(membersOf(members), settingsOf(system, settings));
-  return [writes, reads].map((side) => isSatisfied(side, (index) => !down.includes(index)));
+  return [writes, reads].map((quorum) => isSatisfied(quorum, (index) => !down.includes(index)));
 }
 
-describe('writes and reads go on', () => {
+describe('write and read availability', () => {
   test.each<[string, string, Record<string, string | number>, number[], [boolean, boolean]]>([
     // etcd FAQ: a majority of the members; learners have no vote.
     ['etcd', 'd d d', {}, [0], [true, true]],
@@ -42,17 +50,17 @@ describe('writes and reads go on', () => {
     // With broker.rack a partition has its replicas at different sites.
     ['kafka', 'd@x d@x d@y d@y d@z d@z', { min_insync_replicas: 2, 'replication.factor': 3 }, [0, 1], [true, true]],
     ['kafka', 'd@x d@x d@y d@y d@z d@z', { min_insync_replicas: 2, 'replication.factor': 3 }, [0, 2], [false, true]],
-    // Redis documentation, "Example 2": a third Sentinel stands where no Redis server is.
+    // Redis documentation, "Example 2": a third Sentinel runs on a machine without a Redis server.
     ['redis-sentinel', 'd d a', {}, [0], [true, true]],
     ['redis-sentinel', 'd d a', { 'min-replicas-to-write': 1 }, [0], [false, true]],
     ['redis-sentinel', 'd d a a a', {}, [0, 1], [false, false]],
-    // Patroni FAQ: two PostgreSQL nodes, and a third for the store alone.
+    // Patroni FAQ: two PostgreSQL nodes, and a third node that runs only the store.
     ['patroni', 'd d a', {}, [0], [true, true]],
     ['patroni', 'd d a', {}, [0, 2], [false, false]],
     // Redis documentation: the larger of quorum and a majority of the Sentinels.
     ['redis-sentinel', 'd d d', { quorum: 1 }, [0, 1], [false, false]],
     ['redis-sentinel', 'd d d d d', { quorum: 4 }, [0, 1], [false, false]],
-    // Redis Cluster specification: most of the masters vote, and a shard without a node ends the cluster.
+    // Redis Cluster specification: a majority of the masters must vote, and a shard without a node stops the cluster.
     ['redis-cluster', 'd d d d d d', {}, [0], [true, true]],
     ['redis-cluster', 'd d d d d d', {}, [0, 1], [false, false]],
     ['redis-cluster', 'd d d d d d', {}, [3, 4, 5], [true, true]],
@@ -60,7 +68,7 @@ describe('writes and reads go on', () => {
     ['redis-cluster', 'd@x d@x d@y d@y d@z d@z', {}, [0, 1], [true, true]],
     ['redis-cluster', 'd@x d@x d@x d@y d@y d@y', {}, [0, 1, 2], [false, false]],
     ['redis-cluster', 'd@x d@x d@x d@y d@y d@y', {}, [3, 4, 5], [true, true]],
-    // PostgreSQL promotes nobody; a synchronous standby has to answer.
+    // PostgreSQL has no automatic failover, and a synchronous standby must acknowledge.
     ['postgresql', 'd d d', {}, [1, 2], [true, true]],
     ['postgresql', 'd d d', { num_sync: 1 }, [1, 2], [false, true]],
     ['postgresql', 'd d d', {}, [0], [false, false]],
@@ -69,7 +77,7 @@ describe('writes and reads go on', () => {
     ['cassandra', 'd@x d@x d@x d@y d@y d@y', { write: 'EACH_QUORUM', read: 'QUORUM' }, [3, 4], [false, true]],
     ['cassandra', 'd@x d@x d@x d@y d@y d@y', { write: 'QUORUM', read: 'THREE' }, [3, 4, 5], [false, true]],
   ])('%s of "%s" with %j and %j down: %j', (name, members, settings, down, expected) => {
-    expect(goesOn(name, members, settings, down)).toEqual(expected);
+    expect(availability(name, members, settings, down)).toEqual(expected);
   });
 });
 
@@ -78,11 +86,11 @@ test.each([
   ['mongo', 'MongoDB'],
   ['Redis', 'Redis Sentinel'],
   ['InnoDB Cluster', 'MySQL Group Replication'],
-])('%s is %s', (name, title) => {
+])('resolves "%s" to %s', (name, title) => {
   expect(systemNamed(name, 'replication').title).toBe(title);
 });
 
-const SIDES: readonly Side[] = ['replication', 'elections', 'recovery', 'log'];
+const FACETS: readonly Side[] = ['replication', 'elections', 'recovery', 'log'];
 const PRODUCTS = Object.entries<System>(SYSTEMS);
 
 test('no two products share a name', () => {
@@ -90,11 +98,11 @@ test('no two products share a name', () => {
   expect(names.filter((name, index) => names.indexOf(name) !== index)).toEqual([]);
 });
 
-test.each(SIDES)('every name leads to the product that has it: %s', (side) => {
+test.each(FACETS)('every name resolves to the product that declares it: %s', (facet) => {
   for (const [id, system] of PRODUCTS) {
-    const own = system[side] === undefined ? [] : [id, ...(system.aliases ?? [])];
-    for (const name of [...own, ...(system.alsoFor?.[side] ?? [])]) {
-      expect([name, systemNamed(name, side).id]).toEqual([name, id]);
+    const ownNames = system[facet] === undefined ? [] : [id, ...(system.aliases ?? [])];
+    for (const name of [...ownNames, ...(system.alsoFor?.[facet] ?? [])]) {
+      expect([name, systemNamed(name, facet).id]).toEqual([name, id]);
     }
   }
 });
@@ -110,8 +118,8 @@ test.each<[string, Side, string]>([
   ['Kubernetes', 'elections', 'kubernetes-lease'],
   ['Kubernetes', 'recovery', 'etcd'],
   ['Postgres with Patroni', 'log', 'postgresql'],
-])('%s, asked about its %s, is %s', (name, side, id) => {
-  expect(systemNamed(name, side).id).toBe(id);
+])('resolves "%s" with the facet %s to %s', (name, facet, id) => {
+  expect(systemNamed(name, facet).id).toBe(id);
 });
 
 test.each<[string, Side]>([
@@ -119,8 +127,8 @@ test.each<[string, Side]>([
   ['MySQL', 'replication'],
   ['Redpanda', 'recovery'],
   ['ScyllaDB', 'elections'],
-])('%s is not taken for a relative: %s', (name, side) => {
-  expect(attempt(() => systemNamed(name, side)).ok).toBe(false);
+])('does not resolve %s to a related product: %s', (name, facet) => {
+  expect(attempt(() => systemNamed(name, facet)).ok).toBe(false);
 });
 
 test.each<[string, Record<string, string | number>, string]>([
@@ -129,7 +137,7 @@ test.each<[string, Record<string, string | number>, string]>([
   ['cassandra', { write: 'LOCAL_MOST' }, 'LOCAL_QUORUM'],
   ['kafka', { 'min.insync.replica': 2 }, 'min.insync.replicas'],
   ['redis-cluster', {}, 'fewer than 3 masters'],
-])('%s refuses %j', (name, settings, words) => {
-  const refused = attempt(() => goesOn(name, 'd d d', settings, []));
-  expect(JSON.stringify(refused)).toContain(words);
+])('%s rejects %j', (name, settings, words) => {
+  const result = attempt(() => availability(name, 'd d d', settings, []));
+  expect(JSON.stringify(result)).toContain(words);
 });

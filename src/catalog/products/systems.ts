@@ -1,6 +1,4 @@
-/**
- * Every product that is known. A new one needs a line here, and a folder.
- */
+/** The registry of all products. To add a product, create its folder and list it here. */
 import { akka } from './akka/akka.ts';
 import { cassandra } from './cassandra/cassandra.ts';
 import { cephMon } from './ceph-mon/ceph-mon.ts';

@@ -1,6 +1,4 @@
-/**
- * Quorums as members form them.
- */
+/** Builds quorum expressions from cluster members. */
 import { choose, type Expression, node, weighted } from '../../engines/quorum/expressions/expression.ts';
 import { withDataHolder } from '../../engines/quorum/witness.ts';
 import type { Member, SystemQuorums } from './replication.ts';
@@ -24,7 +22,7 @@ export function anyOfMembers(needed: number, members: readonly Member[]): Expres
   );
 }
 
-/** More than half of the votes, with a member among them that holds data. */
+/** Requires more than half of the votes, including at least one member that holds data. */
 export function majorityOfVotes(members: readonly Member[]): Expression {
   const voting = voters(members);
   const total = voting.reduce((sum, { votes }) => sum + votes, 0);
@@ -39,7 +37,7 @@ export function majorityOfVotes(members: readonly Member[]): Expression {
   );
 }
 
-/** Reads and writes alike need a majority: Raft, Zab and Paxos. */
+/** Both reads and writes need a majority, as in Raft, Zab and Paxos. */
 export function majorityQuorums(members: readonly Member[]): SystemQuorums {
   const quorums = majorityOfVotes(members);
   const count = voters(members).length;

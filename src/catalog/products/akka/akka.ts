@@ -46,15 +46,15 @@ export const akka: System = {
     },
     detector: 'phi_accrual',
     notes: [
-      'Singletons and shards move only when the resolver has downed the node; without downing-provider-class, which is empty by default, nothing ever does.',
+      'Singletons and shards move only after the resolver has downed the node. Without downing-provider-class, which is empty by default, no node is ever downed.',
     ],
     source: 'https://doc.akka.io/libraries/akka-core/current/typed/failure-detector.html',
   },
 };
 
 /**
- * How many standard deviations above the mean interval phi reaches `phi`, as Akka approximates it: the real root of a
- * cubic.
+ * Returns the number of standard deviations above the mean interval at which phi reaches `phi`. With Akka's
+ * approximation, this is the real root of a cubic.
  */
 export function deviationsAtPhi(phi: number): number {
   const { linear, cubic } = TAIL;

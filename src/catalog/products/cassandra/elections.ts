@@ -5,7 +5,7 @@ export const elections: ElectionSettings = {
     {
       name: 'phi_convict_threshold',
       standard: 8,
-      // Intervals are taken for exponential, so each step of phi is ln 10 of them, and gossip comes once a second.
+      // Intervals are modeled as exponential, so each unit of phi is ln 10 intervals. Gossip runs once per second.
       unit: 1000 * Math.LN10,
       min: 5,
       max: 16,

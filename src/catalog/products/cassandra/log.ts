@@ -1,8 +1,4 @@
-/**
- * Apache Cassandra and ScyllaDB, whose gossip says the same in the same words.
- *
- * Known lines are those of Apache Cassandra 2 to 5, and ScyllaDB.
- */
+/** Apache Cassandra 2 to 5 and ScyllaDB, which log the same gossip messages. */
 import type { LogLines } from '../../../engines/logs/log-format.ts';
 
 export const log: LogLines = {
@@ -31,7 +27,7 @@ export const log: LogLines = {
     ['member_unreachable', 'client {about}: client connection dropped: {error}'],
     ['member_unreachable', 'marking Raft server … as dead for raft groups'],
 
-    // The reporter stood still; its peers are fine.
+    // The reporting node paused; its peers are healthy.
     ['process_pause', 'due to local pause of {durationMs} > … (milliseconds)', { kind: 'local_pause' }],
     ['process_pause', 'due to local pause of {durationMs:ns} >', { kind: 'local_pause' }],
     ['process_pause', ' GC in {durationMs}. ', { kind: 'gc_pause' }],

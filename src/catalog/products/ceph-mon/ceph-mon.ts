@@ -1,6 +1,4 @@
-/**
- * Ceph monitors: their own log, the cluster log, and what clients say who look for them.
- */
+/** Ceph monitors: the monitor log, the cluster log, and errors of clients that look for a monitor. */
 import type { System } from '../system.ts';
 
 export const cephMon: System = {
@@ -17,7 +15,7 @@ export const cephMon: System = {
       ['member_recovered', 'Health check cleared: MON_DOWN'],
       ['confirmed_down', 'Health check … mons down, quorum', { kind: 'monitor' }],
 
-      // The text behind the number says what it was; the word authentication stands there whatever happened.
+      // The text after the error number gives the cause; the word "authentication" appears for every error.
       ['member_unreachable', 'authenticate timed out after {durationMs:s}', { kind: 'timeout' }],
       ['request_failed', 'authentication error (…) {error}'],
       ['no_leader', 'error connecting to the cluster'],

@@ -45,7 +45,7 @@ export const elections: ElectionSettings = {
       ],
     },
     cockroachLease('an epoch lease is acquired', [
-      { part: 'epoch of the old holder raised', count: 2 },
+      { part: "old holder's epoch incremented", count: 2 },
       { part: 'lease acquired', count: 1 },
     ]),
     cockroachLease('an expiration lease is acquired', [{ part: 'lease acquired', count: 1 }]),

@@ -1,6 +1,4 @@
-/**
- * CockroachDB, logs of version 1 and 2. Its nodes are called `n1`; `group` is a range.
- */
+/** CockroachDB log formats v1 and v2. Nodes have names such as `n1`, and `group` is a range. */
 import type { LogLines } from '../../../engines/logs/log-format.ts';
 
 export const log: LogLines = {

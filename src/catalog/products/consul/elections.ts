@@ -1,8 +1,8 @@
 import type { ElectionSettings } from '../../../engines/elections/election-system.ts';
-import { multiplied } from '../hashicorp-raft/elections.ts';
+import { multiplierElections } from '../hashicorp-raft/elections.ts';
 
 export const elections: ElectionSettings = {
-  ...multiplied('raft_multiplier', 5, 1),
+  ...multiplierElections('raft_multiplier', 5, 1),
   network: {
     medianMs: 50,
     p99Ms: 100,
@@ -10,6 +10,6 @@ export const elections: ElectionSettings = {
     source: 'https://developer.hashicorp.com/consul/docs/install/performance',
   },
   config: { file: 'consul.hcl', text: 'performance {\n  raft_multiplier = {raft_multiplier}\n}\n' },
-  notes: ['Servers only; without this line Consul uses 5, which is meant for very small machines.'],
+  notes: ['Set this on servers only. The default is 5, which is meant for very small machines.'],
   source: 'https://developer.hashicorp.com/consul/docs/reference/architecture/server',
 };

@@ -4,7 +4,11 @@ import { majorityQuorums } from '../voting.ts';
 
 export const replication: Replication = {
   settings: [
-    choice('consistency', ['default', 'consistent', 'stale'])('of a read: by the leader, confirmed, or by any server'),
+    choice('consistency', [
+      'default',
+      'consistent',
+      'is the read mode: from the leader, with confirmed leadership, or from any server',
+    ])('of a read: by the leader, confirmed, or by any server'),
   ],
   quorums: majorityQuorums,
   consistency: ({ consistency }) => ({

@@ -6,7 +6,7 @@ phrases:
   config_files: /etc/docker/daemon.json
   data_key: '[^#]*data-root'
   default_dir: /var/lib/docker
-  # Images, containers and volumes lie beside it.
+  # The data directory also holds images, containers and volumes.
   to_copy: '{{data_dir}}/swarm'
   holds: raft
   status: docker node ls --format 'manager status {{ .ManagerStatus }}' 2>&1 | grep -m1 'status Leader'
@@ -21,23 +21,23 @@ sources:
     url: https://docs.docker.com/engine/swarm/admin_guide/
 runbooks:
   - scenario: quorum-lost
-    summary: Start the old majority of managers; if it is gone for ever, make one that is left the only manager, and promote others.
-    proof: Compared with the documentation; not executed.
+    summary: Start the old majority of managers. If it is permanently lost, make one survivor the only manager, and promote other nodes.
+    proof: Checked against the documentation; not executed.
     sources: [admin]
-    dataLoss: None if the old majority starts. Otherwise changes to services, secrets and configs that {{survivor.name}} had not received. Containers go on running.
+    dataLoss: None if the old majority starts. Otherwise changes to services, secrets and configs that {{survivor.name}} had not received. Containers keep running.
     preconditions:
       - The topology lists the managers only.
-      - With autolock, the unlock key is at hand.
+      - With autolock, the unlock key is available.
     never:
-      - Do not copy the folder raft from one manager to another; it belongs to one node.
+      - Do not copy the raft folder from one manager to another; it is specific to one node.
       - Do not run --force-new-cluster on two managers.
     steps:
       - use: revive
         for: affected
       - use: stop
-        action: Stop Docker on {{name}}, so that the state of the swarm can be copied
+        action: Stop Docker on {{name}}, so that the swarm state can be backed up
         command: systemctl stop docker.socket {{service}}
-        danger: Its own containers stop; those of other nodes go on.
+        danger: This node's containers stop; containers on other nodes keep running.
       - use: copy
       - action: Start it again
         kind: change
@@ -51,7 +51,7 @@ runbooks:
         check: '{{status}}'
         expect: '{{status_shows}}'
         danger: The other managers are removed from the swarm; workers stay.
-      - action: Print the command by which other managers join; on those that are left, run docker swarm leave --force first
+      - action: Print the join command for other managers; on surviving managers, run docker swarm leave --force first
         kind: look
         command: docker swarm join-token manager | grep -o 'docker swarm join --token .*'
         expect: docker swarm join --token

@@ -1,6 +1,6 @@
 /**
- * dqlite as its Go clients see it, in applications such as LXD and MicroK8s: they look for the leader from server to
- * server.
+ * Logs of dqlite's Go client, in applications such as LXD and MicroK8s. The client tries each server in turn to find
+ * the leader.
  */
 import type { System } from '../system.ts';
 

@@ -32,8 +32,8 @@ export const elections: ElectionSettings = {
   },
   detector: 'fixed',
   notes: [
-    'If the connection to the master breaks, an election begins immediately: these checks are for a host that is silent.',
-    'OpenSearch has the same settings. The master checks the others by cluster.fault_detection.follower_check.',
+    'If the connection to the master closes, an election begins immediately; these checks detect an unresponsive host.',
+    'OpenSearch has the same settings. The master checks the other nodes with cluster.fault_detection.follower_check.',
   ],
   source:
     'https://www.elastic.co/docs/reference/elasticsearch/configuration-reference/discovery-cluster-formation-settings',

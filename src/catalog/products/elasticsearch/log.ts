@@ -1,15 +1,13 @@
 /**
- * Elasticsearch and OpenSearch, text and JSON. A node is written as `{name}{id}{…}{host}{address}…`; the name stands
- * for it here.
- *
- * Known lines are those of Elasticsearch 5 to 9, and OpenSearch.
+ * Elasticsearch 5 to 9 and OpenSearch, in text and JSON. Nodes are logged as `{name}{id}{…}{host}{address}…`, and
+ * identified here by name.
  */
 import type { FormatRow, LogLines } from '../../../engines/logs/log-format.ts';
 
 const LATE = 'Received response for a request that has timed out, sent';
 
-/** What is said of the master. OpenSearch calls it cluster-manager since 2.0. */
-const ofMaster = (master: string): readonly FormatRow[] => [
+/** Rows about the master, which OpenSearch calls cluster-manager since 2.0. */
+const masterRows = (master: string): readonly FormatRow[] => [
   ['election_failed', `failing [… elected-as-${master}`],
   ['leader_elected', `elected-as-${master} ([{have}] nodes joined… term: {term},`],
   ['leader_elected', `elected-as-${master}`],
@@ -34,8 +32,8 @@ export const log: LogLines = {
 
     ['quorum_lost', 'an election requires … which is not a quorum'],
     ['quorum_lost', 'not enough master nodes'],
-    ...ofMaster('master'),
-    ...ofMaster('cluster-manager'),
+    ...masterRows('master'),
+    ...masterRows('cluster-manager'),
     ['leader_elected', 'detected_master {{about}}', { kind: 'leader_announced' }],
     ['leader_lost', 'master_left [{{about}}… reason [{reason}'],
     ['election_failed', 'failed to join {{about}}'],

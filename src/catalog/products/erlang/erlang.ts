@@ -1,6 +1,5 @@
 /**
- * Erlang's own messages about other nodes, and those of its database Mnesia, as RabbitMQ, ejabberd and others write
- * them.
+ * Messages of the Erlang runtime and its Mnesia database, as they appear in the logs of RabbitMQ, ejabberd and others.
  */
 import type { System } from '../system.ts';
 

@@ -1,6 +1,6 @@
 /**
- * etcd 3, in its old text form (capnslog), as JSON and on a console (zap). The Raft library's own lines are the same
- * in all of them, and in whatever embeds etcd.
+ * etcd 3 in the old text format (capnslog) and in zap's JSON and console formats. The Raft library's messages are the
+ * same in all of them, and in programs that embed etcd.
  */
 import type { LogLines } from '../../../engines/logs/log-format.ts';
 

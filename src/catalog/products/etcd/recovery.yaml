@@ -10,16 +10,16 @@ lists:
   endpoints: { of: healthy, each: '{{url}}', join: ',' }
   all_endpoints: { of: renewed, each: '{{url}}', join: ',' }
   lost_names: { of: lost, each: '{{name}}', join: ' ' }
-  lost_and_lost: { of: lost, each: '{{name}}', join: ' and ' }
+  lost_list: { of: lost, each: '{{name}}', join: ' and ' }
   initial_cluster: { of: renewed, each: '{{name}}={{peer_url}}', join: ',' }
 phrases:
   holds: member/snap/db
-  # Certificates are printed there too.
+  # The discovery step also prints the certificate paths.
   place_needed_by: 'etcdctl .*https:'
   url: '{{scheme}}://{{address}}:{{port}}'
   peer_url: '{{scheme}}://{{address}}:{{peer_port}}'
   others: '{{survivor.inside}}etcdctl --endpoints={{endpoints}}'
-  # Counts alarms as well from 3.5 on, unlike the number of those that see a leader.
+  # From 3.5 on, this also fails on alarms, unlike counting the members that see a leader.
   status: '{{inside}}etcdctl --endpoints={{url}} endpoint health 2>&1 | grep ''is healthy'''
   status_shows: is healthy
   health: '{{survivor.inside}}etcdctl --endpoints={{all_endpoints}} endpoint health 2>&1 | grep -c ''is healthy'''
@@ -33,7 +33,7 @@ phrases:
   save: '{{inside}}etcdctl --endpoints={{url}} snapshot save {{snapshot_file}}'
   # Releases before 3.5 have no etcdutl.
   offline: $(command -v etcdutl || echo etcdctl)
-  # A file that was copied instead of saved has no hash at its end; --bump-revision exists since 3.4.27 and 3.5.10.
+  # A copied database file, unlike a saved snapshot, has no trailing hash. --bump-revision exists since 3.4.27 and 3.5.10.
   restore: >-
     {{offline}} snapshot restore {{snapshot_file}} --data-dir {{data_dir}}/restored --name {{name}} --initial-advertise-peer-urls {{peer_url}}
     --initial-cluster-token recovered-{{survivor.name}} $([ $(($(stat -c %s {{snapshot_file}}) % 512)) = 32 ] || echo --skip-hash-check)
@@ -49,12 +49,12 @@ deployments:
         of() { systemctl cat "$SERVICE" | cat - "$CONFIG_FILE" | sed -nE "s/^[^#]*(ETCD_$1|--$2)[= ]\"?([^\"]*).*/\2/; T; s/ --.*//; p" | tail -1; };
         printf 'export SERVICE=%q CONFIG_FILE=%q DATA_DIR=%q ETCDCTL_CACERT=%q ETCDCTL_CERT=%q ETCDCTL_KEY=%q\n' "${SERVICE:?no such service}" "$CONFIG_FILE"
         "$(of DATA_DIR data-dir)" "$(of TRUSTED_CA_FILE trusted-ca-file)" "$(of CERT_FILE cert-file)" "$(of KEY_FILE key-file)"
-      # The last setting of a name counts.
-      tell_whom_to_join: >-
+      # The last assignment of a variable wins.
+      configure_join: >-
         printf '%s\n' ETCD_NAME={{name}} ETCD_LISTEN_CLIENT_URLS={{url}} ETCD_ADVERTISE_CLIENT_URLS={{url}} ETCD_LISTEN_PEER_URLS={{peer_url}}
         ETCD_INITIAL_ADVERTISE_PEER_URLS={{peer_url}} ETCD_INITIAL_CLUSTER={{initial_cluster}} ETCD_INITIAL_CLUSTER_STATE=existing >> {{config_file}}
-      told: tail -1 {{config_file}}
-      tell_danger: Where etcd is configured by a file in YAML, the same settings belong there instead.
+      join_config: tail -1 {{config_file}}
+      join_config_danger: If etcd uses a YAML configuration file, put the same settings there instead.
   kubeadm:
     title: kubeadm
     aliases: [kubernetes, k8s, static-pod, control-plane]
@@ -71,26 +71,26 @@ deployments:
         printf 'export MANIFESTS=%q DATA_DIR=%q ETCDCTL_CACERT=%q ETCDCTL_CERT=%q ETCDCTL_KEY=%q\n' "$MANIFESTS"
         "$(of data-dir)" "$(of trusted-ca-file)" "$(of cert-file)" "$(of key-file)"
       place_shows: DATA_DIR=/
-      # The kubelet ends what is no longer in the folder, and starts it when it is back.
+      # The kubelet stops a static pod when its manifest leaves the folder, and starts it when the manifest returns.
       stop: mkdir -p {{manifests}}.stopped && mv {{manifests}}/{etcd,kube-apiserver,kube-controller-manager,kube-scheduler}.yaml {{manifests}}.stopped/
       # etcd locks its database as long as it runs.
       stopped: '[ -s {{data_dir}}/member/snap/db ] && flock -n {{data_dir}}/member/snap/db echo nobody uses the database'
       stopped_shows: nobody uses the database
       start: mv {{manifests}}.stopped/*.yaml {{manifests}}/
-      # Of a machine that was off.
+      # For a machine that was powered off.
       start_without_waiting: systemctl start kubelet
       enable: '{{start}}'
-      tell_whom_to_join: >-
+      configure_join: >-
         sed -i -e '/--initial-cluster/d' -e 's#^\( *\)- --name=.*#&\n\1- --initial-cluster={{initial_cluster}}\n\1- --initial-cluster-state=existing#'
         {{manifests}}.stopped/etcd.yaml
-      told: grep 'initial-cluster-state' {{manifests}}.stopped/etcd.yaml
-      tell_danger: None; it only counts for a member without data.
+      join_config: grep 'initial-cluster-state' {{manifests}}.stopped/etcd.yaml
+      join_config_danger: None; the setting affects only a member without data.
   k3s:
     title: k3s or RKE2
     aliases: [rke2, rancher, embedded-etcd]
     settings:
       service: '"${SERVICE:?}"'
-      # Images and volumes lie beside it.
+      # The parent directory also holds images and volumes.
       data_dir: '"${DATA_DIR:?}"/server'
     phrases:
       holds: db/etcd/member/snap/db
@@ -112,13 +112,13 @@ deployments:
       status_shows: is ready
   docker-compose:
     preconditions:
-      - Where the image has no etcdutl, as up to 3.4, etcdctl takes the same arguments.
+      - If the image has no etcdutl (3.4 and older), use etcdctl with the same arguments.
     phrases:
       image_dir: /etcd-data
       offline: '{{offline_tool}}etcdutl'
       restored: >-
         {{files}}sh -c 'cd "$0" && mv restored/member . && rmdir restored && chown -R --reference=. member' {{data_dir}}
-      # The program sees only the volume.
+      # The container can write only to the volume.
       save: >-
         {{inside}}etcdctl --endpoints={{url}} snapshot save {{data_dir}}/recovery.db && {{files}}mv {{data_dir}}/recovery.db {{snapshot_file}}
 sources:
@@ -143,7 +143,7 @@ sources:
     year: 2025
     url: https://etcd.io/docs/v3.6/op-guide/data_corruption/
   kubeadm:
-    title: How kubeadm runs etcd, as a static pod
+    title: The etcd static pod in kubeadm
     publisher: Kubernetes
     year: 2025
     url: https://github.com/kubernetes/kubernetes/blob/master/cmd/kubeadm/app/phases/etcd/local.go
@@ -153,7 +153,7 @@ sources:
     year: 2025
     url: https://docs.k3s.io/cli/etcd-snapshot
   k3s-members:
-    title: How k3s removes the etcd member of a node that is deleted
+    title: Removal of the etcd member of a deleted node in k3s
     publisher: K3s
     year: 2025
     url: https://github.com/k3s-io/k3s/blob/master/pkg/etcd/member_controller.go
@@ -164,32 +164,32 @@ sources:
     url: https://docs.rke2.io/backup_restore
 runbooks:
   - scenario: quorum-lost
-    summary: Start the old majority if its disks are whole; else restore all members from one snapshot of the most up-to-date survivor, as a new cluster.
-    proof: Executed against clusters of three etcd 3.4.23.
+    summary: Start the old majority if its disks are intact; otherwise restore all members from one snapshot of the most up-to-date survivor, as a new cluster.
+    proof: Executed against clusters of three etcd 3.4.23 nodes.
     sources: [recovery]
-    dataLoss: None if the old majority starts. Otherwise writes that it acknowledged and {{survivor.name}} had not received; leases are restarted, and watchers start anew.
+    dataLoss: None if the old majority starts. Otherwise writes that it acknowledged and {{survivor.name}} had not received; leases and watches are restarted.
     preconditions:
-      - With TLS, the topology says scheme=https. With passwords, ETCDCTL_USER is set on each machine, e.g. to root:PASSWORD.
-      - New machines stand in for the lost ones, configured with the names and addresses of the topology.
-      - Up to 3.5.25, upgrade to the newest 3.5 before you go on to 3.6; restored members may not start there otherwise.
+      - With TLS, the topology sets scheme=https. With passwords, ETCDCTL_USER is set on each machine, e.g. to root:PASSWORD.
+      - New machines replace the lost ones, configured with the names and addresses in the topology.
+      - On 3.5.25 or older, upgrade to the newest 3.5 before upgrading to 3.6; otherwise restored members may fail to start on 3.6.
     never:
       - Do not use --force-new-cluster while another old member may still run.
       - Do not restore members from different snapshots.
-      - Do not start an old data directory again afterwards.
+      - Do not start an old data directory again afterward.
     steps:
       - use: revive
         for: affected
-      - action: See who is left and how far each came; the highest RaftIndex is the survivor to take
+      - action: Compare the surviving members; use the one with the highest RaftIndex as the survivor
         kind: look
         for: healthy
-        # Where there are passwords, only the metrics answer without a quorum.
+        # With authentication enabled, only the metrics endpoint responds without a quorum.
         command: >-
           {{inside}}etcdctl --endpoints={{url}} endpoint status -w fields || curl -sk ${ETCDCTL_CERT:+--cert "$ETCDCTL_CERT" --key "$ETCDCTL_KEY"} {{url}}/metrics |
           sed -n 's/^etcd_server_proposals_committed_total/"RaftIndex" :/p'
         expect: '"RaftIndex" :'
         seesOutage: true
       - &save_and_stop
-        action: Save the keys of {{name}}, and stop it; the database itself is copied where passwords keep the snapshot from being taken
+        action: Take a snapshot of {{name}}, and stop it; if authentication prevents the snapshot, the database file is copied instead
         kind: backup
         command: '{{save}}; {{stop}}; [ -s {{snapshot_file}} ] || {{files}}cp {{data_dir}}/member/snap/db {{snapshot_file}}'
         check: '{{offline}} snapshot status {{snapshot_file}} -w fields'
@@ -198,15 +198,15 @@ runbooks:
         use: stop
         action: Stop etcd wherever it still runs
         for: members
-        danger: Reads that still worked end here.
-      - action: Give the same file to {{name}}
+        danger: Any remaining reads stop.
+      - action: Copy the same file to {{name}}
         kind: backup
         for: others
         atSurvivor: true
         command: scp {{snapshot_file}} {{host}}:{{snapshot_file}}
         check: sha256sum {{snapshot_file}} | ssh {{host}} sha256sum -c
         expect: ': OK'
-      - action: Move the old data aside; it stays for a second attempt
+      - action: Move the old data aside; it is kept for a second attempt
         kind: change
         for: members
         command: '{{make_dir}}; [ ! -e {{data_dir}}/member ] || mv -T {{data_dir}}/member {{data_dir}}/member.before-recovery'
@@ -220,33 +220,33 @@ runbooks:
         command: '{{restore}} --initial-cluster {{initial_cluster}} && {{restored}}'
         check: "{{files}}find {{data_dir}}/member/snap/db -size +0 -printf 'restored to %p\\n'"
         expect: restored to /
-        danger: A new cluster begins here; members of the old one can never join it.
+        danger: This creates a new cluster, which members of the old one can never join.
       - &start_all
         use: start_all
-        action: Start all members; none is ready before a majority runs, so the command does not wait
+        action: Start all members; the command does not wait, because no member is ready until a majority is running
         for: members
-        danger: Clients come back at once; keep them away until the keys are checked.
+        danger: Clients reconnect immediately; block them until the keys are verified.
       - &same
-        action: See that all members hold the same keys
+        action: Verify that all members hold the same keys
         kind: look
         command: '{{same_keys}}'
         expect: '{{renewed.count}} members hold the same keys'
       - use: write
   - scenario: quorum-lost
     deployments: [docker-compose]
-    summary: Start the old majority if its volumes are whole; else restore all members from one snapshot of the most up-to-date survivor, as a new cluster.
-    proof: Executed against clusters of three etcd 3.4.23.
+    summary: Start the old majority if its volumes are intact; otherwise restore all members from one snapshot of the most up-to-date survivor, as a new cluster.
+    proof: Executed against clusters of three etcd 3.4.23 nodes.
     sources: [recovery]
-    dataLoss: None if the old majority starts. Otherwise writes that it acknowledged and {{survivor.name}} had not received; leases are restarted, and watchers start anew.
+    dataLoss: None if the old majority starts. Otherwise writes that it acknowledged and {{survivor.name}} had not received; leases and watches are restarted.
     preconditions:
-      - With TLS, the topology says scheme=https, and the services set ETCDCTL_CACERT, ETCDCTL_CERT and ETCDCTL_KEY.
+      - With TLS, the topology sets scheme=https, and the services set ETCDCTL_CACERT, ETCDCTL_CERT and ETCDCTL_KEY.
     never:
-      - Do not run docker compose down --volumes; it deletes what is left.
+      - Do not run docker compose down --volumes; it deletes the remaining data.
       - Do not restore members from different snapshots.
     steps:
       - use: revive
         for: affected
-      - action: See who is left and how far each came; the highest RaftIndex is the survivor to take
+      - action: Compare the surviving members; use the one with the highest RaftIndex as the survivor
         kind: look
         for: healthy
         command: '{{inside}}etcdctl --endpoints={{url}} endpoint status -w fields'
@@ -255,7 +255,7 @@ runbooks:
       - *save_and_stop
       - *stop_all
       - use: aside
-        action: Move the old data of {{name}} aside; it stays for a second attempt
+        action: Move the old data of {{name}} aside; it is kept for a second attempt
         for: members
       - *restore
       - *start_all
@@ -263,27 +263,27 @@ runbooks:
       - use: write
   - scenario: quorum-lost
     deployments: [kubeadm]
-    summary: Start the old majority of control planes if their disks are whole; else restore the survivor as a cluster of one, and let new control planes join it.
-    proof: Executed against etcd 3.4.23, run from a folder of manifests as the kubelet does; the join at the end was not.
+    summary: Start the old majority of control plane nodes if their disks are intact; otherwise restore the survivor as a single-member cluster, and join new control plane nodes to it.
+    proof: Executed against etcd 3.4.23, run from a manifest folder as the kubelet does; the final join was not executed.
     sources: [recovery, kubeadm]
-    dataLoss: None if the old majority starts. Otherwise what the API server had stored and {{survivor.name}} had not received. Pods go on running meanwhile.
+    dataLoss: None if the old majority starts. Otherwise API server writes that {{survivor.name}} had not received. Pods keep running meanwhile.
     preconditions:
-      - Each lost control plane that still has its disk is switched on.
-      - etcdctl, from 3.5 on etcdutl too, is on the node; both are in the image of etcd, under /usr/local/bin.
+      - Each lost control plane node that still has its disk is powered on.
+      - etcdctl (and etcdutl from 3.5 on) is installed on the node; both are in the etcd image, under /usr/local/bin.
     never:
       - Do not move the data directory while etcd.yaml is still among the manifests; the kubelet starts etcd again.
       - Do not start a lost control plane again with its old disk after the first step.
     steps:
       - use: revive
         for: affected
-        action: Start the kubelet of each lost control plane that still has its data; if the cluster then works, stop here, and nothing is lost
-      - action: See who is left and how far each came; the highest RaftIndex is the survivor to take
+        action: Start the kubelet on each lost control plane node that still has its data; if the cluster then works, stop here with no data loss
+      - action: Compare the surviving members; use the one with the highest RaftIndex as the survivor
         kind: look
         for: healthy
         command: '{{inside}}etcdctl --endpoints={{url}} endpoint status -w fields'
         expect: '"RaftIndex" :'
         seesOutage: true
-      - action: Save everything that {{name}} knows of the cluster
+      - action: Take a snapshot of {{name}}
         kind: backup
         command: '{{save}}'
         check: '{{offline}} snapshot status {{snapshot_file}} -w fields'
@@ -291,8 +291,8 @@ runbooks:
       - use: stop
         action: Stop etcd and the API server, by moving their manifests out of the folder
         for: healthy
-        danger: kubectl answers nothing until the end; pods go on running.
-      - action: Move the old data aside; it stays for a second attempt
+        danger: kubectl is unavailable until recovery completes; pods keep running.
+      - action: Move the old data aside; it is kept for a second attempt
         kind: change
         command: mv -T {{data_dir}}/member {{data_dir}}/member.before-recovery
         check: '[ -s {{data_dir}}/member.before-recovery/snap/db ] && [ ! -e {{data_dir}}/member ] && echo moved'
@@ -303,16 +303,16 @@ runbooks:
         command: '{{restore}} --initial-cluster {{name}}={{peer_url}} && {{restored}}'
         check: "{{files}}find {{data_dir}}/member/snap/db -size +0 -printf 'restored to %p\\n'"
         expect: restored to /
-        danger: A new cluster begins here; members of the old one can never join it.
+        danger: This creates a new cluster, which members of the old one can never join.
       - use: start
         action: Move the manifests back, which starts etcd and the API server
-        danger: Controllers act at once on what was restored.
-      - action: See that a write succeeds
+        danger: Controllers immediately act on the restored state.
+      - action: Verify that a write succeeds
         kind: change
         command: '{{inside}}etcdctl --endpoints={{url}} put recovery-check done'
         expect: OK
         danger: None; no part of Kubernetes reads this key.
-      - action: Print the command by which new control planes join; run it on each, after kubectl delete node for the lost ones and kubeadm reset on other survivors
+      - action: Print the join command for new control plane nodes; run it on each, after kubectl delete node for the lost nodes and kubeadm reset on other survivors
         kind: look
         command: >-
           echo "$(kubeadm token create --print-join-command) --control-plane --certificate-key
@@ -320,14 +320,14 @@ runbooks:
         expect: kubeadm join
   - scenario: quorum-lost
     deployments: [k3s]
-    summary: Start the old majority of servers if their disks are whole; else reset one server to a cluster of its own, and let the others join it anew.
-    proof: Compared with the documentation of K3s and RKE2; not executed.
+    summary: Start the old majority of servers if their disks are intact; otherwise reset one server to a single-member cluster, and rejoin the others.
+    proof: Checked against the documentation of K3s and RKE2; not executed.
     sources: [k3s, rke2]
-    dataLoss: None if the old majority starts. Otherwise what the lost servers had and {{survivor.name}} had not received.
+    dataLoss: None if the old majority starts. Otherwise writes on the lost servers that {{survivor.name}} had not received.
     preconditions:
-      - 'If the database of {{survivor.name}} is damaged, add --cluster-reset-restore-path=FILE to the reset, with a file of {{data_dir}}/db/snapshots.'
+      - 'If the database of {{survivor.name}} is damaged, add --cluster-reset-restore-path=FILE to the reset, with a file from {{data_dir}}/db/snapshots.'
     never:
-      - Do not use etcdctl or etcdutl by hand to restore; k3s and RKE2 keep certificates and the token in the same database.
+      - Do not restore manually with etcdctl or etcdutl; k3s and RKE2 keep certificates and the token in the same database.
       - Do not reset more than one server.
     steps:
       - use: revive
@@ -336,15 +336,15 @@ runbooks:
         expect: '{{status_shows}}'
       - use: stop
         for: healthy
-        danger: The API server answers nothing until the end; pods go on running.
+        danger: The API server is unavailable until recovery completes; pods keep running.
       - use: copy
         for: healthy
-      - action: Reset the membership to {{name}} alone; the command ends by itself
+      - action: Reset the membership to only {{name}}; the command exits when done
         kind: destroy
         command: '"${PROGRAM:?}" server --cluster-reset'
         check: '[ -e {{data_dir}}/db/reset-flag ] && echo membership was reset'
         expect: membership was reset
-        danger: The other servers can only come back empty.
+        danger: The other servers can rejoin only with empty databases.
       - use: start
       - &database_aside
         action: Move the database of {{name}} aside, so that it joins empty
@@ -360,51 +360,51 @@ runbooks:
         danger: Its configuration must name {{survivor.name}} as server, and have the same token.
   - scenario: all-down
     deployments: [k3s]
-    summary: Start all servers; only if their databases are gone or damaged, restore a snapshot on one, and let the others join it anew.
-    proof: Compared with the documentation of K3s and RKE2; not executed.
+    summary: Start all servers; only if their databases are lost or corrupt, restore a snapshot on one, and rejoin the others.
+    proof: Checked against the documentation of K3s and RKE2; not executed.
     sources: [k3s, rke2]
     dataLoss: None if the servers start. Otherwise everything since the snapshot; by default one is taken every twelve hours.
     preconditions:
-      - The topology names as leader the server with the newest snapshot, under {{data_dir}}/db/snapshots unless etcd-snapshot-dir says otherwise.
-      - If the configuration names a bucket for snapshots, add --etcd-s3=false to the restore, or a file of the bucket is looked for.
+      - topology.leader is the server with the newest snapshot, under {{data_dir}}/db/snapshots unless etcd-snapshot-dir is set.
+      - If the configuration names an S3 bucket for snapshots, add --etcd-s3=false to the restore; otherwise it looks for the file in the bucket.
       - On a new machine, the token of the old servers is needed too; without it the snapshot cannot be read.
     never:
       - Do not restore a snapshot on more than one server.
       - Do not move the database of {{survivor.name}} after the restore.
     steps:
       - use: start_all
-        action: Start all servers, without waiting for one before the next; if they are ready, stop here
+        action: Start all servers, without waiting between them; if they become ready, stop here
         for: members
         check: '{{status}}'
         expect: '{{status_shows}}'
         endsHere: true
       - use: stop
         for: members
-        danger: The API server answers nothing until the end; pods go on running.
+        danger: The API server is unavailable until recovery completes; pods keep running.
       - use: copy
-        action: Copy the data of {{name}} with its snapshots, if there is room for it
+        action: Back up the data of {{name}} with its snapshots, if there is enough space
         check: tar -C {{to_copy}} -df {{copy_file}} && tar -tf {{copy_file}} | grep -m1 'db/snapshots/.'
         expect: db/snapshots/
-      - action: Restore the newest snapshot; the command ends by itself
+      - action: Restore the newest snapshot; the command exits when done
         kind: destroy
         command: >-
           SNAPSHOT=$(find {{data_dir}}/db/snapshots -type f -printf '%T@ %p\n' | sort -n | tail -1 | cut -d' ' -f2-);
           "${PROGRAM:?}" server --cluster-reset --cluster-reset-restore-path="${SNAPSHOT:?there is none}"
         check: '[ -e {{data_dir}}/db/reset-flag ] && echo membership was reset'
         expect: membership was reset
-        danger: What changed since the snapshot is lost. The other servers can only come back empty.
+        danger: Changes since the snapshot are lost. The other servers can rejoin only with empty databases.
       - use: start
       - *database_aside
       - *rejoin
   - scenario: member-lost
     deployments: [k3s]
     replacesNode: true
-    summary: Start the server again; if it is gone for ever, delete its node, which removes its etcd member too, and let an empty server join.
-    proof: Compared with the source of K3s; not executed.
+    summary: Restart the server. If it is permanently lost, delete its node, which also removes its etcd member, and join an empty server.
+    proof: Checked against the source of K3s; not executed.
     sources: [k3s-members, k3s]
-    dataLoss: None while a majority lives.
+    dataLoss: None while a majority is up.
     preconditions:
-      - The configuration of {{replacement.name}} names {{survivor.name}} as server, has the same token, and no cluster-init.
+      - The configuration of {{replacement.name}} names {{survivor.name}} as server, has the same token, and does not set cluster-init.
     never:
       - Do not let the new server join before the old node is deleted; a failed start would then cost the quorum.
       - Do not remove the member with etcdctl; k3s and RKE2 keep their own record of it.
@@ -414,28 +414,28 @@ runbooks:
         check: '{{status}}'
         expect: '{{status_shows}}'
       - use: healthy
-        action: See that the others work
+        action: Verify that the other servers are ready
         command: '{{status}}'
         expect: '{{status_shows}}'
       - action: Save a snapshot
         kind: backup
         command: '"${PROGRAM:?}" etcd-snapshot save --name before-recovery --etcd-snapshot-compress=false'
-        # Its last 32 bytes are the hash of all others.
+        # The last 32 bytes are the hash of the rest of the file.
         check: >-
           FILE=$(ls -t {{data_dir}}/db/snapshots/before-recovery* | head -1); [ -s "$FILE" ] &&
           head -c -32 "$FILE" | sha256sum | grep -q "^$(tail -c 32 "$FILE" | od -An -v -tx1 | tr -d ' \n')" && echo the snapshot is whole
         expect: the snapshot is whole
       - use: stop
-        action: Stop what may still run on {{name}}
+        action: Stop the service if it is still running on {{name}}
         for: affected
-        danger: None; it is to be replaced.
-      - action: Delete the node of {{affected.name}}; its member leaves etcd with it
+        danger: None; the node is being replaced.
+      - action: Delete the node {{affected.name}}, which also removes its etcd member
         kind: destroy
         command: '{{kubectl}} delete node {{affected.name}}'
         check: "{{kubectl}} get nodes --no-headers 2>&1 | awk '$1 == \"{{name}}\" {here = 1} $1 == \"{{affected.name}}\" {gone = 1} END {if (here && !gone) print \"removed\"}'"
         expect: removed
         danger: Its pods are started elsewhere, and its old database can never join again.
-      - action: Move aside the database that an older server left on {{name}}
+      - action: Move aside any old database on {{name}}
         kind: change
         for: replacement
         command: '{{move_database}}'
@@ -444,38 +444,38 @@ runbooks:
         danger: The data is moved, not copied.
       - use: start
         for: replacement
-        danger: It copies everything from the others.
+        danger: It resyncs fully from the others.
   - scenario: member-lost
     replacesNode: true
     summary: Remove the old identity first, then add a new, empty member as a learner, and promote it when it has caught up.
-    proof: Executed against clusters of three and of five etcd 3.4.23.
+    proof: Executed against clusters of three and of five etcd 3.4.23 nodes.
     sources: [reconfiguration]
-    dataLoss: None while a majority lives.
+    dataLoss: None while a majority is up.
     preconditions:
-      - The member is gone for ever. If its disk is whole, start it; it catches up by itself.
-      - With TLS, the topology says scheme=https.
-      - etcd of the same version is installed on {{replacement.host}} and does not run.
-      - From 3.5.1 to 3.5.19, upgrade to the newest 3.5 first; a member promoted by these breaks the upgrade to 3.6.
+      - The member is permanently lost. If its disk is intact, start it instead; it catches up automatically.
+      - With TLS, the topology sets scheme=https.
+      - The same etcd version is installed on {{replacement.host}} and is not running.
+      - On 3.5.1 to 3.5.19, upgrade to the newest 3.5 first; a member promoted by those releases breaks the upgrade to 3.6.
     never:
       - Do not add the new member before the old one is removed; a failed start would then cost the quorum.
       - Do not start the removed member's data directory again.
       - Do not change two members at once.
     steps:
       - &others_lead
-        action: See that the others have a leader
+        action: Verify that the other nodes have a leader
         kind: look
         command: '{{see_leader}}'
         expect: '{{healthy.count}}'
       - &save
-        action: Save the keys
+        action: Take a snapshot
         kind: backup
         command: '{{save}}'
         check: '{{offline}} snapshot status {{snapshot_file}} -w fields'
         expect: '"Revision" :'
       - &remove
-        action: Remove {{lost_and_lost}} from the membership; nobody can join while a member is down
+        action: Remove {{lost_list}} from the membership; no member can be added while one is down
         kind: destroy
-        # One that is replaced later was removed together with the first.
+        # A member that is replaced in a later call was already removed together with the first.
         command: >-
           E=--endpoints={{endpoints}}; for NAME in {{lost_names}}; do
           ID=$({{inside}}etcdctl $E member list | awk -F', ' -v name="$NAME" '$3 == name {print $1}');
@@ -483,8 +483,8 @@ runbooks:
         check: '{{others}} member list 2>&1 | grep -c started'
         expect: '{{healthy.count}}'
         danger: It can never come back under this identity. Removing a healthy member by mistake may cost the quorum.
-      - &announce
-        action: Announce {{replacement.name}} as a learner, which has no vote yet; for some seconds after a change it is refused, as "unhealthy cluster"
+      - &add_learner
+        action: Add {{replacement.name}} as a non-voting learner; for a few seconds after a membership change, this is rejected with "unhealthy cluster"
         kind: change
         command: >-
           E=--endpoints={{endpoints}}; for TRY in $(seq 30); do {{inside}}etcdctl $E member list | grep -q ' {{replacement.peer_url}},' && break;
@@ -493,23 +493,23 @@ runbooks:
         expect: unstarted
         danger: None for the quorum; only one learner can be added at a time.
       - &aside
-        action: Move aside what an older member left on {{name}}
+        action: Move aside any old data on {{name}}
         kind: change
         for: replacement
         command: '{{make_dir}}; [ ! -e {{data_dir}}/member ] || mv -T {{data_dir}}/member {{data_dir}}/member.before-recovery'
         check: '[ -d {{data_dir}} ] && [ ! -e {{data_dir}}/member ] && echo no member there'
         expect: no member there
         danger: The data is moved, not copied.
-      - &tell
-        action: Tell {{name}} whom to join
+      - &configure
+        action: Configure {{name}} to join the existing cluster
         kind: change
         for: replacement
-        command: '{{tell_whom_to_join}}'
-        check: '{{told}}'
+        command: '{{configure_join}}'
+        check: '{{join_config}}'
         expect: existing
-        danger: '{{tell_danger}}'
-      - &begin
-        action: Start it
+        danger: '{{join_config_danger}}'
+      - &start_member
+        action: Start the new member
         kind: change
         for: replacement
         command: '{{enable}}'
@@ -517,16 +517,16 @@ runbooks:
         expect: '{{renewed.count}}'
         danger: The leader sends it all keys, which takes bandwidth.
       - &promote
-        action: Give it a vote; refused until it has caught up, so this is repeated
+        action: Promote the learner; the command retries until it has caught up
         kind: change
         command: >-
           E=--endpoints={{endpoints}}; while ID=$({{inside}}etcdctl $E member list | awk -F', ' '$4 == "{{replacement.peer_url}}" && $6 == "true" {print $1}') && [ -n "$ID" ];
           do {{inside}}etcdctl $E member promote "$ID"; sleep 1; done
         check: "{{inside}}etcdctl --endpoints={{all_endpoints}} endpoint status -w fields 2>&1 | grep -c '\"IsLearner\" : false'"
         expect: '{{renewed.count}}'
-        danger: From here on it counts for the quorum.
+        danger: From now on it counts toward the quorum.
       - &compare
-        action: See that all members hold the same keys
+        action: Verify that all members hold the same keys
         kind: look
         command: '{{same_keys}}'
         expect: '{{renewed.count}} members hold the same keys'
@@ -534,15 +534,15 @@ runbooks:
   - scenario: member-lost
     deployments: [kubeadm]
     replacesNode: true
-    summary: Remove its etcd member first, then the node, and let a new control plane join.
-    proof: Compared with the source of kubeadm; not executed.
+    summary: Remove its etcd member first, then the node, and join a new control plane node.
+    proof: Checked against the source of kubeadm; not executed.
     sources: [reconfiguration, kubeadm]
-    dataLoss: None while a majority lives.
+    dataLoss: None while a majority is up.
     preconditions:
-      - The control plane is gone for ever. If its disk is whole, boot it; it catches up by itself.
+      - The control plane node is permanently lost. If its disk is intact, boot it instead; it catches up automatically.
       - If only its etcd is damaged, the scenario is replica-diverged.
     never:
-      - Do not let the new one join before the old member is removed; a failed start would then cost the quorum.
+      - Do not join the new node before the old member is removed; a failed start would then cost the quorum.
     steps:
       - *others_lead
       - *save
@@ -553,53 +553,53 @@ runbooks:
         check: kubectl --kubeconfig=/etc/kubernetes/admin.conf get nodes --no-headers 2>&1 | awk '$1 == "{{name}}" {here = 1} $1 == "{{affected.name}}" {gone = 1} END {if (here && !gone) print "removed"}'
         expect: removed
         danger: Its pods are started elsewhere.
-      - action: Print the command by which a new control plane joins, and run that on the new machine
+      - action: Print the join command for a new control plane node, and run it on the new machine
         kind: look
         command: >-
           echo "$(kubeadm token create --print-join-command) --control-plane --certificate-key
           $(kubeadm init phase upload-certs --upload-certs | tail -1)" | grep -o 'kubeadm join.*'
         expect: kubeadm join
-      - action: See that the new member has a vote
+      - action: Verify that the new member is a voter
         kind: look
         command: "{{others}} member list 2>&1 | awk -F', ' '$2 == \"started\" && $6 == \"false\"' | wc -l"
         expect: '{{renewed.count}}'
   - scenario: leader-corrupted
     deployments: [systemd, kubeadm]
-    summary: Hand leadership to a healthy member, stop the corrupt one, replace it by an empty member, and clear the alarm.
-    proof: Compared with the documentation; the replacement that follows was executed, with the alarm raised.
+    summary: Transfer leadership to a healthy member, stop the corrupt one, replace it with an empty member, and clear the alarm.
+    proof: Checked against the documentation; the replacement that follows was executed, with the alarm raised.
     sources: [corruption, reconfiguration]
-    dataLoss: None while a majority holds the same keys. What the corrupt member answered to serializable reads may have been wrong.
+    dataLoss: None while a majority holds the same keys. Serializable reads from the corrupt member may have returned wrong results.
     preconditions:
-      - With TLS, the topology says scheme=https.
+      - With TLS, the topology sets scheme=https.
       - The hashes of the other members agree.
       - In 3.5.0 to 3.5.2 a crash under load could corrupt members; upgrade before anything else.
     never:
       - Do not restore from a snapshot that the corrupt member took.
       - Do not clear the alarm before the corrupt member is replaced.
     steps:
-      - action: Hand leadership to {{name}}, if {{affected.name}} leads
+      - action: Transfer leadership to {{name}}, if {{affected.name}} is the leader
         kind: change
         command: >-
           ID=$({{others}} member list | awk -F', ' '$3 == "{{name}}" {print $1}');
           {{inside}}etcdctl --endpoints={{affected.url}} move-leader "${ID:?no member of that name}"
         check: '{{see_leader}}'
         expect: '{{healthy.count}}'
-        danger: Writes wait for the length of an election. It says "no leader endpoint given" if {{affected.name}} does not lead.
+        danger: Writes pause for one election. The command reports "no leader endpoint given" if {{affected.name}} is not the leader.
     continuesWith: replica-diverged
   - scenario: replica-diverged
     deployments: [systemd, kubeadm]
-    summary: Stop the member whose hash differs, replace it by an empty one, and clear the alarm.
-    proof: Executed against three etcd 3.4.23 laid out as kubeadm does, with a corrupt database and the alarm raised.
+    summary: Stop the member whose hash differs, replace it with an empty one, and clear the alarm.
+    proof: Executed against three etcd 3.4.23 members in kubeadm's layout, with a corrupt database and the alarm raised.
     sources: [corruption, reconfiguration]
     dataLoss: None while a majority holds the same keys.
     preconditions:
-      - With TLS, the topology says scheme=https.
+      - With TLS, the topology sets scheme=https.
       - The hashes of the other members agree.
     never:
       - Do not restore from a snapshot that the diverged member took.
       - Do not clear the alarm before the member is replaced.
     steps:
-      - action: See that the hashes of the others agree, at one revision; with fewer than that, restore all from a backup instead
+      - action: Verify that the other members' hashes agree at one revision; if they do not, restore all members from a backup instead
         kind: look
         command: "{{others}} endpoint hashkv 2>/dev/null | awk -F', ' '{n[$2]++} END {for (hash in n) print n[hash], \"members hold the same keys\"}'"
         expect: '{{healthy.count}} members hold the same keys'
@@ -608,36 +608,36 @@ runbooks:
         for: affected
       - *others_lead
       - *remove
-      - *announce
+      - *add_learner
       - *aside
-      - *tell
-      - *begin
+      - *configure
+      - *start_member
       - *promote
       - *compare
-      - action: Clear the alarm; until then every write is refused
+      - action: Clear the alarm; until then every write is rejected
         kind: change
         command: '{{others}} alarm disarm'
         check: '{{write}}'
         expect: '{{written}}'
         danger: It is raised again if a member still differs.
   - scenario: split-brain
-    summary: Raft has one leader by quorum, so two of them are two clusters; stop the one that was started by mistake and let its member join the other.
-    proof: Compared with the documentation; the replacement that follows was executed.
+    summary: A Raft cluster has only one leader with a quorum, so two leaders mean two clusters. Stop the one that was started by mistake, and join its member to the other.
+    proof: Checked against the documentation; the replacement that follows was executed.
     sources: [recovery, reconfiguration]
-    dataLoss: What clients wrote to the second cluster is only in its snapshot, and has to be put into the other one by hand.
+    dataLoss: Writes to the second cluster exist only in its snapshot, and must be reapplied manually.
     preconditions:
-      - With TLS, the topology says scheme=https.
-      - It is known which cluster the clients are meant to use.
+      - With TLS, the topology sets scheme=https.
+      - You know which cluster the clients should use.
     never:
       - Do not start members with --force-new-cluster or an initial cluster state of "new" to make them join.
     steps:
-      - action: See which nodes belong together; members of one cluster show the same ClusterID
+      - action: Check which nodes belong together; members of one cluster show the same ClusterID
         kind: look
         for: members
         command: '{{inside}}etcdctl --endpoints={{url}} endpoint status -w fields'
         expect: '"ClusterID" :'
         seesOutage: true
-      - action: Save what the second cluster accepted
+      - action: Take a snapshot of the second cluster
         kind: backup
         for: affected
         command: '{{inside}}etcdctl --endpoints={{url}} snapshot save {{backup_dir}}/etcd-second-cluster.db'
@@ -648,38 +648,38 @@ runbooks:
     continuesWith: member-lost
   - scenario: disk-full
     deployments: [systemd, kubeadm, docker-compose]
-    summary: Compact the history, defragment one member after the other, then clear the alarm.
-    proof: Compared with the documentation.
+    summary: Compact the history, defragment one member at a time, then clear the alarm.
+    proof: Checked against the documentation.
     sources: [maintenance]
-    dataLoss: Older revisions of keys; their present values stay.
+    dataLoss: Older revisions of keys; their current values are kept.
     preconditions:
-      - With TLS, the topology says scheme=https.
+      - With TLS, the topology sets scheme=https.
       - The alarm NOSPACE is raised, or the database is near its quota (--quota-backend-bytes, 2 GiB unless set).
     never:
       - Do not delete files under member/wal or member/snap.
       - Do not defragment all members at once; each blocks reads and writes meanwhile.
     steps:
-      - action: See the alarm
+      - action: Check the alarm
         kind: look
         command: '{{inside}}etcdctl --endpoints={{url}} alarm list'
         expect: NOSPACE
       - *save
-      - action: Drop the history before the present revision
+      - action: Compact the history before the current revision
         kind: destroy
         command: >-
           REVISION=$({{inside}}etcdctl --endpoints={{url}} endpoint status -w json | grep -oE '"revision":[0-9]+' | grep -oE '[0-9]+');
           {{inside}}etcdctl --endpoints={{url}} compact "${REVISION:?}"
         check: '{{inside}}etcdctl --endpoints={{url}} get --rev=1 recovery-check 2>&1 | grep ''has been compacted'''
         expect: has been compacted
-        danger: Watchers that ask for an older revision have to start anew.
-      - action: Give the space back, the leader last
+        danger: Watches that request an older revision must be restarted.
+      - action: Defragment to reclaim space, the leader last
         kind: change
         for: members
         atSurvivor: true
         command: '{{inside}}etcdctl --endpoints={{url}} --command-timeout=60s defrag'
         check: '{{inside}}etcdctl --endpoints={{url}} endpoint status -w fields'
         expect: '"DBSize" :'
-        danger: '{{name}} answers nothing meanwhile.'
+        danger: "{{name}} is unavailable meanwhile."
       - action: Allow writes again
         kind: change
         command: '{{inside}}etcdctl --endpoints={{url}} alarm disarm'

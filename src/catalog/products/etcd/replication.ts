@@ -3,7 +3,11 @@ import type { Replication } from '../replication.ts';
 import { majorityQuorums } from '../voting.ts';
 
 export const replication: Replication = {
-  settings: [choice('consistency', ['l', 's'])('of a read: l is linearizable, s is answered by any member')],
+  settings: [
+    choice('consistency', ['l', 's'])(
+      'is the read mode: l is linearizable, s is serializable and served by any member',
+    ),
+  ],
   quorums: majorityQuorums,
   consistency: ({ consistency }) => ({
     replication: 'consensus',

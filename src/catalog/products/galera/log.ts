@@ -1,9 +1,7 @@
 /**
- * Galera in MariaDB, Percona XtraDB Cluster and MySQL: group communication, state transfer, certification. A member
- * is named by its id (`1254c02d-9fdd`) and address by the group communication, and by index and name (`0.0 (node1)`)
- * above it.
- *
- * Known lines are those of Galera 3 and 4.
+ * Galera 3 and 4 in MariaDB, Percona XtraDB Cluster and MySQL: group communication, state transfer and certification.
+ * The group communication layer identifies a member by id (`1254c02d-9fdd`) and address; higher layers use index and
+ * name (`0.0 (node1)`).
  */
 import type { LogLines } from '../../../engines/logs/log-format.ts';
 

@@ -1,5 +1,5 @@
-# Procedures that hold for any replicated system. A system without one of its own for a scenario gets these, with its own service, ports and
-# checks; here they are shell variables, which the shell refuses to go on without.
+# Runbooks for any replicated system. A product without its own runbook for a scenario uses these, with its own service, ports and checks. Here those
+# are required shell variables, so the commands fail if they are unset.
 hasVotingNodes: true
 settings:
   port: '"${PORT:?}"'
@@ -42,12 +42,12 @@ sources:
 runbooks:
   - scenario: quorum-lost
     deployments: [systemd, docker-compose]
-    summary: Bring back enough of the old members with their data; only if they are gone for ever, rebuild from the most up-to-date survivor.
-    proof: A general procedure; the commands that rebuild a cluster differ by system.
+    summary: Bring back enough of the old members with their data; only if they are permanently lost, rebuild from the most up-to-date survivor.
+    proof: A generic procedure; the commands that rebuild a cluster differ by system.
     sources: [raft-dissertation, systemctl]
-    dataLoss: None if a majority comes back with its disks. Otherwise whatever was acknowledged by members that are gone and had not reached the survivor.
+    dataLoss: None if a majority comes back with its disks. Otherwise writes that the lost members acknowledged and the survivor had not received.
     preconditions:
-      - It is known which members are gone for ever and which are only down or cut off.
+      - You know which members are permanently lost and which are only down or partitioned.
     never:
       - Do not shrink the configuration to the survivors while the others may still run; both sides would accept writes.
       - Do not delete the data of any member before the cluster works again.
@@ -58,81 +58,81 @@ runbooks:
         danger: A member that comes back without its data may vote for a leader that lacks acknowledged writes.
   - scenario: all-down
     deployments: [systemd, docker-compose]
-    summary: Start all members with their data; the cluster comes back by itself once a majority runs.
-    proof: A general procedure.
+    summary: Start all members with their data; the cluster recovers automatically once a majority is running.
+    proof: A generic procedure.
     sources: [raft-dissertation, systemctl]
-    dataLoss: None where the disks are whole and writes reached them before they were acknowledged.
+    dataLoss: None if the disks are intact and writes were persisted before they were acknowledged.
     preconditions:
       - Each member still has its disk. If most have lost theirs, the scenario is quorum-lost.
     never:
-      - Do not initialise a new cluster over the old data.
-      - Do not give up on a member before all the others run; the first ones wait for a majority.
+      - Do not initialize a new cluster over the old data.
+      - Do not give up on a member before all the others are running; the first members wait for a majority.
     steps:
       - use: start_all
         for: members
   - scenario: member-lost
     deployments: [systemd, docker-compose]
-    summary: Start it again if its data is there; else remove its identity first, then add a new, empty member.
-    proof: A general procedure; the commands that change the membership differ by system.
+    summary: Restart the member if it still has its data; otherwise remove its identity first, then add a new, empty member.
+    proof: A generic procedure; the commands that change the membership differ by system.
     sources: [raft-dissertation, systemctl]
-    dataLoss: None while a majority lives.
+    dataLoss: None while a majority is up.
     preconditions:
       - The other members have a leader.
     never:
-      - Do not start a member that voted before with an empty disk under its old identity; it has forgotten its votes.
+      - Do not start a former voter with an empty disk under its old identity; it has lost its record of votes.
       - Do not take the next member down before this one has caught up.
     steps:
       - use: start
-        action: Start it; it follows and catches up by itself
+        action: Start the member; it rejoins as a follower and catches up automatically
         for: affected
-        danger: If its disk was lost, remove and add it with the means of the system instead.
+        danger: If its disk was lost, remove and re-add it with the system's own tools instead.
   - scenario: split-brain
-    summary: Fence the side that was not authorised, save what it accepted, and let it rejoin empty, as followers.
-    proof: A general procedure; how a member joins empty differs by system.
+    summary: Fence the side that was not authorized, back up the writes that it accepted, and rejoin its nodes as empty followers.
+    proof: A generic procedure; how a member joins empty differs by system.
     sources: [raft-dissertation, systemctl]
-    dataLoss: What the fenced side accepted since the split is no longer in the cluster; it is in the copy, and has to be merged by hand or by rule.
+    dataLoss: Writes that the fenced side accepted since the split leave the cluster; they are in the backup, and must be merged manually or by rule.
     preconditions:
-      - It is known which side had the quorum, or the newer term; that one stays.
+      - You know which side had the quorum or the newer term; that side is kept.
       - Clients can be kept away from the fenced side.
     never:
-      - Do not connect both sides again before one is fenced; some systems then discard one history without asking.
+      - Do not reconnect the sides before one is fenced; some systems then silently discard one history.
       - Do not choose the side by its number of clients or by its newest timestamp.
     steps:
-      - action: Ask every node whom it follows, and in which term; the side that more than half of {{members.count}} nodes follow is the right one
+      - action: Query each node's leader and term; the side that has more than half of the {{members.count}} nodes is authoritative
         kind: look
         for: members
         command: '{{status}}'
         expect: '{{status_shows}}'
       - use: stop
-        action: Fence the other side, so that it accepts nothing more, not even after a restart
+        action: Fence the other side, so that it accepts no more writes, even after a restart
         for: affected
         command: systemctl disable --now {{service}}
-        danger: Clients of {{name}} are cut off. Fencing the wrong side stops the whole cluster.
+        danger: Clients of {{name}} are disconnected. Fencing the wrong side stops the whole cluster.
       - use: copy
         for: affected
       - use: healthy
-        action: See that the side that stays is whole
+        action: Verify that the remaining side is healthy
     rebuild:
       - use: empty
         for: affected
       - use: start
-        action: Let it rejoin as a follower, as a new member of the other side
+        action: Rejoin it to the remaining side as a new follower
         for: affected
         command: '{{enable}}'
-        danger: Where members keep an identity on disk, remove the old one from the membership and add the new one first.
+        danger: If members keep an identity on disk, first remove the old one from the membership and add the new one.
   - scenario: leader-corrupted
-    summary: Demote it, let a healthy replica lead, and rebuild it from a snapshot of that one.
-    proof: A general procedure; how leadership is handed over and how a member joins empty differ by system.
+    summary: Demote the corrupt leader, let a healthy replica take over, and rebuild the old leader from the new leader's snapshot.
+    proof: A generic procedure; how leadership is handed over and how a member joins empty differ by system.
     sources: [raft-dissertation, systemctl]
     dataLoss: None if a majority holds a good copy of everything committed; what the corrupt leader served meanwhile may have been wrong.
     preconditions:
-      - A majority of the others is healthy, and agrees in its checksums or state hashes.
+      - A majority of the other nodes is healthy and has matching checksums or state hashes.
     never:
-      - Do not restore the corrupt node from its own disk or its own backups since the corruption.
-      - Do not let it vote before it was rebuilt.
+      - Do not restore the corrupt node from its own disk, or from backups that it took after the corruption.
+      - Do not let it vote before it is rebuilt.
     steps:
       - use: healthy
-        action: See that the others are healthy and can lead
+        action: Verify that the others are healthy and can lead
         for: healthy
         command: '{{status}}'
         expect: '{{status_shows}}'
@@ -144,7 +144,7 @@ runbooks:
       - use: copy
         for: affected
       - use: healthy
-        action: See that a healthy replica leads
+        action: Verify that a healthy replica is the leader
     rebuild:
       - use: empty
         for: affected
@@ -154,17 +154,17 @@ runbooks:
         command: '{{enable}}'
         danger: Test its disk and memory first; the same fault corrupts the new copy too.
   - scenario: replica-diverged
-    summary: Take it out of rotation, keep what only it has, and rebuild it from the authoritative side.
-    proof: A general procedure; how a replica is rebuilt differs by system.
+    summary: Take the replica out of rotation, back up its data, and rebuild it from the authoritative side.
+    proof: A generic procedure; how a replica is rebuilt differs by system.
     sources: [raft-dissertation, systemctl]
-    dataLoss: What only the diverged replica holds leaves the cluster; it stays in the copy.
+    dataLoss: Data that only the diverged replica holds leaves the cluster; it is kept in the backup.
     preconditions:
-      - It is decided which history counts, by a quorum where there is one.
+      - You have decided which history is authoritative, by quorum if there is one.
     never:
       - Do not promote the diverged replica, and do not let it serve reads.
     steps:
       - use: healthy
-        action: See that the authoritative side is whole
+        action: Verify that the authoritative side is healthy
       - use: stop
         for: affected
       - use: copy
@@ -173,55 +173,55 @@ runbooks:
       - use: empty
         for: affected
       - use: start
-        action: Start it, so that it copies everything, and compare checksums afterwards
+        action: Start it so that it resyncs fully, then compare checksums
         for: affected
-        danger: The copy loads the node that it is taken from.
+        danger: The resync adds load to the source node.
   - scenario: disk-full
-    summary: Make room outside the data directory first, then grow the disk; the log is never deleted by hand.
-    proof: A general procedure; systems that raise an alarm need it cleared afterwards.
+    summary: Free up space outside the data directory first, then grow the disk; never delete the log manually.
+    proof: A generic procedure; systems that raise an alarm need it cleared afterward.
     sources: [raft-dissertation, systemctl]
-    dataLoss: None, as long as nothing in the data directory is deleted by hand.
+    dataLoss: None, as long as nothing in the data directory is deleted manually.
     preconditions:
       - The nodes that are not full keep a majority, or writes are stopped.
     never:
-      - Do not delete files of the log, journal or WAL to make room; a follower with holes is corrupt, a leader with holes loses data.
+      - Do not delete log, journal or WAL files to free up space; gaps corrupt a follower and lose data on a leader.
     steps:
-      - action: See how full the disk is, and what takes the space
+      - action: Check disk usage, and find the largest directories
         kind: look
         for: affected
         command: df -hP {{data_dir}} | grep '%' && du -xh --max-depth=2 {{data_dir}} | sort -h | tail -5
         expect: "\t/"
-      - action: Make room outside the data directory, beginning with the journal
+      - action: Free up space outside the data directory, starting with the systemd journal
         kind: change
         for: affected
         command: journalctl --vacuum-size=200M
         check: "df -P {{data_dir}} | awk '$5 + 0 < 95 {print \"has room: \" $5}'"
         expect: 'has room: '
-        danger: Old log lines of this machine are gone; save those of the incident first.
+        danger: This machine's old log lines are deleted; save those from the incident first.
       - use: start
-        action: Start the service again where it stopped itself, after the disk has grown
+        action: After growing the disk, start the service if it stopped
         for: affected
-        danger: It stops again if no room was made.
+        danger: It stops again if the disk is still full.
   - scenario: clock-skew
-    summary: Correct the source of time, step the clock while the service is stopped, and look at what was ordered by timestamps meanwhile.
-    proof: The commands of chrony were compared with its manual; a system's own reaction to a clock that jumps differs.
+    summary: Fix the time source, step the clock while the service is stopped, and review anything that was ordered by timestamps meanwhile.
+    proof: The chrony commands were checked against its manual; systems differ in how they react to a clock jump.
     sources: [chronyc, systemctl]
     dataLoss: None by the procedure. Last-writer-wins may have kept the older of two writes, and leases may have overlapped, while the clocks differed.
     preconditions:
-      - A reachable and trusted source of time.
+      - A reachable and trusted time source.
       - One node at a time, the leader last.
     never:
-      - Do not set a clock back under a running node; leases, timestamps and timers go wrong.
+      - Do not set the clock back on a running node; that breaks leases, timestamps and timers.
     steps:
-      - action: See how far off the clock is
+      - action: Check the clock offset
         kind: look
         for: affected
         command: chronyc tracking
         expect: System time
       - use: stop
-        action: Stop the service, so that nothing sees the jump
+        action: Stop the service, so that it does not see the jump
         for: affected
-        danger: One failure less is tolerated while it is stopped; a leader is replaced.
+        danger: The cluster tolerates one failure fewer while it is stopped; if it is the leader, a failover occurs.
       - action: Step the clock
         kind: change
         for: affected
@@ -233,88 +233,88 @@ runbooks:
         for: affected
         danger: Wait until it has caught up before the next node is stopped.
   - scenario: partition
-    summary: Find the link that is broken and mend it; the nodes rejoin by themselves, and nothing is rebuilt.
-    proof: A general procedure.
+    summary: Find and repair the failed link; the nodes rejoin automatically, and nothing is rebuilt.
+    proof: A generic procedure.
     sources: [raft-dissertation]
-    dataLoss: None where a quorum decides. Where both sides accept writes, those of one side may be lost or in conflict; see split-brain.
+    dataLoss: None in a quorum-based system. If both sides accept writes, one side's writes may be lost or conflict; see split-brain.
     preconditions:
-      - Nobody promotes a node by hand on the smaller side meanwhile.
+      - No node on the minority side is promoted manually in the meantime.
     never:
       - Do not restart the nodes of the majority to "refresh" them; that can cost the quorum.
-      - Do not remove members that are only cut off.
+      - Do not remove members that are only partitioned.
     steps:
-      - action: See whether {{name}} can be reached from here, and repeat this on a node of the other side; a link may be broken in one direction only
+      - action: Check whether {{name}} is reachable from here, and repeat from a node on the other side; a link can fail in one direction only
         kind: look
         for: members
         atSurvivor: true
         command: timeout 3 bash -c "</dev/tcp/{{host}}/{{port}}" && echo reachable
         expect: reachable
-      - action: Look for a rule that drops packets; if one shows, that is the cause
+      - action: Look for a firewall rule that drops packets; if there is one, it is the cause
         kind: look
         for: affected
         command: "nft -j list ruleset | awk '/metainfo/ {read = 1} /\"drop\"|\"reject\"/ {drops = 1; print} END {if (read && !drops) print \"nothing is dropped\"}'"
         expect: nothing is dropped
       - use: healthy
-        action: When the link is back, see that all nodes follow one leader
+        action: When the link is back, verify that all nodes follow one leader
         for: members
         command: '{{status}}'
         expect: '{{status_shows}}'
   - scenario: leader-unstable
-    summary: Isolate the node whose link or disk is bad, and let one leader stay; then lengthen the election timeout.
-    proof: A general procedure; tune_timeouts computes the timeouts.
+    summary: Isolate the node with the bad link or disk until one leader is stable; then increase the election timeout.
+    proof: A generic procedure; tune_timeouts computes the timeouts.
     sources: [raft-dissertation, systemctl]
-    dataLoss: None by elections alone, where a quorum decides.
+    dataLoss: None from elections alone, in a quorum-based system.
     preconditions:
-      - A majority stays without the node that is stopped.
+      - A majority remains without the stopped node.
     never:
       - Do not restart all members at once.
     steps:
-      - action: Look for loss and delay on the way to {{name}}
+      - action: Check packet loss and latency to {{name}}
         kind: look
         for: members
         atSurvivor: true
         command: ping -c 20 -i 0.2 -q {{host}}
         expect: ' 0% packet loss'
-      - action: Look for a disk that keeps the node waiting
+      - action: Check for I/O stalls
         kind: look
         for: members
         command: "awk '/^some/ {sub(\"avg60=\", \"\", $3); if ($3 < 20) print \"waits \" $3 \" % of the time\"}' /proc/pressure/io"
         expect: '% of the time'
         seesOutage: true
       - use: healthy
-        action: See that the cluster has kept one leader for several election timeouts
+        action: Verify that the cluster has kept one leader for several election timeouts
   - scenario: node-slow
-    summary: Take the slow node out of leadership and out of reads, mend what makes it wait, and let it catch up.
-    proof: A general procedure.
+    summary: Move leadership and reads away from the slow node, fix its bottleneck, and let it catch up.
+    proof: A generic procedure.
     sources: [raft-dissertation, systemctl]
-    dataLoss: None. Decisions taken on stale reads have to be taken again.
+    dataLoss: None. Decisions based on stale reads must be revisited.
     preconditions:
       - A majority keeps up without it.
     never:
-      - Do not add load to catch up faster; a rebuild of the replica is the last resort, and loads the leader.
+      - Do not add load to catch up faster; rebuilding the replica is a last resort, and loads the leader.
     steps:
-      - action: See whether it waits for the disk
+      - action: Check for I/O stalls
         kind: look
         for: affected
         command: "awk '/^some/ {print \"waits \" substr($3, 7) \" % of the time\"}' /proc/pressure/io"
         expect: '% of the time'
         seesOutage: true
-      - action: See whether it waits for the processor, and whether a hypervisor takes it away (the column st)
+      - action: Check for CPU contention, including steal time (the st column)
         kind: look
         for: affected
         command: vmstat 1 5
         expect: ' st'
         seesOutage: true
       - use: start
-        action: If it does not recover, restart it; a leader is then replaced
+        action: If it does not recover, restart it; if it is the leader, a failover occurs
         for: affected
         command: '{{restart}}'
-        danger: One failure less is tolerated until it has caught up.
+        danger: The cluster tolerates one failure fewer until it has caught up.
   - scenario: transaction-blocked
-    summary: Find who holds the lock or the decision; let the coordinator's log decide, never a guess.
-    proof: A general procedure; how transactions and locks are listed and ended differs by system.
+    summary: Find the lock holder or coordinator; take the outcome from the coordinator's log, and never guess.
+    proof: A generic procedure; how transactions and locks are listed and ended differs by system.
     sources: [gray]
-    dataLoss: None if the outcome comes from the coordinator's log. Guessing it breaks atomicity.
+    dataLoss: None if the outcome comes from the coordinator's log. Guessing it violates atomicity.
     preconditions:
       - The log of the coordinator can be read, or its successor has recovered it.
     never:
@@ -322,46 +322,46 @@ runbooks:
       - Do not release a lock before its holder is fenced; it may still write.
     steps:
       - use: start
-        action: Bring the coordinator, or the holder of the lock, back; it finishes what it had decided
+        action: Restart the coordinator or the lock holder; it completes the transactions that it had decided
         for: affected
-        danger: None for what was decided. What was undecided is aborted.
+        danger: None for decided transactions. Undecided transactions are aborted.
   - scenario: misconfigured
-    summary: Compare what the node was told with what the others were, correct it, and restart that node alone.
-    proof: A general procedure.
+    summary: Compare the node's configuration with that of the other nodes, correct it, and restart only that node.
+    proof: A generic procedure.
     sources: [systemctl]
     dataLoss: None.
     preconditions:
-      - The configuration of a node that works is at hand.
+      - The configuration of a node that works is available.
     never:
       - Do not clear the data directory to get rid of a configuration error.
     steps:
-      - action: Read what it complains about
+      - action: Read its recent errors
         kind: look
         for: affected
         command: journalctl -u {{service}} -n 50 --no-pager -o short-iso
         expect: ']: '
         seesOutage: true
-      - action: See that it finds {{survivor.name}} by name
+      - action: Verify that it can resolve {{survivor.name}}
         kind: look
         for: affected
         command: getent hosts {{survivor.host}}
         expect: '{{survivor.host}}'
       - use: start
-        action: Correct its configuration after that of the others, and restart it
+        action: Correct its configuration to match the other nodes, and restart it
         for: affected
         command: '{{restart}}'
-        danger: One node at a time; a leader is replaced.
+        danger: Restart one node at a time; restarting the leader causes a failover.
   - scenario: addresses-changed
-    summary: Give the nodes their old names or addresses back, or tell each the new ones; the data stays as it is.
-    proof: A general procedure.
+    summary: Restore the nodes' old names or addresses, or configure each node with the new ones; the data is unchanged.
+    proof: A generic procedure.
     sources: [systemctl]
     dataLoss: None.
     preconditions:
       - Each node still has its disk.
     never:
-      - Do not initialise a new cluster because the members do not find each other.
+      - Do not initialize a new cluster because the members cannot reach each other.
     steps:
-      - action: See that {{name}} is found where the others look for it
+      - action: Verify that {{name}} is reachable at the address that the other nodes use
         kind: look
         for: members
         atSurvivor: true
@@ -373,16 +373,16 @@ runbooks:
         command: '{{restart}}'
         danger: One node at a time, if the cluster still has a leader.
   - scenario: cluster-id-mismatch
-    summary: A node whose disk belongs to another cluster is refused; find the right disk before you think of emptying this one.
-    proof: A general procedure.
+    summary: A node whose disk belongs to another cluster is rejected; look for the correct disk before you consider wiping this one.
+    proof: A generic procedure.
     sources: [systemctl]
     dataLoss: None while the disk is kept.
     preconditions:
-      - It is known which cluster has the data that counts; often the volume was not mounted, or the coordination service started empty.
+      - You know which cluster has the authoritative data; often a volume was not mounted, or the coordination service started empty.
     never:
-      - Do not delete the file that holds the id before it is known why it differs.
+      - Do not delete the file that holds the id until you know why it differs.
     steps:
-      - action: See what is mounted, and whether the data is really there
+      - action: Check which volume is mounted, and whether it contains the data
         kind: look
         for: affected
         command: df -hP {{data_dir}} | grep '%' && du -xh --max-depth=1 {{data_dir}} | sort -h | tail -5
@@ -390,17 +390,17 @@ runbooks:
       - use: start
         action: Mount the right disk, or correct the address of the coordination service, and start {{name}}
         for: affected
-        danger: None; a node that belongs to another cluster is refused again.
+        danger: None; a node that belongs to another cluster is rejected again.
   - scenario: shards-unavailable
     deployments: [systemd, docker-compose]
-    summary: Start the nodes that hold a copy of what is missing; only if all of them are gone for ever, restore it from a backup.
-    proof: A general procedure.
+    summary: Start the nodes that hold a replica of the missing shards; only if all of them are permanently lost, restore from a backup.
+    proof: A generic procedure.
     sources: [systemctl]
-    dataLoss: None if a copy that was in sync comes back.
+    dataLoss: None if an in-sync replica comes back.
     preconditions:
-      - It is known which nodes held the copies.
+      - You know which nodes held the replicas.
     never:
-      - Do not let an old copy lead while a newer one may still come back.
+      - Do not promote a stale replica while a newer one may still come back.
     steps:
       - use: start_all
         action: Start the nodes that are down, with their data

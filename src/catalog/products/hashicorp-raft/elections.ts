@@ -3,7 +3,10 @@ import { atLeast } from '../raft/elections.ts';
 
 const HASHICORP_RAFT = 'https://github.com/hashicorp/raft/blob/main/config.go';
 
-/** hashicorp/raft draws a new timer of one to two timeouts whenever the last ended within a timeout of a heartbeat. */
+/**
+ * hashicorp/raft restarts a random timer of one to two timeouts whenever the previous timer expires within one timeout
+ * of a heartbeat.
+ */
 const hashicorpElection = (timeout: string): FailoverWindow => ({
   until: 'a leader is elected',
   parts: [
@@ -14,7 +17,7 @@ const hashicorpElection = (timeout: string): FailoverWindow => ({
 });
 
 /** Consul, Nomad and Vault multiply the timeouts of hashicorp/raft: 1000 ms, 1000 ms, and a lease of 500 ms. */
-export const multiplied = (name: string, standard: number, production?: number) =>
+export const multiplierElections = (name: string, standard: number, production?: number) =>
   ({
     heartbeatsBypassDisk: true,
     settings: [

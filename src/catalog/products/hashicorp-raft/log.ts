@@ -1,7 +1,7 @@
 /**
- * hashicorp/raft, memberlist and Serf, and the servers that run on them: Consul, Nomad and Vault. Each message stands
- * as versions before 2019 wrote it (`raft: Failed to contact 10.0.0.1:8300 in 500ms`) and as later ones do, in text
- * or JSON (`failed to contact: server-id=n1 time=500ms`).
+ * hashicorp/raft, memberlist and Serf, and the servers built on them: Consul, Nomad and Vault. Each message is listed
+ * in its pre-2019 form (`raft: Failed to contact 10.0.0.1:8300 in 500ms`) and in its later text or JSON form (`failed
+ * to contact: server-id=n1 time=500ms`).
  */
 import type { LogLines } from '../../../engines/logs/log-format.ts';
 

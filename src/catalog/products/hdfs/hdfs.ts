@@ -1,7 +1,4 @@
-/**
- * HDFS with highly available name nodes: name nodes, journal nodes, and the failover controllers that hold a lock in
- * ZooKeeper.
- */
+/** HDFS with high availability: NameNodes, JournalNodes, and the failover controllers that hold a lock in ZooKeeper. */
 import type { System } from '../system.ts';
 
 export const hdfs: System = {

@@ -1,6 +1,4 @@
-/**
- * What the machine, the container runtime and the language's run time say of a server's end, whatever server it is.
- */
+/** Crash and error messages from the operating system, container runtime and language runtime, for any server. */
 import type { System } from '../system.ts';
 
 export const host: System = {

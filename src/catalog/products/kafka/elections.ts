@@ -2,7 +2,7 @@ import type { ElectionSettings } from '../../../engines/elections/election-syste
 
 const KAFKA = 'https://kafka.apache.org/documentation/#brokerconfigs';
 const KAFKA_CONSUMER = 'https://kafka.apache.org/documentation/#consumerconfigs';
-/** A draft, by which two fetches, each of up to 500 ms, must fit into the timeout. */
+/** A draft KIP that requires the timeout to cover two fetches of up to 500 ms each. */
 const KIP_1236 =
   'https://cwiki.apache.org/confluence/display/KAFKA/KIP-1236:+Adjust+quorum-related+config+lower+bounds';
 
@@ -18,7 +18,7 @@ export const controllers: ElectionSettings = {
     {
       until: 'a controller is elected',
       parts: [
-        { part: 'since the last answered fetch', of: 'ms', times: [-500, 0] },
+        { part: 'since the last fetch response', of: 'ms', times: [-500, 0] },
         { part: 'fetch timeout', of: 'controller.quorum.fetch.timeout.ms', times: [1, 1] },
         { part: 'pre-vote, vote, first epoch', of: 'round_trip', times: [3, 3] },
       ],
@@ -51,7 +51,7 @@ export const brokers: ElectionSettings = {
       parts: [
         { part: 'since the last heartbeat', of: 'broker.heartbeat.interval.ms', times: [-1, 0] },
         { part: 'session', of: 'broker.session.timeout.ms', times: [1, 1] },
-        { part: 'controller decides, brokers are told', of: 'round_trip', times: [2, 3] },
+        { part: 'controller decides and notifies brokers', of: 'round_trip', times: [2, 3] },
       ],
     },
   ],
@@ -64,12 +64,12 @@ export const brokers: ElectionSettings = {
   },
   detector: 'fixed',
   notes: [
-    'These are for brokers; the controllers themselves are system=kafka-kraft. A broker that is shut down in order hands its partitions over before.',
+    'These settings are for brokers; for controllers, use system=kafka-kraft. A broker that shuts down cleanly hands over its partitions first.',
   ],
   source: KAFKA,
 };
 
-/** Of the classic protocol; the consumer protocol of Kafka 4 has its timeouts on the brokers. */
+/** For the classic group protocol. Kafka 4's consumer protocol configures these timeouts on the brokers. */
 export const consumers: ElectionSettings = {
   decidedElsewhere: true,
   heartbeatsBypassDisk: true,
@@ -85,8 +85,8 @@ export const consumers: ElectionSettings = {
       parts: [
         { part: 'since the last heartbeat', of: 'heartbeat.interval.ms', times: [-1, 0] },
         { part: 'session', of: 'session.timeout.ms', times: [1, 1] },
-        { part: 'the others hear of it by their next heartbeat', of: 'heartbeat.interval.ms', times: [0, 1] },
-        { part: 'they join and get the partitions', of: 'round_trip', times: [2, 3] },
+        { part: 'other consumers are notified at their next heartbeat', of: 'heartbeat.interval.ms', times: [0, 1] },
+        { part: 'they rejoin and receive the partitions', of: 'round_trip', times: [2, 3] },
       ],
     },
   ],
@@ -99,8 +99,8 @@ export const consumers: ElectionSettings = {
   },
   detector: 'fixed',
   notes: [
-    'However healthy its heartbeats, a consumer that does not poll for max.poll.interval.ms, 5 minutes by default, leaves the group too.',
-    'The others join at their next poll, which takes additional time.',
+    'A consumer that does not poll for max.poll.interval.ms (5 minutes by default) also leaves the group, even if its heartbeats are healthy.',
+    'The other consumers rejoin at their next poll, which takes additional time.',
   ],
   source: KAFKA_CONSUMER,
 };

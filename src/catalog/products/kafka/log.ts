@@ -1,6 +1,6 @@
 /**
- * Kafka brokers and controllers, with ZooKeeper and with KRaft. `group` is the partition, or `controller` for who
- * leads the cluster.
+ * Kafka brokers and controllers, with ZooKeeper or KRaft. `group` is the partition, or `controller` for cluster
+ * leadership.
  */
 import type { LogLines } from '../../../engines/logs/log-format.ts';
 

@@ -12,13 +12,13 @@ phrases:
   data_key: log.dirs?
   default_dir: /var/lib/kafka/data
   holds: meta.properties
-  access: With passwords or TLS, CLIENT names a file of properties for the tools.
+  access: With authentication or TLS, CLIENT is set to a properties file for the tools.
   # Confluent's tools have no suffix.
   topics: $(command -v kafka-topics || echo kafka-topics.sh) ${CLIENT:+--command-config "$CLIENT"} --bootstrap-server
   quorum: $(command -v kafka-metadata-quorum || echo kafka-metadata-quorum.sh) ${CLIENT:+--command-config "$CLIENT"} --bootstrap-server {{brokers}}
   elect: $(command -v kafka-leader-election || echo kafka-leader-election.sh) ${CLIENT:+--admin.config "$CLIENT"} --bootstrap-server {{brokers}}
   cluster_id: $(command -v kafka-cluster || echo kafka-cluster.sh) cluster-id ${CLIENT:+--config "$CLIENT"} --bootstrap-server {{brokers}}
-  # Without a partition nothing is said, whatever the reason.
+  # Prints nothing if no partition is listed, whatever the reason.
   count: >-
     awk '/Partition: / {n++; for (i = 1; i < NF; i++) {if ($i == "Replicas:") r = $(i + 1); if ($i == "Isr:") s = $(i + 1); if ($i == "Leader:" && $(i + 1) == "none") bad++};
     if (length(r) != length(s)) behind++} END {if (n && !bad) print "all", n, "partitions have a leader,", behind + 0, "lack a replica"}'
@@ -32,10 +32,10 @@ deployments:
       place: '{{place_with_config}}'
   docker-compose:
     preconditions:
-      - The port is that of the listener for other services. CLIENT, if there is one, is a file in the container.
+      - The port is that of the listener for other services. CLIENT, if set, is a file in the container.
     phrases:
       image_dir: /var/lib/kafka/data
-      # Images differ in where the tools are, and in what they are called.
+      # Images differ in the location and names of the tools.
       inside: >-
         docker compose exec -T {{survivor.service}} sh -c 'PATH=$PATH:/opt/kafka/bin; exec $(command -v $0 || echo $0.sh) "$@"'
       topics: '{{inside}} kafka-topics ${CLIENT:+--command-config "$CLIENT"} --bootstrap-server'
@@ -59,16 +59,16 @@ sources:
 runbooks:
   - scenario: quorum-lost
     deployments: [systemd, docker-compose]
-    summary: Start the old majority of controllers, then a broker that was in sync; only if all of these are gone, let one that was behind lead the partitions without a leader.
-    proof: Compared with the source; not executed.
+    summary: Start the old majority of controllers, then an in-sync broker. Only if all in-sync brokers are lost, run an unclean election for the leaderless partitions.
+    proof: Checked against the source; not executed.
     sources: [operations, election]
-    dataLoss: None if a broker that was in sync starts. Otherwise every record that the new leader had not copied yet, also acknowledged ones, per partition; consumers may see offsets go back.
+    dataLoss: None if an in-sync broker starts. Otherwise, per partition, every record that the new leader had not replicated, including acknowledged ones; consumers may see offsets go backward.
     preconditions:
       - '{{access}}'
-      - If the majority of the controllers is gone for ever, Apache Kafka has no command that helps; Confluent Platform has one.
+      - If the majority of the controllers is permanently lost, Apache Kafka has no recovery command; Confluent Platform has one.
     never: &never_unclean
       - Do not set unclean.leader.election.enable for all topics and leave it on.
-      - Do not start the old leader again before its log was copied; it is cut back to that of the new one.
+      - Do not restart the old leader before backing up its log; it is truncated to match the new leader.
     steps:
       - &revive
         use: revive
@@ -76,18 +76,18 @@ runbooks:
         check: '{{health}}'
         expect: '{{healthy}}'
       - &elect
-        action: Let replicas that are behind lead, where there is no leader; to decide it partition by partition, use --topic and --partition
+        action: Elect out-of-sync replicas for the leaderless partitions; to decide per partition, use --topic and --partition
         kind: change
         command: '{{elect}} --election-type unclean --all-topic-partitions'
         check: '{{health}}'
         expect: '{{healthy}}'
-        danger: What they had not copied is lost for good, unless the old leader is found and its log was copied.
+        danger: Data that they had not replicated is lost, unless the old leader is recovered and its log is backed up.
   - scenario: shards-unavailable
     deployments: [systemd, docker-compose]
-    summary: Start a broker that was in sync; only if all of them are gone for ever, let one that was behind lead the partitions without a leader.
-    proof: Compared with the source; not executed.
+    summary: Start an in-sync broker. Only if all of them are permanently lost, run an unclean election for the leaderless partitions.
+    proof: Checked against the source; not executed.
     sources: [operations, election]
-    dataLoss: None if a broker that was in sync starts. Otherwise every record that the new leader had not copied yet, also acknowledged ones, per partition.
+    dataLoss: None if an in-sync broker starts. Otherwise, per partition, every record that the new leader had not replicated, including acknowledged ones.
     preconditions:
       - '{{access}}'
     never: *never_unclean
@@ -96,21 +96,21 @@ runbooks:
       - *elect
   - scenario: member-lost
     replacesNode: true
-    summary: Start a broker with the same id; it copies its partitions from their leaders. Then give it back its leaderships.
-    proof: Executed against three Kafka 4.1.2, each a broker and a controller.
+    summary: Start a broker with the same id; it replicates its partitions from their leaders. Then restore the preferred leaders.
+    proof: Executed against three Kafka 4.1.2 nodes, each a broker and a controller.
     sources: [operations, controllers, election]
-    dataLoss: None where another replica was in sync.
+    dataLoss: None if another replica was in sync.
     preconditions:
-      - If its disk is whole, just start it; it catches up by itself.
+      - If its disk is intact, just start it; it catches up automatically.
       - The new broker has the same node.id or broker.id, and one directory in log.dirs.
       - '{{access}}'
     never:
-      - Do not start a broker under a new id and forget the old one; its partitions stay under-replicated until they are reassigned.
-      - Do not format a controller before the majority of the others has all metadata; what was committed may be lost.
+      - Do not start a broker under a new id and abandon the old id; its partitions stay under-replicated until they are reassigned.
+      - Do not format a controller before a majority of the others has all metadata; committed metadata may be lost.
     steps:
       - use: healthy
-        action: See that every partition has a leader
-      - action: See that the majority of the controllers has all metadata; with ZooKeeper there is nothing to see
+        action: Verify that every partition has a leader
+      - action: Verify that a majority of the controllers has all metadata; skip this with ZooKeeper
         kind: look
         versions: '>= 3.3'
         command: >-
@@ -118,9 +118,9 @@ runbooks:
           /NodeId/ {next} END {if (ok * 2 > n) print ok, "of", n, "controllers have all metadata"}'
         expect: controllers have all metadata
       - use: aside
-        action: Move aside what an older server left on the new machine
+        action: Move aside any old data on the new machine
         for: replacement
-      - action: Prepare the empty disk; with KRaft a server does not start without this
+      - action: Format the empty disk; a KRaft server does not start without this
         kind: change
         for: replacement
         versions: '>= 3.3'
@@ -138,8 +138,8 @@ runbooks:
         command: '{{enable}}'
         check: '{{health}}'
         expect: ', 0 lack a replica'
-        danger: Copying takes bandwidth of the leaders; throttle it if clients suffer.
-      - action: If it is a controller too, replace its vote by that of the new disk
+        danger: Replication uses the leaders' bandwidth; throttle it if clients are affected.
+      - action: If it is also a controller, replace its old voter entry with the new disk's
         kind: change
         for: replacement
         versions: '>= 3.9'
@@ -151,31 +151,31 @@ runbooks:
           for TRY in $(seq 30); do {{quorum}} --command-config {{config_file}} add-controller && break; sleep 2; done; fi
         check: '{{quorum}} describe --status 2>&1 | grep CurrentVoters:'
         expect: 'CurrentVoters:'
-        danger: Between the two commands there is one controller less to lose.
-      - action: Give the leaderships back to the preferred replicas
+        danger: Between the two commands, the quorum has one controller fewer.
+      - action: Move leadership back to the preferred replicas
         kind: change
         command: '{{elect}} --election-type preferred --all-topic-partitions'
         check: '{{health}}'
         expect: '{{healthy}}'
-        danger: Clients look for their leaders anew.
+        danger: Clients must rediscover the leaders.
   - scenario: cluster-id-mismatch
     deployments: [systemd, docker-compose]
-    summary: The controllers or ZooKeeper came back empty, mostly for lack of a volume; give them their data back. Only if it is gone, let the broker take the new id.
-    proof: Compared with the source; not executed.
+    summary: The controllers or ZooKeeper came back empty, usually because a volume was missing; restore their data. Only if it is lost, give the broker the new id.
+    proof: Checked against the source; not executed.
     sources: [operations]
     dataLoss: None if the old metadata comes back. Otherwise all topics with their settings; the records stay on disk, but belong to no topic.
     preconditions:
       - '{{access}}'
     never:
-      - Do not delete meta.properties before it is known why the id differs; the broker then joins the empty cluster, and may delete its records.
+      - Do not delete meta.properties until you know why the id differs; the broker would join the empty cluster, and may delete its records.
     steps:
-      - action: See to which cluster the data of {{name}} belongs
+      - action: Check which cluster the data of {{name}} belongs to
         kind: look
         for: affected
         command: '{{files}}grep cluster.id= {{data_dir}}/meta.properties'
         expect: cluster.id=
       - use: start
-        action: Mount the old data of ZooKeeper or of the controllers again, start them, then {{name}}; if all topics are there, stop here
+        action: Remount the old data of ZooKeeper or the controllers, start them, then start {{name}}; if all topics are present, stop here
         for: affected
         check: '{{health}}'
         expect: '{{healthy}}'
@@ -185,12 +185,12 @@ runbooks:
         for: affected
       - use: copy
         for: affected
-      - action: Let {{name}} take the id of the new cluster
+      - action: Give {{name}} the id of the new cluster
         kind: destroy
         for: affected
         command: '{{files}}sed -i "s/^cluster.id=.*/cluster.id=${NEW_ID:?the id that the log names first}/" {{data_dir}}/meta.properties'
         check: '{{files}}grep "cluster.id=${NEW_ID:?}" {{data_dir}}/meta.properties'
         expect: cluster.id=
-        danger: Its records belong to no topic any more, and may be deleted.
+        danger: Its records no longer belong to any topic, and may be deleted.
       - use: start
         for: affected

@@ -15,7 +15,7 @@ export const elections: ElectionSettings = {
   quiet: { 'leader-elect-lease-duration': 1 },
   windows: [
     {
-      until: 'another holds the lease',
+      until: 'another candidate holds the lease',
       parts: [
         { part: 'since the last renewal', of: 'leader-elect-retry-period', times: [-1, 0] },
         { part: 'until others see that renewal', of: 'leader-elect-retry-period', times: [0, 2.2] },

@@ -1,6 +1,6 @@
 /**
- * Leader election of Kubernetes controllers by client-go: one lease object, renewed by its holder, in klog's text or
- * a controller's JSON. `group` is the lease.
+ * Leader election of Kubernetes controllers with client-go, in klog text or JSON. The leader renews one Lease object,
+ * which is the `group`.
  */
 import type { LogLines } from '../../../engines/logs/log-format.ts';
 

@@ -1,8 +1,6 @@
 /**
- * MongoDB replica sets: JSON since 4.4, text before. Many messages are the same in both but for the first letter, and
- * for values that the text form holds in the sentence and JSON as attributes behind it.
- *
- * Known lines are those of MongoDB 3.0 to 8, text and JSON.
+ * MongoDB 3.0 to 8 replica sets: JSON since 4.4, text before. Many messages differ between the two only in
+ * capitalization, and in whether values are inline or in JSON attributes.
  */
 import type { LogLines } from '../../../engines/logs/log-format.ts';
 
@@ -25,7 +23,7 @@ export const log: LogLines = {
     ['process_crashed', 'Got signal: {reason}', { kind: 'signal' }],
     ['process_crashed', 'Failed to set up listener: {reason}', { kind: 'bind_failed' }],
 
-    // An election, by the candidate.
+    // Elections, as logged by the candidate.
     ['leadership_transfer', 'Received replSetStepUp request'],
     ['leadership_transfer', 'replSetStepUp request failed {reason}', { kind: 'failed' }],
     ['leadership_transfer', 'Attempting to step down in response to replSetStepDown command'],
@@ -59,7 +57,7 @@ export const log: LogLines = {
     ['leader_elected', 'primary complete; database writes are now permitted … term={term}', { kind: 'leader_ready' }],
     ['leader_elected', 'primary complete; database writes are now permitted', { kind: 'leader_ready' }],
 
-    // Votes: as the candidate received them, and as a voter gave them.
+    // Votes, as received by the candidate and as cast by a voter.
     [
       'vote_granted',
       'VoteRequester(term {term} dry run) received a yes vote from {about};',
@@ -100,10 +98,10 @@ export const log: LogLines = {
     ['quorum_lost', 'see a majority of the set, relinquishing primary'],
     ['no_leader', 'No primary exists currently', { kind: 'looked_up' }],
 
-    // States, the node's own and those of others.
+    // State changes of this node and of other members.
     ['view_change', 'Replica set state transition… newState={reason} oldState=', { kind: 'own_state' }],
     ['view_change', 'transition to {reason} from', { kind: 'own_state' }],
-    // Who stops says so in its last answers.
+    // A member that is shutting down reports it in its last responses.
     [
       'shutdown_requested',
       'Member is now in state DOWN … hostAndPort={about} heartbeatMessage=interrupted at shutdown',
@@ -119,7 +117,7 @@ export const log: LogLines = {
       'Heartbeat failed after max retries … target={about} … codeName=ShutdownInProgress',
       { kind: 'member_stopping' },
     ],
-    // The heartbeat that was not answered says who sent it.
+    // The timed-out heartbeat request names its sender.
     [
       'member_unreachable',
       'Member is now in state DOWN … hostAndPort={about} … timed out…cmd:{ replSetHeartbeat… from: "{self}"',
@@ -136,10 +134,10 @@ export const log: LogLines = {
     ['member_unreachable', '{about} is now in state DOWN'],
     ['leader_elected', 'Member is in new state … hostAndPort={about}… newState=PRIMARY', { kind: 'leader_announced' }],
     ['leader_elected', '{about} is now in state PRIMARY', { kind: 'leader_announced' }],
-    // A member whose state is heard of answers, whatever it does; it was asked every two seconds.
+    // Any reported state implies that the member responded. Members are polled every two seconds.
     ['member_recovered', 'Member is in new state … hostAndPort={about}… newState={reason}', { kind: 'looked_up' }],
     ['member_recovered', '{about} is now in state {reason}', { kind: 'looked_up' }],
-    // Said at each start and of each change.
+    // Logged at every startup and configuration change.
     ['view_change', 'New replica set config in use', { kind: 'own_state' }],
     [
       'membership_mistake',

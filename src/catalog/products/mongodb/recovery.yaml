@@ -12,7 +12,7 @@ phrases:
   default_dir: /var/lib/mongodb
   holds: WiredTiger
   shell: '{{inside}}mongosh --quiet --host {{host}} --port {{port}}'
-  # Asks the node who leads, and goes there.
+  # Discovers the primary through the survivor, and connects to it.
   leader_shell: '{{survivor.inside}}mongosh --quiet "mongodb://{{survivor.address}}:{{survivor.port}}/?directConnection=false"'
   to_archive: --archive={{backup_dir}}/mongodb.archive
   from_archive: '{{to_archive}}'
@@ -23,7 +23,7 @@ phrases:
   healthy: PRIMARY
   write: "{{leader_shell}} --eval 'db.getSiblingDB(\"recovery\").check.insertOne({}, {writeConcern: {w: \"majority\", wtimeout: 9000}}).acknowledged' 2>&1 | grep -x true"
   written: 'true'
-  # Prints the hash of each database; replicas that have applied the same writes print the same.
+  # Prints the hash of each database. Replicas that applied the same writes print the same hashes.
   hashes: >-
     {{shell}} --eval 'db.adminCommand({listDatabases: 1}).databases.map(d => d.name).filter(n => !["admin", "config", "local"].includes(n))
     .forEach(n => print(n, db.getSiblingDB(n).runCommand({dbHash: 1}).md5))' 2>&1 | grep -E ' [0-9a-f]{32}$' | sed 's/ / has the hash /'
@@ -58,22 +58,22 @@ sources:
 runbooks:
   - scenario: quorum-lost
     deployments: [systemd, docker-compose]
-    summary: Start the old majority; if it is gone for ever, force a configuration of the survivors alone, and add new, empty members once one of them leads.
-    proof: Executed against a replica set of three MongoDB 8.3.7.
+    summary: Start the old majority. If it is permanently lost, force a configuration with only the survivors, and add new, empty members once one of them is primary.
+    proof: Executed against a replica set of three MongoDB 8.3.7 members.
     sources: [unavailable]
-    dataLoss: None if the old majority starts. Otherwise what the lost members had and {{survivor.name}} has not; that may include writes that were acknowledged by a majority.
+    dataLoss: None if the old majority starts. Otherwise writes that the lost members had and {{survivor.name}} does not, possibly including majority-acknowledged writes.
     preconditions:
       - Hosts are given as rs.conf() names them.
-      - A survivor with priority 0 cannot lead; give it another one in the same command.
-      - With authentication, the shell is given a user of the role clusterAdmin.
-      - MongoDB 4.2 refuses the present mongosh; its own shell, mongo, takes the same commands.
+      - A survivor with priority 0 cannot become primary; raise its priority in the same command.
+      - With authentication, the shell is run as a user with the clusterAdmin role.
+      - MongoDB 4.2 does not work with the current mongosh; its own shell, mongo, accepts the same commands.
     never:
-      - Do not put this into a script that runs by itself.
+      - Do not run this from an unattended script.
       - Do not force a configuration while there is a primary, or on both sides of a partition.
     steps:
       - use: revive
         for: affected
-      - action: See who is left and how far each came; the latest time is the survivor to take
+      - action: Compare the surviving members; use the one with the latest optime as the survivor
         kind: look
         command: "{{shell}} --eval 'rs.status().members.forEach(m => print(m.name, m.stateStr, m.optimeDate))'"
         expect: SECONDARY
@@ -83,18 +83,18 @@ runbooks:
         command: '{{has_room}} && {{inside}}mongodump --host {{host}} --port {{port}} --readPreference secondaryPreferred {{to_archive}} || df -h {{backup_dir}}'
         check: "{{inside}}mongorestore --host {{host}} --port {{port}} {{from_archive}} --dryRun 2>&1 | grep -o 'dry run completed'"
         expect: dry run completed
-      - action: Force a configuration of the survivors; its version jumps by tens of thousands, which is meant to be so
+      - action: Force a configuration of the survivors; its version jumps by tens of thousands, which is expected
         kind: destroy
         command: "{{shell}} --eval 'cfg = rs.conf(); cfg.members = cfg.members.filter(m => [{{kept}}].includes(m.host)); rs.reconfig(cfg, {force: true})'"
         check: '{{health}}'
         expect: PRIMARY
         danger: Writes that a majority had acknowledged may be rolled back.
       - use: stop
-        action: On the new machine, stop what may run there
+        action: On the new machine, stop the service if it is running
         for: affected
-        danger: None; it is no member yet.
+        danger: None; it is not a member yet.
       - use: aside
-        action: Move aside what an older member left on {{name}}
+        action: Move aside any old data on {{name}}
         for: affected
       - action: Start the new member, which waits to be added
         kind: change
@@ -102,31 +102,31 @@ runbooks:
         command: '{{enable}}'
         check: "{{shell}} --eval 'print(\"answers with\", db.adminCommand({ping: 1}).ok)'"
         expect: answers with 1
-        danger: None; it is no member yet.
-      - action: Add {{name}}; one after the other
+        danger: None; it is not a member yet.
+      - action: Add {{name}}; add one member at a time
         kind: change
         for: affected
         atSurvivor: true
         command: "{{leader_shell}} --eval 'rs.add(\"{{address}}:{{port}}\")'"
         check: '{{health}}'
         expect: '{{address}}:{{port}} SECONDARY'
-        danger: It copies everything, which loads the member that it copies from.
+        danger: The initial sync adds load to its source member.
       - use: write
   - scenario: member-lost
     deployments: [systemd, docker-compose]
     replacesNode: true
-    summary: Start it, or another one in its place, with an empty data directory; it copies everything from another member.
-    proof: Executed against a replica set of three MongoDB 8.3.7.
+    summary: Start the member, or a replacement, with an empty data directory; it runs an initial sync from another member.
+    proof: Executed against a replica set of three MongoDB 8.3.7 members.
     sources: [resync, replace]
-    dataLoss: None while a majority lives.
+    dataLoss: None while a majority is up.
     preconditions:
-      - If its disk is whole, just start it; it catches up by itself unless its log says that it is too stale to catch up.
+      - If its disk is intact, just start it; it catches up automatically unless its log reports that it is too stale to catch up.
       - Hosts are given as rs.conf() names them.
     never:
       - Do not resync a majority at once.
     steps:
       - use: healthy
-        action: See that there is a primary
+        action: Verify that there is a primary
       - use: stop
         for: replacement
       - use: aside
@@ -137,32 +137,32 @@ runbooks:
         command: '{{enable}}'
         check: "{{shell}} --eval 'print(\"answers with\", db.adminCommand({ping: 1}).ok)'"
         expect: answers with 1
-        danger: The initial sync loads the member that it copies from, for hours if there is much.
-      - action: Name {{replacement.name}} in the place of {{affected.name}}; where the address is the same, nothing changes
+        danger: The initial sync adds load to its source member, for hours on a large data set.
+      - action: Replace {{affected.name}} with {{replacement.name}} in the configuration; if the address is the same, nothing changes
         kind: change
         command: >-
           {{leader_shell}} --eval 'cfg = rs.conf(); cfg.members.find(m => m.host === "{{affected.address}}:{{affected.port}}").host =
           "{{replacement.address}}:{{replacement.port}}"; rs.reconfig(cfg)'
         check: '{{health}}'
         expect: '{{replacement.address}}:{{replacement.port}} SECONDARY'
-        danger: Refused unless a majority of the members agrees.
+        danger: Rejected unless a majority of the members agrees.
   - scenario: addresses-changed
     deployments: [systemd, docker-compose]
-    summary: '"Our replica set config is invalid or we are not a member of it": write the new addresses into the configuration, by force, on one member.'
-    proof: Compared with the documentation; not executed.
+    summary: '"Our replica set config is invalid or we are not a member of it": force a reconfiguration with the new addresses on one member.'
+    proof: Checked against the documentation; not executed.
     sources: [unavailable]
     dataLoss: None, if all members still have their disks.
     preconditions:
       - All members run at their new addresses, and reach each other there.
       - The topology lists the members in the order of the old configuration, with their new addresses as hosts.
     never:
-      - Do not run rs.initiate(); that makes a new, empty replica set.
+      - Do not run rs.initiate(); that creates a new, empty replica set.
     steps:
-      - action: See the old configuration, with its order
+      - action: Check the old configuration and its member order
         kind: look
         command: "{{shell}} --eval 'db.getSiblingDB(\"local\").system.replset.findOne().members.forEach(m => print(\"member\", m._id, \"was at\", m.host))' 2>&1 | grep -E 'was at [a-zA-Z0-9[]'"
         expect: was at
-      - action: Save it
+      - action: Back up the configuration
         kind: backup
         command: "{{shell}} --eval 'EJSON.stringify(db.getSiblingDB(\"local\").system.replset.findOne())' > {{backup_dir}}/mongodb-configuration.json"
         check: grep -o '"members":' {{backup_dir}}/mongodb-configuration.json
@@ -174,24 +174,24 @@ runbooks:
           cfg.version++; rs.reconfig(cfg, {force: true})'
         check: '{{health}}'
         expect: PRIMARY
-        danger: With a member out of reach, the others may elect one that lacks its last writes.
+        danger: If a member is unreachable, the others may elect a primary that lacks its latest writes.
       - use: write
   - scenario: replica-diverged
     deployments: [systemd, docker-compose]
-    summary: Compare the hashes of the databases, and let the member that differs copy everything anew.
-    proof: Executed against a replica set of three MongoDB 8.3.7.
+    summary: Compare the database hashes, and fully resync the member that differs.
+    proof: Executed against a replica set of three MongoDB 8.3.7 members.
     sources: [resync, rollbacks]
     dataLoss: >-
-      What only the diverged member holds leaves the cluster. It stays in the data that is moved aside; what a rollback took out stands there as BSON under rollback/,
-      for bsondump and mongorestore.
+      Data that only the diverged member holds leaves the cluster. It is kept in the directory that is moved aside, where rolled-back
+      documents are stored as BSON under rollback/, for bsondump and mongorestore.
     preconditions:
-      - It is decided which history counts; after a failover it is that of the primary.
-      - Writes are stopped while hashes are compared, or they differ by what is still on its way.
+      - You have decided which history is authoritative; after a failover, it is the primary's.
+      - Writes are stopped while hashes are compared; otherwise in-flight writes make them differ.
     never:
       - Do not let the diverged member become primary, and do not read from it.
       - Do not resync a majority at once.
     steps:
-      - action: See whose data differs
+      - action: Find the member whose data differs
         kind: look
         for: members
         command: '{{hashes}}'
@@ -199,24 +199,24 @@ runbooks:
     continuesWith: member-lost
   - scenario: node-slow
     deployments: [systemd, docker-compose]
-    summary: Find out how far the member is behind and how far back the oplog of the others goes; beyond that it has to copy everything anew.
-    proof: The commands were run on a replica set of three MongoDB 8.3.7 that was not behind.
+    summary: Compare the member's lag with the oplog window of the others; a member beyond that window needs a full resync.
+    proof: The commands were run on a replica set of three MongoDB 8.3.7 members that was not behind.
     sources: [resync]
     dataLoss: None.
     preconditions:
-      - If its log says that it is too stale to catch up, it never will; the scenario is then member-lost.
+      - If its log reports that it is too stale to catch up, it never will; the scenario is then member-lost.
     never:
-      - Do not restart it again and again; it is no further behind than the oplog reaches.
+      - Do not restart it repeatedly; it can catch up as long as it is within the oplog window.
     steps:
-      - action: See how far each member is behind
+      - action: Check the lag of each member
         kind: look
         command: "{{leader_shell}} --eval 'rs.printSecondaryReplicationInfo()'"
         expect: replLag
-      - action: See how far back the oplog goes
+      - action: Check the oplog window
         kind: look
         command: "{{leader_shell}} --eval 'rs.printReplicationInfo()'"
         expect: log length start to end
-      - action: See whether the member waits for its disk
+      - action: Check the member for I/O stalls
         kind: look
         for: affected
         command: "awk '/^some/ {print \"waits \" substr($3, 7) \" % of the time\"}' /proc/pressure/io"

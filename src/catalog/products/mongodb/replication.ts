@@ -24,7 +24,7 @@ export const replication: Replication = {
     },
     choice('readConcern', ['local', 'available', 'majority', 'linearizable', 'snapshot'])('is the read concern'),
     choice('readPreference', ['primary', 'primaryPreferred', 'secondary', 'secondaryPreferred', 'nearest'])(
-      'says which members answer reads',
+      'selects the members that serve reads',
     ),
   ],
   quorums,
@@ -63,7 +63,7 @@ function quorums(members: readonly Member[], { w }: SettingValues): SystemQuorum
     remarks: [
       ...(needsAll
         ? [
-            `An arbiter cannot acknowledge, so w: "majority" needs all ${acknowledging.length} data members: with one down such writes wait until it is back. Replace the arbiter by a data member.`,
+            `An arbiter cannot acknowledge, so w: "majority" needs all ${acknowledging.length} data members: with one down such writes wait until it is back. Replace the arbiter with a data member.`,
           ]
         : []),
       ...(level === 'majority' || Number(level) >= majority
@@ -81,6 +81,6 @@ function countOf(level: SettingValue | undefined, holders: number): number {
     path: 'settings.w',
     received: renderReceived(level),
     expected: `"majority", or 1 to ${holders}, the members that hold data`,
-    nextStep: 'Give {"settings":{"w":"majority"}}.',
+    nextStep: 'Pass {"settings":{"w":"majority"}}.',
   });
 }

@@ -24,7 +24,7 @@ export const elections: ElectionSettings = {
   },
   detector: 'fixed',
   notes: [
-    'The 5 seconds until a suspicion cannot be set; messages are assumed to come every second.',
+    'The 5-second suspicion delay is not configurable; messages are assumed to arrive every second.',
     'The new primary first applies its backlog, which takes additional time.',
   ],
   source: 'https://dev.mysql.com/doc/refman/8.4/en/group-replication-responses-failure-expel.html',

@@ -1,8 +1,4 @@
-/**
- * MySQL Group Replication, also under InnoDB Cluster.
- *
- * Known lines are those of MySQL Group Replication 5.7 to 9.
- */
+/** MySQL Group Replication 5.7 to 9, including InnoDB Cluster. */
 import type { LogLines } from '../../../engines/logs/log-format.ts';
 
 export const log: LogLines = {

@@ -28,14 +28,14 @@ sources:
 runbooks:
   - scenario: all-down
     summary: Start all servers, then let MySQL Shell reboot the cluster from the one with the most transactions.
-    proof: Compared with the documentation; not executed.
+    proof: Checked against the documentation; not executed.
     sources: [reboot]
-    dataLoss: None if {{survivor.name}} has every transaction; the shell refuses to go on otherwise, unless it is forced.
+    dataLoss: None if {{survivor.name}} has every transaction; otherwise the shell refuses to continue unless forced.
     preconditions:
-      - The cluster was made with MySQL Shell; else start group replication with group_replication_bootstrap_group on one server only.
-      - MySQL Shell knows the password of {{survivor.admin}}, or asks for it.
+      - The cluster was created with MySQL Shell; otherwise start group replication with group_replication_bootstrap_group on one server only.
+      - MySQL Shell has the password of {{survivor.admin}} stored, or prompts for it.
     never:
-      - Do not bootstrap the group on two servers; that makes two groups.
+      - Do not bootstrap the group on two servers; that creates two groups.
     steps:
       - action: Start all servers; group replication stays off
         kind: change
@@ -43,36 +43,36 @@ runbooks:
         command: '{{start}}'
         check: "{{shell}} --sql -e 'SELECT @@gtid_executed' 2>&1 | grep -E '[0-9a-f]{8}-.*:1-'"
         expect: ':1-'
-        danger: None; they accept no writes yet. Compare the transactions that the check shows; the server with the most is the leader of the topology.
+        danger: None; they accept no writes yet. Compare the transactions that the check shows, and name the server with the most as topology.leader.
       - action: Reboot the cluster from {{name}}
         kind: change
         command: '{{shell}} -- dba reboot-cluster-from-complete-outage'
         check: '{{status}}'
         expect: '{{status_shows}}'
-        danger: It says so if another server has more transactions; call it there then.
-      - action: See that all are in it
+        danger: The command reports if another server has more transactions; in that case, run it there.
+      - action: Verify that all servers have joined
         kind: look
         command: '{{members}} 2>&1 | grep -c ONLINE'
         expect: '{{members.count}}'
   - scenario: quorum-lost
-    summary: Start the lost servers; if they are gone for ever, let those that are left go on as a group of their own.
-    proof: Compared with the documentation; not executed.
+    summary: Start the lost servers. If they are permanently lost, let the survivors continue as their own group.
+    proof: Checked against the documentation; not executed.
     sources: [quorum]
     dataLoss: None if the lost servers start. Otherwise transactions that only they had.
     preconditions:
-      - The lost servers are down for certain, not only cut off.
-      - MySQL Shell knows the password of {{survivor.admin}}, or asks for it.
+      - The lost servers are definitely down, not just partitioned.
+      - MySQL Shell has the password of {{survivor.admin}} stored, or prompts for it.
     never:
       - Do not do this on both sides of a partition.
     steps:
       - use: revive
         for: affected
-      - action: Let {{name}} and those that it reaches go on
+      - action: Force a quorum from {{name}} and the servers that it can reach
         kind: change
         command: '{{shell}} -- cluster force-quorum-using-partition-of {{admin}}@{{address}}:{{port}}'
         check: '{{status}}'
         expect: '{{status_shows}}'
-        danger: If the others still run somewhere, there are two groups.
+        danger: If the other servers are still running, there will be two groups.
       - use: start
-        action: Start the lost servers, which join again by themselves, or by cluster rejoin-instance
+        action: Start the lost servers; they rejoin automatically, or with cluster rejoin-instance
         for: affected

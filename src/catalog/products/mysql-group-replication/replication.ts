@@ -11,7 +11,7 @@ export const replication: Replication = {
       'BEFORE',
       'AFTER',
       'BEFORE_AND_AFTER',
-    ])('says what a transaction waits for'),
+    ])('selects what a transaction waits for'),
   ],
   quorums: majorityQuorums,
   consistency: ({ group_replication_consistency: level }) => ({
@@ -21,7 +21,7 @@ export const replication: Replication = {
   simulation: () => ({
     protocol: 'multi-paxos',
     settings: {},
-    differs: 'each member of Group Replication proposes, here one leads',
+    differs: 'every Group Replication member can propose, but the simulation has a single leader',
   }),
   source: 'https://docs.oracle.com/cd/E17952_01/mysql-9.0-en/group-replication-configuring-consistency-guarantees.html',
 };

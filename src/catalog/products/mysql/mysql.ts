@@ -1,8 +1,4 @@
-/**
- * MySQL, MariaDB and Percona servers: life of the process, asynchronous replication, InnoDB.
- *
- * Known lines are those of MySQL 5.6 to 9, MariaDB and Percona Server.
- */
+/** MySQL 5.6 to 9, MariaDB and Percona Server: process lifecycle, asynchronous replication and InnoDB. */
 import type { System } from '../system.ts';
 
 export const mysql: System = {

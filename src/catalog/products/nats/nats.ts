@@ -1,6 +1,6 @@
 /**
- * NATS servers with JetStream. `group` is a stream or consumer as `account > stream > consumer`, or `meta` for who
- * places them.
+ * NATS servers with JetStream. `group` is a stream or consumer (`account > stream > consumer`), or `meta` for the group
+ * that assigns them to servers.
  */
 import type { System } from '../system.ts';
 
@@ -60,7 +60,7 @@ export const nats: System = {
       ['slow_apply', 'Readloop processing time: {durationMs}'],
       ['slow_apply', 'Internal subscription on …took too long: {durationMs}'],
       ['alarm_raised', 'JetStream resource limits exceeded for', { kind: 'storage' }],
-      // It says so after any critical write error; only with a kind of storage was that full.
+      // NATS logs this after any critical write error. The disk was full only if the message names a storage type.
       ['disk_error', 'JetStream out of resources, will be DISABLED', { kind: 'disk' }],
       ['alarm_raised', 'JetStream out of …will be DISABLED', { kind: 'storage' }],
       ['overload', 'maximum connections exceeded'],

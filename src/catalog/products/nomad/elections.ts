@@ -1,8 +1,8 @@
 import type { ElectionSettings } from '../../../engines/elections/election-system.ts';
-import { multiplied } from '../hashicorp-raft/elections.ts';
+import { multiplierElections } from '../hashicorp-raft/elections.ts';
 
 export const elections: ElectionSettings = {
-  ...multiplied('raft_multiplier', 1),
+  ...multiplierElections('raft_multiplier', 1),
   config: { file: 'nomad.hcl', text: 'server {\n  raft_multiplier = {raft_multiplier}\n}\n' },
   notes: [],
   source: 'https://developer.hashicorp.com/nomad/docs/configuration/server',

@@ -10,7 +10,7 @@ phrases:
   config_files: /etc/nomad.d/* /etc/nomad/*
   data_key: '[^#]*data[_-]dir'
   default_dir: /opt/nomad/data
-  # A machine that runs jobs too has their files beside it.
+  # On a machine that also runs jobs, the data directory holds their files too.
   to_copy: '{{data_dir}}/server'
   holds: raft/raft.db
   raft_dir: '{{data_dir}}/server/raft'
@@ -30,15 +30,15 @@ sources:
     url: https://developer.hashicorp.com/nomad/docs/manage/outage-recovery
 runbooks:
   - scenario: quorum-lost
-    summary: Start the old majority; if it is gone for ever, give each server that is left the same list of them as raft/peers.json, and start them together.
-    proof: Executed against five Nomad 1.6.3, of which two were left.
+    summary: Start the old majority. If it is permanently lost, give every surviving server the same list of survivors as raft/peers.json, and start them together.
+    proof: Executed against five Nomad 1.6.3 servers, of which two survived.
     sources: [outage]
-    dataLoss: None if the old majority starts. Otherwise writes that the lost servers committed and no survivor has. Entries that were not committed may be taken for committed.
+    dataLoss: None if the old majority starts. Otherwise writes that the lost servers committed and no survivor has. Uncommitted entries may become committed.
     preconditions:
-      - Hosts are given as the IP addresses that the servers use among each other.
-      - Raft protocol 3, the default since 2017; older ones want a list of plain addresses.
+      - Hosts are the IP addresses that the servers use to reach each other.
+      - Raft protocol 3, the default since 2017; older versions expect a list of plain addresses.
       - With ACLs, NOMAD_TOKEN is set to a management token.
-      - NOMAD_ADDR is set where the agent does not listen at http://127.0.0.1:{{port}}.
+      - NOMAD_ADDR is set if the agent does not listen on http://127.0.0.1:{{port}}.
     never:
       - Do not leave one survivor running while the others read peers.json.
       - Do not give the servers different lists.
@@ -55,62 +55,62 @@ runbooks:
         check: grep -o '"address":"{{address}}:{{raft_port}}","non_voter":false' {{backup_dir}}/peers.json
         expect: '"non_voter":false'
       - use: stop
-        action: Stop all servers that are left
+        action: Stop all surviving servers
         for: healthy
-        danger: Reads that still worked end here.
+        danger: Any remaining reads stop.
       - use: copy
         for: healthy
-      - action: See that {{name}} has keys; before 1.9 they are in no snapshot, and without them variables cannot be read any more
+      - action: Verify that {{name}} has the encryption keys; before 1.9 snapshots do not include them, and variables cannot be read without them
         kind: look
         versions: '>= 1.4 < 1.9'
         command: ls {{data_dir}}/server/keystore | grep -m1 'nks.json$'
         expect: nks.json
-      - action: Put the list where the server looks for it at its next start; it is deleted once it was read
+      - action: Install the list where the server reads it at the next start; the server then deletes it
         kind: destroy
         for: healthy
         command: install -o {{user}} -m 600 {{backup_dir}}/peers.json {{raft_dir}}/peers.json
         check: cmp {{backup_dir}}/peers.json {{raft_dir}}/peers.json && echo the list is there
         expect: the list is there
-        danger: The lost servers are no members any more, and must not come back with their old data.
+        danger: The lost servers are no longer members, and must not come back with their old data.
       - use: start_all
         for: healthy
-        danger: The cluster is smaller now; add new, empty servers at once.
+        danger: The cluster is now smaller; add new, empty servers immediately.
       - use: write
   - scenario: member-lost
     replacesNode: true
     summary: Start a new, empty server in its place, and remove the old one from the peers if it is still listed.
-    proof: Executed against three Nomad 1.6.3.
+    proof: Executed against three Nomad 1.6.3 nodes.
     sources: [outage]
-    dataLoss: None while a majority lives.
+    dataLoss: None while a majority is up.
     preconditions:
-      - The others have a leader.
+      - The other nodes have a leader.
       - If the old server can be started with its data, start it instead.
-      - From 1.4 to 1.8, another server has the keys, in keystore under its data; a snapshot does not.
+      - On 1.4 to 1.8, another server has the encryption keys in its keystore directory; snapshots do not include them.
     never:
-      - Do not remove a server that only restarts.
+      - Do not remove a server that is only restarting.
     steps:
       - use: healthy
-        action: See that the others have a leader
+        action: Verify that the other nodes have a leader
       - action: Save the state
         kind: backup
         command: nomad operator snapshot save {{backup_dir}}/nomad.snap
         check: nomad operator snapshot inspect {{backup_dir}}/nomad.snap
         expect: Index
-      - action: Move aside what an older server left on the new machine
+      - action: Move aside any old data on the new machine
         kind: change
         for: replacement
         command: '{{make_dir}}; [ ! -e {{raft_dir}} ] || mv -T {{raft_dir}} {{raft_dir}}.before-recovery'
         check: '[ -d {{data_dir}} ] && [ ! -e {{raft_dir}} ] && echo no state there'
         expect: no state there
         danger: The data is moved, not copied.
-      - action: Start the new server; its configuration says whom to join (retry_join)
+      - action: Start the new server; its configuration lists the servers to join (retry_join)
         kind: change
         for: replacement
         command: '{{enable}}'
         check: "{{list}} | grep '{{address}}:{{raft_port}} .*true'"
         expect: 'true'
         danger: It copies the whole state from the leader.
-      - action: Remove the old one, unless the autopilot did so or the address is the same
+      - action: Remove the old server, unless autopilot already did or the address is the same
         kind: destroy
         command: >-
           ID=$({{list}} | awk -v at={{affected.address}}:{{affected.raft_port}} -v new={{replacement.address}}:{{replacement.raft_port}} '$3 == at && at != new {print $2}');

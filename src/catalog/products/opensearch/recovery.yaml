@@ -10,13 +10,13 @@ phrases:
   data_key: ' *path.data'
   default_dir: /var/lib/opensearch
   holds: _state
-  access: OPENSEARCH_PASSWORD is set to that of admin, and the topology says scheme=http where the security plugin is off.
+  access: OPENSEARCH_PASSWORD is set to the admin password, and the topology sets scheme=http if the security plugin is off.
   curl: '{{inside}}curl -sk -u "admin:$OPENSEARCH_PASSWORD"'
   node_tool: runuser -u {{user}} -- {{home}}/bin/opensearch-node
   url: '{{scheme}}://{{address}}:{{port}}'
   status: "{{curl}} -f '{{url}}/_cat/master?h=node' | awk 'NF == 1 {print \"its master is\", $1}'"
   status_shows: its master is
-  # Yellow is enough: while a node is missing, so are the copies that it had.
+  # Yellow is sufficient, because a missing node's replicas are unassigned.
   health: '{{curl}} "{{survivor.url}}/_cluster/health?wait_for_status=yellow"'
   healthy: '"timed_out":false'
 deployments:
@@ -46,5 +46,5 @@ sources:
     publisher: OpenSearch
     year: 2025
     url: https://docs.opensearch.org/latest/tuning-your-cluster/discovery-cluster-formation/bootstrapping/
-# It began as Elasticsearch 7.10, and is brought back in the same way.
+# OpenSearch is a fork of Elasticsearch 7.10, and is recovered the same way.
 runbooksOf: elasticsearch

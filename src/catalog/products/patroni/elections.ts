@@ -27,6 +27,6 @@ export const elections: ElectionSettings = {
     text: 'ttl: {ttl}\nloop_wait: {loop_wait}\nretry_timeout: {retry_timeout}\n',
   },
   detector: 'fixed',
-  notes: ['The promotion of PostgreSQL itself takes additional time.'],
+  notes: ['Promoting PostgreSQL takes additional time.'],
   source: PATRONI,
 };

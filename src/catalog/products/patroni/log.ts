@@ -1,8 +1,4 @@
-/**
- * Patroni. Each turn of its loop says who holds the leader's lock in the coordination store.
- *
- * Known lines are those of Patroni 1.6 to 4.
- */
+/** Patroni 1.6 to 4. Every iteration of its HA loop logs which node holds the leader lock in the coordination store. */
 import type { LogLines } from '../../../engines/logs/log-format.ts';
 
 export const log: LogLines = {

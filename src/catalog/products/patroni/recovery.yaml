@@ -19,12 +19,13 @@ phrases:
   status_shows: '"state"'
   health: "{{ctl}} list {{cluster_name}} 2>&1 | grep -E 'Leader *[|] *(running|streaming)'"
   healthy: Leader
-  # One line for each member whose PostgreSQL runs, the newest first. A replica replays all that it has received before it is promoted.
+  # Prints one line per member with a running PostgreSQL, newest first. A replica replays all received WAL before it is promoted.
   positions: >-
     for NODE in {{rest_addresses}}; do {{survivor.inside}}curl -sm 5 "http://${NODE#*=}/patroni" | tr ',{}' '\n' |
     awk -v name="${NODE%%=*}" '/"timeline":/ {line = $2} /location": [0-9]/ && $2 + 0 > at + 0 {at = $2} END {if (at) print "timeline", line + 0, "position", at, name}';
     done | sort -k2,2nr -k4,4nr
-  # After a crash pg_controldata knows only the last checkpoint; pg_waldump names the end of the WAL in its error message, or else the last record counts.
+  # After a crash, pg_controldata reports only the last checkpoint. The end of the WAL comes from pg_waldump's error message, or else from the last
+  # record.
   end_of_wal: >-
     {{offline_tool}}bash -c 'export LC_ALL=C; V=$(cat "$0/PG_VERSION") || exit; PATH=/usr/lib/postgresql/$V/bin:/usr/pgsql-$V/bin:$PATH;
     C=$(pg_controldata "$0") || exit; T=$(sed -nE "s/^(Latest checkpoint.s TimeLineID|Min recovery ending loc.s timeline): *//p" <<<"$C" | sort -n | tail -1);
@@ -32,7 +33,7 @@ phrases:
     tac | grep -oE "(at|lsn:) [0-9A-F]+/[0-9A-F]+" | tail -1 | cut -d" " -f2);
     [ "$END" ] && echo "timeline $T position $((0x${END%/*} << 32 | 0x${END#*/})) $1"' {{data_dir}} {{name}}
 generalNever:
-  - Do not start a former primary by these steps after another node has taken over; pg_rewind erases the writes that only it has. Use the scenario member-lost, which backs it up first.
+  - Do not start a former primary with these steps after another node has taken over; pg_rewind erases the writes that only it has. Use the scenario member-lost, which backs it up first.
 deployments:
   systemd:
     phrases:
@@ -40,7 +41,7 @@ deployments:
   docker-compose:
     phrases:
       image_dir: /home/postgres/data
-      # Images for Patroni tell it by a file or variables where the DCS is.
+      # Patroni images configure the DCS address through a file or environment variables.
       ctl: '{{survivor.inside}}patronictl'
 sources:
   patronictl:
@@ -57,18 +58,19 @@ runbooks:
   - &no_leader
     scenario: member-lost
     deployments: [systemd, docker-compose]
-    summary: Patroni normally fails over by itself. If nobody leads, find the newest copy, back up the lost nodes, and start the old primary if it is the newest. Force a failover only after waiting for it.
-    proof: Executed against three PostgreSQL 15 under Patroni 3.0.2 with etcd and pg_rewind, with the lost primary's disk ahead of the replicas, behind them, empty, and unreachable.
+    summary: Patroni normally fails over automatically. If there is no leader, find the newest copy, back up the lost nodes, and start the old primary if it is the newest. Force a failover only after waiting for it.
+    proof: Executed against three PostgreSQL 15 nodes under Patroni 3.0.2 with etcd and pg_rewind, with the lost primary's disk ahead of the replicas, behind them, empty, and unreachable.
     sources: [patronictl, replication]
     dataLoss: >-
-      None that any disk still has, if the newest copy becomes the leader. After a failover to a replica that is behind, automatic or forced, the commits that it had not
-      received; they remain in the backup of the old primary. A forced failover is not limited by maximum_lag_on_failover.
+      None that any disk still has, if the newest copy becomes the leader. After an automatic or forced failover to a lagging replica, the
+      commits that it had not received; they remain in the backup of the old primary. A forced failover is not limited by
+      maximum_lag_on_failover.
     preconditions:
-      - The DCS (etcd, Consul, ZooKeeper) answers. If it does not, recover it first, e.g. with system=etcd; without it nobody may lead.
+      - The DCS (etcd, Consul, ZooKeeper) is available. If it is not, recover it first, e.g. with system=etcd; no node can become leader without it.
       - The cluster is not paused.
       - If the machine of a lost node is unreachable, skip the steps on that machine.
     never:
-      - Do not force a failover before trying the old primary. Patroni refuses a replica that lags by more than maximum_lag_on_failover (1 MiB by default) in order to protect commits.
+      - Do not force a failover before trying the old primary. Patroni does not promote a replica that lags by more than maximum_lag_on_failover (1 MiB by default) in order to protect commits.
       - Do not start the old primary before it is backed up; pg_rewind erases the commits that only it has.
       - Do not run pg_ctl promote, and do not start PostgreSQL outside Patroni.
       - Do not remove the cluster from the DCS (patronictl remove) to start over.
@@ -79,7 +81,7 @@ runbooks:
         for: affected
         command: '{{inside}}curl -sfm 5 http://{{address}}:{{rest_port}}/read-write || {{stop}}'
         danger: A replica stops serving reads; a working primary is left running.
-      - action: Wait until the leader lock of {{name}}, if it held one, has expired (ttl, 30 s by default). The usual reasons why nobody else leads are maximum_lag_on_failover, synchronous_mode and the nofailover tag
+      - action: Wait until the leader lock of {{name}}, if it held one, has expired (ttl, 30 s by default). Common reasons why no other node takes over are maximum_lag_on_failover, synchronous_mode and the nofailover tag
         kind: look
         for: affected
         atSurvivor: true
@@ -105,7 +107,7 @@ runbooks:
         use: back_up
         for: affected
       - &start_newest
-        action: Start {{name}} only if it is the newest copy and nobody leads
+        action: Start {{name}} only if it is the newest copy and there is no leader
         kind: change
         for: affected
         command: if [ "${NEWEST:?name of the node with the newest copy}" != {{name}} ] || {{health}}; then echo 'ok, left stopped'; else {{start_without_waiting}} && echo 'ok, started'; fi
@@ -114,12 +116,12 @@ runbooks:
       - &wait
         use: healthy
         action: >-
-          Wait up to 10 minutes for a leader, and longer while the old primary is in crash recovery. Take a machine that returns meanwhile through the steps above.
+          Wait up to 10 minutes for a leader, and longer while the old primary is in crash recovery. If a machine returns meanwhile, repeat the steps above for it.
           There is no need to wait if every lost disk was compared and a running replica is the newest copy
         waitSeconds: 600
         mayFail: true
       - &last_resort
-        action: Last resort, only if nobody leads. Power off or fence unreachable machines, then force a failover to the running member with the highest position
+        action: Last resort, only if there is no leader. Power off or fence unreachable machines, then force a failover to the running member with the highest position
         kind: change
         command: '{{health}} || ( set -- $({{positions}}); {{ctl}} failover {{cluster_name}} --candidate "${5:?no member is running}" --force )'
         check: '{{health}}'
@@ -128,7 +130,7 @@ runbooks:
         danger: Every commit that only a stopped or unreachable node has is lost. If such a machine returns, back up its data directory before Patroni starts there.
       - &rejoin
         use: start
-        action: Start {{name}} unless it is running, and only when there is a leader; Patroni makes it a replica, or fills it if it is empty. If it does not replicate in time, rebuild it with the scenario replica-diverged
+        action: Start {{name}} unless it is running, and only when there is a leader; Patroni makes it a replica, or clones it from the leader if it is empty. If it does not replicate in time, rebuild it with the scenario replica-diverged
         kind: destroy
         for: affected
         command: '{{health}} && {{start_without_waiting}}'
@@ -144,29 +146,29 @@ runbooks:
     scenario: quorum-lost
   - <<: *no_leader
     scenario: all-down
-    summary: Find the newest copy, back up every disk, start that node alone, and start the others when it leads.
-    proof: Executed against three PostgreSQL 15 under Patroni 3.0.2 with etcd, with the replicas behind the primary.
+    summary: Find the newest copy, back up every disk, start only that node, and start the others once it is the leader.
+    proof: Executed against three PostgreSQL 15 nodes under Patroni 3.0.2 with etcd, with the replicas behind the primary.
     steps: [*fence, *position, *copy_lost, *start_newest, *wait, *last_resort, *rejoin]
   - scenario: replica-diverged
     deployments: [systemd, docker-compose]
     summary: Let Patroni rebuild the replica from the leader.
-    proof: Executed against three PostgreSQL 15 under Patroni 3.0.2 with etcd.
+    proof: Executed against three PostgreSQL 15 nodes under Patroni 3.0.2 with etcd.
     sources: [patronictl]
-    dataLoss: What only this replica has; it stays in the copy.
+    dataLoss: Data that only this replica has; it is kept in the backup.
     preconditions:
       - There is a leader, and its data was checked.
     never:
-      - Do not reinitialise the leader.
+      - Do not reinitialize the leader.
     steps:
       - &other_leads
         use: healthy
-        action: Check that a node other than {{name}} leads
+        action: Verify that a node other than {{name}} is the leader
         for: affected
         atSurvivor: true
         command: "{{health}} | awk -v name={{name}} '$2 != name'"
       - &stop
         use: stop
-        action: Stop {{name}}, Patroni and PostgreSQL both, so that its data can be copied
+        action: Stop both Patroni and PostgreSQL on {{name}}, so that its data can be backed up
         for: affected
       - &copy
         use: copy
@@ -178,7 +180,7 @@ runbooks:
         command: '{{start_without_waiting}}'
         check: "{{inside}}curl -s http://{{address}}:{{rest_port}}/patroni 2>&1 | grep -o '\"state\"'"
         seesOutage: true
-        danger: With pg_rewind allowed its own writes are undone now.
+        danger: If pg_rewind is enabled, it now undoes this node's own writes.
       - &rebuild
         action: Rebuild {{affected.name}}
         kind: destroy
@@ -188,12 +190,12 @@ runbooks:
         danger: Its data directory is deleted and copied from the leader, or from a backup.
   - scenario: cluster-id-mismatch
     deployments: [systemd, docker-compose]
-    summary: '"System ID mismatch": the node was initialised as another cluster; keep its data, and let Patroni rebuild it from the leader.'
-    proof: Compared with the documentation; not executed.
+    summary: '"System ID mismatch": the node was initialized as a different cluster; back up its data, and let Patroni rebuild it from the leader.'
+    proof: Checked against the documentation; not executed.
     sources: [patronictl]
-    dataLoss: What only this node has; it stays in the copy.
+    dataLoss: Data that only this node has; it is kept in the backup.
     preconditions:
-      - There is a leader, and it has the data that counts. If all nodes wait for a leader to bootstrap, the DCS came back empty; start the node with the right data first, alone.
+      - There is a leader, and it has the authoritative data. If all nodes are waiting for a leader to bootstrap, the DCS came back empty; first start only the node with the correct data.
     never:
       - Do not remove the cluster from the DCS (patronictl remove) while a node with the right data is down.
     steps:
@@ -203,16 +205,16 @@ runbooks:
       - use: empty
         for: affected
       - use: start
-        action: Start it; Patroni fills it from the leader
+        action: Start it; Patroni clones it from the leader
         for: affected
   - scenario: split-brain
     deployments: [systemd, docker-compose]
-    summary: Fence the primary that Patroni does not know as leader, save its data, and rebuild it as a replica.
-    proof: Flags compared with patronictl 3.0.2 and its documentation; not executed.
+    summary: Fence the primary that Patroni does not recognize as leader, back up its data, and rebuild it as a replica.
+    proof: Flags checked against patronictl 3.0.2 and its documentation; not executed.
     sources: [patronictl, replication]
-    dataLoss: What clients wrote to the wrong primary; it stays in the copy, to be merged by hand.
+    dataLoss: Writes to the wrong primary; they are kept in the backup, to be merged manually.
     preconditions:
-      - The DCS answers, and names one leader.
+      - The DCS is available, and names one leader.
     never:
       - Do not let clients or a load balancer reach the wrong primary meanwhile.
     steps:

@@ -7,27 +7,27 @@ import { anyOfMembers, dataHolders, majorityOf, majorityOfVotes, voters } from '
 export const replication: Replication = {
   witness: 'member of the store without PostgreSQL',
   settings: [
-    choice('synchronous_mode', ['off', 'on', 'quorum'])('keeps failover to standbys that have every commit'),
-    flag('synchronous_mode_strict', false)('refuses writes while no standby is synchronous'),
-    integer('synchronous_node_count', 1, [1, STANDBYS_MAX])('is how many standbys are synchronous'),
+    choice('synchronous_mode', ['off', 'on', 'quorum'])('restricts failover to standbys that have every commit'),
+    flag('synchronous_mode_strict', false)('blocks writes while no standby is synchronous'),
+    integer('synchronous_node_count', 1, [1, STANDBYS_MAX])('is the number of synchronous standbys'),
   ],
   /** The store that holds the leader key (etcd, Consul, ZooKeeper) usually runs on the same machines. */
   quorums: (members, { synchronous_mode: mode, synchronous_mode_strict: isStrict, synchronous_node_count: count }) => {
-    const lead = majorityOfVotes(members);
+    const leaderQuorum = majorityOfVotes(members);
     const holders = dataHolders(members);
-    const copies = mode === 'off' || isStrict !== true ? 1 : Math.min(holders.length, Number(count) + 1);
+    const nodesNeeded = mode === 'off' || isStrict !== true ? 1 : Math.min(holders.length, Number(count) + 1);
     const votes = voters(members).length;
     return {
-      reads: lead,
-      writes: copies === 1 ? lead : allOf([lead, anyOfMembers(copies, holders)]),
-      formula: `the leader key needs ${majorityOf(votes)} of ${votes} members of the store${copies === 1 ? '' : `, a write ${copies} PostgreSQL nodes`}`,
+      reads: leaderQuorum,
+      writes: nodesNeeded === 1 ? leaderQuorum : allOf([leaderQuorum, anyOfMembers(nodesNeeded, holders)]),
+      formula: `the leader key needs ${majorityOf(votes)} of ${votes} members of the store${nodesNeeded === 1 ? '' : `, a write ${nodesNeeded} PostgreSQL nodes`}`,
       assumes: [
-        'Each node also runs a member of the store that holds the leader key (etcd, Consul, ZooKeeper); if that is elsewhere, ask about it by itself.',
+        'Each node also runs a member of the store that holds the leader key (etcd, Consul, ZooKeeper); if the store runs elsewhere, analyze it separately.',
       ],
       remarks: [
         mode === 'off'
           ? 'Replication is asynchronous: a failover may lose the last commits, up to maximum_lag_on_failover.'
-          : 'Only a synchronous standby is promoted: if it fails together with the primary, no other takes over by itself.',
+          : 'Only a synchronous standby is promoted: if it fails together with the primary, there is no automatic failover.',
       ],
     };
   },
@@ -48,5 +48,8 @@ export const replication: Replication = {
   source: 'https://patroni.readthedocs.io/en/latest/replication_modes.html',
 };
 
-/** Patroni gives up on a standby in its next round; the simulated clock runs faster than ten seconds a round. */
+/**
+ * Patroni drops a synchronous standby in its next loop iteration. The simulation uses a much shorter loop than the real
+ * 10 s.
+ */
 const FALLBACK_MS = 500;

@@ -1,6 +1,6 @@
 /**
- * PD, which places data and gives out time stamps, in the unified format of TiDB: `["message"] [name=value]`. It also
- * writes the lines of the etcd that it embeds.
+ * PD, TiDB's placement driver and timestamp oracle, in TiDB's unified log format: `["message"] [name=value]`. Its log
+ * also contains the lines of its embedded etcd.
  */
 import type { LogLines } from '../../../engines/logs/log-format.ts';
 

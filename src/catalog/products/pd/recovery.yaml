@@ -21,14 +21,14 @@ sources:
     url: https://docs.pingcap.com/tidb/stable/pd-recover/
 runbooks:
   - scenario: quorum-lost
-    summary: Start the old majority; if it is gone for ever, start a new, empty PD, and give it the cluster id and the highest allocated id of the old one.
-    proof: Compared with the documentation; not executed.
+    summary: Start the old majority. If it is permanently lost, start a new, empty PD, and give it the cluster id and the highest allocated id of the old one.
+    proof: Checked against the documentation; not executed.
     sources: [recover]
-    dataLoss: None of TiKV's data. Placement rules, schedules and other settings of PD have to be made again.
+    dataLoss: None of TiKV's data. Placement rules, schedulers and other PD settings must be recreated.
     preconditions:
-      - The logs of the old PD are at hand; both ids stand there. The cluster id is in those of TiKV too.
+      - You have the logs of the old PD, which contain both ids. The cluster id is also in the TiKV logs.
     never:
-      - Do not choose an allocated id below the highest of the old one; two regions would get the same id.
+      - Do not choose an allocated id below the old PD's highest; two regions would get the same id.
     steps:
       - use: revive
         for: affected
@@ -47,14 +47,14 @@ runbooks:
       - use: aside
         for: members
       - use: start_all
-        action: Start PD anew, as an empty cluster
+        action: Start PD as a new, empty cluster
         for: members
       - action: Give it the old ids
         kind: destroy
         command: pd-recover -endpoints {{url}} -cluster-id "${CLUSTER_ID:?}" -alloc-id "${ALLOC_ID:?}"
         check: pd-ctl -u {{url}} cluster 2>&1 | grep -o "\"id\":[ ]*${CLUSTER_ID:?}"
         expect: '"id":'
-        danger: With a wrong id TiKV refuses to work.
+        danger: With a wrong id, TiKV refuses to run.
       - use: start
         action: Restart PD, then all of TiKV and TiDB
         for: members

@@ -1,10 +1,10 @@
 /**
- * The plain form `[LEVEL] event_name: message`, as home-grown systems and teaching material write it:
+ * The plain form `[LEVEL] event_name: message`, used by homegrown systems and teaching material:
  *
  *     [INFO] raft_election: Node 3 became leader for term 42
  *     [WARN] replication_lag: Follower 2 is 1500ms behind
  *
- * A name that is a type of event stands for that type, whatever the message says.
+ * If `event_name` is an event type, the line has that type regardless of its message.
  */
 import type { System } from '../system.ts';
 

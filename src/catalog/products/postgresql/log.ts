@@ -1,14 +1,10 @@
-/**
- * PostgreSQL servers: replication, recovery, locks. Messages are those of `lc_messages = C` or English.
- *
- * Known lines are those of PostgreSQL 9.6 to 18.
- */
+/** PostgreSQL 9.6 to 18: replication, recovery and locks. Requires `lc_messages = C` or English. */
 import type { LogLines } from '../../../engines/logs/log-format.ts';
 
 export const log: LogLines = {
   rows: [
     ['process_started', 'starting PostgreSQL'],
-    // A replica that is promoted says the second after the first, without a restart.
+    // A promoted replica logs the second message after the first, without a restart.
     ['process_started', 'database system is ready to accept read'],
     ['process_started', 'database system is ready to accept connections'],
     ['shutdown_requested', 'received {kind} shutdown request'],

@@ -18,7 +18,7 @@ phrases:
 deployments:
   systemd:
     phrases:
-      # A server that runs, or stopped for lack of room, has left its directory in its process or in the packages' own list.
+      # Finds the data directory in Debian's cluster list or in the unit, which works even if the server stopped on a full disk.
       place: >-
         DATA_DIR=$(pg_lsclusters -h 2>/dev/null | awk '{print $6; exit}'); DATA_DIR=${DATA_DIR:-$(systemctl cat 'postgresql*' 2>/dev/null | sed -n 's/.*PGDATA=//p' | tail -1)};
         SERVICE=$(pg_lsclusters -h 2>/dev/null | awk '{print "postgresql@" $1 "-" $2; exit}');
@@ -49,40 +49,40 @@ sources:
     url: https://cloudnative-pg.io/documentation/current/instance_manager/
 runbooks:
   - scenario: disk-full
-    summary: The disk is full of WAL because a replication slot or a failed archiver keeps it. Make a little room elsewhere, start the server, and remove the reason.
-    proof: Executed against PostgreSQL 15 with a slot that nobody reads.
+    summary: WAL fills the disk because a replication slot or a failing archiver retains it. Free up some space elsewhere, start the server, and fix the cause.
+    proof: Executed against PostgreSQL 15 with an inactive slot.
     sources: [wal]
-    dataLoss: None of the data. A replica whose slot is dropped may have to be copied anew.
+    dataLoss: None. A replica whose slot is dropped may have to be rebuilt.
     preconditions:
-      - Some hundred MB can be freed on the same disk outside pg_wal, or the disk can be grown.
+      - A few hundred MB can be freed on the same disk outside pg_wal, or the disk can be grown.
     never:
       - Do not delete files in pg_wal; the server may never start again.
-      - Do not use pg_resetwal to get room.
+      - Do not use pg_resetwal to free up space.
     steps:
-      - action: See how full the disk is, and how much of that is WAL
+      - action: Check disk usage, and how much of it is WAL
         kind: look
         for: affected
         command: df -hP {{data_dir}} | grep '%' && du -shL {{data_dir}}/pg_wal
         expect: /pg_wal
       - use: start
-        action: Free some hundred MB outside pg_wal, or grow the disk; then start the server, if it stopped
+        action: Free a few hundred MB outside pg_wal, or grow the disk; then start the server if it stopped
         for: affected
-        danger: It stops again if there is no room for a few files of WAL.
-      - action: See what keeps the WAL; a slot that is not active, or an archiver that fails
+        danger: It stops again if there is no space for a few WAL files.
+      - action: Find what is retaining the WAL, either an inactive slot or a failing archiver
         kind: look
         for: affected
         command: >-
           {{psql}} "SELECT 'slot ' || slot_name || ', active ' || active || ', keeps ' || pg_size_pretty(pg_wal_lsn_diff(pg_current_wal_lsn(), restart_lsn)) FROM pg_replication_slots
           UNION ALL SELECT 'archiver failed ' || failed_count || ' times, last at ' || coalesce(last_failed_time::text, 'never') FROM pg_stat_archiver" 2>&1 | grep -E '^(slot|archiver)'
         expect: archiver failed
-      - action: Drop the slots that nobody reads; an archiver that fails is mended instead, and the WAL goes when it has caught up
+      - action: Drop the inactive slots; if the archiver is failing, fix it instead, and the WAL is removed once it catches up
         kind: change
         for: affected
         command: '{{psql}} "SELECT slot_name, pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE NOT active"; {{psql}} CHECKPOINT'
         check: "{{psql}} \"SELECT 'idle slots: ' || count(*) FROM pg_replication_slots WHERE NOT active\" 2>&1 | grep '^idle slots'"
         expect: 'idle slots: 0'
-        danger: The replica or subscriber of a dropped slot has to be set up anew, if it has not caught up from the archive.
-      - action: See that a write succeeds
+        danger: The replica or subscriber of a dropped slot must be set up again, unless it can catch up from the archive.
+      - action: Verify that a write succeeds
         kind: change
         for: affected
         command: '{{write}}'
@@ -90,41 +90,41 @@ runbooks:
         danger: None. Set max_slot_wal_keep_size, so that a slot can never fill the disk again.
   - scenario: disk-full
     deployments: [cloudnativepg]
-    summary: Grow the volume; the operator waits for that, and starts the server again by itself.
-    proof: Compared with the documentation; not executed.
+    summary: Grow the volume; the operator then restarts the server automatically.
+    proof: Checked against the documentation; not executed.
     sources: [cnpg]
     dataLoss: None.
     preconditions:
       - The storage class allows volumes to grow (allowVolumeExpansion).
     never:
-      - Do not delete files in pg_wal, nor the volume.
+      - Do not delete the volume or any files in pg_wal.
     steps:
       - action: Set SIZE to more than the cluster has now, and grow its volumes
         kind: change
         command: 'kubectl -n "${NAMESPACE:?}" patch clusters.postgresql.cnpg.io "${CLUSTER:?}" --type merge -p ''{"spec":{"storage":{"size":"''"${SIZE:?e.g. 20Gi}"''"}}}'''
         check: "kubectl -n \"${NAMESPACE:?}\" get clusters.postgresql.cnpg.io \"${CLUSTER:?}\" -o jsonpath='{.status.phase}'"
         expect: Cluster in healthy state
-        danger: A volume cannot shrink again. Where WAL has a volume of its own, the size to grow is spec.walStorage.size.
-      - action: See what kept the WAL, or the disk fills again; a slot that is not active, or an archiver that fails
+        danger: A volume cannot be shrunk again. If WAL has its own volume, grow spec.walStorage.size instead.
+      - action: Find what retained the WAL, either an inactive slot or a failing archiver; otherwise the disk will fill again
         kind: look
         command: kubectl -n "${NAMESPACE:?}" exec "${CLUSTER:?}-1" -c postgres -- psql -XAtc "SELECT 'archiver failed ' || failed_count || ' times' FROM pg_stat_archiver" 2>&1 | grep '^archiver failed'
         expect: archiver failed
   - scenario: member-lost
-    summary: Start the lost server; if the primary is gone for ever, fence it, promote the standby that is furthest, and let the others follow it.
-    proof: Executed against two PostgreSQL 15.
+    summary: Start the lost server. If the primary is permanently lost, fence it, promote the most advanced standby, and point the others to it.
+    proof: Executed against two PostgreSQL 15 nodes.
     sources: [failover]
-    dataLoss: None if it starts. Otherwise what the primary had committed and {{survivor.name}} had not received; without synchronous replication there is no bound.
+    dataLoss: None if it starts. Otherwise transactions that the primary committed and {{survivor.name}} had not received; without synchronous replication, the loss is unbounded.
     preconditions:
-      - Nothing else fails over by itself; under Patroni, repmgr or an operator use their commands, or there will be two primaries.
+      - No other tool manages failover; with Patroni, repmgr or an operator, use their commands, or there will be two primaries.
     never:
       - Do not promote a standby while the old primary may still accept writes.
-      - Do not start the old primary again without pg_rewind or a new copy.
+      - Do not start the old primary again without pg_rewind or a new base backup.
     steps:
       - use: revive
         for: affected
         check: '{{status}}'
         expect: '{{status_shows}}'
-      - action: See how far each standby came; the highest is the leader of the topology
+      - action: Compare the standbys' WAL positions; name the highest as topology.leader
         kind: look
         for: healthy
         command: "{{psql}} \"SELECT 'received ' || coalesce(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())\" 2>&1 | grep '^received '"
@@ -134,4 +134,4 @@ runbooks:
         command: '{{psql}} "SELECT pg_promote()"'
         check: '{{write}}'
         expect: '{{written}}'
-        danger: If the old primary still runs somewhere, there are two. Point clients to {{name}}.
+        danger: If the old primary is still running, there will be two primaries. Point clients to {{name}}.

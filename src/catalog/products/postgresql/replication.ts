@@ -11,7 +11,9 @@ export const STANDBYS_MAX = 49;
 export const replication: Replication = {
   settings: [
     integer('num_sync', 0, [0, STANDBYS_MAX])('is the number in synchronous_standby_names, e.g. 1 for "ANY 1 (*)"'),
-    choice('synchronous_commit', ['on', 'remote_apply', 'remote_write', 'local', 'off'])('says when a commit returns'),
+    choice('synchronous_commit', ['on', 'remote_apply', 'remote_write', 'local', 'off'])(
+      'determines when a commit returns',
+    ),
   ],
   quorums: (members, settings) => {
     const [primary, ...standbys] = dataHolders(members);
@@ -28,7 +30,7 @@ export const replication: Replication = {
       formula: `the primary${acks === 0 ? '' : ` and ${acks} of ${standbys.length} standbys`}`,
       assumes: ['The first node is the primary.'],
       remarks: [
-        'PostgreSQL promotes no standby by itself: without Patroni or another manager, losing the primary stops writes until somebody acts.',
+        'PostgreSQL has no automatic failover: without Patroni or another manager, losing the primary stops writes until an operator intervenes.',
         ...(acks === 0 ? ['Replication is asynchronous: a promoted standby may lack the last commits.'] : []),
       ],
     };
@@ -48,7 +50,7 @@ function syncStandbys({ num_sync: count, synchronous_commit: commit }: SettingVa
   return commit === 'local' || commit === 'off' ? 0 : Number(count);
 }
 
-/** As the simulator calls it. */
+/** Returns the simulator's settings for this number of synchronous standbys. */
 export function acknowledgedBy(standbys: number, nodes: number) {
   return standbys === 0
     ? { mode: 'asynchronous' }

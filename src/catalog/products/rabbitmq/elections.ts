@@ -7,15 +7,15 @@ export const elections: ElectionSettings = {
   windows: [
     {
       until: 'a silent node counts as down',
-      parts: [{ part: 'four ticks, the first of them begun', of: 'net_ticktime', times: [0.75, 1.25] }],
+      parts: [{ part: 'four ticks, starting partway through the first', of: 'net_ticktime', times: [0.75, 1.25] }],
     },
   ],
   rules: [],
   config: { file: 'rabbitmq.conf', text: 'net_ticktime = {net_ticktime}\n' },
   detector: 'fixed',
   notes: [
-    'Give every node the same value. If connections break, nodes notice immediately.',
-    'Quorum queues have a failure detector of their own, without settings, and may elect sooner.',
+    'Give every node the same value. If connections close, nodes notice immediately.',
+    'Quorum queues have their own failure detector, which is not configurable, and may elect a leader sooner.',
   ],
   source: 'https://www.rabbitmq.com/docs/nettick',
 };

@@ -1,8 +1,6 @@
 /**
- * RabbitMQ: its view of the cluster, alarms, and the Raft groups behind quorum queues, streams and, since version 4,
- * its metadata.
- *
- * Known lines are those of RabbitMQ 3.6 to 4.
+ * RabbitMQ 3.6 to 4: cluster membership, alarms, and the Raft groups behind quorum queues, streams and (since version
+ * 4) the metadata store.
  */
 import type { FormatRow, LogLines } from '../../../engines/logs/log-format.ts';
 
@@ -14,7 +12,7 @@ export const log: LogLines = {
     ['shutdown_requested', 'is asked to stop...'],
     ['shutdown_requested', 'Gracefully halting Erlang VM', { kind: 'stopped' }],
     ['process_crashed', 'BOOT FAILED', { kind: 'startup_failed' }],
-    // A node that starts waits for those that stopped after it.
+    // A starting node waits for the nodes that stopped after it.
     ['quorum_lost', 'Error while waiting for Mnesia tables: {reason}', { kind: 'waiting_for_members' }],
 
     ['confirmed_down', 'rabbit on node {about} down'],
@@ -64,32 +62,32 @@ export const log: LogLines = {
     ['replica_disconnected', 'Detected a non-responsive classic queue mirror'],
     ['data_loss', 'Stopping all nodes on master shutdown since no synchronised', { kind: 'no_synchronised_replica' }],
 
-    ...ofRaftGroup('leader_elected', 'candidate -> leader in term: {term}', 'became_leader'),
-    ...ofRaftGroup('leader_elected', 'detected a new leader {…,{about}} in term {term}'),
-    ...ofRaftGroup('leader_stepped_down', 'leader -> follower in term: {term}'),
-    ...ofRaftGroup('leader_stepped_down', 'from … for term {term} abdicates term'),
-    ...ofRaftGroup('election_started', 'pre_vote election called for in term {term}', 'pre_vote'),
-    ...ofRaftGroup('election_started', 'election called for in term {term}'),
-    ...ofRaftGroup('vote_granted', 'pre_vote granted … for term {term} votes', 'pre_vote'),
-    ...ofRaftGroup('vote_granted', 'vote granted for term {term} votes'),
-    ...ofRaftGroup('vote_granted', 'granting vote for {…,{peer}} with last indexterm … for term {term}'),
-    ...ofRaftGroup('vote_rejected', 'declining vote for {…,{peer}} for term {term}'),
-    ...ofRaftGroup('vote_rejected', 'declining pre-vote for {…,{peer}} for term {term}', 'pre_vote'),
-    ...ofRaftGroup('vote_rejected', 'declining vote to {…,{peer}} for term {term}'),
-    ...ofRaftGroup('term_advanced', 'with higher term received … -> {term}'),
-    ...ofRaftGroup('suspected_down', 'Leader node {about} may be down'),
-    ...ofRaftGroup('leader_lost', 'Leader monitor down with'),
-    ...ofRaftGroup('member_recovered', 'Leader node {about} is back up'),
-    ...ofRaftGroup('leadership_transfer', 'transfer leadership to {…,{about}} requested'),
-    ...ofRaftGroup('data_inconsistency', 'WAL: record failed CRC check', 'checksum'),
+    ...raftGroupRows('leader_elected', 'candidate -> leader in term: {term}', 'became_leader'),
+    ...raftGroupRows('leader_elected', 'detected a new leader {…,{about}} in term {term}'),
+    ...raftGroupRows('leader_stepped_down', 'leader -> follower in term: {term}'),
+    ...raftGroupRows('leader_stepped_down', 'from … for term {term} abdicates term'),
+    ...raftGroupRows('election_started', 'pre_vote election called for in term {term}', 'pre_vote'),
+    ...raftGroupRows('election_started', 'election called for in term {term}'),
+    ...raftGroupRows('vote_granted', 'pre_vote granted … for term {term} votes', 'pre_vote'),
+    ...raftGroupRows('vote_granted', 'vote granted for term {term} votes'),
+    ...raftGroupRows('vote_granted', 'granting vote for {…,{peer}} with last indexterm … for term {term}'),
+    ...raftGroupRows('vote_rejected', 'declining vote for {…,{peer}} for term {term}'),
+    ...raftGroupRows('vote_rejected', 'declining pre-vote for {…,{peer}} for term {term}', 'pre_vote'),
+    ...raftGroupRows('vote_rejected', 'declining vote to {…,{peer}} for term {term}'),
+    ...raftGroupRows('term_advanced', 'with higher term received … -> {term}'),
+    ...raftGroupRows('suspected_down', 'Leader node {about} may be down'),
+    ...raftGroupRows('leader_lost', 'Leader monitor down with'),
+    ...raftGroupRows('member_recovered', 'Leader node {about} is back up'),
+    ...raftGroupRows('leadership_transfer', 'transfer leadership to {…,{about}} requested'),
+    ...raftGroupRows('data_inconsistency', 'WAL: record failed CRC check', 'checksum'),
   ],
 };
 
-/** Rows for a message of a Raft group, which a quorum queue names before it. */
-function ofRaftGroup(type: FormatRow[0], message: string, kind?: string): readonly FormatRow[] {
-  const known = kind === undefined ? {} : { kind };
+/** Returns the rows for a Raft group message, with and without the quorum queue prefix. */
+function raftGroupRows(type: FormatRow[0], message: string, kind?: string): readonly FormatRow[] {
+  const constants = kind === undefined ? {} : { kind };
   return [
-    [type, `queue '{group}' in vhost … ${message}`, known],
-    [type, message, known],
+    [type, `queue '{group}' in vhost … ${message}`, constants],
+    [type, message, constants],
   ];
 }

@@ -10,21 +10,21 @@ phrases:
   config_files: /etc/rabbitmq/rabbitmq-env.conf
   data_key: '[^#]*MNESIA_BASE'
   default_dir: /var/lib/rabbitmq/mnesia
-  # The name of a node, and of its directory.
+  # Node names, and therefore their directory names, contain an @.
   holds: '@'
   node: '{{node_prefix}}@{{host}}'
   status: '{{inside}}rabbitmq-diagnostics -n {{node}} check_running'
   status_shows: fully booted
-  # Headings are shown in every state.
+  # The headings are always printed, so the check counts the nodes below them.
   running: >-
     {{survivor.inside}}rabbitmqctl -n {{survivor.node}} cluster_status 2>&1 | awk '/^Running Nodes/ {on = 1; next} /^[A-Z]/ {on = 0} on && /@/ {n++} END {if (n) print n, "nodes run"}'
   health: '{{running}}'
   healthy: nodes run
   set_name: rabbit
-  # Since 4.0 the metadata may lie in Khepri, which wants a majority; new clusters of 4.2 begin with it, and 4.3 has nothing else.
-  # A node that waits for the others tells nothing, but its file does.
+  # Since 4.0 the metadata may be stored in Khepri, which needs a majority; it is the default for new 4.2 clusters and the only option in 4.3. A node
+  # that is waiting for its peers cannot be queried, so this reads its feature flags file.
   has_khepri: grep -q khepri_db {{data_dir}}/*-feature_flags
-  # Names of queues; those whose majority still runs are left alone.
+  # Names of the quorum queues that lost their majority.
   without_majority: >-
     amqqueue:get_name(Q) || Q <- rabbit_amqqueue:list(), amqqueue:get_type(Q) =:= rabbit_quorum_queue,
     [{members, M}, {online, O}] <- [rabbit_quorum_queue:info(Q, [members, online])], lists:member(node(), M), 2 * length(O) =< length(M)
@@ -75,99 +75,99 @@ sources:
     url: https://github.com/rabbitmq/cluster-operator/issues/609
 runbooks:
   - scenario: split-brain
-    summary: Up to 4.2, choose the partition to trust, and restart the nodes of the others, which then take over its state. Since 4.3 there is nothing to choose; the side without a majority waits.
-    proof: Compared with the documentation; not executed.
+    summary: Up to 4.2, choose the partition to trust, and restart the nodes of the other partitions, which then adopt its state. Since 4.3 there is nothing to choose; the side without a majority waits.
+    proof: Checked against the documentation; not executed.
     sources: [partitions, khepri, release]
-    dataLoss: Up to 4.2, what clients changed on the side that is not trusted, messages in its classic queues included. Since 4.3 none.
+    dataLoss: Up to 4.2, changes made on the untrusted side, including messages in its classic queues. None since 4.3.
     preconditions:
-      - The network is whole again.
-      - Up to 4.2, the topology names the nodes that are not trusted as affected; with Khepri enabled in 4.0 to 4.2, what is said for 4.3 holds.
+      - The network partition has healed.
+      - Up to 4.2, topology.affected lists the untrusted nodes. With Khepri enabled on 4.0 to 4.2, follow the instructions for 4.3.
     never:
       - Do not set cluster_partition_handling in 4.3 or newer; it has no effect.
       - Do not use pause_minority with two nodes; losing either stops both.
     steps:
       - use: stop
-        action: Stop the nodes that are not trusted, all of them before any is started
+        action: Stop all untrusted nodes before starting any of them
         for: affected
         versions: < 4.3
       - use: copy
         for: affected
         versions: < 4.3
       - use: start
-        action: Start them; they take over the state of the trusted side
+        action: Start them; they adopt the state of the trusted side
         kind: destroy
         for: affected
         versions: < 4.3
-        danger: What only their side knew is dropped.
+        danger: State that only their side had is discarded.
       - use: start
-        action: Restart the trusted nodes too, one by one; only that clears the warning
+        action: Also restart the trusted nodes, one at a time, to clear the partition warning
         for: healthy
         versions: < 4.3
         command: '{{restart}}'
-        danger: Clients of {{name}} have to connect again.
+        danger: Clients of {{name}} must reconnect.
       - use: healthy
-        action: See that all nodes have come back by themselves; restart one that has not
+        action: Verify that all nodes have rejoined automatically; restart any that has not
         expect: '{{members.count}} nodes run'
   - scenario: quorum-lost
     deployments: [systemd, docker-compose]
-    summary: Start the old majority; only if it is gone for ever, let a node that is left go on without the lost ones, and its quorum queues too.
-    proof: Executed against three RabbitMQ 4.2.4 with Khepri and a quorum queue, of which one was left.
+    summary: Start the old majority. Only if it is permanently lost, force a surviving node and its quorum queues to continue without the lost nodes.
+    proof: Executed against three RabbitMQ 4.2.4 nodes with Khepri and a quorum queue, of which one survived.
     sources: [clustering, standalone, khepri]
     dataLoss: None if the old majority starts. Otherwise messages in quorum queues and streams that {{survivor.name}} had not received, and all classic queues of the lost nodes.
     preconditions:
-      - Quorum queues that lost their majority can be saved from 3.12 on; with an older release, upgrade {{survivor.name}} first.
+      - Quorum queues that lost their majority can be recovered from 3.12 on; with an older release, upgrade {{survivor.name}} first.
     never:
-      - Do not use force_reset; it throws the state away, and Khepri does not support it.
-      - Do not start a lost node again with its old data afterwards.
+      - Do not use force_reset; it discards the node's state, and Khepri does not support it.
+      - Do not start a lost node again with its old data afterward.
     steps:
       - use: revive
         for: affected
         check: '{{running}}'
         expect: '{{members.count}} nodes run'
       - use: stop
-        action: Stop {{name}}, so that its data can be copied
+        action: Stop {{name}}, so that its data can be backed up
         for: healthy
-        danger: Clients that could still use some queues are cut off.
+        danger: Clients that could still use some queues are disconnected.
       - use: copy
         for: healthy
-      - action: Start {{name}} again, which waits for the others
+      - action: Start {{name}} again; it waits for its peers
         kind: change
         for: healthy
         command: '{{start_without_waiting}}'
         check: '{{inside}}rabbitmq-diagnostics -n {{node}} ping'
         expect: Ping succeeded
-        danger: None; it gives up after some minutes, and can be started again.
-      - action: Let {{name}} go on without the lost nodes
+        danger: None; it gives up after a few minutes, and can be started again.
+      - action: Force {{name}} to continue without the lost nodes
         kind: destroy
         command: >-
           if {{has_khepri}}; then {{inside}}rabbitmqctl -n {{node}} force_standalone_khepri_boot && {{restart}};
           else for LOST in {{lost}}; do {{inside}}rabbitmqctl -n {{node}} forget_cluster_node "$LOST"; done; fi
         check: '{{status}}'
         expect: '{{status_shows}}'
-        danger: The classic queues of the lost nodes are deleted. With Khepri, other survivors are left out too; empty them and let them join again.
-      - action: Let the quorum queues without a majority go on with the replica of {{name}} alone
+        danger: The classic queues of the lost nodes are deleted. With Khepri, other survivors are removed too; empty them and rejoin them.
+      - action: Shrink the quorum queues without a majority to the replica on {{name}}
         kind: destroy
         versions: '>= 3.12'
-        # A replica may start some seconds after its node; until then there is an error, and nothing has changed.
+        # A replica may start a few seconds after its node; until then the command fails without changing anything.
         command: >-
           for TRY in $(seq 30); do
           {{inside}}rabbitmqctl -n {{node}} eval '[rabbit_quorum_queue:force_shrink_member_to_current_member(V, N) || {resource, V, queue, N} <- [{{without_majority}}]].' |
           grep '{error' || break; sleep 2; done
         check: "{{inside}}rabbitmqctl -n {{node}} eval '{without_majority, length([{{without_majority}}])}.'"
         expect: '{without_majority,0}'
-        danger: Messages that this replica had not received are lost. To choose, ask each survivor how far its replica came, with rabbitmq-queues quorum_status.
+        danger: Messages that this replica had not received are lost. To choose a survivor, compare their replicas with rabbitmq-queues quorum_status.
   - scenario: member-lost
     replacesNode: true
-    summary: Start it again; if it is gone for ever, forget it, let a new node join, and give the queues replicas there.
-    proof: Executed against three RabbitMQ 4.2.4.
+    summary: Restart the node. If it is permanently lost, remove it with forget_cluster_node, join a new node, and add queue replicas there.
+    proof: Executed against three RabbitMQ 4.2.4 nodes.
     sources: [clustering]
     dataLoss: Messages in classic queues of the lost node. None in quorum queues.
     preconditions:
-      - If its disk is whole, start it; that is all.
+      - If its disk is intact, just start it.
       - The new node has the same Erlang cookie.
-      - Hosts are given as cluster_status shows them behind the @.
+      - Hosts are given as cluster_status shows them after the @.
     never:
-      - Do not forget a node that only restarts.
+      - Do not forget a node that is only restarting.
     steps:
       - use: healthy
         expect: '{{healthy.count}} nodes run'
@@ -183,9 +183,9 @@ runbooks:
         expect: forgotten
         danger: Its classic queues are deleted, and it cannot come back with its old data.
       - use: aside
-        action: Move aside what an older node left on {{name}}
+        action: Move aside any old data on {{name}}
         for: replacement
-      - action: Let the new node join
+      - action: Join the new node to the cluster
         kind: change
         for: replacement
         command: >-
@@ -194,7 +194,7 @@ runbooks:
         check: '{{running}}'
         expect: '{{renewed.count}} nodes run'
         danger: It copies users, exchanges and queues from the others; messages follow in the next step.
-      - action: Give the quorum queues replicas on it
+      - action: Add quorum queue replicas on the new node
         kind: change
         command: rabbitmq-queues -n {{node}} grow {{replacement.node}} all
         check: '{{status}}'
@@ -202,62 +202,62 @@ runbooks:
         danger: Long queues are copied, which takes bandwidth.
   - scenario: all-down
     deployments: [systemd, docker-compose]
-    summary: Start all nodes within five minutes, in any order; only if the one that stopped last is gone for ever, force another to start without it.
-    proof: Compared with the documentation; not executed.
+    summary: Start all nodes within five minutes, in any order. Only if the last node to stop is permanently lost, force another node to boot without it.
+    proof: Checked against the documentation; not executed.
     sources: [clustering]
-    dataLoss: None if all start. Whoever is forced to start decides what queues, users and exchanges there are.
+    dataLoss: None if all nodes start. Otherwise the force-booted node determines which queues, users and exchanges exist.
     preconditions:
-      - Each node still has its disk, and the host name that it had.
+      - Each node still has its disk and its original host name.
     never:
       - Do not delete the data directory to get a node to start.
     steps:
       - use: start_all
-        action: Start all nodes, without waiting for one before the next; if they all run, stop here
+        action: Start all nodes, without waiting between them; if they all run, stop here
         for: members
         expect: '{{members.count}} nodes run'
         endsHere: true
       - use: stop
         for: members
       - use: copy
-      - action: Let {{name}} start without waiting for the others; from 4.3 on there is no such way, and a majority has to start
+      - action: Force {{name}} to boot without waiting for its peers; from 4.3 on this is not possible, and a majority must start
         kind: destroy
         versions: < 4.3
         command: '{{offline_tool}}rabbitmqctl -n {{node}} force_boot && {{start}}'
         check: '{{status}}'
         expect: '{{status_shows}}'
-        danger: What only the nodes knew that stopped after it is lost.
+        danger: State that only later-stopping nodes had is lost.
       - use: start
         for: others
   - scenario: all-down
     deployments: [kubernetes]
-    summary: '"Waiting for Mnesia tables": let all pods start at once, as each waits for the others; only if that fails, force one to start.'
-    proof: Compared with the documentation of RabbitMQ and its operator; not executed.
+    summary: '"Waiting for Mnesia tables": start all pods in parallel, because each waits for the others; only if that fails, force one to boot.'
+    proof: Checked against the documentation of RabbitMQ and its operator; not executed.
     sources: [clustering, operator]
-    dataLoss: None if all start. Whoever is forced to start decides what queues, users and exchanges there are.
+    dataLoss: None if all nodes start. Otherwise the force-booted node determines which queues, users and exchanges exist.
     preconditions:
       - The volumes are still there (kubectl get pvc).
-      - The readiness probe is rabbitmq-diagnostics ping or a look at the port; others wait for a cluster that waits for them.
-      - 'To keep it so, set podManagementPolicy: Parallel in the values of the chart; the RabbitMQ operator of today does so by itself.'
+      - The readiness probe is rabbitmq-diagnostics ping or a TCP port check; other probes need a formed cluster, which causes a deadlock.
+      - "To make this permanent, set podManagementPolicy: Parallel in the chart values; the current RabbitMQ operator does so by default."
     never:
-      - Do not delete the volumes, and do not scale the set down.
+      - Do not delete the volumes, and do not scale down the StatefulSet.
     steps:
       - use: parallel
-      - action: Start all pods anew; if they all run, stop here
+      - action: Restart all pods; if they all run, stop here
         kind: change
         command: "{{kubectl}} get pods -o name | grep \"/${SET:?}-[0-9]*$\" | xargs {{kubectl}} delete --wait=false"
         check: '{{running}}'
         expect: '{{members.count}} nodes run'
         endsHere: true
-        danger: What still runs is restarted.
+        danger: Pods that are still running are restarted.
       - action: Copy the data of the first pod to this machine
         kind: backup
         command: '{{kubectl}} exec "${SET:?}"-0 -- tar -C /var/lib/rabbitmq -cf - . > {{backup_dir}}/"$SET"-0.tar'
         check: tar -tf {{backup_dir}}/"${SET:?}"-0.tar | grep -m1 '{{holds}}'
         expect: '{{holds}}'
-      - action: Let the first pod start without waiting for the others
+      - action: Force the first pod to boot without waiting for its peers
         kind: destroy
         versions: < 4.3
         command: '{{kubectl}} exec "${SET:?}"-0 -- rabbitmqctl force_boot && {{kubectl}} delete pod "$SET"-0'
         check: '{{running}}'
         expect: '{{members.count}} nodes run'
-        danger: What only pods knew that stopped after it is lost.
+        danger: State that only later-stopping pods had is lost.

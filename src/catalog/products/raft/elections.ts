@@ -1,19 +1,17 @@
-/**
- * Raft as its paper has it, and what the products share that follow it.
- */
+/** Election settings from the Raft paper, and helpers for products that implement Raft. */
 import type { ElectionSettings, FailoverWindow, Rule } from '../../../engines/elections/election-system.ts';
 
-/** A follower waits between one and two timeouts, asks whether it could win, asks for votes, and appends. */
+/** A follower waits one to two timeouts, runs a pre-vote and a vote, and appends its first entry. */
 export const raftElection = (heartbeat: string, timeout: string): FailoverWindow => ({
   until: 'a leader is elected',
   parts: [
     { part: 'since the last heartbeat', of: heartbeat, times: [-1, 0] },
-    { part: 'election timeout, drawn at random', of: timeout, times: [1, 2] },
+    { part: 'randomized election timeout', of: timeout, times: [1, 2] },
     { part: 'pre-vote, vote, first entry', of: 'round_trip', times: [3, 3] },
   ],
 });
 
-/** `setting` takes no less than so many times `other`. */
+/** Requires `setting` to be at least `times` times `other`. */
 export const atLeast = (setting: string, times: number, other: string, source: string): Rule => ({
   setting,
   atLeast: { [other]: times },
@@ -38,7 +36,7 @@ export const elections: ElectionSettings = {
       parts: [
         { part: 'since the last heartbeat', of: 'heartbeat_ms', times: [-1, 0] },
         {
-          part: 'election timeout, drawn at random',
+          part: 'randomized election timeout',
           of: 'election_timeout_min_ms',
           upTo: 'election_timeout_max_ms',
           times: [1, 1],
@@ -56,7 +54,7 @@ export const elections: ElectionSettings = {
   },
   detector: 'fixed',
   notes: [
-    'Answer reads from a lease only if no server votes within the shortest election timeout of a heartbeat; else ask a majority.',
+    'Serve reads from a lease only if no server votes within the minimum election timeout after a heartbeat; otherwise confirm with a majority.',
   ],
   source: 'https://raft.github.io/raft.pdf',
 };

@@ -21,8 +21,8 @@ export const elections: ElectionSettings = {
   config: { file: 'redis.conf', text: 'cluster-node-timeout {cluster-node-timeout}\n' },
   detector: 'fixed',
   notes: [
-    'Replicas that lag behind others wait a second more for each that is ahead of them.',
-    'Replication is asynchronous: writes that no replica had are lost. A master without a majority stops accepting them after the same timeout.',
+    'A replica waits one more second for each replica that is ahead of it.',
+    'Replication is asynchronous: unreplicated writes are lost. A master without a majority stops accepting writes after the same timeout.',
   ],
   source: 'https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/',
 };

@@ -1,7 +1,4 @@
-/**
- * What a Redis or Valkey server says as a node of a cluster. Since 7.2 a node's name may stand in brackets behind its
- * id.
- */
+/** Cluster messages of Redis and Valkey servers. Since 7.2, a node's id may be followed by its name in parentheses. */
 import type { LogLines } from '../../../engines/logs/log-format.ts';
 
 export const log: LogLines = {

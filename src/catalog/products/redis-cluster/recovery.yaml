@@ -8,9 +8,9 @@ phrases:
   config_files: /etc/redis/*.conf /etc/redis.conf /etc/valkey/*.conf
   data_key: dir
   default_dir: /var/lib/redis
-  # Says who the node is; every node of a cluster has one.
+  # nodes.conf holds the node's identity; every cluster node has one.
   holds: nodes
-  access: With passwords REDISCLI_AUTH is set, and with TLS REDIS_FLAGS, e.g. to "--tls --cacert FILE".
+  access: With passwords, REDISCLI_AUTH is set. With TLS, REDIS_FLAGS is set, e.g. to "--tls --cacert FILE".
   redis: '{{inside}}redis-cli $REDIS_FLAGS -h {{host}} -p {{port}}'
   cli: '{{survivor.inside}}redis-cli $REDIS_FLAGS'
   # The line of CLUSTER NODES for this node: its id is field 1, and its slots begin at field 9.
@@ -44,7 +44,7 @@ phrases:
   health: "{{survivor.inside}}redis-cli $REDIS_FLAGS --cluster check {{survivor.address}}:{{survivor.port}} 2>&1 | grep 'All 16384 slots covered'"
   healthy: All 16384 slots covered
 generalNever:
-  - Do not start a master that is down and still owns slots by these steps; its replicas would copy its older or empty data. Use the scenario member-lost.
+  - Do not use these steps to start a master that is down and still owns slots; its replicas would copy its older or empty data. Use the scenario member-lost.
   - Do not stop or restart a running master before CLUSTER FAILOVER on its replica has made it a replica, unless it has appendonly yes.
 deployments:
   systemd: {}
@@ -74,7 +74,7 @@ sources:
     year: 2025
     url: https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/
   addresses:
-    title: How a node that is known by its id gets a new address, nodeUpdateAddressIfNeeded
+    title: Address updates for known node ids, nodeUpdateAddressIfNeeded
     publisher: Redis
     year: 2025
     url: https://github.com/redis/redis/blob/unstable/src/cluster_legacy.c
@@ -82,8 +82,8 @@ runbooks:
   - &master_lost
     scenario: member-lost
     deployments: [systemd, docker-compose]
-    summary: A replica normally takes over by itself. If none did, find out whether the lost master's disk or its replica is newer, back up both, and let the newer one serve the slots.
-    proof: Executed against six Redis 7.0.15, with the lost master's disk behind its replica, ahead of it, and unreachable.
+    summary: A replica normally takes over automatically. If none did, find out whether the lost master's disk or its replica is newer, back up both, and let the newer one serve the slots.
+    proof: Executed against six Redis 7.0.15 nodes, with the lost master's disk behind its replica, ahead of it, and unreachable.
     sources: [failover, replication, scaling]
     dataLoss: &loss >-
       Writes that neither the disk of a lost master nor its replica has. An AOF records no offset, so its last seconds may remain only in the backup.
@@ -96,18 +96,18 @@ runbooks:
     never:
       - &no_early_start Do not start a lost master before the comparison; its replicas copy whatever it loads, even an old snapshot or nothing.
       - Do not use CLUSTER FAILOVER TAKEOVER while a majority of the masters can vote.
-      - Do not run CLUSTER FORGET or CLUSTER RESET on a node that only restarts.
+      - Do not run CLUSTER FORGET or CLUSTER RESET on a node that is only restarting.
     steps:
       - &fence
         use: stop
-        action: Stop the service of {{name}}, so that it cannot restart by itself. If {{name}} still answers, it is not lost; correct topology.affected, or use the scenario partition
+        action: Stop the service of {{name}}, so that it cannot restart automatically. If {{name}} still responds, it is not lost; correct topology.affected, or use the scenario partition
         for: affected
         command: '{{answers}} || {{stop}}'
-        danger: None; a server that answers is left running.
+        danger: None; a server that responds is left running.
       - &compare
         action: >-
           Find out which copy is newest, the disk of {{name}} or its best replica. If the disk has no data, check that its volume is mounted.
-          If the result is "undecided", compare the two by hand and write "disk" or "replica HOST PORT" into {{newest}}
+          If the result is "undecided", compare the two manually and write "disk" or "replica HOST PORT" into {{newest}}
         kind: look
         for: affected
         command: '( {{compare}} ) | tee {{newest}}'
@@ -156,7 +156,7 @@ runbooks:
         danger: '{{name}} replaces its data with that of its new master; the old data remains in the backup.'
       - &wait
         use: healthy
-        action: Wait up to 10 minutes for unreachable machines to return and for masters to load their data, and longer while one answers LOADING. Take a machine that returns through the steps above. When all slots are served, stop here
+        action: Wait up to 10 minutes for unreachable machines to return and for masters to load their data, and longer while one reports LOADING. If a machine returns, repeat the steps above for it. When all slots are served, stop here
         waitSeconds: 600
         endsHere: true
       - &last_resort
@@ -171,11 +171,11 @@ runbooks:
         danger: Every write that only {{name}} has is lost. If its machine returns, back up its data directory before Redis starts there.
       - &served
         use: healthy
-        action: Check that all slots are served
+        action: Verify that all slots are served
   - scenario: quorum-lost
     deployments: [systemd, docker-compose]
     summary: For each lost master, find out whether its disk or its replica is newer, back up both, and let the newer one serve the slots. Promote a replica that may be behind only after waiting for its master.
-    proof: Executed against six Redis 7.0.15 with two of three masters lost, and their disks behind the replicas, ahead of them, empty, and unreachable.
+    proof: Executed against six Redis 7.0.15 nodes with two of three masters lost, and their disks behind the replicas, ahead of them, empty, and unreachable.
     sources: [failover, replication]
     dataLoss: *loss
     preconditions:
@@ -204,15 +204,15 @@ runbooks:
   - scenario: all-down
     deployments: [systemd, docker-compose]
     summary: Back up every disk and start only the replicas. Then call plan_recovery again with scenario quorum-lost and the masters as affected, which compares each master with its replica before it starts.
-    proof: Executed against six Redis 7.0.15 whose masters had older snapshots than their replicas.
+    proof: Executed against six Redis 7.0.15 nodes whose masters had older snapshots than their replicas.
     sources: [replication]
     dataLoss: Writes that no node had saved to its disk.
     preconditions:
-      - Redis does not start by itself when a machine boots.
+      - Redis does not start automatically when a machine boots.
       - '{{access}}'
     never:
       - Do not start all nodes at once; replicas copy whatever their master loads, even an old snapshot or nothing.
-      - Do not run --cluster create or CLUSTER RESET; that makes a new cluster.
+      - Do not run --cluster create or CLUSTER RESET; that creates a new cluster.
     steps:
       - use: stop
         for: affected
@@ -228,53 +228,53 @@ runbooks:
         danger: None while the masters stay stopped.
   - scenario: addresses-changed
     deployments: [systemd, docker-compose]
-    summary: Tell one node the new addresses of all others; they know each other by their ids, and spread the addresses themselves.
-    proof: Executed against six Redis 7.0.15, all restarted at other addresses.
+    summary: Give one node the new addresses of all the others; nodes identify each other by id, and gossip the new addresses.
+    proof: Executed against six Redis 7.0.15 nodes, all restarted at other addresses.
     sources: [addresses, scaling]
     dataLoss: None.
     preconditions:
       - Each node still has its disk, with its nodes.conf.
-      - The topology gives the new IP addresses as hosts; CLUSTER MEET takes no names.
+      - The topology gives the new IP addresses as hosts; CLUSTER MEET does not accept host names.
       - '{{access}}'
     never:
-      - Do not run --cluster create or CLUSTER RESET; that makes a new cluster.
-      - Do not run --cluster fix before all nodes see each other; it gives slots of a node that is only out of sight to others, without their keys.
+      - Do not run --cluster create or CLUSTER RESET; that creates a new cluster.
+      - Do not run --cluster fix before all nodes see each other; it reassigns the slots of a node that is merely unreachable, without their keys.
     steps:
-      - action: See that {{name}} answers at its new address, and still knows its slots
+      - action: Verify that {{name}} responds at its new address and still has its slots
         kind: look
         for: members
         command: "{{redis}} CLUSTER NODES 2>&1 | grep -w 'myself'"
         expect: myself
         seesOutage: true
-      - action: Tell {{name}} the new addresses of the others
+      - action: Give {{name}} the new addresses of the other nodes
         kind: change
         command: for AT in {{ips}}; do {{redis}} CLUSTER MEET "${AT%:*}" "${AT##*:}"; done
         check: '{{health}}'
         expect: '{{healthy}}'
-        danger: An address that now belongs to a node of another cluster would join the two; check the list.
+        danger: An address that now belongs to a node of another cluster would merge the two clusters; check the list.
       - use: healthy
-        action: See that {{name}} takes part again
+        action: Verify that {{name}} has rejoined the cluster
         for: members
         command: '{{status}}'
         expect: '{{status_shows}}'
   - scenario: addresses-changed
     deployments: [kubernetes]
-    summary: Tell one pod the new addresses of all others; they know each other by their ids, and spread the addresses themselves.
-    proof: The same commands were executed against six Redis 7.0.15 on machines; kubectl was not.
+    summary: Give one pod the new addresses of all the others; nodes identify each other by id, and gossip the new addresses.
+    proof: The same commands were executed against six Redis 7.0.15 nodes on machines; the kubectl commands were not.
     sources: [addresses, scaling]
     dataLoss: None.
     preconditions:
       - Each pod still has its volume, with its nodes.conf.
-      - With passwords PASSWORD is set, and with TLS REDIS_FLAGS, e.g. to "--tls --cacert FILE".
+      - With passwords, PASSWORD is set. With TLS, REDIS_FLAGS is set, e.g. to "--tls --cacert FILE".
     never:
-      - Do not run --cluster create or CLUSTER RESET; that makes a new cluster.
-      - Do not run --cluster fix before all pods see each other; it gives slots of a pod that is only out of sight to others, without their keys.
+      - Do not run --cluster create or CLUSTER RESET; that creates a new cluster.
+      - Do not run --cluster fix before all pods see each other; it reassigns the slots of a pod that is merely unreachable, without their keys.
     steps:
-      - action: Tell the first pod the new addresses of all
+      - action: Give the first pod the new addresses of all pods
         kind: change
         command: >-
           for IP in $({{kubectl}} get pods -o custom-columns=NAME:.metadata.name,IP:.status.podIP --no-headers | awk -v set="${SET:?}" '$1 ~ "^" set "-[0-9]+$" {print $2}');
           do {{redis}} CLUSTER MEET "$IP" {{port}}; done
         check: '{{health}}'
         expect: '{{healthy}}'
-        danger: None, if the set has pods of this cluster only.
+        danger: None, if the StatefulSet contains only pods of this cluster.

@@ -1,6 +1,6 @@
 /**
- * Redis Cluster: only masters vote, and each shard is a master with its replicas. Roles are dealt out as `redis-cli
- * --cluster create` does it: masters spread over the sites, and replicas at another site than their master.
+ * Redis Cluster: only masters vote, and each shard is a master with its replicas. Roles are assigned like `redis-cli
+ * --cluster create` does: masters are spread over the sites, and each replica is at a different site than its master.
  */
 
 import { integer } from '../../../engines/protocols/settings.ts';
@@ -13,23 +13,23 @@ const MASTERS_MIN = 3;
 const REPLICAS_MAX = 50;
 
 export const replication: Replication = {
-  settings: [integer('cluster-replicas', 1, [0, REPLICAS_MAX])('is how many replicas each master has')],
+  settings: [integer('cluster-replicas', 1, [0, REPLICAS_MAX])('is the number of replicas per master')],
   quorums: (members, { 'cluster-replicas': replicas }) => {
     const masterCount = mastersOf(members.length, Number(replicas));
     const shards = shardsOf(members, masterCount);
     const masters = shards.flatMap(([master]) => master ?? []);
-    const goesOn = allOf([
+    const available = allOf([
       anyOfMembers(majorityOf(masterCount), masters),
       ...shards.map((shard) => anyOfMembers(1, shard)),
     ]);
     const areSpread = new Set(members.map(({ site }) => site)).size > 1;
     return {
-      reads: goesOn,
-      writes: goesOn,
+      reads: available,
+      writes: available,
       isLed: true,
       formula: `${majorityOf(masterCount)} of ${masterCount} masters, and a node of every shard`,
       remarks: [
-        'Only masters vote: if most of them fail together, no replica takes over by itself.',
+        'Only masters vote: if a majority of them fails together, there is no automatic failover.',
         'Replication is asynchronous: a failover loses writes that no replica had.',
       ],
       assumes: [
@@ -52,33 +52,33 @@ function mastersOf(nodes: number, replicas: number): number {
   const masters = Math.floor(nodes / (replicas + 1));
   if (masters >= MASTERS_MIN) return masters;
   return fail('input/conflict', {
-    message: `fewer than ${MASTERS_MIN} masters are no Redis Cluster`,
+    message: `a Redis Cluster cannot have fewer than ${MASTERS_MIN} masters`,
     path: 'settings.cluster-replicas',
     received: `${nodes} nodes with ${replicas} replicas for each master`,
     expected: `at least ${MASTERS_MIN * (replicas + 1)} nodes, or fewer replicas`,
-    nextStep: 'Count the replicas too, or give {"settings":{"cluster-replicas":0}} if there are none.',
+    nextStep: 'Count the replicas too, or pass {"settings":{"cluster-replicas":0}} if there are none.',
   });
 }
 
-/** The members of each shard, its master first. */
+/** Returns the members of each shard, master first. */
 function shardsOf(members: readonly Member[], masterCount: number): readonly (readonly Member[])[] {
-  const dealt = inTurn(members);
-  const shards = dealt.slice(0, masterCount).map((master) => [master]);
-  for (const [turn, replica] of dealt.slice(masterCount).entries()) shards[turn % masterCount]?.push(replica);
+  const ordered = roundRobinBySite(members);
+  const shards = ordered.slice(0, masterCount).map((master) => [master]);
+  for (const [turn, replica] of ordered.slice(masterCount).entries()) shards[turn % masterCount]?.push(replica);
   for (const shard of shards) if (shard.length > 1 && isAtOneSite(shard)) exchangeReplica(shard, shards);
   return shards;
 }
 
-/** With the first shard where that leaves neither at one site. */
+/** Swaps the shard's replica with a replica of the first other shard for which both then span several sites. */
 function exchangeReplica(shard: Member[], shards: readonly Member[][]): void {
-  const [, own] = shard;
+  const [, replica] = shard;
   for (const other of shards) {
-    const found = other.findIndex(
-      ({ site }, place) => place > 0 && site !== own?.site && !isAtOneSite(other.with(place, own as Member)),
+    const match = other.findIndex(
+      ({ site }, index) => index > 0 && site !== replica?.site && !isAtOneSite(other.with(index, replica as Member)),
     );
-    if (found === -1) continue;
-    shard[1] = other[found] as Member;
-    other[found] = own as Member;
+    if (match === -1) continue;
+    shard[1] = other[match] as Member;
+    other[match] = replica as Member;
     return;
   }
 }
@@ -87,8 +87,8 @@ function isAtOneSite(shard: readonly Member[]): boolean {
   return shard.every(({ site }) => site === shard[0]?.site);
 }
 
-/** One of each site, then the next of each. */
-function inTurn(members: readonly Member[]): readonly Member[] {
+/** Orders the members round-robin by site. */
+function roundRobinBySite(members: readonly Member[]): readonly Member[] {
   const seen = new Map<string | undefined, number>();
   const rounds = members.map((member) => {
     const round = seen.get(member.site) ?? 0;

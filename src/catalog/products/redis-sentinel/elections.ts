@@ -12,12 +12,12 @@ export const elections: ElectionSettings = {
     {
       until: 'a replica is promoted',
       parts: [
-        // From the last answer if the connection breaks, from the next ping if the host is silent.
-        { part: 'last answer or next ping', of: 'heartbeat', times: [-1, 1] },
+        // The timer starts at the last reply if the connection closes, or at the next ping if the host is unresponsive.
+        { part: 'last reply or next ping', of: 'heartbeat', times: [-1, 1] },
         { part: 'down-after-milliseconds', of: 'down-after-milliseconds', times: [1, 1] },
         { part: 'the other sentinels are asked', of: 'ms', times: [0, 1000] },
         { part: 'random delay before the failover', of: 'ms', times: [0, 1000] },
-        { part: 'opinion, vote, promotion', of: 'round_trip', times: [3, 3] },
+        { part: 'agreement, vote, promotion', of: 'round_trip', times: [3, 3] },
       ],
     },
   ],
@@ -30,7 +30,7 @@ export const elections: ElectionSettings = {
   },
   detector: 'fixed',
   notes: [
-    'Replication is asynchronous: writes that no replica had are lost, and a master that is cut off accepts more of them unless min-replicas-to-write stops it.',
+    'Replication is asynchronous: unreplicated writes are lost, and a partitioned master keeps accepting writes unless min-replicas-to-write stops it.',
   ],
   source: 'https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/',
 };

@@ -1,7 +1,7 @@
 /**
- * Redis Sentinel. Its events name an instance as `<role> <name> <host> <port>`, and other than masters with `@
- * <master's name> <host> <port>` behind. A leader among the sentinels is elected to replace a master; who is master
- * then is said by `+switch-master`.
+ * Redis Sentinel. Events name an instance as `<role> <name> <host> <port>`, followed by `@ <master name> <host> <port>`
+ * unless it is a master. The Sentinels elect a leader to run each failover, and `+switch-master` announces the new
+ * master.
  */
 import type { LogLines } from '../../../engines/logs/log-format.ts';
 

@@ -9,10 +9,12 @@ const SENTINELS_MAX = 50;
 export const replication: Replication = {
   witness: 'Sentinel without a Redis server',
   settings: [
-    integer('quorum', 2, [1, SENTINELS_MAX])('is how many Sentinels must see the master down'),
-    integer('min-replicas-to-write', 0, [0, SENTINELS_MAX])('is how many replicas the master needs to accept writes'),
+    integer('quorum', 2, [1, SENTINELS_MAX])('is the number of Sentinels that must see the master as down'),
+    integer('min-replicas-to-write', 0, [0, SENTINELS_MAX])(
+      'is the number of replicas that the master needs to accept writes',
+    ),
   ],
-  quorums: (members, { quorum, 'min-replicas-to-write': least }) => {
+  quorums: (members, { quorum, 'min-replicas-to-write': minReplicas }) => {
     const sentinels = voters(members);
     const needed = Math.min(sentinels.length, Math.max(majorityOf(sentinels.length), Number(quorum)));
     const servers = dataHolders(members);
@@ -20,18 +22,21 @@ export const replication: Replication = {
       anyOfMembers(needed, sentinels),
       servers.map(({ index }) => index),
     );
-    const copies = Number(least) + 1;
+    const serversNeeded = Number(minReplicas) + 1;
     return {
       reads: failover,
-      writes: copies === 1 ? failover : allOf([failover, anyOfMembers(Math.min(copies, servers.length), servers)]),
+      writes:
+        serversNeeded === 1
+          ? failover
+          : allOf([failover, anyOfMembers(Math.min(serversNeeded, servers.length), servers)]),
       isLed: true,
       formula: `a failover needs the votes of ${needed} of ${sentinels.length} Sentinels`,
       assumes: [
         'Each node runs a Sentinel, and a Redis server unless it is a witness; the master is among the nodes that are down.',
       ],
       remarks: [
-        'quorum only says how many must see the master down: the failover needs the votes of a majority of all Sentinels ever seen.',
-        `Replication is asynchronous: a failover loses writes that no replica had${Number(least) === 0 ? '; min-replicas-to-write limits how many' : ''}.`,
+        'quorum only sets how many Sentinels must see the master as down: the failover needs the votes of a majority of all Sentinels ever seen.',
+        `Replication is asynchronous: a failover loses writes that no replica had${Number(minReplicas) === 0 ? '; min-replicas-to-write limits how many' : ''}.`,
       ],
     };
   },

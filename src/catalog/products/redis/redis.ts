@@ -1,8 +1,6 @@
 /**
- * Redis and Valkey servers: life of the process, replication, persistence. They said "slave" until version 5 and
+ * Redis and Valkey 2.8 to 8: process lifecycle, replication and persistence. Messages use "slave" before version 5 and
  * "replica" since.
- *
- * Known lines are those of Redis and Valkey 2.8 to 8.
  */
 import type { System } from '../system.ts';
 
@@ -25,7 +23,7 @@ export const redis: System = {
       ['process_crashed', 'Failed listening on port {reason}', { kind: 'bind_failed' }],
       ['process_crashed', 'Could not create server TCP listening socket {reason}', { kind: 'bind_failed' }],
 
-      // Who is master. A message that a client's command caused names the address at which the client reached this node.
+      // Role changes. A message caused by a client command includes the address at which the client reached this node.
       ['promotion', 'MASTER MODE enabled … laddr={self} '],
       ['promotion', 'MASTER MODE enabled'],
       ['promotion', 'Setting secondary replication ID to'],
@@ -36,7 +34,7 @@ export const redis: System = {
       ['leadership_transfer', 'FAILOVER requested to {about}'],
       ['failover_aborted', 'FAILOVER to … aborted: {reason}'],
 
-      // A replica and its master.
+      // Logged by a replica about its master.
       ['replica_connected', 'MASTER <-> … sync started', { kind: 'replication_connecting' }],
       ['replica_connected', 'MASTER <-> … sync: Finished with success'],
       ['resync', 'Full resync from master', { kind: 'full_resync' }],
@@ -63,7 +61,7 @@ export const redis: System = {
         { kind: 'partial_resync_refused' },
       ],
 
-      // A master and its replicas.
+      // Logged by a master about its replicas.
       ['replica_connected', 'Synchronization with replica {about} succeeded'],
       ['replica_connected', 'Synchronization with slave {about} succeeded'],
       ['resync', 'Full resync requested by replica {about}', { kind: 'full_resync' }],

@@ -9,7 +9,7 @@ export const redlock: System = {
     quorums: (members) => ({
       ...majorityQuorums(members),
       remarks: [
-        'Redlock gives no fencing token: a holder that pauses longer than the lease goes on as if it had the lock. Let the resource check a token, or an own version.',
+        'Redlock provides no fencing token: a holder that pauses longer than the lease continues as if it still held the lock. Have the resource check a token or its own version number.',
       ],
     }),
     simulation: () => ({ protocol: 'lease-lock', settings: { service: 'redlock', fencing: false } }),

@@ -1,8 +1,4 @@
-/**
- * repmgr and its daemon repmgrd, which name a node as `"<name>" (ID: <number>)` or by its number alone.
- *
- * Known lines are those of repmgr 4 and 5.
- */
+/** repmgr 4 and 5 and its daemon repmgrd, which identify a node as `"<name>" (ID: <number>)` or by number alone. */
 import type { System } from '../system.ts';
 
 export const repmgr: System = {

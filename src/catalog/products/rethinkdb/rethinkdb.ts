@@ -1,6 +1,4 @@
-/**
- * RethinkDB 2: a Raft group for each table.
- */
+/** RethinkDB 2, which runs one Raft group per table. */
 import type { System } from '../system.ts';
 
 export const rethinkdb: System = {

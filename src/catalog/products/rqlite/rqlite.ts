@@ -1,6 +1,4 @@
-/**
- * rqlite's own lines; its Raft is hashicorp's.
- */
+/** rqlite's own messages. Its Raft messages come from hashicorp/raft. */
 import type { System } from '../system.ts';
 
 export const rqlite: System = {

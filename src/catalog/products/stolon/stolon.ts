@@ -1,6 +1,4 @@
-/**
- * stolon: its sentinels choose a master among the databases of the keepers, and the proxies send clients there.
- */
+/** stolon: sentinels choose a master among the keepers' databases, and proxies route clients to it. */
 import type { FormatRow } from '../../../engines/logs/log-format.ts';
 import type { System } from '../system.ts';
 
@@ -14,15 +12,15 @@ export const stolon: System = {
       ['leader_elected', 'sentinel leadership acquired', { group: 'sentinels', kind: 'failover_leader_elected' }],
       ['leader_lost', 'sentinel leadership lost', { group: 'sentinels' }],
 
-      ...ofDatabase('member_unreachable', 'no keeper info available'),
-      ...ofDatabase('confirmed_down', 'master db is failed'),
-      ...ofDatabase('no_leader', 'db not converged', 'db_not_converged'),
+      ...databaseRows('member_unreachable', 'no keeper info available'),
+      ...databaseRows('confirmed_down', 'master db is failed'),
+      ...databaseRows('no_leader', 'db not converged', 'db_not_converged'),
       ['failover_started', 'trying to find a new master to replace failed master'],
-      ...ofDatabase('leader_elected', 'electing db as the new master'),
+      ...databaseRows('leader_elected', 'electing db as the new master'),
       ['failover_aborted', 'no eligible masters', { kind: 'no_good_replica' }],
       ['failover_aborted', 'cannot choose synchronous standby', { kind: 'no_good_replica' }],
-      ...ofDatabase('member_joined', 'added new standby db'),
-      ...ofDatabase('member_left', 'removing old master db'),
+      ...databaseRows('member_joined', 'added new standby db'),
+      ...databaseRows('member_left', 'removing old master db'),
 
       ['no_leader', 'no db object available, closing connections to master'],
       ['no_leader', 'no clusterdata available, closing connections to master'],
@@ -38,11 +36,11 @@ export const stolon: System = {
   },
 };
 
-/** Rows for a message about a database, which is named by its keeper. */
-function ofDatabase(type: FormatRow[0], message: string, kind?: string): readonly FormatRow[] {
-  const known = kind === undefined ? {} : { kind };
+/** Returns the rows for a message about a database, which is identified by its keeper. */
+function databaseRows(type: FormatRow[0], message: string, kind?: string): readonly FormatRow[] {
+  const constants = kind === undefined ? {} : { kind };
   return [
-    [type, `${message}… keeper={about}`, known],
-    [type, message, known],
+    [type, `${message}… keeper={about}`, constants],
+    [type, message, constants],
   ];
 }

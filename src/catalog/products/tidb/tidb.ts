@@ -1,6 +1,4 @@
-/**
- * The SQL server, in the unified format of TiDB: `["message"] [name=value]`.
- */
+/** The TiDB SQL server, in TiDB's unified log format: `["message"] [name=value]`. */
 import type { System } from '../system.ts';
 
 export const tidb: System = {

@@ -1,6 +1,4 @@
-/**
- * TiKV in the unified format of TiDB: `["message"] [name=value]`. `group` is a region.
- */
+/** TiKV, in TiDB's unified log format: `["message"] [name=value]`. `group` is a region. */
 import type { LogLines } from '../../../engines/logs/log-format.ts';
 
 export const log: LogLines = {

@@ -17,7 +17,7 @@ phrases:
     '[.stores[].store | select(.address as $a | $lost | contains(" " + $a + " ")) | .id] | join(",")')
   status: "{{pd_ctl}} store 2>&1 | tr -d ' \\n' | grep -o '\"address\":\"{{address}}:{{port}}\"[^}]*\"state_name\":\"Up\"'"
   status_shows: '"state_name":"Up"'
-  # While a store is down its regions have down peers.
+  # While a store is down, its regions have down peers.
   health: "{{pd_ctl}} region check miss-peer 2>&1 | grep '\"count\": 0'"
   healthy: '"count": 0'
 sources:
@@ -38,16 +38,16 @@ sources:
     url: https://docs.pingcap.com/tidb/stable/tikv-control/
 runbooks:
   - scenario: quorum-lost
-    summary: Start the lost stores; if they are gone for ever, tell PD so; regions that lost their majority go on with the replicas that are left. Before 6.1 each store has to be told while it is stopped.
-    proof: Compared with the documentation; not executed.
+    summary: Start the lost stores. If they are permanently lost, remove them in PD; regions that lost their majority continue with the remaining replicas. Before 6.1, this must be done on each store while it is stopped.
+    proof: Checked against the documentation; not executed.
     sources: [online, control]
-    dataLoss: None if the lost stores start. Otherwise writes that the remaining replicas had not received; transactions may be half there, and indexes may contradict their tables.
+    dataLoss: None if the lost stores start. Otherwise writes that the remaining replicas had not received; transactions may be partially applied, and indexes may be inconsistent with their tables.
     preconditions:
-      - The topology names all lost stores as affected, TiFlash included; PD takes them in one call.
-      - pd-ctl of the version of the cluster, and jq, are installed.
+      - topology.affected lists all lost stores, including TiFlash; PD removes them in one call.
+      - jq is installed, and so is pd-ctl in the cluster's version.
     never:
-      - Do not start a lost store again, whatever comes of it.
-      - Do not restart PD while it recovers; that ends it half way.
+      - Do not start a lost store again, whatever the outcome.
+      - Do not restart PD during the recovery; that aborts it halfway.
     steps:
       - use: revive
         for: affected
@@ -55,7 +55,7 @@ runbooks:
         expect: '{{status_shows}}'
       - use: stop
         for: healthy
-        danger: Regions that still had their majority stop too; the copy is the only way back from what follows.
+        danger: Regions that still had their majority stop too; the backup is the only way to undo the next steps.
       - use: copy
         for: healthy
       - use: start_all
@@ -69,54 +69,54 @@ runbooks:
         command: for limit in region-schedule-limit replica-schedule-limit leader-schedule-limit merge-schedule-limit; do {{pd_ctl}} config set $limit 0; done
         check: '{{pd_ctl}} config show'
         expect: '"region-schedule-limit": 0'
-        danger: Note the old values (64, 64, 4 and 8 unless changed), and set them again afterwards.
-      - action: Make {{name}} forget the lost stores, while it is stopped
+        danger: Note the old values (64, 64, 4 and 8 by default), and restore them afterward.
+      - action: Remove the lost stores from the regions on {{name}}, while it is stopped
         kind: destroy
         for: healthy
         versions: < 6.1
         command: >-
           {{lost_ids}}; tikv-ctl --data-dir {{data_dir}} unsafe-recover remove-fail-stores -s "${IDS:?no such store}" --all-regions
         expect: success!
-        danger: Replicas that were behind become the truth.
+        danger: Lagging replicas become authoritative.
       - use: start_all
-        action: Start them, when all of them were told
+        action: Start the stores once the previous step has run on all of them
         for: healthy
         versions: < 6.1
         check: '{{status}}'
         expect: '{{status_shows}}'
-      - action: Tell PD which stores are gone; "Success!" only means that it was accepted
+      - action: Remove the failed stores in PD; "Success!" means only that the request was accepted
         kind: destroy
         versions: '>= 6.1'
         command: '{{lost_ids}}; {{pd_ctl}} unsafe remove-failed-stores "${IDS:?no such store}"'
         check: '{{pd_ctl}} unsafe remove-failed-stores show'
         expect: Unsafe recovery finished
-        danger: Replicas that were behind become the truth. It ends after five minutes unless --timeout says otherwise.
-      - action: See that no region lacks a replica any more; then run ADMIN CHECK TABLE for every table of TiDB
+        danger: Lagging replicas become authoritative. The operation times out after five minutes unless --timeout is set.
+      - action: Verify that no region is missing a replica; then run ADMIN CHECK TABLE for every TiDB table
         kind: look
         command: '{{health}}'
         expect: '{{healthy}}'
   - scenario: member-lost
     replacesNode: true
-    summary: Start it again; if its disk is gone, tell PD so, wait until its regions have replicas elsewhere, and start it as a new store.
-    proof: Compared with the documentation; not executed.
+    summary: Restart the store. If its disk is lost, delete the store in PD, wait until its regions have replicas elsewhere, and start it as a new store.
+    proof: Checked against the documentation; not executed.
     sources: [control, faq]
-    dataLoss: None where a majority of each region's replicas lives.
+    dataLoss: None if a majority of each region's replicas is up.
     preconditions:
-      - As many other stores are left as there are replicas; else start one at another address first.
-      - If its disk is whole, start it; that is all.
-      - pd-ctl of the version of the cluster, and jq, are installed.
+      - The number of other stores is at least the replication factor; otherwise first start one at another address.
+      - If its disk is intact, just start it.
+      - jq is installed, and so is pd-ctl in the cluster's version.
     never:
-      - Do not start an empty store at the old address before PD has forgotten the old one; it is refused as "duplicated store address".
+      - Do not start an empty store at the old address before PD has removed the old one; it is rejected with "duplicated store address".
     steps:
       - use: stop
         for: affected
-      - action: Tell PD that the store is gone, and wait until it is a tombstone
+      - action: Delete the store in PD, and wait until it is a tombstone
         kind: change
         command: '{{lost_ids}}; {{pd_ctl}} store delete "${IDS:?no such store}"'
         check: "{{pd_ctl}} store --state=Tombstone 2>&1 | tr -d ' \\n' | grep -o '\"address\":\"{{affected.address}}:{{affected.port}}\"'"
         expect: '"address":"'
         danger: Its regions are copied to other stores, which takes bandwidth and hours.
-      - action: Let PD forget the address
+      - action: Remove the tombstone, so that PD releases the address
         kind: change
         command: '{{pd_ctl}} store remove-tombstone'
         check: '{{health}}'

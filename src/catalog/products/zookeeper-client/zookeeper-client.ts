@@ -1,6 +1,4 @@
-/**
- * The Java client of ZooKeeper, which Kafka, HBase, Hadoop and others carry in their own logs.
- */
+/** The ZooKeeper Java client, whose messages appear in the logs of Kafka, HBase, Hadoop and others. */
 import type { System } from '../system.ts';
 
 export const zookeeperClient: System = {

@@ -15,7 +15,7 @@ export const elections: ElectionSettings = {
         { part: 'since the last ping', of: 'tickTime', times: [-0.5, 0] },
         { part: 'syncLimit', of: 'syncLimit', times: [1, 1] },
         { part: 'wait for better candidates', of: 'ms', times: [200, 200] },
-        { part: 'notifications, epoch, first synchronisation', of: 'round_trip', times: [3, 3] },
+        { part: 'notifications, epoch, first synchronization', of: 'round_trip', times: [3, 3] },
       ],
     },
   ],
@@ -23,9 +23,9 @@ export const elections: ElectionSettings = {
   config: { file: 'zoo.cfg', text: 'tickTime={tickTime}\ninitLimit={initLimit}\nsyncLimit={syncLimit}\n' },
   detector: 'fixed',
   notes: [
-    'initLimit and syncLimit have no default, and tickTime is 3000 where it is missing: these are the values of the sample file.',
-    'If the connection to the leader breaks, followers notice immediately and do not wait for syncLimit.',
-    'Session timeouts are kept between 2 and 20 ticks, so tickTime changes those of clients too.',
+    'initLimit and syncLimit have no default, and tickTime defaults to 3000; these values come from the sample configuration.',
+    'If the connection to the leader closes, followers notice immediately and do not wait for syncLimit.',
+    'Session timeouts are clamped to between 2 and 20 ticks, so tickTime also affects clients.',
   ],
   source: 'https://zookeeper.apache.org/doc/current/zookeeperAdmin.html',
 };

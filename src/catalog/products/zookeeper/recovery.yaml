@@ -32,23 +32,23 @@ sources:
     url: https://zookeeper.apache.org/doc/current/zookeeperAdmin.html
 runbooks:
   - scenario: quorum-lost
-    summary: Start the old majority; if it is gone for ever, give the data of the most up-to-date survivor to every new server before any of them starts.
-    proof: Executed against three ZooKeeper 3.8.0.
+    summary: Start the old majority. If it is permanently lost, copy the data of the most up-to-date survivor to every new server before any of them starts.
+    proof: Executed against three ZooKeeper 3.8.0 nodes.
     sources: [restore, admin]
-    dataLoss: None if the old majority starts. Otherwise transactions that it committed and {{survivor.name}} has not.
+    dataLoss: None if the old majority starts. Otherwise transactions that it committed and {{survivor.name}} does not have.
     preconditions:
-      - New machines stand in for the lost ones, with the same zoo.cfg and each with its own myid.
+      - New machines replace the lost ones, with the same zoo.cfg and each with its own myid.
       - dataLogDir is not set, or its version-2 is copied in the same way.
     never:
-      - Do not start a majority of empty servers next to a survivor; they elect one of themselves, and the survivor throws its data away.
+      - Do not start a majority of empty servers alongside a survivor; they elect an empty leader, and the survivor discards its data.
       - Do not copy myid.
     steps:
       - use: revive
         for: affected
-      - action: Read the last transaction of {{name}}; the highest of these hexadecimal numbers is the survivor to take. Names of files only say where each begins
+      - action: Read the last transaction id of {{name}}; use the server with the highest hexadecimal id as the survivor. File names show only the first id in each file
         kind: look
         for: healthy
-        # Not every package has zkTxnLogToolkit.sh, which does just this.
+        # Not every package includes zkTxnLogToolkit.sh, which does the same.
         command: >-
           ZOOBINDIR=$(dirname "$(ls /usr/share/zookeeper/bin/zkEnv.sh /opt/*zookeeper*/bin/zkEnv.sh 2>/dev/null | head -1)"); . "$ZOOBINDIR/zkEnv.sh";
           java -cp "$CLASSPATH" org.apache.zookeeper.server.persistence.TxnLogToolkit "$(ls -t {{data_dir}}/version-2/log.* | head -1)" |
@@ -59,19 +59,19 @@ runbooks:
         for: members
         danger: Clients lose their sessions.
       - use: copy
-      - action: Pack its transactions and snapshots, without myid
+      - action: Archive its transaction logs and snapshots, without myid
         kind: backup
         command: tar -C {{data_dir}} -czf {{backup_dir}}/zookeeper.tar.gz version-2
         check: tar -C {{data_dir}} -dzf {{backup_dir}}/zookeeper.tar.gz && tar -tzf {{backup_dir}}/zookeeper.tar.gz | grep -m1 version-2/snapshot
         expect: version-2/snapshot
-      - action: Give them to {{name}}
+      - action: Copy the archive to {{name}}
         kind: backup
         for: others
         atSurvivor: true
         command: scp {{backup_dir}}/zookeeper.tar.gz {{host}}:{{backup_dir}}/zookeeper.tar.gz
         check: sha256sum {{backup_dir}}/zookeeper.tar.gz | ssh {{host}} sha256sum -c
         expect: ': OK'
-      - action: Put them in the place of what was there
+      - action: Replace the existing data with the archive
         kind: destroy
         for: others
         command: >-
@@ -79,11 +79,11 @@ runbooks:
           tar -C {{data_dir}} -xzf {{backup_dir}}/zookeeper.tar.gz && chown -R --reference={{data_dir}} {{data_dir}}/version-2
         check: tar -C {{data_dir}} -dzf {{backup_dir}}/zookeeper.tar.gz 2>&1 | grep -v 'Uid\|Gid'; ls {{data_dir}}/version-2 2>/dev/null | grep -m1 snapshot
         expect: snapshot
-        danger: What this server had is moved to version-2.before-recovery.
+        danger: This server's old data is moved to version-2.before-recovery.
       - use: start_all
-        action: Start all servers; none serves before a majority runs
+        action: Start all servers; none serves requests until a majority is running
         for: members
-      - action: From now on save snapshots through the admin server, with a digest that has all rights on /; at most one in five minutes
+      - action: From now on, save snapshots through the admin server, using a digest with all permissions on /; at most one every five minutes
         kind: backup
         versions: '>= 3.9'
         command: >-
@@ -93,33 +93,33 @@ runbooks:
         expect: ZKSN
   - scenario: member-lost
     replacesNode: true
-    summary: Start an empty server with the same myid and address; it copies everything from the leader.
-    proof: Executed against three ZooKeeper 3.8.0.
+    summary: Start an empty server with the same myid and address; it resyncs fully from the leader.
+    proof: Executed against three ZooKeeper 3.8.0 nodes.
     sources: [admin]
-    dataLoss: None while a majority lives.
+    dataLoss: None while a majority is up.
     preconditions:
-      - If its disk is whole, just start it; it catches up by itself.
+      - If its disk is intact, just start it; it catches up automatically.
       - The new machine has the old name or address, the same zoo.cfg and the same myid. Other addresses need a reconfiguration first.
-      - Up to 3.5 an empty server may vote; make sure that no other fails before it has caught up.
+      - Up to 3.5, an empty server can vote; make sure that no other server fails before it has caught up.
     never:
       - Do not start two servers with the same myid.
     steps:
       - use: healthy
-      - action: Move aside what an older server left there
+      - action: Move aside any old data
         kind: change
         for: replacement
         command: if [ -e {{data_dir}}/version-2 ]; then mv -T {{data_dir}}/version-2 {{data_dir}}/version-2.before-recovery; fi
         check: '[ -s {{data_dir}}/myid ] && [ ! -e {{data_dir}}/version-2 ] && echo only its number is there'
         expect: only its number is there
         danger: The data is moved, not copied.
-      - action: Keep it from voting before it has the data; else it may help to elect a leader that lacks transactions
+      - action: Prevent it from voting until it has the data; otherwise it may help elect a leader that lacks transactions
         kind: change
         for: replacement
         versions: '>= 3.6'
         command: grep -q '^db.autocreate' {{config_file}} || echo db.autocreate=false >> {{config_file}}
         check: grep '^db.autocreate' {{config_file}}
         expect: db.autocreate=false
-        danger: None; it can stay so.
+        danger: None; the setting can stay.
       - use: start
         for: replacement
         command: '{{enable}}'

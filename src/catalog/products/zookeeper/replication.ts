@@ -3,9 +3,9 @@ import type { Replication } from '../replication.ts';
 import { majorityQuorums } from '../voting.ts';
 
 export const replication: Replication = {
-  settings: [flag('sync', false)('has the client call sync before it reads')],
+  settings: [flag('sync', false)('makes the client call sync before it reads')],
   quorums: majorityQuorums,
-  /** A session stays with one server, and moves only to one that is as far. */
+  /** A session stays with one server, and moves only to a server that is at least as up to date. */
   consistency: ({ sync }) => ({
     replication: 'consensus',
     reads: sync === true ? 'confirmed' : 'any',
