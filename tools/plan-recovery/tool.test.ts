@@ -189,7 +189,7 @@ test.each([
 
 test('a generic runbook warns against starting a stale master', async () => {
   const { never } = await answerTo({ system: 'redis-cluster', scenario: 'disk-full' });
-  expect(never[0]).toMatch(/Do not start a master that is down/);
+  expect(never[0]).toMatch(/Do not use these steps to start a master that is down/);
 });
 
 const FIVE = ['n1', 'n2', 'n3', 'n4', 'n5'];

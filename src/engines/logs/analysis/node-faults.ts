@@ -193,7 +193,7 @@ type Onset = Pick<NodeFault, 'fromMs' | 'lastLineMs'>;
 const IMMEDIATE: ReadonlySet<string | undefined> = new Set(['closed', 'reset']);
 
 /**
- * When a silent node failed. A healthy node may log nothing for hours, so its last line counts only if the peers lost
+ * Dates a silent failure. A healthy node may log nothing for hours, so its last line counts only if the peers lost
  * it soon after, or if `isLastLineTheEnd`.
  */
 function onsetOf({ reports: [first], fromMs }: Outage, lastLineMs: number, isLastLineTheEnd = false): Onset {
