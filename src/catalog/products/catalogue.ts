@@ -4,13 +4,13 @@ import { readSettings, type SettingValues, settingNamed, settingTexts } from '..
 import { closestName } from '../../kernel/closest-name.ts';
 import { fail, renderReceived } from '../../kernel/failure.ts';
 import { plainName } from '../../kernel/plain-name.ts';
-import type { Known, Side, System } from './system.ts';
-import { SYSTEMS } from './systems.ts';
+import { ALL_PRODUCTS } from './products.ts';
+import type { Facet, Known, Product } from './system.ts';
 
-const ALL: Readonly<Record<string, System>> = SYSTEMS;
+const ALL: Readonly<Record<string, Product>> = ALL_PRODUCTS;
 
 /** Returns all products that have this facet. */
-export function systemsWith<S extends Side>(facet: S): readonly Known<S>[] {
+export function systemsWith<S extends Facet>(facet: S): readonly Known<S>[] {
   return Object.entries(ALL).flatMap(([id, system]) => {
     const { [facet]: data, title, versions = [] } = system;
     return data === undefined ? [] : [{ ...data, id, title, versions } as Known<S>];
@@ -18,7 +18,7 @@ export function systemsWith<S extends Side>(facet: S): readonly Known<S>[] {
 }
 
 /** Resolves a free-form name: `PostgreSQL 16`, `postgres` and `my postgres cluster` all resolve to postgresql. */
-export function systemNamed<S extends Side>(input: string, facet: S): Known<S> {
+export function systemNamed<S extends Facet>(input: string, facet: S): Known<S> {
   const products = systemsWith(facet);
   const names = namesFor(facet);
   const name = plainName(input);
@@ -31,7 +31,7 @@ export function systemNamed<S extends Side>(input: string, facet: S): Known<S> {
  * Maps each name to the product that provides this facet for it. Names of products without the facet map to undefined,
  * so that `Redis Cluster` does not fall back to `Redis`.
  */
-function namesFor(facet: Side): ReadonlyMap<string, string | undefined> {
+function namesFor(facet: Facet): ReadonlyMap<string, string | undefined> {
   const namesOf = (id: string): readonly string[] => [id, ...(ALL[id]?.aliases ?? [])];
   const ids = Object.keys(ALL);
   const providers = ids.filter((id) => ALL[id]?.[facet] !== undefined);
@@ -74,12 +74,12 @@ function namedIn(text: string, names: ReadonlyMap<string, string | undefined>): 
 }
 
 /** Returns every product with this facet that the text mentions: `Patroni with etcd` gives two. */
-export function systemsNamedIn<S extends Side>(text: string, facet: S): readonly Known<S>[] {
+export function systemsNamedIn<S extends Facet>(text: string, facet: S): readonly Known<S>[] {
   const ids = namedIn(plainName(text), namesFor(facet));
   return systemsWith(facet).filter(({ id }) => ids.includes(id));
 }
 
-const UNKNOWN: Readonly<Record<Side, { readonly message: string; readonly fallback: string }>> = {
+const UNKNOWN: Readonly<Record<Facet, { readonly message: string; readonly fallback: string }>> = {
   replication: {
     message: 'the replication behavior of this system is unknown',
     fallback: 'Omit system and describe its behavior instead.',
@@ -98,7 +98,7 @@ const UNKNOWN: Readonly<Record<Side, { readonly message: string; readonly fallba
   },
 };
 
-function failOnName(input: string, facet: Side, products: readonly { readonly id: string }[]): never {
+function failOnName(input: string, facet: Facet, products: readonly { readonly id: string }[]): never {
   const { message, fallback } = UNKNOWN[facet];
   const ids = products.map(({ id }) => id);
   const closest = closestName(plainName(input), ids);
@@ -112,7 +112,7 @@ function failOnName(input: string, facet: Side, products: readonly { readonly id
 }
 
 /** Returns the release that the product's data describes, such as `etcd 3.6`. */
-export function releaseOf({ title, versions }: Known<Side>): string {
+export function releaseOf({ title, versions }: Known<Facet>): string {
   return [title, ...versions.slice(-1)].join(' ');
 }
 

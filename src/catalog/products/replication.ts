@@ -16,7 +16,7 @@ export interface Member {
   readonly site: string | undefined;
 }
 
-export interface SystemQuorums {
+export interface ProductQuorums {
   /** The sets of members that can serve reads and writes. */
   readonly reads: Expression;
   readonly writes: Expression;
@@ -33,7 +33,7 @@ export interface SystemQuorums {
 }
 
 /** The simulator protocol that models the product. */
-export interface SimulatedAs {
+export interface SimulationModel {
   readonly protocol: string;
   readonly settings: Readonly<Record<string, SettingValue>>;
   /** How the model differs from the product. */
@@ -46,9 +46,9 @@ export interface Replication {
   /** The product's term for members that vote without holding data; absent if it has none. */
   readonly witness?: string;
   readonly settings: readonly Setting[];
-  readonly quorums: (members: readonly Member[], settings: SettingValues) => SystemQuorums;
+  readonly quorums: (members: readonly Member[], settings: SettingValues) => ProductQuorums;
   /** The client-visible consistency configuration; absent if the product's data is not modeled as registers. */
   readonly consistency?: (settings: SettingValues, replicas: number) => Omit<GivenSetUp, 'replicas'>;
-  readonly simulation?: (settings: SettingValues, nodes: number) => SimulatedAs;
+  readonly simulation?: (settings: SettingValues, nodes: number) => SimulationModel;
   readonly source: string;
 }

@@ -7,16 +7,16 @@ import type { LogLines } from '../../engines/logs/log-format.ts';
 import type { Recovery } from '../../engines/recovery/runbook.ts';
 import type { Replication } from './replication.ts';
 
-export interface Sides {
+export interface Facets {
   readonly replication: Replication;
   readonly elections: ElectionSettings;
   readonly recovery: Recovery;
   readonly log: LogLines;
 }
 
-export type Side = keyof Sides;
+export type Facet = keyof Facets;
 
-export interface System extends Partial<Sides> {
+export interface Product extends Partial<Facets> {
   readonly title: string;
   /** Other names of the product, in `plainName` form and without versions. */
   readonly aliases?: readonly string[];
@@ -26,11 +26,11 @@ export interface System extends Partial<Sides> {
    */
   readonly versions?: readonly string[];
   /** Other products to which a facet also applies. For example, PostgreSQL uses Patroni's elections facet. */
-  readonly alsoFor?: { readonly [facet in Side]?: readonly string[] };
+  readonly alsoFor?: { readonly [facet in Facet]?: readonly string[] };
 }
 
 /** One facet of a product, together with the product's id, title and versions. */
-export type Known<S extends Side> = Sides[S] & {
+export type Known<S extends Facet> = Facets[S] & {
   readonly id: string;
   readonly title: string;
   readonly versions: readonly string[];

@@ -1,7 +1,7 @@
 /** Builds quorum expressions from cluster members. */
 import { choose, type Expression, node, weighted } from '../../engines/quorum/expressions/expression.ts';
 import { withDataHolder } from '../../engines/quorum/witness.ts';
-import type { Member, SystemQuorums } from './replication.ts';
+import type { Member, ProductQuorums } from './replication.ts';
 
 export function voters(members: readonly Member[]): readonly Member[] {
   return members.filter(({ votes }) => votes > 0);
@@ -38,7 +38,7 @@ export function majorityOfVotes(members: readonly Member[]): Expression {
 }
 
 /** Both reads and writes need a majority, as in Raft, Zab and Paxos. */
-export function majorityQuorums(members: readonly Member[]): SystemQuorums {
+export function majorityQuorums(members: readonly Member[]): ProductQuorums {
   const quorums = majorityOfVotes(members);
   const count = voters(members).length;
   return { reads: quorums, writes: quorums, formula: `a majority of ${count}: ${majorityOf(count)}` };

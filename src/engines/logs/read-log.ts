@@ -150,7 +150,7 @@ class LogReader {
   private writer: MutableWriter | undefined;
   private line = 0;
   private timestamped = 0;
-  private recognised = 0;
+  private recognized = 0;
 
   constructor(source: number, shapeCache: ShapeCache) {
     this.source = source;
@@ -287,7 +287,7 @@ class LogReader {
   }
 
   finish(name: string): SourceLog {
-    const { line: lines, timestamped, recognised } = this;
+    const { line: lines, timestamped, recognized: recognised } = this;
     const { events } = this.events;
     const shapes = [...this.shapes.values()]
       .filter(({ count }) => count > 0)
@@ -390,7 +390,7 @@ class LogReader {
     const match = this.firstMatch(writer, rows, message);
     if (match === undefined) return undefined;
     const { row, fields } = match;
-    this.recognised++;
+    this.recognized++;
     writer.systems.set(row.system, (writer.systems.get(row.system) ?? 0) + 1);
     for (const name of fields.self) writer.ownNames.add(name);
     for (const names of aliasesOf(fields)) this.aliases.set(names.join(' '), names);

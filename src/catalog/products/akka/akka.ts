@@ -1,10 +1,10 @@
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 
 /** The logistic approximation of the normal tail: 1 / (1 + e^(1.5976 y + 0.070566 y³)). */
 const TAIL = { linear: 1.5976, cubic: 0.070566 } as const;
 const DEVIATIONS_AT_PHI_8 = deviationsAtPhi(8);
 
-export const akka: System = {
+export const akka: Product = {
   title: 'Akka Cluster',
   aliases: ['akka-cluster'],
   elections: {

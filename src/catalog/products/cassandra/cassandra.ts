@@ -1,9 +1,9 @@
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 import { elections } from './elections.ts';
 import { log } from './log.ts';
 import { replication } from './replication.ts';
 
-export const cassandra: System = {
+export const cassandra: Product = {
   title: 'Cassandra',
   aliases: ['apache-cassandra', 'datastax'],
   versions: ['5.0'],

@@ -1,7 +1,7 @@
 /** Ceph monitors: the monitor log, the cluster log, and errors of clients that look for a monitor. */
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 
-export const cephMon: System = {
+export const cephMon: Product = {
   title: 'Ceph monitors',
   aliases: ['ceph'],
   log: {

@@ -1,9 +1,9 @@
 import { RUNBOOKS } from '../runbooks.generated.ts';
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 import { elections } from './elections.ts';
 import { log } from './log.ts';
 
-export const cockroachdb: System = {
+export const cockroachdb: Product = {
   title: 'CockroachDB',
   aliases: ['cockroach', 'crdb'],
   versions: ['23.1', '23.2', '24.1', '24.3', '25.2'],

@@ -1,9 +1,9 @@
 import { RUNBOOKS } from '../runbooks.generated.ts';
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 import { elections } from './elections.ts';
 import { replication } from './replication.ts';
 
-export const consul: System = {
+export const consul: Product = {
   title: 'Consul',
   aliases: ['consul-servers', 'hashicorp-consul'],
   versions: ['1.7', '1.10', '1.15', '1.18', '1.21'],

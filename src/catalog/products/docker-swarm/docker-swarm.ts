@@ -1,7 +1,7 @@
 import { RUNBOOKS } from '../runbooks.generated.ts';
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 
-export const dockerSwarm: System = {
+export const dockerSwarm: Product = {
   title: 'Docker Swarm',
   aliases: ['swarm', 'docker'],
   recovery: RUNBOOKS['docker-swarm'],

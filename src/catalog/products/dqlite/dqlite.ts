@@ -2,9 +2,9 @@
  * Logs of dqlite's Go client, in applications such as LXD and MicroK8s. The client tries each server in turn to find
  * the leader.
  */
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 
-export const dqlite: System = {
+export const dqlite: Product = {
   title: 'dqlite',
   log: {
     rows: [

@@ -1,9 +1,9 @@
 import { RUNBOOKS } from '../runbooks.generated.ts';
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 import { elections } from './elections.ts';
 import { log } from './log.ts';
 
-export const elasticsearch: System = {
+export const elasticsearch: Product = {
   title: 'Elasticsearch',
   aliases: ['elastic', 'es'],
   versions: ['7.0', '7.17', '8.0', '8.19', '9.0'],

@@ -1,9 +1,9 @@
 /**
  * Messages of the Erlang runtime and its Mnesia database, as they appear in the logs of RabbitMQ, ejabberd and others.
  */
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 
-export const erlang: System = {
+export const erlang: Product = {
   title: 'Erlang',
   log: {
     rows: [

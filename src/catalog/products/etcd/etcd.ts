@@ -1,10 +1,10 @@
 import { RUNBOOKS } from '../runbooks.generated.ts';
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 import { elections } from './elections.ts';
 import { log } from './log.ts';
 import { replication } from './replication.ts';
 
-export const etcd: System = {
+export const etcd: Product = {
   title: 'etcd',
   aliases: ['etcd3', 'etcdv3', 'kubernetes-control-plane', 'control-plane', 'kubeadm', 'k3s', 'rke2'],
   versions: ['3.4', '3.5', '3.6'],

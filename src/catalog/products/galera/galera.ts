@@ -1,8 +1,8 @@
 import { RUNBOOKS } from '../runbooks.generated.ts';
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 import { log } from './log.ts';
 
-export const galera: System = {
+export const galera: Product = {
   title: 'Galera Cluster',
   aliases: ['mariadb-galera', 'galera-cluster'],
   versions: ['10.4', '10.6', '10.11', '11.4', '11.8'],

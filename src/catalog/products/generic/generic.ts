@@ -1,7 +1,7 @@
 import { RUNBOOKS } from '../runbooks.generated.ts';
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 
-export const generic: System = {
+export const generic: Product = {
   title: 'any replicated system',
   aliases: ['general', 'any', 'other', 'custom', 'paxos'],
   recovery: RUNBOOKS.generic,

@@ -1,8 +1,8 @@
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 import { elections } from './elections.ts';
 import { log } from './log.ts';
 
-export const hashicorpRaft: System = {
+export const hashicorpRaft: Product = {
   title: 'hashicorp/raft',
   elections,
   log,

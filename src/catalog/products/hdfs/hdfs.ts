@@ -1,7 +1,7 @@
 /** HDFS with high availability: NameNodes, JournalNodes, and the failover controllers that hold a lock in ZooKeeper. */
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 
-export const hdfs: System = {
+export const hdfs: Product = {
   title: 'HDFS',
   log: {
     rows: [

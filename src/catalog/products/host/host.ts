@@ -1,7 +1,7 @@
 /** Crash and error messages from the operating system, container runtime and language runtime, for any server. */
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 
-export const host: System = {
+export const host: Product = {
   title: 'the machine',
   log: {
     rows: [

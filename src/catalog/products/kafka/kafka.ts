@@ -1,10 +1,10 @@
 import { RUNBOOKS } from '../runbooks.generated.ts';
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 import { brokers, consumers, controllers } from './elections.ts';
 import { log } from './log.ts';
 import { replication } from './replication.ts';
 
-export const kafka: System = {
+export const kafka: Product = {
   title: 'Kafka',
   aliases: ['apache-kafka', 'kafka-topic', 'confluent'],
   versions: ['2.4', '3.0', '3.9', '4.0', '4.1'],
@@ -18,19 +18,19 @@ export const kafka: System = {
   },
 };
 
-export const kafkaKraft: System = {
+export const kafkaKraft: Product = {
   title: 'Kafka (KRaft)',
   aliases: ['kraft'],
   elections: controllers,
   alsoFor: { elections: ['kafka'] },
 };
 
-export const kafkaBroker: System = {
+export const kafkaBroker: Product = {
   title: 'Kafka brokers',
   elections: brokers,
 };
 
-export const kafkaConsumer: System = {
+export const kafkaConsumer: Product = {
   title: 'Kafka consumers',
   aliases: ['kafka-consumers', 'kafka-consumer-group', 'consumer-group'],
   elections: consumers,

@@ -1,8 +1,8 @@
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 import { elections } from './elections.ts';
 import { log } from './log.ts';
 
-export const kubernetesLease: System = {
+export const kubernetesLease: Product = {
   title: 'Kubernetes leader election',
   aliases: ['kubernetes', 'k8s'],
   elections,

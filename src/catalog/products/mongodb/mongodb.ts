@@ -1,10 +1,10 @@
 import { RUNBOOKS } from '../runbooks.generated.ts';
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 import { elections } from './elections.ts';
 import { log } from './log.ts';
 import { replication } from './replication.ts';
 
-export const mongodb: System = {
+export const mongodb: Product = {
   title: 'MongoDB',
   aliases: ['mongo', 'mongod', 'mongodb-replica-set'],
   versions: ['4.2', '5.0', '6.0', '7.0', '8.0', '8.3'],

@@ -6,7 +6,7 @@
 import { choice, type SettingValue, type SettingValues } from '../../../engines/protocols/settings.ts';
 import { allOf } from '../../../engines/quorum/expressions/expression.ts';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
-import type { Member, Replication, SystemQuorums } from '../replication.ts';
+import type { Member, ProductQuorums, Replication } from '../replication.ts';
 import { anyOfMembers, dataHolders, majorityOf, majorityOfVotes, voters } from '../voting.ts';
 
 const MEMBERS_MAX = 50;
@@ -41,7 +41,7 @@ export const replication: Replication = {
   source: 'https://www.mongodb.com/docs/manual/reference/write-concern/',
 };
 
-function quorums(members: readonly Member[], { w }: SettingValues): SystemQuorums {
+function quorums(members: readonly Member[], { w }: SettingValues): ProductQuorums {
   const elected = majorityOfVotes(members);
   const voting = voters(members);
   const holders = dataHolders(members);

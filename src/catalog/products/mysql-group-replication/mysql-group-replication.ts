@@ -1,10 +1,10 @@
 import { RUNBOOKS } from '../runbooks.generated.ts';
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 import { elections } from './elections.ts';
 import { log } from './log.ts';
 import { replication } from './replication.ts';
 
-export const mysqlGroupReplication: System = {
+export const mysqlGroupReplication: Product = {
   title: 'MySQL Group Replication',
   aliases: ['group-replication', 'innodb-cluster', 'mysql-innodb-cluster', 'mgr', 'mysql-gr'],
   versions: ['8.0', '8.4', '9.0'],

@@ -1,7 +1,7 @@
 /** MySQL 5.6 to 9, MariaDB and Percona Server: process lifecycle, asynchronous replication and InnoDB. */
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 
-export const mysql: System = {
+export const mysql: Product = {
   title: 'MySQL',
   aliases: ['mysqld', 'percona-server'],
   log: {

@@ -2,11 +2,11 @@
  * NATS servers with JetStream. `group` is a stream or consumer (`account > stream > consumer`), or `meta` for the group
  * that assigns them to servers.
  */
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 
 const META = { group: 'meta' } as const;
 
-export const nats: System = {
+export const nats: Product = {
   title: 'NATS',
   aliases: ['jetstream'],
   log: {

@@ -1,8 +1,8 @@
 import { RUNBOOKS } from '../runbooks.generated.ts';
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 import { elections } from './elections.ts';
 
-export const nomad: System = {
+export const nomad: Product = {
   title: 'Nomad',
   aliases: ['hashicorp-nomad'],
   versions: ['1.1', '1.5', '1.8', '1.10'],

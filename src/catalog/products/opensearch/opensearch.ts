@@ -1,7 +1,7 @@
 import { RUNBOOKS } from '../runbooks.generated.ts';
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 
-export const opensearch: System = {
+export const opensearch: Product = {
   title: 'OpenSearch',
   aliases: ['open-search', 'opendistro'],
   versions: ['1.0', '1.3', '2.0', '2.19', '3.0', '3.5'],

@@ -1,10 +1,10 @@
 import { RUNBOOKS } from '../runbooks.generated.ts';
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 import { elections } from './elections.ts';
 import { log } from './log.ts';
 import { replication } from './replication.ts';
 
-export const patroni: System = {
+export const patroni: Product = {
   title: 'Patroni',
   aliases: ['postgresql-patroni', 'patroni-postgresql', 'spilo', 'zalando', 'postgres-operator'],
   versions: ['4.1'],

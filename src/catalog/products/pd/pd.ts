@@ -1,8 +1,8 @@
 import { RUNBOOKS } from '../runbooks.generated.ts';
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 import { log } from './log.ts';
 
-export const pd: System = {
+export const pd: Product = {
   title: 'PD',
   aliases: ['placement-driver', 'tidb-pd'],
   recovery: RUNBOOKS.pd,

@@ -6,9 +6,9 @@
  *
  * If `event_name` is an event type, the line has that type regardless of its message.
  */
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 
-export const plain: System = {
+export const plain: Product = {
   title: '`[LEVEL] event_name: message`',
   log: {
     rows: [

@@ -1,9 +1,9 @@
 import { RUNBOOKS } from '../runbooks.generated.ts';
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 import { log } from './log.ts';
 import { replication } from './replication.ts';
 
-export const postgresql: System = {
+export const postgresql: Product = {
   title: 'PostgreSQL',
   aliases: ['postgres', 'pg', 'pgsql', 'postgresql-streaming-replication'],
   versions: ['18'],

@@ -1,9 +1,9 @@
 import { RUNBOOKS } from '../runbooks.generated.ts';
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 import { elections } from './elections.ts';
 import { log } from './log.ts';
 
-export const rabbitmq: System = {
+export const rabbitmq: Product = {
   title: 'RabbitMQ',
   aliases: ['rabbit', 'rabbit-mq'],
   versions: ['3.10', '3.12', '4.0', '4.2', '4.3'],

@@ -1,7 +1,7 @@
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 import { elections } from './elections.ts';
 
-export const raft: System = {
+export const raft: Product = {
   title: 'Raft',
   elections,
 };

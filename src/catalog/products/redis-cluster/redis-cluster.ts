@@ -1,10 +1,10 @@
 import { RUNBOOKS } from '../runbooks.generated.ts';
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 import { elections } from './elections.ts';
 import { log } from './log.ts';
 import { replication } from './replication.ts';
 
-export const redisCluster: System = {
+export const redisCluster: Product = {
   title: 'Redis Cluster',
   aliases: ['valkey-cluster'],
   versions: ['5.0', '6.2', '7.0', '7.2', '7.4', '8.0'],

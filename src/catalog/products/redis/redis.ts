@@ -2,9 +2,9 @@
  * Redis and Valkey 2.8 to 8: process lifecycle, replication and persistence. Messages use "slave" before version 5 and
  * "replica" since.
  */
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 
-export const redis: System = {
+export const redis: Product = {
   title: 'Redis',
   aliases: ['valkey', 'redis-server'],
   log: {

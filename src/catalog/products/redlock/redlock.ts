@@ -1,7 +1,7 @@
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 import { majorityQuorums } from '../voting.ts';
 
-export const redlock: System = {
+export const redlock: Product = {
   title: 'Redlock',
   aliases: ['redis-lock', 'redisson-redlock', 'redlock-net'],
   replication: {

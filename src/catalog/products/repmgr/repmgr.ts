@@ -1,7 +1,7 @@
 /** repmgr 4 and 5 and its daemon repmgrd, which identify a node as `"<name>" (ID: <number>)` or by number alone. */
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 
-export const repmgr: System = {
+export const repmgr: Product = {
   title: 'repmgr',
   log: {
     rows: [

@@ -1,7 +1,7 @@
 /** RethinkDB 2, which runs one Raft group per table. */
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 
-export const rethinkdb: System = {
+export const rethinkdb: Product = {
   title: 'RethinkDB',
   log: {
     rows: [

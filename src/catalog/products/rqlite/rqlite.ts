@@ -1,7 +1,7 @@
 /** rqlite's own messages. Its Raft messages come from hashicorp/raft. */
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 
-export const rqlite: System = {
+export const rqlite: Product = {
   title: 'rqlite',
   log: {
     rows: [

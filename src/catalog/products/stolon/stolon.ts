@@ -1,8 +1,8 @@
 /** stolon: sentinels choose a master among the keepers' databases, and proxies route clients to it. */
 import type { FormatRow } from '../../../engines/logs/log-format.ts';
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 
-export const stolon: System = {
+export const stolon: Product = {
   title: 'stolon',
   log: {
     rows: [

@@ -1,7 +1,7 @@
 /** The TiDB SQL server, in TiDB's unified log format: `["message"] [name=value]`. */
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 
-export const tidb: System = {
+export const tidb: Product = {
   title: 'TiDB',
   aliases: ['pingcap'],
   log: {

@@ -1,9 +1,9 @@
 import { RUNBOOKS } from '../runbooks.generated.ts';
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 import { elections } from './elections.ts';
 import { log } from './log.ts';
 
-export const tikv: System = {
+export const tikv: Product = {
   title: 'TiKV',
   versions: ['5.0', '5.4', '6.1', '6.5', '7.5', '8.5'],
   elections,

@@ -1,8 +1,8 @@
 import { RUNBOOKS } from '../runbooks.generated.ts';
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 import { elections } from './elections.ts';
 
-export const vault: System = {
+export const vault: Product = {
   title: 'Vault',
   aliases: ['hashicorp-vault', 'openbao'],
   elections,

@@ -1,7 +1,7 @@
 /** The ZooKeeper Java client, whose messages appear in the logs of Kafka, HBase, Hadoop and others. */
-import type { System } from '../system.ts';
+import type { Product } from '../system.ts';
 
-export const zookeeperClient: System = {
+export const zookeeperClient: Product = {
   title: 'ZooKeeper clients',
   log: {
     rows: [

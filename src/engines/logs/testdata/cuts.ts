@@ -27,7 +27,7 @@ export interface KnownIncident {
   readonly logs: readonly LogText[];
 }
 
-export interface Cut {
+export interface Mutation {
   readonly name: string;
   readonly logs: readonly LogText[];
   readonly formats?: readonly LogFormat[];
@@ -37,7 +37,7 @@ export interface Cut {
 
 export type Verdict = 'right' | 'open' | 'wrong';
 
-export function readAll({ logs, formats = LOG_FORMATS, shifts = [] }: Cut): Interpretation {
+export function readAll({ logs, formats = LOG_FORMATS, shifts = [] }: Mutation): Interpretation {
   const parsed = logs.map(({ name, text }, source) =>
     readLog({ name, text: [text] }, source, { formats }),
   );
@@ -51,7 +51,7 @@ export function judge({ findings: [first] }: Interpretation, accept: readonly st
 }
 
 /** Removes the format row that matches the first line of evidence. */
-export function reworded({ logs }: KnownIncident, baseline: Interpretation): readonly Cut[] {
+export function reworded({ logs }: KnownIncident, baseline: Interpretation): readonly Mutation[] {
   const [cited] = baseline.findings[0]?.evidence ?? [];
   const line = baseline.situation.events.find((event) => event.source === cited?.source && event.line === cited.line);
   if (line === undefined) return [];
@@ -63,13 +63,13 @@ export function reworded({ logs }: KnownIncident, baseline: Interpretation): rea
   return [{ name: 'reworded', logs, formats }];
 }
 
-export function unknownSystem({ logs }: KnownIncident, { situation }: Interpretation): readonly Cut[] {
+export function unknownSystem({ logs }: KnownIncident, { situation }: Interpretation): readonly Mutation[] {
   const systems = new Set(situation.writers.flatMap(({ writer }) => [...writer.systems.keys()]));
   return [{ name: 'unknown system', logs, formats: LOG_FORMATS.filter(({ id }) => !systems.has(id)) }];
 }
 
 /** Takes the first `length` lines of each log after the fault began, for all nodes together and for each node alone. */
-export function windows({ logs }: KnownIncident, baseline: Interpretation, length: number): readonly Cut[] {
+export function windows({ logs }: KnownIncident, baseline: Interpretation, length: number): readonly Mutation[] {
   const [finding] = baseline.findings;
   const fromMs = finding === undefined ? 0 : earliestOnset(finding, baseline.situation);
   const excerpts = logs.flatMap(({ name, text }, source) => {
@@ -92,14 +92,14 @@ export function windows({ logs }: KnownIncident, baseline: Interpretation, lengt
   ];
 }
 
-export function hiddenNodes({ logs }: KnownIncident): readonly Cut[] {
+export function hiddenNodes({ logs }: KnownIncident): readonly Mutation[] {
   if (logs.length < 2) return [];
   return logs.map((_, hidden) => ({ name: 'a node hidden', logs: logs.filter((__, source) => source !== hidden) }));
 }
 
 const SHIFTS_MS = [42_000, -7_200_000, 19_123.456];
 
-export function shiftedClocks({ logs }: KnownIncident): readonly Cut[] {
+export function shiftedClocks({ logs }: KnownIncident): readonly Mutation[] {
   if (logs.length < 2) return [];
   return SHIFTS_MS.map((shiftMs, index) => {
     const shifted = index % logs.length;
@@ -175,7 +175,7 @@ const FILES: Readonly<Record<string, (text: string) => string>> = {
   'utf-16': (text) => Buffer.from(`\ufeff${text}`, 'utf16le').toString('utf8'),
 };
 
-export function wrapped({ logs }: KnownIncident): readonly Cut[] {
+export function wrapped({ logs }: KnownIncident): readonly Mutation[] {
   const plain = logs.map((log) => ({ ...log, name: log.name.replace(/\.log$/, '') }));
   const lines = plain.flatMap(linesOf).sort((a, b) => a.atMs - b.atMs);
   return [
@@ -210,7 +210,7 @@ function linesOf({ name, text }: LogText): readonly NodeLine[] {
   return lines.map((line) => ({ ...line, atMs: line.atMs ?? first }));
 }
 
-export function allCuts(incident: KnownIncident, baseline: Interpretation): readonly Cut[] {
+export function allCuts(incident: KnownIncident, baseline: Interpretation): readonly Mutation[] {
   return [
     ...reworded(incident, baseline),
     ...unknownSystem(incident, baseline),

@@ -36,14 +36,14 @@ import { repmgr } from './repmgr/repmgr.ts';
 import { rethinkdb } from './rethinkdb/rethinkdb.ts';
 import { rqlite } from './rqlite/rqlite.ts';
 import { stolon } from './stolon/stolon.ts';
-import type { System } from './system.ts';
+import type { Product } from './system.ts';
 import { tidb } from './tidb/tidb.ts';
 import { tikv } from './tikv/tikv.ts';
 import { vault } from './vault/vault.ts';
 import { zookeeper } from './zookeeper/zookeeper.ts';
 import { zookeeperClient } from './zookeeper-client/zookeeper-client.ts';
 
-export const SYSTEMS = {
+export const ALL_PRODUCTS = {
   etcd,
   consul,
   nomad,
@@ -89,4 +89,4 @@ export const SYSTEMS = {
   'zookeeper-client': zookeeperClient,
   host,
   plain,
-} as const satisfies Readonly<Record<string, System>>;
+} as const satisfies Readonly<Record<string, Product>>;

@@ -6,9 +6,9 @@
 import { describe, expect, test } from 'vitest';
 import { createPrng } from '../../kernel/prng.ts';
 import {
-  type Cut,
   hiddenNodes,
   judge,
+  type Mutation,
   readAll,
   reworded,
   shiftedClocks,
@@ -28,9 +28,9 @@ const failures = runs.filter(({ incident }) => !incident.accept.includes('health
 
 describe('the diagnosis is rarely confidently wrong', () => {
   const rng = createPrng(SEED);
-  const sample = (all: readonly Cut[]): readonly Cut[] =>
-    Array.from({ length: WRAPPER_SAMPLES }, () => all[rng.nextInt(all.length)] as Cut);
-  const mutators: Readonly<Record<string, (run: (typeof runs)[number]) => readonly Cut[]>> = {
+  const sample = (all: readonly Mutation[]): readonly Mutation[] =>
+    Array.from({ length: WRAPPER_SAMPLES }, () => all[rng.nextInt(all.length)] as Mutation);
+  const mutators: Readonly<Record<string, (run: (typeof runs)[number]) => readonly Mutation[]>> = {
     'with its decisive message reworded': ({ incident, baseline }) => reworded(incident, baseline),
     'with an unknown system': ({ incident, baseline }) => unknownSystem(incident, baseline),
     'truncated to 20 lines': ({ incident, baseline }) => windows(incident, baseline, 20),

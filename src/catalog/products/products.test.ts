@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { isSatisfied } from '../../engines/quorum/expressions/expression.ts';
 import { attempt } from '../../kernel/failure.ts';
 import { settingsOf, systemNamed } from './catalogue.ts';
+import { ALL_PRODUCTS } from './products.ts';
 import type { Member } from './replication.ts';
-import type { Side, System } from './system.ts';
-import { SYSTEMS } from './systems.ts';
+import type { Facet, Product } from './system.ts';
 
 /**
  * Parses a cluster description. `"d d a"` is two data members and an arbiter; `"d@x d@y"` places members at sites x and
@@ -90,8 +90,8 @@ test.each([
   expect(systemNamed(name, 'replication').title).toBe(title);
 });
 
-const FACETS: readonly Side[] = ['replication', 'elections', 'recovery', 'log'];
-const PRODUCTS = Object.entries<System>(SYSTEMS);
+const FACETS: readonly Facet[] = ['replication', 'elections', 'recovery', 'log'];
+const PRODUCTS = Object.entries<Product>(ALL_PRODUCTS);
 
 test('no two products share a name', () => {
   const names = PRODUCTS.flatMap(([id, { aliases = [] }]) => [id, ...aliases]);
@@ -107,7 +107,7 @@ test.each(FACETS)('every name resolves to the product that declares it: %s', (fa
   }
 });
 
-test.each<[string, Side, string]>([
+test.each<[string, Facet, string]>([
   ['etcd3', 'replication', 'etcd'],
   ['etcd3', 'elections', 'etcd'],
   ['etcd3', 'recovery', 'etcd'],
@@ -122,7 +122,7 @@ test.each<[string, Side, string]>([
   expect(systemNamed(name, facet).id).toBe(id);
 });
 
-test.each<[string, Side]>([
+test.each<[string, Facet]>([
   ['Elasticsearch', 'replication'],
   ['MySQL', 'replication'],
   ['Redpanda', 'recovery'],
