@@ -1,18 +1,16 @@
-/**
- * What `resolve_conflict` takes and gives.
- */
+/** Input and output schemas of `resolve_conflict`. */
 import * as z from 'zod';
 import { momentOf } from '../../src/kernel/calendar.ts';
 import type { Json } from '../../src/kernel/canonical-json.ts';
 import { closingFields, responseFormatField, summaryField } from '../../src/runtime/schemas/answer.ts';
 import { unlisted } from '../../src/runtime/schemas/unlisted.ts';
-import { naturalSteps, naturalVersions } from './natural-versions.ts';
+import { normalizeSteps, normalizeVersions } from './normalize-input.ts';
 
 const NAME_LENGTH_MAX = 64;
 const LINE_LENGTH_MAX = 10_000;
-/** More than is computed with, so that the limit is named by the engine, which knows why. */
+/** Above the engine's limits, so that the engine reports the more specific error. */
 const ROWS_MAX = 20_000;
-/** In nanoseconds, of the year 2286. */
+/** The year 2286 in nanoseconds. */
 const TIMESTAMP_MAX = 1e19;
 const SKEW_MS_MAX = 1e9;
 
@@ -23,8 +21,8 @@ const count = z
 const name = z.string().min(1).max(NAME_LENGTH_MAX);
 
 /**
- * Any JSON value, taken as it is. It is published as a text, since a type for all of JSON is neither short nor
- * portable; so a text that holds a list or an object counts as what it holds.
+ * Any JSON value. It is published as a string, because a schema for all of JSON is neither short nor portable, so a
+ * string that contains a JSON list or object is parsed.
  */
 const anyValue = z
   .preprocess((value) => (value === undefined ? undefined : JSON.stringify(value)), z.string())
@@ -39,7 +37,7 @@ function unpacked(value: Json): Json {
   }
 }
 
-/** Also as ISO 8601, in UTC where no zone is written. */
+/** Also accepts ISO 8601, in UTC unless it has an offset. */
 const timestamp = z.preprocess((value) => {
   if (typeof value !== 'string') return value;
   if (/^\d+(?:\.\d+)?$/.test(value)) return Number(value);
@@ -56,20 +54,20 @@ const versionSchema = z.strictObject({
     .optional()
     .describe(
       'Vector clock {"A": 2, "B": 1}; dotted {"dot": ["A", 3], "context": {"A": 1}}; Lamport 7; hybrid {"physical": 1700000000000, "logical": 2}; ' +
-        'interval tree "((1, 0), (1, 2, 0))"; or the ids of versions seen, ["v1"].',
+        'interval tree "((1, 0), (1, 2, 0))"; or the ids of parent versions, ["v1"].',
     ),
-  timestamp: timestamp.optional().describe('Of the wall clock, ms, e.g. 1700000000000.'),
-  node: unlisted(name.optional().describe('Where it was written, e.g. "A".')),
+  timestamp: timestamp.optional().describe('Wall-clock time, ms, e.g. 1700000000000.'),
+  node: unlisted(name.optional().describe('Writing node, e.g. "A".')),
 });
 
 export const conflictRequestSchema = z.strictObject({
   versions: z
-    .preprocess(naturalVersions, z.array(versionSchema).min(1).max(ROWS_MAX))
+    .preprocess(normalizeVersions, z.array(versionSchema).min(1).max(ROWS_MAX))
     .optional()
     .describe('Clock {A: 2, B: 1}.'),
   operations: z
     .preprocess(
-      naturalSteps,
+      normalizeSteps,
       z
         .array(z.preprocess(lineOf, z.string().min(1).max(LINE_LENGTH_MAX)))
         .min(1)
@@ -79,17 +77,17 @@ export const conflictRequestSchema = z.strictObject({
     .describe('Or steps: "A: add(x)", "B merges A"; "P1 sends m1", "P2 receives m1".'),
   data_type: name.optional().describe('E.g. or_set; ? lists all.'),
   strategy: name.optional().describe('E.g. lww.'),
-  clock_skew_ms: z.number().min(0).max(SKEW_MS_MAX).default(0).describe('At most.'),
+  clock_skew_ms: z.number().min(0).max(SKEW_MS_MAX).default(0).describe('Upper bound.'),
   response_format: responseFormatField,
 });
 
-/** Programs send steps as objects; a script reads them as JSON. */
+/** Steps given as objects are serialized for the script parser. */
 function lineOf(step: unknown): unknown {
   return typeof step === 'object' && step !== null && !Array.isArray(step) ? JSON.stringify(step) : step;
 }
 
 const ids = z.array(z.string());
-/** As a value of ours, which nobody changes. */
+/** Typed as the readonly `Json`. */
 const json = z.json() as unknown as z.ZodType<Json, Json>;
 
 const relationSchema = z.enum([
@@ -105,44 +103,41 @@ const relationSchema = z.enum([
 export const conflictReportSchema = z.object({
   summary: summaryField,
   merged: json.optional().describe('The result of merging everything with the requested strategy.'),
-  converges: z
-    .boolean()
-    .optional()
-    .describe('Whether all replicas end with the same value in whatever order they merge.'),
+  converges: z.boolean().optional().describe('Whether all replicas end with the same value regardless of merge order.'),
   siblings: z
     .array(z.object({ id: z.string().describe('Version.'), value: json.describe('Its value.') }))
     .optional()
-    .describe('Versions that no writer of another one had seen.'),
+    .describe('Concurrent versions from which no other version descends.'),
   lost_updates: z
     .array(
       z.object({
         id: z.string().describe('Version or step.'),
-        value: json.describe('What it wrote.'),
+        value: json.describe('The value written.'),
         because: z.string().describe('Why it is lost.'),
       }),
     )
     .optional()
-    .describe('Updates that are discarded although nobody had seen them.'),
+    .describe('Updates that are discarded although no later update superseded them.'),
   causality: z
     .object({
-      by: z.string().describe('What determines the order.'),
+      by: z.string().describe('Source of the causal order.'),
       ordered_pairs: count.describe('Pairs in which one precedes the other.'),
-      concurrent_pairs: count.describe('Pairs in which neither does.'),
-      undecided_pairs: count.describe('Pairs whose order the clocks cannot tell.'),
+      concurrent_pairs: count.describe('Pairs in which neither precedes the other.'),
+      undecided_pairs: count.describe('Pairs whose order the clocks cannot determine.'),
       longest_chain: ids.optional().describe('A longest chain of events, each before the next.'),
     })
     .optional()
-    .describe('Causal order in numbers.'),
+    .describe('Statistics of the causal order.'),
   relations: z
     .array(
       z.object({
-        a: z.string().describe('One version or event.'),
-        relation: relationSchema.describe('Its relation to the other.'),
-        b: z.string().describe('The other.'),
+        a: z.string().describe('The first version or event.'),
+        relation: relationSchema.describe('Relation of a to b.'),
+        b: z.string().describe('The second version or event.'),
       }),
     )
     .optional()
-    .describe('Pairs, those without an order first; at most 100.'),
+    .describe('Causal relations of at most 100 pairs; only pairs of siblings if there are more.'),
   events: z
     .array(
       z.object({
@@ -158,14 +153,14 @@ export const conflictReportSchema = z.object({
       z.object({
         strategy: z.string().describe('Strategy or data type.'),
         merged: json.describe('The result.'),
-        replicas: z.record(z.string(), json).optional().describe('What each replica shows before the last merge.'),
-        converges: z.boolean().optional().describe('Whether all show the same after it.'),
+        replicas: z.record(z.string(), json).optional().describe("Each replica's value before the final merge."),
+        converges: z.boolean().optional().describe('Whether all replicas agree after the final merge.'),
         loses: ids.describe('Versions or steps whose update is lost.'),
-        note: z.string().describe('What it does here.'),
+        note: z.string().describe('How the strategy resolves this conflict.'),
         certain: z
           .boolean()
           .optional()
-          .describe('For lww: whether the winner was the last write, whatever the clocks did within clock_skew_ms.'),
+          .describe('For lww: whether the winner is the last write under any skew within clock_skew_ms.'),
       }),
     )
     .optional()

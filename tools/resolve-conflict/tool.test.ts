@@ -4,7 +4,7 @@ import type { ConflictReport } from './schema.ts';
 
 const { answerTo, refusalOf } = askTool<ConflictReport>('resolve_conflict');
 
-test('last write wins loses the write after it if a clock is behind, and the answer says by how much', async () => {
+test('last write wins loses a later write with a lagging clock, and reports the skew', async () => {
   const versions = [
     { id: 'old', value: 'x', clock: { A: 1 }, timestamp: '2026-01-01T00:00:00.200Z' },
     { id: 'new', value: 'y', clock: { A: 1, B: 1 }, timestamp: '2026-01-01T00:00:00.080Z' },
@@ -19,27 +19,27 @@ test('last write wins loses the write after it if a clock is behind, and the ans
   expect(JSON.stringify(evidence)).toContain('at least 120 ms');
 });
 
-test('a node that clocks count and that wrote nothing here is named', async () => {
+test('mentions a node that appears in clocks but wrote none of the versions', async () => {
   const versions = [
     { value: 'x', node: 'A', clock: { A: 2, Z: 1 } },
     { value: 'y', node: 'B', clock: { A: 1, B: 1 } },
   ];
-  expect((await answerTo({ versions })).assumptions.join()).toContain('also count Z');
+  expect((await answerTo({ versions })).assumptions.join()).toContain('also include Z');
 });
 
-test('any JSON is a value, and comes back as it was', async () => {
+test('accepts any JSON value and returns it unchanged', async () => {
   const values = [null, false, 3, 'text', [1, ['a']], { deep: { er: [null] } }];
   const versions = values.map((value, index) => ({ value, clock: { [`n${index}`]: 1 } }));
   expect((await answerTo({ versions })).merged).toEqual(values);
 });
 
-test('events get their clocks by process name', async () => {
+test('reports event clocks keyed by process name', async () => {
   const { events, causality } = await answerTo({ operations: ['P1 sends m', 'P2 local', 'P2 receives m'] });
   expect(events?.at(-1)).toEqual({ id: 'e3', clock: { P1: 1, P2: 2 }, lamport: 2 });
   expect(causality).toMatchObject({ concurrent_pairs: 1, ordered_pairs: 2 });
 });
 
-test('a script shows what every replica has under every type, and after all have merged', async () => {
+test("a script reports each replica's value and the merged value for every type", async () => {
   const operations = ['A: add(x)', 'B merges in the state of A', 'A: remove(x)', 'B: add(x)', 'C: add({"y": 1})'];
   const { merged, comparison } = await answerTo({ operations, data_type: '2P-Set' });
   expect(merged).toEqual([{ y: 1 }]);
@@ -50,7 +50,7 @@ test('a script shows what every replica has under every type, and after all have
   });
 });
 
-test('operational transform leaves three replicas different, and both ends are shown', async () => {
+test('operational transformation diverges with three replicas, and both final values are reported', async () => {
   const edits = ['A: insert(2, "x")', 'B: delete(1)', 'C: insert(1, "y")'];
   const operations = ['A: insert(0, "abc")', 'B merges A', 'C merges A', ...edits];
   const { converges, comparison } = await answerTo({ operations, strategy: 'operational transform' });
@@ -58,7 +58,7 @@ test('operational transform leaves three replicas different, and both ends are s
   expect(comparison?.find(({ strategy }) => strategy === 'ot')?.note).toMatch(/end with "ayxc" and "axyc"/);
 });
 
-test('a merge of the caller is refuted with two orders that end differently', async () => {
+test('refutes a custom merge with two orders that give different results', async () => {
   const { converges, summary } = await answerTo({ operations: ['a + a = a', 'a + b = b', 'b + a = a', 'b + b = b'] });
   expect(converges).toBe(false);
   expect(summary).toContain('a + b = b, but b + a = a');
@@ -73,21 +73,25 @@ test('steps may be objects', async () => {
 });
 
 test.each<[string, object, object]>([
-  ['clocks alone', [{ A: 1 }, { A: 2 }], { v1: { A: '1' }, v2: { A: '2' } }],
-  ['other names', [{ vector_clock: [1, 0], data: 'x' }], [{ clock: [1, 0], value: 'x' }]],
-  ['numbers as names', [{ id: 7, value: 'x' }], [{ id: '7', value: 'x' }]],
-  ['times in quotes', [{ value: 'x', timestamp: '1767261600000' }], [{ value: 'x', timestamp: '2026-01-01 10:00:00' }]],
-])('%s mean the same', async (_, natural, strict) => {
+  ['bare clocks', [{ A: 1 }, { A: 2 }], { v1: { A: '1' }, v2: { A: '2' } }],
+  ['field aliases', [{ vector_clock: [1, 0], data: 'x' }], [{ clock: [1, 0], value: 'x' }]],
+  ['numeric ids', [{ id: 7, value: 'x' }], [{ id: '7', value: 'x' }]],
+  [
+    'quoted timestamps',
+    [{ value: 'x', timestamp: '1767261600000' }],
+    [{ value: 'x', timestamp: '2026-01-01 10:00:00' }],
+  ],
+])('normalizes %s', async (_, natural, strict) => {
   const [first, second] = await Promise.all([answerTo({ versions: natural }), answerTo({ versions: strict })]);
   expect({ ...first, reproduce: '' }).toEqual({ ...second, reproduce: '' });
 });
 
-test('a script may be one text, and assign', async () => {
+test('a script may be a single string and use assignments', async () => {
   const { merged } = await answerTo({ operations: 'A: title = one\nB: color = "red"\n' });
   expect(merged).toEqual({ title: 'one', color: 'red' });
 });
 
-test('within a millisecond the rest of a hybrid clock finds the last write', async () => {
+test('the sub-millisecond and logical parts of a hybrid clock break ties', async () => {
   const nanoseconds = ['1700000000000000100.0000000000', '1700000000000000000.0000000009'];
   for (const [later, earlier] of [nanoseconds, ['1700000000000.3', '1700000000000.1']]) {
     const versions = [
@@ -103,7 +107,7 @@ test.each([
   ['milliseconds', 1e3],
   ['microseconds', 1e6],
   ['nanoseconds', 1e9],
-])('timestamps in %s are told by their size', async (unit, perSecond) => {
+])('detects timestamps in %s by their magnitude', async (unit, perSecond) => {
   const versions = [1_700_000_000, 1_700_000_000.04].map((seconds, index) => ({
     value: index,
     timestamp: seconds * perSecond,
@@ -116,7 +120,7 @@ test.each([
   expect([await certain(39), await certain(41)]).toEqual([true, false]);
 });
 
-test('timestamps in two units are refused, with both', async () => {
+test('rejects mixed timestamp units and names both', async () => {
   const versions = [
     { value: 1, timestamp: 1_700_000_000_000 },
     { value: 2, timestamp: 1_700_000_000_040_000 },
@@ -128,7 +132,7 @@ test('timestamps in two units are refused, with both', async () => {
   ]);
 });
 
-test('a hybrid clock counts in any unit, and a number that lost digits is refused', async () => {
+test('accepts a hybrid clock in any unit, and rejects a number that lost precision', async () => {
   const inUnit = (physical: (ms: number) => unknown) =>
     [1_700_000_000_000, 1_700_000_000_040].map((ms) => ({ value: ms, clock: { physical: physical(ms), logical: 0 } }));
   for (const physical of [(ms: number) => ms, (ms: number) => ms * 1000, (ms: number) => `${ms}000000`]) {
@@ -138,7 +142,7 @@ test('a hybrid clock counts in any unit, and a number that lost digits is refuse
   expect((await refusalOf({ versions: inUnit((ms) => ms * 1e6) })).nextStep).toContain('in quotes');
 });
 
-test('a counter without the version that its siblings grew from says where it begins', async () => {
+test('states that a counter starts at 0 if the common ancestor is missing', async () => {
   const siblings = [
     { value: 3, clock: { A: 2 } },
     { value: 5, clock: { A: 1, B: 1 } },
@@ -154,7 +158,7 @@ test('a counter without the version that its siblings grew from says where it be
   expect(JSON.stringify(assumptions)).not.toContain('a counter at 0');
 });
 
-test('a brief answer takes every name of a strategy that a whole one takes', async () => {
+test('the brief format accepts the same strategy aliases as the full format', async () => {
   const versions = [
     { value: ['x'], clock: { A: 1 } },
     { value: ['y'], clock: { B: 1 } },
@@ -168,7 +172,7 @@ test('a brief answer takes every name of a strategy that a whole one takes', asy
   expect(comparison).toMatchObject([{ strategy: 'or_set', replicas: { A: ['x'], B: ['y'] } }]);
 });
 
-test('a brief answer to a long script of events has the last clock of each process', async () => {
+test('a brief result for a long event script has the last clock of each process', async () => {
   const operations = ['P1 sends m', ...new Array<string>(40).fill('P2 local'), 'P2 receives m', 'P1 local'];
   const { events } = await answerTo({ operations, response_format: 'brief' });
   expect(events?.map(({ id, clock }) => [id, clock])).toEqual([
@@ -180,10 +184,10 @@ test('a brief answer to a long script of events has the last clock of each proce
 test.each<[string, object, string]>([
   ['nothing', {}, 'versions'],
   ['no versions', { versions: [] }, 'versions'],
-  ['two questions', { versions: [{ value: 1 }], operations: ['A local'] }, 'operations'],
+  ['both versions and operations', { versions: [{ value: 1 }], operations: ['A local'] }, 'operations'],
   ['an unknown strategy', { versions: [{ value: 1 }], strategy: 'coin' }, 'strategy'],
   [
-    'one id twice',
+    'a duplicate id',
     {
       versions: [
         { id: 'a', value: 1 },
@@ -193,12 +197,12 @@ test.each<[string, object, string]>([
     'versions[1].id',
   ],
   [
-    'last write wins without times',
+    'last write wins without timestamps',
     { versions: [{ value: 1, clock: { A: 1 } }], strategy: 'lww' },
     'versions[0].timestamp',
   ],
   ['ten thousand versions', { versions: Array.from({ length: 10_000 }, (_, value) => ({ value })) }, 'versions'],
-])('%s is refused with the argument and a way on', async (_, input, path) => {
+])('rejects %s with the argument path and a next step', async (_, input, path) => {
   const failure = await refusalOf(input);
   expect(failure.code).toMatch(/^input\//);
   expect(failure.path).toBe(path);

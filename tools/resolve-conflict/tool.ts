@@ -1,6 +1,6 @@
 import type { BriefAnswer } from '../../src/kernel/brief-answer.ts';
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
-import { answerConflict } from './handler.ts';
+import { handleResolveConflict } from './handler.ts';
 import { type ConflictReport, type ConflictRequest, conflictReportSchema, conflictRequestSchema } from './schema.ts';
 import { specificChoice } from './script-choices.ts';
 
@@ -30,11 +30,11 @@ export const resolveConflict = defineTool({
       input: { operations: ['P1 sends m1 to P2', 'P2 local event', 'P2 receives m1', 'P1 local event'] },
     },
     {
-      title: 'A set that three replicas write, under every type',
+      title: 'A set updated by three replicas, under every type',
       input: { operations: ['A: add(x)', 'B merges A', 'A: remove(x)', 'B: add(x)', 'C: add(y)'], data_type: 'or_set' },
     },
     {
-      title: 'Versions that have seen each other',
+      title: 'Versions with a causal cycle',
       input: {
         versions: [
           { value: 'x', clock: '["v2"]' },
@@ -44,57 +44,57 @@ export const resolveConflict = defineTool({
       fails: 'input/conflict',
     },
   ],
-  run: (request) => answerConflict(request),
+  run: (request) => handleResolveConflict(request),
   brief: briefReport,
 });
 
-const ROWS_SHOWN_MAX = 10;
-const EVENTS_SHOWN_MAX = 32;
+const BRIEF_ROWS_MAX = 10;
+const BRIEF_EVENTS_MAX = 32;
 
-type Compared = NonNullable<ConflictReport['comparison']>;
+type Comparison = NonNullable<ConflictReport['comparison']>;
 type Events = NonNullable<ConflictReport['events']>;
 
-/** What a caller wrote comes back by its id, and whole only where it is the result. */
+/** Refers to the caller's input by id, and includes a full value only for the merged result. */
 function briefReport(report: ConflictReport, request: ConflictRequest): BriefAnswer<ConflictReport> {
   const { merged, converges, siblings, lost_updates: lost, causality, relations, events, comparison } = report;
-  const areEventsShown = events === undefined || events.length <= EVENTS_SHOWN_MAX;
-  const compare = siblings === undefined ? briefPlays : briefResolutions;
+  const listsAllEvents = events === undefined || events.length <= BRIEF_EVENTS_MAX;
+  const compare = siblings === undefined ? briefScriptComparison : briefResolutions;
   return {
     merged,
     converges,
     siblings: siblings?.map(({ id }) => ({ id })),
-    lost_updates: lost?.slice(0, ROWS_SHOWN_MAX).map(({ id, because }) => ({ id, because })),
-    causality: areEventsShown ? causality : { ...causality, longest_chain: undefined },
-    relations: relations?.slice(0, ROWS_SHOWN_MAX),
-    events: areEventsShown ? events : lastOfEachProcess(events),
+    lost_updates: lost?.slice(0, BRIEF_ROWS_MAX).map(({ id, because }) => ({ id, because })),
+    causality: listsAllEvents ? causality : { ...causality, longest_chain: undefined },
+    relations: relations?.slice(0, BRIEF_ROWS_MAX),
+    events: listsAllEvents ? events : lastOfEachProcess(events),
     comparison: comparison && compare(comparison, request, siblings?.length),
     references: [],
     next_steps: [],
   };
 }
 
-/** The other ways to resolve a conflict, where there is one and the caller has not chosen. */
-function briefResolutions(comparison: Compared, request: ConflictRequest, siblings = 0): Compared | undefined {
+/** The alternative strategies, if there is a conflict and the caller chose none. */
+function briefResolutions(comparison: Comparison, request: ConflictRequest, siblings = 0): Comparison | undefined {
   const isChosen = request.strategy !== undefined || request.data_type !== undefined;
   return isChosen || siblings < 2 ? undefined : comparison.filter(({ strategy }) => strategy !== 'siblings');
 }
 
-/** A script under the strategy that the caller named, whose result is told already, or under each. */
-function briefPlays(comparison: Compared, request: ConflictRequest): BriefAnswer<Compared> {
+/** Only the requested strategy, without the merged value that the result already has, or else all strategies. */
+function briefScriptComparison(comparison: Comparison, request: ConflictRequest): BriefAnswer<Comparison> {
   const named = comparison.filter(({ strategy }) => strategy === specificChoice(request));
   if (named.length > 0) return named.map(({ strategy, replicas, note }) => ({ strategy, replicas, note }));
   return comparison.map(({ strategy, merged, replicas, converges, loses }) => ({
     strategy,
     merged,
     replicas,
-    loses: loses.slice(0, ROWS_SHOWN_MAX),
+    loses: loses.slice(0, BRIEF_ROWS_MAX),
     ...(converges === false && { converges }),
   }));
 }
 
 /**
- * Whose clocks hold everything before them. A process counts its own events, so others have its last count only
- * afterwards.
+ * The last event of each process, whose clock summarizes its past. A process's highest counter first appears in its own
+ * event, and only later in the clocks of others.
  */
 function lastOfEachProcess(events: Events): Events {
   const last = new Map<string, Events[number]>();

@@ -1,19 +1,18 @@
 /**
- * A merge given as a table, `a + b = c` for any two states: whether replicas that use it converge.
+ * Checks whether replicas converge under a merge function given as a table of `a + b = c` rows.
  *
- * They do, in whatever order and however often states arrive, if merging is idempotent, commutative and associative
- * (Shapiro et al. 2011). All three are tried on all states, cubic in their number; the first breach is shown as two
- * ways of merging the same states that end differently. A state that is not in the table, or a pair without a result,
- * leaves the question open.
+ * They converge under any delivery order and duplication if the merge is idempotent, commutative and associative
+ * (Shapiro et al. 2011). All three laws are checked on all states, in cubic time. The first violation is reported as
+ * two ways of merging the same states with different results. An incomplete table without a violation is undecided.
  */
 import { fail } from '../../kernel/failure.ts';
 
-/** A million triples. */
+/** Limits the associativity check to a million triples. */
 const STATES_MAX = 100;
 
 export interface TableVerdict {
   readonly states: readonly string[];
-  /** Undefined where results are missing and nothing is refuted by the others. */
+  /** Undefined if the table is incomplete and no law is violated. */
   readonly converges: boolean | undefined;
   readonly counterexample?: { readonly law: string; readonly one: string; readonly other: string };
   /** Pairs without a result. */
@@ -28,7 +27,7 @@ export function isMergeTable(lines: readonly string[]): boolean {
   return lines.every((line) => ROW.test(line));
 }
 
-export function judgeMergeTable(lines: readonly string[]): TableVerdict {
+export function checkMergeTable(lines: readonly string[]): TableVerdict {
   const results = readTable(lines);
   const states = [...new Set([...results].flatMap(([, { one, other, merged }]) => [one, other, merged]))].sort();
   if (states.length > STATES_MAX) {
@@ -37,7 +36,7 @@ export function judgeMergeTable(lines: readonly string[]): TableVerdict {
       path: 'operations',
       received: `${states.length} states`,
       expected: `at most ${STATES_MAX}`,
-      nextStep: 'A counterexample usually needs three states: send the part of the table in doubt.',
+      nextStep: 'A counterexample usually needs three states: send only the suspect part of the table.',
     });
   }
   const merge: Merge = (one, other) => results.get(`${one} + ${other}`)?.merged;
@@ -61,13 +60,13 @@ function readTable(lines: readonly string[]): ReadonlyMap<string, Row> {
     const [, first, second, left, right, merged = ''] = ROW.exec(line) ?? [];
     const row = { one: first ?? left ?? '', other: second ?? right ?? '', merged };
     const pair = `${row.one} + ${row.other}`;
-    const known = rows.get(pair);
-    if (known !== undefined && known.merged !== merged) {
+    const existing = rows.get(pair);
+    if (existing !== undefined && existing.merged !== merged) {
       fail('input/conflict', {
         message: 'the table gives two results for one pair',
         path: `operations[${index}]`,
         received: line,
-        expected: `${pair} = ${known.merged}, as before`,
+        expected: `${pair} = ${existing.merged}, as before`,
         nextStep: 'Give one result for each pair; a merge with two results is not a function of the states.',
       });
     }
@@ -76,7 +75,7 @@ function readTable(lines: readonly string[]): ReadonlyMap<string, Row> {
   return rows;
 }
 
-/** The smallest law first: a state with itself, then two, then three. */
+/** Checks the laws in order of counterexample size: one, two, then three states. */
 function refute(states: readonly string[], merge: Merge): TableVerdict['counterexample'] {
   const differ = (one: string | undefined, other: string | undefined): boolean =>
     one !== undefined && other !== undefined && one !== other;

@@ -1,7 +1,7 @@
 /**
- * Causal histories (Mattern 1989) as version control writes them: each version names those that its writer had seen.
- * These in turn name what they had seen, so the sets are closed by a walk in causal order: versions times names, in
- * sets of bits. A circle is refused.
+ * Causal histories (Mattern 1989) in the style of version control: each version lists its parents. The transitive
+ * closure is computed by a traversal in causal order, using bitsets, in time proportional to versions times parent
+ * links. Cycles are rejected.
  */
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import { type ClockedVersion, type ClockKind, relationOf } from './clock-kind.ts';
@@ -9,12 +9,13 @@ import { type ClockedVersion, type ClockKind, relationOf } from './clock-kind.ts
 export const causalHistories: ClockKind = {
   title: 'causal histories',
   paper: 'mattern1989',
-  example: '["v1", "v2"], the ids of the versions that its writer had seen',
-  fits: (clock) => Array.isArray(clock) && clock.every((id) => typeof id === 'string'),
+  example: '["v1", "v2"], the ids of the versions that it descends from',
+  matches: (clock) => Array.isArray(clock) && clock.every((id) => typeof id === 'string'),
   order: (versions) => {
-    const known = closedHistories(versions);
-    const knows = (one: number, other: number): boolean => known[one] !== undefined && hasBit(known[one], other);
-    return (one, other) => relationOf(knows(other, one), knows(one, other));
+    const ancestors = transitiveHistories(versions);
+    const descendsFrom = (one: number, other: number): boolean =>
+      ancestors[one] !== undefined && hasBit(ancestors[one], other);
+    return (one, other) => relationOf(descendsFrom(other, one), descendsFrom(one, other));
   },
 };
 
@@ -22,45 +23,45 @@ type Bits = Uint32Array;
 
 const hasBit = (bits: Bits, index: number): boolean => (((bits[index >>> 5] ?? 0) >>> (index & 31)) & 1) === 1;
 
-/** By version, itself and all before it. */
-function closedHistories(versions: readonly ClockedVersion[]): readonly Bits[] {
-  const numbers = new Map(versions.map(({ id }, index) => [id, index]));
+/** For each version, the set of itself and all its ancestors. */
+function transitiveHistories(versions: readonly ClockedVersion[]): readonly Bits[] {
+  const indexById = new Map(versions.map(({ id }, index) => [id, index]));
   const parents = versions.map((version, index) =>
-    (version.clock as readonly string[]).map((id) => numbers.get(id) ?? failOnUnknown(id, index, versions)),
+    (version.clock as readonly string[]).map((id) => indexById.get(id) ?? failOnUnknown(id, index, versions)),
   );
-  const known: Bits[] = [];
-  /** Versions whose parents are being visited: a walk with its own stack, since histories may be long. */
+  const ancestors: Bits[] = [];
+  /** An explicit DFS stack, since histories may be too deep for recursion. */
   const path: number[] = [];
   const onPath = new Set<number>();
   for (const start of versions.keys()) {
-    if (known[start] === undefined) path.push(start);
+    if (ancestors[start] === undefined) path.push(start);
     while (path.length > 0) {
       const version = path.at(-1) ?? 0;
       onPath.add(version);
-      const next = (parents[version] ?? []).find((parent) => known[parent] === undefined);
+      const next = (parents[version] ?? []).find((parent) => ancestors[parent] === undefined);
       if (next === undefined) {
-        known[version] = withOwnBit(
+        ancestors[version] = withOwnBit(
           version,
           versions.length,
-          (parents[version] ?? []).map((parent) => known[parent]),
+          (parents[version] ?? []).map((parent) => ancestors[parent]),
         );
         onPath.delete(version);
         path.pop();
       } else if (onPath.has(next)) {
-        failOnCircle(path.slice(path.indexOf(next)), versions);
+        failOnCycle(path.slice(path.indexOf(next)), versions);
       } else {
         path.push(next);
       }
     }
   }
-  return known;
+  return ancestors;
 }
 
 function withOwnBit(own: number, size: number, histories: readonly (Bits | undefined)[]): Bits {
   const bits = new Uint32Array(Math.ceil(size / 32));
   bits[own >>> 5] = 1 << (own & 31);
   for (const history of histories)
-    for (const [word, more] of (history ?? []).entries()) bits[word] = (bits[word] ?? 0) | more;
+    for (const [word, parentBits] of (history ?? []).entries()) bits[word] = (bits[word] ?? 0) | parentBits;
   return bits;
 }
 
@@ -73,17 +74,17 @@ function failOnUnknown(id: string, index: number, versions: readonly ClockedVers
       .slice(0, 20)
       .map((version) => version.id)
       .join(', ')}`,
-    nextStep: 'Add the version, or leave its id out.',
+    nextStep: 'Add the missing version, or remove its id from the clock.',
   });
 }
 
-function failOnCircle(circle: readonly number[], versions: readonly ClockedVersion[]): never {
-  const ids = [...circle, circle[0] ?? 0].map((index) => versions[index]?.id);
+function failOnCycle(cycle: readonly number[], versions: readonly ClockedVersion[]): never {
+  const ids = [...cycle, cycle[0] ?? 0].map((index) => versions[index]?.id);
   return fail('input/conflict', {
     message: 'the causal histories form a cycle',
-    path: `versions[${circle[0]}].clock`,
-    received: ids.join(' has seen '),
-    expected: 'histories without a cycle: nobody can read a value before it is written',
-    nextStep: `Take one of these ids out of the clock that names it, for example ${ids[1]} out of that of ${ids[0]}.`,
+    path: `versions[${cycle[0]}].clock`,
+    received: ids.join(' descends from '),
+    expected: 'acyclic histories: a version cannot descend from itself',
+    nextStep: `Remove one of these links, for example remove ${ids[1]} from the clock of ${ids[0]}.`,
   });
 }

@@ -1,6 +1,5 @@
 /**
- * The interface of all logical clocks: each says of two versions which one knew the other, as far as it can
- * tell.
+ * The common interface of logical clocks: each determines the causal relation of two versions, as far as it is able.
  */
 import type { Json } from '../../../kernel/canonical-json.ts';
 
@@ -9,11 +8,11 @@ export interface Version {
   readonly value: Json;
   readonly clock?: Json;
   readonly timestampMs?: number;
-  /** Where it was written. */
+  /** The node that wrote the version. */
   readonly node?: string;
 }
 
-/** How the first version stands to the second. The last three are for clocks that cannot tell more. */
+/** The relation of the first version to the second. The last three are for clocks that cannot detect concurrency. */
 export type Relation =
   | 'before'
   | 'after'
@@ -23,31 +22,31 @@ export type Relation =
   | 'after_or_concurrent'
   | 'unknown';
 
-/** Relates versions by their positions in the list. */
+/** Compares two versions by their indexes. */
 export type Relate = (one: number, other: number) => Relation;
 
 /** A version that has a clock. */
 export type ClockedVersion = Version & { readonly clock: Json };
 
 export interface ClockKind {
-  /** In the plural, as it stands in sentences. */
+  /** A plural noun for messages. */
   readonly title: string;
-  /** Where it was published, as a key of the bibliography. */
+  /** Bibliography key of the original paper. */
   readonly paper: 'lamport1978' | 'mattern1989' | 'almeida2008' | 'preguica2010' | 'kulkarni2014';
-  /** An example of such a clock, for callers who sent another kind. */
+  /** An example clock, for error messages. */
   readonly example: string;
-  /** What it cannot tell, if there is anything. */
-  readonly blindSpot?: string;
-  readonly fits: (clock: Json) => boolean;
-  /** Fails where the clocks contradict each other. */
+  /** Describes the relations that this kind of clock cannot determine, if any. */
+  readonly limitation?: string;
+  readonly matches: (clock: Json) => boolean;
+  /** Fails if the clocks contradict each other. */
   readonly order: (versions: readonly ClockedVersion[]) => Relate;
 }
 
-/** The relation from two answers to "does it know the other one?". */
-export function relationOf(firstIsKnown: boolean, secondIsKnown: boolean): Relation {
-  if (firstIsKnown && secondIsKnown) return 'equal';
-  if (firstIsKnown) return 'before';
-  return secondIsKnown ? 'after' : 'concurrent';
+/** Derives the relation from whether each version is in the other's causal history. */
+export function relationOf(firstInSecond: boolean, secondInFirst: boolean): Relation {
+  if (firstInSecond && secondInFirst) return 'equal';
+  if (firstInSecond) return 'before';
+  return secondInFirst ? 'after' : 'concurrent';
 }
 
 export function isCount(value: unknown): value is number {

@@ -8,13 +8,13 @@ const NODES = ['A', 'B', 'C'];
 
 interface Write {
   readonly node: string;
-  /** Positions of the writes that the writer had seen: what all clocks are judged by. */
+  /** Indexes of the writes that the writer had observed: the ground truth for all clocks. */
   readonly seen: ReadonlySet<number>;
   readonly clocks: Readonly<Record<'vector' | 'dotted' | 'history' | 'lamport' | 'hybrid', Json>>;
 }
 
-/** Nodes write, or take over all that another one has; wall clocks are up to 20 ms apart. */
-function play(moves: readonly (readonly [number, number])[]): Write[] {
+/** Each move is a write, or a merge from another node. Wall clocks are up to 20 ms apart. */
+function simulate(moves: readonly (readonly [number, number])[]): Write[] {
   const writes: Write[] = [];
   const nodes = NODES.map(() => ({
     seen: new Set<number>(),
@@ -62,7 +62,7 @@ function later(one: number[], other: number[]): number[] {
 
 const moves = fc.array(fc.tuple(fc.nat(2), fc.nat(2)), { minLength: 2, maxLength: 30 });
 
-/** What a relation leaves open. */
+/** The true relations that each reported relation allows. */
 const POSSIBLE: Readonly<Record<Relation, readonly string[]>> = {
   before: ['before'],
   after: ['after'],
@@ -73,7 +73,7 @@ const POSSIBLE: Readonly<Record<Relation, readonly string[]>> = {
   unknown: [],
 };
 
-function expectTrue(writes: readonly Write[], kind: keyof Write['clocks'], title: string): void {
+function expectConsistent(writes: readonly Write[], kind: keyof Write['clocks'], title: string): void {
   const versions = writes.map(({ node, clocks }, index) => ({
     id: `w${index}`,
     value: index,
@@ -99,15 +99,15 @@ test.each([
   ['history', 'causal histories'],
   ['lamport', 'Lamport clocks'],
   ['hybrid', 'hybrid logical clocks'],
-] as const)('%s clocks say of writes what their writers had seen, or leave it open', (kind, title) => {
+] as const)('%s clocks never contradict the true causal order', (kind, title) => {
   fc.assert(
-    fc.property(moves, (played) => expectTrue(play(played), kind, title)),
+    fc.property(moves, (generated) => expectConsistent(simulate(generated), kind, title)),
     { seed: 1, numRuns: 40 },
   );
 });
 
 describe('interval tree clocks', () => {
-  /** Counts over eighths of the interval, as a tree that is shortened where both halves are alike. */
+  /** Builds a normalized event tree from counts over eighths of the interval. */
   const treeOf = (counts: readonly number[]): Json => {
     const base = Math.min(...counts);
     if (counts.every((count) => count === base)) return base;
@@ -116,7 +116,7 @@ describe('interval tree clocks', () => {
   };
   const counts = fc.array(fc.nat(2), { minLength: 8, maxLength: 8 });
 
-  test('compare like the functions that they stand for', () => {
+  test('compare like the functions that they represent', () => {
     fc.assert(
       fc.property(counts, counts, (one, other) => {
         const versions = [one, other].map((each, index) => ({
@@ -133,8 +133,8 @@ describe('interval tree clocks', () => {
     );
   });
 
-  /** One seed forks, both sides have an event, and join. */
-  test('are read as the paper writes them', () => {
+  /** The seed stamp forks, both sides record an event, and they join. */
+  test("are parsed in the paper's notation", () => {
     const stamps = ['(1, 0)', '((1, 0), (0, 1, 0))', '((0, 1), (0, 0, 1))', '(1, 1)'];
     const order = orderVersions(stamps.map((clock, index) => ({ id: `${index}`, value: index, clock })));
     expect(order.siblings).toEqual([3]);
@@ -143,7 +143,7 @@ describe('interval tree clocks', () => {
 });
 
 /** Two clients write through A with the old context {A: 1}. */
-test('dotted version vectors keep siblings that plain vectors of the server lose', () => {
+test('dotted version vectors keep siblings that per-server version vectors lose', () => {
   const dotted = [
     { dot: ['A', 2], context: { A: 1 } },
     { dot: ['A', 3], context: { A: 1 } },
@@ -157,31 +157,31 @@ test('dotted version vectors keep siblings that plain vectors of the server lose
 test.each<[string, Json, string]>([
   ['pairs', 'A:2, B:1', 'vector clocks'],
   ['pairs in brackets', '[A=2; B=1]', 'vector clocks'],
-  ['places', [2, 1, 0], 'vector clocks'],
+  ['a positional list', [2, 1, 0], 'vector clocks'],
   ['a number in quotes', '7', 'Lamport clocks'],
   ['time and counter', '1700000000000.3', 'hybrid logical clocks'],
-  ['l and c', { l: 10, c: 2 }, 'hybrid logical clocks'],
-  ['a dot as text', { dot: 'A:3', context: 'A:1' }, 'dotted version vectors'],
-])('a clock written as %s is understood', (_, clock, title) => {
+  ['l and c fields', { l: 10, c: 2 }, 'hybrid logical clocks'],
+  ['a dot as a string', { dot: 'A:3', context: 'A:1' }, 'dotted version vectors'],
+])('parses a clock written as %s', (_, clock, title) => {
   expect(orderVersions([{ id: 'v1', value: 0, clock }]).kind?.title).toBe(title);
 });
 
 test.each<[string, readonly { clock: Json; node?: string }[], string]>([
   ['of different kinds', [{ clock: { A: 1 } }, { clock: 3 }], 'different kinds'],
-  ['of no kind', [{ clock: 'yesterday' }], 'not a logical clock'],
-  ['without the own node', [{ clock: { A: 1 }, node: 'B' }], 'does not count the node'],
+  ['of an unknown kind', [{ clock: 'yesterday' }], 'not a logical clock'],
+  ['without an entry for the writer', [{ clock: { A: 1 }, node: 'B' }], 'has no entry for the node'],
   [
-    'that know a write but not what it knew',
+    'that include a write but not its causal history',
     [
       { clock: { A: 1, B: 4 }, node: 'A' },
       { clock: { A: 2, C: 1 }, node: 'C' },
     ],
     'contradict',
   ],
-  ['that are the same for two values', [{ clock: { A: 1 } }, { clock: { A: 1 } }], 'same clock'],
-  ['that have seen each other', [{ clock: ['v1'] }, { clock: ['v2'] }, { clock: ['v0'] }], 'form a cycle'],
-  ['that have seen what is not there', [{ clock: ['v9'] }], 'does not exist'],
-])('clocks %s are refused', (_, clocks, message) => {
+  ['that are equal for different values', [{ clock: { A: 1 } }, { clock: { A: 1 } }], 'same clock'],
+  ['that descend from each other', [{ clock: ['v1'] }, { clock: ['v2'] }, { clock: ['v0'] }], 'form a cycle'],
+  ['that refer to a missing version', [{ clock: ['v9'] }], 'does not exist'],
+])('rejects clocks %s', (_, clocks, message) => {
   expect(() => orderVersions(clocks.map((each, index) => ({ id: `v${index}`, value: index, ...each })))).toThrow(
     message,
   );

@@ -1,32 +1,33 @@
 /**
- * Dotted version vectors (Preguiça, Baquero, Almeida, Fonte, Gonçalves 2010): the write itself as a dot, the n-th write
- * of a replica, apart from the context, which is what the writer had read. A version is before another if its dot is in
- * the other's context. So two clients that write through one replica from the same old context stay siblings, where a
- * plain vector would let the second one hide the first. One lookup per pair.
+ * Dotted version vectors (Preguiça, Baquero, Almeida, Fonte, Gonçalves 2010). A clock has a dot, which identifies the
+ * write as the n-th of a replica, and a context, which is the version vector that the writer had read. A version
+ * precedes another if its dot is in the other's context. Two clients that write through one replica from the same stale
+ * context therefore produce siblings, whereas a plain version vector would let the second overwrite the first. O(1) per
+ * pair.
  */
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { type ClockKind, isCount, isRecord, relationOf } from './clock-kind.ts';
-import { clockOf, entriesOf, nodeNumbers } from './vector-clocks.ts';
+import { clockOf, createNodeInterner, entriesOf } from './vector-clocks.ts';
 
 export const dottedVersionVectors: ClockKind = {
   title: 'dotted version vectors',
   paper: 'preguica2010',
   example: '{"dot": ["A", 3], "context": {"A": 1}}',
-  fits: (clock) => partsOf(clock) !== undefined,
+  matches: (clock) => partsOf(clock) !== undefined,
   order: (versions) => {
-    const nodes = nodeNumbers();
+    const nodes = createNodeInterner();
     const dotted = versions.map(({ clock }) => {
       const { node, count, context } = partsOf(clock) ?? { node: '', count: 0, context: {} };
       return { node: nodes(node), count, context: clockOf(context, nodes) };
     });
-    const isKnown = (one: number, other: number): boolean => {
-      const known = dotted[one];
-      const knower = dotted[other];
-      if (known === undefined || knower === undefined) return false;
-      const isSame = known.node === knower.node && known.count === knower.count;
-      return isSame || (knower.context[known.node] ?? 0) >= known.count;
+    const isInHistory = (one: number, other: number): boolean => {
+      const earlier = dotted[one];
+      const later = dotted[other];
+      if (earlier === undefined || later === undefined) return false;
+      const isSame = earlier.node === later.node && earlier.count === later.count;
+      return isSame || (later.context[earlier.node] ?? 0) >= earlier.count;
     };
-    return (one, other) => relationOf(isKnown(one, other), isKnown(other, one));
+    return (one, other) => relationOf(isInHistory(one, other), isInHistory(other, one));
   },
 };
 

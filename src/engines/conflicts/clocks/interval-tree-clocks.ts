@@ -1,8 +1,8 @@
 /**
- * Interval tree clocks (Almeida, Baquero, Fonte 2008), for nodes that come and go: a stamp is an identity, which is a
- * part of the interval [0, 1), and a function that counts events over it, as a tree: a number, or a number to which two
- * halves add. One version is before another if its function is nowhere above (section 5.2). Linear in the trees.
- * Identities do not take part in the comparison.
+ * Interval tree clocks (Almeida, Baquero, Fonte 2008), for dynamic sets of nodes. A stamp has an id, which is a part of
+ * the interval [0, 1), and an event tree, which represents a counting function over that interval: a number, or a base
+ * plus two subtrees. One version precedes another if its function is pointwise less or equal (section 5.2). Linear in
+ * the size of the trees. Ids do not affect the comparison.
  */
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { type ClockKind, isCount, relationOf } from './clock-kind.ts';
@@ -13,28 +13,29 @@ export const intervalTreeClocks: ClockKind = {
   title: 'interval tree clocks',
   paper: 'almeida2008',
   example: '"((1, 0), (1, 2, 0))"',
-  fits: (clock) => eventsOf(clock) !== undefined,
+  matches: (clock) => eventsOf(clock) !== undefined,
   order: (versions) => {
     const trees = versions.map(({ clock }) => eventsOf(clock) ?? 0);
     return (one, other) => {
-      const [first = 0, second = 0] = [trees[one], trees[other]];
-      return relationOf(isNowhereAbove(first, second, 0, 0), isNowhereAbove(second, first, 0, 0));
+      const first = trees[one] ?? 0;
+      const second = trees[other] ?? 0;
+      return relationOf(isLessOrEqual(first, second, 0, 0), isLessOrEqual(second, first, 0, 0));
     };
   },
 };
 
-/** `below` and `above` are what the trees' ancestors add. A number is a tree whose halves add nothing. */
-function isNowhereAbove(one: EventTree, other: EventTree, below: number, above: number): boolean {
-  if (typeof one === 'number' && typeof other === 'number') return below + one <= above + other;
+/** `offset` and `otherOffset` are the sums of the ancestors' bases. A number is a tree with two zero subtrees. */
+function isLessOrEqual(one: EventTree, other: EventTree, offset: number, otherOffset: number): boolean {
+  if (typeof one === 'number' && typeof other === 'number') return offset + one <= otherOffset + other;
   const [base, left, right] = typeof one === 'number' ? [one, 0, 0] : one;
   const [otherBase, otherLeft, otherRight] = typeof other === 'number' ? [other, 0, 0] : other;
-  const low = below + base;
-  const high = above + otherBase;
-  return isNowhereAbove(left, otherLeft, low, high) && isNowhereAbove(right, otherRight, low, high);
+  const low = offset + base;
+  const high = otherOffset + otherBase;
+  return isLessOrEqual(left, otherLeft, low, high) && isLessOrEqual(right, otherRight, low, high);
 }
 
 /**
- * A stamp `(identity, events)`, as the paper writes it or as nested lists. A flat list of numbers is a vector clock.
+ * Parses a stamp `(id, events)` in the paper's notation or as nested lists. A flat list of numbers is a vector clock.
  */
 function eventsOf(clock: Json): EventTree | undefined {
   const stamp = typeof clock === 'string' ? parsedTuple(clock) : clock;

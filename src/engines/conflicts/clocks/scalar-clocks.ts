@@ -1,21 +1,21 @@
 /**
- * Clocks that are one point on a line: Lamport clocks (1978) and hybrid logical clocks (Kulkarni, Demirbas, Madappa,
- * Avva, Leone 2014), which keep close to physical time. Whatever knows a version has a later clock; the reverse does
- * not follow. So two versions with the same clock are concurrent, and of two others it is certain only that the later
- * one is not before. Versions of one node are ordered, since a node has its writes in turn.
+ * Totally ordered clocks: Lamport clocks (1978) and hybrid logical clocks (Kulkarni, Demirbas, Madappa, Avva, Leone
+ * 2014), which stay close to physical time. Causal precedence implies a smaller clock, but not conversely. Equal clocks
+ * are therefore concurrent, and for unequal clocks it is only certain that the larger does not precede the smaller. The
+ * versions of one node are ordered, since a node writes sequentially.
  */
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { epochUnitOf } from '../../../kernel/epoch-unit.ts';
 import { type ClockKind, isCount, isRecord, type Relation } from './clock-kind.ts';
 
-/** Nanoseconds of a whole one are apart, for a double cannot count them all. */
+/** Sub-millisecond nanoseconds are stored separately, because a double cannot hold nanoseconds since 1970 exactly. */
 export type Reading = readonly [time: number, nanoseconds: number, logical: number];
 
 export const lamportClocks: ClockKind = {
   title: 'Lamport clocks',
   paper: 'lamport1978',
   example: '7',
-  blindSpot: 'A smaller Lamport clock means earlier or concurrent: only vector clocks tell which.',
+  limitation: 'A smaller Lamport clock means earlier or concurrent; only vector clocks distinguish the two.',
   ...scalarOrder((clock) =>
     isCount(clock)
       ? [clock, 0, 0]
@@ -29,7 +29,7 @@ export const hybridLogicalClocks: ClockKind = {
   title: 'hybrid logical clocks',
   paper: 'kulkarni2014',
   example: '{"physical": 1700000000000, "logical": 2}',
-  blindSpot: 'A smaller hybrid logical clock means earlier or concurrent: only vector clocks tell which.',
+  limitation: 'A smaller hybrid logical clock means earlier or concurrent; only vector clocks distinguish the two.',
   ...scalarOrder(hybridReading),
 };
 
@@ -37,8 +37,9 @@ const PHYSICAL = ['physical', 'physical_ms', 'wall', 'wall_time', 'walltime', 'p
 const LOGICAL = ['logical', 'counter', 'c'];
 
 /**
- * Both members and no other; also `1700000000000.2`, with a point, comma or colon before the logical part. The physical
- * part is in any unit since 1970: CockroachDB has nanoseconds, YugabyteDB microseconds.
+ * Parses an object with exactly a physical and a logical field, or a string such as `1700000000000.2` with a period,
+ * comma or colon as separator. The physical part is an epoch time in any unit: CockroachDB uses nanoseconds and
+ * YugabyteDB microseconds.
  */
 export function hybridReading(clock: Json): Reading | undefined {
   if (typeof clock === 'string') {
@@ -46,16 +47,16 @@ export function hybridReading(clock: Json): Reading | undefined {
     return time === undefined ? undefined : [...physicalTime(time), Number(logical)];
   }
   if (!isRecord(clock) || Object.keys(clock).length !== 2) return undefined;
-  const [time, logical] = [PHYSICAL, LOGICAL].map((names) => names.map((name) => clock[name]).find(isWhole));
+  const [time, logical] = [PHYSICAL, LOGICAL].map((names) => names.map((name) => clock[name]).find(isInteger));
   return time === undefined || logical === undefined ? undefined : [...physicalTime(String(time)), Number(logical)];
 }
 
-/** Nanoseconds have too many digits for a number. */
-function isWhole(value: Json | undefined): value is number | string {
+/** Digit strings are accepted because epoch nanoseconds exceed the safe integer range. */
+function isInteger(value: Json | undefined): value is number | string {
   return isCount(value) || (typeof value === 'string' && /^\d{1,20}$/.test(value));
 }
 
-/** Milliseconds, and the nanoseconds beyond them. */
+/** Splits an epoch time into milliseconds and the remaining nanoseconds. */
 function physicalTime(digits: string): readonly [number, number] {
   const unit = epochUnitOf(Number(digits));
   if (unit === 'seconds') return [Number(digits) * 1000, 0];
@@ -64,16 +65,16 @@ function physicalTime(digits: string): readonly [number, number] {
   return [Number(digits), 0];
 }
 
-/** Below 0 if the first is earlier. */
+/** Negative if the first reading is earlier. */
 export function compareReadings(one: Reading, other: Reading): number {
   return one[0] - other[0] || one[1] - other[1] || one[2] - other[2];
 }
 
 const NO_READING: Reading = [0, 0, 0];
 
-function scalarOrder(read: (clock: Json) => Reading | undefined): Pick<ClockKind, 'fits' | 'order'> {
+function scalarOrder(read: (clock: Json) => Reading | undefined): Pick<ClockKind, 'matches' | 'order'> {
   return {
-    fits: (clock) => read(clock) !== undefined,
+    matches: (clock) => read(clock) !== undefined,
     order: (versions) => {
       const readings = versions.map(({ clock }) => read(clock) ?? NO_READING);
       return (one, other): Relation => {

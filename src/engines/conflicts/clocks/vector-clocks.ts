@@ -1,10 +1,10 @@
 /**
- * Vector clocks and version vectors (Parker et al. 1983; Mattern 1989): how many writes of each node a version knows.
- * One version is before another if no entry of its clock is larger. Two comparisons per pair, linear in the nodes.
+ * Vector clocks and version vectors (Parker et al. 1983; Mattern 1989): the number of writes of each node in a
+ * version's causal history. One version precedes another if none of its entries is larger. Linear in the nodes per
+ * pair.
  *
- * Where it is said which node wrote a version, the clocks are also held against each other: whoever knows the k-th
- * write of a node knows all that this write knew. Clocks that break this were not made by counting, and what they say
- * about order means nothing.
+ * If the writers are known, the clocks are also validated: a clock that includes a node's k-th write must include that
+ * write's whole clock. Otherwise the clocks were not maintained correctly, and their order is meaningless.
  */
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
@@ -15,11 +15,11 @@ export const vectorClocks: ClockKind = {
   title: 'vector clocks',
   paper: 'mattern1989',
   example: '{"A": 2, "B": 1}',
-  fits: (clock) => entriesOf(clock) !== undefined,
+  matches: (clock) => entriesOf(clock) !== undefined,
   order: (versions) => {
-    const nodes = nodeNumbers();
+    const nodes = createNodeInterner();
     const clocks = versions.map(({ clock }) => clockOf(clock, nodes));
-    refuseContradictions(versions, clocks, nodes);
+    validateClocks(versions, clocks, nodes);
     return (one, other) => {
       const first = clocks[one] ?? NO_CLOCK;
       const second = clocks[other] ?? NO_CLOCK;
@@ -28,7 +28,7 @@ export const vectorClocks: ClockKind = {
   },
 };
 
-/** Nodes that the clocks count and that wrote none of the versions; none where it is not said who wrote them. */
+/** The nodes that appear in clocks but wrote none of the versions. Empty if any writer is unknown. */
 export function absentNodes(versions: readonly Version[]): string[] {
   const writers = new Set(versions.map(({ node }) => node));
   if (writers.has(undefined)) return [];
@@ -36,27 +36,27 @@ export function absentNodes(versions: readonly Version[]): string[] {
   return [...new Set(counted.map(([name]) => name))].filter((name) => !writers.has(name));
 }
 
-/** Gives every name a number. */
-export type NodeNumbers = (name: string) => number;
+/** Interns node names as indexes. */
+export type NodeInterner = (name: string) => number;
 
-export function nodeNumbers(): NodeNumbers {
-  const numbers = new Map<string, number>();
+export function createNodeInterner(): NodeInterner {
+  const indexes = new Map<string, number>();
   return (name) => {
-    const number = numbers.get(name) ?? numbers.size;
-    numbers.set(name, number);
+    const number = indexes.get(name) ?? indexes.size;
+    indexes.set(name, number);
     return number;
   };
 }
 
-export function clockOf(clock: Json, nodes: NodeNumbers): Clock {
-  const numbered: number[] = [];
-  for (const [name, count] of entriesOf(clock) ?? []) numbered[nodes(name)] = count;
-  return Array.from(numbered, (count) => count ?? 0);
+export function clockOf(clock: Json, nodes: NodeInterner): Clock {
+  const entries: number[] = [];
+  for (const [name, count] of entriesOf(clock) ?? []) entries[nodes(name)] = count;
+  return Array.from(entries, (count) => count ?? 0);
 }
 
 const PAIR = /^\s*([\p{L}\p{N}_.@-]+)\s*[:=]\s*(\d+)\s*$/u;
 
-/** Also written `A:2, B:1`, in any brackets, or as a list in which every node has its place. */
+/** Also accepts `A:2, B:1` in any brackets, and a positional list. */
 export function entriesOf(clock: Json): readonly (readonly [string, number])[] | undefined {
   if (Array.isArray(clock))
     return clock.length > 0 && clock.every(isCount) ? clock.map((count, index) => [`${index + 1}`, count]) : undefined;
@@ -72,7 +72,7 @@ export function entriesOf(clock: Json): readonly (readonly [string, number])[] |
   return pairs.every((pair) => pair !== null) ? pairs.map(([, name = '', count]) => [name, Number(count)]) : undefined;
 }
 
-function refuseContradictions(versions: readonly ClockedVersion[], clocks: readonly Clock[], nodes: NodeNumbers): void {
+function validateClocks(versions: readonly ClockedVersion[], clocks: readonly Clock[], nodes: NodeInterner): void {
   if (versions.some(({ clock }) => Array.isArray(clock))) return;
   const owners = versions.map(({ node }) => (node === undefined ? undefined : nodes(node)));
   for (const [index, owner] of owners.entries()) {
@@ -80,29 +80,31 @@ function refuseContradictions(versions: readonly ClockedVersion[], clocks: reado
     const own = owner === undefined ? undefined : (clocks[index]?.[owner] ?? 0);
     if (own === 0) failOnUncountedNode(version, index);
     if (owner === undefined || own === undefined) continue;
-    const ignorant = clocks.findIndex((clock) => (clock[owner] ?? 0) >= own && !holdsClock(clock, clocks[index] ?? []));
-    if (ignorant !== -1) failOnContradiction(version, versions[ignorant] as ClockedVersion, ignorant);
+    const inconsistent = clocks.findIndex(
+      (clock) => (clock[owner] ?? 0) >= own && !holdsClock(clock, clocks[index] ?? []),
+    );
+    if (inconsistent !== -1) failOnContradiction(version, versions[inconsistent] as ClockedVersion, inconsistent);
   }
 }
 
 function failOnUncountedNode({ id, node, clock }: ClockedVersion, index: number): never {
   return fail('input/conflict', {
-    message: 'a clock does not count the node that wrote the version',
+    message: 'a clock has no entry for the node that wrote the version',
     path: `versions[${index}].clock`,
     received: renderReceived(clock),
-    expected: `an entry for ${node}; it knows ${(entriesOf(clock) ?? []).map(([name]) => name).join(', ') || 'none'}`,
-    nextStep: `Correct the node of ${id}, or leave "node" out: the clocks are then compared as they stand.`,
+    expected: `an entry for ${node}; the clock has entries for ${(entriesOf(clock) ?? []).map(([name]) => name).join(', ') || 'none'}`,
+    nextStep: `Correct the node of ${id}, or omit "node" to compare the clocks without validation.`,
   });
 }
 
-function failOnContradiction(known: ClockedVersion, knower: ClockedVersion, index: number): never {
+function failOnContradiction(earlier: ClockedVersion, later: ClockedVersion, index: number): never {
   return fail('input/conflict', {
     message: 'two clocks contradict each other',
     path: `versions[${index}].clock`,
-    received: renderReceived(knower.clock),
-    expected: `all entries of ${renderReceived(known.clock)}, since it counts the write of ${known.node} that made ${known.id}`,
+    received: renderReceived(later.clock),
+    expected: `at least the entries of ${renderReceived(earlier.clock)}, since the clock includes the write of ${earlier.id} by ${earlier.node}`,
     nextStep:
       'Correct the clocks. If the store adds its own entry to the old clock that a client sends, they are dotted version vectors: ' +
-      'send {"dot": ["A", 3], "context": {"A": 1}}, or leave "node" out to compare them as they stand.',
+      'send {"dot": ["A", 3], "context": {"A": 1}}, or omit "node" to compare them without validation.',
   });
 }

@@ -1,6 +1,4 @@
-/**
- * The data types that the gossip protocol replicates, as they are there: counters, 2P-set and LWW-register.
- */
+/** Adapters for the CRDTs that the gossip protocol implements: counters, 2P-set and LWW-register. */
 import type { Json } from '../../../kernel/canonical-json.ts';
 import {
   applyOperation,
@@ -17,24 +15,24 @@ import { NO_CLOCK } from '../../protocols/vector-clock.ts';
 import type { Action } from '../script/steps.ts';
 import type { ReplicatedType } from './replicated-type.ts';
 
-export const gCounter = gossiped('g_counter', amountOf);
-export const pnCounter = gossiped('pn_counter', amountOf);
-export const twoPhaseSet = gossiped('two_phase_set', elementsOf);
-export const lwwRegister = gossiped('lww_register', (read, values) => values[read as number] ?? null);
+export const gCounter = fromGossipType('g_counter', amountOf);
+export const pnCounter = fromGossipType('pn_counter', amountOf);
+export const twoPhaseSet = fromGossipType('two_phase_set', elementsOf);
+export const lwwRegister = fromGossipType('lww_register', (read, values) => values[read as number] ?? null);
 
 type Read = ReturnType<typeof readPayload>;
 
-function gossiped(
+function fromGossipType(
   dataType: DataType,
-  show: (read: Read, values: readonly Json[]) => Json,
+  format: (read: Read, values: readonly Json[]) => Json,
 ): ReplicatedType<Payload, Effect> {
   return {
     actions: UPDATES[dataType] as readonly Action[],
     empty: emptyPayload(dataType),
     prepare: (state, { action, value, stampMs }) => prepare(state, { kind: action, value }, stampMs),
-    apply: (state, effect, maker) => applyOperation(state, { ...maker, context: NO_CLOCK, key: 0, effect }),
+    apply: (state, effect, dot) => applyOperation(state, { ...dot, context: NO_CLOCK, key: 0, effect }),
     merge: mergePayloads,
-    read: (state, values) => show(readPayload(state), values),
+    read: (state, values) => format(readPayload(state), values),
   };
 }
 

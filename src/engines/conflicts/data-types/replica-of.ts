@@ -1,6 +1,6 @@
 /**
- * A replica of one of our data types: it merges states, and applies its own updates by their effects. What the type
- * does not have, it leaves out.
+ * A replica of a built-in CRDT. It merges states and applies local updates through their effects. Updates that the type
+ * does not support are ignored.
  */
 import { canonicalJson, type Json } from '../../../kernel/canonical-json.ts';
 import { type Clock, joinClocks, NO_CLOCK, withEntry } from '../../protocols/vector-clock.ts';
@@ -8,42 +8,42 @@ import { isWithin } from '../script/families.ts';
 import type { NumberedStep, Replica } from '../script/replica.ts';
 import type { ReplicatedType, Update } from './replicated-type.ts';
 
-export interface Known<State> {
+export interface VersionedState<State> {
   readonly state: State;
-  /** By node, how many of its updates are in the state. */
+  /** The version vector of the state. */
   readonly clock: Clock;
 }
 
 export function replicaOf<State, Effect>(
   type: ReplicatedType<State, Effect>,
-  values: ValueNumbers,
-): Replica<Known<State>> {
-  let known: Known<State> = { state: type.empty, clock: NO_CLOCK };
+  values: ValueInterner,
+): Replica<VersionedState<State>> {
+  let current: VersionedState<State> = { state: type.empty, clock: NO_CLOCK };
   return {
     update: (step) => {
       const update = updateOf(step, values);
-      const effect = type.actions.includes(step.action) ? type.prepare(known.state, update) : undefined;
-      const state = effect === undefined ? known.state : type.apply(known.state, effect, update);
-      known = { state, clock: withEntry(known.clock, update.node, update.count) };
+      const effect = type.actions.includes(step.action) ? type.prepare(current.state, update) : undefined;
+      const state = effect === undefined ? current.state : type.apply(current.state, effect, update);
+      current = { state, clock: withEntry(current.clock, update.node, update.count) };
     },
-    snapshot: () => known,
-    merge: (theirs) => {
-      const state = type.merge(known.state, theirs.state, known.clock, theirs.clock);
-      known = { state, clock: joinClocks(known.clock, theirs.clock) };
+    snapshot: () => current,
+    merge: (remote) => {
+      const state = type.merge(current.state, remote.state, current.clock, remote.clock);
+      current = { state, clock: joinClocks(current.clock, remote.clock) };
     },
-    read: () => type.read(known.state, values.list),
+    read: () => type.read(current.state, values.list),
   };
 }
 
-export function updateOf(step: NumberedStep, values: ValueNumbers): Update {
+export function updateOf(step: NumberedStep, values: ValueInterner): Update {
   const { action, value = null, key = '', index, count: _, stampMs } = step;
   const isAmount = action === 'increment' || action === 'decrement';
   return {
     action,
-    node: step.number,
+    node: step.nodeIndex,
     count: step.ordinal,
-    value: isAmount ? Number(value ?? 1) : values.numberOf(value),
-    key: values.numberOf(key),
+    value: isAmount ? Number(value ?? 1) : values.idOf(value),
+    key: values.idOf(key),
     isWithinKey: (other) => isWithin(values.list[other] as string, key),
     stampMs,
     index: index ?? Number.POSITIVE_INFINITY,
@@ -52,24 +52,24 @@ export function updateOf(step: NumberedStep, values: ValueNumbers): Update {
   };
 }
 
-/** Values by number: types compare numbers instead of values. */
-export interface ValueNumbers {
+/** Interns values as ids, so that the types compare numbers instead of JSON. */
+export interface ValueInterner {
   readonly list: readonly Json[];
-  readonly numberOf: (value: Json) => number;
+  readonly idOf: (value: Json) => number;
 }
 
-/** The values at hand are numbered in the order of their text, which is the order in which sets show them. */
-export function valueNumbers(values: readonly Json[]): ValueNumbers {
+/** The initial values get ids in canonical JSON order, which is the order in which sets list them. */
+export function createValueInterner(values: readonly Json[]): ValueInterner {
   const texts = [...new Set(values.map(canonicalJson))].sort();
-  const numbers = new Map(texts.map((text, number) => [text, number]));
+  const ids = new Map(texts.map((text, number) => [text, number]));
   const list = texts.map((text) => JSON.parse(text) as Json);
   return {
     list,
-    numberOf: (value) => {
+    idOf: (value) => {
       const text = canonicalJson(value);
-      const known = numbers.get(text);
-      if (known !== undefined) return known;
-      numbers.set(text, list.length);
+      const existing = ids.get(text);
+      if (existing !== undefined) return existing;
+      ids.set(text, list.length);
       return list.push(value) - 1;
     },
   };

@@ -1,44 +1,43 @@
 /**
- * What a replicated data type is: states that merge, and updates whose effect can be sent instead (Shapiro et al.
- * 2011).
+ * A CRDT in both its state-based and operation-based forms (Shapiro et al. 2011).
  *
- * Values are numbered before a type sees them, so that types compare and sort numbers; only {@link ReplicatedType.read}
- * knows what they stand for.
+ * Values are interned before they reach a type, so that types compare and sort numbers. Only {@link
+ * ReplicatedType.read} maps them back.
  */
 import type { Json } from '../../../kernel/canonical-json.ts';
 import type { Clock } from '../../protocols/vector-clock.ts';
 import type { Action } from '../script/steps.ts';
 
 export interface ReplicatedType<State = unknown, Effect = unknown> {
-  /** Updates that it has. */
+  /** The supported updates. */
   readonly actions: readonly Action[];
   readonly empty: State;
-  /** What an update does wherever it arrives; undefined where it does nothing at this replica. */
+  /** Computes an update's effect at its source replica. Undefined if the update has no effect there. */
   readonly prepare: (state: State, update: Update) => Effect | undefined;
-  /** Delivered once to every replica, after all that its maker knew. */
-  readonly apply: (state: State, effect: Effect, maker: Maker) => State;
-  /** The join of two states, each with the updates that its side knows. */
-  readonly merge: (mine: State, theirs: State, myClock: Clock, theirClock: Clock) => State;
+  /** Applies an effect. Requires exactly-once, causal delivery. */
+  readonly apply: (state: State, effect: Effect, dot: Dot) => State;
+  /** The join of two states, given their version vectors. */
+  readonly merge: (local: State, remote: State, localClock: Clock, remoteClock: Clock) => State;
   readonly read: (state: State, values: readonly Json[]) => Json;
 }
 
-/** An update, as its type sees it. */
-export interface Update extends Maker {
+/** An update with interned values. */
+export interface Update extends Dot {
   readonly action: Action;
-  /** Number of the value; for counters the amount itself. */
+  /** The value id, or for counters the amount. */
   readonly value: number;
-  /** For maps: the number of the key, and whether another one lies within it. */
+  /** For maps: the key id, and a test for whether another key is nested under it. */
   readonly key: number;
   readonly isWithinKey: (other: number) => boolean;
   readonly stampMs: number;
-  /** For sequences: where, how many characters go, and which come. */
+  /** For sequences: the position, the number of characters to delete, and the text to insert. */
   readonly index: number;
   readonly length: number;
   readonly text: string;
 }
 
-/** The update is the `count`-th of its node. */
-export interface Maker {
+/** Identifies an update as the `count`-th of its node. */
+export interface Dot {
   readonly node: number;
   readonly count: number;
 }

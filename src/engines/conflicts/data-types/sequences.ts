@@ -1,16 +1,16 @@
 /**
- * Sequences of characters as trees of insertions. A character hangs on a neighbour that it was written next to; the
- * text is the tree read from left to right; what is deleted stays as a tombstone, because others may hang on it.
+ * Sequence CRDTs as insertion trees. Each character is a child of a neighbor that it was inserted next to, and the text
+ * is the in-order traversal. Deleted characters remain as tombstones, because they may have children.
  *
- * - rga (Roh, Jeon, Kim, Lee 2011, as the causal tree to which it is equivalent): every character hangs right of its
- *   left neighbour, the newest first. Two people who write backwards at one place hang all their characters on the same
- *   neighbour, and these interleave.
- * - fugue (Weidner, Kleppmann 2025, algorithm 1): a character hangs right of its left neighbour if nothing does yet,
- *   else left of its right neighbour. So whatever one person writes at one place, in either direction, is one subtree,
- *   and stays together.
+ * rga (Roh, Jeon, Kim, Lee 2011, as the equivalent causal tree): a character is a right child of its left neighbor,
+ * newest first. If two users type backward at the same position, all their characters share one parent and interleave.
  *
- * Identifiers are Lamport clocks with the node. Fugue has the characters of one node first, RGA the newest. Reading and
- * each update take O(n log n).
+ * fugue (Weidner, Kleppmann 2025, algorithm 1): a character is a right child of its left neighbor if that has none yet,
+ * and otherwise a left child of its right neighbor. A passage typed at one position, in either direction, forms one
+ * subtree and does not interleave.
+ *
+ * Identifiers combine a Lamport clock and the node. Fugue orders siblings by node, and RGA newest first. Reads and
+ * updates take O(n log n).
  */
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
@@ -32,18 +32,18 @@ const NODES = 2 ** 20;
 const ROOT = 0;
 
 interface Placement {
-  readonly siblings: (one: number, other: number) => number;
-  /** Where a character belongs that is written between two others, of which the right one may be deleted. */
+  readonly compareSiblings: (one: number, other: number) => number;
+  /** The tree position of a character inserted between two others. The right neighbor may be a tombstone. */
   readonly place: (tree: Tree, left: number, right: number | undefined) => Pick<Character, 'parent' | 'isLeft'>;
 }
 
 export const rga = sequence({
-  siblings: (one, other) => other - one,
+  compareSiblings: (one, other) => other - one,
   place: (_, left) => ({ parent: left, isLeft: false }),
 });
 
 export const fugue = sequence({
-  siblings: (one, other) => (one % NODES) - (other % NODES) || one - other,
+  compareSiblings: (one, other) => (one % NODES) - (other % NODES) || one - other,
   place: (tree, left, right) =>
     right === undefined || tree.childrenOf(left, false).length === 0
       ? { parent: left, isLeft: false }
@@ -51,10 +51,10 @@ export const fugue = sequence({
 });
 
 function sequence(placement: Placement): ReplicatedType<Characters, readonly Character[]> {
-  /** A state is read more often than changed. */
+  /** Caches the tree of each state, since states are read more often than changed. */
   const trees = new WeakMap<Characters, Tree>();
   const treeOf = (state: Characters): Tree => {
-    const tree = trees.get(state) ?? growTree(state, placement);
+    const tree = trees.get(state) ?? buildTree(state, placement);
     trees.set(state, tree);
     return tree;
   };
@@ -66,8 +66,8 @@ function sequence(placement: Placement): ReplicatedType<Characters, readonly Cha
       const changed = update.action === 'insert' ? inserted(tree, update, placement) : deleted(tree, update);
       return changed.length === 0 ? undefined : changed;
     },
-    apply: (state, changed) => joined(state, changed),
-    merge: (mine, theirs) => joined(mine, theirs.values()),
+    apply: (state, changed) => join(state, changed),
+    merge: (local, remote) => join(local, remote.values()),
     read: (state): Json =>
       visible(treeOf(state))
         .map(({ text }) => text)
@@ -76,7 +76,8 @@ function sequence(placement: Placement): ReplicatedType<Characters, readonly Cha
 }
 
 /**
- * The first character finds its place; each of the others hangs on the one before, since nothing else can be there yet.
+ * Only the first character needs placement. Each later one is a right child of its predecessor, which has no other
+ * child.
  */
 function inserted(tree: Tree, { node, index, text }: Update, { place }: Placement): Character[] {
   const left = index === 0 ? ROOT : (visible(tree)[index - 1]?.id ?? ROOT);
@@ -97,14 +98,14 @@ function deleted(tree: Tree, { index, length }: Update): Character[] {
     .map((character) => ({ ...character, isDeleted: true }));
 }
 
-function joined(mine: Characters, theirs: Iterable<Character>): Characters {
-  const all = new Map(mine);
-  for (const character of theirs) if (all.get(character.id)?.isDeleted !== true) all.set(character.id, character);
+function join(local: Characters, remote: Iterable<Character>): Characters {
+  const all = new Map(local);
+  for (const character of remote) if (all.get(character.id)?.isDeleted !== true) all.set(character.id, character);
   return all;
 }
 
 interface Tree {
-  /** All, the deleted too, from left to right. */
+  /** All characters in order, including tombstones. */
   readonly characters: readonly Character[];
   readonly childrenOf: (parent: number, isLeft: boolean) => readonly Character[];
 }
@@ -113,22 +114,19 @@ function visible({ characters }: Tree): Character[] {
   return characters.filter(({ isDeleted }) => !isDeleted);
 }
 
-function growTree(state: Characters, { siblings }: Placement): Tree {
-  const inOrder = [...state.values()].sort((one, other) => siblings(one.id, other.id));
+function buildTree(state: Characters, { compareSiblings }: Placement): Tree {
+  const inOrder = [...state.values()].sort((one, other) => compareSiblings(one.id, other.id));
   const children = groupBy(inOrder, ({ parent, isLeft }) => sideOf(parent, isLeft));
   const childrenOf: Tree['childrenOf'] = (parent, isLeft) => children.get(sideOf(parent, isLeft)) ?? [];
-  return { characters: leftToRight(childrenOf), childrenOf };
+  return { characters: traverseInOrder(childrenOf), childrenOf };
 }
 
 function sideOf(parent: number, isLeft: boolean): string {
   return `${parent}${isLeft ? '<' : '>'}`;
 }
 
-/**
- * Left children, the character, right children; with a stack of its own, since a typed text is a tree as deep as it is
- * long.
- */
-function leftToRight(childrenOf: Tree['childrenOf']): Character[] {
+/** Uses an explicit stack, because sequentially typed text forms a tree as deep as the text is long. */
+function traverseInOrder(childrenOf: Tree['childrenOf']): Character[] {
   const characters: Character[] = [];
   const pending = childrenOf(ROOT, false)
     .map((character) => ({ character, isNext: false }))

@@ -1,16 +1,16 @@
 /**
- * The OR-set as it was first described, with tombstones (Shapiro et al., INRIA RR-7506, specification 15): every
- * addition makes a tag, and a removal puts the tags that it sees among the removed ones, forever. So it is a 2P-set of
- * tags. It shows the same elements as the or_set without tombstones, and grows with every addition and removal.
+ * The original OR-set with tombstones (Shapiro et al., INRIA RR-7506, specification 15): every add creates a tag, and a
+ * remove permanently tombstones the tags it has observed. It is thus a 2P-set of tags. It has the same elements as the
+ * or_set without tombstones, but grows with every add and remove.
  */
 import { applyOperation, emptyPayload, mergePayloads, type Payload } from '../../protocols/crdt-gossip/data-types.ts';
 import { NO_CLOCK } from '../../protocols/vector-clock.ts';
-import type { Maker, ReplicatedType } from './replicated-type.ts';
+import type { Dot, ReplicatedType } from './replicated-type.ts';
 
-/** Element, node and count in one number of 53 bits. */
+/** A tag packs the element, node and count into 53 bits. */
 const NODE = 2 ** 14;
 const ELEMENT = 2 ** 34;
-const tagOf = (element: number, { node, count }: Maker): number => element * ELEMENT + node * NODE + count;
+const tagOf = (element: number, { node, count }: Dot): number => element * ELEMENT + node * NODE + count;
 const elementOf = (tag: number): number => Math.floor(tag / ELEMENT);
 
 export const orSetWithTombstones: ReplicatedType<
@@ -21,14 +21,14 @@ export const orSetWithTombstones: ReplicatedType<
   empty: emptyPayload('two_phase_set'),
   prepare: (state, update) => {
     if (update.action === 'add') return { isAdded: true, tags: [tagOf(update.value, update)] };
-    const seen = visible(state).filter((tag) => elementOf(tag) === update.value);
-    return seen.length === 0 ? undefined : { isAdded: false, tags: seen };
+    const observed = visible(state).filter((tag) => elementOf(tag) === update.value);
+    return observed.length === 0 ? undefined : { isAdded: false, tags: observed };
   },
-  apply: (state, { isAdded, tags }, maker) =>
+  apply: (state, { isAdded, tags }, dot) =>
     tags.reduce(
       (payload, element) =>
         applyOperation(payload, {
-          ...maker,
+          ...dot,
           context: NO_CLOCK,
           key: 0,
           effect: { kind: 'two_phase_set', element, isAdded },

@@ -1,6 +1,4 @@
-/**
- * Automerge: sequences by RGA, and maps in which one of concurrent values is shown and the others can be asked for.
- */
+/** Automerge: RGA sequences, and maps that expose one of several concurrent values and keep the others as conflicts. */
 import type * as Automerge from '@automerge/automerge';
 import type { Json } from '../../../kernel/canonical-json.ts';
 import type { NumberedStep, Replica } from '../script/replica.ts';
@@ -13,9 +11,9 @@ interface Shared {
 
 export const automerge: Library = {
   packageName: '@automerge/automerge',
-  decides: {
-    text: 'text that two people type backwards in one place interleaves',
-    map: 'one of the concurrent values is shown; getConflicts returns the others, unless the object around them was replaced',
+  semantics: {
+    text: 'text that two users type backward at the same position is interleaved',
+    map: 'one concurrent value wins; getConflicts returns the others, unless their parent object was replaced',
   },
   load: async () => {
     const library = await import('@automerge/automerge');
@@ -37,24 +35,24 @@ export const automerge: Library = {
   },
 };
 
-interface Use {
+interface DocumentAdapter {
   readonly update: (shared: Shared, step: NumberedStep) => void;
   readonly read: (shared: Shared) => Json;
 }
 
-/** Changes carry the time unless told otherwise, and documents need a common beginning to be merged. */
-const TIMELESS = { time: 0 };
+/** Changes are timestamped by default, so a fixed time keeps the common initial change identical on all replicas. */
+const FIXED_TIME = { time: 0 };
 
-function replicaOf(library: typeof Automerge, node: number, { update, read }: Use): Replica {
+function replicaOf(library: typeof Automerge, node: number, { update, read }: DocumentAdapter): Replica {
   const actorOf = (number: number): string => number.toString(16).padStart(8, '0');
-  const beginning = library.change(library.init<Shared>({ actor: actorOf(0) }), TIMELESS, (shared) => {
+  const initial = library.change(library.init<Shared>({ actor: actorOf(0) }), FIXED_TIME, (shared) => {
     shared.text = '';
     shared.map = {};
   });
-  let document = library.clone(beginning, { actor: actorOf(node + 1) });
+  let document = library.clone(initial, { actor: actorOf(node + 1) });
   return {
     update: (step) => {
-      document = library.change(document, TIMELESS, (shared) => update(shared, step));
+      document = library.change(document, FIXED_TIME, (shared) => update(shared, step));
     },
     snapshot: () => library.clone(document),
     merge: (other) => {

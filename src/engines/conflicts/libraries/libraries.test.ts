@@ -1,6 +1,4 @@
-/**
- * The real libraries: what was published and measured about them, and our own sequences against them.
- */
+/** Checks the real libraries against their published behavior, and our sequence CRDTs against them. */
 import fc from 'fast-check';
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { FamilyName } from '../script/families.ts';
@@ -9,7 +7,7 @@ import { knownUpdates } from '../script/known-updates.ts';
 import { markText } from '../script/marked-text.ts';
 import { readScript } from '../script/read-script.ts';
 import { strategiesFor } from '../script/strategies.ts';
-import { LIBRARIES, type LibraryName, libraryStrategies } from './catalogue.ts';
+import { LIBRARIES, type LibraryName, libraryStrategies } from './catalog.ts';
 
 const NAMES = Object.keys(LIBRARIES) as LibraryName[];
 
@@ -17,16 +15,16 @@ beforeAll(async () => {
   await libraryStrategies(NAMES, 'text', knownUpdates([]));
 });
 
-/** By strategy, with text as it is read. */
+/** The outcome of each strategy, with text decoded. */
 async function compare(family: FamilyName, lines: readonly string[]): Promise<Readonly<Record<string, Outcome>>> {
   const steps = readScript(lines);
-  const { steps: marked, shown } =
-    family === 'text' ? markText(steps, false) : { steps, shown: (value: Outcome['merged']) => value };
+  const { steps: marked, decode } =
+    family === 'text' ? markText(steps, false) : { steps, decode: (value: Outcome['merged']) => value };
   const script = knownUpdates(marked);
   const strategies = [...(await libraryStrategies(NAMES, family, script)), ...strategiesFor(family, script)];
   const outcomes = strategies.map((strategy) => judgeStrategy(strategy, family, script));
   return Object.fromEntries(
-    outcomes.map((outcome) => [outcome.strategy.name, { ...outcome, merged: shown(outcome.merged) }]),
+    outcomes.map((outcome) => [outcome.strategy.name, { ...outcome, merged: decode(outcome.merged) }]),
   );
 }
 
@@ -35,43 +33,48 @@ const typed = (node: string, text: string, at: (offset: number) => number): stri
 
 describe('text', () => {
   /** Weidner and Kleppmann 2025, table 1. */
-  test('Automerge interleaves what two people write backwards, Yjs and Loro do not', async () => {
+  test('Automerge interleaves text that two users type backward; Yjs and Loro do not', async () => {
     const backwards = await compare('text', [...typed('A', 'aaaa', () => 0), ...typed('B', 'bbbb', () => 0)]);
     expect(backwards).toMatchObject({
       yjs: { merged: 'aaaabbbb' },
       automerge: { merged: 'babababa' },
       loro: { merged: 'aaaabbbb' },
     });
-    expect(NAMES.filter((name) => backwards[name]?.flaws.length !== 0)).toEqual(['automerge']);
+    expect(NAMES.filter((name) => backwards[name]?.anomalies.length !== 0)).toEqual(['automerge']);
     const forwards = await compare('text', [
       ...typed('A', 'aaaa', (offset) => offset),
       ...typed('B', 'bbbb', (offset) => offset),
     ]);
-    expect(NAMES.flatMap((name) => forwards[name]?.flaws)).toEqual([]);
+    expect(NAMES.flatMap((name) => forwards[name]?.anomalies)).toEqual([]);
   });
 
   const edits = (isDeleting: boolean) =>
     fc.array(fc.tuple(fc.nat(2), fc.nat(4), fc.nat(9)), { minLength: 4, maxLength: 24 }).map((moves) =>
-      moves.map(([node, kind, place], index) => {
+      moves.map(([node, kind, position], index) => {
         const name = 'ABC'[index < 3 ? index : node];
-        if (index >= 3 && kind === 0) return `${name} merges ${'ABC'[place % 3]}`;
+        if (index >= 3 && kind === 0) return `${name} merges ${'ABC'[position % 3]}`;
         return isDeleting && kind === 1
-          ? `${name}: delete(${place}, 2)`
-          : `${name}: insert(${place}, "${String.fromCharCode(97 + index)}")`;
+          ? `${name}: delete(${position}, 2)`
+          : `${name}: insert(${position}, "${String.fromCharCode(97 + index)}")`;
       }),
     );
 
-  test('all converge, lose nothing and double nothing', async () => {
+  test('all converge without losing or duplicating text', async () => {
     await fc.assert(
       fc.asyncProperty(edits(true), async (lines) => {
         const outcomes = await compare('text', lines);
         for (const name of [...NAMES, 'fugue', 'rga']) {
-          const { converges, lost, flaws } = outcomes[name] as Outcome;
-          expect({ name, converges, lost, doubled: flaws.filter((flaw) => flaw.includes('twice')) }).toEqual({
+          const { converges, lost, anomalies } = outcomes[name] as Outcome;
+          expect({
+            name,
+            converges,
+            lost,
+            duplicated: anomalies.filter((anomaly) => anomaly.includes('twice')),
+          }).toEqual({
             name,
             converges: true,
             lost: [],
-            doubled: [],
+            duplicated: [],
           });
         }
       }),
@@ -79,8 +82,8 @@ describe('text', () => {
     );
   });
 
-  /** Without deletions: Automerge's clocks count them too, so that ties end otherwise. */
-  test('our RGA gives the text of Automerge, and our Fugue that of Loro, letter by letter', async () => {
+  /** No deletions, because Automerge's clocks count them too, which changes how ties are broken. */
+  test('our RGA matches Automerge and our Fugue matches Loro, character by character', async () => {
     await fc.assert(
       fc.asyncProperty(edits(false), async (lines) => {
         const { automerge, rga, loro, fugue } = await compare('text', lines);
@@ -93,7 +96,7 @@ describe('text', () => {
 });
 
 describe('maps', () => {
-  test('one of two concurrent values stays, and whoever has seen a value replaces it', async () => {
+  test('one of two concurrent values wins, and a causally later write replaces both', async () => {
     const outcomes = await compare('map', ['A: set(title, x)', 'B: set(title, y)', 'sync', 'A: set(title, z)']);
     for (const name of NAMES)
       expect(outcomes[name]).toMatchObject({ merged: { title: 'z' }, lost: [], converges: true });
@@ -102,11 +105,8 @@ describe('maps', () => {
     expect(concurrent.or_map).toMatchObject({ merged: { title: ['x', 'y'] }, lost: [] });
   });
 
-  /**
-   * Known of Automerge since its first version: two objects made under one key are two objects, and one of them is
-   * hidden.
-   */
-  test('of two objects made under one key at the same time one is gone with all its fields', async () => {
+  /** A long-standing Automerge behavior: objects created concurrently under one key are distinct, and one is hidden. */
+  test('one of two objects created concurrently under a key is lost with all its fields', async () => {
     const outcomes = await compare('map', ['A: set(config.a, 1)', 'B: set(config.b, 2)']);
     for (const name of NAMES) expect(outcomes[name]?.lost, name).toHaveLength(1);
     expect(outcomes.or_map).toMatchObject({ merged: { 'config.a': 1, 'config.b': 2 }, lost: [] });

@@ -1,26 +1,26 @@
 /**
- * A library for shared documents, run as it is to see what it makes of a script.
+ * An adapter that runs a script on a third-party CRDT library.
  *
- * The libraries are large and not part of this program: they are loaded when asked for, from where the user has
- * installed them. Identifiers follow from the node, so that the same script gives the same result.
+ * The libraries are large and not bundled, so they are loaded on demand from the user's installation. Actor ids derive
+ * from the node index, which makes results deterministic.
  */
 import type { Json } from '../../../kernel/canonical-json.ts';
 import type { NumberedStep, Replica } from '../script/replica.ts';
 
 export interface Library {
   readonly packageName: string;
-  /** What it decides where updates conflict. */
-  readonly decides: { readonly text: string; readonly map: string };
+  /** Describes how the library resolves conflicts. */
+  readonly semantics: { readonly text: string; readonly map: string };
   readonly load: () => Promise<Documents>;
 }
 
-/** Makes the replica of a node. Of a map the values at these paths are read. */
+/** Creates the replica of a node. A map replica reads the values at `paths`. */
 export interface Documents {
   readonly text: (node: number) => Replica;
   readonly map: (node: number, paths: readonly string[]) => Replica;
 }
 
-/** A document of a library: a text, a map, and how it reaches other replicas. */
+/** A library document: a text, a map, and the functions that synchronize it. */
 interface Shared extends Pick<Replica, 'snapshot' | 'merge'> {
   readonly text: {
     readonly insert: (index: number, text: string) => void;
@@ -30,7 +30,7 @@ interface Shared extends Pick<Replica, 'snapshot' | 'merge'> {
   readonly fields: Fields;
 }
 
-/** Of a library whose texts and maps change in place. */
+/** Adapts a library whose texts and maps are mutated in place. */
 export function documentsOf(open: (node: number) => Shared): Documents {
   return {
     text: (node) => {
@@ -48,7 +48,7 @@ export function documentsOf(open: (node: number) => Shared): Documents {
   };
 }
 
-/** A map of a library, whose values may be maps again. */
+/** A library map, which may contain nested maps. */
 interface SharedMap {
   readonly get: (name: string) => unknown;
   readonly set: (name: string, value: Json) => unknown;
@@ -56,7 +56,7 @@ interface SharedMap {
   readonly toJSON: () => unknown;
 }
 
-/** `create` puts an empty map into a field. */
+/** `create` stores an empty map in a field. */
 export function fieldsOf<Map extends SharedMap>(
   map: Map,
   isMap: (value: unknown) => value is Map,
@@ -83,18 +83,18 @@ export function updateFields(root: Fields, { action, key = '', value = null }: N
   else parentAt(root, key.split('.'))?.remove(key.split('.').at(-1) ?? '');
 }
 
-/** An object within a document, as the libraries have it. */
+/** A library-independent view of an object in a document. */
 export interface Fields {
   readonly get: (name: string) => Json | undefined;
   readonly set: (name: string, value: Json) => void;
   readonly remove: (name: string) => void;
   /** The object in a field, if there is one. */
   readonly inner: (name: string) => Fields | undefined;
-  /** Puts an empty object there. */
+  /** Stores an empty object in the field. */
   readonly create: (name: string) => Fields;
 }
 
-/** Objects on the way are made where they are missing, and objects as values are shared as objects. */
+/** Creates missing parent objects. An object value becomes a nested shared object. */
 function setAt(root: Fields, path: readonly string[], value: Json): void {
   const name = path.at(-1) ?? '';
   const parent = path.slice(0, -1).reduce((fields, step) => fields.inner(step) ?? fields.create(step), root);
@@ -103,10 +103,10 @@ function setAt(root: Fields, path: readonly string[], value: Json): void {
     return;
   }
   const object = parent.create(name);
-  for (const [key, member] of Object.entries(value)) setAt(object, [key], member);
+  for (const [key, field] of Object.entries(value)) setAt(object, [key], field);
 }
 
-/** The values of those paths at which there is one. */
+/** The values at the paths that exist. */
 export function valuesAt(root: Fields, paths: readonly string[]): Json {
   const values = paths.map(
     (path) => [path, parentAt(root, path.split('.'))?.get(path.split('.').at(-1) ?? '')] as const,

@@ -1,14 +1,12 @@
-/**
- * Loro: sequences by Fugue, and maps in which the last write by Lamport clock wins.
- */
+/** Loro: Fugue sequences, and last-write-wins maps ordered by Lamport clock. */
 import type * as Loro from 'loro-crdt';
 import { documentsOf, fieldsOf, type Library } from './library.ts';
 
 export const loro: Library = {
   packageName: 'loro-crdt',
-  decides: {
-    text: 'text that one person types in one place stays together',
-    map: 'the concurrent value with the larger Lamport clock wins, then that of the larger peer; the other is lost',
+  semantics: {
+    text: 'text that one user types at one position is never interleaved',
+    map: 'the concurrent value with the larger Lamport clock wins, with ties broken by peer id; the other is lost',
   },
   load: async () => {
     const library = await import('loro-crdt');

@@ -1,14 +1,12 @@
-/**
- * Yjs: sequences by YATA, and maps in which one of concurrent values stays.
- */
+/** Yjs: YATA sequences, and maps that keep one of several concurrent values. */
 import type * as Yjs from 'yjs';
 import { documentsOf, fieldsOf, type Library } from './library.ts';
 
 export const yjs: Library = {
   packageName: 'yjs',
-  decides: {
-    text: 'text that one person types in one place stays together',
-    map: 'the concurrent value of the larger client id wins; the other is lost',
+  semantics: {
+    text: 'text that one user types at one position is never interleaved',
+    map: 'the concurrent value with the larger client id wins; the other is lost',
   },
   load: async () => {
     const library = await import('yjs');

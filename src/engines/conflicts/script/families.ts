@@ -1,7 +1,4 @@
-/**
- * Kinds of things that are replicated, by what their updates mean when nobody else writes: what every strategy is
- * measured by.
- */
+/** The families of replicated data and their sequential semantics, which are the baseline for every strategy. */
 import { canonicalJson, type Json } from '../../../kernel/canonical-json.ts';
 import type { Action, Step } from './steps.ts';
 
@@ -10,10 +7,10 @@ export interface Family {
   readonly empty: Json;
   /** The value after an update. */
   readonly updated: (value: Json, step: Step) => Json;
-  /** How applications usually make one value of two, where they do, and what that decides. */
+  /** The typical application-level merge of two values, if there is one, with a description of its semantics. */
   readonly merge?: {
     readonly name: 'union' | 'max';
-    readonly decides: string;
+    readonly semantics: string;
     readonly merged: (one: Json, other: Json) => Json;
   };
 }
@@ -28,12 +25,12 @@ export const FAMILIES: Readonly<Record<FamilyName, Family>> = {
     empty: [],
     updated: (value, { action, value: element = null }) => {
       const others = (value as readonly Json[]).filter((each) => !areEqual(each, element));
-      return action === 'add' ? inOrder([...others, element]) : others;
+      return action === 'add' ? sortedUnique([...others, element]) : others;
     },
     merge: {
       name: 'union',
-      decides: 'elements removed on one side come back from the other',
-      merged: (one, other) => inOrder([...(one as readonly Json[]), ...(other as readonly Json[])]),
+      semantics: 'elements removed on one side reappear from the other',
+      merged: (one, other) => sortedUnique([...(one as readonly Json[]), ...(other as readonly Json[])]),
     },
   },
   counter: {
@@ -43,7 +40,7 @@ export const FAMILIES: Readonly<Record<FamilyName, Family>> = {
       Number(value) + Number(amount) * (action === 'increment' ? 1 : -1),
     merge: {
       name: 'max',
-      decides: 'the larger count wins, so concurrent amounts are not added up',
+      semantics: 'the larger count wins, so concurrent amounts are not summed',
       merged: (one, other) => Math.max(Number(one), Number(other)),
     },
   },
@@ -61,13 +58,14 @@ export const FAMILIES: Readonly<Record<FamilyName, Family>> = {
     },
     merge: {
       name: 'union',
-      decides: 'the fields of both sides, and the larger text where values differ; removed fields come back',
+      semantics:
+        'fields from both sides are kept, and the lexicographically larger value wins; removed fields reappear',
       merged: (one, other) => {
-        const mine = one as Fields;
-        const theirs = other as Fields;
+        const local = one as Fields;
+        const remote = other as Fields;
         const isLarger = ([key, field]: [string, Json]): boolean =>
-          canonicalJson(mine[key] ?? '') < canonicalJson(field);
-        return { ...theirs, ...mine, ...Object.fromEntries(Object.entries(theirs).filter(isLarger)) };
+          canonicalJson(local[key] ?? '') < canonicalJson(field);
+        return { ...remote, ...local, ...Object.fromEntries(Object.entries(remote).filter(isLarger)) };
       },
     },
   },
@@ -84,19 +82,19 @@ export const FAMILIES: Readonly<Record<FamilyName, Family>> = {
   },
 };
 
-/** Keys with points are paths: whoever writes `a` writes `a.b` too. */
+/** Dotted keys are paths: writing `a` also overwrites `a.b`. */
 export function isWithin(path: string, outer: string): boolean {
   return path === outer || path.startsWith(`${outer}.`);
 }
 
-/** Nothing equals nothing alone. */
+/** Deep equality, where undefined equals only undefined. */
 export function areEqual(one: Json | undefined, other: Json | undefined): boolean {
   if (typeof one !== 'object' || typeof other !== 'object') return one === other;
   return one === other || canonicalJson(one) === canonicalJson(other);
 }
 
-/** Each element once, in the order of its text. */
-function inOrder(elements: readonly Json[]): Json[] {
+/** Deduplicates and sorts by canonical JSON. */
+function sortedUnique(elements: readonly Json[]): Json[] {
   const byText = new Map(elements.map((element) => [canonicalJson(element), element]));
   return [...byText].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, element]) => element);
 }

@@ -5,22 +5,22 @@ import { readScript } from './read-script.ts';
 
 const PROCESSES = ['P1', 'P2', 'P10'];
 
-/** Sends, receives of what is under way, and local events, as lines. */
+/** Random script lines: sends, receives of sent messages, and local events. */
 const script = fc.array(fc.tuple(fc.nat(2), fc.nat(3), fc.nat(9)), { minLength: 1, maxLength: 25 }).map((moves) => {
-  const underWay: string[] = [];
+  const inFlight: string[] = [];
   let sent = 0;
   return moves.map(([process, kind, choice]) => {
     const name = PROCESSES[process];
     if (kind === 0) return `${name} local event`;
-    if (kind === 1 || underWay.length === 0) {
-      underWay.push(`m${sent}`);
+    if (kind === 1 || inFlight.length === 0) {
+      inFlight.push(`m${sent}`);
       return `${name} sends m${sent++}`;
     }
-    return `${name} receives ${underWay[choice % underWay.length]}`;
+    return `${name} receives ${inFlight[choice % inFlight.length]}`;
   });
 });
 
-/** By the definition: the transitive closure of the order within processes and from send to receive. */
+/** Happened-before by definition: the transitive closure of process order and send-to-receive edges. */
 function closureOf(lines: readonly string[]): boolean[][] {
   const words = lines.map((line) => line.split(' '));
   const before = words.map(([process, verb, message], one) =>
@@ -31,7 +31,7 @@ function closureOf(lines: readonly string[]): boolean[][] {
   );
   for (const [middle, after] of before.entries())
     for (const row of before)
-      if (row[middle] === true) for (const [end, is] of after.entries()) if (is) row[end] = true;
+      if (row[middle] === true) for (const [end, isBefore] of after.entries()) if (isBefore) row[end] = true;
   return before;
 }
 
@@ -43,12 +43,12 @@ function longestPath(before: readonly (readonly boolean[])[]): number {
   return Math.max(...before.map((_, event) => lengthTo(event)));
 }
 
-test('clocks, concurrent pairs and the longest chain are those of the definition', () => {
+test('clocks, concurrent pairs and the longest chain match the definition', () => {
   fc.assert(
     fc.property(script, (lines) => {
       const { events, processes, concurrentPairs, orderedPairs, longestChain } = happenedBefore(readScript(lines));
       const before = closureOf(lines);
-      const ordered = before.flat().filter((is) => is).length;
+      const ordered = before.flat().filter((isBefore) => isBefore).length;
       expect(orderedPairs).toBe(ordered);
       expect(concurrentPairs).toBe((lines.length * (lines.length - 1)) / 2 - ordered);
       expect(longestChain).toHaveLength(longestPath(before));
@@ -63,11 +63,11 @@ test('clocks, concurrent pairs and the longest chain are those of the definition
   );
 });
 
-test('processes stand in the order of their numbers', () => {
+test('sorts processes in natural order', () => {
   expect(happenedBefore(readScript(['P10 local', 'P2 local', 'P1 local'])).processes).toEqual(['P1', 'P2', 'P10']);
 });
 
-test('a script may list one process after the other', () => {
+test('accepts a script that is grouped by process', () => {
   const { events } = happenedBefore(readScript(['P1 receives m2', 'P2 receives m1', 'P2 sends m2', 'P3 sends m1']));
   expect(events.map(({ clock }) => clock)).toEqual([
     [1, 2, 1],
@@ -78,10 +78,10 @@ test('a script may list one process after the other', () => {
 });
 
 test.each([
-  ['that cause each other', ['P1 receives m1', 'P1 sends m2', 'P2 receives m2', 'P2 sends m1'], 'in a cycle'],
-  ['with a message out of nowhere', ['P1 receives m1'], 'never sent'],
-  ['with two messages of one name', ['P1 sends m', 'P2 sends m'], 'two sends'],
-  ['with a message to another process', ['P1 sends m to P2', 'P3 receives m'], 'by another process'],
-])('events %s are refused', (_, lines, message) => {
+  ['with a causal cycle', ['P1 receives m1', 'P1 sends m2', 'P2 receives m2', 'P2 sends m1'], 'in a cycle'],
+  ['with a message that was never sent', ['P1 receives m1'], 'never sent'],
+  ['with a duplicate message name', ['P1 sends m', 'P2 sends m'], 'two sends'],
+  ['with a message received by the wrong process', ['P1 sends m to P2', 'P3 receives m'], 'other than its addressee'],
+])('rejects events %s', (_, lines, message) => {
   expect(() => happenedBefore(readScript(lines))).toThrow(message);
 });

@@ -1,12 +1,11 @@
 /**
- * Happened-before (Lamport 1978) among the events of a script with messages: every event's vector clock (Mattern 1989)
- * and Lamport time, how many pairs are concurrent, and a longest causal chain.
+ * Computes happened-before (Lamport 1978) for a script with messages: each event's vector clock (Mattern 1989) and
+ * Lamport time, the number of concurrent pairs, and a longest causal chain.
  *
- * An event adds one to its process's own entry; a receive first takes the larger of each entry of its own clock and the
- * message's. So the entries of an event's clock add up to the number of events in its past, itself included, which
- * counts the ordered pairs without looking at pairs. The events of a process stand in the order in which it had them;
- * those of different processes may stand in any order. Linear in events times processes. Causes outside of messages,
- * such as two people who talk, are not seen.
+ * An event increments its process's entry; a receive first takes the pointwise maximum with the message's clock. The
+ * entries of a clock therefore sum to the size of the event's causal past, including itself, which counts the ordered
+ * pairs without enumerating them. Each process's events must be listed in order, but processes may be interleaved
+ * arbitrarily. Linear in events times processes. Out-of-band causality is not captured.
  */
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import { invariant } from '../../../kernel/invariant.ts';
@@ -14,9 +13,9 @@ import { type Clock, joinClocks, NO_CLOCK, withEntry } from '../../protocols/vec
 import type { Step } from './steps.ts';
 
 export interface CausalEvents {
-  /** In the order of the clocks' entries. */
+  /** In the order of the clock entries. */
   readonly processes: readonly string[];
-  /** In the order of the script. */
+  /** In script order. */
   readonly events: readonly CausalEvent[];
   readonly orderedPairs: number;
   readonly concurrentPairs: number;
@@ -28,30 +27,30 @@ export interface CausalEvent {
   readonly id: string;
   readonly process: number;
   readonly clock: Clock;
-  /** Also the length of the longest chain that ends here. */
+  /** Equals the length of the longest chain that ends at this event. */
   readonly lamport: number;
-  /** The event before this one on that chain. */
+  /** The predecessor on that chain. */
   readonly previous?: CausalEvent;
 }
 
 export function happenedBefore(steps: readonly Step[]): CausalEvents {
-  const processes = [...new Set(steps.map(({ node }) => node))].sort(byNameAndNumber);
+  const processes = [...new Set(steps.map(({ node }) => node))].sort(compareNaturally);
   const causes = causesOf(steps);
   const events: CausalEvent[] = [];
   for (const index of inCausalOrder(steps, causes)) {
-    const known = (causes[index] ?? []).map((cause) => events[cause]).filter((event) => event !== undefined);
+    const predecessors = (causes[index] ?? []).map((cause) => events[cause]).filter((event) => event !== undefined);
     const { id, node } = steps[index] as Step;
-    events[index] = eventAfter(known, id, processes.indexOf(node));
+    events[index] = eventAfter(predecessors, id, processes.indexOf(node));
   }
-  const orderedPairs = events.reduce((sum, { clock }) => sum + pastOf(clock) - 1, 0);
+  const orderedPairs = events.reduce((sum, { clock }) => sum + causalPastSize(clock) - 1, 0);
   const concurrentPairs = (steps.length * (steps.length - 1)) / 2 - orderedPairs;
   return { processes, events, orderedPairs, concurrentPairs, longestChain: longestChainOf(events) };
 }
 
-function eventAfter(known: readonly CausalEvent[], id: string, process: number): CausalEvent {
-  const joined = known.reduce((clock, cause) => joinClocks(clock, cause.clock), NO_CLOCK);
+function eventAfter(predecessors: readonly CausalEvent[], id: string, process: number): CausalEvent {
+  const joined = predecessors.reduce((clock, cause) => joinClocks(clock, cause.clock), NO_CLOCK);
   const clock = withEntry(joined, process, (joined[process] ?? 0) + 1);
-  const previous = latestOf(known);
+  const previous = latestOf(predecessors);
   return previous === undefined
     ? { id, process, clock, lamport: 1 }
     : { id, process, clock, lamport: previous.lamport + 1, previous };
@@ -64,7 +63,7 @@ function latestOf([first, ...others]: readonly CausalEvent[]): CausalEvent | und
   );
 }
 
-function pastOf(clock: Clock): number {
+function causalPastSize(clock: Clock): number {
   return clock.reduce((sum, entry) => sum + entry, 0);
 }
 
@@ -74,7 +73,7 @@ function longestChainOf(events: readonly CausalEvent[]): string[] {
   return chain.reverse();
 }
 
-/** By step: the one before it at its process, and for a receive the send. */
+/** The direct causes of each step: its predecessor in the process and, for a receive, the send. */
 function causesOf(steps: readonly Step[]): readonly (readonly number[])[] {
   const sends = sendsByMessage(steps);
   const last = new Map<string, number>();
@@ -95,7 +94,7 @@ function sendsByMessage(steps: readonly Step[]): ReadonlyMap<string, number> {
         message: 'two sends have the same message',
         path: `operations[${index}]`,
         received: renderReceived(message),
-        expected: 'a name for each message',
+        expected: 'a unique name for each message',
         nextStep: 'Number the messages: m1, m2 and so on. One message may be received by several processes.',
       });
     }
@@ -110,7 +109,9 @@ function sendOf(step: Step, index: number, sends: ReadonlyMap<string, number>, s
   if (send !== undefined && (to === undefined || to === step.node)) return send;
   return fail('input/conflict', {
     message:
-      send === undefined ? 'a message is received that was never sent' : 'a message is received by another process',
+      send === undefined
+        ? 'a message is received that was never sent'
+        : 'a message is received by a process other than its addressee',
     path: `operations[${index}]`,
     received: `${step.node} receives ${step.message}`,
     expected:
@@ -119,7 +120,7 @@ function sendOf(step: Step, index: number, sends: ReadonlyMap<string, number>, s
   });
 }
 
-/** Kahn's algorithm, the first in the script first. */
+/** Topological sort by Kahn's algorithm, starting in script order. */
 function inCausalOrder(steps: readonly Step[], causes: readonly (readonly number[])[]): readonly number[] {
   const effects: number[][] = steps.map(() => []);
   for (const [index, each] of causes.entries()) for (const cause of each) effects[cause]?.push(index);
@@ -134,7 +135,7 @@ function inCausalOrder(steps: readonly Step[], causes: readonly (readonly number
   return order.length === steps.length ? order : failOnCycle(steps, causes, waiting);
 }
 
-/** Each event that still waits has a cause that does, so going back from one leads into a cycle. */
+/** Every unsorted event has an unsorted cause, so following causes must lead into a cycle. */
 function failOnCycle(
   steps: readonly Step[],
   causes: readonly (readonly number[])[],
@@ -143,7 +144,7 @@ function failOnCycle(
   const path = [waiting.findIndex((count) => count > 0)];
   for (;;) {
     const cause = (causes[path.at(-1) ?? 0] ?? []).find((each) => (waiting[each] ?? 0) > 0);
-    invariant(cause !== undefined, 'an event that waits has a cause that waits');
+    invariant(cause !== undefined, 'an unsorted event has an unsorted cause');
     const start = path.indexOf(cause);
     path.push(cause);
     if (start === -1) continue;
@@ -153,13 +154,13 @@ function failOnCycle(
       path: `operations[${cycle[0]}]`,
       received: cycle.map((index) => steps[index]?.id).join(' → '),
       expected: 'every message sent before it is received',
-      nextStep: 'Put the steps of each process in the order in which they happened there.',
+      nextStep: 'List the steps of each process in the order in which they happened.',
     });
   }
 }
 
-/** P2 before P10. */
-export function byNameAndNumber(one: string, other: string): number {
+/** Natural order: P2 before P10. */
+export function compareNaturally(one: string, other: string): number {
   const [first, second] = [one, other].map((name) => name.replaceAll(/\d+/g, (digits) => digits.padStart(16, '0')));
   return (first ?? '') < (second ?? '') ? -1 : 1;
 }

@@ -1,43 +1,40 @@
-/**
- * What becomes of a script under one strategy: what every replica shows, what stays after all have merged, and which
- * updates are gone.
- */
+/** Runs a script under one strategy, and reports each replica's value, the merged value and the lost updates. */
 import type { Json } from '../../../kernel/canonical-json.ts';
 import type { FamilyName } from './families.ts';
 import type { Script } from './known-updates.ts';
 import { type LostUpdate, lostUpdates } from './lost-updates.ts';
-import { type Deletions, editingWithin, hasDoubledText, isInterleaved, lostText } from './marked-text.ts';
-import { playScript } from './play-script.ts';
+import { type Deletions, hasDuplicatedText, isInterleaved, lostText, withClampedEdits } from './marked-text.ts';
+import { runScript } from './run-script.ts';
 import type { Strategy } from './strategies.ts';
 
 export interface Outcome {
   readonly strategy: Strategy;
-  /** By node, before the last merge. */
-  readonly shown: readonly Json[];
+  /** Each node's value before the final merge. */
+  readonly beforeMerge: readonly Json[];
   readonly merged: Json;
   readonly converges: boolean;
-  /** By node, after it. */
-  readonly ends: readonly Json[];
+  /** Each node's value after the final merge. */
+  readonly afterMerge: readonly Json[];
   readonly lost: readonly LostUpdate[];
-  /** For text: what is wrong with it although nothing is lost. */
-  readonly flaws: readonly string[];
+  /** For text, anomalies other than loss: interleaving and duplication. */
+  readonly anomalies: readonly string[];
 }
 
 export function judgeStrategy(strategy: Strategy, family: FamilyName, script: Script): Outcome {
-  if (family === 'text') return judgeText(strategy, script);
-  const played = playScript(script, strategy.make);
-  const { shown, merged, converges, ends } = played;
-  const lost = lostUpdates(family, script.updates, played, strategy.actions);
-  return { strategy, shown, merged, converges, ends, lost, flaws: [] };
+  if (family === 'text') return evaluateText(strategy, script);
+  const run = runScript(script, strategy.make);
+  const { beforeMerge, merged, converges, afterMerge } = run;
+  const lost = lostUpdates(family, script.updates, run, strategy.actions);
+  return { strategy, beforeMerge, merged, converges, afterMerge, lost, anomalies: [] };
 }
 
-function judgeText(strategy: Strategy, script: Script): Outcome {
+function evaluateText(strategy: Strategy, script: Script): Outcome {
   const deletions: Deletions = new Map();
-  const played = playScript(script, editingWithin(strategy.make, deletions));
-  const { shown, merged, converges, ends } = played;
-  const flaws = [
-    ...(isInterleaved(script, played) ? ['here the text of two nodes is interleaved'] : []),
-    ...(hasDoubledText(played) ? ['here some text appears twice'] : []),
+  const run = runScript(script, withClampedEdits(strategy.make, deletions));
+  const { beforeMerge, merged, converges, afterMerge } = run;
+  const anomalies = [
+    ...(isInterleaved(script, run) ? ['the text of two nodes is interleaved'] : []),
+    ...(hasDuplicatedText(run) ? ['some text appears twice'] : []),
   ];
-  return { strategy, shown, merged, converges, ends, lost: lostText(script, played, deletions), flaws };
+  return { strategy, beforeMerge, merged, converges, afterMerge, lost: lostText(script, run, deletions), anomalies };
 }

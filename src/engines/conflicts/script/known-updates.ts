@@ -1,38 +1,37 @@
 /**
- * What each node knows while a script runs: every update counts one more of its node, and a merge takes over what the
- * other one knows. So of any two updates it is certain which one's maker knew the other, and it is this order, not that
- * of the lines, by which losses are judged.
+ * Tracks each node's version vector while a script runs: an update increments the node's entry, and a merge joins two
+ * vectors. Lost updates are determined by this causal order, not by line order.
  */
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import { type Clock, joinClocks, NO_CLOCK, withEntry } from '../../protocols/vector-clock.ts';
-import { byNameAndNumber } from './happened-before.ts';
+import { compareNaturally } from './happened-before.ts';
 import type { NumberedStep } from './replica.ts';
 import type { Step } from './steps.ts';
 
-/** Every strategy plays them all, and most take time in proportion to what is there. */
+/** Every strategy runs every step, and most steps are linear in the size of the state. */
 const STEPS_MAX = 1_000;
 
-export interface KnownUpdate extends NumberedStep {
-  /** What its maker knew before. */
+export interface CausalUpdate extends NumberedStep {
+  /** The version vector of the node before the update. */
   readonly context: Clock;
 }
 
-/** Nodes go by their numbers. */
-export type Move =
-  | { readonly kind: 'update'; readonly update: KnownUpdate }
+/** Nodes are identified by index. */
+export type ScriptEvent =
+  | { readonly kind: 'update'; readonly update: CausalUpdate }
   | { readonly kind: 'merge'; readonly into: number; readonly from: number };
 
 export interface Script {
   readonly nodes: readonly string[];
-  readonly moves: readonly Move[];
-  readonly updates: readonly KnownUpdate[];
+  readonly events: readonly ScriptEvent[];
+  readonly updates: readonly CausalUpdate[];
 }
 
-export function knows(later: KnownUpdate, earlier: KnownUpdate): boolean {
-  return (later.context[earlier.number] ?? 0) >= earlier.ordinal;
+export function observes(later: CausalUpdate, earlier: CausalUpdate): boolean {
+  return (later.context[earlier.nodeIndex] ?? 0) >= earlier.ordinal;
 }
 
-/** Without a timestamp a step is 1 ms after the one before it. */
+/** A step without a timestamp is 1 ms after the previous step. */
 export function knownUpdates(steps: readonly Step[]): Script {
   if (steps.length > STEPS_MAX) {
     return fail('input/too_large', {
@@ -40,35 +39,35 @@ export function knownUpdates(steps: readonly Step[]): Script {
       path: 'operations',
       received: `${steps.length} steps`,
       expected: `at most ${STEPS_MAX}`,
-      nextStep: 'Send the part in which the conflict arises.',
+      nextStep: 'Send only the steps that lead to the conflict.',
     });
   }
   const nodes = [...new Set(steps.filter(({ action }) => action !== 'sync').map(({ node }) => node))].sort(
-    byNameAndNumber,
+    compareNaturally,
   );
   const clocks: Clock[] = nodes.map(() => NO_CLOCK);
-  const moves: Move[] = [];
+  const events: ScriptEvent[] = [];
   let stampMs = 0;
   for (const [index, step] of steps.entries()) {
     stampMs = step.timestampMs ?? stampMs + 1;
     const merges = mergesOf(step, index, nodes);
     for (const { into, from } of merges) clocks[into] = joinClocks(clocks[into] ?? NO_CLOCK, clocks[from] ?? NO_CLOCK);
-    moves.push(...merges);
+    events.push(...merges);
     if (step.action === 'sync' || step.action === 'merge') continue;
-    const number = nodes.indexOf(step.node);
-    const context = clocks[number] ?? NO_CLOCK;
-    const ordinal = (context[number] ?? 0) + 1;
-    clocks[number] = withEntry(context, number, ordinal);
-    moves.push({ kind: 'update', update: { ...step, number, ordinal, stampMs, context } });
+    const nodeIndex = nodes.indexOf(step.node);
+    const context = clocks[nodeIndex] ?? NO_CLOCK;
+    const ordinal = (context[nodeIndex] ?? 0) + 1;
+    clocks[nodeIndex] = withEntry(context, nodeIndex, ordinal);
+    events.push({ kind: 'update', update: { ...step, nodeIndex, ordinal, stampMs, context } });
   }
-  return { nodes, moves, updates: moves.flatMap((move) => (move.kind === 'update' ? [move.update] : [])) };
+  return { nodes, events, updates: events.flatMap((event) => (event.kind === 'update' ? [event.update] : [])) };
 }
 
-type Merge = Extract<Move, { kind: 'merge' }>;
+type Merge = Extract<ScriptEvent, { kind: 'merge' }>;
 
-/** When all merge, the first one gathers everything and the others take it from there. */
+/** For `sync`, the first node merges from all others, and then all others merge from it. */
 function mergesOf({ action, node, peer }: Step, index: number, nodes: readonly string[]): Merge[] {
-  const others = nodes.map((_, number) => number).slice(1);
+  const others = nodes.map((_, nodeIndex) => nodeIndex).slice(1);
   if (action === 'sync') {
     const gathered = others.map((from): Merge => ({ kind: 'merge', into: 0, from }));
     return [...gathered, ...others.map((into): Merge => ({ kind: 'merge', into, from: 0 }))];
@@ -77,7 +76,7 @@ function mergesOf({ action, node, peer }: Step, index: number, nodes: readonly s
   const from = nodes.indexOf(peer ?? '');
   if (from !== -1) return [{ kind: 'merge', into: nodes.indexOf(node), from }];
   return fail('input/conflict', {
-    message: 'the script merges the state of a node that does nothing',
+    message: 'the script merges from a node that has no steps',
     path: `operations[${index}]`,
     received: renderReceived(peer ?? null),
     expected: `one of ${nodes.join(', ')}`,

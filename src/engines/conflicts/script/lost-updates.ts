@@ -1,92 +1,98 @@
 /**
- * Which updates of a script are gone in the end, although nobody who knew them undid them.
+ * Finds the updates of a script that are missing from the merged value although no causally later update undid them.
  *
- * An addition is lost if its element is not there and no removal knew it; a removal is lost if the element is there and
- * no addition knew the removal; likewise for fields, and for what is written to a register. An amount is lost if the
- * value was not made from it. Of an addition and a concurrent removal one has to go: it is named all the same, since
- * that is what a type decides. Quadratic in the updates.
+ * An add is lost if its element is absent and no remove observed the add. A remove is lost if the element is present
+ * and no add observed the remove. The same holds for map fields and register writes. A counter update is lost if the
+ * merged value was not derived from it. One of a concurrent add and remove must lose, and it is reported too, because
+ * that choice distinguishes the types. Quadratic in the updates.
  */
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { areEqual, type FamilyName, isWithin } from './families.ts';
-import { type KnownUpdate, knows } from './known-updates.ts';
-import type { Played } from './play-script.ts';
+import { type CausalUpdate, observes } from './known-updates.ts';
+import type { ScriptRun } from './run-script.ts';
 import type { Action } from './steps.ts';
 
 export interface LostUpdate {
-  readonly update: KnownUpdate;
+  readonly update: CausalUpdate;
   readonly because: string;
 }
 
 interface Rules {
-  readonly isGone: (update: KnownUpdate, played: Played) => boolean;
-  /** Whether both cannot be in force. */
-  readonly oppose: (one: KnownUpdate, other: KnownUpdate) => boolean;
+  readonly isMissing: (update: CausalUpdate, run: ScriptRun) => boolean;
+  /** Whether the two updates cannot both be in effect. */
+  readonly conflictsWith: (one: CausalUpdate, other: CausalUpdate) => boolean;
 }
 
-type Judged = Exclude<FamilyName, 'text'>;
+type NonTextFamily = Exclude<FamilyName, 'text'>;
 
-/** `actions` are those that the strategy has; of the others nothing is kept. */
+/** `actions` are the updates that the strategy supports; all others are dropped. */
 export function lostUpdates(
-  family: Judged,
-  updates: readonly KnownUpdate[],
-  played: Played,
+  family: NonTextFamily,
+  updates: readonly CausalUpdate[],
+  run: ScriptRun,
   actions: readonly Action[],
 ): LostUpdate[] {
-  const { isGone, oppose } = RULES[family];
+  const { isMissing, conflictsWith } = RULES[family];
   return updates.flatMap((update) => {
-    const isRefused = !actions.includes(update.action);
-    if (!isGone(update, played) && !(isRefused && family === 'counter')) return [];
-    const rivals = updates.filter((other) => oppose(other, update));
-    const isUndone = rivals.some((rival) => knows(rival, update));
-    const isEmpty = isRemoval(update) && !rivals.some((rival) => knows(update, rival));
-    if (isUndone || isEmpty) return [];
-    return [{ update, because: isRefused ? `this type has no ${update.action}` : reasonOf(update, rivals, played) }];
+    const isUnsupported = !actions.includes(update.action);
+    if (!isMissing(update, run) && !(isUnsupported && family === 'counter')) return [];
+    const conflicting = updates.filter((other) => conflictsWith(other, update));
+    const isUndone = conflicting.some((candidate) => observes(candidate, update));
+    const isNoOp = isRemoval(update) && !conflicting.some((candidate) => observes(update, candidate));
+    if (isUndone || isNoOp) return [];
+    return [
+      {
+        update,
+        because: isUnsupported ? `this type does not support ${update.action}` : reasonOf(update, conflicting, run),
+      },
+    ];
   });
 }
 
-const isRemoval = ({ action }: KnownUpdate): boolean => action === 'remove' || action === 'unset';
+const isRemoval = ({ action }: CausalUpdate): boolean => action === 'remove' || action === 'unset';
 
-const RULES: Readonly<Record<Judged, Rules>> = {
+const RULES: Readonly<Record<NonTextFamily, Rules>> = {
   set: {
-    isGone: ({ action, value }, { merged }) => holds(merged, value) !== (action === 'add'),
-    oppose: (one, other) => one.action !== other.action && areEqual(one.value, other.value),
+    isMissing: ({ action, value }, { merged }) => contains(merged, value) !== (action === 'add'),
+    conflictsWith: (one, other) => one.action !== other.action && areEqual(one.value, other.value),
   },
   map: {
-    isGone: ({ action, key = '', value }, { merged }) => {
+    isMissing: ({ action, key = '', value }, { merged }) => {
       const fields = merged as Readonly<Record<string, Json>>;
-      const isThere = Object.hasOwn(fields, key);
-      return action === 'unset' ? isThere : !isThere || !isOneOf(fields[key], value);
+      const isPresent = Object.hasOwn(fields, key);
+      return action === 'unset' ? isPresent : !isPresent || !isOneOf(fields[key], value);
     },
-    oppose: ({ key = '', ...one }, { key: otherKey = '', ...other }) =>
+    conflictsWith: ({ key = '', ...one }, { key: otherKey = '', ...other }) =>
       (isWithin(key, otherKey) || isWithin(otherKey, key)) &&
       !(key === otherKey && one.action === other.action && areEqual(one.value, other.value)),
   },
   register: {
-    isGone: ({ value }, { merged }) => !isOneOf(merged, value),
-    oppose: (one, other) => !areEqual(one.value, other.value),
+    isMissing: ({ value }, { merged }) => !isOneOf(merged, value),
+    conflictsWith: (one, other) => !areEqual(one.value, other.value),
   },
   counter: {
-    isGone: ({ number, ordinal }, { source }) => source !== undefined && (source[number] ?? 0) < ordinal,
-    oppose: () => false,
+    isMissing: ({ nodeIndex, ordinal }, { source }) => source !== undefined && (source[nodeIndex] ?? 0) < ordinal,
+    conflictsWith: () => false,
   },
 };
 
-function holds(merged: Json, value: Json | undefined): boolean {
+function contains(merged: Json, value: Json | undefined): boolean {
   return Array.isArray(merged) && merged.some((each) => areEqual(each, value));
 }
 
-/** Concurrent values are a list. */
+/** Concurrent values are represented as a list. */
 function isOneOf(merged: Json | undefined, value: Json | undefined): boolean {
-  return areEqual(merged, value) || holds(merged ?? null, value);
+  return areEqual(merged, value) || contains(merged ?? null, value);
 }
 
-function reasonOf(update: KnownUpdate, rivals: readonly KnownUpdate[], { source }: Played): string {
-  const { number, ordinal, stampMs } = update;
-  const earlier = rivals.findLast((rival) => knows(update, rival));
+function reasonOf(update: CausalUpdate, conflicting: readonly CausalUpdate[], { source }: ScriptRun): string {
+  const { nodeIndex, ordinal, stampMs } = update;
+  const earlier = conflicting.findLast((candidate) => observes(update, candidate));
   if (earlier !== undefined && earlier.stampMs > stampMs)
-    return `it replaced ${earlier.id} knowingly, but has the smaller timestamp`;
-  if (source !== undefined && (source[number] ?? 0) < ordinal) return 'the surviving value was written without it';
-  const concurrent = rivals.find((rival) => !knows(update, rival));
+    return `causally follows ${earlier.id}, but has a smaller timestamp`;
+  if (source !== undefined && (source[nodeIndex] ?? 0) < ordinal)
+    return 'the surviving value does not include this update';
+  const concurrent = conflicting.find((candidate) => !observes(update, candidate));
   if (concurrent !== undefined) return `${concurrent.id} is concurrent and wins`;
-  return `after ${earlier?.id} it has no effect here`;
+  return `has no effect after ${earlier?.id}`;
 }

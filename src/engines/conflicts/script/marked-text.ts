@@ -1,30 +1,29 @@
 /**
- * Text whose characters can be told apart, to see exactly what becomes of each.
+ * Makes every inserted character unique, so that its fate can be tracked exactly.
  *
- * Every inserted character is replaced by one that occurs nowhere else before a script is played, and put back when the
- * result is shown. Anything that stores the text, including a library, cannot know the difference, since it only moves
- * characters. So it is counted and not guessed which characters are lost or doubled, and whether what two people wrote
- * is mixed. Linear in the text for every pair of nodes.
+ * Each inserted character is replaced by a unique marker before the script runs, and restored in the results. This is
+ * transparent to any text CRDT or library, since they only move characters. Lost, duplicated and interleaved characters
+ * can then be counted exactly. Linear in the text for each pair of nodes.
  */
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { fail } from '../../../kernel/failure.ts';
-import { type KnownUpdate, knows, type Script } from './known-updates.ts';
+import { type CausalUpdate, observes, type Script } from './known-updates.ts';
 import type { LostUpdate } from './lost-updates.ts';
-import type { Played } from './play-script.ts';
 import type { MakeReplica } from './replica.ts';
+import type { ScriptRun } from './run-script.ts';
 import type { Step } from './steps.ts';
 
-/** Chinese characters: one code unit each, and no library joins or normalizes them. */
+/** CJK ideographs: one code unit each, and no library combines or normalizes them. */
 const FIRST_MARK = 0x4e00;
 const CHARACTERS_MAX = 10_000;
 
 export interface MarkedText {
   readonly steps: readonly Step[];
-  /** The text as a reader sees it; of a list, its items. */
-  readonly shown: (marked: Json) => Json;
+  /** Restores the original text, or the items of a list. */
+  readonly decode: (marked: Json) => Json;
 }
 
-/** In a list every inserted value is one item, in a text every character. */
+/** Each inserted value is one item in a list, and each character is one item in a text. */
 export function markText(steps: readonly Step[], isList: boolean): MarkedText {
   const inserted: Json[] = [];
   const marked = steps.map((step) => {
@@ -40,24 +39,24 @@ export function markText(steps: readonly Step[], isList: boolean): MarkedText {
       path: 'operations',
       received: `${inserted.length} characters`,
       expected: `at most ${CHARACTERS_MAX}`,
-      nextStep: 'Shorten the inserted texts: the first characters of a passage show what happens to it.',
+      nextStep: 'Shorten the inserted strings: the first few characters of a passage show how it is merged.',
     });
   }
-  const shown = (text: Json): Json => {
+  const decode = (text: Json): Json => {
     const parts = Array.from(text as string, (mark) => inserted[mark.charCodeAt(0) - FIRST_MARK] ?? mark);
     return isList ? parts : (parts as readonly string[]).join('');
   };
-  return { steps: marked, shown };
+  return { steps: marked, decode };
 }
 
-/** By the id of the step that deleted them. */
+/** The deleted characters, by the id of the deleting step. */
 export type Deletions = Map<string, string>;
 
 /**
- * Keeps edits within the text that the replica has, since a strategy that loses text leaves less of it, and notes which
- * characters each deletion removes: that, too, depends on what is there.
+ * Clamps edits to the replica's current text, which is shorter under a lossy strategy, and records the characters that
+ * each deletion removes.
  */
-export function editingWithin(make: MakeReplica, deletions: Deletions): MakeReplica {
+export function withClampedEdits(make: MakeReplica, deletions: Deletions): MakeReplica {
   return (node) => {
     const replica = make(node);
     return {
@@ -73,40 +72,42 @@ export function editingWithin(make: MakeReplica, deletions: Deletions): MakeRepl
   };
 }
 
-/** Insertions that are not there although nobody deleted them, and deletions that did not hold. */
-export function lostText({ updates }: Script, { merged }: Played, deletions: Deletions): LostUpdate[] {
+/** Insertions that are missing without having been deleted, and deletions that were undone. */
+export function lostText({ updates }: Script, { merged }: ScriptRun, deletions: Deletions): LostUpdate[] {
   const kept = new Set(merged as string);
   const deleted = new Set([...deletions.values()].join(''));
   return updates.flatMap((update) => {
     const isInsert = update.action === 'insert';
     const marks = Array.from(isInsert ? (update.value as string) : (deletions.get(update.id) ?? ''));
-    const wrong = marks.filter((mark) => (isInsert ? !kept.has(mark) && !deleted.has(mark) : kept.has(mark)));
-    if (wrong.length === 0) return [];
-    const part = wrong.length === marks.length ? '' : `${wrong.length} of ${marks.length} characters: `;
-    return [{ update, because: `${part}${isInsert ? 'nobody deleted them, and they are gone' : 'they are back'}` }];
+    const affected = marks.filter((mark) => (isInsert ? !kept.has(mark) && !deleted.has(mark) : kept.has(mark)));
+    if (affected.length === 0) return [];
+    const part = affected.length === marks.length ? '' : `${affected.length} of ${marks.length} characters: `;
+    return [
+      {
+        update,
+        because: `${part}${isInsert ? 'the text is missing although it was never deleted' : 'the deleted text reappeared'}`,
+      },
+    ];
   });
 }
 
-export function hasDoubledText({ merged }: Played): boolean {
+export function hasDuplicatedText({ merged }: ScriptRun): boolean {
   return new Set(merged as string).size < (merged as string).length;
 }
 
-/**
- * Whether the text that two nodes wrote without seeing each other's is mixed: `abab`, with nothing in between that both
- * knew.
- */
-export function isInterleaved({ nodes, updates }: Script, { merged }: Played): boolean {
-  const makers = new Map<string, KnownUpdate>();
+/** Whether text that two nodes inserted concurrently is interleaved (`abab`), with no shared text in between. */
+export function isInterleaved({ nodes, updates }: Script, { merged }: ScriptRun): boolean {
+  const authors = new Map<string, CausalUpdate>();
   for (const update of updates)
-    if (update.action === 'insert') for (const mark of update.value as string) makers.set(mark, update);
-  /** Whoever knows something at the last update knows all that it ever knew. */
-  const last = nodes.map((_, node) => updates.findLast(({ number }) => number === node));
+    if (update.action === 'insert') for (const mark of update.value as string) authors.set(mark, update);
+  /** A node's last update has its most complete causal context. */
+  const last = nodes.map((_, node) => updates.findLast(({ nodeIndex }) => nodeIndex === node));
   const sideOf = (mark: string, one: number, other: number): string => {
-    const maker = makers.get(mark);
-    if (maker?.number !== one && maker?.number !== other) return '';
-    const reader = last[maker.number === one ? other : one];
-    if (reader !== undefined && knows(reader, maker)) return '|';
-    return maker.number === one ? 'a' : 'b';
+    const author = authors.get(mark);
+    if (author?.nodeIndex !== one && author?.nodeIndex !== other) return '';
+    const reader = last[author.nodeIndex === one ? other : one];
+    if (reader !== undefined && observes(reader, author)) return '|';
+    return author.nodeIndex === one ? 'a' : 'b';
   };
   const pairs = nodes.flatMap((_, one) => nodes.slice(one + 1).map((__, offset) => [one, one + 1 + offset] as const));
   return pairs.some(([one, other]) =>

@@ -1,18 +1,19 @@
 /**
- * Operational transformation of text without a server: an operation that others have overtaken is shifted by what they
- * did (Ellis, Gibbs 1989), which is found by transforming these, too, to where they meet (as in COT, Sun and Sun 2009).
+ * Peer-to-peer operational transformation of text: an operation is transformed against the concurrent operations that
+ * were applied before it (Ellis, Gibbs 1989), which are in turn transformed to a common context (as in COT, Sun and Sun
+ * 2009).
  *
- * Here to be compared with: the shifts satisfy TP1, so two concurrent operations may come in either order, but not TP2,
- * so three may leave replicas with different texts forever. Systems that use it let a server choose one order. One
- * character is one operation; the work grows quickly with those that are concurrent, so only short scripts are played.
+ * Included for comparison. The transformation satisfies TP1, so two concurrent operations commute, but not TP2, so
+ * three can make replicas diverge permanently. Real systems avoid this with a central server. Each character is one
+ * operation, and the cost grows quickly with concurrency, so only short scripts are run.
  */
 import type { Replica } from './replica.ts';
 
-/** Characters inserted and deleted. */
+/** Maximum number of characters inserted and deleted. */
 export const TRANSFORMED_MAX = 25;
 
 interface Shift {
-  /** A deletion of what somebody else has deleted does nothing. */
+  /** Deleting an already deleted character becomes a no-op. */
   readonly kind: 'insert' | 'delete' | 'nothing';
   readonly index: number;
 }
@@ -21,7 +22,7 @@ interface Operation extends Shift {
   readonly id: string;
   readonly node: number;
   readonly text: string;
-  /** Operations that its maker had applied. */
+  /** The operations that the author had applied. */
   readonly context: ReadonlySet<string>;
 }
 
@@ -34,15 +35,15 @@ export function transformedText(): Replica {
     history.push(operation);
   };
   const replica: Replica<readonly Operation[]> = {
-    update: ({ action, index = 0, count = 1, value, number, ordinal }) => {
+    update: ({ action, index = 0, count = 1, value, nodeIndex, ordinal }) => {
       const kind = action === 'insert' ? 'insert' : 'delete';
       const parts = kind === 'insert' ? Array.from(value as string) : Array.from({ length: count }, () => '');
       for (const [offset, part] of parts.entries()) {
         const context = new Set(history.map(({ id }) => id));
         const at = kind === 'insert' ? index + offset : index;
         const operation = {
-          id: `${number} ${ordinal} ${offset}`,
-          node: number,
+          id: `${nodeIndex} ${ordinal} ${offset}`,
+          node: nodeIndex,
           kind,
           index: at,
           text: part,
@@ -52,39 +53,39 @@ export function transformedText(): Replica {
       }
     },
     snapshot: () => [...history],
-    merge: (theirs) => {
-      const known = new Set(history.map(({ id }) => id));
-      for (const operation of theirs)
-        if (!known.has(operation.id)) apply(operation, shifted(operation, history, new Map()));
+    merge: (remote) => {
+      const appliedIds = new Set(history.map(({ id }) => id));
+      for (const operation of remote)
+        if (!appliedIds.has(operation.id)) apply(operation, transform(operation, history, new Map()));
     },
     read: () => text,
   };
   return replica as Replica;
 }
 
-/** The operation as it is after `applied`, which holds all that its maker knew. */
-function shifted(operation: Operation, applied: readonly Operation[], known: Map<string, Shift>): Shift {
-  const place = `${operation.id}: ${applied.map(({ id }) => id).join()}`;
-  const found = known.get(place);
-  if (found !== undefined) return found;
+/** Transforms the operation to apply after `applied`, which includes its whole context. */
+function transform(operation: Operation, applied: readonly Operation[], cache: Map<string, Shift>): Shift {
+  const cacheKey = `${operation.id}: ${applied.map(({ id }) => id).join()}`;
+  const cached = cache.get(cacheKey);
+  if (cached !== undefined) return cached;
   const before = applied.filter(({ id }) => operation.context.has(id));
   let shift: Shift = operation;
   for (const other of applied) {
     if (operation.context.has(other.id)) continue;
-    shift = shiftedBy(shift, operation.node, shifted(other, inOrder(applied, before), known), other.node);
+    shift = transformAgainst(shift, operation.node, transform(other, inOrder(applied, before), cache), other.node);
     before.push(other);
   }
-  known.set(place, shift);
+  cache.set(cacheKey, shift);
   return shift;
 }
 
 function inOrder(applied: readonly Operation[], chosen: readonly Operation[]): readonly Operation[] {
-  const those = new Set(chosen);
-  return applied.filter((operation) => those.has(operation));
+  const chosenSet = new Set(chosen);
+  return applied.filter((operation) => chosenSet.has(operation));
 }
 
-/** Text inserted at the same place is ordered by node: this is where TP2 fails. */
-function shiftedBy(shift: Shift, node: number, other: Shift, otherNode: number): Shift {
+/** Insertions at the same position are ordered by node, which is where TP2 fails. */
+function transformAgainst(shift: Shift, node: number, other: Shift, otherNode: number): Shift {
   const { kind, index } = shift;
   if (other.kind === 'insert') {
     const isBefore = other.index < index || (other.index === index && (kind === 'delete' || otherNode < node));

@@ -35,14 +35,14 @@ test.each([
   'A: insert(-1, x)',
   '{"node":"A"}',
   '{"node":"A","op":"add","colour":1}',
-])('refuses "%s" and shows how to write a step', (line) => {
+])('rejects the malformed step "%s"', (line) => {
   expect(() => readScript([line])).toThrow('cannot be read');
 });
 
-test.each(['A: increment(x)', 'A: decrement(-1)', 'A: increment(0)'])('refuses the amount in "%s"', (line) => {
+test.each(['A: increment(x)', 'A: decrement(-1)', 'A: increment(0)'])('rejects the amount in "%s"', (line) => {
   expect(() => readScript([line])).toThrow('not an amount');
 });
 
-test('refuses a label that is used twice', () => {
+test('rejects a duplicate label', () => {
   expect(() => readScript(['e1: A local', 'e1: B local'])).toThrow('same label');
 });

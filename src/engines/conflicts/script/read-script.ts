@@ -1,9 +1,9 @@
 /**
- * Reads a script: lines such as `A: add(x)`, `B merges in the state of A` or `e1: P4 sends m1 to P2`, or the same as
+ * Parses a script: lines such as `A: add(x)`, `B merges in the state of A` or `e1: P4 sends m1 to P2`, or equivalent
  * JSON objects.
  *
- * Several ways to write one thing are taken, because scripts are copied from exercises, papers and logs; what cannot be
- * read is refused with its line, never skipped. Linear in the text.
+ * Several notations are accepted, because scripts are copied from exercises, papers and logs. An unparsable line is
+ * rejected, never skipped. Linear in the text.
  */
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { defined } from '../../../kernel/defined.ts';
@@ -20,11 +20,11 @@ export function readScript(lines: readonly string[]): Step[] {
       path: 'operations',
       received: `${lines.length} steps`,
       expected: `at most ${STEPS_MAX}`,
-      nextStep: 'Send the part in which the conflict arises.',
+      nextStep: 'Send only the steps that lead to the conflict.',
     });
   }
   const steps = lines.map((line, index) => readStep(line, index));
-  refuseRepeatedIds(steps);
+  rejectDuplicateIds(steps);
   return steps;
 }
 
@@ -42,8 +42,8 @@ function readStep(line: string, index: number): Step {
   });
 }
 
-/** Counters are kept by node as numbers that only grow. */
-function withAmount(step: Read, index: number): Read {
+/** Amounts must be positive, because counters store grow-only totals per node. */
+function withAmount(step: ParsedStep, index: number): ParsedStep {
   if (step.action !== 'increment' && step.action !== 'decrement') return step;
   const { value = 1 } = step;
   if (typeof value === 'number' && value > 0) return { ...step, value };
@@ -56,7 +56,7 @@ function withAmount(step: Read, index: number): Read {
   });
 }
 
-type Read = Omit<Step, 'id'> & { readonly id?: string };
+type ParsedStep = Omit<Step, 'id'> & { readonly id?: string };
 
 const NODE = String.raw`(?:(?:replica|process|node|site|client)\s+)?([\p{L}\p{N}_-]+)`;
 const pattern = (source: string): RegExp => new RegExp(`^${source}$`, 'iu');
@@ -73,19 +73,17 @@ const CALL = pattern(
   String.raw`${NODE}\s*[:.\s]\s*(\p{L}+)\s*(?:\((.*)\)|\s(.*?))?(?:\s*(?:@|\bat\b)\s*(?:t\s*=\s*)?(\d+))?`,
 );
 const ASSIGNMENT = pattern(String.raw`${NODE}\s*:\s*([\p{L}\p{N}_.-]+)\s*:?=\s*(.+)`);
-const LABELLED = /^([\p{L}\p{N}_-]+)[.):]\s+(.+)$/u;
+const LABELED = /^([\p{L}\p{N}_-]+)[.):]\s+(.+)$/u;
 
-/**
- * A label comes first only where the rest is a step by itself: in `A: add(x)` the word before the colon is the node.
- */
-function readSentence(text: string): Read | undefined {
-  const [, label, rest = ''] = LABELLED.exec(text) ?? [];
-  const labelled = label === undefined ? undefined : readForms(rest);
-  if (labelled !== undefined) return /^\d+$/.test(label ?? '') ? labelled : { ...defined({ id: label }), ...labelled };
+/** A prefix is a label only if the rest is a complete step: in `A: add(x)`, the prefix is the node. */
+function readSentence(text: string): ParsedStep | undefined {
+  const [, label, rest = ''] = LABELED.exec(text) ?? [];
+  const labeled = label === undefined ? undefined : readForms(rest);
+  if (labeled !== undefined) return /^\d+$/.test(label ?? '') ? labeled : { ...defined({ id: label }), ...labeled };
   return readForms(text);
 }
 
-function readForms(text: string): Read | undefined {
+function readForms(text: string): ParsedStep | undefined {
   if (SYNC.test(text)) return { node: '', action: 'sync' };
   const merge = MERGE.exec(text);
   if (merge !== null) return { node: merge[1] ?? '', action: 'merge', ...defined({ peer: merge[2] }) };
@@ -102,14 +100,14 @@ function readForms(text: string): Read | undefined {
   return readCall(text);
 }
 
-function readCall(text: string): Read | undefined {
-  const [, node = '', verb = '', listed, loose, time] = CALL.exec(text) ?? [];
-  const values = readValues(listed ?? loose ?? '');
+function readCall(text: string): ParsedStep | undefined {
+  const [, node = '', verb = '', parenthesized, bare, time] = CALL.exec(text) ?? [];
+  const values = readValues(parenthesized ?? bare ?? '');
   const timestamp = time === undefined ? {} : { timestamp: Number(time) };
   return stepOf({ node, action: verb, ...timestamp }, values);
 }
 
-/** JSON where it is JSON, else the words between the commas. */
+/** Parses arguments as JSON if possible, and otherwise splits them at commas. */
 function readValues(text: string): readonly Json[] {
   if (text.trim() === '') return [];
   try {
@@ -141,41 +139,41 @@ const KEYS: Readonly<Record<string, readonly string[]>> = {
   timestamp: ['timestamp', 'timestamp_ms', 'time', 'ts', 'at'],
 };
 
-function readObject(text: string): Read | undefined {
-  let given: Readonly<Record<string, Json>>;
+function readObject(text: string): ParsedStep | undefined {
+  let fields: Readonly<Record<string, Json>>;
   try {
-    given = JSON.parse(text);
+    fields = JSON.parse(text);
   } catch {
     return undefined;
   }
-  const named = Object.entries(withNode(given)).map(([key, value]) => [
+  const named = Object.entries(withNode(fields)).map(([key, value]) => [
     Object.keys(KEYS).find((name) => KEYS[name]?.includes(key)) ?? '',
     value,
   ]);
   return named.some(([name]) => name === '') ? undefined : stepOf(Object.fromEntries(named), []);
 }
 
-/** A message or state that goes `from` one `to` another is a step of whoever sends it or takes it in. */
-function withNode(given: Readonly<Record<string, Json>>): Readonly<Record<string, Json>> {
-  const { from, to, ...rest } = given;
-  if (from === undefined || to === undefined) return given;
+/** With both `from` and `to`, a send is a step of the sender, and a receive or merge is a step of the recipient. */
+function withNode(fields: Readonly<Record<string, Json>>): Readonly<Record<string, Json>> {
+  const { from, to, ...rest } = fields;
+  if (from === undefined || to === undefined) return fields;
   const isSent = Object.values(rest).some((value) => typeof value === 'string' && actionNamed(value) === 'send');
   return { ...rest, node: isSent ? from : to, peer: isSent ? to : from };
 }
 
-/** A step from named values and from those that follow the verb. */
-function stepOf(named: Readonly<Record<string, Json>>, values: readonly Json[]): Read | undefined {
+/** Builds a step from named and positional arguments. */
+function stepOf(named: Readonly<Record<string, Json>>, values: readonly Json[]): ParsedStep | undefined {
   const { id, node, timestamp } = named;
   const action = actionFor(textOf(named.action) ?? '', values, named);
   if (action === undefined || ((node === undefined || node === '') && action !== 'sync')) return undefined;
   const names: readonly Argument[] = ACTIONS[action];
   if (values.length > names.length) return undefined;
   const argument = (name: Argument): Json | undefined => named[name] ?? values[names.indexOf(name)];
-  const whole = (value: Json | undefined): number | undefined => (value === undefined ? undefined : Number(value));
+  const toNumber = (value: Json | undefined): number | undefined => (value === undefined ? undefined : Number(value));
   const step = {
-    ...defined({ id: textOf(id), timestampMs: whole(timestamp), value: argument('value') }),
+    ...defined({ id: textOf(id), timestampMs: toNumber(timestamp), value: argument('value') }),
     ...defined({ key: textOf(argument('key')), peer: textOf(argument('peer')), message: textOf(argument('message')) }),
-    ...defined({ index: whole(argument('index')), count: whole(argument('count')) }),
+    ...defined({ index: toNumber(argument('index')), count: toNumber(argument('count')) }),
     node: textOf(node) ?? '',
     action,
   };
@@ -183,12 +181,12 @@ function stepOf(named: Readonly<Record<string, Json>>, values: readonly Json[]):
   return numbers.every((number) => Number.isSafeInteger(number) && number >= 0) ? step : undefined;
 }
 
-/** Names may be numbers. */
+/** Names may be given as numbers. */
 function textOf(value: Json | undefined): string | undefined {
   return value === undefined || typeof value === 'string' ? value : JSON.stringify(value);
 }
 
-/** `set(x)` writes a register, `delete("title")` and `remove` with a key take a field away. */
+/** Disambiguates verbs: `set(x)` writes a register, while `delete("title")` and `remove` with a key unset a field. */
 function actionFor(
   verb: string,
   values: readonly Json[],
@@ -202,7 +200,7 @@ function actionFor(
   return action === 'remove' && isKeyed ? 'unset' : action;
 }
 
-function refuseRepeatedIds(steps: readonly Step[]): void {
+function rejectDuplicateIds(steps: readonly Step[]): void {
   const seen = new Set<string>();
   for (const [index, { id }] of steps.entries()) {
     if (seen.has(id)) {
@@ -210,8 +208,8 @@ function refuseRepeatedIds(steps: readonly Step[]): void {
         message: 'two steps have the same label',
         path: `operations[${index}]`,
         received: renderReceived(id),
-        expected: 'a label of its own',
-        nextStep: 'Leave the labels out: steps are then called e1, e2 and so on.',
+        expected: 'a unique label',
+        nextStep: 'Omit the labels to have the steps named e1, e2 and so on.',
       });
     }
     seen.add(id);

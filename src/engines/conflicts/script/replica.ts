@@ -1,5 +1,5 @@
 /**
- * One replica of something, as scripts see it, whatever keeps it: a data type of ours, a whole value, or a library.
+ * The replica interface that scripts run against, implemented by built-in CRDTs, whole-value strategies and libraries.
  */
 import type { Json } from '../../../kernel/canonical-json.ts';
 import type { Clock } from '../../protocols/vector-clock.ts';
@@ -7,20 +7,20 @@ import type { Step } from './steps.ts';
 
 export interface Replica<Snapshot = unknown> {
   readonly update: (update: NumberedStep) => void;
-  /** All that another replica needs to merge; later updates do not change it. */
+  /** An immutable copy of the state, for another replica to merge. */
   readonly snapshot: () => Snapshot;
   readonly merge: (snapshot: Snapshot) => void;
   readonly read: () => Json;
-  /** Where whole values are kept: which updates the value was made from. */
+  /** For whole-value strategies, the version vector of the updates that the value was derived from. */
   readonly source?: () => Clock;
 }
 
-/** An update with its maker: the `ordinal`-th of the node with this number. */
+/** An update identified as the `ordinal`-th of the node at `nodeIndex`. */
 export interface NumberedStep extends Step {
-  readonly number: number;
+  readonly nodeIndex: number;
   readonly ordinal: number;
   readonly stampMs: number;
 }
 
-/** Makes the replica of the node with this number. */
+/** Creates the replica of the node with this index. */
 export type MakeReplica = (node: number) => Replica;

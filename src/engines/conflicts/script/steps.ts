@@ -1,11 +1,9 @@
-/**
- * A script: what happened at which node, step by step, as a person would write it down.
- */
+/** The steps of a script, each an action at one node. */
 import type { Json } from '../../../kernel/canonical-json.ts';
-import { synonymsOf } from '../named-choice.ts';
+import { synonymsOf } from '../resolve-name.ts';
 
 export interface Step {
-  /** As the script labels it, else `e` and its number. */
+  /** The step's label, or `e` followed by its number. */
   readonly id: string;
   readonly node: string;
   readonly action: Action;
@@ -13,7 +11,7 @@ export interface Step {
   readonly key?: string;
   readonly index?: number;
   readonly count?: number;
-  /** For a merge, whose state is merged in; for a message, the other end. */
+  /** The source of a merge, or the other endpoint of a message. */
   readonly peer?: string;
   readonly message?: string;
   readonly timestampMs?: number;
@@ -21,7 +19,7 @@ export interface Step {
 
 export type Argument = 'value' | 'key' | 'index' | 'count' | 'peer' | 'message';
 
-/** What each action takes, in the order in which it is written between parentheses. */
+/** The positional arguments of each action. */
 export const ACTIONS = {
   send: ['message', 'peer'],
   receive: ['message', 'peer'],
@@ -41,7 +39,7 @@ export const ACTIONS = {
 
 export type Action = keyof typeof ACTIONS;
 
-/** What else people call them. */
+/** Aliases of the actions. */
 const SYNONYMS = synonymsOf<Action>({
   local: 'event internal',
   receive: 'recv',
@@ -57,7 +55,7 @@ const NAMES = new Map<string, Action>([
   ...Object.keys(ACTIONS).map((action) => [action, action as Action] as const),
 ]);
 
-/** The action meant by a verb in any form ("adds", "Merges"), if it is known. */
+/** Resolves a verb in any form ("adds", "Merges") to its action. */
 export function actionNamed(verb: string): Action | undefined {
   const word = verb.toLowerCase();
   return NAMES.get(word) ?? NAMES.get(word.replace(/s$/, '')) ?? NAMES.get(word.replace(/es$/, ''));

@@ -1,9 +1,6 @@
-/**
- * All ways to keep one kind of thing on several replicas: the replicated data types, and whole values with what
- * applications do to them.
- */
-import { DATA_TYPES } from '../data-types/catalogue.ts';
-import { replicaOf, valueNumbers } from '../data-types/replica-of.ts';
+/** The conflict resolution strategies for a data family: CRDTs, and whole values with application-level merges. */
+import { DATA_TYPES } from '../data-types/catalog.ts';
+import { createValueInterner, replicaOf } from '../data-types/replica-of.ts';
 import { FAMILIES, type FamilyName } from './families.ts';
 import type { Script } from './known-updates.ts';
 import { TRANSFORMED_MAX, transformedText } from './operational-transform.ts';
@@ -13,21 +10,21 @@ import { lastWriteWins, mergedSiblings } from './whole-values.ts';
 
 export interface Strategy {
   readonly name: string;
-  /** What it decides where updates conflict. */
-  readonly decides: string;
-  /** Updates that it has. */
+  /** Describes how the strategy resolves conflicts. */
+  readonly semantics: string;
+  /** The supported updates. */
   readonly actions: readonly Action[];
   readonly make: MakeReplica;
 }
 
-/** The first one loses least. */
+/** The strategy that loses the fewest updates comes first. */
 export function strategiesFor(family: FamilyName, { updates }: Script): Strategy[] {
-  const values = valueNumbers(updates.flatMap(({ value = null, key = '' }) => [value, key]));
+  const values = createValueInterner(updates.flatMap(({ value = null, key = '' }) => [value, key]));
   const types = Object.entries(DATA_TYPES).filter(([, type]) => type.family === family);
   return [
-    ...types.map(([name, { type, decides }]) => ({
+    ...types.map(([name, { type, semantics }]) => ({
       name,
-      decides,
+      semantics,
       actions: type.actions,
       make: (): Replica => replicaOf(type, values) as Replica,
     })),
@@ -38,8 +35,8 @@ export function strategiesFor(family: FamilyName, { updates }: Script): Strategy
 
 const operationalTransform: Strategy = {
   name: 'ot',
-  decides:
-    'positions are shifted by concurrent edits; without a server that orders them, three can leave replicas different',
+  semantics:
+    'positions are shifted by concurrent edits; without a central server, three concurrent edits can make replicas diverge',
   actions: ['insert', 'delete'],
   make: transformedText,
 };
@@ -55,18 +52,18 @@ function wholeValueStrategies(name: FamilyName): Strategy[] {
   const family = FAMILIES[name];
   const lww: Strategy = {
     name: 'lww',
-    decides: 'the whole value with the largest timestamp stays',
+    semantics: 'the whole value with the largest timestamp wins',
     actions: family.actions,
     make: () => lastWriteWins(family),
   };
   const make = mergedSiblings(family);
   if (make === undefined || family.merge === undefined) return [lww];
-  const { name: merge, decides } = family.merge;
+  const { name: merge, semantics } = family.merge;
   return [
     lww,
     {
       name: merge,
-      decides: `siblings are found by vector clocks, and merged: ${decides}`,
+      semantics: `siblings are detected by vector clocks and then merged: ${semantics}`,
       actions: family.actions,
       make,
     },

@@ -1,21 +1,19 @@
 /**
- * Replicas that keep the value as a whole, as most stores do, where an update reads it, changes it and writes it back.
+ * Replicas that store the value as a whole, as most stores do, so that an update is a read-modify-write.
  *
- * - lastWriteWins: the value with the larger timestamp replaces the other, whatever its writer had seen; then that of
- *   the larger node;
- * - mergedSiblings: concurrent values stay side by side in an MV-register until the next update or reader makes one of
- *   them, as applications do.
+ * - lastWriteWins: the larger timestamp wins regardless of causality, with ties broken by node.
+ * - mergedSiblings: an MV-register keeps concurrent values until the next update or read merges them.
  */
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { type Clock, joinClocks, NO_CLOCK, withEntry } from '../../protocols/vector-clock.ts';
 import { mvRegister } from '../data-types/observed-remove.ts';
-import { type Known, replicaOf, valueNumbers } from '../data-types/replica-of.ts';
+import { createValueInterner, replicaOf, type VersionedState } from '../data-types/replica-of.ts';
 import { areEqual, type Family } from './families.ts';
 import type { MakeReplica, NumberedStep, Replica } from './replica.ts';
 
-interface Whole {
+interface WholeValue {
   readonly value: Json;
-  /** Updates that the value was made from. */
+  /** The version vector of the updates that the value was derived from. */
   readonly source: Clock;
 }
 
@@ -23,13 +21,13 @@ export function lastWriteWins({ empty, updated }: Family): Replica {
   let kept = { value: empty, source: NO_CLOCK, stampMs: -1, number: 0, ordinal: 0 };
   const replica: Replica<typeof kept> = {
     update: (step) => {
-      const { stampMs, number, ordinal } = step;
+      const { stampMs, nodeIndex: number, ordinal } = step;
       kept = { value: updated(kept.value, step), source: sourceAfter(kept.source, step), stampMs, number, ordinal };
     },
     snapshot: () => kept,
-    merge: (theirs) => {
-      const later = theirs.stampMs - kept.stampMs || theirs.number - kept.number || theirs.ordinal - kept.ordinal;
-      if (later > 0) kept = theirs;
+    merge: (remote) => {
+      const later = remote.stampMs - kept.stampMs || remote.number - kept.number || remote.ordinal - kept.ordinal;
+      if (later > 0) kept = remote;
     },
     read: () => kept.value,
     source: () => kept.source,
@@ -37,19 +35,19 @@ export function lastWriteWins({ empty, updated }: Family): Replica {
   return replica as Replica;
 }
 
-/** Undefined where the application has no way to make one value of two. */
+/** Undefined if the family has no application-level merge. */
 export function mergedSiblings({ empty, updated, merge }: Family): MakeReplica | undefined {
   if (merge === undefined) return undefined;
-  const values = valueNumbers([]);
-  const join = (one: Whole, other: Whole): Whole => {
+  const values = createValueInterner([]);
+  const join = (one: WholeValue, other: WholeValue): WholeValue => {
     const value = merge.merged(one.value, other.value);
     if (areEqual(value, one.value)) return one;
     return areEqual(value, other.value) ? other : { value, source: joinClocks(one.source, other.source) };
   };
   return () => {
     const register = replicaOf(mvRegister, values);
-    const current = (): Whole => {
-      const siblings = [register.read()].flat() as unknown as readonly (Whole | null)[];
+    const current = (): WholeValue => {
+      const siblings = [register.read()].flat() as unknown as readonly (WholeValue | null)[];
       return siblings.filter((each) => each !== null).reduce(join, { value: empty, source: NO_CLOCK });
     };
     return {
@@ -59,13 +57,13 @@ export function mergedSiblings({ empty, updated, merge }: Family): MakeReplica |
         register.update({ ...step, action: 'write', value: written });
       },
       snapshot: register.snapshot,
-      merge: (theirs) => register.merge(theirs as Known<never>),
+      merge: (remote) => register.merge(remote as VersionedState<never>),
       read: () => current().value,
       source: () => current().source,
     };
   };
 }
 
-function sourceAfter(source: Clock, { number, ordinal }: NumberedStep): Clock {
+function sourceAfter(source: Clock, { nodeIndex: number, ordinal }: NumberedStep): Clock {
   return withEntry(source, number, ordinal);
 }

@@ -7,21 +7,21 @@ const cart = [
   { id: 'v2', value: 2, clock: { A: 2 }, timestampMs: 1200 },
   { id: 'v3', value: 3, clock: { A: 1, B: 1 }, timestampMs: 1180 },
 ];
-const judged = (versions: typeof cart, skewMs: number) => lastWrite(versions, orderVersions(versions), skewMs);
+const resolve = (versions: typeof cart, skewMs: number) => lastWrite(versions, orderVersions(versions), skewMs);
 
-test('what was replaced knowingly is not lost, a sibling is', () => {
-  expect(judged(cart, 0)).toMatchObject({ winner: 1, lost: [2], provenSkew: undefined });
+test('a sibling is lost, but a causally overwritten version is not', () => {
+  expect(resolve(cart, 0)).toMatchObject({ winner: 1, lost: [2], provenSkew: undefined });
 });
 
-test('the winner is certain only while clocks are closer than the timestamps', () => {
-  expect(judged(cart, 19)?.candidates).toEqual([1]);
-  expect(judged(cart, 20)?.candidates).toEqual([1, 2]);
+test('the winner is certain only if the clock skew is smaller than the timestamp gap', () => {
+  expect(resolve(cart, 19)?.candidates).toEqual([1]);
+  expect(resolve(cart, 20)?.candidates).toEqual([1, 2]);
 });
 
 /**
- * Kingsbury 2013: on Riak a clock that runs ahead makes later writes vanish, however many replicas acknowledge them.
+ * Kingsbury 2013: on Riak, a clock that runs ahead makes later writes vanish, however many replicas acknowledge them.
  */
-test('a clock that runs ahead throws away what was written after it, and the versions prove the skew', () => {
+test('a fast clock discards later writes, and the versions prove the skew', () => {
   const ahead = [{ id: 'old', value: 0, clock: { A: 1 }, timestampMs: 9000 }];
   const after = Array.from({ length: 5 }, (_, index) => ({
     id: `b${index}`,
@@ -29,7 +29,7 @@ test('a clock that runs ahead throws away what was written after it, and the ver
     clock: { A: 1, B: index + 1 },
     timestampMs: 1000 + index,
   }));
-  expect(judged([...ahead, ...after] as typeof cart, 0)).toMatchObject({
+  expect(resolve([...ahead, ...after] as typeof cart, 0)).toMatchObject({
     winner: 0,
     lost: [5],
     candidates: [5],
@@ -37,7 +37,7 @@ test('a clock that runs ahead throws away what was written after it, and the ver
   });
 });
 
-test('versions without timestamps have no last write, unless their clocks are points on a line', () => {
+test('versions without timestamps have no last write, unless their clocks are totally ordered', () => {
   const first = { id: 'a', value: 0, clock: 3 };
   const second = { id: 'b', value: 1, clock: 4 };
   expect(lastWrite([first, second], orderVersions([first, second]), 0)).toMatchObject({

@@ -1,11 +1,11 @@
 /**
- * Last write wins: the version with the largest timestamp stays, and what that loses.
+ * Last write wins: finds the version with the largest timestamp, and the updates that this loses.
  *
- * Lost is every sibling but the winner: updates that nobody had seen when they were thrown away. Timestamps come from
- * the clocks of machines, so the winner need not be the last write. A version with a smaller timestamp than one that
- * its writer had seen proves that two clocks differ by at least the difference. If no two differ by more than that or
- * the given bound, the last write is among the siblings whose timestamp is at most that much below the largest. Ties go
- * to the larger node, then the larger id; stores differ in this. Every pair is looked at for the proof.
+ * Every sibling except the winner is lost. Timestamps come from wall clocks, so the winner need not be the last write.
+ * A version with a smaller timestamp than one of its ancestors proves a clock skew of at least the difference; every
+ * pair is checked for this. With the skew bounded by the larger of that and the given bound, the last write is among
+ * the siblings whose timestamps are within the skew of the largest. Ties go to the larger node, then the larger id;
+ * stores differ in this.
  */
 import type { Relate, Version } from '../clocks/clock-kind.ts';
 import { compareReadings, hybridReading, type Reading } from '../clocks/scalar-clocks.ts';
@@ -13,19 +13,19 @@ import type { VersionOrder } from './order-versions.ts';
 
 export interface LastWrite {
   readonly winner: number;
-  /** Siblings that go. */
+  /** The discarded siblings. */
   readonly lost: readonly number[];
-  /** Largest difference between two clocks: as given, or as the versions prove. */
+  /** The larger of the given and the proven clock skew. */
   readonly skewMs: number;
-  /** Versions that may have been the last write; undefined where the timestamps are no times. */
+  /** The versions that may have been the last write. Undefined if the timestamps are not physical times. */
   readonly candidates: readonly number[] | undefined;
-  /** Largest difference between two clocks that the versions prove, and the pair that proves it. */
+  /** The largest clock skew that the versions prove, and the pair that proves it. */
   readonly provenSkew: { readonly ms: number; readonly earlier: number; readonly later: number } | undefined;
-  /** Other versions with the timestamp of the winner. */
+  /** Other versions with the winner's timestamp. */
   readonly ties: readonly number[];
 }
 
-/** Undefined where some version has no timestamp, nor a clock that could stand for one. */
+/** Undefined if some version has neither a timestamp nor a scalar clock. */
 export function lastWrite(
   versions: readonly Version[],
   order: VersionOrder,
@@ -43,18 +43,20 @@ export function lastWrite(
   );
   const proven = provenSkew(stamps, relate);
   const skewMs = Math.max(givenSkewMs, proven?.ms ?? 0);
-  const areTimes = versions.every(({ timestampMs, clock }) => timestampMs !== undefined || typeof clock === 'object');
+  const arePhysicalTimes = versions.every(
+    ({ timestampMs, clock }) => timestampMs !== undefined || typeof clock === 'object',
+  );
   return {
     winner,
     skewMs,
     lost: siblings.filter((index) => index !== winner && relate(index, winner) !== 'equal'),
-    candidates: areTimes ? siblings.filter((index) => stampAt(index) + skewMs >= stampAt(winner)) : undefined,
+    candidates: arePhysicalTimes ? siblings.filter((index) => stampAt(index) + skewMs >= stampAt(winner)) : undefined,
     provenSkew: proven,
     ties: [...versions.keys()].filter((index) => index !== winner && difference(index, winner) === 0),
   };
 }
 
-/** A store without timestamps can go by clocks that are points on a line. */
+/** A Lamport or hybrid clock can substitute for a missing timestamp. */
 function readingOf({ timestampMs, clock }: Version): Reading | undefined {
   const time = timestampMs ?? (typeof clock === 'number' ? clock : undefined);
   if (time !== undefined) return [time, 0, 0];

@@ -1,24 +1,24 @@
 /**
- * Merges versions as a replicated data type would have merged them, had the thing been one from the beginning.
+ * Merges versions as if the value had been a CRDT from the start.
  *
- * The changes of a version are the difference between its value and what its writer had seen merged. Each version
- * becomes a replica that merges those it had seen and then makes its changes; in the end all siblings are merged. So
- * what one side removed does not come back from another that still has it, which no merge of the two values alone can
- * know. Quadratic in the versions.
+ * A version's changes are the difference between its value and the merge of its ancestors. Each version becomes a
+ * replica that merges its ancestors and applies those changes, and finally all siblings are merged. An element that one
+ * side removed therefore does not reappear from the other side, which a two-way merge of the values cannot achieve.
+ * Quadratic in the versions.
  */
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { invariant } from '../../../kernel/invariant.ts';
 import type { Version } from '../clocks/clock-kind.ts';
-import { DATA_TYPES } from '../data-types/catalogue.ts';
-import { replicaOf, valueNumbers } from '../data-types/replica-of.ts';
+import { DATA_TYPES } from '../data-types/catalog.ts';
+import { createValueInterner, replicaOf } from '../data-types/replica-of.ts';
 import { areEqual } from '../script/families.ts';
 import type { Step } from '../script/steps.ts';
 import type { VersionOrder } from './order-versions.ts';
 
-/** More would take seconds. */
+/** More versions would take seconds. */
 export const MERGED_VERSIONS_MAX = 300;
 
-/** Kinds of values whose changes can be told from two of them. */
+/** The families whose updates can be inferred by diffing two values. */
 export type MergeableFamily = 'set' | 'counter' | 'map';
 
 export type Change = Pick<Step, 'action' | 'value' | 'key'>;
@@ -26,7 +26,7 @@ export type Change = Pick<Step, 'action' | 'value' | 'key'>;
 export interface MergedByType {
   readonly type: string;
   readonly merged: Json;
-  /** By version. */
+  /** The changes of each version. */
   readonly changes: readonly (readonly Change[])[];
 }
 
@@ -36,23 +36,23 @@ export function mergeByType(
   family: MergeableFamily,
   type: string = TYPES[family],
 ): MergedByType {
-  const values = valueNumbers([]);
+  const values = createValueInterner([]);
   const make = () => {
-    const catalogued = DATA_TYPES[type];
-    invariant(catalogued !== undefined, 'the type is in the catalogue');
-    return replicaOf(catalogued.type, values);
+    const entry = DATA_TYPES[type];
+    invariant(entry !== undefined, 'the type is in the catalog');
+    return replicaOf(entry.type, values);
   };
   const replicas: ReturnType<typeof make>[] = [];
   const changes: Change[][] = [];
   for (const version of inCausalOrder(versions.length, order)) {
     const replica = make();
-    for (const [seen, other] of replicas.entries())
-      if (other !== undefined && order.relate(seen, version) === 'before') replica.merge(other.snapshot());
-    const made = changesBetween(replica.read(), versions[version]?.value ?? null, family);
-    for (const [index, change] of made.entries())
-      replica.update({ id: '', node: '', ...change, number: version, ordinal: index + 1, stampMs: 0 });
+    for (const [ancestor, other] of replicas.entries())
+      if (other !== undefined && order.relate(ancestor, version) === 'before') replica.merge(other.snapshot());
+    const versionChanges = changesBetween(replica.read(), versions[version]?.value ?? null, family);
+    for (const [index, change] of versionChanges.entries())
+      replica.update({ id: '', node: '', ...change, nodeIndex: version, ordinal: index + 1, stampMs: 0 });
     replicas[version] = replica;
-    changes[version] = made;
+    changes[version] = versionChanges;
   }
   const all = make();
   for (const sibling of order.siblings) all.merge((replicas[sibling] ?? make()).snapshot());
@@ -64,11 +64,11 @@ const TYPES = { set: 'or_set', counter: 'pn_counter', map: 'or_map' } as const s
   string
 >;
 
-/** Whoever has seen more comes later. */
+/** Sorting by number of ancestors gives a topological order. */
 function inCausalOrder(count: number, { relate }: VersionOrder): number[] {
   const all = Array.from({ length: count }, (_, index) => index);
-  const seen = all.map((version) => all.filter((other) => relate(other, version) === 'before').length);
-  return all.sort((one, other) => (seen[one] ?? 0) - (seen[other] ?? 0));
+  const ancestorCounts = all.map((version) => all.filter((other) => relate(other, version) === 'before').length);
+  return all.sort((one, other) => (ancestorCounts[one] ?? 0) - (ancestorCounts[other] ?? 0));
 }
 
 function changesBetween(before: Json, after: Json, family: MergeableFamily): Change[] {
@@ -78,22 +78,22 @@ function changesBetween(before: Json, after: Json, family: MergeableFamily): Cha
     return [{ action: difference > 0 ? 'increment' : 'decrement', value: Math.abs(difference) }];
   }
   if (family === 'set') {
-    const old = before as readonly Json[];
-    const now = after as readonly Json[];
+    const previous = before as readonly Json[];
+    const current = after as readonly Json[];
     const missingIn = (list: readonly Json[]) => (element: Json) => !list.some((each) => areEqual(each, element));
     return [
-      ...old.filter(missingIn(now)).map((value): Change => ({ action: 'remove', value })),
-      ...now.filter(missingIn(old)).map((value): Change => ({ action: 'add', value })),
+      ...previous.filter(missingIn(current)).map((value): Change => ({ action: 'remove', value })),
+      ...current.filter(missingIn(previous)).map((value): Change => ({ action: 'add', value })),
     ];
   }
-  const old = before as Readonly<Record<string, Json>>;
-  const now = after as Readonly<Record<string, Json>>;
+  const previous = before as Readonly<Record<string, Json>>;
+  const current = after as Readonly<Record<string, Json>>;
   return [
-    ...Object.keys(old)
-      .filter((key) => !Object.hasOwn(now, key))
+    ...Object.keys(previous)
+      .filter((key) => !Object.hasOwn(current, key))
       .map((key): Change => ({ action: 'unset', key })),
-    ...Object.entries(now)
-      .filter(([key, value]) => !areEqual(old[key], value))
+    ...Object.entries(current)
+      .filter(([key, value]) => !areEqual(previous[key], value))
       .map(([key, value]): Change => ({ action: 'set', key, value })),
   ];
 }

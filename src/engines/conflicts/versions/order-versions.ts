@@ -1,9 +1,8 @@
 /**
- * The causal order of versions of one thing: how each pair stands, which versions are siblings, and a longest chain.
+ * The causal order of the versions of one object: the relation of each pair, and the siblings.
  *
- * Siblings are the maximal versions: nobody who wrote another one had seen them. They are what a store must keep until
- * somebody merges them, and what it loses when it keeps one. Every pair is compared once, so thousands of versions take
- * a moment; only the first relations are listed.
+ * Siblings are the maximal versions, from which no other version descends. A store must keep them until they are
+ * merged, and loses updates if it keeps only one. Every pair is compared once, and only the first relations are listed.
  */
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
@@ -14,18 +13,18 @@ const VERSIONS_MAX = 3_000;
 const RELATIONS_LISTED_MAX = 100;
 
 export interface VersionOrder {
-  /** Undefined where the versions have no clocks: then nothing is known of their order. */
+  /** Undefined if the versions have no clocks, in which case their order is unknown. */
   readonly kind: ClockKind | undefined;
   readonly relate: Relate;
-  /** Positions in the list, one for each write. */
+  /** Indexes of the siblings, with duplicates of the same write removed. */
   readonly siblings: readonly number[];
-  /** How many pairs stand in each relation, the earlier in the list first. */
+  /** The number of pairs in each relation, with each pair in list order. */
   readonly counts: Readonly<Record<Relation, number>>;
   readonly listed: readonly { readonly one: number; readonly other: number; readonly relation: Relation }[];
 }
 
 export function orderVersions(versions: readonly Version[]): VersionOrder {
-  refuseUnusable(versions);
+  validateVersions(versions);
   const clocked = versions.filter((version): version is ClockedVersion => version.clock !== undefined);
   const kind = clocked.length === 0 ? undefined : clockKindOf(clocked);
   const relate: Relate = kind === undefined ? () => 'unknown' : kind.order(clocked);
@@ -43,37 +42,37 @@ function comparePairs(versions: readonly Version[], relate: Relate): Pick<Versio
     after_or_concurrent: 0,
     unknown: 0,
   };
-  const isSucceeded = new Uint8Array(versions.length);
+  const isSuperseded = new Uint8Array(versions.length);
   for (let one = 0; one < versions.length; one++) {
     for (let other = one + 1; other < versions.length; other++) {
       const relation = relate(one, other);
       counts[relation] += 1;
-      if (relation === 'equal') refuseTwoValues(versions, one, other);
-      if (relation === 'before') isSucceeded[one] = 1;
-      if (relation === 'after' || relation === 'equal') isSucceeded[other] = 1;
+      if (relation === 'equal') rejectDifferentValues(versions, one, other);
+      if (relation === 'before') isSuperseded[one] = 1;
+      if (relation === 'after' || relation === 'equal') isSuperseded[other] = 1;
     }
   }
-  return { siblings: [...versions.keys()].filter((index) => isSucceeded[index] === 0), counts };
+  return { siblings: [...versions.keys()].filter((index) => isSuperseded[index] === 0), counts };
 }
 
-/** All pairs if they are few, else those of siblings, as far as they are. */
+/** Lists all pairs if there are few, and otherwise the pairs of siblings up to the limit. */
 function listRelations(count: number, siblings: readonly number[], relate: Relate): VersionOrder['listed'] {
   const areFew = (count * (count - 1)) / 2 <= RELATIONS_LISTED_MAX;
-  const shown = areFew
+  const included = areFew
     ? Array.from({ length: count }, (_, index) => index)
     : siblings.slice(0, RELATIONS_LISTED_MAX + 1);
-  const pairs = shown.flatMap((one, position) => shown.slice(position + 1).map((other) => ({ one, other })));
+  const pairs = included.flatMap((one, position) => included.slice(position + 1).map((other) => ({ one, other })));
   return pairs.slice(0, RELATIONS_LISTED_MAX).map((pair) => ({ ...pair, relation: relate(pair.one, pair.other) }));
 }
 
-function refuseUnusable(versions: readonly Version[]): void {
+function validateVersions(versions: readonly Version[]): void {
   if (versions.length > VERSIONS_MAX) {
     fail('input/too_large', {
       message: 'there are too many versions',
       path: 'versions',
       received: `${versions.length} versions`,
       expected: `at most ${VERSIONS_MAX}`,
-      nextStep: 'Send the latest ones: versions that all of them have seen do not matter.',
+      nextStep: 'Send only the latest versions; their common ancestors do not affect the result.',
     });
   }
   const seen = new Map<string, number>();
@@ -85,15 +84,15 @@ function refuseUnusable(versions: readonly Version[]): void {
         path: `versions[${index}].id`,
         received: renderReceived(id),
         expected: `an id other than that of versions[${first}]`,
-        nextStep: 'Give each version its own id, or leave the ids out: they are then called v1, v2 and so on.',
+        nextStep: 'Give each version its own id, or omit the ids to have them named v1, v2 and so on.',
       });
     }
     seen.set(id, index);
   }
-  refuseMissingClock(versions);
+  rejectMissingClock(versions);
 }
 
-function refuseMissingClock(versions: readonly Version[]): void {
+function rejectMissingClock(versions: readonly Version[]): void {
   const missing = versions.findIndex(({ clock }) => clock === undefined);
   if (missing === -1 || versions.every(({ clock }) => clock === undefined)) return;
   fail('input/missing', {
@@ -105,10 +104,10 @@ function refuseMissingClock(versions: readonly Version[]): void {
 }
 
 /**
- * A node was cloned, restored or given a used id: it counts again what it has counted, and stores take the two writes
- * for one.
+ * Equal clocks with different values mean that a node was cloned, restored or given a used id. It then reuses counter
+ * values, and stores mistake the two writes for one.
  */
-function refuseTwoValues(versions: readonly Version[], one: number, other: number): void {
+function rejectDifferentValues(versions: readonly Version[], one: number, other: number): void {
   const first = versions[one];
   const second = versions[other];
   if (canonicalJson(first?.value) === canonicalJson(second?.value)) return;
@@ -116,8 +115,7 @@ function refuseTwoValues(versions: readonly Version[], one: number, other: numbe
     message: 'two different values have the same clock',
     path: `versions[${other}].clock`,
     received: renderReceived(second?.clock),
-    expected: `a clock that differs from that of ${first?.id}, since each write counts itself`,
-    nextStep:
-      'If a store shows this, two nodes write under one name, or one lost its counter: give one of them a new name.',
+    expected: `a clock that differs from that of ${first?.id}, since every write advances the clock`,
+    nextStep: 'If a store produced this, two nodes share an id or a node lost its counter: give one of them a new id.',
   });
 }

@@ -22,19 +22,19 @@ const versionsOf = (values: readonly Json[]): Version[] =>
   }));
 
 /** DeCandia et al. 2007, section 4.4: deleted items can resurface. */
-test('the union of two carts brings back what one has removed, a set that was replicated does not', () => {
+test('the union of two carts resurrects a removed item, but a CRDT merge does not', () => {
   const carts = versionsOf([['book', 'pen'], ['pen'], ['book', 'pen', 'ink']]);
   expect(resolve('application', 'set', carts)).toMatchObject({ merged: ['book', 'ink', 'pen'], lost: [{ index: 1 }] });
   expect(resolve('crdt', 'set', carts)).toMatchObject({ merged: ['pen', 'ink'], lost: [] });
 });
 
-test('a counter adds up what each side has added', () => {
+test('a counter sums the increments of both sides', () => {
   const counts = versionsOf([10, 12, 13]);
   expect(resolve('crdt', 'counter', counts)?.merged).toBe(15);
   expect(resolve('application', 'counter', counts)).toMatchObject({ merged: 13, lost: [{ index: 1 }] });
 });
 
-test('fields of a map merge one by one, and concurrent values stay side by side', () => {
+test('a map merges field by field, and keeps concurrent values as siblings', () => {
   const maps = versionsOf([
     { a: 1, b: 1, c: 1 },
     { a: 2, b: 2, c: 1 },
@@ -43,8 +43,8 @@ test('fields of a map merge one by one, and concurrent values stay side by side'
   expect(resolve('crdt', 'map', maps)?.merged).toEqual({ a: [2, 3], b: 2 });
 });
 
-/** The merge of two sets with their common ancestor, as version control does it line by line. */
-test('two sides of a set merge as with their common ancestor', () => {
+/** A three-way merge, as in version control. */
+test('a set merge equals a three-way merge with the common ancestor', () => {
   const subset = fc.subarray(['a', 'b', 'c', 'd']);
   fc.assert(
     fc.property(subset, subset, subset, (base, one, other) => {

@@ -1,11 +1,8 @@
-/**
- * What remains of several versions, and which updates are lost, under each strategy by which stores and applications
- * resolve a conflict.
- */
+/** The merged value and the lost updates under each conflict resolution strategy. */
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { defined } from '../../../kernel/defined.ts';
 import type { Relation, Version } from '../clocks/clock-kind.ts';
-import { DATA_TYPES } from '../data-types/catalogue.ts';
+import { DATA_TYPES } from '../data-types/catalog.ts';
 import { areEqual, FAMILIES } from '../script/families.ts';
 import type { LastWrite } from './last-write.ts';
 import {
@@ -20,25 +17,25 @@ import type { VersionOrder } from './order-versions.ts';
 export interface Resolution {
   readonly strategy: string;
   readonly merged: Json;
-  /** Updates that are gone although no other writer had seen them. */
+  /** Updates that were discarded although no other write superseded them. */
   readonly lost: readonly { readonly index: number; readonly because: string }[];
   readonly note: string;
-  /** Where timestamps decide: whether the winner was the last write, whatever the clocks did within the given skew. */
+  /** For last write wins, whether the winner is the last write under any clock skew within the bound. */
   readonly certain?: boolean;
 }
 
 export interface OrderedVersions {
   readonly versions: readonly Version[];
   readonly order: VersionOrder;
-  /** Undefined where there are no timestamps. */
+  /** Undefined if there are no timestamps. */
   readonly last: LastWrite | undefined;
-  /** What kind of thing the values are; undefined for one that can only be replaced. */
+  /** The data family of the values. Undefined for opaque values, which can only be replaced. */
   readonly family: MergeableFamily | undefined;
-  /** The replicated data type asked for. */
+  /** The requested CRDT. */
   readonly type: string | undefined;
 }
 
-/** Each gives undefined where it does not apply to these versions. */
+/** Each strategy returns undefined if it does not apply to the versions. */
 export const STRATEGIES = {
   siblings: keepSiblings,
   lww: keepLastWrite,
@@ -50,14 +47,14 @@ export type Strategy = keyof typeof STRATEGIES;
 
 function keepSiblings({ versions, order: { siblings } }: OrderedVersions): Resolution {
   const values = siblings.map((index) => versions[index]?.value ?? null);
-  const isOne = values.length === 1;
+  const isSingle = values.length === 1;
   return {
     strategy: 'siblings',
-    merged: isOne ? (values[0] ?? null) : values,
+    merged: isSingle ? (values[0] ?? null) : values,
     lost: [],
-    note: isOne
-      ? 'the writer of this version had seen all others'
-      : `${values.length} values stay until a reader merges them`,
+    note: isSingle
+      ? 'this version descends from all others'
+      : `${values.length} values are kept until a reader merges them`,
   };
 }
 
@@ -69,34 +66,34 @@ function keepLastWrite({ versions, order, last }: OrderedVersions): Resolution |
   return {
     strategy: 'lww',
     merged: versions[winner]?.value ?? null,
-    lost: lost.map((index) => ({ index, because: LOST_BECAUSE[order.relate(index, winner)](nameOf(winner)) })),
-    note: `${nameOf(winner)} has the largest timestamp${last.ties.length === 0 ? '' : ', not alone'}${doubtOf(certain, (candidates ?? []).map(nameOf))}`,
+    lost: lost.map((index) => ({ index, because: LOSS_REASONS[order.relate(index, winner)](nameOf(winner)) })),
+    note: `${nameOf(winner)} has the largest timestamp${last.ties.length === 0 ? '' : ' (tied)'}${describeUncertainty(certain, (candidates ?? []).map(nameOf))}`,
     ...defined({ certain }),
   };
 }
 
-function doubtOf(certain: boolean | undefined, candidates: readonly string[]): string {
+function describeUncertainty(certain: boolean | undefined, candidates: readonly string[]): string {
   if (certain !== false) return '';
-  return `; the last write ${candidates.length === 1 ? 'was' : 'may have been'} ${candidates.slice(0, NAMED_MAX).join(' or ')}`;
+  return `; the last write ${candidates.length === 1 ? 'was' : 'may have been'} ${candidates.slice(0, LISTED_IDS_MAX).join(' or ')}`;
 }
 
-const NAMED_MAX = 5;
+const LISTED_IDS_MAX = 5;
 
-/** Only where it is certain what every writer had seen. */
+/** Requires clocks that capture causality exactly. */
 function mergeAsType(ordered: OrderedVersions): Resolution | undefined {
   const result = resultOfType(ordered);
   if (result === undefined) return undefined;
   const { type, merged } = result;
-  return { strategy: 'crdt', merged, lost: [], note: `as ${type}: ${DATA_TYPES[type]?.decides}` };
+  return { strategy: 'crdt', merged, lost: [], note: `as ${type}: ${DATA_TYPES[type]?.semantics}` };
 }
 
 function resultOfType({ versions, order, family, type }: OrderedVersions): MergedByType | undefined {
-  const isExact = order.kind !== undefined && order.kind.blindSpot === undefined;
+  const isExact = order.kind !== undefined && order.kind.limitation === undefined;
   if (family === undefined || !isExact || versions.length > MERGED_VERSIONS_MAX) return undefined;
   return mergeByType(versions, order, family, type);
 }
 
-/** A change is lost if it is in force after the merge by type, and not after this one. */
+/** A change is lost if it is in effect after the CRDT merge but not after the application-level merge. */
 function mergeAsApplication(ordered: OrderedVersions): Resolution | undefined {
   const { versions, order, family } = ordered;
   const byType = resultOfType(ordered);
@@ -104,23 +101,25 @@ function mergeAsApplication(ordered: OrderedVersions): Resolution | undefined {
   const { updated, merge } = FAMILIES[family];
   if (merge === undefined) return undefined;
   const merged = order.siblings.map((index) => versions[index]?.value ?? null).reduce(merge.merged);
-  const isInForce = (value: Json, change: Change): boolean =>
+  const isInEffect = (value: Json, change: Change): boolean =>
     areEqual(updated(value, { id: '', node: '', ...change }), value);
   const isLost = (index: number): boolean =>
     family === 'counter'
       ? order.siblings.includes(index) && versions[index]?.value !== merged
-      : (byType.changes[index] ?? []).some((change) => isInForce(byType.merged, change) && !isInForce(merged, change));
-  const lost = [...versions.keys()].filter(isLost).map((index) => ({ index, because: merge.decides }));
-  return { strategy: 'application', merged, lost, note: `${merge.name} of the siblings: ${merge.decides}` };
+      : (byType.changes[index] ?? []).some(
+          (change) => isInEffect(byType.merged, change) && !isInEffect(merged, change),
+        );
+  const lost = [...versions.keys()].filter(isLost).map((index) => ({ index, because: merge.semantics }));
+  return { strategy: 'application', merged, lost, note: `${merge.name} of the siblings: ${merge.semantics}` };
 }
 
-/** By how the lost version stands to the winner. */
-const LOST_BECAUSE: Readonly<Record<Relation, (winner: string) => string>> = {
-  concurrent: (winner) => `neither writer had seen the other; ${winner} has the larger timestamp`,
-  after: (winner) => `it replaced ${winner} knowingly, but a clock that is behind gave it the smaller timestamp`,
-  before_or_concurrent: (winner) => `lost unless the writer of ${winner} had seen it, which these clocks cannot tell`,
-  unknown: (winner) => `lost unless the writer of ${winner} had seen it, which nothing here tells`,
-  before: (winner) => `replaced by ${winner}`,
-  after_or_concurrent: (winner) => `it may even have replaced ${winner}, but has the smaller timestamp`,
+/** Keyed by the relation of the lost version to the winner. */
+const LOSS_REASONS: Readonly<Record<Relation, (winner: string) => string>> = {
+  concurrent: (winner) => `concurrent with ${winner}, which has the larger timestamp`,
+  after: (winner) => `causally follows ${winner}, but a lagging clock gave it the smaller timestamp`,
+  before_or_concurrent: (winner) => `lost unless ${winner} descends from it, which these clocks cannot determine`,
+  unknown: (winner) => `lost unless ${winner} descends from it, which cannot be determined without clocks`,
+  before: (winner) => `superseded by ${winner}`,
+  after_or_concurrent: (winner) => `may causally follow ${winner}, but has the smaller timestamp`,
   equal: (winner) => `the same write as ${winner}`,
 };

@@ -1,6 +1,7 @@
 /**
- * Timestamps of versions, in whatever unit their store keeps them: Cassandra counts microseconds, others seconds or
- * nanoseconds. Small numbers, such as 1000 and 1200 in an example, are milliseconds, or what the others are.
+ * Converts version timestamps to milliseconds, inferring the unit from their magnitude: Cassandra uses microseconds,
+ * and other stores seconds or nanoseconds. Small numbers such as 1000 take the unit of the other timestamps, or
+ * milliseconds by default.
  */
 import { type EpochUnit, epochUnitOf, UNITS_PER_MS } from '../../../kernel/epoch-unit.ts';
 import { fail } from '../../../kernel/failure.ts';
@@ -11,25 +12,25 @@ export interface Timestamps {
 }
 
 export function readTimestamps(timestamps: readonly (number | undefined)[]): Timestamps {
-  let known: Sighting | undefined;
+  let first: DetectedUnit | undefined;
   for (const [index, timestamp] of timestamps.entries()) {
     const unit = timestamp === undefined ? undefined : epochUnitOf(timestamp);
     if (unit === undefined) continue;
-    if (known !== undefined && known.unit !== unit) return failOnMixture(timestamps, known, { unit, index });
-    known ??= { unit, index };
+    if (first !== undefined && first.unit !== unit) return failOnMixedUnits(timestamps, first, { unit, index });
+    first ??= { unit, index };
   }
-  const { unit } = known ?? { unit: 'milliseconds' };
+  const { unit } = first ?? { unit: 'milliseconds' };
   return { unit, inMs: timestamps.map((timestamp) => timestamp && timestamp / UNITS_PER_MS[unit]) };
 }
 
-interface Sighting {
+interface DetectedUnit {
   readonly unit: EpochUnit;
   readonly index: number;
 }
 
-function failOnMixture(timestamps: readonly (number | undefined)[], one: Sighting, other: Sighting): never {
+function failOnMixedUnits(timestamps: readonly (number | undefined)[], one: DetectedUnit, other: DetectedUnit): never {
   return fail('input/conflict', {
-    message: `the timestamps are in different units: by its size versions[${one.index}].timestamp is in ${one.unit}, and this one in ${other.unit}`,
+    message: `the timestamps have different units: by magnitude, versions[${one.index}].timestamp is in ${one.unit} and this one is in ${other.unit}`,
     path: `versions[${other.index}].timestamp`,
     received: String(timestamps[other.index]),
     expected: `${one.unit}, such as ${timestamps[one.index]}`,

@@ -1,6 +1,4 @@
-/**
- * Events that send and receive: their clocks, and how many of them are concurrent.
- */
+/** Reports the clocks of send, receive and local events, and how many pairs are concurrent. */
 
 import { reference } from '../../src/catalog/knowledge/bibliography.ts';
 import { type CausalEvents, happenedBefore } from '../../src/engines/conflicts/script/happened-before.ts';
@@ -9,12 +7,12 @@ import { fail, renderReceived } from '../../src/kernel/failure.ts';
 import { plural } from '../../src/kernel/format.ts';
 import type { ConflictReport } from './schema.ts';
 
-export function answerEvents(steps: readonly Step[]): ConflictReport {
-  refuseOthers(steps);
+export function orderEvents(steps: readonly Step[]): ConflictReport {
+  rejectUpdates(steps);
   const { processes, events, orderedPairs, concurrentPairs, longestChain } = happenedBefore(steps);
   const concurrent = `${plural(concurrentPairs, 'pair')} of ${plural(events.length, 'event')} ${concurrentPairs === 1 ? 'is' : 'are'} concurrent`;
   return {
-    summary: `${concurrent}; the longest causal chain has ${plural(longestChain.length, 'event')}. Clocks count ${processes.join(', ')}.`,
+    summary: `${concurrent}; the longest causal chain has ${plural(longestChain.length, 'event')}. Clock entries: ${processes.join(', ')}.`,
     causality: {
       by: 'messages and the order of events within a process',
       ordered_pairs: orderedPairs,
@@ -27,16 +25,16 @@ export function answerEvents(steps: readonly Step[]): ConflictReport {
       {
         kind: 'computation',
         claim: `${concurrent}.`,
-        method: 'vector clocks: the entries of a clock add up to the events in its past',
+        method: "vector clocks: the entries of a clock sum to the size of the event's causal past",
         result: `${orderedPairs} ordered and ${concurrentPairs} concurrent pairs`,
       },
     ],
     assumptions: [
-      'Every event adds one to the entry of its own process; a receive first takes the larger of each entry of its clock and the message.',
+      "Every event increments its process's entry; a receive first takes the pointwise maximum with the message's clock.",
       'The steps of each process are listed in the order in which they happened.',
     ],
     references: [reference('lamport1978'), reference('mattern1989')],
-    next_steps: ['Two events are ordered if no entry of one clock is above the other; otherwise they are concurrent.'],
+    next_steps: ['Two events are ordered if one clock is pointwise at most the other; otherwise they are concurrent.'],
   };
 }
 
@@ -47,14 +45,14 @@ function namedClock(
   return Object.fromEntries(processes.map((name, process) => [name, clock[process] ?? 0]));
 }
 
-function refuseOthers(steps: readonly Step[]): void {
-  const odd = steps.findIndex(({ action }) => !['send', 'receive', 'local'].includes(action));
-  if (odd === -1) return;
+function rejectUpdates(steps: readonly Step[]): void {
+  const index = steps.findIndex(({ action }) => !['send', 'receive', 'local'].includes(action));
+  if (index === -1) return;
   fail('input/conflict', {
-    message: 'a script has either messages or updates',
-    path: `operations[${odd}]`,
-    received: renderReceived(steps[odd]?.action),
+    message: 'a script cannot mix messages and updates',
+    path: `operations[${index}]`,
+    received: renderReceived(steps[index]?.action),
     expected: 'send, receive or local, like the other steps',
-    nextStep: 'Write an update among messages as a local event: "P1 local event".',
+    nextStep: 'In a script with messages, write an update as a local event: "P1 local event".',
   });
 }

@@ -1,10 +1,8 @@
-/**
- * A script of updates and merges, played under every strategy that keeps such a thing.
- */
+/** Runs a script of updates and merges under every strategy for its data family. */
 
 import { reference } from '../../src/catalog/knowledge/bibliography.ts';
 import type { ReferenceId } from '../../src/catalog/knowledge/knowledge.generated.ts';
-import { libraryStrategies } from '../../src/engines/conflicts/libraries/catalogue.ts';
+import { libraryStrategies } from '../../src/engines/conflicts/libraries/catalog.ts';
 import { areEqual, FAMILIES, type FamilyName, isWithin } from '../../src/engines/conflicts/script/families.ts';
 import { judgeStrategy, type Outcome } from '../../src/engines/conflicts/script/judge-strategy.ts';
 import { knownUpdates, type Script } from '../../src/engines/conflicts/script/known-updates.ts';
@@ -19,13 +17,13 @@ import { chosenOutcome, scriptChoices } from './script-choices.ts';
 
 const FAMILY_NAMES = Object.keys(FAMILIES) as FamilyName[];
 
-export async function answerScript(steps: readonly Step[], request: ConflictRequest): Promise<ConflictReport> {
+export async function compareStrategies(steps: readonly Step[], request: ConflictRequest): Promise<ConflictReport> {
   const choices = scriptChoices(request);
   const family = familyOf(steps);
   const isText = family === 'text';
-  const { steps: marked, shown } = isText
+  const { steps: marked, decode } = isText
     ? markText(steps, choices.dataType === 'list')
-    : { steps, shown: family === 'map' ? withoutRepeatedFields : (value: Json) => value };
+    : { steps, decode: family === 'map' ? withoutRepeatedFields : (value: Json) => value };
   const script = knownUpdates(marked);
   const strategies = [
     ...(await libraryStrategies(choices.libraries, family, script)),
@@ -38,22 +36,21 @@ export async function answerScript(steps: readonly Step[], request: ConflictRequ
     summary: summaryOf(
       outcomes,
       choices.libraries.length > 1 ? outcomes.slice(0, choices.libraries.length) : [chosen],
-      shown,
+      decode,
     ),
-    merged: shown(chosen.merged),
+    merged: decode(chosen.merged),
     converges: chosen.converges,
     lost_updates: chosen.lost.map(({ update, because }) => ({
       id: update.id,
       value: written.get(update.id) ?? null,
       because,
     })),
-    comparison: outcomes.map((outcome) => comparedRow(outcome, script, shown)),
+    comparison: outcomes.map((outcome) => comparedRow(outcome, script, decode)),
     evidence: [
       {
         kind: 'computation',
-        claim: `Under ${chosen.strategy.name} ${chosen.converges ? 'all replicas end with the same value' : 'the replicas stay different'}.`,
-        method:
-          'the script was played, then every replica merged the others, each in another order and one of them twice',
+        claim: `Under ${chosen.strategy.name} ${chosen.converges ? 'all replicas end with the same value' : 'the replicas diverge'}.`,
+        method: 'ran the script, then had every replica merge the others in a different order, one of them twice',
         result: `${plural(script.updates.length, 'update')} on ${plural(script.nodes.length, 'replica')}`,
       },
     ],
@@ -66,18 +63,18 @@ export async function answerScript(steps: readonly Step[], request: ConflictRequ
 const TYPE_PAPERS: readonly ReferenceId[] = ['shapiro2011'];
 const TEXT_PAPERS: readonly ReferenceId[] = ['shapiro2011', 'weidner2025'];
 
-/** Libraries show a field by itself and within the object around it. */
+/** Libraries return a nested field both under its own path and inside its parent object. */
 function withoutRepeatedFields(merged: Json): Json {
   const fields = Object.entries(merged as Readonly<Record<string, Json>>);
   const isRepeated = ([path, value]: [string, Json]): boolean =>
     fields.some(
       ([outer, object]) =>
-        path !== outer && isWithin(path, outer) && areEqual(memberAt(object, path.slice(outer.length + 1)), value),
+        path !== outer && isWithin(path, outer) && areEqual(valueAt(object, path.slice(outer.length + 1)), value),
     );
   return Object.fromEntries(fields.filter((field) => !isRepeated(field)));
 }
 
-function memberAt(object: Json, path: string): Json | undefined {
+function valueAt(object: Json, path: string): Json | undefined {
   return path
     .split('.')
     .reduce<Json | undefined>((at, name) => (at as Readonly<Record<string, Json>> | undefined)?.[name], object);
@@ -90,55 +87,55 @@ function familyOf(steps: readonly Step[]): FamilyName {
   const first = FAMILY_NAMES.find(
     (name) => updates[0] !== undefined && FAMILIES[name].actions.includes(updates[0].action),
   );
-  const odd = steps.findIndex(
+  const mismatch = steps.findIndex(
     (step) => updates.includes(step) && !(first !== undefined && FAMILIES[first].actions.includes(step.action)),
   );
   return fail('input/conflict', {
-    message: updates.length === 0 ? 'a script needs updates' : 'the updates belong to different kinds of data',
-    path: odd === -1 ? 'operations' : `operations[${odd}]`,
-    received: renderReceived(odd === -1 ? 'merges alone' : (steps[odd]?.action ?? '')),
+    message: updates.length === 0 ? 'a script needs updates' : 'the updates belong to different data types',
+    path: mismatch === -1 ? 'operations' : `operations[${mismatch}]`,
+    received: renderReceived(mismatch === -1 ? 'only merges' : (steps[mismatch]?.action ?? '')),
     expected: FAMILY_NAMES.map((name) => `${FAMILIES[name].actions.join(' and ')} for a ${name}`).join(', '),
-    nextStep: 'Send one script for each thing that is replicated.',
+    nextStep: 'Send one script per replicated object.',
   });
 }
 
-function summaryOf(outcomes: readonly Outcome[], told: readonly Outcome[], shown: (value: Json) => Json): string {
-  const results = told.map(
-    (outcome) => `${outcome.strategy.name} gives ${renderReceived(shown(outcome.merged))}${faultsOf(outcome)}`,
+function summaryOf(outcomes: readonly Outcome[], featured: readonly Outcome[], decode: (value: Json) => Json): string {
+  const results = featured.map(
+    (outcome) => `${outcome.strategy.name} gives ${renderReceived(decode(outcome.merged))}${describeProblems(outcome)}`,
   );
-  const others = outcomes.filter((outcome) => !told.includes(outcome) && faultsOf(outcome) !== '');
-  const compared = others.map((outcome) => `${outcome.strategy.name}${faultsOf(outcome)}`);
+  const others = outcomes.filter((outcome) => !featured.includes(outcome) && describeProblems(outcome) !== '');
+  const compared = others.map((outcome) => `${outcome.strategy.name}${describeProblems(outcome)}`);
   return `${results.join('; ')}.${compared.length === 0 ? '' : ` For comparison: ${compared.join('; ')}.`}`;
 }
 
-const IDS_SHOWN_MAX = 4;
+const LISTED_IDS_MAX = 4;
 
-function faultsOf({ converges, lost, flaws }: Outcome): string {
-  const ids = lost.slice(0, IDS_SHOWN_MAX).map(({ update }) => update.id);
+function describeProblems({ converges, lost, anomalies }: Outcome): string {
+  const ids = lost.slice(0, LISTED_IDS_MAX).map(({ update }) => update.id);
   const more = lost.length > ids.length ? ` and ${lost.length - ids.length} more` : '';
-  const faults = [
+  const problems = [
     ...(converges ? [] : ['does not converge']),
     ...(lost.length === 0 ? [] : [`loses ${ids.join(', ')}${more}`]),
-    ...flaws,
+    ...anomalies,
   ];
-  return faults.length === 0 ? '' : ` (${faults.join('; ')})`;
+  return problems.length === 0 ? '' : ` (${problems.join('; ')})`;
 }
 
 function comparedRow(
-  { strategy, merged, shown: replicas, converges, ends, lost, flaws }: Outcome,
+  { strategy, merged, beforeMerge: replicas, converges, afterMerge, lost, anomalies }: Outcome,
   { nodes }: Script,
-  shown: (value: Json) => Json,
+  decode: (value: Json) => Json,
 ): NonNullable<ConflictReport['comparison']>[number] {
   return {
     strategy: strategy.name,
-    merged: shown(merged),
-    replicas: Object.fromEntries(nodes.map((name, node) => [name, shown(replicas[node] ?? null)])),
+    merged: decode(merged),
+    replicas: Object.fromEntries(nodes.map((name, node) => [name, decode(replicas[node] ?? null)])),
     converges,
     loses: lost.map(({ update }) => update.id),
     note: [
-      strategy.decides,
-      ...flaws,
-      ...(converges ? [] : [`here replicas end with ${distinct(ends.map(shown))}`]),
+      strategy.semantics,
+      ...anomalies,
+      ...(converges ? [] : [`the replicas end with ${distinct(afterMerge.map(decode))}`]),
     ].join('; '),
   };
 }
@@ -148,13 +145,15 @@ function distinct(values: readonly Json[]): string {
 }
 
 function assumptionsOf(steps: readonly Step[], family: FamilyName, hasLibraries: boolean): string[] {
-  const areTimed = steps.some(({ timestampMs }) => timestampMs !== undefined);
+  const hasTimestamps = steps.some(({ timestampMs }) => timestampMs !== undefined);
   return [
-    areTimed
+    hasTimestamps
       ? 'A step without a timestamp comes 1 ms after the previous one.'
-      : 'Every step comes 1 ms after the previous one; with "A: write(x) @ 120" clocks can differ.',
-    ...(hasLibraries ? ['The libraries are those that are installed here; other versions may merge differently.'] : []),
+      : 'Every step comes 1 ms after the previous one; write "A: write(x) @ 120" to model clock skew.',
+    ...(hasLibraries
+      ? ['The results come from the installed library versions; other versions may merge differently.']
+      : []),
     ...(family === 'map' ? ['A key with dots is a path.'] : []),
-    ...(family === 'text' ? ['Positions count characters, an emoji as one.'] : []),
+    ...(family === 'text' ? ['Positions count code points, so an emoji is one character.'] : []),
   ];
 }

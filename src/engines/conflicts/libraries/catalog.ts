@@ -1,6 +1,4 @@
-/**
- * The libraries by name, and how they are loaded.
- */
+/** The third-party CRDT libraries by name, loaded on demand. */
 import { fail } from '../../../kernel/failure.ts';
 import type { FamilyName } from '../script/families.ts';
 import type { Script } from '../script/known-updates.ts';
@@ -14,7 +12,7 @@ export const LIBRARIES = { yjs, automerge, loro } as const satisfies Readonly<Re
 
 export type LibraryName = keyof typeof LIBRARIES;
 
-/** Fails with `library/not_installed` where one is missing. */
+/** Fails with `library/not_installed` if a library is missing. */
 export async function libraryStrategies(
   names: readonly LibraryName[],
   family: FamilyName,
@@ -23,7 +21,7 @@ export async function libraryStrategies(
   if (names.length === 0) return [];
   if (family !== 'text' && family !== 'map') return failOnFamily(names, family);
   const loaded = await Promise.all(
-    names.map(async (name) => ({ name, documents: await loadIfThere(LIBRARIES[name]) })),
+    names.map(async (name) => ({ name, documents: await loadIfInstalled(LIBRARIES[name]) })),
   );
   const missing = loaded.filter(({ documents }) => documents === undefined).map(({ name }) => name);
   if (missing.length > 0) failOnMissing(missing);
@@ -33,7 +31,7 @@ export async function libraryStrategies(
     return [
       {
         name,
-        decides: LIBRARIES[name].decides[family],
+        semantics: LIBRARIES[name].semantics[family],
         actions: family === 'text' ? ['insert', 'delete'] : ['set', 'unset'],
         make: (node) => documents[family](node, paths),
       } satisfies Strategy,
@@ -43,15 +41,15 @@ export async function libraryStrategies(
 
 function failOnFamily(names: readonly LibraryName[], family: FamilyName): never {
   return fail('input/conflict', {
-    message: 'libraries are run on text and maps',
+    message: 'the libraries support only text and maps',
     path: 'strategy',
     received: `${names.join(', ')} with the updates of a ${family}`,
     expected: 'insert and delete, or set and unset',
-    nextStep: 'Write the updates as those of a map, for example "A: set(title, x)", or leave strategy out.',
+    nextStep: 'Write the updates as map updates, for example "A: set(title, x)", or omit strategy.',
   });
 }
 
-async function loadIfThere({ load }: Library): Promise<Documents | undefined> {
+async function loadIfInstalled({ load }: Library): Promise<Documents | undefined> {
   try {
     return await load();
   } catch (error) {
@@ -65,7 +63,7 @@ function failOnMissing(names: readonly LibraryName[]): never {
   return fail('library/not_installed', {
     message: `${names.join(' and ')} cannot be run because it is not installed`,
     path: 'strategy',
-    expected: `the npm packages ${packages} beside quorate`,
-    nextStep: `Run "npm install ${packages}" where quorate is installed, or leave strategy out: fugue, rga and or_map need no library.`,
+    expected: `the npm packages ${packages} installed alongside quorate`,
+    nextStep: `Run "npm install ${packages}" where quorate is installed, or omit strategy: fugue, rga and or_map need no library.`,
   });
 }

@@ -1,10 +1,8 @@
-/**
- * Versions of one thing: their causal order, the siblings, and what stays and goes under each strategy.
- */
+/** Resolves the versions of one object: their causal order, the siblings, and the result of each strategy. */
 
 import { isRecord, type Relation, type Version } from '../../src/engines/conflicts/clocks/clock-kind.ts';
-import { DATA_TYPES } from '../../src/engines/conflicts/data-types/catalogue.ts';
-import { namedChoice, synonymsOf } from '../../src/engines/conflicts/named-choice.ts';
+import { DATA_TYPES } from '../../src/engines/conflicts/data-types/catalog.ts';
+import { resolveName, synonymsOf } from '../../src/engines/conflicts/resolve-name.ts';
 import { lastWrite } from '../../src/engines/conflicts/versions/last-write.ts';
 import { MERGED_VERSIONS_MAX, type MergeableFamily } from '../../src/engines/conflicts/versions/merge-by-type.ts';
 import { orderVersions, type VersionOrder } from '../../src/engines/conflicts/versions/order-versions.ts';
@@ -17,23 +15,23 @@ import type { IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';
 import { ignoredWhen, itemPaths, withIgnored } from '../../src/kernel/ignored-when.ts';
 import type { ResolvedVersions } from './resolved-versions.ts';
 import type { ConflictReport, ConflictRequest } from './schema.ts';
-import { dataTypeNamed } from './script-choices.ts';
+import { resolveDataType } from './script-choices.ts';
 import {
   versionAssumptions,
   versionEvidence,
   versionReferences,
   versionSteps,
   versionSummary,
-} from './version-wording.ts';
+} from './version-summary.ts';
 
-export function answerVersions(
-  given: NonNullable<ConflictRequest['versions']>,
+export function resolveVersions(
+  inputs: NonNullable<ConflictRequest['versions']>,
   request: ConflictRequest,
 ): ConflictReport {
-  const asked =
-    request.strategy === undefined ? undefined : namedChoice(request.strategy, STRATEGY_NAMES, SYNONYMS, 'strategy');
-  const { unit: timestampUnit, inMs } = readTimestamps(given.map(({ timestamp }) => timestamp));
-  const versions = given.map(({ id, value, clock, node }, index) => ({
+  const requested =
+    request.strategy === undefined ? undefined : resolveName(request.strategy, STRATEGY_NAMES, SYNONYMS, 'strategy');
+  const { unit: timestampUnit, inMs } = readTimestamps(inputs.map(({ timestamp }) => timestamp));
+  const versions = inputs.map(({ id, value, clock, node }, index) => ({
     id: id ?? `v${index + 1}`,
     value,
     ...defined({ clock, timestampMs: inMs[index], node }),
@@ -42,7 +40,7 @@ export function answerVersions(
   const kind = kindOfValues(versions, request.data_type);
   const ordered = { versions, order, last: lastWrite(versions, order, request.clock_skew_ms), ...kind };
   const resolutions = Object.values(STRATEGIES).flatMap((resolve) => resolve(ordered) ?? []);
-  const strategy = asked ?? (kind.type === undefined ? 'siblings' : 'crdt');
+  const strategy = requested ?? (kind.type === undefined ? 'siblings' : 'crdt');
   const chosen = resolutions.find((each) => each.strategy === strategy) ?? failOnStrategy(strategy, versions);
   const resolved: ResolvedVersions = { ...ordered, resolutions, chosen, timestampUnit };
   const idOf = (index: number): string => versions[index]?.id ?? '';
@@ -88,7 +86,7 @@ function causalityOf({ kind, counts }: VersionOrder): NonNullable<ConflictReport
   const sum = (...relations: readonly Relation[]): number =>
     relations.reduce((all, each) => all + (counts[each] ?? 0), 0);
   return {
-    by: kind?.title ?? 'nothing: the versions have no clocks',
+    by: kind?.title ?? 'none: the versions have no clocks',
     ordered_pairs: sum('before', 'after'),
     concurrent_pairs: sum('concurrent'),
     undecided_pairs: sum('before_or_concurrent', 'after_or_concurrent', 'unknown'),
@@ -97,31 +95,31 @@ function causalityOf({ kind, counts }: VersionOrder): NonNullable<ConflictReport
 
 const STRATEGY_NAMES = Object.keys(STRATEGIES) as Strategy[];
 
-/** What else people call them. */
+/** Aliases of the strategies. */
 const SYNONYMS = synonymsOf<Strategy>({
   lww: 'last_write_wins last_writer_wins',
   siblings: 'vector_clock vector_clocks multi_value mv_register',
   application: 'application_merge merge union max',
 });
 
-/** Lists are sets and objects are maps, unless the data type says otherwise; a number is a counter only if it does. */
+/** By default lists are sets and objects are maps. Numbers are counters only if the data type says so. */
 function kindOfValues(
   versions: readonly Version[],
   name: string | undefined,
 ): Pick<OrderedVersions, 'family' | 'type'> {
-  const dataType = name === undefined ? undefined : dataTypeNamed(name);
+  const dataType = name === undefined ? undefined : resolveDataType(name);
   const type = DATA_TYPES[dataType ?? ''];
   const family = type?.family ?? dataType;
-  const fitting = MERGEABLE.filter((each) => versions.every(({ value }) => SHAPES[each](value)));
-  const implied = fitting.find((each) => each === family || (family === undefined && each !== 'counter'));
+  const matching = MERGEABLE.filter((each) => versions.every(({ value }) => SHAPES[each](value)));
+  const implied = matching.find((each) => each === family || (family === undefined && each !== 'counter'));
   const isMergeable = MERGEABLE.some((each) => each === family);
   if (implied === undefined && isMergeable) {
     return fail('input/conflict', {
-      message: 'the values do not fit this data type',
+      message: 'the values do not match this data type',
       path: 'data_type',
       received: renderReceived(name),
       expected: 'lists for a set, numbers for a counter, objects for a map',
-      nextStep: 'Leave data_type out, or send the values in that form.',
+      nextStep: 'Omit data_type, or send the values in that form.',
     });
   }
   return { family: implied, type: implied === undefined || type === undefined ? undefined : dataType };
@@ -139,17 +137,17 @@ function failOnStrategy(strategy: Strategy, versions: readonly Version[]): never
   if (strategy === 'lww') {
     const missing = versions.findIndex(({ timestampMs }) => timestampMs === undefined);
     return fail('input/missing', {
-      message: 'the last write is found by timestamps, and this version has none',
+      message: 'last write wins requires timestamps, and this version has none',
       path: `versions[${missing}].timestamp`,
       expected: 'a timestamp in ms for every version',
-      nextStep: 'Add the timestamps that the store compares, or leave strategy out.',
+      nextStep: 'Add the timestamps that the store compares, or omit strategy.',
     });
   }
   return fail('input/conflict', {
-    message: 'these versions cannot be merged this way',
+    message: 'this strategy does not apply to these versions',
     path: 'strategy',
     received: strategy,
     expected: `vector clocks, and lists, objects, or numbers with data_type=counter; at most ${MERGED_VERSIONS_MAX} versions`,
-    nextStep: 'Leave strategy out to see what can be done, or send the updates as operations.',
+    nextStep: 'Omit strategy to see the applicable strategies, or send the updates as operations.',
   });
 }

@@ -1,0 +1,36 @@
+/** Resolves a user-supplied name regardless of spelling (`OR-Set`, `or set`), and lists the valid names on failure. */
+import { closestName } from '../../kernel/closest-name.ts';
+import { fail } from '../../kernel/failure.ts';
+
+/** Maps aliases to canonical names. `aliases` lists them separated by spaces: `{ text: 'string sequence' }`. */
+export function synonymsOf<Name extends string>(
+  aliases: Readonly<Partial<Record<Name, string>>>,
+): ReadonlyMap<string, Name> {
+  const entries = Object.entries(aliases) as [Name, string][];
+  return new Map(entries.flatMap(([name, words]) => words.split(' ').map((word) => [word, name] as const)));
+}
+
+/** `synonyms` maps aliases to names in `known`. */
+export function resolveName<Name extends string>(
+  input: string,
+  known: readonly Name[],
+  synonyms: ReadonlyMap<string, Name>,
+  path: string,
+): Name {
+  const normalized = input
+    .trim()
+    .toLowerCase()
+    .replaceAll(/[\s-]+/g, '_');
+  const names = new Map<string, Name>([...synonyms, ...known.map((name) => [name, name] as const)]);
+  const suggestion = closestName(normalized, [...names.keys()]);
+  return (
+    names.get(normalized) ??
+    fail('input/invalid', {
+      message: 'unknown name',
+      path,
+      received: JSON.stringify(input),
+      expected: `one of ${known.join(', ')}`,
+      nextStep: suggestion === undefined ? `Omit ${path} to compare all options.` : `Did you mean ${suggestion}?`,
+    })
+  );
+}
