@@ -4,13 +4,13 @@
  */
 
 import type { MicroOperation, Operation, Value } from '../../src/engines/histories/history.ts';
-import { READING_WORDS } from '../../src/engines/histories/meaning/words.ts';
+import { READ_FUNCTIONS } from '../../src/engines/histories/interpretation/function-names.ts';
 import { modelOf } from '../../src/engines/histories/models/catalogue.ts';
 import type { Model } from '../../src/engines/histories/models/model.ts';
 import { microsOf } from '../../src/engines/histories/models/transactions.ts';
 import { isList, sameValue } from '../../src/engines/histories/values.ts';
 import { canonicalJson } from '../../src/kernel/canonical-json.ts';
-import type { ObjectQuestion, TransactionsQuestion } from './question.ts';
+import type { ObjectPlan, TransactionsPlan } from './check-plan.ts';
 
 /** One operation's use of one key. A compare-and-set is both a read and a write. */
 interface Access {
@@ -21,7 +21,7 @@ interface Access {
   readonly sawWrite: boolean;
 }
 
-/** Event numbers of the earliest write invocation and the latest read completion. */
+/** Event indexes of the earliest write invocation and the latest read completion. */
 interface Span {
   firstWrite: number;
   lastRead: number;
@@ -44,15 +44,15 @@ export class Coverage {
   readonly #bySession: Map<number, Map<unknown, Span>> | undefined;
   readonly #readers = new Set<number>();
 
-  constructor(question: ObjectQuestion | TransactionsQuestion) {
-    if (question.kind === 'object') {
-      const model = modelOf(question.spec);
-      const initial = 'initial' in question.spec ? (question.spec.initial ?? null) : null;
+  constructor(plan: ObjectPlan | TransactionsPlan) {
+    if (plan.kind === 'object') {
+      const model = modelOf(plan.spec);
+      const initial = 'initial' in plan.spec ? (plan.spec.initial ?? null) : null;
       this.#accessesOf = (operation) => objectAccesses(operation, model, initial);
     } else {
-      this.#accessesOf = (operation) => transactionAccesses(operation, question.asked.initial ?? null);
+      this.#accessesOf = (operation) => transactionAccesses(operation, plan.options.initial ?? null);
     }
-    this.#bySession = question.consistency === 'read-your-writes' ? new Map() : undefined;
+    this.#bySession = plan.consistency === 'read-your-writes' ? new Map() : undefined;
   }
 
   add(operation: Operation): void {
@@ -127,7 +127,7 @@ function transactionAccesses({ f, key = null, input, output, outcome }: Operatio
   const micros: readonly MicroOperation[] =
     f === 'txn' && isList(listed)
       ? (listed as unknown as readonly MicroOperation[])
-      : [READING_WORDS.has(f) ? ['r', key, output] : ['w', key, input]];
+      : [READ_FUNCTIONS.has(f) ? ['r', key, output] : ['w', key, input]];
   return micros.filter(([verb]) => outcome === 'ok' || verb !== 'r').map((micro) => microAccess(micro, initial));
 }
 

@@ -5,7 +5,7 @@ import { checkLinearizability } from '../../src/engines/histories/linearizabilit
 import { readHistory } from '../../src/engines/histories/readers/read-history.ts';
 import { checkTransactions } from '../../src/engines/histories/transactions/check-transactions.ts';
 import { stepBudget } from '../../src/kernel/budget.ts';
-import { drawnLinearizability, drawnTransactions } from './drawn-history.ts';
+import { drawnLinearizability, transactionsDiagram } from './drawn-history.ts';
 
 const ETCD = new URL('../../src/engines/histories/linearizability/testdata/', import.meta.url);
 const CAS_REGISTER = { name: 'cas-register' } as const;
@@ -16,7 +16,7 @@ function checkedEtcd(file: string) {
   return { history, result };
 }
 
-/** What a register holds after each step, worked out from the history alone. */
+/** The register's value after each step, computed directly from the history. */
 function replay(order: readonly number[], operations: ReturnType<typeof readHistory>['operations']): string[] {
   let value: unknown = null;
   return order.map((id) => {
@@ -27,7 +27,7 @@ function replay(order: readonly number[], operations: ReturnType<typeof readHist
   });
 }
 
-test('a violation comes with its culprit, the proof, and what the register held until then', () => {
+test("a violation's diagram has the culprit, the counterexample and the preceding register states", () => {
   const { history, result } = checkedEtcd('etcd_000.log');
   const { violation } = result;
   if (violation === undefined) throw new Error('etcd_000 is not linearizable');
@@ -42,7 +42,7 @@ test('a violation comes with its culprit, the proof, and what the register held 
   expect(finding.states.map(({ state }) => state)).toContain(order.at(-1)?.state);
 });
 
-test('a linearizable history comes with an order of all that counts', () => {
+test("a linearizable history's diagram has a linearization of all completed operations", () => {
   const { history, result } = checkedEtcd('etcd_018.log');
   const { finding } = drawnLinearizability(history, result, CAS_REGISTER);
   const [order = []] = finding.orders;
@@ -52,7 +52,7 @@ test('a linearizable history comes with an order of all that counts', () => {
   expect(order.map(({ state }) => state)).toEqual(replay(ids, history.operations));
 });
 
-test('a cycle of transactions comes with their names and a reason for each edge', () => {
+test("a transaction cycle's diagram names the transactions and explains each edge", () => {
   const text = [
     '{:index 0 :type :invoke :process 0 :f :txn :value [[:r x nil] [:append y 1]]}',
     '{:index 1 :type :invoke :process 1 :f :txn :value [[:r y nil] [:append x 1]]}',
@@ -62,8 +62,8 @@ test('a cycle of transactions comes with their names and a reason for each edge'
     '{:index 5 :type :ok :process 0 :f :txn :value [[:r x [1]] [:r y [1]]]}',
   ].join('\n');
   const history = readHistory([text]);
-  const question = { workload: 'list-append', consistency: 'serializable' } as const;
-  const { finding } = drawnTransactions(history, checkTransactions(history, question, stepBudget(1e6)));
+  const options = { workload: 'list-append', consistency: 'serializable' } as const;
+  const { finding } = transactionsDiagram(history, checkTransactions(history, options, stepBudget(1e6)));
   expect(finding.sentence).toMatch(/^serializable is violated by G2-item \(write skew\): T1 < T2, because T1 observed/);
   expect(finding.proof).toEqual([
     { operation: 0, name: 'T1' },

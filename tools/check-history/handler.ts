@@ -1,14 +1,17 @@
 /**
- * Answers `check_history`: reads the history, settles its model and the question, and judges it as objects or
- * transactions.
+ * Handles `check_history`: reads the history, determines the data model and the consistency model, and runs the
+ * matching checker.
  */
 
-import { joinedByTime } from '../../src/engines/histories/meaning/joined-files.ts';
-import { type OtherReading, understand } from '../../src/engines/histories/meaning/understand.ts';
+import { mergeConcatenatedFiles } from '../../src/engines/histories/interpretation/concatenated-files.ts';
+import {
+  type AlternativeInterpretation,
+  inferInterpretation,
+} from '../../src/engines/histories/interpretation/interpretation.ts';
 import { MapWatcher } from '../../src/engines/histories/readers/map-watcher.ts';
-import { namesOf } from '../../src/engines/histories/readers/names.ts';
+import { parseNameMap } from '../../src/engines/histories/readers/name-map.ts';
 import { type ReadHistory, type ReadOptions, readHistory } from '../../src/engines/histories/readers/read-history.ts';
-import { withKnownTimes } from '../../src/engines/histories/readers/times.ts';
+import { dropUnitlessTimes } from '../../src/engines/histories/readers/times.ts';
 import type { Budget } from '../../src/kernel/budget.ts';
 import type { TextFile } from '../../src/kernel/call-services.ts';
 import { defined } from '../../src/kernel/defined.ts';
@@ -18,38 +21,38 @@ import { withNotes } from '../../src/kernel/verdict.ts';
 import type { DrawnHistory } from '../../src/render/diagrams/drawn-history.ts';
 import { renderHistoryPage } from '../../src/render/diagrams/history-page.ts';
 import { renderHistoryTimeline } from '../../src/render/diagrams/history-timeline.ts';
-import { answerWithPriorValues } from './ask-prior-values.ts';
+import { checkBank } from './check-bank.ts';
+import { checkLinearizable } from './check-linearizable.ts';
+import { checkLosses } from './check-losses.ts';
+import { checkMessages } from './check-messages.ts';
+import { type CheckPlan, type ObjectPlan, planCheck, type TransactionsPlan } from './check-plan.ts';
+import { checkStreaming } from './check-streaming.ts';
+import { checkTransactionHistory } from './check-transactions.ts';
+import { checkWeakerModel } from './check-weaker-model.ts';
 import { Coverage } from './coverage.ts';
 import { withFinalVerdict } from './drawn-history.ts';
-import type { Assessment, CountedJudgement, HistoryCase, HistoryContext } from './history-case.ts';
+import type { Assessment, FindingsWithCoverage, HistoryCase, HistoryContext } from './history-case.ts';
 import { type DraftReport, undecided, withVerdict } from './history-verdict.ts';
 import { ignoredArguments } from './ignored.ts';
-import { judgeBank } from './judge-bank.ts';
-import { judgeLosses } from './judge-losses.ts';
-import { judgeMessages } from './judge-messages.ts';
-import { judgeObject } from './judge-object.ts';
-import { judgeWhileReading } from './judge-stream.ts';
-import { judgeTransactions } from './judge-transactions.ts';
-import { judgeWeaker } from './judge-weaker.ts';
-import { type ObjectQuestion, type Question, settleQuestion, type TransactionsQuestion } from './question.ts';
-import { operationCounts, remarksInShort, skippedInputNotes, whatWasRead } from './reading.ts';
+import { describeInput, operationCounts, skippedInputNotes, summarizeRemarks } from './input-summary.ts';
+import { assessWithPriorValues } from './prior-values.ts';
 import { type Exercise, readWriteExercise } from './requirements.ts';
 import type { HistoryReport, HistoryRequest } from './schema.ts';
 
-export function answerHistory(input: HistoryRequest, context: HistoryContext): HistoryReport {
+export function handleCheckHistory(input: HistoryRequest, context: HistoryContext): HistoryReport {
   const { history, path } = input;
   if (history !== undefined && path !== undefined) {
     return fail('input/conflict', {
       message: 'history and path are both given',
       path: 'path',
-      expected: 'one of them',
-      nextStep: 'leave one out',
+      expected: 'exactly one of history and path',
+      nextStep: 'remove one of the two arguments',
     });
   }
   if (path !== undefined) {
-    return context.files.read(path, (file) => answerFile(input, file, context));
+    return context.files.read(path, (file) => checkFile(input, file, context));
   }
-  if (history !== undefined) return answerText(input, [history], context);
+  if (history !== undefined) return checkText(input, [history], context);
   return fail('input/missing', {
     message: 'no history is given',
     path: 'history',
@@ -58,144 +61,149 @@ export function answerHistory(input: HistoryRequest, context: HistoryContext): H
   });
 }
 
-/** More are not held in memory. */
-const OPERATIONS_HELD_MAX = 2_000_000;
-/** Files above this would have more, as a rule. */
-const BYTES_HELD_MAX = 400_000_000;
+/** Larger histories are streamed. */
+const IN_MEMORY_OPERATIONS_MAX = 2_000_000;
+/** Larger files usually exceed the operation limit, so they are streamed from the start. */
+const IN_MEMORY_BYTES_MAX = 400_000_000;
 
-function answerFile(input: HistoryRequest, file: TextFile, context: HistoryContext): HistoryReport {
-  if (file.bytes <= BYTES_HELD_MAX) {
-    const answer = attempt(() => answerText(input, whileBudgetLasts(context, file), context));
-    if (answer.ok) return answer.value;
-    if (answer.failure.code !== 'history/too_large') throw new FailureError(answer.failure);
+function checkFile(input: HistoryRequest, file: TextFile, context: HistoryContext): HistoryReport {
+  if (file.bytes <= IN_MEMORY_BYTES_MAX) {
+    const result = attempt(() => checkText(input, chunksWithinBudget(context, file), context));
+    if (result.ok) return result.value;
+    if (result.failure.code !== 'history/too_large') throw new FailureError(result.failure);
   }
   const chunks = { [Symbol.iterator]: () => withProgress(context, file) };
-  return judgeWhileReading(chunks, readOptions(input), input, context);
+  return checkStreaming(chunks, readOptions(input), input, context);
 }
 
 function readOptions(input: HistoryRequest): ReadOptions {
-  const { format, skip_broken: leaveOutBroken, map } = input;
-  return { operationsMax: OPERATIONS_HELD_MAX, leaveOutBroken, names: namesOf(map), ...defined({ format }) };
+  const { format, skip_broken: skipBroken, map } = input;
+  return {
+    operationsMax: IN_MEMORY_OPERATIONS_MAX,
+    skipBroken,
+    names: parseNameMap(map),
+    ...defined({ format }),
+  };
 }
 
-function answerText(input: HistoryRequest, chunks: Iterable<string>, context: HistoryContext): HistoryReport {
-  const { report, draw } = assessHistory(input, chunks, context);
-  return { ...report, ...drawings(draw, input) };
+function checkText(input: HistoryRequest, chunks: Iterable<string>, context: HistoryContext): HistoryReport {
+  const { report, draw: toDiagram } = assessHistory(input, chunks, context);
+  return { ...report, ...renderDiagrams(toDiagram, input) };
 }
 
-/** The final report without drawings, for callers that draw the history themselves. */
+/** Returns the final report without rendered diagrams, for callers that render the history themselves. */
 export function assessHistory(input: HistoryRequest, chunks: Iterable<string>, context: HistoryContext): Assessment {
   const watcher = new MapWatcher(input.map);
-  const history = withKnownTimes(joinedByTime(readHistory(watcher.watch(chunks), readOptions(input))));
+  const history = dropUnitlessTimes(mergeConcatenatedFiles(readHistory(watcher.watch(chunks), readOptions(input))));
   const assessed = assess(history, input, context);
-  const { question } = assessed;
+  const { plan } = assessed;
   const noted = withNotes(assessed.report, skippedInputNotes(assessed.report.remarks));
-  const ignored = [...ignoredArguments(input, question, history.hasRealTime, noted), ...watcher.ignored];
+  const ignored = [...ignoredArguments(input, plan, history.hasRealTime, noted), ...watcher.ignored];
   const report = context.isOwnRecording === true ? noted : withIgnored(noted, input, ignored);
-  return { report, question, draw: () => withFinalVerdict(assessed.draw(), report) };
+  return { report, plan, draw: () => withFinalVerdict(assessed.draw(), report) };
 }
 
-/** Judges the history under each plausible interpretation of its replies and of the store's initial contents. */
+/** Checks the history under each plausible interpretation of its replies and of the store's initial contents. */
 function assess(history: ReadHistory, input: HistoryRequest, context: HistoryContext): Assessment {
   if (input.model === 'table' || (input.model === undefined && input.table !== undefined))
-    return answerRead(history, input, context);
-  const { outcomes } = namesOf(input.map);
-  const { read, others, assumptions, remarks } = understand(history.operations, outcomes);
-  const readBy = (reader: typeof read): ReadHistory => ({
+    return assessNormalized(history, input, context);
+  const { outcomes } = parseNameMap(input.map);
+  const { normalize, alternatives, assumptions, remarks } = inferInterpretation(history.operations, outcomes);
+  const normalizedWith = (normalizer: typeof normalize): ReadHistory => ({
     ...history,
     remarks: [...history.remarks, ...remarks],
-    operations: reader === undefined ? history.operations : history.operations.map(reader),
+    operations: normalizer === undefined ? history.operations : history.operations.map(normalizer),
   });
-  const { report: usual, ...rest } = answerWithPriorValues(readBy(read), input, (asked, recorded) =>
-    answerRead(asked, input, context, recorded),
+  const { report: baseline, ...rest } = assessWithPriorValues(normalizedWith(normalize), input, (candidate, recorded) =>
+    assessNormalized(candidate, input, context, recorded),
   );
-  const report = { ...usual, assumptions: [...usual.assumptions, ...assumptions] };
-  if (usual.verdict !== 'violated') return { ...rest, report };
-  const other = others.find((each) => {
-    const { verdict } = answerRead(readBy(each.read), input, context).report;
+  const report = { ...baseline, assumptions: [...baseline.assumptions, ...assumptions] };
+  if (baseline.verdict !== 'violated') return { ...rest, report };
+  const alternative = alternatives.find((each) => {
+    const { verdict } = assessNormalized(normalizedWith(each.normalize), input, context).report;
     return verdict !== 'violated' && context.budget.exhausted === undefined;
   });
-  return { ...rest, report: other === undefined ? report : askedAbout(report, other) };
+  return { ...rest, report: alternative === undefined ? report : withAmbiguousReply(report, alternative) };
 }
 
-/** `recorded` is the history as it was read, where more is judged than that. */
-function answerRead(
+/** `recorded` is the history as read, without any writes that were prepended for prior values. */
+function assessNormalized(
   history: ReadHistory,
   input: HistoryRequest,
   context: HistoryContext,
   recorded = history,
 ): Assessment {
-  const question = settleQuestion(history, input);
-  const { objects, draw, exercise, ...judgement } = judge({ history, input, context }, question, recorded);
+  const plan = planCheck(history, input);
+  const { objects, toDiagram, exercise, ...findings } = runChecker({ history, input, context }, plan, recorded);
   const draft: DraftReport = {
-    ...judgement,
-    consistency: question.consistency,
-    model: question.model,
+    ...findings,
+    consistency: plan.consistency,
+    model: plan.model,
     format: history.format,
     operations: { ...operationCounts(recorded), ...defined({ objects }) },
-    remarks: remarksInShort(history.remarks),
-    assumptions: [...question.assumptions],
+    remarks: summarizeRemarks(history.remarks),
+    assumptions: [...plan.assumptions],
   };
   const isDescribed = context.isOwnRecording !== true && recorded.operations.length > 0;
   return {
-    report: withNotes(withVerdict(draft, exercise), isDescribed ? [whatWasRead(recorded)] : []),
-    question,
-    draw,
+    report: withNotes(withVerdict(draft, exercise), isDescribed ? [describeInput(recorded)] : []),
+    plan,
+    draw: toDiagram,
   };
 }
 
-function judge(given: Omit<HistoryCase, 'question'>, question: Question, recorded: ReadHistory): CountedJudgement {
-  if (question.kind === 'bank') return judgeBank({ ...given, question });
-  if (question.kind === 'messages') return judgeMessages({ ...given, question });
-  if (question.kind === 'losses') return judgeLosses({ ...given, question });
-  if (question.kind === 'transactions') {
-    return { ...judgeTransactions({ ...given, question }), exercise: exerciseOf(recorded, question) };
+function runChecker(base: Omit<HistoryCase, 'plan'>, plan: CheckPlan, recorded: ReadHistory): FindingsWithCoverage {
+  if (plan.kind === 'bank') return checkBank({ ...base, plan });
+  if (plan.kind === 'messages') return checkMessages({ ...base, plan });
+  if (plan.kind === 'losses') return checkLosses({ ...base, plan });
+  if (plan.kind === 'transactions') {
+    return { ...checkTransactionHistory({ ...base, plan }), exercise: exerciseOf(recorded, plan) };
   }
-  const judgeAs = question.consistency === 'linearizable' ? judgeObject : judgeWeaker;
-  return { ...judgeAs({ ...given, question }), exercise: exerciseOf(recorded, question) };
+  const check = plan.consistency === 'linearizable' ? checkLinearizable : checkWeakerModel;
+  return { ...check({ ...base, plan }), exercise: exerciseOf(recorded, plan) };
 }
 
-function exerciseOf(
-  { operations, hasRealTime }: ReadHistory,
-  question: ObjectQuestion | TransactionsQuestion,
-): Exercise {
-  const coverage = new Coverage(question);
+function exerciseOf({ operations, hasRealTime }: ReadHistory, plan: ObjectPlan | TransactionsPlan): Exercise {
+  const coverage = new Coverage(plan);
   for (const operation of operations) coverage.add(operation);
-  return readWriteExercise(coverage, question, hasRealTime);
+  return readWriteExercise(coverage, plan, hasRealTime);
 }
 
-/** What the recording says can mean two things, and only one of them is a violation. */
-function askedAbout(report: HistoryReport, { line, says, insteadOf, entry, usualEntry }: OtherReading): HistoryReport {
-  const why = `line ${line} can mean two things: if ${insteadOf}, the history is violated; if ${says}, it holds`;
-  const asking = undecided(report, {
+/** Withdraws a violation that occurs under only one interpretation of an ambiguous reply. */
+function withAmbiguousReply(
+  report: HistoryReport,
+  { line, description, defaultDescription, entry, defaultEntry }: AlternativeInterpretation,
+): HistoryReport {
+  const why = `line ${line} is ambiguous: if ${defaultDescription}, the model is violated; if ${description}, it holds`;
+  const undecidedReport = undecided(report, {
     why,
     summary: `Undecided: ${why}. Which is it?`,
-    advice: `say which: map ["${entry}"] or ["${usualEntry}"]`,
+    advice: `choose an interpretation: map ["${entry}"] or ["${defaultEntry}"]`,
     claim: 'The verdict depends on what a reply means.',
-    method: 'both',
+    method: 'checked under both interpretations',
   });
-  const step = `Check again with "map":["${entry}"] if ${says}, or "map":["${usualEntry}"] if ${insteadOf}.`;
-  return { ...asking, next_steps: [step] };
+  const step = `Check again with "map":["${entry}"] if ${description}, or "map":["${defaultEntry}"] if ${defaultDescription}.`;
+  return { ...undecidedReport, next_steps: [step] };
 }
 
-function drawings(
-  draw: () => DrawnHistory,
+function renderDiagrams(
+  toDiagram: () => DrawnHistory,
   { include, path }: HistoryRequest,
 ): Pick<HistoryReport, 'timeline_svg' | 'page_html'> {
   if (!include.includes('timeline_svg') && !include.includes('page_html')) return {};
   const title = path ?? 'History';
-  const history = draw();
+  const history = toDiagram();
   return {
     ...(include.includes('timeline_svg') && { timeline_svg: renderHistoryTimeline(history, { title }).svg }),
     ...(include.includes('page_html') && { page_html: renderHistoryPage({ title, history }) }),
   };
 }
 
-/** Characters that are read for one step. */
+/** Reading this many characters costs one budget step. */
 const CHARACTERS_PER_STEP = 32;
 
-/** The pieces of the file, as long as there is time. */
-function* whileBudgetLasts(context: HistoryContext, file: TextFile): Generator<string> {
+/** Yields the file's chunks, and fails when the budget runs out. */
+function* chunksWithinBudget(context: HistoryContext, file: TextFile): Generator<string> {
   for (const chunk of withProgress(context, file)) {
     const steps = Math.ceil(chunk.length / CHARACTERS_PER_STEP);
     if (!context.budget.spend(steps)) failOnTime(context.budget, file);

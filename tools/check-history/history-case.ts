@@ -2,8 +2,8 @@ import type { ReadHistory } from '../../src/engines/histories/readers/read-histo
 import type { Budget, Progress } from '../../src/kernel/budget.ts';
 import type { TextFiles } from '../../src/kernel/call-services.ts';
 import type { DrawnHistory } from '../../src/render/diagrams/drawn-history.ts';
+import type { CheckPlan } from './check-plan.ts';
 import type { DraftReport } from './history-verdict.ts';
-import type { Question } from './question.ts';
 import type { Exercise } from './requirements.ts';
 import type { HistoryReport, HistoryRequest } from './schema.ts';
 
@@ -11,12 +11,12 @@ export interface HistoryContext {
   readonly budget: Budget;
   readonly progress: Progress;
   readonly files: TextFiles;
-  /** Whether the caller recorded the history itself: then the summary need not show how a file was understood. */
+  /** Whether the caller recorded the history itself, in which case the summary omits the input description. */
   readonly isOwnRecording?: true;
 }
 
-/** What a judge adds to the report. */
-export type Judgement = Pick<
+/** The report fields that a checker provides. */
+export type Findings = Pick<
   DraftReport,
   | 'summary'
   | 'verdict'
@@ -29,22 +29,22 @@ export type Judgement = Pick<
 > &
   Partial<Pick<HistoryReport, 'witness' | 'unknown' | 'levels' | 'order' | 'outcomes'>> & {
     readonly objects?: number;
-    readonly draw: () => DrawnHistory;
+    readonly toDiagram: () => DrawnHistory;
   };
 
-/** A judgement of banks, sets, queues or logs, which count for themselves what was exercised. */
-export type CountedJudgement = Judgement & { readonly exercise: Exercise };
+/** Findings together with the coverage counts and requirements of the check. */
+export type FindingsWithCoverage = Findings & { readonly exercise: Exercise };
 
-/** A report, and the drawing of its history on demand. */
+/** A report, with a lazily built diagram of its history. */
 export interface Assessment {
   readonly report: HistoryReport;
-  readonly question: Question;
+  readonly plan: CheckPlan;
   readonly draw: () => DrawnHistory;
 }
 
-export interface HistoryCase<Asked extends Question = Question> {
+export interface HistoryCase<Plan extends CheckPlan = CheckPlan> {
   readonly history: ReadHistory;
-  readonly question: Asked;
+  readonly plan: Plan;
   readonly input: HistoryRequest;
   readonly context: HistoryContext;
 }

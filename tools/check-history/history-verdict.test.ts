@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { stepBudget } from '../../src/kernel/budget.ts';
-import { answerHistory } from './handler.ts';
+import { checkStreaming } from './check-streaming.ts';
+import { handleCheckHistory } from './handler.ts';
 import type { HistoryContext } from './history-case.ts';
-import { judgeWhileReading } from './judge-stream.ts';
 import { type HistoryReport, historyRequestSchema } from './schema.ts';
 
 function context(): HistoryContext {
@@ -11,7 +11,7 @@ function context(): HistoryContext {
 }
 
 function check(history: string, input: object = {}): HistoryReport {
-  return answerHistory(historyRequestSchema.parse({ history, ...input }), context());
+  return handleCheckHistory(historyRequestSchema.parse({ history, ...input }), context());
 }
 
 /** The operations run one after another, each in its own process unless it names one. */
@@ -142,9 +142,9 @@ test.each<[string, object[]]>([
   ['unknown', [read(null), op('write', 1)]],
   ['holds', [op('write', 1), read(1)]],
   ['violated', [op('write', 1), read(null)]],
-])('the streaming checker says %s and counts as the in-memory checker does (%#)', (expected, operations) => {
+])('the streaming checker reports %s, with the same counts as the in-memory checker (%#)', (expected, operations) => {
   const history = serial(...operations);
-  const { verdict, exercised } = judgeWhileReading([history], {}, historyRequestSchema.parse({}), context());
+  const { verdict, exercised } = checkStreaming([history], {}, historyRequestSchema.parse({}), context());
   expect(verdict).toBe(expected);
   expect(check(history)).toMatchObject({ verdict, exercised });
 });
@@ -153,7 +153,7 @@ test.each([
   ['a value that may predate the recording', serial(on('x', read(7)), on('x', op('write', 1)), on('x', read(1)))],
   ['reads that match no write', serial(...[1, 2, 3, 4, 5, 6].flatMap((n) => [op('write', 'x'), read(100 + n)]))],
   ['an ambiguous reply', serial(...['acquire', 'acquire', 'release'].map((f) => op(f, undefined, null)))],
-])('the drawings show the final verdict for %s', (_, history) => {
+])('the diagrams show the final verdict for %s', (_, history) => {
   const {
     verdict,
     summary,
@@ -176,7 +176,7 @@ describe('input that the reader cannot use', () => {
     ['a long row', table('2,read,,4,50,60,a,b'), 'line 4', 'the row has 8 cells, but the header 7'],
     ['an open quote', table('2,read,,5,50,60,"a', '2,read,,4,70,80,'), 'line 4', 'a quote is never closed'],
     ['a truncated log event', log('1 :invoke :read nil', '1 :ok'), 'line 6', 'the event is incomplete'],
-  ])('%s is refused with its line', (_, history, path, message) => {
+  ])('%s is rejected with its line', (_, history, path, message) => {
     const failure = expect.objectContaining({ code: 'history/unreadable', path, message });
     expect(() => check(history)).toThrow(expect.objectContaining({ failure }));
   });
@@ -187,12 +187,12 @@ describe('input that the reader cannot use', () => {
 
   test.each<[string, string, object?]>([
     [table('Total'), 'Line 4 was skipped as not an operation.'],
-    [table('2,read,,5,50,60,slow'), 'Fields not looked at: "note".'],
+    [table('2,read,,5,50,60,slow'), 'Ignored fields: "note".'],
     [log('noise', 'noise'), '2 lines were skipped as not an operation (first: line 5).'],
     [log('1 :ok'), 'Line 5 was skipped as not an operation.', { skip_broken: true }],
     [log('1 :ok :read 9'), 'Line 5 was skipped as a completion without an invocation.', { skip_broken: true }],
-    [serial(op('write', 1), read(1), { ...read(9), end_ns: undefined }), 'Line 3 was read as unanswered'],
-  ])('skipped input is named in the summary (%#)', (history, note, input) => {
+    [serial(op('write', 1), read(1), { ...read(9), end_ns: undefined }), 'Line 3 was treated as open'],
+  ])('the summary mentions skipped input (%#)', (history, note, input) => {
     expect(check(history, input)).toMatchObject({ verdict: 'holds', summary: expect.stringContaining(note) });
   });
 });

@@ -3,7 +3,7 @@
  */
 
 import { holdsIfExercised, unknown, type Verdict, type VerdictStatus, violated } from '../../src/kernel/verdict.ts';
-import { type Exercise, requireAnswer } from './requirements.ts';
+import { type Exercise, requireCompletion } from './requirements.ts';
 import type { HistoryReport } from './schema.ts';
 
 /** A report whose verdict has not yet been checked against the requirements. */
@@ -18,9 +18,9 @@ export function withVerdict(draft: DraftReport, { counts, requires }: Exercise):
   const evidence = { summary, basis: 'observed', exercised } as const;
   if (status === 'violated') return { ...violated(evidence), ...fields };
   if (status === 'unknown') return { ...unknown(evidence), ...fields };
-  const answered = requireAnswer(draft.operations);
-  // Later requirements presuppose earlier ones, so only the first unmet one is worth reporting.
-  const decisive = [answered, ...requires].find(({ isMet }) => !isMet) ?? answered;
+  const completed = requireCompletion(draft.operations);
+  // Later requirements presuppose earlier ones, so only the first unmet one is reported.
+  const decisive = [completed, ...requires].find(({ isMet }) => !isMet) ?? completed;
   const report = { ...holdsIfExercised({ ...evidence, requires: [decisive] }), ...fields };
   if (report.verdict === 'holds') return report;
   return {
@@ -28,11 +28,11 @@ export function withVerdict(draft: DraftReport, { counts, requires }: Exercise):
     // Anomalies that the checked model allows were still observed.
     anomalies: report.anomalies,
     ruled_out: report.ruled_out,
-    ...explained(decisive.missing, decisive.remedy, 'The history says nothing about the store.', 'count'),
+    ...unknownDetails(decisive.missing, decisive.remedy, 'The history does not exercise the store.', 'count'),
   };
 }
 
-export interface Doubt {
+export interface Ambiguity {
   readonly summary: string;
   readonly why: string;
   readonly advice: string;
@@ -41,11 +41,11 @@ export interface Doubt {
 }
 
 /** Withdraws a violation that depends on how the recording is interpreted. */
-export function undecided(report: HistoryReport, { summary, why, advice, claim, method }: Doubt): HistoryReport {
+export function undecided(report: HistoryReport, { summary, why, advice, claim, method }: Ambiguity): HistoryReport {
   return {
     ...withoutFindings(report),
     ...unknown({ summary, basis: report.basis, exercised: report.exercised }),
-    ...explained(why, advice, claim, method),
+    ...unknownDetails(why, advice, claim, method),
   };
 }
 
@@ -54,7 +54,7 @@ function withoutFindings(report: HistoryReport): HistoryReport {
   return { ...others, anomalies: [], ruled_out: [] };
 }
 
-function explained(
+function unknownDetails(
   why: string,
   advice: string,
   claim: string,

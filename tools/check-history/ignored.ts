@@ -1,30 +1,30 @@
-/** The arguments of `check_history` that the detected model and the checked consistency leave without effect. */
+/** Finds the arguments of `check_history` that have no effect for the detected model and the checked consistency. */
 
 import type { IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';
 import { ignoredWhen, itemPaths } from '../../src/kernel/ignored-when.ts';
-import { HOLDS_VALUES } from './ask-prior-values.ts';
-import type { Question } from './question.ts';
+import type { CheckPlan } from './check-plan.ts';
+import { MODELS_WITH_PRIOR_VALUES } from './prior-values.ts';
 import type { HistoryReport, HistoryRequest } from './schema.ts';
 
 const KEY_ORDERS: ReadonlySet<string> = new Set(['linearizable_keys', 'sequential_keys', 'writes_follow_reads']);
 
 export function ignoredArguments(
   input: HistoryRequest,
-  question: Question,
+  plan: CheckPlan,
   hasRealTime: boolean,
   report: HistoryReport,
 ): IgnoredArgument[] {
-  const { model } = question;
+  const { model } = plan;
   const assumed = (isMatch: (name: string) => boolean): string[] => itemPaths('assume', input.assume, isMatch);
   const priorValues = assumed((name) => name === 'prior_values');
   const emptyStore = assumed((name) => name === 'empty_store');
-  const ordersKeys = question.kind === 'transactions' && question.asked.workload === 'rw-register';
+  const ordersKeys = plan.kind === 'transactions' && plan.options.workload === 'rw-register';
   const hasInitial =
-    ordersKeys || (question.kind === 'object' && model !== 'bank' && model !== 'table' && 'initial' in question.spec);
+    ordersKeys || (plan.kind === 'object' && model !== 'bank' && model !== 'table' && 'initial' in plan.spec);
   const hasPriorValues = report.assumptions.some((text) => text.startsWith('before the recording'));
   return [
     ...ignoredWhen(model !== 'table', ['table'], `model is ${model}`),
-    ...ignoredWhen(!hasInitial, ['initial'], `the ${model} model takes no such initial value`),
+    ...ignoredWhen(!hasInitial, ['initial'], `the ${model} model does not use an initial value`),
     ...ignoredWhen(
       input.observe_failed_cas && model !== 'cas-register' && model !== 'kv',
       ['observe_failed_cas'],
@@ -41,7 +41,7 @@ export function ignoredArguments(
       'the history has no real-time order',
     ),
     ...ignoredWhen(
-      !HOLDS_VALUES.has(model) && !hasPriorValues,
+      !MODELS_WITH_PRIOR_VALUES.has(model) && !hasPriorValues,
       [...priorValues, ...emptyStore],
       `the ${model} model has no prior values`,
     ),
@@ -59,7 +59,7 @@ export function ignoredArguments(
   ];
 }
 
-/** The streaming checker keeps no operations, so it can neither list nor draw them. */
+/** The streaming checker keeps no operations, so it can neither list nor render them. */
 export function ignoredWhileStreaming({ include, assume }: HistoryRequest): IgnoredArgument[] {
   const paths = [
     ...itemPaths('assume', assume, (name) => name === 'prior_values'),

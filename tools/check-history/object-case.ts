@@ -1,20 +1,20 @@
 import type { Operation, Value } from '../../src/engines/histories/history.ts';
-import { interpretAll } from '../../src/engines/histories/linearizability/part.ts';
+import { interpretAll } from '../../src/engines/histories/linearizability/partition.ts';
 import { modelOf } from '../../src/engines/histories/models/catalogue.ts';
 import { show } from '../../src/engines/histories/values.ts';
+import type { ObjectPlan } from './check-plan.ts';
 import type { HistoryCase } from './history-case.ts';
-import type { ObjectQuestion } from './question.ts';
-import { reportedOperation } from './reading.ts';
+import { reportedOperation } from './input-summary.ts';
 import type { ReportedOperation } from './schema.ts';
 
-export type ObjectCase = HistoryCase<ObjectQuestion>;
+export type ObjectCase = HistoryCase<ObjectPlan>;
 
-/** An operation as the model calls it. */
-export function wordsFor({ history, question }: ObjectCase): (operation: Operation) => ReportedOperation {
-  const model = modelOf(question.spec);
+/** Returns a function that describes an operation in the model's terms. */
+export function operationFormatter({ history, plan }: ObjectCase): (operation: Operation) => ReportedOperation {
+  const model = modelOf(plan.spec);
   return (operation) => {
-    const [placed] = interpretAll([operation], model);
-    return reportedOperation(history, operation, placed === undefined ? undefined : model.describe(placed.action));
+    const [entry] = interpretAll([operation], model);
+    return reportedOperation(history, operation, entry === undefined ? undefined : model.describe(entry.action));
   };
 }
 

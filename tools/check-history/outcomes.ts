@@ -1,37 +1,35 @@
-/**
- * What could have happened: the possible results of reads that were never answered, and the possible final states.
- */
+/** The possible results of open reads, and the possible final states. */
 
+import { READ_FUNCTIONS } from '../../src/engines/histories/interpretation/function-names.ts';
 import { possibleFinalStates, possibleResults } from '../../src/engines/histories/linearizability/possible-outcomes.ts';
-import { READING_WORDS } from '../../src/engines/histories/meaning/words.ts';
 import {
   sequentialFinalStates,
   sequentialResults,
 } from '../../src/engines/histories/object-consistency/sequential-outcomes.ts';
 import { show } from '../../src/engines/histories/values.ts';
 import { shareOf } from '../../src/kernel/budget.ts';
-import { type ObjectCase, objectName, wordsFor } from './object-case.ts';
+import { type ObjectCase, objectName, operationFormatter } from './object-case.ts';
 import type { HistoryReport } from './schema.ts';
 
 const READS_MAX = 10;
 const OBJECTS_MAX = 100;
 const STATES_MAX = 50;
-/** For each question by itself, so that a hard one does not take all. */
+/** Step limit per query, so that one hard query cannot exhaust the budget. */
 const STEPS = 20_000_000;
 
-/** Under linearizability, or sequential consistency where that is asked. */
-export function couldHaveHappened(asked: ObjectCase): HistoryReport['outcomes'] {
-  const { history, question, context } = asked;
+/** Uses sequential consistency if that is the checked model, and linearizability otherwise. */
+export function possibleOutcomes(historyCase: ObjectCase): HistoryReport['outcomes'] {
+  const { history, plan, context } = historyCase;
   const { budget } = context;
-  const isSequential = question.consistency === 'sequential';
+  const isSequential = plan.consistency === 'sequential';
   const resultsOf = isSequential ? sequentialResults : possibleResults;
   const finalStatesOf = isSequential ? sequentialFinalStates : possibleFinalStates;
-  const openReads = history.operations.filter(({ f, outcome }) => outcome === 'open' && READING_WORDS.has(f));
+  const openReads = history.operations.filter(({ f, outcome }) => outcome === 'open' && READ_FUNCTIONS.has(f));
   const reads = openReads.slice(0, READS_MAX).map((read) => {
-    const { results, isComplete } = resultsOf(history, question.spec, read.id, shareOf(budget, STEPS));
-    return { read: wordsFor(asked)(read), may_return: results.map(show), isComplete };
+    const { results, isComplete } = resultsOf(history, plan.spec, read.id, shareOf(budget, STEPS));
+    return { read: operationFormatter(historyCase)(read), may_return: results.map(show), isComplete };
   });
-  const finals = finalStatesOf(history, question.spec, shareOf(budget, STEPS)).slice(0, OBJECTS_MAX);
+  const finals = finalStatesOf(history, plan.spec, shareOf(budget, STEPS)).slice(0, OBJECTS_MAX);
   return {
     open_reads: reads.map(({ read, may_return }) => ({ read, may_return })),
     final_states: finals.map(({ key, states }) => ({

@@ -1,6 +1,4 @@
-/**
- * The literature that a verdict rests on.
- */
+/** Looks up the references for a verdict. */
 import { bibliography } from '../../src/catalog/knowledge/bibliography.ts';
 import type { Reference } from '../../src/runtime/schemas/answer.ts';
 

@@ -1,33 +1,33 @@
 /**
- * The requirements of `holds` for a history. A history without writes, or without a read that could see one, satisfies
- * every consistency model and says nothing about the store.
+ * The preconditions of a `holds` verdict. A history without writes, or without a read that could observe one, satisfies
+ * every consistency model vacuously.
  */
 
 import { plural } from '../../src/kernel/format.ts';
 import type { Exercised, Requirement } from '../../src/kernel/verdict.ts';
+import type { ObjectPlan, TransactionsPlan } from './check-plan.ts';
 import type { Coverage } from './coverage.ts';
-import type { ObjectQuestion, TransactionsQuestion } from './question.ts';
 import type { HistoryReport } from './schema.ts';
 
-/** Counts and requirements of one kind of check. Each requirement presupposes those before it. */
+/** Counts and requirements of one kind of check. Each requirement presupposes the earlier ones. */
 export interface Exercise {
   readonly counts: Exercised;
   readonly requires: readonly Requirement[];
 }
 
-export function requireAnswer({ total, ok, failed, open }: HistoryReport['operations']): Requirement {
+export function requireCompletion({ total, ok, failed, open }: HistoryReport['operations']): Requirement {
   return {
     isMet: ok > 0,
-    missing: `Nothing was checked, because ${whyUnanswered(total, failed, open)}`,
+    missing: `Nothing was checked, because ${describeNoCompletion(total, failed, open)}`,
     remedy: 'check that the store was up and that the recorder logs its responses',
   };
 }
 
-function whyUnanswered(total: number, failed: number, open: number): string {
-  if (total === 0) return 'the history has no operation of a client';
+function describeNoCompletion(total: number, failed: number, open: number): string {
+  if (total === 0) return 'the history has no client operations';
   if (open === 0) return total === 1 ? 'the only operation failed' : `all ${failed} operations failed`;
-  if (failed === 0) return `${plural(open, 'operation')} began and none was answered`;
-  return `no operation was answered (${failed} failed and ${open} stayed open)`;
+  if (failed === 0) return `${plural(open, 'operation')} ${open === 1 ? 'was' : 'were'} invoked and none completed`;
+  return `no operation succeeded (${failed} failed and ${open} never completed)`;
 }
 
 export function requireWrite(isMet: boolean, write = 'write'): Requirement {
@@ -38,13 +38,13 @@ export function requireWrite(isMet: boolean, write = 'write'): Requirement {
   };
 }
 
-/** A single read cannot violate these: they constrain the order of one process's reads. */
+/** These models constrain the order of one process's reads, so a single read cannot violate them. */
 const ORDERS_READS: ReadonlySet<string> = new Set(['monotonic-reads', 'monotonic-writes', 'writes-follow-reads']);
 
 /** For objects and transactions. */
 export function readWriteExercise(
   coverage: Coverage,
-  { model, consistency }: ObjectQuestion | TransactionsQuestion,
+  { model, consistency }: ObjectPlan | TransactionsPlan,
   hasRealTime: boolean,
 ): Exercise {
   const { reads, acknowledgedWrites } = coverage;
@@ -54,7 +54,7 @@ export function readWriteExercise(
       requireWrite(coverage.hasEffectiveWrite),
       {
         isMet: reads > 0,
-        missing: `No read was answered, so ${plural(acknowledgedWrites, 'acknowledged write')} went unchecked`,
+        missing: `No read completed, so ${plural(acknowledgedWrites, 'acknowledged write')} went unchecked`,
         remedy: 'record reads too, with a final read of every key',
       },
       {

@@ -1,6 +1,4 @@
-/**
- * What `check_history` takes and gives.
- */
+/** Input and output schemas of `check_history`. */
 import * as z from 'zod';
 import type { ModelSpec } from '../../src/engines/histories/models/catalogue.ts';
 import { OBJECT_MODELS } from '../../src/engines/histories/object-consistency/object-models.ts';
@@ -17,7 +15,7 @@ import {
 } from '../../src/runtime/schemas/answer.ts';
 import { unlisted } from '../../src/runtime/schemas/unlisted.ts';
 
-/** Longer ones go by path. */
+/** Longer histories must be passed by path. */
 const HISTORY_CHARACTERS_MAX = 4_000_000;
 const PATH_LENGTH_MAX = 4_096;
 const STATE_LENGTH_MAX = 100;
@@ -59,18 +57,18 @@ const CONSISTENCY_NAMES = [
 const plainValue = z.union([z.string().max(PATH_LENGTH_MAX), z.number(), z.boolean()]);
 const stateName = z.string().min(1).max(STATE_LENGTH_MAX);
 
-/** The example in the description of `table` shows the members, so the list of tools need not. */
+/** The example in the description of `table` shows the fields, so the tool list can omit them. */
 const tableSchema = z.strictObject({
-  initial: unlisted(stateName.describe('First state, e.g. "idle".')),
+  initial: unlisted(stateName.describe('Initial state, e.g. "idle".')),
   rows: unlisted(
     z
       .array(
         z.strictObject({
           from: stateName.describe('State in which the operation is possible.'),
           f: stateName.describe('Operation, e.g. "start".'),
-          input: plainValue.optional().describe('Its argument; default: any.'),
-          output: plainValue.optional().describe('Its result; default: any.'),
-          to: stateName.describe('State after it.'),
+          input: plainValue.optional().describe('Argument; default: any.'),
+          output: plainValue.optional().describe('Result; default: any.'),
+          to: stateName.describe('State after the operation.'),
         }),
       )
       .min(1)
@@ -85,13 +83,13 @@ export const historyRequestSchema = z.strictObject({
     .min(1)
     .max(HISTORY_CHARACTERS_MAX)
     .optional()
-    .describe('E.g. lines of {"process":1,"f":"write","input":5,"start_ns":10,"end_ns":20}; end_ns only if answered.'),
+    .describe('E.g. lines of {"process":1,"f":"write","input":5,"start_ns":10,"end_ns":20}; end_ns only if completed.'),
   path: z.string().min(1).max(PATH_LENGTH_MAX).optional().describe('Or a file.'),
   format: z.enum(FORMAT_NAMES).optional().describe('Default: detected.'),
   model: z.enum(MODEL_NAMES).optional().describe('E.g. "kv"; default: detected.'),
   table: tableSchema
     .optional()
-    .describe('Own model: {"initial":"free","rows":[{"from":"free","f":"take","to":"taken"}]}.'),
+    .describe('Custom model: {"initial":"free","rows":[{"from":"free","f":"take","to":"taken"}]}.'),
   consistency: z.enum(CONSISTENCY_NAMES).optional().describe('E.g. "snapshot-isolation".'),
   initial: plainValue.optional().describe('Value before any write.'),
   observe_failed_cas: z.boolean().default(false).describe('A failed CAS means the value differed, as in etcd.'),
@@ -101,7 +99,7 @@ export const historyRequestSchema = z.strictObject({
       .max(5)
       .default([])
       .describe(
-        'For rw-register: what is known about each key, e.g. ["linearizable_keys"]. prior_values: the store held values before; empty_store: none.',
+        'For rw-register: per-key guarantees, e.g. ["linearizable_keys"]. prior_values: the store already had data; empty_store: it was empty.',
       ),
   ),
   map: unlisted(
@@ -109,7 +107,7 @@ export const historyRequestSchema = z.strictObject({
       .array(z.string().min(3).max(NAME_LENGTH_MAX))
       .max(NAMES_MAX)
       .default([])
-      .describe('What your names mean, ours first: ["process=client","f=op","read=lookup","failed=REJECTED"].'),
+      .describe('Name mappings, canonical=recorded: ["process=client","f=op","read=lookup","failed=REJECTED"].'),
   ),
   skip_broken: unlisted(z.boolean().default(false).describe('Skip bad events; the verdict may be wrong.')),
   include: z
@@ -139,24 +137,24 @@ export const historyReportSchema = z.object({
   consistency: z.string().describe('Consistency model that was checked.'),
   levels: z
     .object({
-      holds: z.array(z.string()).describe('This history satisfies them.'),
-      violated: z.array(z.string()).describe('It does not satisfy these.'),
-      not_checked: z.array(z.string()).describe('Undecided: ask for one in consistency.'),
+      holds: z.array(z.string()).describe('Models that this history satisfies.'),
+      violated: z.array(z.string()).describe('Models that this history violates.'),
+      not_checked: z.array(z.string()).describe('Undecided models; set consistency to check one.'),
     })
     .optional()
-    .describe('Every consistency model that applies, the weakest first.'),
-  model: z.string().describe('Kind of object or transactions.'),
-  format: z.string().describe('Format of the text.'),
+    .describe('Every applicable consistency model, weakest first.'),
+  model: z.string().describe('Data model or transaction workload.'),
+  format: z.string().describe('Input format.'),
   operations: z
     .object({
       total: count.describe('Operations, or transactions.'),
-      ok: count.describe('Answered.'),
+      ok: count.describe('Completed successfully.'),
       failed: count.describe('Known to have had no effect.'),
-      open: count.describe('Never answered: they may take effect at any later time, or never.'),
+      open: count.describe('Indeterminate: may take effect at any later time, or never.'),
       processes: count.describe('Clients.'),
-      keys: count.optional().describe('Keys that they touched.'),
+      keys: count.optional().describe('Keys accessed.'),
       span_ms: z.number().min(0).optional().describe('From the first invocation to the last event.'),
-      objects: count.optional().describe('Parts that were checked separately, such as keys.'),
+      objects: count.optional().describe('Partitions that were checked separately, such as keys.'),
     })
     .describe('Counts.'),
   anomalies: z
@@ -165,62 +163,62 @@ export const historyReportSchema = z.object({
         type: z.string().describe('Name used by Adya and Elle, or not-linearizable.'),
         count: count.describe('Number found.'),
         forbidden: z.boolean().describe('Whether the checked model forbids it.'),
-        text: z.string().describe('The first one.'),
+        text: z.string().describe('Description of the first occurrence.'),
       }),
     )
     .describe('Anomalies, forbidden ones first; the rest are allowed by the checked model.'),
   witness: z
     .object({
-      text: z.string().describe('Reason, in a sentence.'),
+      text: z.string().describe('One-sentence explanation.'),
       key: z.string().optional().describe('Key of the violated object.'),
       culprit: operationSchema.optional().describe('The operation whose result no order explains.'),
       possible_states: z
         .array(
           z.object({
             state: z.string().describe('Possible state of the object.'),
-            why_not: z.string().describe('Why the culprit does not fit it.'),
+            why_not: z.string().describe('Why the culprit is illegal in this state.'),
           }),
         )
         .optional()
-        .describe('States that explain everything before the culprit.'),
+        .describe('States that are possible just before the culprit.'),
       cycle: z.array(z.string()).optional().describe('Steps of the shortest cycle, with reasons.'),
       minimal_history: z
         .array(operationSchema)
-        .describe('A few operations that already have no valid order; or the transactions T1, T2, … .'),
-      minimal_history_length: count.optional().describe('How many there are, where only some are listed.'),
-      is_minimal: z.boolean().optional().describe('Whether every one of them is needed.'),
-      clock_slack_ns: count.optional().describe('If the clocks were off by this much, there would be no violation.'),
+        .describe('A small set of operations with no valid order, or the transactions T1, T2, … of the anomaly.'),
+      minimal_history_length: count.optional().describe('Full length of minimal_history, if it is truncated.'),
+      is_minimal: z.boolean().optional().describe('Whether every listed operation is needed.'),
+      clock_slack_ns: count.optional().describe('Minimum clock error that would explain the violation.'),
       longest_valid_prefix: z
         .object({
-          operations: count.describe('Operations that have an order before the culprit completes.'),
-          last: z.array(operationSchema).describe('The end of that order.'),
+          operations: count.describe('Number of operations linearized before the culprit completes.'),
+          last: z.array(operationSchema).describe('The last operations of that linearization.'),
         })
         .optional()
-        .describe('The longest part without a violation.'),
+        .describe('The longest prefix without a violation.'),
     })
     .optional()
     .describe('Proof of a violation.'),
   unknown: z
     .object({
       because: z.array(z.string()).describe('Why the search ended.'),
-      advice: z.string().describe('What helps.'),
+      advice: z.string().describe('Suggested remedy.'),
     })
     .optional()
     .describe('Why the verdict is unknown.'),
   ruled_out: z.array(z.string()).describe('The weakest consistency models that the history rules out.'),
   strongest_not_ruled_out: z
     .array(z.string())
-    .describe('The strongest models that no anomaly contradicts; only the checked one is decided.'),
+    .describe('The strongest models that no anomaly contradicts; only the checked model is decided.'),
   remarks: z
     .array(
       z.object({
-        kind: z.string().describe('Kind of oddity.'),
+        kind: z.string().describe('Kind of irregularity.'),
         count: count.describe('Occurrences.'),
-        line: count.describe('Line of the first.'),
-        text: z.string().describe('Description of the first.'),
+        line: count.describe('Line of the first occurrence.'),
+        text: z.string().describe('Description of the first occurrence.'),
       }),
     )
-    .describe('What was corrected or left out while reading.'),
+    .describe('Input that was repaired or skipped while reading.'),
   order: z
     .array(
       z.object({ object: z.string().describe('Key.'), operations: z.array(operationSchema).describe('In order.') }),
@@ -236,7 +234,7 @@ export const historyReportSchema = z.object({
             may_return: z.array(z.string()).describe('Values.'),
           }),
         )
-        .describe('Possible results of reads that were never answered.'),
+        .describe('Possible results of reads that never completed.'),
       final_states: z
         .array(z.object({ object: z.string().describe('Key.'), states: z.array(z.string()).describe('States.') }))
         .describe('Possible final states.'),
@@ -244,12 +242,15 @@ export const historyReportSchema = z.object({
     })
     .optional()
     .describe('Possible outcomes.'),
-  timeline_svg: z.string().optional().describe('Drawing with a row for each client and a bar for each operation.'),
-  page_html: z.string().optional().describe('The drawing as a web page, to zoom and search.'),
+  timeline_svg: z
+    .string()
+    .optional()
+    .describe('Timeline diagram with a row for each client and a bar for each operation.'),
+  page_html: z.string().optional().describe('The timeline as a web page with zoom and search.'),
   ...closingFields,
 });
 
 export type HistoryRequest = z.output<typeof historyRequestSchema>;
-/** What is computed; the registry adds how to repeat it. */
+/** The handler's result. The registry adds `reproduce`. */
 export type HistoryReport = WithVerdict<Omit<z.input<typeof historyReportSchema>, 'reproduce'>>;
 export type ReportedOperation = z.input<typeof operationSchema>;

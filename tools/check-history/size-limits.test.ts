@@ -1,9 +1,9 @@
-/** Answers on both sides of the size limits for witnesses, weaker models and histories held in memory. */
+/** Results on both sides of the size limits for witnesses, weaker models and in-memory histories. */
 import { expect, test } from 'vitest';
 import { stepBudget } from '../../src/kernel/budget.ts';
-import { answerHistory } from './handler.ts';
+import { checkStreaming } from './check-streaming.ts';
+import { handleCheckHistory } from './handler.ts';
 import type { HistoryContext } from './history-case.ts';
-import { judgeWhileReading } from './judge-stream.ts';
 import { type HistoryReport, historyRequestSchema } from './schema.ts';
 
 function context(): HistoryContext {
@@ -18,8 +18,8 @@ function serial(operations: readonly object[]): string {
     .join('\n');
 }
 
-function answer(operations: readonly object[], model: string): HistoryReport {
-  return answerHistory(historyRequestSchema.parse({ history: serial(operations), model }), context());
+function check(operations: readonly object[], model: string): HistoryReport {
+  return handleCheckHistory(historyRequestSchema.parse({ history: serial(operations), model }), context());
 }
 
 test.each([
@@ -28,7 +28,7 @@ test.each([
 ])('a concise witness of %i operations is marked as truncated only if it is', (length, expected) => {
   // Each compare-and-set depends on the previous one, so the stale read needs the whole chain.
   const chain = Array.from({ length: length - 2 }, (_, value) => ({ f: 'cas', input: [value, value + 1] }));
-  const { witness } = answer([{ f: 'write', input: 0 }, ...chain, { f: 'read', output: length - 3 }], 'cas-register');
+  const { witness } = check([{ f: 'write', input: 0 }, ...chain, { f: 'read', output: length - 3 }], 'cas-register');
   expect(witness?.minimal_history).toHaveLength(20);
   expect({ is_minimal: witness?.is_minimal, minimal_history_length: witness?.minimal_history_length }).toEqual(
     expected,
@@ -44,10 +44,10 @@ test.each([
     { f: 'write', key: 'a', input: 2 },
     { f: 'read', key: 'a', output: 1, process: 1 },
   ];
-  // Failed writes count towards the limit, but keep the search within its step budget.
+  // Failed writes count toward the limit, but keep the search within its step budget.
   const failed = { f: 'write', key: 'b', input: 2, outcome: 'failed' };
   const padding = Array.from({ length: count - stale.length - 1 }, () => failed);
-  const { verdict, levels } = answer([...stale, { f: 'write', key: 'b', input: 1 }, ...padding], 'kv');
+  const { verdict, levels } = check([...stale, { f: 'write', key: 'b', input: 1 }, ...padding], 'kv');
   expect(verdict).toBe('violated');
   expect(levels?.[list]).toContain('read-your-writes');
 });
@@ -58,7 +58,5 @@ test('a streamed history is rejected for a consistency model other than lineariz
     { f: 'read', output: 1 },
   ]);
   const input = historyRequestSchema.parse({ consistency: 'sequential' });
-  expect(() => judgeWhileReading([history], {}, input, context())).toThrow(
-    'sequential cannot be checked while reading',
-  );
+  expect(() => checkStreaming([history], {}, input, context())).toThrow('sequential cannot be checked while reading');
 });

@@ -10,9 +10,9 @@ const RECORDED = fileURLToPath(new URL('../../src/engines/histories/linearizabil
 const files = createTextFiles([RECORDED]);
 const { answerTo: check, refusalOf } = askTool<HistoryReport>('check_history', { files });
 
-const line = (process: number, f: string, members: object): string => JSON.stringify({ process, f, ...members });
+const line = (process: number, f: string, fields: object): string => JSON.stringify({ process, f, ...fields });
 
-describe('histories of real stores, read by path, the model guessed', () => {
+describe('histories of real stores, read by path with an inferred model', () => {
   test.each([
     ['etcd_000.log', 'violated', 'cas-register'],
     ['etcd_002.log', 'holds', 'cas-register'],
@@ -20,11 +20,11 @@ describe('histories of real stores, read by path, the model guessed', () => {
     ['etcd_050.log', 'violated', 'cas-register'],
     ['c01-ok.txt', 'holds', 'kv'],
     ['c10-bad.txt', 'violated', 'kv'],
-  ])('%s: %s, as Porcupine says', async (path, verdict, model) => {
+  ])('%s: %s, matching Porcupine', async (path, verdict, model) => {
     expect(await check({ path, observe_failed_cas: true })).toMatchObject({ verdict, model });
   });
 
-  test('a violation comes with the operation, the states, and few operations that prove it', async () => {
+  test('a violation reports the culprit and a minimal counterexample', async () => {
     const { witness, ruled_out, operations } = await check({ path: 'c10-bad.txt' });
     expect(operations).toMatchObject({ total: 405, ok: 405, objects: 10 });
     expect(witness).toMatchObject({
@@ -36,7 +36,7 @@ describe('histories of real stores, read by path, the model guessed', () => {
     expect(ruled_out).not.toEqual([]);
   });
 
-  test('what is inline is judged as what is in a file', async () => {
+  test('an inline history gives the same result as a file', async () => {
     const history = readFileSync(`${RECORDED}c10-bad.txt`, 'utf8');
     const inline = await check({ history });
     const byPath = await check({ path: 'c10-bad.txt' });
@@ -56,7 +56,7 @@ describe('transactions', () => {
     expect((await check({ history: longFork, consistency })).verdict).toBe(verdict);
   });
 
-  test('every level has a verdict, whichever was asked for', async () => {
+  test('reports a verdict for every level, not only the requested one', async () => {
     const { levels, summary } = await check({ history: longFork, consistency: 'snapshot-isolation' });
     expect(levels?.holds).toEqual(['read-uncommitted', 'read-committed', 'read-atomic', 'causal']);
     expect(levels?.violated).toEqual(['prefix', 'snapshot-isolation', 'serializable']);
@@ -67,7 +67,7 @@ describe('transactions', () => {
   test.each([
     [':process 0, ', 'Read: 2 transactions by 1 client (all lines name "0") on 2 keys, in 3 ms.'],
     ['', 'Read: 2 transactions (the file names no clients) on 2 keys, in 3 ms.'],
-  ])('the answer says what was read: %s', async (process, read) => {
+  ])('the summary describes the parsed input: %s', async (process, read) => {
     const event = (type: string, ms: number, value: string) =>
       `{:type :${type}, :f :txn, ${process}:time ${ms}000000, :value ${value}}`;
     const history = [
@@ -79,7 +79,7 @@ describe('transactions', () => {
     expect((await check({ history })).summary).toContain(read);
   });
 
-  test('a cycle is told step by step, with its transactions', async () => {
+  test('explains a cycle step by step, with its transactions', async () => {
     const { witness, anomalies } = await check({ history: longFork });
     expect(witness?.cycle).toHaveLength(4);
     expect(witness?.minimal_history).toHaveLength(4);
@@ -87,8 +87,8 @@ describe('transactions', () => {
   });
 });
 
-describe('what is weaker than linearizable', () => {
-  /** The second read is stale, and each client saw its own order. */
+describe('models weaker than linearizability', () => {
+  /** Process 1 reads a stale value, then the current value, then the stale value again. */
   const stale = [
     line(0, 'write', { input: 1, start_ns: 0, end_ns: 10 }),
     line(0, 'write', { input: 2, start_ns: 20, end_ns: 30 }),
@@ -97,11 +97,11 @@ describe('what is weaker than linearizable', () => {
     line(1, 'read', { output: 1, start_ns: 80, end_ns: 90 }),
   ];
 
-  test('a stale read breaks linearizability alone', async () => {
+  test('a stale read violates only linearizability', async () => {
     const { verdict, ruled_out, strongest_not_ruled_out, witness, levels } = await check({
       history: stale.slice(0, 3).join('\n'),
     });
-    // The read of 1 begins 10 ns after the write of 2 ended: both clocks off by 5 make them touch.
+    // The read of 1 begins 10 ns after the write of 2 ends, so 5 ns of slack on each makes them concurrent.
     expect(witness?.clock_slack_ns).toBe(5);
     expect({ verdict, ruled_out, strongest_not_ruled_out }).toEqual({
       verdict: 'violated',
@@ -112,7 +112,7 @@ describe('what is weaker than linearizable', () => {
     expect(levels?.holds).toContain('sequential');
   });
 
-  test('a client that sees time go back breaks monotonic reads too', async () => {
+  test('a client whose reads go backward also violates sequential consistency', async () => {
     const { verdict, witness } = await check({ history: stale.join('\n'), consistency: 'sequential' });
     expect(verdict).toBe('violated');
     expect(witness?.minimal_history.length).toBeGreaterThan(1);
@@ -122,8 +122,8 @@ describe('what is weaker than linearizable', () => {
   });
 });
 
-describe('what could have happened', () => {
-  test('an unanswered read may return what is written beside it', async () => {
+describe('possible outcomes', () => {
+  test('an open read may return the value of a concurrent write', async () => {
     const history = [
       line(0, 'write', { input: 1, start_ns: 0, end_ns: 10 }),
       line(1, 'read', { start_ns: 20 }),
@@ -137,18 +137,18 @@ describe('what could have happened', () => {
   });
 });
 
-test('a bank begins with the balances that were read first', async () => {
-  const reading = (b: number): string =>
+test("a bank's initial balances come from the first read", async () => {
+  const historyReading = (b: number): string =>
     [
       line(0, 'read', { output: { a: 9, b: 0 }, start_ns: 0, end_ns: 10 }),
       line(0, 'transfer', { input: { from: 'a', to: 'b', amount: 5 }, start_ns: 20, end_ns: 30 }),
       line(1, 'read', { output: { a: 4, b }, start_ns: 40, end_ns: 50 }),
     ].join('\n');
-  expect(await check({ history: reading(5) })).toMatchObject({ verdict: 'holds', model: 'bank' });
-  expect((await check({ history: reading(0) })).verdict).toBe('violated');
+  expect(await check({ history: historyReading(5) })).toMatchObject({ verdict: 'holds', model: 'bank' });
+  expect((await check({ history: historyReading(0) })).verdict).toBe('violated');
 });
 
-describe('an object of one’s own', () => {
+describe('a custom model', () => {
   const table = {
     initial: 'free',
     rows: [
@@ -157,42 +157,42 @@ describe('an object of one’s own', () => {
       { from: 'taken', f: 'give', to: 'free' },
     ],
   };
-  const taking = (output: boolean): string =>
+  const historyTaking = (output: boolean): string =>
     [
       line(0, 'take', { output: true, start_ns: 0, end_ns: 10 }),
       line(1, 'take', { output, start_ns: 20, end_ns: 30 }),
     ].join('\n');
 
-  test('is judged by its table', async () => {
-    expect((await check({ history: taking(false), table })).verdict).toBe('holds');
-    expect((await check({ history: taking(true), table })).verdict).toBe('violated');
+  test('is checked against its table', async () => {
+    expect((await check({ history: historyTaking(false), table })).verdict).toBe('holds');
+    expect((await check({ history: historyTaking(true), table })).verdict).toBe('violated');
   });
 });
 
-describe('what cannot be judged is refused with the way out', () => {
+describe('rejects invalid input with a code and a path', () => {
   const register = line(0, 'write', { input: 1, start_ns: 0, end_ns: 10 });
 
   test.each([
-    ['nothing to read', {}, 'input/missing', 'history'],
+    ['no history', {}, 'input/missing', 'history'],
     ['two sources', { history: register, path: 'x' }, 'input/conflict', 'path'],
-    ['a file outside', { path: '/etc/passwd' }, 'file/not_allowed', undefined],
+    ['a file outside the allowed roots', { path: '/etc/passwd' }, 'file/not_allowed', undefined],
     [
-      'transactions asked of a register',
+      'a transactional model for a register',
       { history: register, consistency: 'serializable' },
       'input/conflict',
       'consistency',
     ],
     [
-      'real time without times',
+      'linearizability without timestamps',
       { history: 'r(x,1)|w(x,1)', consistency: 'linearizable' },
       'input/conflict',
       'consistency',
     ],
-    ['a model that does not fit', { history: register, model: 'mutex' }, 'input/invalid', 'line 1'],
-    ['words that no model knows', { history: line(0, 'frob', { start_ns: 0 }) }, 'input/missing', 'model'],
-    ['a table that is not there', { history: register, model: 'table' }, 'input/missing', 'table'],
+    ['a model that does not match', { history: register, model: 'mutex' }, 'input/invalid', 'line 1'],
+    ['operations that no model supports', { history: line(0, 'frob', { start_ns: 0 }) }, 'input/missing', 'model'],
+    ['a missing table', { history: register, model: 'table' }, 'input/missing', 'table'],
     [
-      'a text cut short',
+      'truncated input',
       { history: '[{:process 0, :type :invoke' },
       'history/unreadable',
       expect.stringContaining('line 1'),
@@ -202,7 +202,7 @@ describe('what cannot be judged is refused with the way out', () => {
   });
 });
 
-test('under sequential consistency a late read may return what time rules out for a linearizable store', async () => {
+test('an open read has more possible results under sequential consistency than under linearizability', async () => {
   const history = [
     line(0, 'write', { input: 1, start_ns: 0, end_ns: 10 }),
     line(1, 'write', { input: 2, start_ns: 20, end_ns: 30 }),

@@ -1,7 +1,7 @@
 import type { BriefAnswer } from '../../src/kernel/brief-answer.ts';
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
 import { DRAWN_PAGE } from '../../src/runtime/registry/person-page.ts';
-import { answerHistory } from './handler.ts';
+import { handleCheckHistory } from './handler.ts';
 import { type HistoryReport, historyReportSchema, historyRequestSchema, type ReportedOperation } from './schema.ts';
 
 export const checkHistory = defineTool({
@@ -9,8 +9,8 @@ export const checkHistory = defineTool({
   title: 'Check a recorded history',
   description:
     'Checks a recorded history (Jepsen, Porcupine, Elle, JSON lines) for linearizability, serializability or a weaker model, ' +
-    'and shows the few operations that violate it.',
-  useWhen: 'clients recorded what a real store answered',
+    'and shows a minimal counterexample.',
+  useWhen: 'clients recorded operations on a real store',
   notFor: 'protocol designs (check_model)',
   input: historyRequestSchema,
   output: historyReportSchema,
@@ -31,7 +31,7 @@ export const checkHistory = defineTool({
       input: { history: 'r(x,0)w(y,1)|r(y,0)w(x,1)', consistency: 'serializable' },
     },
     {
-      title: 'What an unanswered read may return',
+      title: 'Possible results of an open read',
       input: {
         history:
           '{:process 0, :type :invoke, :f :write, :value 1}\n{:process 1, :type :invoke, :f :read, :value nil}\n' +
@@ -40,37 +40,37 @@ export const checkHistory = defineTool({
       },
     },
     {
-      title: 'A bracket is missing',
+      title: 'A missing bracket',
       input: { history: '[{:process 0, :type :invoke, :f :read' },
       fails: 'history/unreadable',
     },
   ],
-  run: (request, context) => answerHistory(request, context),
-  brief: ({ consistency, model, operations, anomalies, witness, ruled_out: ruledOut, ...answer }) => ({
+  run: (request, context) => handleCheckHistory(request, context),
+  brief: ({ consistency, model, operations, anomalies, witness, ruled_out: ruledOut, ...result }) => ({
     consistency,
     model,
     operations: { total: operations.total, open: operations.open },
-    // What stronger models forbid is told by the levels.
+    // `levels` already reflects the anomalies that only stronger models forbid.
     anomalies: anomalies
-      .filter(({ forbidden }) => forbidden || answer.levels === undefined)
+      .filter(({ forbidden }) => forbidden || result.levels === undefined)
       .map(({ type, count, forbidden }) => ({ type, count, forbidden })),
     witness: witness && briefWitness(witness),
-    unknown: answer.unknown,
-    levels: answer.levels && briefLevels(answer.levels),
-    ...(answer.levels === undefined &&
-      ruledOut.length > 0 && { ruled_out: ruledOut, strongest_not_ruled_out: answer.strongest_not_ruled_out }),
-    remarks: answer.remarks,
-    order: answer.order?.map((each) => ({ ...each, operations: each.operations.map(briefOperation) })),
-    outcomes: answer.outcomes,
-    timeline_svg: answer.timeline_svg,
-    page_html: answer.page_html,
+    unknown: result.unknown,
+    levels: result.levels && briefLevels(result.levels),
+    ...(result.levels === undefined &&
+      ruledOut.length > 0 && { ruled_out: ruledOut, strongest_not_ruled_out: result.strongest_not_ruled_out }),
+    remarks: result.remarks,
+    order: result.order?.map((each) => ({ ...each, operations: each.operations.map(briefOperation) })),
+    outcomes: result.outcomes,
+    timeline_svg: result.timeline_svg,
+    page_html: result.page_html,
     references: [],
   }),
 });
 
 type Levels = NonNullable<HistoryReport['levels']>;
 
-/** Without the variants that count sessions or real time, which few ask for. What keeps every model needs no list. */
+/** Omits the rarely needed `strong-` variants. A linearizable history satisfies every model and needs no list. */
 function briefLevels({ holds, violated, not_checked: notChecked }: Levels): BriefAnswer<Levels> | undefined {
   const plain = (names: readonly string[]) => names.filter((name) => !name.startsWith('strong-'));
   if (holds.includes('linearizable')) return undefined;
@@ -79,19 +79,19 @@ function briefLevels({ holds, violated, not_checked: notChecked }: Levels): Brie
 
 type Witness = NonNullable<HistoryReport['witness']>;
 
-/** Of the operations that prove a violation; there are seldom more than four. */
-const PROOF_MAX = 8;
+/** Maximum number of listed operations. Counterexamples rarely have more than four. */
+const COUNTEREXAMPLE_MAX = 8;
 
-/** The summary says why, so what remains is what to look up. A proof that is cut short is no longer a minimal one. */
+/** Omits the explanation, which is in the summary. A truncated counterexample is not marked as minimal. */
 function briefWitness(witness: Witness): BriefAnswer<Witness> {
-  const { key, culprit, minimal_history: proof, minimal_history_length: length } = witness;
+  const { key, culprit, minimal_history: counterexample, minimal_history_length: length } = witness;
   const { is_minimal: isMinimal, clock_slack_ns: slackNs } = witness;
   return {
     key,
     culprit: culprit && briefOperation(culprit),
-    minimal_history: proof.slice(0, PROOF_MAX).map(briefOperation),
-    minimal_history_length: length ?? (proof.length > PROOF_MAX ? proof.length : undefined),
-    is_minimal: proof.length <= PROOF_MAX ? isMinimal : undefined,
+    minimal_history: counterexample.slice(0, COUNTEREXAMPLE_MAX).map(briefOperation),
+    minimal_history_length: length ?? (counterexample.length > COUNTEREXAMPLE_MAX ? counterexample.length : undefined),
+    is_minimal: counterexample.length <= COUNTEREXAMPLE_MAX ? isMinimal : undefined,
     clock_slack_ns: slackNs,
   };
 }

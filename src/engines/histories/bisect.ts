@@ -1,5 +1,5 @@
-/** How many of `length` places lie before a border: `isBefore` is true up to it and false from there on. */
-export function bisect(length: number, isBefore: (place: number) => boolean): number {
+/** Binary search: the first index in [0, length] at which the monotonic predicate `isBefore` is false. */
+export function bisect(length: number, isBefore: (index: number) => boolean): number {
   let low = 0;
   let high = length;
   while (low < high) {

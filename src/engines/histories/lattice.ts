@@ -1,29 +1,29 @@
-/** Which consistency models imply which others, and what a history rules out that violates some of them. */
+/** The implication order of consistency models, used to derive which models a violation rules out. */
 
-export interface Ruling<Model extends string = string> {
-  /** The weakest models that the history cannot satisfy. */
+export interface RuledOutModels<Model extends string = string> {
+  /** The weakest models that the history violates (Elle's `:not`). */
   readonly not: readonly Model[];
-  /** The others that it cannot satisfy, because they imply one of those. */
+  /** The models that are violated because they imply a model in `not` (Elle's `:also-not`). */
   readonly alsoNot: readonly Model[];
-  /** Nothing found speaks against these, and everything stronger is ruled out. */
+  /** The strongest models for which no violation was found. */
   readonly strongestNotRuledOut: readonly Model[];
 }
 
-/** `implied` has for each model those that it implies directly; the rest follows. */
+/** `implied` maps each model to the models it directly implies; the lattice is the transitive closure. */
 export function latticeOf<Model extends string>(implied: Readonly<Record<Model, readonly NoInfer<Model>[]>>) {
   const models = Object.keys(implied) as Model[];
-  /** Whether `model` promises everything that `weaker` does. */
+  /** Whether `model` provides every guarantee of `weaker`. */
   const implies = (model: Model, weaker: Model): boolean =>
     model === weaker || implied[model].some((next) => implies(next, weaker));
-  const strongest = (some: readonly Model[]): readonly Model[] =>
-    some.filter((model) => !some.some((other) => other !== model && implies(other, model)));
-  const ruleOut = (violated: readonly Model[]): Ruling<Model> => {
-    const out = models.filter((model) => violated.some((weaker) => implies(model, weaker)));
-    const not = out.filter((model) => !out.some((other) => other !== model && implies(model, other)));
+  const strongest = (candidates: readonly Model[]): readonly Model[] =>
+    candidates.filter((model) => !candidates.some((other) => other !== model && implies(other, model)));
+  const ruleOut = (violated: readonly Model[]): RuledOutModels<Model> => {
+    const ruledOut = models.filter((model) => violated.some((weaker) => implies(model, weaker)));
+    const not = ruledOut.filter((model) => !ruledOut.some((other) => other !== model && implies(model, other)));
     return {
       not,
-      alsoNot: out.filter((model) => !not.includes(model)),
-      strongestNotRuledOut: strongest(models.filter((model) => !out.includes(model))),
+      alsoNot: ruledOut.filter((model) => !not.includes(model)),
+      strongestNotRuledOut: strongest(models.filter((model) => !ruledOut.includes(model))),
     };
   };
   return { models, implies, strongest, ruleOut };

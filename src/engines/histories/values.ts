@@ -1,20 +1,20 @@
-/** What readers, models and checkers ask of plain values. */
+/** Helpers for the JSON values in a history. */
 import { canonicalJson } from '../../kernel/canonical-json.ts';
 import type { Operation, Value } from './history.ts';
 
-export type Members = Readonly<Record<string, Value>>;
+export type JsonObject = Readonly<Record<string, Value>>;
 
 export function isList(value: Value | undefined): value is readonly Value[] {
   return Array.isArray(value);
 }
 
-export function isObject(value: Value | undefined): value is Members {
+export function isObject(value: Value | undefined): value is JsonObject {
   return typeof value === 'object' && value !== null && !isList(value);
 }
 
 /**
- * Equal values have the same identity, and a text is never taken for something else. Texts and numbers stand for
- * themselves, without making another text of a long one.
+ * A map key under which equal values collide. Primitives are their own key, which avoids copying long strings. Objects
+ * and lists get a prefix that distinguishes them from strings.
  */
 export function identityOf(value: Value): Value {
   return typeof value === 'object' && value !== null ? `\u0000${canonicalJson(value)}` : value;
@@ -26,12 +26,12 @@ export function sameValue(a: Value, b: Value): boolean {
   return canonicalJson(a) === canonicalJson(b);
 }
 
-/** The line of its completion, or else of its invocation; 0 where there is no operation. */
+/** The completion line, or else the invocation line. 0 if there is no operation. */
 export function lineOf(operation: Operation | undefined): number {
   return operation?.completedLine ?? operation?.invokedLine ?? 0;
 }
 
-/** A value in a sentence: a word stands for itself, any other text in quotes. */
+/** Formats a value for a message: a single word unquoted, and anything else as JSON. */
 export function show(value: Value): string {
   return typeof value === 'string' && /^\S+$/.test(value) ? value : canonicalJson(value);
 }

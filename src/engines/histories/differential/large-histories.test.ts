@@ -1,6 +1,6 @@
 /**
- * Histories beyond the reach of brute force, and beyond one machine word of transactions or running operations. Each is
- * a small random history, whose verdict is known, padded with operations that cannot change the verdict.
+ * Histories too large for brute force, with more transactions or concurrent operations than fit in one machine word.
+ * Each is a small random history with a known verdict, padded with operations that cannot change the verdict.
  */
 import { describe, expect, test } from 'vitest';
 import { stepBudget } from '../../../kernel/budget.ts';
@@ -9,7 +9,7 @@ import type { History, Operation, Value } from '../history.ts';
 import { DepthFirstSearch } from '../linearizability/depth-first-search.ts';
 import { FrontierSearch } from '../linearizability/frontier-search.ts';
 import { LinearizabilityStream } from '../linearizability/linearizability-stream.ts';
-import { interpretAll } from '../linearizability/part.ts';
+import { interpretAll } from '../linearizability/partition.ts';
 import { decisionProblem } from '../linearizability/search-problem.ts';
 import { type ModelSpec, modelOf } from '../models/catalogue.ts';
 import { checkTransactions } from '../transactions/check-transactions.ts';
@@ -19,7 +19,7 @@ import { REAL_TIME, REFERENCE_OBJECTS, recordHistory, verdictByDefinition } from
 
 const EVENTS_PER_PART = 1000;
 
-/** The parts one after another, each with processes of its own. */
+/** Concatenates the histories, giving each its own processes. */
 function concatenated(parts: readonly (readonly Operation[])[]): History {
   const processes: string[] = [];
   const operations = parts.flatMap((part, index) => {
@@ -43,7 +43,7 @@ describe.each(['rw-register', 'list-append'] as const)('%s', (workload) => {
     transactions: 5,
     processes: 3,
     keys: 2,
-    most: 2,
+    microOperationsMax: 2,
     wrongInTen: 6,
     failedInTen: 0,
     openInTen: 0,
@@ -121,7 +121,7 @@ test.each([30, 62, 140])('%i open compare-and-sets that can never succeed do not
 test.each([
   [-1, 'holds'],
   [-2, 'violated'],
-])('a stream forgets old states, but not an open write: a last read of %i %s', (output, verdict) => {
+])('a stream evicts old states but keeps an open write: a final read of %i %s', (output, verdict) => {
   const writes = Array.from({ length: 10_000 }, (_, index) =>
     operation('write', index, 1, 2 * index + 1, 2 * index + 2),
   );

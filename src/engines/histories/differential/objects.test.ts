@@ -4,10 +4,10 @@ import { stepBudget } from '../../../kernel/budget.ts';
 import { createPrng } from '../../../kernel/prng.ts';
 import type { History, Operation } from '../history.ts';
 import { checkLinearizability } from '../linearizability/linearizability.ts';
-import { interpretAll } from '../linearizability/part.ts';
+import { interpretAll } from '../linearizability/partition.ts';
 import { possibleFinalStates, possibleResults } from '../linearizability/possible-outcomes.ts';
 import { modelOf } from '../models/catalogue.ts';
-import { ObjectJudge } from '../object-consistency/object-judge.ts';
+import { ObjectChecker } from '../object-consistency/object-checker.ts';
 import { implies, OBJECT_MODELS } from '../object-consistency/object-models.ts';
 import { sequentialFinalStates } from '../object-consistency/sequential-outcomes.ts';
 import {
@@ -20,7 +20,7 @@ import {
   verdictByDefinition,
 } from './testdata/reference-objects.ts';
 
-const ample = () => stepBudget(1e7);
+const largeBudget = () => stepBudget(1e7);
 
 function* cases(name: string, count: number, length = 6): Generator<[ReferenceObject, History]> {
   const rng = createPrng(1).fork(name);
@@ -31,42 +31,42 @@ function* cases(name: string, count: number, length = 6): Generator<[ReferenceOb
 }
 
 /** Builds the message only on failure, which matters in loops. */
-function check(isRight: boolean, { spec }: ReferenceObject, { operations }: History, found: unknown): void {
-  if (!isRight) expect.fail([spec, ...operations, found].map((line) => JSON.stringify(line)).join('\n'));
+function check(isCorrect: boolean, { spec }: ReferenceObject, { operations }: History, actual: unknown): void {
+  if (!isCorrect) expect.fail([spec, ...operations, actual].map((line) => JSON.stringify(line)).join('\n'));
 }
 
 describe.each(Object.keys(REFERENCE_OBJECTS))('%s', (name) => {
-  test('linearizability agrees with trying every order', () => {
+  test('linearizability agrees with brute force', () => {
     const verdicts = new Set<string>();
     for (const [object, history] of cases(name, 300)) {
       const expected = verdictByDefinition(object, history.operations, REAL_TIME);
-      const { verdict } = checkLinearizability(history, object.spec, {}, ample());
+      const { verdict } = checkLinearizability(history, object.spec, {}, largeBudget());
       check(verdict === expected, object, history, verdict);
       verdicts.add(verdict);
     }
     expect(verdicts.size).toBe(2);
   });
 
-  test('sequential consistency agrees with trying every order, and implies the weaker models', () => {
+  test('sequential consistency agrees with brute force and implies the weaker models', () => {
     for (const [object, history] of cases(name, 80, 5)) {
       const expected = verdictByDefinition(object, history.operations, PROGRAM_ORDER);
-      const judge = new ObjectJudge(history, object.spec);
-      const found = judge.judge('sequential', ample());
-      check(found.verdict === expected, object, history, found);
+      const checker = new ObjectChecker(history, object.spec);
+      const actual = checker.check('sequential', largeBudget());
+      check(actual.verdict === expected, object, history, actual);
       if (expected === 'violated') continue;
       for (const model of OBJECT_MODELS.filter((weaker) => implies('sequential', weaker)))
-        check(judge.judge(model, ample()).verdict !== 'violated', object, history, model);
+        check(checker.check(model, largeBudget()).verdict !== 'violated', object, history, model);
     }
   });
 
   test('a small budget gives the same verdict or unknown', () => {
     let unknowns = 0;
     for (const [object, history] of cases(name, 15, 5)) {
-      const judge = new ObjectJudge(history, object.spec);
+      const checker = new ObjectChecker(history, object.spec);
       for (const model of ['linearizable', 'sequential', 'causal', 'pram'] as const) {
-        const expected = judge.judge(model, ample()).verdict;
+        const expected = checker.check(model, largeBudget()).verdict;
         for (const steps of [1, 4, 16]) {
-          const { verdict } = judge.judge(model, stepBudget(steps));
+          const { verdict } = checker.check(model, stepBudget(steps));
           check(verdict === expected || verdict === 'unknown', object, history, { model, steps, verdict });
           if (verdict !== expected) unknowns += 1;
         }
@@ -80,15 +80,15 @@ const textsOf = (values: Iterable<unknown>): string[] =>
   [...new Set([...values].map((value) => JSON.stringify(value)))].sort();
 
 describe('possible outcomes', () => {
-  test('the final states under sequential consistency are complete, or are called unknown', () => {
+  test('the final states under sequential consistency are complete or reported as unknown', () => {
     const outcomes = new Set<string>();
     for (const [object, history] of cases('counter', 40, 5)) {
       const expected = textsOf(finalStates(object, history.operations, PROGRAM_ORDER));
       for (const steps of [3, 10, 1e6])
         for (const { states, outcome } of sequentialFinalStates(history, object.spec, stepBudget(steps))) {
-          const found = textsOf(states.map(({ value }) => value));
+          const actual = textsOf(states.map(({ value }) => value));
           const isUnknown = outcome === 'unknown' && steps < 1e6;
-          check(isUnknown || found.join() === expected.join(), object, history, { steps, found, expected });
+          check(isUnknown || actual.join() === expected.join(), object, history, { steps, found: actual, expected });
           outcomes.add(outcome);
         }
     }
@@ -98,27 +98,30 @@ describe('possible outcomes', () => {
   test.each(['cas-register', 'counter', 'fifo-queue', 'stack', 'bank'])('the final states of a %s', (name) => {
     for (const [object, history] of cases(name, 80, 5)) {
       const expected = textsOf(finalStates(object, history.operations, REAL_TIME));
-      for (const { states, outcome } of possibleFinalStates(history, object.spec, ample())) {
-        const found = textsOf(states.map(({ value }) => value));
-        const isRight = found.join() === expected.join() && outcome === (expected.length > 0 ? 'all' : 'none');
-        check(isRight, object, history, { found, expected });
+      for (const { states, outcome } of possibleFinalStates(history, object.spec, largeBudget())) {
+        const actual = textsOf(states.map(({ value }) => value));
+        const isCorrect = actual.join() === expected.join() && outcome === (expected.length > 0 ? 'all' : 'none');
+        check(isCorrect, object, history, { found: actual, expected });
       }
     }
   });
 
-  test.each(['cas-register', 'counter'])('the results of an unanswered read of a %s', (name) => {
+  test.each(['cas-register', 'counter'])('the possible results of an open read of a %s', (name) => {
     let reads = 0;
     for (const [object, history] of cases(name, 400, 5)) {
       const { operations } = history;
       const read = operations.find(({ f, outcome }) => f === 'read' && outcome === 'open');
       if (read === undefined || verdictByDefinition(object, operations, REAL_TIME) === 'violated') continue;
-      const answered = (output: number | null): Operation[] =>
+      const withOutput = (output: number | null): Operation[] =>
         operations.with(read.id, { ...read, outcome: 'ok', output, completed: 1000 });
       const expected = [null, ...Array.from({ length: 17 }, (_, index) => index - 8)].filter(
-        (output) => verdictByDefinition(object, answered(output), REAL_TIME) === 'holds',
+        (output) => verdictByDefinition(object, withOutput(output), REAL_TIME) === 'holds',
       );
-      const { results, isComplete } = possibleResults(history, object.spec, read.id, ample());
-      check(isComplete && textsOf(results).join() === textsOf(expected).join(), object, history, { results, expected });
+      const { results, isComplete } = possibleResults(history, object.spec, read.id, largeBudget());
+      check(isComplete && textsOf(results).join() === textsOf(expected).join(), object, history, {
+        results,
+        expected,
+      });
       reads += 1;
     }
     expect(reads).toBeGreaterThan(10);
@@ -127,15 +130,15 @@ describe('possible outcomes', () => {
   test.each([
     ['the operation does not exist', 'counter', 99],
     ['the operations of the model return nothing', 'mutex', 0],
-  ])('no results are claimed if %s', (_, name, id) => {
+  ])('reports no results if %s', (_, name, id) => {
     for (const [{ spec }, history] of cases(name, 5))
-      expect(possibleResults(history, spec, id, ample())).toEqual({ results: [], isComplete: false });
+      expect(possibleResults(history, spec, id, largeBudget())).toEqual({ results: [], isComplete: false });
   });
 });
 
 // Otherwise a shrunk counterexample could show a violation that only the shrinking introduced.
 test.each(['cas-register', 'set', 'fifo-queue', 'stack', 'unordered-queue'])(
-  'a linearizable history of a %s stays so without an operation and its dependents',
+  'a linearizable %s history stays linearizable after removing an operation and its dependents',
   (name) => {
     for (const [object, history] of cases(name, 100)) {
       if (verdictByDefinition(object, history.operations, REAL_TIME) === 'violated') continue;

@@ -1,4 +1,4 @@
-/** Changes to a recording that must not change its verdict, or may only make it unknown. */
+/** Transformations of a history that must preserve its verdict or make it unknown. */
 import { describe, expect, test } from 'vitest';
 import { stepBudget } from '../../../kernel/budget.ts';
 import { createPrng } from '../../../kernel/prng.ts';
@@ -7,7 +7,15 @@ import { checkTransactions, DECIDED_MODELS, type DecidedModel } from '../transac
 import { decideEveryModel } from '../transactions/every-model.ts';
 import { randomTransactions } from '../transactions/testdata/random-transactions.ts';
 
-const SHAPE = { transactions: 6, processes: 3, keys: 2, most: 3, wrongInTen: 3, failedInTen: 1, openInTen: 1 };
+const SHAPE = {
+  transactions: 6,
+  processes: 3,
+  keys: 2,
+  microOperationsMax: 3,
+  wrongInTen: 3,
+  failedInTen: 1,
+  openInTen: 1,
+};
 
 describe.each(['rw-register', 'list-append'] as const)('%s', (workload) => {
   const rng = createPrng(5);
@@ -37,18 +45,18 @@ describe.each(['rw-register', 'list-append'] as const)('%s', (workload) => {
     expect(verdicts.size).toBe(3);
   });
 
-  test('without real time, no real-time model is said to hold', () => {
-    const question = { workload, consistency: 'serializable', hasRealTime: false } as const;
+  test('never reports that a real-time model holds without real-time order', () => {
+    const options = { workload, consistency: 'serializable', hasRealTime: false } as const;
     for (const history of histories) {
-      const first = checkTransactions(history, question, stepBudget(1e7));
-      const verdicts = decideEveryModel(history, question, first, stepBudget(1e8));
+      const first = checkTransactions(history, options, stepBudget(1e7));
+      const verdicts = decideEveryModel(history, options, first, stepBudget(1e8));
       for (const model of ['strict-serializable', 'strong-snapshot-isolation', 'strong-read-committed'] as const)
         expect(verdicts.get(model)).not.toBe('holds');
     }
   });
 });
 
-test('processes without a committed transaction take no room in vector clocks', () => {
+test('processes without a committed transaction take no space in vector clocks', () => {
   const shape = { ...SHAPE, workload: 'rw-register', transactions: 1000, wrongInTen: 0, openInTen: 0 } as const;
   const history = { ...randomTransactions(createPrng(1), shape), processes: new Array<string>(300_000).fill('idle') };
   expect(checkTransactions(history, { workload: 'rw-register', consistency: 'causal' }, stepBudget(1e8)).verdict).toBe(

@@ -1,82 +1,79 @@
 /**
- * Reduces a violated part of a history to few operations that still have no order, by leaving out operations as long as
- * that stays so (A. Zeller, R. Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", IEEE TSE 28(2), 2002:
- * large pieces first, then smaller ones). Every step is checked again.
+ * Shrinks a non-linearizable partition to a small counterexample by delta debugging (A. Zeller, R. Hildebrandt,
+ * "Simplifying and Isolating Failure-Inducing Input", IEEE TSE 28(2), 2002): removes large chunks first, then smaller
+ * ones, and rechecks after every removal.
  *
- * An operation is left out only together with all that depends on it: a read without the write of its value would be in
- * the wrong by itself and prove nothing about the whole. So what is left is a reason why the whole has no order. What
- * happened after the culprit completed is left out at once.
+ * An operation is removed only together with its dependents. A read without the write it observed would be a violation
+ * in itself and would prove nothing about the original history. Events after the culprit's completion are dropped up
+ * front.
  */
 import { type Budget, shareOf } from '../../../kernel/budget.ts';
 import type { Operation } from '../history.ts';
-import { type Judge, prefixOf } from '../linearizability/culprit.ts';
-import { judgeBySearch } from '../linearizability/explain-violation.ts';
-import { interpretAll } from '../linearizability/part.ts';
+import { type CheckFunction, prefixOf } from '../linearizability/culprit.ts';
+import { checkBySearch } from '../linearizability/explain-violation.ts';
+import { checkByFastPath } from '../linearizability/fast-path.ts';
+import { interpretAll } from '../linearizability/partition.ts';
 import type { Violation } from '../linearizability/result.ts';
-import { judgeByShortcut } from '../linearizability/shortcut.ts';
 import { type ModelSpec, modelOf } from '../models/catalogue.ts';
-import type { Model, PlacedAction } from '../models/model.ts';
+import type { ActionEntry, Model } from '../models/model.ts';
 
 export interface MinimalHistory {
-  /** In the order of invocation; open where they were still under way when the culprit completed. */
+  /** In invocation order. Operations that were in flight when the culprit completed are marked open. */
   readonly operations: readonly Operation[];
-  /** No single operation can be left out, with what depends on it. False when the budget ended first. */
+  /** Whether no single operation can be removed along with its dependents. False if the budget ran out first. */
   readonly isMinimal: boolean;
 }
 
 const BYTES_MAX = 100_000_000;
-/** Steps for one check: a smaller history that is harder than that is not worth it. */
+/** Step limit per check. A candidate that needs more is not worth keeping. */
 const STEPS_PER_CHECK = 2_000_000;
 
 export function minimiseViolation(violation: Violation, spec: ModelSpec, budget: Budget): MinimalHistory {
   const model = modelOf(spec);
   const { culprit } = violation;
-  const known = prefixOf(interpretAll(violation.operations, model), model, culprit.completed);
-  const judge: Judge = (actions) => {
-    const { conflict, algorithm } = judgeByShortcut(actions, model) ?? {};
+  const prefix = prefixOf(interpretAll(violation.operations, model), model, culprit.completed);
+  const check: CheckFunction = (actions) => {
+    const { conflict, algorithm } = checkByFastPath(actions, model) ?? {};
     if (algorithm !== undefined) return conflict === undefined ? 'holds' : 'violated';
-    return judgeBySearch(actions, model, BYTES_MAX, shareOf(budget, STEPS_PER_CHECK));
+    return checkBySearch(actions, model, BYTES_MAX, shareOf(budget, STEPS_PER_CHECK));
   };
-  return minimise(startOf(known, culprit, model, judge), culprit, model, judge, budget);
+  return minimize(initialCandidate(prefix, culprit, model, check), culprit, model, check, budget);
 }
 
-/** A polynomial algorithm names few operations at once. They serve when the culprit is among them. */
-function startOf(
-  known: readonly PlacedAction[],
+/** Starts from the fast path's small conflict set if that set contains the culprit. */
+function initialCandidate(
+  prefix: readonly ActionEntry[],
   culprit: Operation,
   model: Model,
-  judge: Judge,
-): readonly PlacedAction[] {
-  const conflict = judgeByShortcut(known, model)?.conflict ?? [];
-  const serves = conflict.some(({ operation }) => operation.id === culprit.id) && judge(conflict) === 'violated';
-  return serves ? conflict : known;
+  check: CheckFunction,
+): readonly ActionEntry[] {
+  const conflict = checkByFastPath(prefix, model)?.conflict ?? [];
+  const isUsable = conflict.some(({ operation }) => operation.id === culprit.id) && check(conflict) === 'violated';
+  return isUsable ? conflict : prefix;
 }
 
-/**
- * Leaves out what it can of `start` as long as `judge` finds the rest violated. The culprit always stays; without one,
- * any operation may go.
- */
-export function minimise(
-  start: readonly PlacedAction[],
+/** Removes operations from `start` while `check` still reports a violation. The culprit, if given, is never removed. */
+export function minimize(
+  start: readonly ActionEntry[],
   culprit: Operation | undefined,
   model: Model,
-  judge: Judge,
+  check: CheckFunction,
   budget: Budget,
 ): MinimalHistory {
-  const units = new Units(start, culprit, model);
-  let left: readonly number[] = start.map((_, index) => index);
+  const closure = new DependencyClosure(start, culprit, model);
+  let remaining: readonly number[] = start.map((_, index) => index);
   const result = (isMinimal: boolean): MinimalHistory => {
-    return { operations: left.flatMap((index) => start[index]?.operation ?? []), isMinimal };
+    return { operations: remaining.flatMap((index) => start[index]?.operation ?? []), isMinimal };
   };
-  let size = Math.ceil(left.length / 2);
+  let size = Math.ceil(remaining.length / 2);
   while (size >= 1) {
     let hasShrunk = false;
-    for (let at = 0; at < left.length; at += size) {
-      const smaller = units.without(left, left.slice(at, at + size));
+    for (let at = 0; at < remaining.length; at += size) {
+      const smaller = closure.without(remaining, remaining.slice(at, at + size));
       if (smaller === undefined) continue;
       if (!budget.spend()) return result(false);
-      if (judge(smaller.map((index) => start[index] as PlacedAction)) !== 'violated') continue;
-      left = smaller;
+      if (check(smaller.map((index) => start[index] as ActionEntry)) !== 'violated') continue;
+      remaining = smaller;
       hasShrunk = true;
       at -= size;
     }
@@ -85,48 +82,48 @@ export function minimise(
   return result(true);
 }
 
-/** What has to be left out together. */
-class Units {
-  private readonly actions: readonly PlacedAction[];
+/** Computes the sets of operations that must be removed together. */
+class DependencyClosure {
+  private readonly actions: readonly ActionEntry[];
   private readonly culprit: number;
   private readonly model: Model;
-  private readonly direct: (readonly number[] | undefined)[] = [];
+  private readonly directDependents: (readonly number[] | undefined)[] = [];
 
-  constructor(actions: readonly PlacedAction[], culprit: Operation | undefined, model: Model) {
+  constructor(actions: readonly ActionEntry[], culprit: Operation | undefined, model: Model) {
     this.actions = actions;
     this.culprit = culprit === undefined ? -1 : actions.findIndex(({ operation }) => operation.id === culprit.id);
     this.model = model;
   }
 
-  /** What stays of `left`; undefined when nothing would go, or the culprit. Members of `chunk` that may not go stay. */
-  without(left: readonly number[], chunk: readonly number[]): readonly number[] | undefined {
-    const gone = new Set<number>();
-    const present = new Set(left);
+  /** Removes the removable operations of `chunk`, with their dependents. Undefined if none can be removed. */
+  without(remaining: readonly number[], chunk: readonly number[]): readonly number[] | undefined {
+    const removed = new Set<number>();
+    const present = new Set(remaining);
     for (const index of chunk) {
-      const unit = this.unitOf(index, present);
-      if (unit !== undefined) for (const member of unit) gone.add(member);
+      const closure = this.closureOf(index, present);
+      if (closure !== undefined) for (const current of closure) removed.add(current);
     }
-    return gone.size === 0 ? undefined : left.filter((index) => !gone.has(index));
+    return removed.size === 0 ? undefined : remaining.filter((index) => !removed.has(index));
   }
 
-  /** The operation and what depends on it; undefined when the culprit does. */
-  private unitOf(index: number, present: ReadonlySet<number>): ReadonlySet<number> | undefined {
-    const unit = new Set([index]);
-    for (const member of unit) {
-      if (member === this.culprit) return undefined;
-      const dependents = this.dependentsOf(member);
+  /** The operation and its transitive dependents. Undefined if they include the culprit or an unremovable operation. */
+  private closureOf(index: number, present: ReadonlySet<number>): ReadonlySet<number> | undefined {
+    const closure = new Set([index]);
+    for (const current of closure) {
+      if (current === this.culprit) return undefined;
+      const dependents = this.dependentsOf(current);
       if (dependents === undefined) return undefined;
-      for (const other of dependents) if (present.has(other)) unit.add(other);
+      for (const other of dependents) if (present.has(other)) closure.add(other);
     }
-    return unit;
+    return closure;
   }
 
-  /** Undefined for what may not be left out: where the model does not say what depends on a change, anything may. */
+  /** Undefined if the operation is unremovable: without `model.dependents`, any operation may depend on a write. */
   private dependentsOf(index: number): readonly number[] | undefined {
     const { dependents } = this.model;
     const isRead = this.actions[index]?.action.isRead === true;
     if (dependents === undefined) return isRead ? [] : undefined;
-    this.direct[index] ??= dependents(this.actions, index);
-    return this.direct[index];
+    this.directDependents[index] ??= dependents(this.actions, index);
+    return this.directDependents[index];
   }
 }

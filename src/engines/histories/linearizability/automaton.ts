@@ -1,69 +1,67 @@
-/**
- * A model on numbers: states and kinds of actions are numbered as they are met, and what a kind does in a state is
- * asked of the model once.
- */
+/** A model compiled to integers. States and action kinds are interned on first use, and transitions are memoized. */
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import type { Value } from '../history.ts';
 import type { Action, Model } from '../models/model.ts';
 import { identityOf } from '../values.ts';
-import { FORGOTTEN, PairCache } from './pair-cache.ts';
+import { CACHE_MISS, PairCache } from './pair-cache.ts';
 
-/** The action cannot happen in the state. */
+/** Result of `step` when the action is illegal in the state. */
 export const IMPOSSIBLE = -1;
 
 export class Automaton {
   readonly model: Model;
   readonly states: Value[] = [];
   readonly kinds: Action[] = [];
-  /** Memory taken by the texts of the states, roughly. */
+  /** Approximate memory used by the interned states. */
   private stateBytes = 0;
-  private readonly numberOfState = new Map<Value, number>();
-  private readonly numberOfKind = new Map<string, number>();
-  private readonly steps = new PairCache();
-  private readonly hopes = new PairCache();
+  private readonly stateIds = new Map<Value, number>();
+  private readonly kindIds = new Map<string, number>();
+  private readonly transitionCache = new PairCache();
+  private readonly lookAheadCache = new PairCache();
 
   constructor(model: Model) {
     this.model = model;
-    this.numberState(model.initial);
+    this.internState(model.initial);
   }
 
   get bytes(): number {
-    return this.stateBytes + this.steps.bytes + this.hopes.bytes;
+    return this.stateBytes + this.transitionCache.bytes + this.lookAheadCache.bytes;
   }
 
-  numberKind(action: Action): number {
+  internKind(action: Action): number {
     const { f, argument, result } = action;
     const text = `${f}\u0000${textOf(argument)}\u0000${result === undefined ? '' : textOf(result)}`;
-    const known = this.numberOfKind.get(text);
-    if (known !== undefined) return known;
-    this.numberOfKind.set(text, this.kinds.length);
+    const cached = this.kindIds.get(text);
+    if (cached !== undefined) return cached;
+    this.kindIds.set(text, this.kinds.length);
     return this.kinds.push(action) - 1;
   }
 
   step(state: number, kind: number): number {
-    const known = this.steps.get(state, kind);
-    if (known !== FORGOTTEN) return known;
+    const cached = this.transitionCache.get(state, kind);
+    if (cached !== CACHE_MISS) return cached;
     const after = this.model.step(this.states[state] as Value, this.kinds[kind] as Action);
-    const next = after === undefined ? IMPOSSIBLE : this.numberState(after);
-    this.steps.set(state, kind, next);
+    const next = after === undefined ? IMPOSSIBLE : this.internState(after);
+    this.transitionCache.set(state, kind, next);
     return next;
   }
 
-  /** False when the kind can only come after an action that provides for it. */
-  mayCome(state: number, kind: number): boolean {
-    const known = this.hopes.get(state, kind);
-    if (known !== FORGOTTEN) return known === 1;
-    const may = this.model.lookAhead?.mayCome(this.states[state] as Value, this.kinds[kind] as Action) ?? true;
-    this.hopes.set(state, kind, may ? 1 : 0);
-    return may;
+  /** False if the action kind can become legal only after one of its providers takes effect. */
+  mayBecomeLegal(state: number, kind: number): boolean {
+    const cached = this.lookAheadCache.get(state, kind);
+    if (cached !== CACHE_MISS) return cached === 1;
+    const isPossible =
+      this.model.lookAhead?.mayBecomeLegal(this.states[state] as Value, this.kinds[kind] as Action) ?? true;
+    this.lookAheadCache.set(state, kind, isPossible ? 1 : 0);
+    return isPossible;
   }
 
-  numberState(value: Value): number {
+  internState(value: Value): number {
     const name = identityOf(value);
-    const known = this.numberOfState.get(name);
-    if (known !== undefined) return known;
+    const cached = this.stateIds.get(name);
+    if (cached !== undefined) return cached;
     this.stateBytes += 64 + (typeof name === 'string' ? 3 * name.length : 0);
-    this.numberOfState.set(name, this.states.length);
+    this.stateIds.set(name, this.states.length);
     return this.states.push(value) - 1;
   }
 }

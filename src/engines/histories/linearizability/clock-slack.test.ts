@@ -7,19 +7,19 @@ import { modelOf } from '../models/catalogue.ts';
 import { RANDOM_OBJECTS, randomHistory } from '../testdata/random-histories.ts';
 import { type ClockSlack, findClockSlack } from './clock-slack.ts';
 import { checkLinearizability } from './linearizability.ts';
-import { interpretAll } from './part.ts';
-import { AllOrders } from './testdata/all-orders.ts';
+import { interpretAll } from './partition.ts';
+import { BruteForceChecker } from './testdata/brute-force.ts';
 
 const REGISTER = RANDOM_OBJECTS.find(({ name }) => name === 'register of repeated values')!;
 
-/** Between two events lie up to 20 µs. Now and then a read returns what nobody wrote. */
-function withTimes(history: History, prng: Prng): History {
+/** Adds timestamps up to 20 µs apart, and occasionally makes a read return an unwritten value. */
+function withTimes(history: History, rng: Prng): History {
   const times: number[] = [];
   for (let event = 0; event < 2 * history.operations.length; event++) {
-    times.push((times[event - 1] ?? 1_000_000) + 1 + prng.nextInt(20_000));
+    times.push((times[event - 1] ?? 1_000_000) + 1 + rng.nextInt(20_000));
   }
   const operations = history.operations.map((operation) => {
-    const output = operation.f === 'read' && prng.nextInt(20) === 0 ? 9 : operation.output;
+    const output = operation.f === 'read' && rng.nextInt(20) === 0 ? 9 : operation.output;
     const timed = { ...operation, output, invokedNs: times[operation.invoked]! };
     return operation.completed === Infinity ? timed : { ...timed, completedNs: times[operation.completed]! };
   });
@@ -27,7 +27,7 @@ function withTimes(history: History, prng: Prng): History {
 }
 
 /** Slack matters only where it closes the gap between a completion and an invocation, half of it from each side. */
-function slackByTrying({ operations }: History, orders: AllOrders): ClockSlack {
+function bruteForceSlack({ operations }: History, orders: BruteForceChecker): ClockSlack {
   const gaps = operations.flatMap((a) => operations.map((b) => b.invokedNs! - (a.completedNs ?? Infinity)));
   const slacks = [...new Set(gaps.filter((gap) => gap > 0).map((gap) => Math.ceil(gap / 2)))].sort((a, b) => a - b);
   const slackNs = slacks.find((slack) => {
@@ -36,33 +36,33 @@ function slackByTrying({ operations }: History, orders: AllOrders): ClockSlack {
       invoked: operation.invokedNs! - slack,
       completed: (operation.completedNs ?? Infinity) + slack,
     }));
-    return orders.exist(interpretAll(stretched, modelOf(REGISTER.spec)));
+    return orders.hasLegalOrder(interpretAll(stretched, modelOf(REGISTER.spec)));
   });
   return slackNs === undefined ? { outcome: 'never' } : { outcome: 'holds_from', slackNs };
 }
 
-describe('the slack at which a violation is none', () => {
-  it('is the smallest that trying all of them finds', () => {
-    const prng = createPrng(3);
-    const orders = new AllOrders(modelOf(REGISTER.spec));
+describe('the clock slack that explains a violation', () => {
+  it('equals the minimum found by brute force', () => {
+    const rng = createPrng(3);
+    const orders = new BruteForceChecker(modelOf(REGISTER.spec));
     const outcomes = { holds_from: 0, never: 0, unknown: 0, no_times: 0 };
     for (let index = 0; index < 2000; index++) {
       const shape = { operations: 5, processes: 3, openOneIn: 5, spoiltOneIn: 1 };
-      const history = withTimes(randomHistory(prng, REGISTER, shape), prng);
+      const history = withTimes(randomHistory(rng, REGISTER, shape), rng);
       const { violation } = checkLinearizability(history, REGISTER.spec, {}, stepBudget(1e6));
       if (violation === undefined) continue;
-      const found = findClockSlack(history, REGISTER.spec, stepBudget(1e7));
+      const actual = findClockSlack(history, REGISTER.spec, stepBudget(1e7));
       const proof = minimiseViolation(violation, REGISTER.spec, stepBudget(1e6)).operations;
-      expect(findClockSlack(history, REGISTER.spec, stepBudget(1e7), proof)).toEqual(found);
-      const expected = slackByTrying(history, orders);
-      if (JSON.stringify(found) !== JSON.stringify(expected)) expect({ history, found }).toEqual(expected);
-      outcomes[found.outcome] += 1;
+      expect(findClockSlack(history, REGISTER.spec, stepBudget(1e7), proof)).toEqual(actual);
+      const expected = bruteForceSlack(history, orders);
+      if (JSON.stringify(actual) !== JSON.stringify(expected)) expect({ history, found: actual }).toEqual(expected);
+      outcomes[actual.outcome] += 1;
     }
     expect(outcomes).toMatchObject({ unknown: 0, no_times: 0 });
     expect(Math.min(outcomes.holds_from, outcomes.never)).toBeGreaterThan(20);
   });
 
-  it('is not looked for without times', () => {
+  it('is not computed without timestamps', () => {
     const history = randomHistory(createPrng(1), REGISTER, {
       operations: 5,
       processes: 3,

@@ -1,11 +1,10 @@
 /**
- * How far the clocks of a history would have to be off for a violation to be none: the smallest slack, added before and
- * after every operation, with which the history is linearizable. More slack only makes more operations overlap, so the
- * answer is found by doubling and halving, with a check each time. Few operations that prove the violation tell a slack
- * below which there is none, nearly for nothing; as a rule it is already the answer.
+ * Computes the clock error that would explain a violation: the smallest slack that makes the history linearizable when
+ * added to both ends of every operation. More slack only adds concurrency, so exponential and then binary search finds
+ * the minimum. A minimal counterexample gives a cheap lower bound, which is usually already the minimum.
  *
- * Operations of one client are stretched like all others, although its own clock orders them: the true clocks may have
- * to be off by more, not by less.
+ * Operations of the same client are widened too, although one clock orders them, so the result is a lower bound on the
+ * real clock error.
  */
 import { type Budget, shareOf } from '../../../kernel/budget.ts';
 import type { History, Operation } from '../history.ts';
@@ -13,39 +12,45 @@ import type { ModelSpec } from '../models/catalogue.ts';
 import { checkLinearizability } from './linearizability.ts';
 
 export type ClockSlack =
-  /** With this slack in ns the history is linearizable, with less it is not. */
+  /** The minimum slack at which the history is linearizable. */
   | { readonly outcome: 'holds_from'; readonly slackNs: number }
-  /** Not even if all operations had overlapped. */
+  /** Not linearizable even if all operations are concurrent. */
   | { readonly outcome: 'never' }
-  /** It is violated up to `violatedNs`; more was not found out. */
-  | { readonly outcome: 'unknown'; readonly violatedNs: number; readonly because: string }
+  /** Still violated with a slack of `violatedNs`; larger values were not decided. */
+  | { readonly outcome: 'unknown'; readonly violatedNs: number; readonly reason: string }
   | { readonly outcome: 'no_times' };
 
 const FIRST_SLACK_NS = 1000;
 const STEPS_PER_CHECK = 5_000_000;
 
-/** `history` is known to be violated as it is, and `proof` are operations of it that are violated by themselves. */
+/** `history` must be non-linearizable. `counterexample` is a subset of its operations that is non-linearizable too. */
 export function findClockSlack(
   history: History,
   spec: ModelSpec,
   budget: Budget,
-  proof: readonly Operation[] = [],
+  counterexample: readonly Operation[] = [],
 ): ClockSlack {
-  const least = proof.length === 0 ? undefined : slackFrom({ ...history, operations: proof }, spec, budget, undefined);
-  if (least?.outcome === 'never') return least;
-  return slackFrom(history, spec, budget, least?.outcome === 'holds_from' ? least.slackNs : undefined);
+  const lowerBound =
+    counterexample.length === 0
+      ? undefined
+      : searchSlack({ ...history, operations: counterexample }, spec, budget, undefined);
+  if (lowerBound?.outcome === 'never') return lowerBound;
+  return searchSlack(history, spec, budget, lowerBound?.outcome === 'holds_from' ? lowerBound.slackNs : undefined);
 }
 
-/** With less than `leastNs` it is known to be violated. */
-function slackFrom(history: History, spec: ModelSpec, budget: Budget, leastNs: number | undefined): ClockSlack {
+/** The history is known to be violated with any slack below `lowerBoundNs`. */
+function searchSlack(history: History, spec: ModelSpec, budget: Budget, lowerBoundNs: number | undefined): ClockSlack {
   const spanNs = spanOf(history.operations);
   if (spanNs === undefined) return { outcome: 'no_times' };
-  let violatedNs = Math.max(0, (leastNs ?? 1) - 1);
+  let violatedNs = Math.max(0, (lowerBoundNs ?? 1) - 1);
   let holdsNs: number | undefined;
-  for (let slackNs = Math.min(leastNs ?? FIRST_SLACK_NS, spanNs); holdsNs === undefined || holdsNs - violatedNs > 1; ) {
+  for (
+    let slackNs = Math.min(lowerBoundNs ?? FIRST_SLACK_NS, spanNs);
+    holdsNs === undefined || holdsNs - violatedNs > 1;
+  ) {
     const share = shareOf(budget, STEPS_PER_CHECK);
     const { verdict, unknown } = checkLinearizability(withSlack(history, slackNs), spec, { explain: false }, share);
-    if (verdict === 'unknown') return { outcome: 'unknown', violatedNs, because: unknown?.sentence ?? '' };
+    if (verdict === 'unknown') return { outcome: 'unknown', violatedNs, reason: unknown?.sentence ?? '' };
     if (verdict === 'holds') holdsNs = slackNs;
     else if (slackNs >= spanNs) return { outcome: 'never' };
     else violatedNs = slackNs;
@@ -54,7 +59,7 @@ function slackFrom(history: History, spec: ModelSpec, budget: Budget, leastNs: n
   return { outcome: 'holds_from', slackNs: holdsNs };
 }
 
-/** From the first time to the last, in whole ns; undefined where an operation has none. */
+/** The duration of the history, rounded up to whole ns. Undefined if an operation has no timestamp. */
 function spanOf(operations: readonly Operation[]): number | undefined {
   let first = Infinity;
   let last = -Infinity;
@@ -66,20 +71,20 @@ function spanOf(operations: readonly Operation[]): number | undefined {
   return operations.length === 0 ? undefined : Math.ceil(last - first) + 1;
 }
 
-/** The events in their new order; where they meet, invocations come first, so that what touches overlaps. */
+/** Widens every operation by `slackNs` and renumbers the events. On ties, invocations sort before completions. */
 export function withSlack(history: History, slackNs: number): History {
-  const moments = history.operations.flatMap((operation) => {
+  const events = history.operations.flatMap((operation) => {
     const { invokedNs = 0, completedNs = 0, completed } = operation;
     const invocation = { operation, isCompletion: false, atNs: invokedNs - slackNs };
     return completed === Infinity
       ? [invocation]
       : [invocation, { operation, isCompletion: true, atNs: completedNs + slackNs }];
   });
-  moments.sort((a, b) => a.atNs - b.atNs || Number(a.isCompletion) - Number(b.isCompletion));
+  events.sort((a, b) => a.atNs - b.atNs || Number(a.isCompletion) - Number(b.isCompletion));
   const completions = new Map<Operation, number>();
-  for (const [event, { operation, isCompletion }] of moments.entries())
+  for (const [event, { operation, isCompletion }] of events.entries())
     if (isCompletion) completions.set(operation, event);
-  const operations = moments.flatMap(({ operation, isCompletion }, event) =>
+  const operations = events.flatMap(({ operation, isCompletion }, event) =>
     isCompletion ? [] : [{ ...operation, invoked: event, completed: completions.get(operation) ?? Infinity }],
   );
   return { ...history, operations };

@@ -1,36 +1,38 @@
 /**
- * A set of configurations: each a row of a state and the bits of the running operations that have taken effect.
+ * A set of configurations. Each row holds a state and a bitset of the in-flight operations that have been linearized.
  *
- * A configuration is dominated by one of the same state that has used only some of the same open operations and
- * otherwise did the same: whatever can follow the first can follow the second. Dominated rows are not taken in, and
- * rows that a new one dominates are marked as dead (negative state). The look for dominating rows is cut off in long
- * chains: what is missed there costs time, never the verdict.
+ * Configuration A dominates B if they are equal except that A has linearized only a subset of B's open operations:
+ * every continuation of B is also possible from A. Dominated rows are not inserted, and existing rows that a new row
+ * dominates are marked dead (negative state). The dominance scan is capped on long chains; a miss costs time but never
+ * changes the verdict.
  */
-import { enlarged } from '../enlarged.ts';
+import { growArray } from '../grow-array.ts';
 
-const FIRST_ROWS = 8;
-const CHAIN_LOOKS_MAX = 256;
+const INITIAL_ROWS = 8;
+const CHAIN_PROBES_MAX = 256;
 
 export class ConfigurationSet {
   readonly stride: number;
   rows: Int32Array;
   count = 0;
-  /** Bits of the operations that stay open; shared with the search. */
+  /** Bitset of the open operations, shared with the search. */
   private readonly openBits: Int32Array;
   private hasOpen = false;
-  private capacity = FIRST_ROWS;
+  private capacity = INITIAL_ROWS;
   private generation = 1;
-  /** Row number by hash of the row, and by hash of what dominance compares; valid where the stamp is the generation. */
-  private exact = new Int32Array(2 * FIRST_ROWS);
-  private exactStamps = new Int32Array(2 * FIRST_ROWS);
-  private heads = new Int32Array(2 * FIRST_ROWS);
-  private headStamps = new Int32Array(2 * FIRST_ROWS);
-  private nextInChain = new Int32Array(FIRST_ROWS);
+  /**
+   * Two hash tables of row indexes: by whole row, and by dominance key. A slot is valid if its stamp is `generation`.
+   */
+  private exact = new Int32Array(2 * INITIAL_ROWS);
+  private exactStamps = new Int32Array(2 * INITIAL_ROWS);
+  private heads = new Int32Array(2 * INITIAL_ROWS);
+  private headStamps = new Int32Array(2 * INITIAL_ROWS);
+  private nextInChain = new Int32Array(INITIAL_ROWS);
 
   constructor(words: number, openBits: Int32Array) {
     this.stride = 1 + words;
     this.openBits = openBits;
-    this.rows = new Int32Array(FIRST_ROWS * this.stride);
+    this.rows = new Int32Array(INITIAL_ROWS * this.stride);
   }
 
   get bytes(): number {
@@ -43,18 +45,18 @@ export class ConfigurationSet {
     this.hasOpen = this.openBits.some((word) => word !== 0);
   }
 
-  /** False when the row, or one that dominates it, is there. */
+  /** Returns false if the set already contains the row or a row that dominates it. */
   add(row: Int32Array): boolean {
     if (this.count === this.capacity) this.grow();
     const slot = this.findExact(row);
     if (slot < 0) return false;
     const chain = this.hasOpen ? this.chainOf(row) : -1;
     if (this.hasOpen && this.isDominated(row, chain)) return false;
-    this.place(row, slot, chain);
+    this.insert(row, slot, chain);
     return true;
   }
 
-  /** The free slot for the row; -1 when it is there. */
+  /** The free slot for the row, or -1 if the row is present. */
   private findExact(row: Int32Array): number {
     const { exact, exactStamps, generation, stride, rows } = this;
     const mask = exact.length - 1;
@@ -69,7 +71,7 @@ export class ConfigurationSet {
     return slot;
   }
 
-  private place(row: Int32Array, slot: number, chain: number): void {
+  private insert(row: Int32Array, slot: number, chain: number): void {
     const at = this.count * this.stride;
     for (let index = 0; index < this.stride; index++) this.rows[at + index] = row[index] as number;
     this.exact[slot] = this.count;
@@ -82,7 +84,7 @@ export class ConfigurationSet {
     this.count += 1;
   }
 
-  /** Rows of one chain agree in a hash of the state and of the bits that are not those of open operations. */
+  /** The dominance bucket: a hash of the state and of all bits except those of open operations. */
   private chainOf(row: Int32Array): number {
     let hash = Math.imul((row[0] as number) + 1, 0x9e3779b1);
     for (let index = 1; index < this.stride; index++) {
@@ -95,36 +97,36 @@ export class ConfigurationSet {
   private isDominated(row: Int32Array, chain: number): boolean {
     const { nextInChain, rows, stride } = this;
     if (this.headStamps[chain] !== this.generation) return false;
-    let before = -1;
-    let looks = 0;
-    for (let other = this.heads[chain] as number; other >= 0 && looks < CHAIN_LOOKS_MAX; looks++) {
+    let previous = -1;
+    let probes = 0;
+    for (let other = this.heads[chain] as number; other >= 0 && probes < CHAIN_PROBES_MAX; probes++) {
       const at = other * stride;
       const next = nextInChain[other] as number;
       const relation = this.compare(row, at);
       if (relation === SUPERSET) return true;
       if (relation === SUBSET) {
         rows[at] = ~(rows[at] as number);
-        if (before < 0) this.heads[chain] = next;
-        else nextInChain[before] = next;
-        if (before < 0 && next < 0) this.headStamps[chain] = 0;
-      } else before = other;
+        if (previous < 0) this.heads[chain] = next;
+        else nextInChain[previous] = next;
+        if (previous < 0 && next < 0) this.headStamps[chain] = 0;
+      } else previous = other;
       other = next;
     }
     return false;
   }
 
-  /** How the open operations used by `row` relate to those of the row at `at`; UNRELATED when anything else differs. */
+  /** Compares the open operations of `row` with those of the row at `at`. UNRELATED if any other bit differs. */
   private compare(row: Int32Array, at: number): number {
     const { rows, stride, openBits } = this;
     if (rows[at] !== row[0]) return UNRELATED;
     let isSuperset = true;
     let isSubset = true;
     for (let index = 1; index < stride; index++) {
-      const mine = row[index] as number;
-      const theirs = rows[at + index] as number;
-      if ((mine ^ theirs) & ~(openBits[index - 1] as number)) return UNRELATED;
-      if (theirs & ~mine) isSuperset = false;
-      if (mine & ~theirs) isSubset = false;
+      const rowWord = row[index] as number;
+      const otherWord = rows[at + index] as number;
+      if ((rowWord ^ otherWord) & ~(openBits[index - 1] as number)) return UNRELATED;
+      if (otherWord & ~rowWord) isSuperset = false;
+      if (rowWord & ~otherWord) isSubset = false;
     }
     if (isSuperset) return SUPERSET;
     return isSubset ? SUBSET : UNRELATED;
@@ -132,8 +134,8 @@ export class ConfigurationSet {
 
   private grow(): void {
     this.capacity *= 2;
-    this.rows = enlarged(this.rows, this.capacity * this.stride);
-    this.nextInChain = enlarged(this.nextInChain, this.capacity);
+    this.rows = growArray(this.rows, this.capacity * this.stride);
+    this.nextInChain = growArray(this.nextInChain, this.capacity);
     this.exact = new Int32Array(2 * this.capacity);
     this.exactStamps = new Int32Array(2 * this.capacity);
     this.heads = new Int32Array(2 * this.capacity);
@@ -145,7 +147,7 @@ export class ConfigurationSet {
       const at = index * this.stride;
       for (let word = 0; word < this.stride; word++) row[word] = this.rows[at + word] as number;
       const isDead = (row[0] as number) < 0;
-      this.place(row, this.findExact(row), isDead || !this.hasOpen ? -1 : this.chainOf(row));
+      this.insert(row, this.findExact(row), isDead || !this.hasOpen ? -1 : this.chainOf(row));
     }
   }
 }

@@ -1,31 +1,31 @@
 /**
- * Finds the operation with whose completion a history ceases to be linearizable. What was under way then counts as
- * open: of it only the invocation was known.
+ * Finds the culprit: the first operation whose completion makes the history non-linearizable. Operations in flight at
+ * that point are treated as open.
  */
 import { attempt } from '../../../kernel/failure.ts';
-import type { Model, PlacedAction } from '../models/model.ts';
-import { interpretAll } from './part.ts';
+import type { ActionEntry, Model } from '../models/model.ts';
+import { interpretAll } from './partition.ts';
 
-export type Judge = (actions: readonly PlacedAction[]) => 'holds' | 'violated' | 'unknown';
+export type CheckFunction = (actions: readonly ActionEntry[]) => 'holds' | 'violated' | 'unknown';
 
 /**
- * `notBefore` is the number of an event before which the history is known to be linearizable. Where the judge cannot
- * tell, the first completion that it knows to be too late is given, which is one of the last at worst.
+ * The history is known to be linearizable before event `notBefore`. If `check` returns unknown for a prefix, the search
+ * moves on to longer prefixes, and returns the last completion in the worst case.
  */
 export function findCulprit(
-  actions: readonly PlacedAction[],
+  actions: readonly ActionEntry[],
   model: Model,
   notBefore: number,
-  judge: Judge,
-): PlacedAction | undefined {
+  check: CheckFunction,
+): ActionEntry | undefined {
   const completions = actions
     .filter(({ operation }) => operation.completed !== Infinity && operation.completed >= notBefore)
     .sort((a, b) => a.operation.completed - b.operation.completed);
   const isViolatedBy = (index: number): boolean => {
     const completed = completions[index]?.operation.completed ?? Infinity;
-    return index >= completions.length - 1 || judge(prefixOf(actions, model, completed)) === 'violated';
+    return index >= completions.length - 1 || check(prefixOf(actions, model, completed)) === 'violated';
   };
-  // It is nearly always among the first: steps double from there.
+  // Exponential search, because the culprit is almost always among the first candidates.
   let low = -1;
   let high = 0;
   while (!isViolatedBy(high)) {
@@ -41,16 +41,16 @@ export function findCulprit(
   return completions[high];
 }
 
-/** What was known of the part when the event of that number had happened. */
-export function prefixOf(actions: readonly PlacedAction[], model: Model, event: number): readonly PlacedAction[] {
-  return actions.flatMap((placed) => {
-    const { operation } = placed;
+/** The prefix of the partition up to `event`, with in-flight operations marked open. */
+export function prefixOf(actions: readonly ActionEntry[], model: Model, event: number): readonly ActionEntry[] {
+  return actions.flatMap((entry) => {
+    const { operation } = entry;
     if (operation.invoked >= event) return [];
-    if (operation.completed <= event) return [placed];
-    if (operation.completed === Infinity) return [placed];
+    if (operation.completed <= event) return [entry];
+    if (operation.completed === Infinity) return [entry];
     const open = { ...operation, outcome: 'open' as const, output: null, completed: Infinity };
-    // What fitted the model when it had completed need not fit while open; then it says nothing.
-    const read = attempt(() => interpretAll([open], model));
-    return read.ok ? read.value : [];
+    // An operation that is valid when completed may be invalid for the model while open; it is then dropped.
+    const interpreted = attempt(() => interpretAll([open], model));
+    return interpreted.ok ? interpreted.value : [];
   });
 }

@@ -1,52 +1,52 @@
 /**
- * Decides several parts by two searches each, all in turns: nobody knows beforehand which part is hard, which is
- * violated, and which of the searches is lucky. Turns double in length, so that a decision costs at most a small
- * multiple of what the best choice would have cost. Smallest parts first; the first violation ends it. Turns are
- * counted in steps, not in time, so the same history always takes the same way.
+ * Checks several partitions by dovetailing two searches on each, because it is not known in advance which partition is
+ * hard, which is violated, or which search is faster. Time slices double in length, so the total cost is within a small
+ * factor of the best choice. Small partitions go first, and the first violation ends the run. Slices are counted in
+ * steps rather than time, which keeps the check deterministic.
  */
 import type { Budget } from '../../../kernel/budget.ts';
-import type { Model, PlacedAction } from '../models/model.ts';
+import type { ActionEntry, Model } from '../models/model.ts';
 import { DepthFirstSearch } from './depth-first-search.ts';
 import { type Decision, FrontierSearch } from './frontier-search.ts';
 import { decisionProblem, type SearchProblem } from './search-problem.ts';
 
 export type Algorithm = 'frontier' | 'depth_first';
 
-export interface Decided {
+export interface DecidedPartition {
   readonly problem: SearchProblem;
   readonly decision: Decision;
-  readonly by: Algorithm;
-  /** Place of an event that the operation without a place completes at or after. */
+  readonly algorithm: Algorithm;
+  /** Index of an event at or before the culprit's completion. */
   readonly violatedFrom: number;
 }
 
-/** How much the frontier search had in hand, as far as it came. */
+/** High-water marks of the frontier search. */
 interface Peaks {
   readonly configurations: number;
-  /** Most operations under way at a time, and how many of those that stay open. */
+  /** Maximum number of concurrent operations, and the number of open operations. */
   readonly running: number;
   readonly open: number;
 }
 
-export interface Undecided {
+export interface UndecidedPartition {
   readonly problem: SearchProblem;
-  /** `memory` when both searches needed more than there is. */
+  /** `memory` if both searches exceeded the memory limit. */
   readonly cause: 'budget' | 'memory';
   readonly peaks: Peaks;
 }
 
 export interface DovetailResult {
-  readonly decided: readonly Decided[];
-  readonly undecided: readonly Undecided[];
+  readonly decided: readonly DecidedPartition[];
+  readonly undecided: readonly UndecidedPartition[];
   readonly peakConfigurations: number;
 }
 
-const FIRST_TURN = 2_000;
-const LAST_TURN = 1_000_000;
-/** Parts in hand at a time; the next comes in when one is decided. */
-const IN_HAND_MAX = 32;
+const FIRST_SLICE_STEPS = 2_000;
+const SLICE_STEPS_MAX = 1_000_000;
+/** Maximum number of partitions searched at a time. */
+const ACTIVE_PARTITIONS_MAX = 32;
 
-interface Work {
+interface SearchTask {
   readonly problem: SearchProblem;
   frontier: FrontierSearch | undefined;
   depthFirst: DepthFirstSearch | undefined;
@@ -54,73 +54,75 @@ interface Work {
 }
 
 export function dovetail(
-  parts: readonly (readonly PlacedAction[])[],
+  partitions: readonly (readonly ActionEntry[])[],
   model: Model,
   bytesMax: number,
   budget: Budget,
-  onDecided: (decided: Decided) => void = () => undefined,
+  onDecided: (decided: DecidedPartition) => void = () => undefined,
 ): DovetailResult {
-  const decided: Decided[] = [];
-  const undecided: Undecided[] = [];
-  let inHand: Work[] = [];
+  const decided: DecidedPartition[] = [];
+  const undecided: UndecidedPartition[] = [];
+  let active: SearchTask[] = [];
   let admitted = 0;
   let peakConfigurations = 0;
-  const giveUp = (works: readonly Work[], cause: Undecided['cause']): void => {
-    undecided.push(...works.map(({ problem, peaks }) => ({ problem, cause, peaks })));
+  const giveUp = (tasks: readonly SearchTask[], cause: UndecidedPartition['cause']): void => {
+    undecided.push(...tasks.map(({ problem, peaks }) => ({ problem, cause, peaks })));
   };
-  for (let turn = FIRST_TURN; ; turn = Math.min(2 * turn, LAST_TURN)) {
-    while (inHand.length < IN_HAND_MAX && admitted < parts.length) inHand.push(begin(parts[admitted++] ?? [], model));
-    if (inHand.length === 0) return { decided, undecided, peakConfigurations };
-    const left: Work[] = [];
-    for (const work of inHand) {
-      const found = takeTurn(work, turn, budget);
-      peakConfigurations = Math.max(peakConfigurations, work.peaks.configurations);
-      if (found === undefined) {
-        left.push(work);
-        if (budget.exhausted === undefined) limitMemory(left, bytesMax);
+  for (let sliceSteps = FIRST_SLICE_STEPS; ; sliceSteps = Math.min(2 * sliceSteps, SLICE_STEPS_MAX)) {
+    while (active.length < ACTIVE_PARTITIONS_MAX && admitted < partitions.length)
+      active.push(createTask(partitions[admitted++] ?? [], model));
+    if (active.length === 0) return { decided, undecided, peakConfigurations };
+    const unfinished: SearchTask[] = [];
+    for (const task of active) {
+      const result = runSlice(task, sliceSteps, budget);
+      peakConfigurations = Math.max(peakConfigurations, task.peaks.configurations);
+      if (result === undefined) {
+        unfinished.push(task);
+        if (budget.exhausted === undefined) limitMemory(unfinished, bytesMax);
         continue;
       }
-      decided.push(found);
-      onDecided(found);
-      if (found.decision === 'violated') return { decided, undecided, peakConfigurations };
+      decided.push(result);
+      onDecided(result);
+      if (result.decision === 'violated') return { decided, undecided, peakConfigurations };
     }
-    const hasSearch = ({ frontier, depthFirst }: Work): boolean => (frontier ?? depthFirst) !== undefined;
+    const hasSearch = ({ frontier, depthFirst }: SearchTask): boolean => (frontier ?? depthFirst) !== undefined;
     giveUp(
-      left.filter((work) => !hasSearch(work)),
+      unfinished.filter((task) => !hasSearch(task)),
       'memory',
     );
-    inHand = left.filter(hasSearch);
+    active = unfinished.filter(hasSearch);
     if (budget.exhausted === undefined) continue;
-    giveUp(inHand, 'budget');
+    giveUp(active, 'budget');
     return { decided, undecided, peakConfigurations };
   }
 }
 
-function begin(actions: readonly PlacedAction[], model: Model): Work {
+function createTask(actions: readonly ActionEntry[], model: Model): SearchTask {
   const problem = decisionProblem(actions, model);
   const peaks = { configurations: 0, running: 0, open: 0 };
   return { problem, frontier: new FrontierSearch(problem), depthFirst: new DepthFirstSearch(problem), peaks };
 }
 
-function takeTurn(work: Work, steps: number, budget: Budget): Decided | undefined {
-  const { problem, frontier, depthFirst } = work;
+function runSlice(task: SearchTask, steps: number, budget: Budget): DecidedPartition | undefined {
+  const { problem, frontier, depthFirst } = task;
   if (depthFirst !== undefined) {
     const decision = depthFirst.advance(steps);
     budget.spend(steps - depthFirst.unusedSteps);
-    if (decision !== undefined) return { problem, decision, by: 'depth_first', violatedFrom: depthFirst.furthest };
+    if (decision !== undefined)
+      return { problem, decision, algorithm: 'depth_first', violatedFrom: depthFirst.furthest };
   }
   if (frontier === undefined) return undefined;
   const decision = budget.exhausted === undefined ? frontier.advance(steps) : undefined;
   budget.spend(steps - frontier.unusedSteps);
   const { peakConfigurations: configurations, running, eventAt } = frontier;
-  work.peaks = { configurations, running: running.peak, open: running.open };
-  return decision && { problem, decision, by: 'frontier', violatedFrom: eventAt };
+  task.peaks = { configurations, running: running.peak, open: running.open };
+  return decision && { problem, decision, algorithm: 'frontier', violatedFrom: eventAt };
 }
 
-/** The search that holds most gives up, until the rest fits. */
-function limitMemory(all: readonly Work[], bytesMax: number): void {
-  const searches = all.flatMap((work) =>
-    (['depthFirst', 'frontier'] as const).map((name) => ({ work, name, bytes: work[name]?.bytes ?? 0 })),
+/** Drops the largest searches until the rest fit in `bytesMax`. */
+function limitMemory(all: readonly SearchTask[], bytesMax: number): void {
+  const searches = all.flatMap((task) =>
+    (['depthFirst', 'frontier'] as const).map((name) => ({ work: task, name, bytes: task[name]?.bytes ?? 0 })),
   );
   let bytes = searches.reduce((sum, search) => sum + search.bytes, 0);
   for (const search of searches.sort((a, b) => b.bytes - a.bytes)) {

@@ -1,14 +1,14 @@
 /**
- * The events that are left, in order, as a doubly linked list: an operation is lifted out with both its events and put
- * back in the reverse order, in constant time (D. Knuth's dancing links).
+ * The remaining events as a doubly linked list. `lift` removes both events of an operation and `unlift` restores them,
+ * in constant time and in LIFO order (D. Knuth's dancing links).
  */
 import type { SearchProblem } from './search-problem.ts';
 
 export class EventList {
-  /** Operations not lifted out that completed. */
+  /** Number of completed operations still in the list. */
   completionsLeft = 0;
   private readonly problem: SearchProblem;
-  /** By place plus one; place -1 is the head, and the place after the last event the end. */
+  /** Indexed by event index + 1. Index -1 is the head sentinel, and the index after the last event is the tail. */
   private readonly after: Int32Array;
   private readonly before: Int32Array;
 
@@ -32,7 +32,7 @@ export class EventList {
     return this.after[at + 1] as number;
   }
 
-  /** The completion goes first, so that what follows the invocation is known even where the two are neighbours. */
+  /** Unlinks the completion first, so that the invocation's successor stays valid when the two events are adjacent. */
   lift(operation: number): void {
     if (this.problem.isOpen[operation] === 0) {
       this.unlink(this.problem.completedAt[operation] as number);

@@ -1,9 +1,10 @@
 /**
- * Says why a part has no order: which operation has no place, and what the object could be when it should have had one.
+ * Explains why a partition is not linearizable: which operation cannot be linearized, and which states were possible
+ * when it completed.
  */
 import type { Budget } from '../../../kernel/budget.ts';
 import type { History, Operation, Value } from '../history.ts';
-import type { Model, PlacedAction } from '../models/model.ts';
+import type { ActionEntry, Model } from '../models/model.ts';
 import { sameValue } from '../values.ts';
 import { prefixOf } from './culprit.ts';
 import { DepthFirstSearch } from './depth-first-search.ts';
@@ -12,21 +13,21 @@ import { FrontierSearch } from './frontier-search.ts';
 import type { PossibleState, Violation } from './result.ts';
 import { decisionProblem, searchProblem } from './search-problem.ts';
 
-const STATES_SAID_MAX = 4;
-/** Longer prefixes are not searched for their states and orders. */
+const LISTED_STATES_MAX = 4;
+/** Possible states and a linearization are not computed for longer prefixes. */
 const OPERATIONS_MAX = 20_000;
 
-export interface ViolatedPart {
+export interface ViolatedPartition {
   readonly key: Value | undefined;
-  readonly actions: readonly PlacedAction[];
-  readonly culprit: PlacedAction;
-  /** Few operations that by themselves have no order, where a polynomial algorithm named them. */
-  readonly conflict: readonly PlacedAction[] | undefined;
-  /** Operations of the history that had no effect. */
+  readonly actions: readonly ActionEntry[];
+  readonly culprit: ActionEntry;
+  /** A small non-linearizable subset, if a fast path found one. */
+  readonly conflict: readonly ActionEntry[] | undefined;
+  /** The failed operations of the history. */
   readonly failed: readonly Operation[];
 }
 
-/** How sentences call the operations: who did it, and where or when. */
+/** Formats the process and the location of an operation for messages. */
 export interface Naming {
   /** `process 3` */
   readonly process: (operation: Operation) => string;
@@ -34,34 +35,39 @@ export interface Naming {
   readonly place: (operation: Operation) => string;
 }
 
-/** By what the source says. */
-export function sourceNaming({ processes }: Pick<History, 'processes'>): Naming {
+/** Labels operations with the process names and line numbers of the source. */
+export function sourceLabels({ processes }: Pick<History, 'processes'>): Naming {
   return {
     process: ({ process }) => `process ${processes[process] ?? process}`,
     place: ({ completedLine, invokedLine }) => `line ${completedLine ?? invokedLine}`,
   };
 }
 
-export function explainViolation(part: ViolatedPart, naming: Naming, model: Model, budget: Budget): Violation {
-  const { key, actions, culprit, conflict } = part;
+export function explainViolation(
+  partition: ViolatedPartition,
+  labels: Naming,
+  model: Model,
+  budget: Budget,
+): Violation {
+  const { key, actions, culprit, conflict } = partition;
   const before = prefixOf(actions, model, culprit.operation.completed).filter(
     ({ operation }) => operation.id !== culprit.operation.id,
   );
   const isShort = before.length <= OPERATIONS_MAX;
   const states = isShort ? possibleStates(before, culprit, model, budget) : [];
-  const longestPrefix = isShort ? orderOf(before, model, budget) : undefined;
-  const deed = ({ action, operation }: PlacedAction): string =>
-    `${naming.process(operation)} ${model.describe(action)} (${naming.place(operation)})`;
-  const unwritten = whyUnwritten(part, naming, model);
-  const why =
+  const longestPrefix = isShort ? findLinearization(before, model, budget) : undefined;
+  const describeEntry = ({ action, operation }: ActionEntry): string =>
+    `${labels.process(operation)} ${model.describe(action)} (${labels.place(operation)})`;
+  const unwritten = explainUnwrittenValue(partition, labels, model);
+  const reason =
     unwritten ??
     (states.length > 0 || conflict === undefined
-      ? statesInWords(states, key, naming)
-      : conflictInWords(conflict.filter(({ operation }) => operation.id !== culprit.operation.id).map(deed)));
+      ? describeStates(states, key, labels)
+      : describeConflict(conflict.filter(({ operation }) => operation.id !== culprit.operation.id).map(describeEntry)));
   return {
     key,
     culprit: culprit.operation,
-    sentence: `${deed(culprit)}, ${why}`,
+    sentence: `${describeEntry(culprit)}, ${reason}`,
     states,
     longestPrefix,
     isUnwritten: unwritten !== undefined,
@@ -70,71 +76,75 @@ export function explainViolation(part: ViolatedPart, naming: Naming, model: Mode
   };
 }
 
-/** Undefined where some write may have left what the culprit saw, or where that is no single value. */
-function whyUnwritten({ actions, culprit, failed }: ViolatedPart, naming: Naming, model: Model): string | undefined {
+/** Undefined if some write may have produced the value that the culprit observed, or if it observed no single value. */
+function explainUnwrittenValue(
+  { actions, culprit, failed }: ViolatedPartition,
+  labels: Naming,
+  model: Model,
+): string | undefined {
   const { lookAhead, initial } = model;
   const { action, operation } = culprit;
-  if (lookAhead?.waits(action) !== true || lookAhead.mayCome(initial, action)) return undefined;
+  if (lookAhead?.requiresState(action) !== true || lookAhead.mayBecomeLegal(initial, action)) return undefined;
   if (actions.some((other) => lookAhead.provides(other.action, action))) return undefined;
-  const refused = failed.find((other) => {
+  const failedWrite = failed.find((other) => {
     if (!sameValue(other.key ?? null, operation.key ?? null)) return false;
-    const would = model.interpret({ ...other, outcome: 'open' });
-    return would !== undefined && lookAhead.provides(would, action);
+    const intended = model.interpret({ ...other, outcome: 'open' });
+    return intended !== undefined && lookAhead.provides(intended, action);
   });
-  if (refused === undefined) return 'a value that nobody wrote';
-  return `a value that only a failed ${refused.f} had (${naming.place(refused)})`;
+  if (failedWrite === undefined) return 'a value that was never written';
+  return `a value written only by a failed ${failedWrite.f} (${labels.place(failedWrite)})`;
 }
 
-function statesInWords(states: readonly PossibleState[], key: Value | undefined, naming: Naming): string {
-  if (states.length === 0) return 'which no order of the operations allows';
-  const said = states.slice(0, STATES_SAID_MAX).map(({ state, leftBy }) => {
-    const by = [...new Set(leftBy.map(naming.process))].slice(0, 3);
-    return by.length === 0 ? state : `${state} (left so by ${by.join(' or ')})`;
+function describeStates(states: readonly PossibleState[], key: Value | undefined, labels: Naming): string {
+  if (states.length === 0) return 'which no linearization allows';
+  const listed = states.slice(0, LISTED_STATES_MAX).map(({ state, writers }) => {
+    const names = [...new Set(writers.map(labels.process))].slice(0, 3);
+    return names.length === 0 ? state : `${state} (written by ${names.join(' or ')})`;
   });
-  const more = states.length - said.length;
-  return `but when that completed, ${objectNamed(key)} could only be ${said.join(' or ')}${more > 0 ? ` or ${more} more` : ''}`;
+  const more = states.length - listed.length;
+  return `but at that point ${describeObject(key)} had to be ${listed.join(' or ')}${more > 0 ? ` or ${more} more` : ''}`;
 }
 
-/** A number alone would read like one more value. */
-function objectNamed(key: Value | undefined): string {
-  if (key == null) return 'it';
+/** Numeric keys get the prefix "key" so that they are not mistaken for values. */
+function describeObject(key: Value | undefined): string {
+  if (key == null) return 'the value';
   const name = typeof key === 'string' ? key : JSON.stringify(key);
   return /^\d+$/.test(name) ? `key ${name}` : name;
 }
 
-function conflictInWords(others: readonly string[]): string {
+function describeConflict(others: readonly string[]): string {
   if (others.length === 0) return 'which no earlier operation explains';
   return `which contradicts other operations: ${others.join('; ')}`;
 }
 
-/** Every state in which all that had completed is accounted for, and why the culprit has no place there. */
+/** The states that are possible after the completed operations, each with the reason the culprit is illegal in it. */
 function possibleStates(
-  before: readonly PlacedAction[],
-  culprit: PlacedAction,
+  before: readonly ActionEntry[],
+  culprit: ActionEntry,
   model: Model,
   budget: Budget,
 ): readonly PossibleState[] {
   const problem = searchProblem(before, model);
   const search = new FrontierSearch(problem);
-  const steps = stepsToSpend(before.length);
+  const steps = stepLimit(before.length);
   if (!budget.spend() || search.advance(steps) !== 'holds') return [];
   const states = search.finalStates(steps) ?? [];
   budget.spend(steps - Math.max(0, search.unusedSteps));
-  return states.map((number) => {
-    const state = problem.automaton.states[number] as Value;
-    const leftBy = before.filter(
-      ({ action }) => !action.isRead && leaves(action, state, problem.automaton.states, model),
+  return states.map((stateId) => {
+    const state = problem.automaton.states[stateId] as Value;
+    const writers = before.filter(
+      ({ action }) => !action.isRead && mayProduce(action, state, problem.automaton.states, model),
     );
     return {
       state: model.describeState(state),
-      why: whyNot(state, culprit, model),
-      leftBy: leftBy.map(({ operation }) => operation),
+      why: explainIllegal(state, culprit, model),
+      writers: writers.map(({ operation }) => operation),
     };
   });
 }
 
-/** Whether the action may lead to the state. Where nearly everything may, that says nothing. */
-function leaves(action: PlacedAction['action'], state: Value, states: readonly Value[], model: Model): boolean {
+/** Whether the action may produce the state. Skipped for large state spaces, where almost any action could. */
+function mayProduce(action: ActionEntry['action'], state: Value, states: readonly Value[], model: Model): boolean {
   const text = model.describeState(state);
   if (states.length > 200) return false;
   return states.some((from) => {
@@ -143,39 +153,43 @@ function leaves(action: PlacedAction['action'], state: Value, states: readonly V
   });
 }
 
-function whyNot(state: Value, { action }: PlacedAction, model: Model): string {
+function explainIllegal(state: Value, { action }: ActionEntry, model: Model): string {
   const returned = action.result === undefined ? undefined : model.returns?.(state, action);
-  if (returned === undefined) return `it cannot take effect when that is ${model.describeState(state)}`;
-  return `it would have returned ${typeof returned === 'string' ? returned : JSON.stringify(returned)}`;
+  if (returned === undefined) return `the operation is illegal in state ${model.describeState(state)}`;
+  return `the operation would have returned ${typeof returned === 'string' ? returned : JSON.stringify(returned)}`;
 }
 
-/** An order of what had completed. */
-export function orderOf(actions: readonly PlacedAction[], model: Model, budget: Budget): readonly number[] | undefined {
+/** Returns the operation ids of a linearization, or undefined if none is found within the step limit. */
+export function findLinearization(
+  actions: readonly ActionEntry[],
+  model: Model,
+  budget: Budget,
+): readonly number[] | undefined {
   if (!budget.spend()) return undefined;
   const search = new DepthFirstSearch(decisionProblem(actions, model));
-  const steps = stepsToSpend(actions.length);
+  const steps = stepLimit(actions.length);
   const decision = search.advance(steps);
   budget.spend(steps - Math.max(0, search.unusedSteps));
   if (decision !== 'holds') return undefined;
   return Array.from(search.order(), (index) => actions[index]?.operation.id ?? -1);
 }
 
-function stepsToSpend(operations: number): number {
+function stepLimit(operations: number): number {
   return 200_000 + 100 * operations;
 }
 
-function lastCompleted(actions: readonly PlacedAction[]): PlacedAction | undefined {
+function lastCompleted(actions: readonly ActionEntry[]): ActionEntry | undefined {
   return actions
     .filter(({ operation }) => operation.completed !== Infinity)
-    .reduce<PlacedAction | undefined>(
-      (last, placed) => (last !== undefined && last.operation.completed >= placed.operation.completed ? last : placed),
+    .reduce<ActionEntry | undefined>(
+      (last, entry) => (last !== undefined && last.operation.completed >= entry.operation.completed ? last : entry),
       undefined,
     );
 }
 
-/** Whether the operations have an order; by both searches in turns. */
-export function judgeBySearch(
-  actions: readonly PlacedAction[],
+/** Checks linearizability with both searches interleaved. */
+export function checkBySearch(
+  actions: readonly ActionEntry[],
   model: Model,
   bytesMax: number,
   budget: Budget,

@@ -1,39 +1,45 @@
 /**
- * A FIFO queue to which every element is added once and from which nobody took nobody knows what. O(n log n).
+ * Fast path for a FIFO queue with unique elements and no open dequeue. O(n log n).
  *
- * T. Henzinger, A. Sezgin, V. Vafeiadis, "Aspect-Oriented Linearizability Proofs", CONCUR 2013: an order exists exactly
- * when no element is taken that was not added, or twice, or before it was added; no element is overtaken (a was added
- * before b was, and b taken before a was or though a never was); and nobody found the queue empty while there was, at
- * every moment of looking, an element that had certainly been added and not yet taken.
+ * T. Henzinger, A. Sezgin, V. Vafeiadis, "Aspect-Oriented Linearizability Proofs", CONCUR 2013. The history is
+ * linearizable if and only if:
+ * - no element is dequeued without being enqueued, twice, or before it was enqueued;
+ * - no element is overtaken (a was enqueued before b, but b was dequeued first or a was never dequeued);
+ * - no dequeue returned empty while the queue was definitely non-empty throughout the operation.
  */
 import type { Value } from '../history.ts';
-import type { PlacedAction } from '../models/model.ts';
-import { addedAt, findFalseEmpty, leavesFrom, operationsOf, type Stay, staysOf } from './element-stays.ts';
-import type { ShortcutVerdict } from './shortcut-verdict.ts';
+import type { ActionEntry } from '../models/model.ts';
+import {
+  addedAt,
+  earliestRemoval,
+  findFalseEmpty,
+  type Lifetime,
+  lifetimesOf,
+  operationsOf,
+} from './element-lifetimes.ts';
+import type { FastPathVerdict } from './fast-path-verdict.ts';
 
-export function judgeFifoQueue(actions: readonly PlacedAction[], initial: Value): ShortcutVerdict | undefined {
-  const found = staysOf(actions, initial);
-  if (found === undefined) return undefined;
-  const conflict = found.conflict ?? findOvertaking(found.stays) ?? findFalseEmpty(found);
+export function checkFifoQueue(actions: readonly ActionEntry[], initial: Value): FastPathVerdict | undefined {
+  const elements = lifetimesOf(actions, initial);
+  if (elements === undefined) return undefined;
+  const conflict = elements.conflict ?? findOvertaking(elements.lifetimes) ?? findFalseEmpty(elements);
   return { algorithm: 'queue_order', conflict };
 }
 
-/**
- * In the order of the additions: of all elements added before, the one that leaves last must not outstay the newcomer.
- */
-function findOvertaking(stays: readonly Stay[]): readonly PlacedAction[] | undefined {
-  const byInvocation = stays.toSorted((a, b) => a.put.operation.invoked - b.put.operation.invoked);
-  const byCompletion = stays.toSorted((a, b) => addedAt(a) - addedAt(b));
+/** Scans in enqueue order for an element that was dequeued while an earlier element was definitely still queued. */
+function findOvertaking(lifetimes: readonly Lifetime[]): readonly ActionEntry[] | undefined {
+  const byInvocation = lifetimes.toSorted((a, b) => a.put.operation.invoked - b.put.operation.invoked);
+  const byCompletion = lifetimes.toSorted((a, b) => addedAt(a) - addedAt(b));
   let next = 0;
-  let longest: Stay | undefined;
-  for (const stay of byInvocation) {
+  let longest: Lifetime | undefined;
+  for (const lifetime of byInvocation) {
     for (; next < byCompletion.length; next++) {
       const earlier = byCompletion[next];
-      if (earlier === undefined || addedAt(earlier) >= stay.put.operation.invoked) break;
-      if (longest === undefined || leavesFrom(earlier) > leavesFrom(longest)) longest = earlier;
+      if (earlier === undefined || addedAt(earlier) >= lifetime.put.operation.invoked) break;
+      if (longest === undefined || earliestRemoval(earlier) > earliestRemoval(longest)) longest = earlier;
     }
-    const goneBy = stay.take?.operation.completed ?? Infinity;
-    if (longest !== undefined && goneBy < leavesFrom(longest)) return operationsOf([longest, stay]);
+    const removedBy = lifetime.take?.operation.completed ?? Infinity;
+    if (longest !== undefined && removedBy < earliestRemoval(longest)) return operationsOf([longest, lifetime]);
   }
   return undefined;
 }

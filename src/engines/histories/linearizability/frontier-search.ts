@@ -1,13 +1,13 @@
 /**
  * Just-in-time linearization: G. Lowe, "Testing for Linearizability", Concurrency and Computation 29(4), 2017, section
- * 5; as `linear` in Knossos.
+ * 5; the `linear` algorithm of Knossos.
  *
- * The events are walked in order with the frontier: all configurations that explain what was seen so far, a
- * configuration being a state and which of the running operations have taken effect. Only when an operation completes
- * must it have taken effect; other running operations are tried before it just then. With c running operations and S
- * states there are at most 2^c S configurations, whatever the length of the history; where nothing runs, only states
- * are left. Three things keep them few: operations that change nothing take effect as soon as they can, of twins the
- * one that completes first goes first, and configurations that another one dominates are dropped.
+ * Processes the events in order while maintaining the frontier: all configurations consistent with the history so far.
+ * A configuration is a state plus the set of in-flight operations that have been linearized. An operation must be
+ * linearized only when it completes, and only then are other in-flight operations tried before it. With c concurrent
+ * operations and S states there are at most 2^c S configurations, regardless of the history's length. Three reductions
+ * keep the frontier small: reads are linearized eagerly, equivalent operations are linearized in completion order, and
+ * dominated configurations are dropped.
  */
 import { IMPOSSIBLE } from './automaton.ts';
 import { ConfigurationSet } from './configuration-set.ts';
@@ -16,23 +16,23 @@ import type { SearchProblem } from './search-problem.ts';
 
 export type Decision = 'holds' | 'violated';
 
-const NOBODY = -1;
+const NO_OPERATION = -1;
 
 export class FrontierSearch {
   readonly problem: SearchProblem;
-  /** Configurations at the moment when there were most of them. */
+  /** Maximum number of configurations held at a time. */
   peakConfigurations = 1;
-  /** Place of the next event. When the outcome is `violated`: the completion for which no configuration was left. */
+  /** Index of the next event. After `violated`, the index of the completion that emptied the frontier. */
   eventAt = 0;
   readonly running: RunningOperations;
   private frontier: ConfigurationSet;
   private worklist: ConfigurationSet;
   private survivors: ConfigurationSet;
-  private completing = NOBODY;
+  private completing = NO_OPERATION;
   private cursor = 0;
   private row: Int32Array;
   private source: Int32Array;
-  /** By kind, when it was last tried. */
+  /** For each action kind, the stamp of the expansion that last tried it. */
   private kindStamps: Int32Array;
   private stamp = 0;
   private stepsLeft = 0;
@@ -47,12 +47,12 @@ export class FrontierSearch {
     this.frontier.add(this.row);
   }
 
-  /** Goes on for about `steps` steps; undefined when there is more to do. */
+  /** Runs for about `steps` steps. Returns undefined if the search is not finished. */
   advance(steps: number): Decision | undefined {
     const { events } = this.problem;
     this.stepsLeft = steps;
     while (this.stepsLeft > 0) {
-      if (this.completing !== NOBODY) {
+      if (this.completing !== NO_OPERATION) {
         const outcome = this.complete();
         if (outcome !== undefined) return outcome;
       } else if (this.eventAt === events.length) {
@@ -64,36 +64,36 @@ export class FrontierSearch {
     return undefined;
   }
 
-  /** For streams: the next event. A completion is to be settled before the next. */
+  /** Streaming API: feeds the next event. After a completion, call `settle` until it finishes. */
   feed(event: number): void {
     this.begin(event);
     const { length } = this.problem.automaton.kinds;
     if (length > this.kindStamps.length) this.kindStamps = new Int32Array(2 * length);
   }
 
-  /** For streams: works on the completion that was fed; undefined when there is more to do. */
+  /** Streaming API: processes the last completion. Returns undefined if more steps are needed. */
   settle(steps: number): 'settled' | 'violated' | undefined {
     this.stepsLeft = steps;
     const outcome = this.complete();
     if (outcome !== undefined) return 'violated';
-    return this.completing === NOBODY ? 'settled' : undefined;
+    return this.completing === NO_OPERATION ? 'settled' : undefined;
   }
 
   liveStates(): number[] {
     return statesOf(this.frontier);
   }
 
-  /** The automaton was renewed. */
-  renumber(numbers: ReadonlyMap<number, number>): void {
+  /** Remaps state ids after the automaton was rebuilt. */
+  renumber(stateIds: ReadonlyMap<number, number>): void {
     const { rows, count, stride } = this.frontier;
     for (let at = 0; at < count * stride; at += stride) {
       const state = rows[at] as number;
-      rows[at] = state < 0 ? ~(numbers.get(~state) ?? 0) : (numbers.get(state) ?? 0);
+      rows[at] = state < 0 ? ~(stateIds.get(~state) ?? 0) : (stateIds.get(state) ?? 0);
     }
     this.kindStamps = new Int32Array(2 * this.problem.automaton.kinds.length);
   }
 
-  /** What `advance` left of its steps, negative when it took more. */
+  /** Steps left over from `advance`; negative if it overran. */
   get unusedSteps(): number {
     return this.stepsLeft;
   }
@@ -102,19 +102,16 @@ export class FrontierSearch {
     return this.frontier.bytes + this.worklist.bytes + this.survivors.bytes + this.problem.automaton.bytes;
   }
 
-  /** The states in which the operation whose completion failed was tried. */
+  /** After a violation, the states in which the completing operation was tried. */
   triedStates(): number[] {
     return statesOf(this.worklist);
   }
 
-  /**
-   * After `holds`: every state that may be there now, open operations having taken effect or not. Undefined when the
-   * steps end.
-   */
+  /** After `holds`, every possible final state, with or without each open operation. Undefined if the steps run out. */
   finalStates(steps: number): number[] | undefined {
     this.worklist.clear();
     this.survivors.clear();
-    this.distribute(NOBODY);
+    this.distribute(NO_OPERATION);
     this.stepsLeft = steps;
     for (this.cursor = 0; this.cursor < this.worklist.count; this.cursor++) {
       this.expand(this.cursor);
@@ -141,11 +138,11 @@ export class FrontierSearch {
     }
     this.running.invoke(event);
     if (this.frontier.stride !== 1 + this.running.words) this.widen();
-    if (this.problem.isRead[event] === 1) this.absorbEverywhere(event);
+    if (this.problem.isRead[event] === 1) this.linearizeReadInFrontier(event);
     this.eventAt += 1;
   }
 
-  /** The rows with room for more running operations. */
+  /** Reallocates the rows to fit more in-flight operations. */
   private widen(): void {
     const { rows, count, stride } = this.frontier;
     [this.frontier, this.worklist, this.survivors] = this.emptySets();
@@ -160,8 +157,8 @@ export class FrontierSearch {
     }
   }
 
-  /** A read that was just invoked takes effect wherever it can. */
-  private absorbEverywhere(operation: number): void {
+  /** Linearizes a newly invoked read in every configuration in which it is legal. */
+  private linearizeReadInFrontier(operation: number): void {
     const { automaton, kinds } = this.problem;
     const { rows, count, stride } = this.frontier;
     const slot = this.running.slotOf[operation] as number;
@@ -176,12 +173,12 @@ export class FrontierSearch {
     this.stepsLeft -= count >>> 3;
   }
 
-  /** Configurations in which `operation` has taken effect survive its completion; the others are to be worked on. */
+  /** Moves configurations that have linearized `operation` to the survivors, and the others to the worklist. */
   private distribute(operation: number): void {
     const { rows, count, stride } = this.frontier;
     const { row } = this;
-    const slot = operation === NOBODY ? 0 : (this.running.slotOf[operation] as number);
-    const bit = operation === NOBODY ? 0 : 1 << (slot & 31);
+    const slot = operation === NO_OPERATION ? 0 : (this.running.slotOf[operation] as number);
+    const bit = operation === NO_OPERATION ? 0 : 1 << (slot & 31);
     const at = 1 + (slot >>> 5);
     for (let index = 0; index < count; index++) {
       if ((rows[index * stride] as number) < 0) continue;
@@ -204,13 +201,13 @@ export class FrontierSearch {
     this.peakConfigurations = Math.max(this.peakConfigurations, this.worklist.count, this.survivors.count);
     if (this.survivors.count === 0) return 'violated';
     this.running.complete(this.completing);
-    this.completing = NOBODY;
+    this.completing = NO_OPERATION;
     this.eventAt += 1;
     [this.frontier, this.survivors] = [this.survivors, this.frontier];
     return undefined;
   }
 
-  /** Every running operation that can take effect next in a configuration. */
+  /** Tries every in-flight operation as the next step of a configuration. */
   private expand(index: number): void {
     const { problem, running, kindStamps, source } = this;
     const { automaton, kinds, isRead, isOpen } = problem;
@@ -224,26 +221,26 @@ export class FrontierSearch {
       if ((source[1 + (slot >>> 5)] as number) & (1 << (slot & 31))) continue;
       const operation = running.operationIn[slot] as number;
       const kind = kinds[operation] as number;
-      // Reads took effect as soon as they could, and of twins only the first in order is tried.
+      // Reads are already linearized eagerly, and only the first of several equivalent operations is tried.
       if (isRead[operation] === 1 || kindStamps[kind] === stamp) continue;
       kindStamps[kind] = stamp;
       this.stepsLeft -= 1;
       const next = automaton.step(state, kind);
-      // An operation that need not happen and would change nothing is better kept.
+      // An open operation that would not change the state is saved for later.
       if (next === IMPOSSIBLE || (next === state && isOpen[operation] === 1)) continue;
-      this.reach(next, slot);
+      this.addSuccessor(next, slot);
     }
   }
 
-  /** The configuration after `source` in which the operation in `slot` has taken effect and led to `state`. */
-  private reach(state: number, slot: number): void {
+  /** Adds the successor of `source` in which the operation in `slot` is linearized, with the resulting `state`. */
+  private addSuccessor(state: number, slot: number): void {
     const { row, source } = this;
     for (let word = 1; word < row.length; word++) row[word] = source[word] as number;
     row[0] = state;
     row[1 + (slot >>> 5)] = (row[1 + (slot >>> 5)] as number) | (1 << (slot & 31));
-    this.absorb();
-    if (!this.hasHope()) return;
-    if (this.completing !== NOBODY) {
+    this.linearizeReads();
+    if (!this.isFeasible()) return;
+    if (this.completing !== NO_OPERATION) {
       const done = this.running.slotOf[this.completing] as number;
       const at = 1 + (done >>> 5);
       const bit = 1 << (done & 31);
@@ -256,8 +253,8 @@ export class FrontierSearch {
     this.worklist.add(row);
   }
 
-  /** Running reads take effect where they can. */
-  private absorb(): void {
+  /** Linearizes the in-flight reads that are legal in the current row. */
+  private linearizeReads(): void {
     const { row, running, problem } = this;
     const state = row[0] as number;
     for (const slot of running.reads) {
@@ -269,20 +266,20 @@ export class FrontierSearch {
     }
   }
 
-  /** Whether every running operation that waits for a state may still find it. */
-  private hasHope(): boolean {
+  /** Whether every in-flight operation that requires a particular state can still become legal. */
+  private isFeasible(): boolean {
     const { row, running, problem } = this;
     const state = row[0] as number;
     for (const slot of running.waiting) {
       if ((row[1 + (slot >>> 5)] as number) & (1 << (slot & 31))) continue;
       const operation = running.operationIn[slot] as number;
-      if (problem.automaton.mayCome(state, problem.kinds[operation] as number)) continue;
-      if (!this.isProvidedFor(operation)) return false;
+      if (problem.automaton.mayBecomeLegal(state, problem.kinds[operation] as number)) continue;
+      if (!this.hasRemainingProvider(operation)) return false;
     }
     return true;
   }
 
-  private isProvidedFor(operation: number): boolean {
+  private hasRemainingProvider(operation: number): boolean {
     const { row, running, problem } = this;
     const { start, list } = problem.providers;
     for (let at = start[operation] as number; at < (start[operation + 1] as number); at++) {
@@ -299,7 +296,7 @@ function statesOf({ rows, count, stride }: ConfigurationSet): number[] {
   const states = new Set<number>();
   for (let index = 0; index < count; index++) {
     const state = rows[index * stride] as number;
-    // A dead row was dominated by one of the same state.
+    // A dead row was dominated by a live row with the same state.
     states.add(state < 0 ? ~state : state);
   }
   return [...states];

@@ -1,49 +1,56 @@
 /**
- * A stack to which every element is added once and from which nobody took nobody knows what. O(n² log n) at worst,
- * where elements lie deep in each other.
+ * Fast path for a stack with unique elements and no open pop. O(n² log n) in the worst case of deeply nested elements.
  *
- * By removing elements that make no difference (Z. H. Lee, U. Mathur, "Efficient Decrease-and-Conquer Linearizability
- * Monitoring", OOPSLA 2025; also P. Abdulla et al., "Efficient Linearizability Monitoring", PLDI 2025). An element
- * whose addition and taking overlap may come and go at once. Where no element is certainly there, the stack may be
- * empty, and what is before and after is judged apart. While always some element is there, one lies at the bottom all
- * the time: one that may have been added before all others were, and taken after them. It can be left out; when there
- * is none, there is no order.
+ * Repeatedly removes elements that cannot affect the verdict (Z. H. Lee, U. Mathur, "Efficient Decrease-and-Conquer
+ * Linearizability Monitoring", OOPSLA 2025; also P. Abdulla et al., "Efficient Linearizability Monitoring", PLDI 2025).
+ * An element whose push and pop overlap can be pushed and popped immediately. At a point where no element is definitely
+ * present, the stack may be empty, so the history splits there. In an interval where the stack is never empty, some
+ * element must stay at the bottom: it can have been pushed before all others and popped after them. That element is
+ * removed; if none exists, the history is not linearizable.
  */
 import type { Value } from '../history.ts';
-import type { PlacedAction } from '../models/model.ts';
-import { addedAt, chainOf, coversOf, findFalseEmpty, operationsOf, type Stay, staysOf } from './element-stays.ts';
-import type { ShortcutVerdict } from './shortcut-verdict.ts';
+import type { ActionEntry } from '../models/model.ts';
+import {
+  addedAt,
+  chainOf,
+  coversOf,
+  findFalseEmpty,
+  type Lifetime,
+  lifetimesOf,
+  operationsOf,
+} from './element-lifetimes.ts';
+import type { FastPathVerdict } from './fast-path-verdict.ts';
 
-/** Beyond this many looks at elements the searches may try. */
-const LOOKS_MAX = 50_000_000;
+/** After this many element visits, the check falls back to the general searches. */
+const VISITS_MAX = 50_000_000;
 
-export function judgeStack(actions: readonly PlacedAction[], initial: Value): ShortcutVerdict | undefined {
-  const found = staysOf(actions, initial);
-  if (found === undefined) return undefined;
-  const conflict = found.conflict ?? findFalseEmpty(found) ?? findCrossing(found.stays);
+export function checkStack(actions: readonly ActionEntry[], initial: Value): FastPathVerdict | undefined {
+  const elements = lifetimesOf(actions, initial);
+  if (elements === undefined) return undefined;
+  const conflict = elements.conflict ?? findFalseEmpty(elements) ?? findCrossing(elements.lifetimes);
   return conflict === 'too long' ? undefined : { algorithm: 'stack_order', conflict };
 }
 
-/** Elements among which none can be at the bottom. */
-function findCrossing(stays: readonly Stay[]): readonly PlacedAction[] | 'too long' | undefined {
-  const groups = [stays];
-  let looks = 0;
+/** Finds a group of overlapping elements none of which can be at the bottom. */
+function findCrossing(lifetimes: readonly Lifetime[]): readonly ActionEntry[] | 'too long' | undefined {
+  const groups = [lifetimes];
+  let visits = 0;
   for (let group = groups.pop(); group !== undefined; group = groups.pop()) {
-    for (const { from, to, stays: together } of coversOf(group)) {
-      const above = together.filter(({ put, take }) => {
+    for (const { from, to, lifetimes: overlapping } of coversOf(group)) {
+      const above = overlapping.filter(({ put, take }) => {
         return put.operation.invoked > from || (take?.operation.completed ?? Infinity) < to;
       });
-      if (above.length === together.length) {
+      if (above.length === overlapping.length) {
         const chain = chainOf(
-          together,
-          (stay) => addedAt(stay) === from,
+          overlapping,
+          (lifetime) => addedAt(lifetime) === from,
           (until) => until === to,
         );
         return operationsOf(chain);
       }
       if (above.length > 0) groups.push(above);
-      looks += together.length;
-      if (looks > LOOKS_MAX) return 'too long';
+      visits += overlapping.length;
+      if (visits > VISITS_MAX) return 'too long';
     }
   }
   return undefined;

@@ -1,12 +1,12 @@
 /**
- * Linearizability of a history that is still going on: fed with events as they happen, it answers with the first
- * completion that leaves no order, and that answer is final.
+ * An online linearizability checker. It consumes events as they happen and reports the first completion that makes the
+ * history non-linearizable. A violation is final.
  *
- * The frontier search needs no more than what is under way: numbers of operations are used again, and states that no
- * configuration is in are forgotten. What an operation returns is needed as soon as others complete beside it, so
- * events wait until all operations invoked before them are resolved: memory is bounded by the frontier and by what was
- * invoked since the oldest operation that is not. Whoever knows that one will never complete says so by completing it
- * as it is, open. Each key is an object of its own.
+ * The frontier search needs only the in-flight operations, so operation indexes are reused and unreferenced states are
+ * evicted. The search needs an operation's result as soon as a concurrent operation completes, so events are queued
+ * until all earlier invocations are resolved. Memory is bounded by the frontier plus the events since the oldest
+ * unresolved invocation. To resolve an operation that will never complete, pass it to `complete` with the outcome
+ * `open`. Each key is a separate object.
  */
 import { type Budget, shareOf } from '../../../kernel/budget.ts';
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
@@ -17,12 +17,12 @@ import { FrontierSearch } from './frontier-search.ts';
 import { StreamProblem } from './stream-problem.ts';
 
 export interface StreamVerdict {
-  /** `holds` so far. */
+  /** `holds` applies to the events so far. */
   readonly verdict: 'holds' | 'violated' | 'unknown';
-  /** The operation whose completion left no order, and what the object could be then. */
+  /** The operation whose completion caused the violation, and the states that were possible at that point. */
   readonly culprit?: Operation;
   readonly states?: readonly string[];
-  /** Why it is unknown. */
+  /** The reason for an `unknown` verdict. */
   readonly reason?: string;
 }
 
@@ -36,34 +36,34 @@ interface StreamEvent {
   readonly isInvocation: boolean;
 }
 
-const TURN = 10_000;
+const SLICE_STEPS = 10_000;
 const BYTES_MAX = 100_000_000;
 
 export class LinearizabilityStream {
   private readonly model: Model;
   private readonly budget: Budget;
   private readonly objects = new Map<string, ObjectStream>();
-  private readonly underWay = new Map<number, Pending>();
-  private found: StreamVerdict = { verdict: 'holds' };
+  private readonly inFlight = new Map<number, Pending>();
+  private result: StreamVerdict = { verdict: 'holds' };
 
-  /** `budget` is for the whole stream. */
+  /** `budget` covers the whole stream. */
   constructor(spec: ModelSpec, budget: Budget) {
     this.model = modelOf(spec);
     this.budget = budget;
   }
 
   get verdict(): StreamVerdict {
-    return this.found;
+    return this.result;
   }
 
-  /** Operations under way and events that wait for one of them. */
+  /** Number of in-flight operations plus queued events. */
   get waiting(): number {
-    let waiting = this.underWay.size;
+    let waiting = this.inFlight.size;
     for (const object of this.objects.values()) waiting += object.queued;
     return waiting;
   }
 
-  /** States in memory; what no configuration is in is forgotten now and then. */
+  /** Number of states in memory. Unreferenced states are evicted periodically. */
   get statesHeld(): number {
     let states = 0;
     for (const object of this.objects.values()) states += object.states;
@@ -72,42 +72,42 @@ export class LinearizabilityStream {
 
   invoke(operation: Operation): void {
     const pending = { operation, isResolved: false };
-    this.underWay.set(operation.id, pending);
-    this.objectOf(operation).take({ pending, isInvocation: true });
+    this.inFlight.set(operation.id, pending);
+    this.objectOf(operation).enqueue({ pending, isInvocation: true });
   }
 
-  /** The operation as it ended; one that is still open will stay so. */
+  /** Resolves an operation with its final outcome. An operation passed as `open` stays open forever. */
   complete(operation: Operation): StreamVerdict {
-    const pending = this.underWay.get(operation.id);
-    if (pending === undefined) return this.found;
+    const pending = this.inFlight.get(operation.id);
+    if (pending === undefined) return this.result;
     pending.operation = operation;
     pending.isResolved = true;
-    this.underWay.delete(operation.id);
+    this.inFlight.delete(operation.id);
     const object = this.objectOf(operation);
-    object.take({ pending, isInvocation: false });
-    this.note(object.drain(this.budget));
-    return this.found;
+    object.enqueue({ pending, isInvocation: false });
+    this.recordVerdict(object.drain(this.budget));
+    return this.result;
   }
 
-  /** Nothing will complete any more. */
+  /** Ends the stream and treats all in-flight operations as open. */
   finish(): StreamVerdict {
-    for (const { operation } of [...this.underWay.values()]) this.complete(operation);
-    return this.found;
+    for (const { operation } of [...this.inFlight.values()]) this.complete(operation);
+    return this.result;
   }
 
   private objectOf(operation: Operation): ObjectStream {
     const name = this.model.isOneObject === true ? '' : canonicalJson(operation.key ?? null);
-    const known = this.objects.get(name);
-    if (known !== undefined) return known;
+    const existing = this.objects.get(name);
+    if (existing !== undefined) return existing;
     const object = new ObjectStream(this.model);
     this.objects.set(name, object);
     return object;
   }
 
-  /** A violation is final; what is unknown of one object may still be known of another. */
-  private note(verdict: StreamVerdict): void {
-    if (this.found.verdict === 'violated' || verdict.verdict === 'holds') return;
-    this.found = verdict;
+  /** A violation is final, but an unknown verdict for one object can be replaced by a violation of another. */
+  private recordVerdict(verdict: StreamVerdict): void {
+    if (this.result.verdict === 'violated' || verdict.verdict === 'holds') return;
+    this.result = verdict;
   }
 }
 
@@ -116,8 +116,8 @@ class ObjectStream {
   private readonly problem: StreamProblem;
   private readonly search: FrontierSearch;
   private readonly queue: StreamEvent[] = [];
-  private readonly numbers = new Map<number, number>();
-  private ended: StreamVerdict | undefined;
+  private readonly indexById = new Map<number, number>();
+  private finalVerdict: StreamVerdict | undefined;
 
   constructor(model: Model) {
     this.model = model;
@@ -133,21 +133,21 @@ class ObjectStream {
     return this.problem.automaton.states.length;
   }
 
-  take(event: StreamEvent): void {
-    if (this.ended === undefined) this.queue.push(event);
+  enqueue(event: StreamEvent): void {
+    if (this.finalVerdict === undefined) this.queue.push(event);
   }
 
-  /** Handles the events up to the first invocation of an operation of which more is to come. */
+  /** Processes queued events up to the first unresolved invocation. */
   drain(budget: Budget): StreamVerdict {
     let handled = 0;
     for (const event of this.queue) {
       if (event.isInvocation && !event.pending.isResolved) break;
       handled += 1;
-      this.ended ??= this.handle(event, budget);
-      if (this.ended !== undefined) break;
+      this.finalVerdict ??= this.handle(event, budget);
+      if (this.finalVerdict !== undefined) break;
     }
-    this.queue.splice(0, this.ended === undefined ? handled : this.queue.length);
-    return this.ended ?? { verdict: 'holds' };
+    this.queue.splice(0, this.finalVerdict === undefined ? handled : this.queue.length);
+    return this.finalVerdict ?? { verdict: 'holds' };
   }
 
   private handle({ pending: { operation }, isInvocation }: StreamEvent, budget: Budget): StreamVerdict | undefined {
@@ -156,13 +156,13 @@ class ObjectStream {
       if (action !== undefined) this.begin(operation, action);
       return undefined;
     }
-    const number = this.numbers.get(operation.id);
-    if (number === undefined || operation.completed === Infinity) return undefined;
+    const index = this.indexById.get(operation.id);
+    if (index === undefined || operation.completed === Infinity) return undefined;
     const share = shareOf(budget, Infinity);
-    this.search.feed(~number);
+    this.search.feed(~index);
     for (;;) {
-      const outcome = this.search.settle(TURN);
-      share.spend(Math.max(1, TURN - this.search.unusedSteps));
+      const outcome = this.search.settle(SLICE_STEPS);
+      share.spend(Math.max(1, SLICE_STEPS - this.search.unusedSteps));
       if (outcome === 'violated') {
         const states = this.search.triedStates().map((state) => this.problem.textOf(state));
         return { verdict: 'violated', culprit: operation, states };
@@ -171,15 +171,15 @@ class ObjectStream {
       if (share.exhausted !== undefined) return { verdict: 'unknown', reason: share.exhausted };
       if (this.search.bytes > BYTES_MAX) return { verdict: 'unknown', reason: 'the search ran out of memory' };
     }
-    this.numbers.delete(operation.id);
-    this.problem.remove(number);
-    if (this.problem.isCrowded) this.search.renumber(this.problem.renew(this.search.liveStates()));
+    this.indexById.delete(operation.id);
+    this.problem.remove(index);
+    if (this.problem.needsRebuild) this.search.renumber(this.problem.rebuild(this.search.liveStates()));
     return undefined;
   }
 
   private begin(operation: Operation, action: Action): void {
-    const number = this.problem.add({ action, operation });
-    this.numbers.set(operation.id, number);
-    this.search.feed(number);
+    const index = this.problem.add({ action, operation });
+    this.indexById.set(operation.id, index);
+    this.search.feed(index);
   }
 }

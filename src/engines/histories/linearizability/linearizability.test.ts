@@ -8,10 +8,10 @@ import { LinearizabilityStream } from './linearizability-stream.ts';
 import { possibleFinalStates, possibleResults } from './possible-outcomes.ts';
 import { EventFeed } from './testdata/event-feed.ts';
 
-type Asked = readonly [process: number, f: string, input: Value, output: Value, invoked: number, completed?: number];
+type Call = readonly [process: number, f: string, input: Value, output: Value, invoked: number, completed?: number];
 
-function historyOf(...asked: readonly Asked[]): History {
-  const operations = asked.map(([process, f, input, output, invoked, completed = Infinity], id): Operation => {
+function historyOf(...calls: readonly Call[]): History {
+  const operations = calls.map(([process, f, input, output, invoked, completed = Infinity], id): Operation => {
     const outcome = completed === Infinity ? 'open' : 'ok';
     return { id, process, f, key: undefined, input, output, outcome, invoked, completed, invokedLine: invoked + 1 };
   });
@@ -22,23 +22,23 @@ const REGISTER: ModelSpec = { name: 'register' };
 const check = (history: History, spec: ModelSpec, steps = 1e6) =>
   checkLinearizability(history, spec, {}, stepBudget(steps));
 
-describe('the answer', () => {
-  it('names the culprit, the states it found, who left them so, the operation before, and an order of what came before', () => {
+describe('the result', () => {
+  it('reports the culprit, the possible states and their writers, the previous operation and a linearized prefix', () => {
     const history = historyOf([0, 'write', 1, null, 0, 1], [1, 'write', 2, null, 2, 3], [2, 'read', null, 1, 4, 5]);
     const [, second, stale] = history.operations;
     expect(check(history, REGISTER)).toEqual({
       verdict: 'violated',
       model: 'register',
       operations: 3,
-      parts: 1,
-      decidedBy: [{ algorithm: 'zones', parts: 1 }],
+      partitions: 1,
+      decidedBy: [{ algorithm: 'zones', partitions: 1 }],
       peakConfigurations: 0,
       violation: {
         key: undefined,
         culprit: stale,
-        sentence: 'process c read 1 (line 5), but when that completed, it could only be 2 (left so by process b)',
+        sentence: 'process c read 1 (line 5), but at that point the value had to be 2 (written by process b)',
         isUnwritten: false,
-        states: [{ state: '2', why: 'it would have returned 2', leftBy: [second] }],
+        states: [{ state: '2', why: 'the operation would have returned 2', writers: [second] }],
         previousOk: second,
         longestPrefix: [0, 1],
         operations: history.operations,
@@ -46,22 +46,22 @@ describe('the answer', () => {
     });
   });
 
-  it('holds for nothing at all', () => {
-    expect(check(historyOf(), REGISTER)).toMatchObject({ verdict: 'holds', parts: 0 });
+  it('holds for an empty history', () => {
+    expect(check(historyOf(), REGISTER)).toMatchObject({ verdict: 'holds', partitions: 0 });
   });
 
-  it('finds the violated key among many, and judges keys apart', () => {
+  it('checks keys independently and reports the violated key', () => {
     const good = historyOf([0, 'write', 1, null, 0, 1], [0, 'read', null, 1, 2, 3]).operations;
     const bad = historyOf([1, 'write', 1, null, 4, 5], [1, 'read', null, null, 6, 7]).operations;
     const operations = [...good.map((each) => ({ ...each, key: 'x' })), ...bad.map((each) => ({ ...each, key: 'y' }))];
     const numbered = operations.map((operation, id) => ({ ...operation, id }));
-    const found = check({ operations: numbered, processes: ['a', 'b'], remarks: [] }, REGISTER);
-    expect(found).toMatchObject({ verdict: 'violated', parts: 2, violation: { key: 'y' } });
-    expect(found.violation!.sentence).toContain('when that completed, y could only be 1');
+    const result = check({ operations: numbered, processes: ['a', 'b'], remarks: [] }, REGISTER);
+    expect(result).toMatchObject({ verdict: 'violated', partitions: 2, violation: { key: 'y' } });
+    expect(result.violation!.sentence).toContain('at that point y had to be 1');
   });
 
-  it('is unknown when the budget ends, and says what grew and what would help', () => {
-    const open = Array.from({ length: 14 }, (_, index): Asked => [index, 'add', 2 ** index, null, index]);
+  it('is unknown when the budget runs out, with the cause and advice', () => {
+    const open = Array.from({ length: 14 }, (_, index): Call => [index, 'add', 2 ** index, null, index]);
     const history = historyOf(...open, [20, 'read', null, 2 ** 15, 100, 101]);
     expect(check(history, { name: 'counter' }, 3000)).toMatchObject({
       verdict: 'unknown',
@@ -75,45 +75,45 @@ describe('the answer', () => {
     expect(check(history, { name: 'counter' }, 1e8).verdict).toBe('violated');
   });
 
-  it('is unknown when the memory ends', () => {
-    const open = Array.from({ length: 18 }, (_, index): Asked => [index, 'add', 2 ** index, null, index]);
+  it('is unknown when memory runs out', () => {
+    const open = Array.from({ length: 18 }, (_, index): Call => [index, 'add', 2 ** index, null, index]);
     const history = historyOf(...open, [20, 'read', null, 2 ** 19, 100, 101]);
-    const found = checkLinearizability(history, { name: 'counter' }, { bytesMax: 1e6 }, stepBudget(1e8));
-    expect(found).toMatchObject({ verdict: 'unknown', unknown: { cause: 'memory' } });
+    const result = checkLinearizability(history, { name: 'counter' }, { bytesMax: 1e6 }, stepBudget(1e8));
+    expect(result).toMatchObject({ verdict: 'unknown', unknown: { cause: 'memory' } });
   });
 
-  it('observes failed compare-and-sets only on demand', () => {
+  it('treats a failed compare-and-set as an observation only with failedCasObserves', () => {
     const write = historyOf([0, 'write', 1, null, 0, 1], [1, 'cas', [1, 2], null, 2, 3]);
     const operations = write.operations.map((each) =>
       each.f === 'cas' ? { ...each, outcome: 'failed' as const } : each,
     );
     const history = { ...write, operations };
     expect(check(history, { name: 'cas-register' }).verdict).toBe('holds');
-    const found = check(history, { name: 'cas-register', failedCasObserves: true });
-    expect(found.violation!.sentence).toBe(
-      'process b found something other than 1 (line 3), but when that completed, it could only be 1 (left so by process a)',
+    const result = check(history, { name: 'cas-register', failedCasObserves: true });
+    expect(result.violation!.sentence).toBe(
+      'process b found something other than 1 (line 3), but at that point the value had to be 1 (written by process a)',
     );
   });
 });
 
-describe('a model that does not fit', () => {
-  it.each<[string, ModelSpec, Asked]>([
+describe('an operation that does not match the model', () => {
+  it.each<[string, ModelSpec, Call]>([
     ['an unknown operation', REGISTER, [0, 'enqueue', 1, null, 6, 7]],
-    ['a compare-and-set of one value', { name: 'cas-register' }, [0, 'cas', 1, null, 6, 7]],
-    ['a counter that reads as a text', { name: 'counter' }, [0, 'read', null, 'many', 6, 7]],
-    ['a transaction that is none', { name: 'list-append' }, [0, 'txn', 'x', null, 6, 7]],
+    ['a compare-and-set with one value', { name: 'cas-register' }, [0, 'cas', 1, null, 6, 7]],
+    ['a counter read that returns a string', { name: 'counter' }, [0, 'read', null, 'many', 6, 7]],
+    ['a malformed transaction', { name: 'list-append' }, [0, 'txn', 'x', null, 6, 7]],
     [
       'an operation without a row',
       { name: 'table', initial: 'a', rows: [{ from: 'a', f: 'go', to: 'a' }] },
       [0, 'stop', null, null, 6, 7],
     ],
-  ])('is a failure that names the line: %s', (_, spec, asked) => {
-    const failed = attempt(() => check(historyOf(asked), spec));
+  ])('fails with the line number: %s', (_, spec, calls) => {
+    const failed = attempt(() => check(historyOf(calls), spec));
     expect(failed).toMatchObject({ ok: false, failure: { code: 'input/invalid', path: 'line 7' } });
   });
 });
 
-describe('what could have happened', () => {
+describe('possible outcomes', () => {
   const history = historyOf(
     [0, 'write', 1, null, 0, 1],
     [1, 'write', 2, null, 2],
@@ -122,26 +122,26 @@ describe('what could have happened', () => {
     [4, 'read', null, 3, 6, 7],
   );
 
-  it('an open read may return any value of any order', () => {
+  it('an open read may return the value from any linearization', () => {
     expect(possibleResults(history, REGISTER, 2, stepBudget(1e6))).toEqual({ results: [1, 3, 2], isComplete: true });
   });
 
-  it('a completed read may return what fits with what others saw', () => {
+  it('a completed read may return any value consistent with the other operations', () => {
     expect(possibleResults(history, REGISTER, 4, stepBudget(1e6))).toEqual({ results: [3, 2], isComplete: true });
   });
 
-  it('a counter may have counted what stayed open', () => {
+  it('a counter read may include an open increment', () => {
     const counted = historyOf([0, 'inc', null, null, 0, 1], [1, 'inc', null, null, 2], [2, 'read', null, 1, 3, 4]);
-    const found = possibleResults(counted, { name: 'counter' }, 2, stepBudget(1e6));
-    expect(found).toEqual({ results: [1, 2], isComplete: true });
+    const result = possibleResults(counted, { name: 'counter' }, 2, stepBudget(1e6));
+    expect(result).toEqual({ results: [1, 2], isComplete: true });
   });
 
   it('an open write may have taken effect last', () => {
-    const [found] = possibleFinalStates(history, REGISTER, stepBudget(1e6));
-    expect(found).toMatchObject({ outcome: 'all', states: [{ value: 3 }, { value: 2 }] });
+    const [result] = possibleFinalStates(history, REGISTER, stepBudget(1e6));
+    expect(result).toMatchObject({ outcome: 'all', states: [{ value: 3 }, { value: 2 }] });
   });
 
-  it('nothing is possible at the end of what is not linearizable', () => {
+  it('a non-linearizable history has no final state', () => {
     const wrong = historyOf([0, 'write', 1, null, 0, 1], [1, 'read', null, null, 2, 3]);
     expect(possibleFinalStates(wrong, REGISTER, stepBudget(1e6))).toEqual([
       { key: undefined, states: [], outcome: 'none' },
@@ -150,20 +150,20 @@ describe('what could have happened', () => {
 });
 
 describe('a stream', () => {
-  it('finds a violation as soon as all that was invoked before is resolved, and stays with it', () => {
+  it('reports a violation once all earlier invocations are resolved, and keeps that verdict', () => {
     const feed = new EventFeed(new LinearizabilityStream(REGISTER, stepBudget(1e6)));
     const write = feed.invoke({ process: 0, f: 'write', key: 'x', input: 1 });
     const slow = feed.invoke({ process: 1, f: 'read', key: 'x', input: null });
     expect(feed.complete(write, 'ok').verdict).toBe('holds');
     const stale = feed.invoke({ process: 2, f: 'read', key: 'x', input: null });
     expect(feed.complete(stale, 'ok', null).verdict).toBe('holds');
-    const found = feed.complete(slow, 'ok', 1);
-    expect(found).toMatchObject({ verdict: 'violated', culprit: { id: stale }, states: ['1'] });
+    const result = feed.complete(slow, 'ok', 1);
+    expect(result).toMatchObject({ verdict: 'violated', culprit: { id: stale }, states: ['1'] });
     const later = feed.invoke({ process: 2, f: 'read', key: 'x', input: null });
-    expect(feed.complete(later, 'ok', 1)).toEqual(found);
+    expect(feed.complete(later, 'ok', 1)).toEqual(result);
   });
 
-  it('forgets what completed, over unique values without end', () => {
+  it('uses bounded memory on a long stream of unique values', () => {
     const stream = new LinearizabilityStream(REGISTER, stepBudget(1e9));
     const feed = new EventFeed(stream);
     for (let value = 0; value < 20_000; value++) {

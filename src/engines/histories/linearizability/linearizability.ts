@@ -1,153 +1,170 @@
 /**
- * Decides whether a history is linearizable: whether every operation can be given one moment between its invocation and
- * its completion at which it takes effect, so that all that was returned comes out (M. Herlihy, J. Wing,
- * "Linearizability", TOPLAS 12(3), 1990). An operation that stayed open may take effect at any later time or never.
+ * Checks whether a history is linearizable: whether every operation can be assigned a linearization point between its
+ * invocation and its completion such that all results are legal (M. Herlihy, J. Wing, "Linearizability", TOPLAS 12(3),
+ * 1990). An open operation may take effect at any later time, or never.
  *
- * The history is split into independent parts. A part is decided by a polynomial algorithm where its condition holds,
- * else by two searches in turns. In general the problem is NP-complete (P. Gibbons, E. Korach, SIAM J. Comput. 26(4),
- * 1997), so the searches take a budget of steps and a limit of memory; a part that exceeds them is unknown, and so is
- * the history unless another part is violated.
+ * The history is split into independent partitions. Each is checked by a polynomial fast path if its precondition
+ * holds, and otherwise by two interleaved searches. The general problem is NP-complete (P. Gibbons, E. Korach, SIAM J.
+ * Comput. 26(4), 1997), so the searches have step and memory limits. If a partition exceeds them, the verdict is
+ * unknown unless another partition is violated.
  */
 import { type Budget, type Progress, shareOf } from '../../../kernel/budget.ts';
 import type { History } from '../history.ts';
 import { type ModelSpec, modelOf } from '../models/catalogue.ts';
-import type { Model, PlacedAction } from '../models/model.ts';
+import type { ActionEntry, Model } from '../models/model.ts';
 import { findCulprit } from './culprit.ts';
-import { type Decided, type DovetailResult, dovetail, type Undecided } from './dovetail.ts';
+import { type DecidedPartition, type DovetailResult, dovetail, type UndecidedPartition } from './dovetail.ts';
 import {
+  checkBySearch,
   explainViolation,
-  judgeBySearch,
+  findLinearization,
   type Naming,
-  orderOf,
-  sourceNaming,
-  type ViolatedPart,
+  sourceLabels,
+  type ViolatedPartition,
 } from './explain-violation.ts';
-import { type Part, partitionHistory } from './part.ts';
-import type { LinearizabilityResult, Undecidedness } from './result.ts';
-import { judgeByShortcut } from './shortcut.ts';
-import type { ShortcutVerdict } from './shortcut-verdict.ts';
+import { checkByFastPath } from './fast-path.ts';
+import type { FastPathVerdict } from './fast-path-verdict.ts';
+import { type Partition, partitionHistory } from './partition.ts';
+import type { LinearizabilityResult, UnknownReason } from './result.ts';
 
 export interface LinearizabilityOptions {
   /** Memory for the searches; 150 MB by default. */
   readonly bytesMax?: number;
-  /** Give an order for each part when it holds. */
+  /** Return a linearization of each partition if the history is linearizable. */
   readonly linearize?: boolean;
-  /** Say why it is violated; so by default. It costs more than to find out. */
+  /** Explain a violation, which costs more than detecting it. Default true. */
   readonly explain?: boolean;
-  /** How sentences call the operations; by the lines of the source by default. */
+  /** Labels for operations in messages. Defaults to source line numbers. */
   readonly naming?: Naming;
 }
 
 const BYTES_MAX = 150_000_000;
-/** Steps for saying why, beside those for finding out; a share of what the caller allows. */
+/** Step limit for explaining a violation, taken from the caller's budget. */
 const EXPLANATION_STEPS = 20_000_000;
 
-/** The operation with whose completion a part ceased to have an order, and a few that have none by themselves. */
-type Blame = Pick<ViolatedPart, 'culprit' | 'conflict'>;
+/** The culprit of a partition and a small non-linearizable subset. */
+type Blame = Pick<ViolatedPartition, 'culprit' | 'conflict'>;
 
 export function checkLinearizability(
   history: History,
   spec: ModelSpec,
-  { bytesMax = BYTES_MAX, linearize = false, explain = true, naming = sourceNaming(history) }: LinearizabilityOptions,
+  { bytesMax = BYTES_MAX, linearize = false, explain = true, naming = sourceLabels(history) }: LinearizabilityOptions,
   budget: Budget,
   onProgress: Progress = () => undefined,
 ): LinearizabilityResult {
   const model = modelOf(spec);
-  const parts = partitionHistory(history, model);
-  const operations = parts.reduce((sum, { actions }) => sum + actions.length, 0);
+  const partitions = partitionHistory(history, model);
+  const operations = partitions.reduce((sum, { actions }) => sum + actions.length, 0);
   const decidedBy = new Map<LinearizabilityResult['decidedBy'][number]['algorithm'], number>();
   let done = 0;
   let peakConfigurations = 0;
-  const count = (algorithm: Decided['by'] | ShortcutVerdict['algorithm'], { length }: readonly PlacedAction[]) => {
+  const count = (
+    algorithm: DecidedPartition['algorithm'] | FastPathVerdict['algorithm'],
+    { length }: readonly ActionEntry[],
+  ) => {
     decidedBy.set(algorithm, (decidedBy.get(algorithm) ?? 0) + 1);
     done += length;
     onProgress(done, operations, `${done} of ${operations} operations decided`);
   };
-  const answer = (
+  const toResult = (
     verdict: LinearizabilityResult['verdict'],
-    found: Pick<LinearizabilityResult, 'violation' | 'unknown' | 'linearizations'> = {},
+    result: Pick<LinearizabilityResult, 'violation' | 'unknown' | 'linearizations'> = {},
   ): LinearizabilityResult => ({
     verdict,
     model: model.name,
     operations,
-    parts: parts.length,
+    partitions: partitions.length,
     peakConfigurations,
-    decidedBy: [...decidedBy].map(([algorithm, decided]) => ({ algorithm, parts: decided })),
-    ...found,
+    decidedBy: [...decidedBy].map(([algorithm, decided]) => ({ algorithm, partitions: decided })),
+    ...result,
   });
-  const violated = (part: Part, blame: (share: Budget) => Blame): LinearizabilityResult => {
-    if (!explain) return answer('violated');
+  const violated = (partition: Partition, blame: (share: Budget) => Blame): LinearizabilityResult => {
+    if (!explain) return toResult('violated');
     const share = shareOf(budget, EXPLANATION_STEPS);
     const failed = history.operations.filter(({ outcome }) => outcome === 'failed');
-    const violation = explainViolation({ ...part, ...blame(share), failed }, naming, model, share);
-    return answer('violated', { violation });
+    const violation = explainViolation({ ...partition, ...blame(share), failed }, naming, model, share);
+    return toResult('violated', { violation });
   };
-  const left: Part[] = [];
-  for (const part of parts) {
-    const { actions } = part;
-    const found = budget.spend(actions.length) ? judgeByShortcut(actions, model) : undefined;
-    if (found === undefined) left.push(part);
-    else count(found.algorithm, actions);
-    if (found?.conflict !== undefined) return violated(part, (share) => blameByShortcut(part, found, model, share));
+  const unresolved: Partition[] = [];
+  for (const partition of partitions) {
+    const { actions } = partition;
+    const result = budget.spend(actions.length) ? checkByFastPath(actions, model) : undefined;
+    if (result === undefined) unresolved.push(partition);
+    else count(result.algorithm, actions);
+    if (result?.conflict !== undefined)
+      return violated(partition, (share) => blameByFastPath(partition, result, model, share));
   }
-  const searched = left.map(({ actions }) => actions);
-  const found = dovetail(searched, model, bytesMax, budget, ({ by, problem }) => count(by, problem.actions));
-  peakConfigurations = found.peakConfigurations;
-  const last = found.decided.at(-1);
+  const searchInputs = unresolved.map(({ actions }) => actions);
+  const result = dovetail(searchInputs, model, bytesMax, budget, ({ algorithm, problem }) =>
+    count(algorithm, problem.actions),
+  );
+  peakConfigurations = result.peakConfigurations;
+  const last = result.decided.at(-1);
   if (last?.decision === 'violated') {
-    return violated(partOf(last, left), (share) => blameBySearch(last, model, bytesMax, share));
+    return violated(partitionOf(last, unresolved), (share) => blameBySearch(last, model, bytesMax, share));
   }
-  if (found.decided.length < left.length) return answer('unknown', { unknown: undecidedness(found, left, budget) });
-  const linearizations = linearize ? linearizationsOf(parts, model, budget) : undefined;
-  return answer('holds', linearizations && { linearizations });
+  if (result.decided.length < unresolved.length)
+    return toResult('unknown', { unknown: describeUnknown(result, unresolved, budget) });
+  const linearizations = linearize ? linearizationsOf(partitions, model, budget) : undefined;
+  return toResult('holds', linearizations && { linearizations });
 }
 
-function partOf({ problem }: Decided | Undecided, parts: readonly Part[]): Part {
-  return parts.find(({ actions }) => actions === problem.actions) as Part;
+function partitionOf({ problem }: DecidedPartition | UndecidedPartition, partitions: readonly Partition[]): Partition {
+  return partitions.find(({ actions }) => actions === problem.actions) as Partition;
 }
 
-function blameByShortcut({ actions }: Part, { conflict = [] }: ShortcutVerdict, model: Model, budget: Budget): Blame {
-  const found = findCulprit(actions, model, 0, (prefix) => {
-    const verdict = judgeByShortcut(prefix, model);
-    // What is open in a prefix may break the condition; then it is left to the searches.
-    if (verdict === undefined) return judgeBySearch(prefix, model, BYTES_MAX, budget);
+function blameByFastPath(
+  { actions }: Partition,
+  { conflict = [] }: FastPathVerdict,
+  model: Model,
+  budget: Budget,
+): Blame {
+  const result = findCulprit(actions, model, 0, (prefix) => {
+    const verdict = checkByFastPath(prefix, model);
+    // Open operations in a prefix may violate the fast path's precondition; fall back to search.
+    if (verdict === undefined) return checkBySearch(prefix, model, BYTES_MAX, budget);
     return verdict.conflict === undefined ? 'holds' : 'violated';
   });
-  const culprit = found ?? lastOf(conflict);
-  // The conflict in what was known when the culprit completed.
-  const known = actions.filter(({ operation }) => operation.completed <= culprit.operation.completed);
-  return { culprit, conflict: judgeByShortcut(known, model)?.conflict ?? conflict };
+  const culprit = result ?? lastOf(conflict);
+  // Prefer a conflict among the operations that completed no later than the culprit.
+  const completed = actions.filter(({ operation }) => operation.completed <= culprit.operation.completed);
+  return { culprit, conflict: checkByFastPath(completed, model)?.conflict ?? conflict };
 }
 
-function blameBySearch({ problem, violatedFrom }: Decided, model: Model, bytesMax: number, budget: Budget): Blame {
+function blameBySearch(
+  { problem, violatedFrom }: DecidedPartition,
+  model: Model,
+  bytesMax: number,
+  budget: Budget,
+): Blame {
   const { actions, events } = problem;
   const event = events[violatedFrom] ?? 0;
-  const { operation } = actions[event < 0 ? ~event : event] as PlacedAction;
+  const { operation } = actions[event < 0 ? ~event : event] as ActionEntry;
   const from = event < 0 ? operation.completed : operation.invoked;
-  const culprit = findCulprit(actions, model, from, (prefix) => judgeBySearch(prefix, model, bytesMax, budget));
+  const culprit = findCulprit(actions, model, from, (prefix) => checkBySearch(prefix, model, bytesMax, budget));
   return { culprit: culprit ?? lastOf(actions), conflict: undefined };
 }
 
-function lastOf(actions: readonly PlacedAction[]): PlacedAction {
-  return actions.reduce((last, placed) => (placed.operation.completed > last.operation.completed ? placed : last));
+function lastOf(actions: readonly ActionEntry[]): ActionEntry {
+  return actions.reduce((last, entry) => (entry.operation.completed > last.operation.completed ? entry : last));
 }
 
-function undecidedness(
+function describeUnknown(
   { undecided, peakConfigurations }: DovetailResult,
-  left: readonly Part[],
+  unresolved: readonly Partition[],
   budget: Budget,
-): Undecidedness {
-  const worst = undecided.reduce<Undecided | undefined>(
-    (found, each) => (found === undefined || each.peaks.configurations > found.peaks.configurations ? each : found),
+): UnknownReason {
+  const worst = undecided.reduce<UndecidedPartition | undefined>(
+    (result, each) => (result === undefined || each.peaks.configurations > result.peaks.configurations ? each : result),
     undefined,
   );
   const { running: overlapping = 0, open = 0 } = worst?.peaks ?? {};
   const cause = worst?.cause === 'memory' ? 'memory' : 'steps';
-  const limit = cause === 'memory' ? 'the search ran out of memory' : (budget.exhausted ?? 'the budget is used up');
+  const limit = cause === 'memory' ? 'the search ran out of memory' : (budget.exhausted ?? 'the budget is exhausted');
   return {
-    key: worst === undefined ? left[0]?.key : partOf(worst, left).key,
+    key: worst === undefined ? unresolved[0]?.key : partitionOf(worst, unresolved).key,
     cause,
-    sentence: `${limit}: up to ${overlapping} operations overlap, ${open} of which never completed, and their orders are too many to try`,
+    sentence: `${limit}: up to ${overlapping} operations are concurrent, ${open} of which never completed, so there are too many orders to search`,
     advice: adviceFor(open, overlapping, cause),
     overlapping,
     open,
@@ -157,18 +174,18 @@ function undecidedness(
 
 function adviceFor(open: number, overlapping: number, cause: 'steps' | 'memory'): string {
   if (open > overlapping / 2) {
-    return `${open} operations never completed, so they overlap everything after them: find out how they ended, or check only the part of the history that has few of them`;
+    return `${open} operations never completed, so they are concurrent with every later operation: determine their outcomes, or check a part of the history with fewer of them`;
   }
-  if (overlapping > 12) return 'use fewer clients for each key, or write every value only once';
+  if (overlapping > 12) return 'use fewer clients per key, or write unique values';
   return cause === 'memory' ? 'check a shorter part of the history' : 'allow more time';
 }
 
 function linearizationsOf(
-  parts: readonly Part[],
+  partitions: readonly Partition[],
   model: Model,
   budget: Budget,
 ): readonly (readonly number[])[] | undefined {
-  const orders = parts.map(({ actions }) => orderOf(actions, model, budget));
-  const found = orders.filter((order) => order !== undefined);
-  return found.length === orders.length ? found : undefined;
+  const orders = partitions.map(({ actions }) => findLinearization(actions, model, budget));
+  const result = orders.filter((order) => order !== undefined);
+  return result.length === orders.length ? result : undefined;
 }

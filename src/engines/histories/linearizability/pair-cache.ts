@@ -1,18 +1,17 @@
 /**
- * Remembers a number for a pair of numbers, in one place each: a newer pair drives out an older one, so it never grows
- * beyond its limit. What is forgotten is computed again.
+ * A direct-mapped cache from pairs of integers to integers. A colliding pair evicts the older one, which bounds the
+ * size.
  */
-const FIRST_BITS = 2;
-const LAST_BITS = 20;
+const INITIAL_BITS = 2;
+const BITS_MAX = 20;
 
-/** What `get` gives for a pair that is not remembered. */
-export const FORGOTTEN = -2;
+export const CACHE_MISS = -2;
 
 export class PairCache {
-  private bits = FIRST_BITS;
+  private bits = INITIAL_BITS;
   private misses = 0;
-  /** First number plus one (0 where free), second number, value. */
-  private cells = new Int32Array(3 << FIRST_BITS);
+  /** Triples of (first + 1, second, value). A zero in the first position marks a free cell. */
+  private cells = new Int32Array(3 << INITIAL_BITS);
 
   get bytes(): number {
     return this.cells.byteLength;
@@ -21,12 +20,12 @@ export class PairCache {
   get(first: number, second: number): number {
     const { cells } = this;
     const at = this.cellOf(first, second);
-    return cells[at] === first + 1 && cells[at + 1] === second ? (cells[at + 2] as number) : FORGOTTEN;
+    return cells[at] === first + 1 && cells[at + 1] === second ? (cells[at + 2] as number) : CACHE_MISS;
   }
 
   set(first: number, second: number, value: number): void {
     this.misses += 1;
-    if (this.misses > 1 << this.bits && this.bits < LAST_BITS) this.grow();
+    if (this.misses > 1 << this.bits && this.bits < BITS_MAX) this.grow();
     const { cells } = this;
     const at = this.cellOf(first, second);
     cells[at] = first + 1;

@@ -1,71 +1,68 @@
 /**
- * What could have happened: what an operation may return, and what an object may be at the end, over all orders that
- * explain the rest of the history.
+ * Computes the possible results of an operation and the possible final states of an object, over all linearizations.
  *
- * Candidates for a result come from all states that the search met (every state of every order is among them); each is
- * then put into the history as if it had been returned and judged. Final states are read off the frontier after the
- * last event.
+ * Candidate results come from the states that the search visited, which include every state of every linearization.
+ * Each candidate is substituted into the history and checked. Final states are taken from the frontier after the last
+ * event.
  */
 import type { Budget } from '../../../kernel/budget.ts';
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import type { History, Operation, Value } from '../history.ts';
 import { type ModelSpec, modelOf } from '../models/catalogue.ts';
-import type { Model, PlacedAction } from '../models/model.ts';
-import { judgeBySearch } from './explain-violation.ts';
+import type { ActionEntry, Model } from '../models/model.ts';
+import { checkBySearch } from './explain-violation.ts';
 import { FrontierSearch } from './frontier-search.ts';
-import { interpretAll, partitionHistory } from './part.ts';
+import { interpretAll, partitionHistory } from './partition.ts';
 import { searchProblem } from './search-problem.ts';
 
 export interface PossibleResults {
   readonly results: readonly Value[];
-  /**
-   * False when the budget ended before every candidate was judged, or the model cannot say what its operations return.
-   */
+  /** False if the budget ran out before every candidate was checked, or if the model does not define `returns`. */
   readonly isComplete: boolean;
 }
 
 export interface FinalStates {
   readonly key: Value | undefined;
   readonly states: readonly { readonly value: Value; readonly text: string }[];
-  /** `none` when the part is not linearizable, `unknown` when the budget ended. */
+  /** `none` if the partition is not linearizable, `unknown` if the budget ran out. */
   readonly outcome: 'all' | 'none' | 'unknown';
 }
 
 const BYTES_MAX = 100_000_000;
-const TURN = 100_000;
+const SLICE_STEPS = 100_000;
 
 /**
- * What the operation with this number may return: one that is open at any time up to the end of the history, else when
- * it completed.
+ * The results that operation `id` could have returned. An open operation may complete as late as the end of the
+ * history.
  */
 export function possibleResults(history: History, spec: ModelSpec, id: number, budget: Budget): PossibleResults {
   const model = modelOf(spec);
-  const asked = history.operations.find((operation) => operation.id === id);
-  // Only what is asked counts here, not this answer; the initial state is one that the model can read.
-  const action = asked === undefined ? undefined : model.interpret(returning(asked, model.initial, history));
-  if (asked === undefined || action === undefined || model.returns === undefined)
+  const target = history.operations.find((operation) => operation.id === id);
+  // Only the invocation matters here. The initial state is a placeholder output that the model accepts.
+  const action = target === undefined ? undefined : model.interpret(withOutput(target, model.initial, history));
+  if (target === undefined || action === undefined || model.returns === undefined)
     return { results: [], isComplete: false };
-  const withAsked = history.operations.map((operation) =>
-    operation.id === id ? returning(operation, operation.output, history) : operation,
+  const completedOperations = history.operations.map((operation) =>
+    operation.id === id ? withOutput(operation, operation.output, history) : operation,
   );
-  const part = partitionHistory({ ...history, operations: withAsked }, model).find(({ actions }) =>
+  const partition = partitionHistory({ ...history, operations: completedOperations }, model).find(({ actions }) =>
     actions.some(({ operation }) => operation.id === id),
   );
-  const others = (part?.actions ?? []).filter(({ operation }) => operation.id !== id);
+  const others = (partition?.actions ?? []).filter(({ operation }) => operation.id !== id);
   const candidates = candidatesIn(others, { ...action, result: undefined }, model, budget);
   const results: Value[] = [];
   for (const candidate of candidates ?? []) {
-    const guess = interpretAll([returning(asked, candidate, history)], model);
+    const guess = interpretAll([withOutput(target, candidate, history)], model);
     const all = [...others, ...guess].sort((a, b) => a.operation.invoked - b.operation.invoked);
-    const verdict = judgeBySearch(all, model, BYTES_MAX, budget);
+    const verdict = checkBySearch(all, model, BYTES_MAX, budget);
     if (verdict === 'holds') results.push(candidate);
     if (budget.exhausted !== undefined) return { results, isComplete: false };
   }
   return { results, isComplete: candidates !== undefined };
 }
 
-/** The operation as if it had returned `output`, at the end of the history when it is open. */
-function returning(operation: Operation, output: Value, { operations }: History): Operation {
+/** Completes the operation with `output`, at the end of the history if it is open. */
+function withOutput(operation: Operation, output: Value, { operations }: History): Operation {
   if (operation.outcome === 'ok') return { ...operation, output };
   const last = operations.reduce(
     (latest, { invoked, completed }) => Math.max(latest, invoked, completed === Infinity ? -1 : completed),
@@ -74,10 +71,10 @@ function returning(operation: Operation, output: Value, { operations }: History)
   return { ...operation, outcome: 'ok', output, completed: last + 1 };
 }
 
-/** What the operation would return in any state of any order of the others; undefined when the search does not end. */
+/** The action's results in all states of all linearizations of `others`. Undefined if the search does not succeed. */
 function candidatesIn(
-  others: readonly PlacedAction[],
-  action: PlacedAction['action'],
+  others: readonly ActionEntry[],
+  action: ActionEntry['action'],
   model: Model,
   budget: Budget,
 ): readonly Value[] | undefined {
@@ -88,8 +85,8 @@ function candidatesIn(
   return resultsIn(problem.automaton.states, action, model);
 }
 
-/** What the action returns in each of the states, equal results once. */
-export function resultsIn(states: readonly Value[], action: PlacedAction['action'], model: Model): readonly Value[] {
+/** The distinct results of the action in the given states. */
+export function resultsIn(states: readonly Value[], action: ActionEntry['action'], model: Model): readonly Value[] {
   const byText = new Map<string, Value>();
   for (const state of states) {
     const result = model.returns?.(state, action);
@@ -98,7 +95,7 @@ export function resultsIn(states: readonly Value[], action: PlacedAction['action
   return [...byText.values()];
 }
 
-/** What each part of the history may be at its end. */
+/** The possible final states of each partition. */
 export function possibleFinalStates(history: History, spec: ModelSpec, budget: Budget): readonly FinalStates[] {
   const model = modelOf(spec);
   return partitionHistory(history, model).map(({ key, actions }) => {
@@ -106,10 +103,10 @@ export function possibleFinalStates(history: History, spec: ModelSpec, budget: B
     const search = new FrontierSearch(problem);
     const decision = runToEnd(search, budget);
     if (decision === 'violated') return { key, states: [], outcome: 'none' };
-    const numbers = decision === 'holds' ? search.finalStates(Infinity) : undefined;
-    if (numbers === undefined) return { key, states: [], outcome: 'unknown' };
-    const states = numbers.map((number) => {
-      const value = problem.automaton.states[number] ?? null;
+    const stateIds = decision === 'holds' ? search.finalStates(Infinity) : undefined;
+    if (stateIds === undefined) return { key, states: [], outcome: 'unknown' };
+    const states = stateIds.map((stateId) => {
+      const value = problem.automaton.states[stateId] ?? null;
       return { value, text: model.describeState(value) };
     });
     return { key, states, outcome: 'all' };
@@ -118,8 +115,8 @@ export function possibleFinalStates(history: History, spec: ModelSpec, budget: B
 
 function runToEnd(search: FrontierSearch, budget: Budget): 'holds' | 'violated' | undefined {
   for (;;) {
-    const decision = search.advance(TURN);
+    const decision = search.advance(SLICE_STEPS);
     if (decision !== undefined) return decision;
-    if (!budget.spend(TURN - search.unusedSteps) || search.bytes > BYTES_MAX) return undefined;
+    if (!budget.spend(SLICE_STEPS - search.unusedSteps) || search.bytes > BYTES_MAX) return undefined;
   }
 }

@@ -1,31 +1,31 @@
 /**
- * For each operation that waits for a state (a read, a compare-and-set), the operations that may provide it and that
- * overlap the wait. When none of them is left to take effect and the state is not there, the branch of the search is
- * dead.
+ * For each operation that requires a particular state (a read or a compare-and-set), finds its providers: the
+ * concurrent operations that can produce that state. The search prunes a branch when the current state does not match
+ * and no provider remains.
  */
 import type { Action, LookAhead } from '../models/model.ts';
 import type { IndexedOperations } from './indexed-operations.ts';
 
 /** The providers of operation `i` are `list[start[i]]` up to `list[start[i + 1]]`. */
 export interface Providers {
-  /** 1 where the operation waits, and its providers are known. */
-  readonly waits: Uint8Array;
+  /** 1 if the operation requires a state and its providers were computed. */
+  readonly requiresState: Uint8Array;
   readonly start: Int32Array;
   readonly list: Int32Array;
 }
 
-/** Beyond this many pairs looked at the rest goes without: looking ahead shall not cost more than it saves. */
+/** After this many pairs, the remaining operations get no look-ahead, which would cost more than it saves. */
 const PAIRS_MAX = 20_000_000;
 
 export function findProviders(problem: IndexedOperations, lookAhead: LookAhead | undefined): Providers {
   const { automaton, kinds, isOpen, events, completedAt } = problem;
   const count = kinds.length;
-  const waits = new Uint8Array(count);
+  const requiresState = new Uint8Array(count);
   const start = new Int32Array(count + 1);
   const list: number[] = [];
-  if (lookAhead === undefined) return { waits, start, list: new Int32Array(0) };
-  const kindWaits = automaton.kinds.map((action) => lookAhead.waits(action));
-  const running = new Running(problem);
+  if (lookAhead === undefined) return { requiresState, start, list: new Int32Array(0) };
+  const kindRequiresState = automaton.kinds.map((action) => lookAhead.requiresState(action));
+  const running = new InFlightOperations(problem);
   let pairs = 0;
   for (let at = 0; at < events.length; at++) {
     const event = events[at] as number;
@@ -35,23 +35,23 @@ export function findProviders(problem: IndexedOperations, lookAhead: LookAhead |
     }
     start[event] = list.length;
     const kind = kinds[event] as number;
-    if (kindWaits[kind] === true && isOpen[event] === 0 && pairs < PAIRS_MAX) {
-      const waiting = automaton.kinds[kind] as Action;
-      const beside = running.beside(event, at, completedAt[event] as number, events);
-      pairs += beside.length;
-      waits[event] = 1;
-      for (const other of beside) {
-        if (lookAhead.provides(automaton.kinds[kinds[other] as number] as Action, waiting)) list.push(other);
+    if (kindRequiresState[kind] === true && isOpen[event] === 0 && pairs < PAIRS_MAX) {
+      const action = automaton.kinds[kind] as Action;
+      const concurrent = running.concurrentWith(event, at, completedAt[event] as number, events);
+      pairs += concurrent.length;
+      requiresState[event] = 1;
+      for (const other of concurrent) {
+        if (lookAhead.provides(automaton.kinds[kinds[other] as number] as Action, action)) list.push(other);
       }
     }
     running.invoke(event);
   }
   start[count] = list.length;
-  return { waits, start, list: Int32Array.from(list) };
+  return { requiresState, start, list: Int32Array.from(list) };
 }
 
-/** The operations under way. Of twins that stay open only the last counts: the searches let the others go first. */
-class Running {
+/** Of equivalent open operations only the last is tracked, because the searches linearize the others first. */
+class InFlightOperations {
   private readonly problem: IndexedOperations;
   private readonly completing = new Set<number>();
   private readonly openByKind = new Map<number, number>();
@@ -70,13 +70,13 @@ class Running {
     this.completing.delete(operation);
   }
 
-  /** Those under way when `operation` is invoked, and those invoked before it completes. */
-  beside(operation: number, invokedAt: number, completedAt: number, events: Int32Array): number[] {
-    const found = [...this.completing, ...this.openByKind.values()];
+  /** The operations in flight when `operation` is invoked, plus those invoked before it completes. */
+  concurrentWith(operation: number, invokedAt: number, completedAt: number, events: Int32Array): number[] {
+    const concurrent = [...this.completing, ...this.openByKind.values()];
     for (let at = invokedAt + 1; at < completedAt; at++) {
       const event = events[at] as number;
-      if (event >= 0 && event !== operation) found.push(event);
+      if (event >= 0 && event !== operation) concurrent.push(event);
     }
-    return found;
+    return concurrent;
   }
 }

@@ -76,39 +76,39 @@ const KV: ModelSpec = { name: 'kv', initial: '' };
 
 const check = (history: History, spec: ModelSpec) => checkLinearizability(history, spec, {}, stepBudget(1e7));
 
-/** Kinds and values of operations in words, the culprit last. */
-const inWords = (operations: readonly Operation[]): string[] =>
+/** Formats each operation as process, function and value. */
+const formatOperations = (operations: readonly Operation[]): string[] =>
   operations.map(({ process, f, input, output, outcome }) => {
-    const what = outcome === 'ok' && f === 'read' ? output : input;
-    return `${process} ${f} ${JSON.stringify(what)}${outcome === 'ok' ? '' : ` ${outcome}`}`;
+    const value = outcome === 'ok' && f === 'read' ? output : input;
+    return `${process} ${f} ${JSON.stringify(value)}${outcome === 'ok' ? '' : ` ${outcome}`}`;
   });
 
-describe('histories recorded by others', () => {
+describe('third-party histories', () => {
   it.each([
     ['etcd_000.log', 'violated'],
     ['etcd_002.log', 'holds'],
     ['etcd_018.log', 'holds'],
     ['etcd_050.log', 'violated'],
     ['etcd_080.log', 'holds'],
-  ])('%s: %s, as Porcupine says', (name, verdict) => {
+  ])('%s: %s, matching Porcupine', (name, verdict) => {
     expect(check(jepsenLog(name), ETCD).verdict).toBe(verdict);
   });
 
   it.each([
     ['c01-ok.txt', 'holds'],
     ['c10-bad.txt', 'violated'],
-  ])('%s: %s, as Porcupine says', (name, verdict) => {
+  ])('%s: %s, matching Porcupine', (name, verdict) => {
     expect(check(porcupineKv(name), KV).verdict).toBe(verdict);
   });
 
-  it('says why etcd was not linearizable, with few operations', () => {
+  it('explains the etcd violation with a minimal counterexample', () => {
     const { violation } = check(jepsenLog('etcd_000.log'), ETCD);
     expect(violation!.sentence).toMatchInlineSnapshot(
-      `"process 11 read 2 (line 86), but when that completed, it could only be 1 (left so by process 0 or process 4 or process 1) or 3 (left so by process 4 or process 3 or process 9) or 4 (left so by process 2 or process 14) or 0 (left so by process 2 or process 3)"`,
+      `"process 11 read 2 (line 86), but at that point the value had to be 1 (written by process 0 or process 4 or process 1) or 3 (written by process 4 or process 3 or process 9) or 4 (written by process 2 or process 14) or 0 (written by process 2 or process 3)"`,
     );
     const minimal = minimiseViolation(violation!, ETCD, stepBudget(1e6));
     expect(minimal.isMinimal).toBe(true);
-    expect(inWords(minimal.operations)).toMatchInlineSnapshot(`
+    expect(formatOperations(minimal.operations)).toMatchInlineSnapshot(`
       [
         "1 write 2",
         "0 write 2",
@@ -121,12 +121,12 @@ describe('histories recorded by others', () => {
     `);
   });
 
-  it('says which stale read of the key-value store has no place', () => {
+  it('identifies the stale read in the key-value history', () => {
     const { violation } = check(porcupineKv('c10-bad.txt'), KV);
     expect(violation!.sentence).toMatchInlineSnapshot(
-      `"process 8 read "" (line 157), but when that completed, key 7 could only be "x 5 2 yx 9 2 yx 9 7 yx 0 7 y" (left so by process 0)"`,
+      `"process 8 read "" (line 157), but at that point key 7 had to be "x 5 2 yx 9 2 yx 9 7 yx 0 7 y" (written by process 0)"`,
     );
-    expect(inWords(minimiseViolation(violation!, KV, stepBudget(1e6)).operations)).toMatchInlineSnapshot(`
+    expect(formatOperations(minimiseViolation(violation!, KV, stepBudget(1e6)).operations)).toMatchInlineSnapshot(`
       [
         "0 append "x 0 7 y"",
         "8 get null",

@@ -1,67 +1,60 @@
-/**
- * What a check of linearizability answers.
- */
+/** The result of a linearizability check. */
 import type { Operation, Value } from '../history.ts';
 import type { Algorithm } from './dovetail.ts';
-import type { ShortcutAlgorithm } from './shortcut-verdict.ts';
+import type { FastPathAlgorithm } from './fast-path-verdict.ts';
 
 export interface LinearizabilityResult {
   readonly verdict: 'holds' | 'violated' | 'unknown';
   readonly model: string;
-  /** Operations that say something; those that failed and reads that stayed open do not. */
+  /** Number of operations checked. Failed operations and open reads are excluded. */
   readonly operations: number;
-  /** Objects, keys or parts of them that were judged one by one. */
-  readonly parts: number;
-  /** How the parts that were decided were decided. */
-  readonly decidedBy: readonly { readonly algorithm: Algorithm | ShortcutAlgorithm; readonly parts: number }[];
-  /** Most configurations that a frontier search held at a time. */
+  /** Number of partitions: objects, keys or parts of objects that were checked independently. */
+  readonly partitions: number;
+  /** Number of partitions decided by each algorithm. */
+  readonly decidedBy: readonly { readonly algorithm: Algorithm | FastPathAlgorithm; readonly partitions: number }[];
+  /** Maximum number of configurations that a frontier search held at a time. */
   readonly peakConfigurations: number;
   readonly violation?: Violation;
-  readonly unknown?: Undecidedness;
-  /**
-   * On demand, when it holds: for each part the numbers of its operations in an order that explains what was returned.
-   */
+  readonly unknown?: UnknownReason;
+  /** A linearization of each partition, as operation ids. Present if requested and the history is linearizable. */
   readonly linearizations?: readonly (readonly number[])[];
 }
 
 export interface Violation {
-  /** Of the part that is violated. */
+  /** The key of the violated partition. */
   readonly key: Value | undefined;
-  /** The operation with whose completion the history ceased to be linearizable: no order has a place for it. */
+  /** The first operation whose completion makes the history non-linearizable. */
   readonly culprit: Operation;
-  /** Why, in a sentence that names the operations. */
+  /** A one-sentence explanation that names the operations. */
   readonly sentence: string;
-  /** The culprit saw a value that no write can have left. */
+  /** Whether the culprit observed a value that no write can have produced. */
   readonly isUnwritten: boolean;
-  /** What the object could be when the culprit completed; empty when that was not worked out. */
+  /** The possible states when the culprit completed. Empty if not computed. */
   readonly states: readonly PossibleState[];
-  /** Of the same part, the last operation that completed before the culprit did. */
+  /** The last operation of the partition that completed before the culprit. */
   readonly previousOk: Operation | undefined;
-  /**
-   * An order of what had completed before the culprit did: numbers of operations. Undefined when that was not worked
-   * out.
-   */
+  /** A linearization of the operations before the culprit, as operation ids. Undefined if not computed. */
   readonly longestPrefix: readonly number[] | undefined;
-  /** All operations of the part that count. */
+  /** All checked operations of the partition. */
   readonly operations: readonly Operation[];
 }
 
 export interface PossibleState {
   readonly state: string;
-  /** Why the culprit could not take effect there. */
+  /** The reason the culprit is illegal in this state. */
   readonly why: string;
-  /** Operations that may have left it so. */
-  readonly leftBy: readonly Operation[];
+  /** Operations that may have produced this state. */
+  readonly writers: readonly Operation[];
 }
 
-export interface Undecidedness {
+export interface UnknownReason {
   readonly key: Value | undefined;
   readonly cause: 'steps' | 'memory';
-  /** What grew too large, in a sentence. */
+  /** A sentence that states which limit was exceeded. */
   readonly sentence: string;
-  /** What would help. */
+  /** A suggestion for making the check tractable. */
   readonly advice: string;
-  /** Most operations under way at a time in the part, and how many of those stayed open for ever. */
+  /** Maximum number of concurrent operations in the partition, and the number of open operations. */
   readonly overlapping: number;
   readonly open: number;
   readonly peakConfigurations: number;

@@ -1,22 +1,22 @@
 /**
- * The operations under way in a frontier search, each in a slot whose number is its bit in the rows. A slot is free
- * again when its operation completes; one that stays open keeps it.
+ * The in-flight operations of a frontier search. Each occupies a slot, whose index is its bit in a configuration. A
+ * slot is freed when its operation completes; an open operation keeps its slot.
  */
-import { enlarged } from '../enlarged.ts';
+import { growArray } from '../grow-array.ts';
 import type { SearchProblem } from './search-problem.ts';
 
 export class RunningOperations {
-  /** Bits of the slots whose operations stay open. */
+  /** Bitset of the slots that hold open operations. */
   openBits: Int32Array = new Int32Array(1);
-  /** Slots in use, in the order in which their operations complete. */
+  /** Occupied slots, in completion order. */
   readonly order: number[] = [];
-  /** Slots of operations that change nothing, and of those that wait for a state. */
+  /** Slots of the reads, and slots of the operations that require a particular state. */
   readonly reads: number[] = [];
   readonly waiting: number[] = [];
   readonly operationIn: number[] = [];
-  /** By operation; -1 where it is not under way. */
+  /** The slot of each operation, or -1 if it is not in flight. */
   slotOf: Int32Array;
-  /** Greatest number of operations under way, and of those the open ones. */
+  /** Maximum number of in-flight operations, and the number of open operations. */
   peak = 0;
   open = 0;
   private readonly free: number[] = [];
@@ -37,13 +37,13 @@ export class RunningOperations {
     this.operationIn[slot] = operation;
     if (operation >= this.slotOf.length) this.makeRoomFor(operation);
     this.slotOf[operation] = slot;
-    if (slot >= 32 * this.words) this.openBits = enlarged(this.openBits, 2 * this.words);
+    if (slot >= 32 * this.words) this.openBits = growArray(this.openBits, 2 * this.words);
     const deadline = completedAt[operation] as number;
     let at = this.order.length;
     while (at > 0 && (completedAt[this.operationIn[this.order[at - 1] as number] as number] as number) > deadline) at--;
     this.order.splice(at, 0, slot);
     if (isRead[operation] === 1) this.reads.push(slot);
-    if (providers.waits[operation] === 1) this.waiting.push(slot);
+    if (providers.requiresState[operation] === 1) this.waiting.push(slot);
     if (isOpen[operation] === 1) {
       this.open += 1;
       this.openBits[slot >>> 5] = (this.openBits[slot >>> 5] as number) | (1 << (slot & 31));

@@ -6,13 +6,13 @@ import { modelOf } from '../models/catalogue.ts';
 import { readHistory } from '../readers/read-history.ts';
 import { dovetail } from './dovetail.ts';
 import { FrontierSearch } from './frontier-search.ts';
-import { interpretAll } from './part.ts';
+import { interpretAll } from './partition.ts';
 import { possibleFinalStates } from './possible-outcomes.ts';
 import { searchProblem } from './search-problem.ts';
 
 const REGISTER = modelOf({ name: 'register' });
 
-/** Operation `i` starts at `i` ns, in a process of its own. */
+/** Operation `i` starts at `i` ns, in its own process. */
 function historyOf(operations: readonly object[], durationNs: number): History {
   const lines = operations.map((fields, index) =>
     JSON.stringify({ process: index, start_ns: index, end_ns: index + durationNs, ...fields }),
@@ -52,12 +52,12 @@ test('the final states are unknown if the budget runs out', () => {
   expect(states).toMatchObject([{ outcome: 'unknown', states: [] }]);
 });
 
-test('the turns of the interleaved searches double in length', () => {
+test('the time slices of the interleaved searches double in length', () => {
   const budget = stepBudget(1e8);
   const spend = vi.spyOn(budget, 'spend');
   const actions = interpretAll(serial(writes(10_000)).operations, REGISTER);
   expect(dovetail([actions], REGISTER, 1e9, budget).decided).toMatchObject([{ decision: 'holds' }]);
-  // Each turn is charged once per search.
+  // Each slice is charged once per search.
   const thousands = spend.mock.calls.slice(0, 4).map(([steps = 0]) => Math.round(steps / 1_000));
   expect(thousands).toEqual([2, 2, 4, 4]);
 });

@@ -1,24 +1,23 @@
 /**
- * A part of a history as the searches take it: operations numbered in the order of invocation, their kinds, and the
- * events in order.
+ * A partition prepared for the searches: operations indexed in invocation order, their kinds, and the ordered events.
  *
- * Twins are operations of the same kind. Where one of two twins was invoked earlier and need not complete later, it may
- * as well take effect first: exchanging them in an order gives an order. `twinBefore` is the one that has to go first;
- * among operations that stayed open it makes one choice out of many.
+ * Operations of the same kind are equivalent. If one was invoked earlier and completes no later than another, it can be
+ * linearized first without loss of generality, because swapping the two preserves a linearization. This symmetry
+ * reduction is most effective for open operations.
  */
 
-import type { Model, PlacedAction } from '../models/model.ts';
+import type { ActionEntry, Model } from '../models/model.ts';
 import { Automaton } from './automaton.ts';
 import type { IndexedOperations } from './indexed-operations.ts';
 import { findProviders, type Providers } from './providers.ts';
 
 export interface SearchProblem extends IndexedOperations {
-  /** -1 where there is none. */
-  readonly twinBefore: Int32Array;
+  /** The equivalent operation that must be linearized first, or -1. */
+  readonly previousEquivalent: Int32Array;
   readonly providers: Providers;
 }
 
-export function searchProblem(actions: readonly PlacedAction[], model: Model): SearchProblem {
+export function searchProblem(actions: readonly ActionEntry[], model: Model): SearchProblem {
   const count = actions.length;
   const automaton = new Automaton(model);
   const events = eventsOf(actions);
@@ -28,8 +27,8 @@ export function searchProblem(actions: readonly PlacedAction[], model: Model): S
   const invokedAt = new Int32Array(count);
   const completedAt = new Int32Array(count);
   for (let index = 0; index < count; index++) {
-    const { action, operation } = actions[index] as PlacedAction;
-    kinds[index] = automaton.numberKind(action);
+    const { action, operation } = actions[index] as ActionEntry;
+    kinds[index] = automaton.internKind(action);
     isRead[index] = action.isRead ? 1 : 0;
     isOpen[index] = operation.completed === Infinity ? 1 : 0;
     completedAt[index] = events.length + index;
@@ -39,12 +38,16 @@ export function searchProblem(actions: readonly PlacedAction[], model: Model): S
     if (event >= 0) invokedAt[event] = at;
     else completedAt[~event] = at;
   }
-  const timed = { actions, automaton, kinds, isRead, isOpen, events, invokedAt, completedAt };
-  return { ...timed, twinBefore: twinsBefore(timed), providers: findProviders(timed, model.lookAhead) };
+  const indexed = { actions, automaton, kinds, isRead, isOpen, events, invokedAt, completedAt };
+  return {
+    ...indexed,
+    previousEquivalent: findPreviousEquivalents(indexed),
+    providers: findProviders(indexed, model.lookAhead),
+  };
 }
 
-/** The part for a decision alone: states that it cannot tell apart are one. */
-export function decisionProblem(actions: readonly PlacedAction[], model: Model): SearchProblem {
+/** Like `searchProblem`, but merges states that no operation can distinguish. Valid for the verdict only. */
+export function decisionProblem(actions: readonly ActionEntry[], model: Model): SearchProblem {
   const merge = model.merge?.(actions.map(({ action }) => action));
   if (merge === undefined) return searchProblem(actions, model);
   const step: Model['step'] = (state, action) => {
@@ -54,8 +57,8 @@ export function decisionProblem(actions: readonly PlacedAction[], model: Model):
   return searchProblem(actions, { ...model, step });
 }
 
-/** At one number invocations come before completions: operations that touch overlap. */
-export function eventsOf(actions: readonly PlacedAction[]): Int32Array {
+/** On ties, invocations sort before completions, so operations whose intervals touch are concurrent. */
+export function eventsOf(actions: readonly ActionEntry[]): Int32Array {
   const completions = inOrderOfCompletion(actions);
   const events = new Int32Array(actions.length + completions.length);
   let at = 0;
@@ -69,10 +72,8 @@ export function eventsOf(actions: readonly PlacedAction[]): Int32Array {
   return events;
 }
 
-/**
- * Numbers of the operations that completed. One number holds both the time and the operation, for a sort without calls.
- */
-function inOrderOfCompletion(actions: readonly PlacedAction[]): Int32Array {
+/** Indexes of the completed operations. Time and index are packed into one number to sort without a comparator. */
+function inOrderOfCompletion(actions: readonly ActionEntry[]): Int32Array {
   const { length } = actions;
   const keys = new Float64Array(length);
   let count = 0;
@@ -82,23 +83,21 @@ function inOrderOfCompletion(actions: readonly PlacedAction[]): Int32Array {
   }
   const sorted = keys.subarray(0, count).sort();
   const operations = new Int32Array(count);
-  for (let place = 0; place < count; place++) operations[place] = (sorted[place] as number) % length;
+  for (let index = 0; index < count; index++) operations[index] = (sorted[index] as number) % length;
   return operations;
 }
 
-type Timed = Pick<SearchProblem, 'actions' | 'automaton' | 'kinds' | 'isOpen' | 'completedAt'>;
-
-function twinsBefore({ automaton, kinds, completedAt }: Timed): Int32Array {
-  const twinBefore = new Int32Array(kinds.length).fill(-1);
+function findPreviousEquivalents({ automaton, kinds, completedAt }: IndexedOperations): Int32Array {
+  const previousEquivalent = new Int32Array(kinds.length).fill(-1);
   const lastOfKind = new Int32Array(automaton.kinds.length).fill(-1);
   for (let index = 0; index < kinds.length; index++) {
     const kind = kinds[index] as number;
-    let twin = lastOfKind[kind] as number;
-    // The latest twin may complete later than this one; an earlier one may not.
-    while (twin >= 0 && (completedAt[twin] as number) > (completedAt[index] as number))
-      twin = twinBefore[twin] as number;
-    twinBefore[index] = twin;
+    let previous = lastOfKind[kind] as number;
+    // Skip equivalent operations that complete later than this one.
+    while (previous >= 0 && (completedAt[previous] as number) > (completedAt[index] as number))
+      previous = previousEquivalent[previous] as number;
+    previousEquivalent[index] = previous;
     lastOfKind[kind] = index;
   }
-  return twinBefore;
+  return previousEquivalent;
 }

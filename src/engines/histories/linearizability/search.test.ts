@@ -4,7 +4,7 @@ import { createPrng } from '../../../kernel/prng.ts';
 import { minimiseViolation } from '../explanation/minimise-history.ts';
 import type { History } from '../history.ts';
 import { type ModelSpec, modelOf } from '../models/catalogue.ts';
-import type { Model, PlacedAction } from '../models/model.ts';
+import type { ActionEntry, Model } from '../models/model.ts';
 import { RANDOM_OBJECTS, type RandomObject, randomHistory } from '../testdata/random-histories.ts';
 import { prefixOf } from './culprit.ts';
 import { DepthFirstSearch } from './depth-first-search.ts';
@@ -12,23 +12,23 @@ import type { Algorithm } from './dovetail.ts';
 import { FrontierSearch } from './frontier-search.ts';
 import { checkLinearizability } from './linearizability.ts';
 import { LinearizabilityStream } from './linearizability-stream.ts';
-import { interpretAll, partitionHistory } from './part.ts';
+import { interpretAll, partitionHistory } from './partition.ts';
 import type { LinearizabilityResult } from './result.ts';
 import { decisionProblem } from './search-problem.ts';
-import { AllOrders } from './testdata/all-orders.ts';
+import { BruteForceChecker } from './testdata/brute-force.ts';
 
-/** For each model, in all its variants; more on demand. */
+/** Histories per model, across all its variants. Set HISTORIES for more. */
 const HISTORIES = Number(process.env.HISTORIES ?? 4_000);
 const SHAPE = { operations: 5, processes: 3, openOneIn: 5, spoiltOneIn: 2 };
 
 type Verdict = 'holds' | 'violated';
-type Judged = Algorithm | 'stream' | 'whole';
+type Checker = Algorithm | 'stream' | 'whole';
 
 /**
- * One history in so many goes to each, the rest to the depth-first search: over all models that is at least as many for
- * each as for a model.
+ * Every nth history goes to the given checker, and the rest go to the depth-first search. Summed over all models, each
+ * checker gets at least HISTORIES histories.
  */
-const TURNS: readonly (readonly [Judged, number])[] = [
+const CHECKER_INTERVALS: readonly (readonly [Checker, number])[] = [
   ['whole', 23],
   ['stream', 11],
   ['frontier', 3],
@@ -38,17 +38,19 @@ describe.each(RANDOM_OBJECTS)('$name', (object) => {
   const model = modelOf(object.spec);
   const variants = RANDOM_OBJECTS.filter(({ spec }) => spec.name === object.spec.name);
 
-  it('is judged by every algorithm as by trying all orders', () => {
-    const prng = createPrng(11);
-    const orders = new AllOrders(model);
+  it('every algorithm agrees with brute force', () => {
+    const rng = createPrng(11);
+    const orders = new BruteForceChecker(model);
     const count = HISTORIES / variants.length;
     let violated = 0;
     for (let index = 0; index < count; index++) {
-      const history = randomHistory(prng, object, SHAPE);
-      const expected: Verdict = orders.exist(interpretAll(history.operations, model)) ? 'holds' : 'violated';
-      const [by]: readonly [Judged, number] = TURNS.find(([, turn]) => index % turn === 0) ?? ['depth_first', 1];
-      const verdict = judged(by, history, object, orders);
-      if (verdict !== expected) expect({ history, by, verdict }).toBe(expected);
+      const history = randomHistory(rng, object, SHAPE);
+      const expected: Verdict = orders.hasLegalOrder(interpretAll(history.operations, model)) ? 'holds' : 'violated';
+      const [checker]: readonly [Checker, number] = CHECKER_INTERVALS.find(
+        ([, interval]) => index % interval === 0,
+      ) ?? ['depth_first', 1];
+      const verdict = checkWith(checker, history, object, orders);
+      if (verdict !== expected) expect({ history, by: checker, verdict }).toBe(expected);
       violated += expected === 'violated' ? 1 : 0;
     }
     expect(violated).toBeGreaterThan(count / 50);
@@ -56,19 +58,19 @@ describe.each(RANDOM_OBJECTS)('$name', (object) => {
   }, 120_000);
 });
 
-function judged(by: Judged, history: History, object: RandomObject, orders: AllOrders): string {
-  if (by === 'whole') return byWhole(history, object, orders);
-  if (by === 'stream') return byStream(history, object).verdict;
-  return bySearch(by, history, modelOf(object.spec));
+function checkWith(checker: Checker, history: History, object: RandomObject, orders: BruteForceChecker): string {
+  if (checker === 'whole') return byWhole(history, object, orders);
+  if (checker === 'stream') return byStream(history, object).verdict;
+  return bySearch(checker, history, modelOf(object.spec));
 }
 
-/** With the order, or the reason, that it gives. */
-function byWhole(history: History, object: RandomObject, orders: AllOrders): string {
+/** Runs the full checker, and verifies its linearization or its explanation. */
+function byWhole(history: History, object: RandomObject, orders: BruteForceChecker): string {
   const model = modelOf(object.spec);
-  const found = checkLinearizability(history, object.spec, { linearize: true }, stepBudget(1e7));
-  if (found.verdict === 'holds') expectOrders(found, interpretAll(history.operations, model), orders);
-  else expectReason(found, history, model, object.spec, orders);
-  return found.verdict;
+  const result = checkLinearizability(history, object.spec, { linearize: true }, stepBudget(1e7));
+  if (result.verdict === 'holds') expectOrders(result, interpretAll(history.operations, model), orders);
+  else expectExplanation(result, history, model, object.spec, orders);
+  return result.verdict;
 }
 
 function bySearch(algorithm: Algorithm, history: History, model: Model): Verdict {
@@ -90,21 +92,21 @@ function byStream({ operations }: History, { spec }: RandomObject): ReturnType<L
   return stream.finish();
 }
 
-/** The orders are orders: they keep to time and to the model. */
+/** Verifies that the linearizations respect real-time order and the model. */
 function expectOrders(
   { linearizations }: LinearizabilityResult,
-  actions: readonly PlacedAction[],
-  orders: AllOrders,
+  actions: readonly ActionEntry[],
+  orders: BruteForceChecker,
 ): void {
-  const byId = new Map(actions.map((placed) => [placed.operation.id, placed]));
+  const byId = new Map(actions.map((entry) => [entry.operation.id, entry]));
   for (const order of linearizations ?? []) {
     let state: number | null = 0;
     let latest = -1;
     for (const id of order) {
-      const placed = byId.get(id)!;
-      state = orders.step(state ?? 0, placed);
-      if (placed.operation.completed <= latest || state === null) expect({ actions, order }).toBeUndefined();
-      latest = Math.max(latest, placed.operation.invoked);
+      const entry = byId.get(id)!;
+      state = orders.step(state ?? 0, entry);
+      if (entry.operation.completed <= latest || state === null) expect({ actions, order }).toBeUndefined();
+      latest = Math.max(latest, entry.operation.invoked);
       byId.delete(id);
     }
   }
@@ -112,21 +114,21 @@ function expectOrders(
   expect([...byId.values()].filter(({ operation }) => operation.completed !== Infinity)).toEqual([]);
 }
 
-/** The culprit is the first whose completion leaves no order, and the minimal history has none. */
-function expectReason(
+/** Verifies that the culprit is the first violating completion and that the minimal history is non-linearizable. */
+function expectExplanation(
   { violation }: LinearizabilityResult,
   history: History,
   model: Model,
   spec: ModelSpec,
-  orders: AllOrders,
+  orders: BruteForceChecker,
 ): void {
   const { culprit, operations } = violation!;
   const actions = interpretAll(operations, model);
-  const isFirst = orders.exist(prefixOf(actions, model, culprit.completed - 1));
-  const isOne = !orders.exist(prefixOf(actions, model, culprit.completed));
+  const isFirst = orders.hasLegalOrder(prefixOf(actions, model, culprit.completed - 1));
+  const isCulprit = !orders.hasLegalOrder(prefixOf(actions, model, culprit.completed));
   const minimal = minimiseViolation(violation!, spec, stepBudget(1e6));
-  const isViolated = !orders.exist(interpretAll(minimal.operations, model));
-  if (!isFirst || !isOne || !isViolated || !minimal.isMinimal) {
-    expect({ history, violation, minimal, isFirst, isOne, isViolated }).toBeUndefined();
+  const isViolated = !orders.hasLegalOrder(interpretAll(minimal.operations, model));
+  if (!isFirst || !isCulprit || !isViolated || !minimal.isMinimal) {
+    expect({ history, violation, minimal, isFirst, isOne: isCulprit, isViolated }).toBeUndefined();
   }
 }

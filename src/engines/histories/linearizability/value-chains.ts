@@ -1,18 +1,16 @@
 /**
- * Compare-and-sets on a register of which every value is written once: what replaced v by w stands right between the
- * two, so from a write on the values make a chain whose order is known and which nothing interrupts. A chain therefore
- * counts as one zone; see `zones.ts`. Linear.
+ * Handles compare-and-sets on a register with unique values. A compare-and-set from v to w makes w the immediate
+ * successor of v, so the values that follow a write form an uninterrupted chain with a known order. Each chain is
+ * therefore treated as a single zone; see `zones.ts`. Linear time.
  */
-import type { PlacedAction } from '../models/model.ts';
+import type { ActionEntry } from '../models/model.ts';
 import type { Zone } from './zones.ts';
 
-type ValueZone = Zone<PlacedAction>;
+type ValueZone = Zone<ActionEntry>;
 
-/**
- * A compare-and-set, with the zones of the value that it expected, if anybody wrote that, and of the one that it wrote.
- */
+/** A compare-and-set, with the zones of its expected value (undefined if never written) and of its new value. */
 export interface Replacement {
-  readonly cas: PlacedAction;
+  readonly cas: ActionEntry;
   readonly from: ValueZone | undefined;
   readonly to: ValueZone;
 }
@@ -20,17 +18,17 @@ export interface Replacement {
 /** The zones of one chain, in order. */
 export type Chain = readonly [ValueZone, ...ValueZone[]];
 
-/** Undefined in place of the chains: the zones that `conflict` names have no order by themselves. */
-export interface Chained {
+/** If `conflict` is set, its zones are non-linearizable on their own and `chains` is incomplete. */
+export interface ChainResult {
   readonly chains: readonly Chain[];
   readonly conflict: readonly ValueZone[] | undefined;
 }
 
-export function chainValues(zones: Iterable<ValueZone>, replacements: readonly Replacement[]): Chained {
-  const happened = happenedOf(replacements);
+export function chainValues(zones: Iterable<ValueZone>, replacements: readonly Replacement[]): ChainResult {
+  const effective = effectiveReplacements(replacements);
   const next = new Map<ValueZone, ValueZone>();
-  for (const { from, to } of happened) {
-    if (from === undefined || next.has(from)) return { chains: [], conflict: familyOf(to, happened) };
+  for (const { from, to } of effective) {
+    if (from === undefined || next.has(from)) return { chains: [], conflict: connectedZones(to, effective) };
     next.set(from, to);
   }
   const chains: Chain[] = [];
@@ -41,57 +39,57 @@ export function chainValues(zones: Iterable<ValueZone>, replacements: readonly R
     const chain: [ValueZone, ...ValueZone[]] = [zone];
     let latest = zone.last;
     for (let to = next.get(zone); to !== undefined; to = next.get(to)) {
-      if (to.first < latest) return { chains, conflict: familyOf(zone, happened) };
+      if (to.first < latest) return { chains, conflict: connectedZones(zone, effective) };
       latest = Math.max(latest, to.last);
       chained = chained + 1;
       chain.push(to);
     }
     chains.push(chain);
   }
-  // What no write leads to goes in a circle.
-  const lost =
-    chained < happened.length ? happened.find(({ to }) => !chains.some((chain) => chain.includes(to))) : undefined;
-  return { chains, conflict: lost && familyOf(lost.to, happened) };
+  // A compare-and-set that is unreachable from every write is part of a cycle.
+  const cyclic =
+    chained < effective.length ? effective.find(({ to }) => !chains.some((chain) => chain.includes(to))) : undefined;
+  return { chains, conflict: cyclic && connectedZones(cyclic.to, effective) };
 }
 
-/** One that stayed open has happened when somebody saw its value, or replaced it in turn. */
-function happenedOf(replacements: readonly Replacement[]): readonly Replacement[] {
+/** An open compare-and-set took effect if its value was read or replaced by another effective compare-and-set. */
+function effectiveReplacements(replacements: readonly Replacement[]): readonly Replacement[] {
   const byResult = new Map(replacements.map((replacement) => [replacement.to, replacement]));
-  const happened = new Set<Replacement>();
+  const effective = new Set<Replacement>();
   for (const replacement of replacements) {
     if (replacement.to.first === Infinity) continue;
-    for (let link: Replacement | undefined = replacement; link !== undefined && !happened.has(link); ) {
-      happened.add(link);
+    for (let link: Replacement | undefined = replacement; link !== undefined && !effective.has(link); ) {
+      effective.add(link);
       link = link.from && byResult.get(link.from);
     }
   }
-  return [...happened];
+  return [...effective];
 }
 
-/** All values that replaced each other, one way or the other. */
-function familyOf(zone: ValueZone, happened: readonly Replacement[]): readonly ValueZone[] {
-  const family = new Set([zone]);
-  for (let size = 0; size < family.size; ) {
-    size = family.size;
-    for (const { from, to } of happened) {
-      if (from !== undefined && (family.has(from) || family.has(to))) family.add(from).add(to);
+/** The zones connected to `zone` by compare-and-sets, in either direction. */
+function connectedZones(zone: ValueZone, effective: readonly Replacement[]): readonly ValueZone[] {
+  const component = new Set([zone]);
+  for (let size = 0; size < component.size; ) {
+    size = component.size;
+    for (const { from, to } of effective) {
+      if (from !== undefined && (component.has(from) || component.has(to))) component.add(from).add(to);
     }
   }
-  return [...family];
+  return [...component];
 }
 
 /** The zone of a chain, from its first value to its last. */
 export function zoneOfChain([start, ...rest]: Chain): ValueZone {
-  const whole = { ...start };
+  const merged = { ...start };
   for (const { first, firstBy, last, lastBy } of rest) {
-    if (first < whole.first) {
-      whole.first = first;
-      whole.firstBy = firstBy;
+    if (first < merged.first) {
+      merged.first = first;
+      merged.firstBy = firstBy;
     }
-    if (last > whole.last) {
-      whole.last = last;
-      whole.lastBy = lastBy;
+    if (last > merged.last) {
+      merged.last = last;
+      merged.lastBy = lastBy;
     }
   }
-  return whole;
+  return merged;
 }

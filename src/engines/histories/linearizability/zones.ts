@@ -1,21 +1,20 @@
 /**
- * Zones of P. Gibbons, E. Korach, "Testing Shared Memories", SIAM J. Comput. 26(4), 1997, section 4; also E. Anderson
- * et al., "What Consistency Does Your Key-Value Store Actually Provide?", HotDep 2010: for a register all of whose
- * values are written once. O(n log n).
+ * The zone algorithm for a register with unique values: P. Gibbons, E. Korach, "Testing Shared Memories", SIAM J.
+ * Comput. 26(4), 1997, section 4; also E. Anderson et al., "What Consistency Does Your Key-Value Store Actually
+ * Provide?", HotDep 2010. O(n log n).
  *
- * The write of a value and its reads, its cluster, stand together in every order. Let `first` be the earliest
- * completion in a cluster and `last` its latest invocation. Cluster A certainly begins before B ends when A.first <
- * B.last; the history is linearizable exactly when no two clusters must each begin before the other ends, no read
- * completes before its write is invoked, and nothing is read that was never written. With `first < last` the register
- * holds the value from one to the other (a forward zone); two clusters of which neither is so never conflict, which is
- * what makes the sweep below complete.
+ * A write and the reads of its value form a cluster, which is contiguous in every linearization. Let `first` be the
+ * earliest completion in a cluster and `last` its latest invocation. Cluster A must begin before B ends if A.first <
+ * B.last. The history is linearizable if and only if no two clusters must each begin before the other ends, no read
+ * completes before its write is invoked, and every value read was written. If `first < last` (a forward zone), the
+ * register holds the value throughout that interval. Two backward zones never conflict, so the sweep below is complete.
  */
 
 import { bisect } from '../bisect.ts';
 
 /**
- * A cluster, with the operations at both ends of its zone; undefined ones are those of the initial value, written
- * before all time.
+ * A cluster, with the operations at both ends of its zone. Undefined stands for the implicit write of the initial
+ * value.
  */
 export interface Zone<T> {
   readonly write: T | undefined;
@@ -44,9 +43,7 @@ export function addRead<T>(zone: Zone<T>, read: T, invoked: number, completed: n
   }
 }
 
-/**
- * Two clusters of which each begins before the other ends. An open write that nobody has read may never have happened.
- */
+/** Finds two clusters that must each begin before the other ends. Ignores open writes that were never read. */
 export function findConflict<T>(zones: readonly Zone<T>[]): readonly [Zone<T>, Zone<T>] | undefined {
   const seen = zones.filter(({ first }) => first !== Infinity);
   const forward = seen.filter(({ first, last }) => first < last).sort((a, b) => a.first - b.first);
@@ -57,9 +54,9 @@ export function findConflict<T>(zones: readonly Zone<T>[]): readonly [Zone<T>, Z
   }
   for (const zone of seen) {
     if (zone.first < zone.last) continue;
-    // The last of the disjoint forward zones that begins before this one ends.
-    const around = forward[bisect(forward.length, (place) => (forward[place] as Zone<T>).first < zone.last) - 1];
-    if (around !== undefined && zone.first < around.last) return [around, zone];
+    // The forward zones are disjoint, so only the last one that begins before this zone ends can contain it.
+    const enclosing = forward[bisect(forward.length, (index) => (forward[index] as Zone<T>).first < zone.last) - 1];
+    if (enclosing !== undefined && zone.first < enclosing.last) return [enclosing, zone];
   }
   return undefined;
 }

@@ -1,14 +1,14 @@
 /**
- * The messages that producers sent to a partitioned log such as Kafka's, and that consumers polled.
+ * Extracts the messages that were sent to and polled from a partitioned log such as Kafka.
  *
- * Jepsen writes `[[:send k v]]`, answered with `[[:send k [offset v]]]`, and `[[:poll]]`, answered with
- * `[[:poll {k [[offset v] …]}]]`. Other recorders write down the message, or what their client returned for it:
+ * Jepsen records `[[:send k v]]`, completed as `[[:send k [offset v]]]`, and `[[:poll]]`, completed as `[[:poll {k
+ * [[offset v] …]}]]`. Other recorders log the bare message or the client's record:
  * `{"partition":0,"offset":5,"value":"a"}`.
  */
 
 import type { Operation, Value } from '../history.ts';
-import { verbOf, verbTable } from '../models/fit.ts';
-import { isList, isObject, type Members, sameValue } from '../values.ts';
+import { verbOf, verbTable } from '../models/actions.ts';
+import { isList, isObject, type JsonObject, sameValue } from '../values.ts';
 
 const VERBS = verbTable({
   send: ['send', 'produce'],
@@ -19,47 +19,47 @@ const VERBS = verbTable({
   other: ['commit', 'debug-topic-partitions'],
 });
 
-/** Of what clients return for a message, or are given to send. */
+/** The fields of a client's producer and consumer records. */
 const ENVELOPE: ReadonlySet<string> = new Set(['topic', 'partition', 'offset', 'key', 'value', 'timestamp', 'headers']);
 
 export interface Message {
   readonly value: Value;
-  /** Undefined where the recording does not name it. */
+  /** Undefined if the history does not name the partition. */
   readonly partition: string | undefined;
   readonly offset: number | undefined;
 }
 
-export interface Exchange {
+export interface LogCall {
   readonly operation: Operation;
   readonly sent: readonly Message[];
   readonly polled: readonly Message[];
-  /** Whether it asked for messages, answered or not. */
+  /** Whether the operation polls, regardless of its outcome. */
   readonly isPoll: boolean;
-  /** Where the consumer reads next: `assigned` by itself, or `moved` by what may be anybody. */
+  /** The effect on the consumer's position: `assigned` explicitly, or `moved` by a seek, subscription or crash. */
   readonly position: 'kept' | 'assigned' | 'moved';
 }
 
-/** Whether the operations are those of producers, and perhaps consumers, of a log. */
-export function isOfMessages(operations: readonly Operation[]): boolean {
+/** Whether the history contains sends to a log. */
+export function isMessageLogHistory(operations: readonly Operation[]): boolean {
   return operations.some(
     ({ f, input }) => f === 'send' || f === 'produce' || (f === 'txn' && microsIn(input) !== undefined),
   );
 }
 
-export function readExchange(operation: Operation): Exchange {
+export function readLogCall(operation: Operation): LogCall {
   const verb = verbOf('log', VERBS, operation);
   const position = verb === 'assign' ? 'assigned' : verb === 'move' ? 'moved' : 'kept';
   const base = { operation, position, sent: [], polled: [], isPoll: verb === 'poll' } as const;
   const { input, output, outcome } = operation;
-  const asked = microsIn(input);
-  if (asked !== undefined) {
-    const answered = (outcome === 'ok' ? microsIn(output) : undefined) ?? [];
-    const isPoll = asked.some(([f]) => f === 'poll');
-    const polled = answered.flatMap(([f, result = null]) => (f === 'poll' ? messagesIn(result, undefined) : []));
-    return { ...base, isPoll, sent: asked.flatMap((micro, index) => sentBy(micro, answered[index])), polled };
+  const invoked = microsIn(input);
+  if (invoked !== undefined) {
+    const completed = (outcome === 'ok' ? microsIn(output) : undefined) ?? [];
+    const isPoll = invoked.some(([f]) => f === 'poll');
+    const polled = completed.flatMap(([f, result = null]) => (f === 'poll' ? messagesIn(result, undefined) : []));
+    return { ...base, isPoll, sent: invoked.flatMap((micro, index) => sentBy(micro, completed[index])), polled };
   }
   const partition = partitionOf(operation.key);
-  if (verb === 'send') return { ...base, sent: [sentAlone(operation, partition)] };
+  if (verb === 'send') return { ...base, sent: [sentMessage(operation, partition)] };
   return verb === 'poll' && outcome === 'ok' ? { ...base, polled: messagesIn(output, partition) } : base;
 }
 
@@ -71,23 +71,21 @@ function microsIn(value: Value): readonly Micro[] | undefined {
   return micros.length === value.length ? micros : undefined;
 }
 
-function sentBy([f, key, value = null]: Micro, answered: Micro | undefined): Message[] {
+function sentBy([f, key, value = null]: Micro, completed: Micro | undefined): Message[] {
   if (f !== 'send') return [];
-  const stored = answered?.[2] ?? null;
+  const stored = completed?.[2] ?? null;
   const offset = isList(stored) && sameValue(stored[1] ?? null, value) ? offsetOf(stored[0]) : undefined;
   return [{ value, partition: partitionOf(key), offset }];
 }
 
-/**
- * A client returns where the message was stored, or just its offset; a recorder that repeats the message says neither.
- */
-function sentAlone({ input, output }: Operation, partition: string | undefined): Message {
-  const given = messageIn(input, partition);
-  if (!isObject(output)) return { ...given, offset: sameValue(input, output) ? undefined : offsetOf(output) };
-  return { ...given, partition: placeIn(output) ?? given.partition, offset: offsetOf(output.offset) };
+/** The output of a send is the record's metadata or just its offset. An echo of the message provides neither. */
+function sentMessage({ input, output }: Operation, partition: string | undefined): Message {
+  const message = messageIn(input, partition);
+  if (!isObject(output)) return { ...message, offset: sameValue(input, output) ? undefined : offsetOf(output) };
+  return { ...message, partition: topicPartitionOf(output) ?? message.partition, offset: offsetOf(output.offset) };
 }
 
-/** A list of messages, one alone, or lists by partition. */
+/** Parses a list of messages, a single message, or lists keyed by partition. */
 function messagesIn(output: Value, partition: string | undefined): Message[] {
   if (output === null) return [];
   if (isList(output)) return output.map((each) => messageIn(each, partition));
@@ -105,14 +103,18 @@ function messagesIn(output: Value, partition: string | undefined): Message[] {
 
 function messageIn(value: Value, partition: string | undefined): Message {
   if (!isObject(value) || !isEnvelope(value)) return { value, partition, offset: undefined };
-  return { value: value.value ?? null, partition: placeIn(value) ?? partition, offset: offsetOf(value.offset) };
+  return {
+    value: value.value ?? null,
+    partition: topicPartitionOf(value) ?? partition,
+    offset: offsetOf(value.offset),
+  };
 }
 
-function isEnvelope(members: Members): boolean {
-  return Object.hasOwn(members, 'value') && Object.keys(members).every((name) => ENVELOPE.has(name));
+function isEnvelope(fields: JsonObject): boolean {
+  return Object.hasOwn(fields, 'value') && Object.keys(fields).every((name) => ENVELOPE.has(name));
 }
 
-function placeIn({ topic, partition }: Members): string | undefined {
+function topicPartitionOf({ topic, partition }: JsonObject): string | undefined {
   const names = [topic, partition].flatMap((each) => partitionOf(each) ?? []);
   return names.length === 0 ? undefined : names.join('-');
 }
@@ -121,7 +123,7 @@ function partitionOf(name: Value | undefined): string | undefined {
   return typeof name === 'string' || typeof name === 'number' ? String(name) : undefined;
 }
 
-/** Clients return offsets as text where numbers would round them. */
+/** Some clients return offsets as strings to avoid rounding. */
 function offsetOf(offset: Value | undefined): number | undefined {
   if (typeof offset === 'string' && /^\d+$/.test(offset)) return Number(offset);
   return typeof offset === 'number' && Number.isSafeInteger(offset) && offset >= 0 ? offset : undefined;

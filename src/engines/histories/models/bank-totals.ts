@@ -1,28 +1,28 @@
 /**
- * What a bank test asks: transfers move money and make none, so every read shows the same total, and no account is
- * overdrawn. Snapshot isolation promises that as much as serializability does. Which balances a read may show at its
- * time is not looked at; linearizability asks that.
+ * The invariants of Jepsen's bank test: transfers conserve money, so every read shows the same total, and no account is
+ * overdrawn. Both snapshot isolation and serializability guarantee this. Whether individual balances are up to date is
+ * left to the linearizability check.
  *
- * One pass over the reads. The first one tells the total.
+ * The first read defines the expected total.
  */
 
 import type { Operation } from '../history.ts';
 import { show } from '../values.ts';
+import { failModelMismatch } from './actions.ts';
 import { balancesIn } from './bank.ts';
-import { misfit } from './fit.ts';
 
 export interface BankTotals {
-  /** Of the first read; undefined where nobody read. */
+  /** The total of the first read. Undefined if there are no reads. */
   readonly total: number | undefined;
   readonly first: Operation | undefined;
   readonly reads: number;
-  /** The first read with another total. */
+  /** The first read with a different total. */
   readonly wrong: Operation | undefined;
   readonly wrongReads: number;
-  /** Over all reads. */
-  readonly least: number;
-  readonly most: number;
-  /** The first read that shows an account below zero, where the first of all shows none. */
+  /** Minimum and maximum total over all reads. */
+  readonly min: number;
+  readonly max: number;
+  /** The first read with a negative balance. Undefined if the initial read already has one. */
   readonly overdrawn: { readonly read: Operation; readonly account: string; readonly balance: number } | undefined;
 }
 
@@ -43,8 +43,8 @@ export function bankTotals(operations: readonly Operation[]): BankTotals {
     reads: reads.length,
     wrong: wrong[0],
     wrongReads: wrong.length,
-    least: totals.reduce((least, each) => Math.min(least, each), Infinity),
-    most: totals.reduce((most, each) => Math.max(most, each), -Infinity),
+    min: totals.reduce((min, each) => Math.min(min, each), Infinity),
+    max: totals.reduce((max, each) => Math.max(max, each), -Infinity),
     overdrawn:
       read === undefined || account === undefined ? undefined : { read, account: account[0], balance: account[1] },
   };
@@ -62,7 +62,7 @@ function balancesOf(read: Operation): (readonly [string, number])[] {
   const { output } = read;
   const balances = balancesIn(output);
   if (balances === undefined) return failOnRead(read);
-  // An account that a read does not find counts as empty, so that its money is missed.
+  // A missing account counts as 0, so that its balance is reported as missing from the total.
   return Object.entries(balances).map(([account, balance]) => {
     if (typeof balance === 'number' || balance === null) return [account, balance ?? 0] as const;
     return failOnRead(read);
@@ -70,7 +70,7 @@ function balancesOf(read: Operation): (readonly [string, number])[] {
 }
 
 function failOnRead(read: Operation): never {
-  return misfit(read, 'a read of a bank returns all balances', {
+  return failModelMismatch(read, 'a bank read must return all balances', {
     received: show(read.output),
     expected: '{"a": 10, "b": 5} or [10, 5]',
     nextStep: 'record the balances of all accounts, or check which model the history is for',

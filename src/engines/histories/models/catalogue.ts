@@ -1,6 +1,4 @@
-/**
- * All models by name, as a caller asks for them.
- */
+/** The built-in models, by name. */
 import { bankModel } from './bank.ts';
 import { counterModel } from './counter.ts';
 import type { Model } from './model.ts';
@@ -29,7 +27,7 @@ const MODELS = {
 };
 
 type Options<Name extends keyof typeof MODELS> =
-  Parameters<(typeof MODELS)[Name]> extends [infer Given] ? Given : object;
+  Parameters<(typeof MODELS)[Name]> extends [infer FirstParameter] ? FirstParameter : object;
 
 /** The name of a model with its options. */
 export type ModelSpec = { [Name in keyof typeof MODELS]: { readonly name: Name } & Options<Name> }[keyof typeof MODELS];

@@ -1,12 +1,20 @@
 /**
- * A counter: increments and decrements by an amount (1 unless given), reads, and writes of a whole new value. An
- * increment that returns a number returns the new value; `fetch-add` returns the one before.
+ * A counter: increments and decrements (by 1 by default), reads, and writes that replace the value. If an increment
+ * returns a number, it is the new value; `fetch-add` returns the previous value.
  */
 
 import { renderReceived } from '../../../kernel/failure.ts';
 import type { Operation, Value } from '../history.ts';
 import { show } from '../values.ts';
-import { changeAction, integerInput, misfit, readAction, verbOf, verbTable, wholeOf } from './fit.ts';
+import {
+  failModelMismatch,
+  integerInput,
+  readAction,
+  updateAction,
+  verbOf,
+  verbTable,
+  wholeObjectOf,
+} from './actions.ts';
 import type { Action, Model } from './model.ts';
 
 const VERBS = verbTable({
@@ -37,19 +45,19 @@ export function counterModel({ initial = 0 }: { readonly initial?: number }): Mo
 
 function interpret(operation: Operation): Action | undefined {
   const verb = verbOf('counter', VERBS, operation);
-  const touches = wholeOf(operation);
+  const touches = wholeObjectOf(operation);
   const { outcome, output } = operation;
   if (outcome === 'failed' || (verb === 'read' && outcome === 'open')) return undefined;
-  if (verb === 'write') return changeAction('write', integerInput(operation, 0), touches);
-  if (verb === 'delete') return changeAction('write', 0, touches);
+  if (verb === 'write') return updateAction('write', integerInput(operation, 0), touches);
+  if (verb === 'delete') return updateAction('write', 0, touches);
   if (verb !== 'read') {
     const amount = integerInput(operation, 1) * (verb === 'subtract' ? -1 : 1);
-    const change = changeAction(verb === 'fetch' ? 'fetch' : 'add', amount, touches);
+    const change = updateAction(verb === 'fetch' ? 'fetch' : 'add', amount, touches);
     return typeof output === 'number' && outcome === 'ok' ? { ...change, result: output } : change;
   }
-  // A key that nobody has counted yet reads as nothing.
+  // A key that was never incremented reads as null.
   if (typeof output === 'number' || output === null) return readAction('read', null, output ?? 0, touches);
-  return misfit(operation, 'a counter reads as a number', {
+  return failModelMismatch(operation, 'a counter read must return a number', {
     received: renderReceived(output),
     expected: 'a number',
     nextStep: 'check which model the history is for',
@@ -63,6 +71,6 @@ function asNumber(value: Value): number {
 function describe({ f, argument, result = null }: Action): string {
   if (f === 'read') return `read ${show(result)}`;
   if (f === 'write') return `wrote ${show(argument)}`;
-  const did = asNumber(argument) < 0 ? `subtracted ${-asNumber(argument)}` : `added ${asNumber(argument)}`;
-  return result === null ? did : `${did} and got ${show(result)}`;
+  const description = asNumber(argument) < 0 ? `subtracted ${-asNumber(argument)}` : `added ${asNumber(argument)}`;
+  return result === null ? description : `${description} and got ${show(result)}`;
 }

@@ -3,12 +3,12 @@ import { expect, test } from 'vitest';
 import { stepBudget } from '../../../kernel/budget.ts';
 import type { History } from '../history.ts';
 import { checkLinearizability } from '../linearizability/linearizability.ts';
-import { interpretAll } from '../linearizability/part.ts';
+import { interpretAll } from '../linearizability/partition.ts';
 import { readHistory } from '../readers/read-history.ts';
 import { modelOf } from './catalogue.ts';
 import { findPriorValues } from './prior-values.ts';
 
-/** The operations do not overlap, unless they give their own times. */
+/** The operations are sequential unless they specify their own times. */
 function historyOf(...operations: readonly object[]): History {
   const lines = operations.map((fields, index) =>
     JSON.stringify({ process: index, start_ns: 10 * index, end_ns: 10 * index + 5, ...fields }),
@@ -16,7 +16,7 @@ function historyOf(...operations: readonly object[]): History {
   return readHistory([lines.join('\n')]);
 }
 
-test('a witness can drop a dequeue that found the queue empty and keep an unanswered dequeue', () => {
+test('a witness can drop an empty dequeue and keep an open dequeue', () => {
   const model = modelOf({ name: 'fifo-queue' });
   const { operations } = historyOf(
     { f: 'dequeue', output: null },

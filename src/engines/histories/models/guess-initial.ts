@@ -1,37 +1,37 @@
 /**
- * Finds out what a history shows of the value that an object had before it: a usual first value, 0 or an empty text,
- * that was seen before it can have been written.
+ * Infers an object's initial value from the history: a common default (0 or the empty string) that was read before it
+ * could have been written.
  */
 
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import type { Operation, Value } from '../history.ts';
-import { READING_WORDS } from '../meaning/words.ts';
+import { READ_FUNCTIONS } from '../interpretation/function-names.ts';
 import { isList, lineOf } from '../values.ts';
 
 export interface GuessedInitial {
   readonly value: Value;
-  /** Of the read that shows it. */
+  /** Line of the read that observed the value. */
   readonly line: number;
 }
 
-/** Undefined where nothing shows that it is another value than null. */
+/** Undefined if nothing suggests an initial value other than null. */
 export function guessInitial(operations: readonly Operation[]): GuessedInitial | undefined {
   const accesses = operations.flatMap(accessesOf);
-  const possibleFrom = firstPossible(accesses);
-  const shows = accesses.find(({ name, isRead, value, operation }) => {
+  const possibleFrom = earliestWrites(accesses);
+  const evidence = accesses.find(({ name, isRead, value, operation }) => {
     const isUnwritten = operation.completed < (possibleFrom.get(name) ?? Infinity);
-    return isRead && operation.outcome === 'ok' && USUAL_INITIALS.has(value) && isUnwritten;
+    return isRead && operation.outcome === 'ok' && COMMON_INITIAL_VALUES.has(value) && isUnwritten;
   });
-  if (shows === undefined) return undefined;
-  const { value, operation } = shows;
+  if (evidence === undefined) return undefined;
+  const { value, operation } = evidence;
   return { value, line: lineOf(operation) };
 }
 
 /**
- * From which event on a value can have been there, if the object was null at first. A compare-and-set writes nothing
- * before the value that it expects is there: `cas [0 0]` does not explain a 0.
+ * The earliest event at which each value can exist, given an initial value of null. A compare-and-set cannot write
+ * before its expected value exists, so `cas [0 0]` does not explain a 0.
  */
-function firstPossible(accesses: readonly Access[]): ReadonlyMap<string, number> {
+function earliestWrites(accesses: readonly Access[]): ReadonlyMap<string, number> {
   const possibleFrom = new Map<string, number>();
   const waiting = new Map<string, string[]>();
   for (const { name, isRead, needs, operation } of accesses) {
@@ -51,17 +51,17 @@ function firstPossible(accesses: readonly Access[]): ReadonlyMap<string, number>
   return possibleFrom;
 }
 
-/** Any other value that nobody wrote is more likely a mistake of the store. */
-const USUAL_INITIALS: ReadonlySet<Value> = new Set<Value>([0, '']);
+/** Any other unwritten value more likely indicates a bug in the store. */
+const COMMON_INITIAL_VALUES: ReadonlySet<Value> = new Set<Value>([0, '']);
 
 export interface Access {
   readonly key: Value;
-  /** Of the key with the value. */
+  /** Identifies the (key, value) pair. */
   readonly name: string;
   readonly isRead: boolean;
-  /** Returned or written; what a compare-and-set writes. */
+  /** The value read or written. */
   readonly value: Value;
-  /** The name of what a compare-and-set expects, unless that is null. */
+  /** For a compare-and-set, the `name` of its expected value, unless that value is null. */
   readonly needs?: string;
   readonly operation: Operation;
 }
@@ -70,13 +70,13 @@ export function accessesOf(operation: Operation): readonly Access[] {
   const { f, key = null, input, output } = operation;
   if (f === 'txn') return microAccesses(operation);
   if (f === 'cas' && isList(input)) {
-    // One that was done has read what it expected.
+    // A successful compare-and-set also reads its expected value.
     const [expected = null, next = null] = input;
     const seen = accessTo(key, expected, true, operation);
     const written = accessTo(key, next, false, operation);
     return [seen, expected === null ? written : { ...written, needs: seen.name }];
   }
-  const isRead = READING_WORDS.has(f);
+  const isRead = READ_FUNCTIONS.has(f);
   return [accessTo(key, isRead ? output : input, isRead, operation)];
 }
 

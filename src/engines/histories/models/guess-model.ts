@@ -1,17 +1,13 @@
-/**
- * Finds out what a history is of, by its operations: the first model that knows them all.
- */
+/** Infers the model of a history: the first model that supports all its operations. */
 
 import { attempt, fail } from '../../../kernel/failure.ts';
 import type { Operation } from '../history.ts';
-import { isOfMessages } from '../messages/read-messages.ts';
+import { isMessageLogHistory } from '../messages/read-messages.ts';
 import { isList } from '../values.ts';
 import { balancesIn } from './bank.ts';
 import { type ModelSpec, modelOf } from './catalogue.ts';
 
-/**
- * Those that need no further words, in the order in which they are tried: what a simpler one explains needs no other.
- */
+/** The models that need no options, simplest first. */
 const CANDIDATES = [
   'register',
   'cas-register',
@@ -28,60 +24,62 @@ const CANDIDATES = [
 
 export type GuessedModel = (typeof CANDIDATES)[number] | 'unordered-queue' | 'log';
 
-/** As many operations show it; the check itself looks at all. */
-const LOOKED_AT_MAX = 20_000;
+/** Sample size for inference. The check itself covers all operations. */
+const SAMPLE_MAX = 20_000;
 
 export function guessModel(operations: readonly Operation[]): GuessedModel {
-  const sample = operations.slice(0, LOOKED_AT_MAX);
+  const sample = operations.slice(0, SAMPLE_MAX);
   if (readsOnlyBalances(sample)) return 'bank';
-  if (isOfMessages(sample)) return 'log';
+  if (isMessageLogHistory(sample)) return 'log';
   if (sample.some(({ f }) => f === 'drain')) return 'unordered-queue';
-  return firstThatKnows(sample) ?? failOnWords(sample);
+  return firstSupportingModel(sample) ?? failNoModel(sample);
 }
 
-function firstThatKnows(operations: readonly Operation[]): GuessedModel | undefined {
+function firstSupportingModel(operations: readonly Operation[]): GuessedModel | undefined {
   return CANDIDATES.find((name) => {
     const model = modelOf({ name });
-    return attempt(() => operations.map((operation) => model.interpret(asAsked(operation)))).ok;
+    return attempt(() => operations.map((operation) => model.interpret(asInvocation(operation)))).ok;
   });
 }
 
-/** What a transaction that failed asked for tells the kind as well. */
-function asAsked(operation: Operation): Operation {
+/** Treats a failed transaction as open, because its micro-operations still identify the workload. */
+function asInvocation(operation: Operation): Operation {
   return operation.f === 'txn' && operation.outcome === 'failed' ? { ...operation, outcome: 'open' } : operation;
 }
 
-/** Nobody writes, and each read returns several numbers by name: the accounts of a bank. */
+/** Whether the history has only reads, each of which returns several named numbers, as in a bank test. */
 function readsOnlyBalances(operations: readonly Operation[]): boolean {
-  const answered = operations.filter(({ outcome }) => outcome === 'ok');
+  const completed = operations.filter(({ outcome }) => outcome === 'ok');
   return (
-    answered.length > 0 &&
+    completed.length > 0 &&
     operations.every(({ f }) => f === 'read') &&
-    answered.every(({ output }) => {
+    completed.every(({ output }) => {
       const balances = isList(output) ? [] : Object.values(balancesIn(output) ?? {});
       return balances.length > 1 && balances.every((balance) => typeof balance === 'number');
     })
   );
 }
 
-function failOnWords(operations: readonly Operation[]): never {
+function failNoModel(operations: readonly Operation[]): never {
   const counts = new Map<string, number>();
   for (const { f } of operations) counts.set(f, (counts.get(f) ?? 0) + 1);
-  const words = [...counts].sort(([, one], [, other]) => one - other).map(([word]) => word);
-  const odd = words.find((word) => firstThatKnows(operations.filter(({ f }) => f !== word)) !== undefined);
-  // Or else the rarest is most likely the one that does not belong there.
-  const word = odd ?? words[0] ?? '';
-  const line = operations.find(({ f }) => f === word)?.invokedLine ?? 1;
+  const names = [...counts].sort(([, one], [, other]) => one - other).map(([name]) => name);
+  const unsupported = names.find(
+    (name) => firstSupportingModel(operations.filter(({ f }) => f !== name)) !== undefined,
+  );
+  // Otherwise the rarest function is the most likely outlier.
+  const name = unsupported ?? names[0] ?? '';
+  const line = operations.find(({ f }) => f === name)?.invokedLine ?? 1;
   return fail('input/missing', {
-    message: `no model is given, and none supports all operations of the history; see ${word} in line ${line}`,
+    message: `no model is given, and none supports all operations of the history; see ${name} in line ${line}`,
     path: 'model',
     received: `operations ${[...counts.keys()].slice(0, 10).join(', ')}`,
-    expected: `one of ${CANDIDATES.join(', ')}, or a table of your own`,
-    nextStep: `set model, or say which operation it is: map ["write=${word}"]${odd === undefined ? '' : '; if it only reads, the others can be checked without its lines'}`,
+    expected: `one of ${CANDIDATES.join(', ')}, or a custom table`,
+    nextStep: `set model, or map the operation to a supported one: map ["write=${name}"]${unsupported === undefined ? '' : '; if it is read-only, remove its lines to check the other operations'}`,
   });
 }
 
-/** The balances that were read before any transfer was asked for. */
+/** The balances of a read that completed before the first transfer was invoked. */
 export function guessBalances(operations: readonly Operation[]): Readonly<Record<string, number>> | undefined {
   const transfer = operations.find(({ f, outcome }) => f === 'transfer' && outcome !== 'failed');
   const read = operations.find(({ f, outcome }) => f !== 'transfer' && outcome === 'ok');

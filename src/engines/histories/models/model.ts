@@ -1,79 +1,77 @@
 /**
- * What an object may do: its first state and, for each operation, in which states it may return what it returned and
- * what it leaves behind. Checkers number states and actions themselves; a model only says what they are.
+ * The sequential specification of an object: its initial state and a step function. Checkers intern states and actions
+ * themselves.
  *
- * States are plain values. Two states are the same when their canonical JSON is, so a model keeps what has no order
- * (the elements of a set) sorted.
+ * States are plain values, equal if their canonical JSON is equal, so a model must keep unordered data (such as the
+ * elements of a set) sorted.
  */
 import type { Operation, Value } from '../history.ts';
 
 export interface Model {
   readonly name: string;
   readonly initial: Value;
-  /** All keys are one object: operations may touch several at once. */
+  /** Whether all keys form one object, so that an operation may access several keys. */
   readonly isOneObject?: boolean;
   /**
-   * What an operation did, in the model's own words; undefined when it says nothing (it failed, or is an open read).
-   * Fails when it does not fit.
+   * Converts an operation to an action. Returns undefined if the operation is irrelevant (failed, or an open read), and
+   * fails if it does not match the model.
    */
   readonly interpret: (operation: Operation) => Action | undefined;
-  /** The state after `action`; undefined where it cannot happen. */
+  /** The state after `action`, or undefined if the action is illegal. */
   readonly step: (state: Value, action: Action) => Value | undefined;
-  /**
-   * What `action`, whose result is not known, would return in a state; absent where the model's operations return
-   * nothing.
-   */
+  /** The result that `action` would return in `state`. Absent if the model's operations return nothing. */
   readonly returns?: (state: Value, action: Action) => Value | undefined;
-  /** What was done, to stand behind a name: `read 3`, `added 5 to the set`. */
+  /** A verb phrase that follows a process name: `read 3`, `added 5 to the set`. */
   readonly describe: (action: Action) => string;
   readonly describeState: (state: Value) => string;
   readonly lookAhead?: LookAhead;
   /**
-   * Gives one value to all states between which these actions cannot tell, now or after whatever else of them happens.
-   * Serves decisions; what is merged is no longer what the object was.
+   * Returns a function that maps states that these actions can never distinguish to one representative. Valid for the
+   * verdict only, since a merged state is not a real state of the object.
    */
   readonly merge?: (actions: readonly Action[]) => ((state: Value) => Value) | undefined;
   /**
-   * The operations that have to go when the one at `index` is left out of a history, for what is left to prove anything
-   * about the whole.
+   * The operations that must be removed together with the one at `index`, so that a violation in the smaller history
+   * implies a violation in the original.
    */
-  readonly dependents?: (actions: readonly PlacedAction[], index: number) => readonly number[];
-  /** The polynomial algorithm that may serve; it looks itself whether its precondition holds. */
-  readonly shortcut?: Shortcut;
+  readonly dependents?: (actions: readonly ActionEntry[], index: number) => readonly number[];
+  /** The polynomial algorithm that may apply. The algorithm checks its own precondition. */
+  readonly fastPath?: FastPath;
 }
 
-export type Shortcut = 'register' | 'growing' | 'queue' | 'stack';
+export type FastPath = 'register' | 'growing' | 'queue' | 'stack';
 
 export interface Action {
   /** The model's verb. */
   readonly f: string;
   readonly argument: Value;
-  /** What it returned; undefined when that is not known or there is nothing to return. */
+  /** Undefined if the result is unknown or the action returns nothing. */
   readonly result: Value | undefined;
-  /** Leaves every state as it is. */
+  /** Whether the action never changes the state. */
   readonly isRead: boolean;
-  readonly touches: Touched;
+  readonly touches: Footprint;
 }
 
-/** Objects are judged one by one, and so are parts of an object that no operation touches together. */
-export interface Touched {
+/** The data that an action accesses, which determines how the history is partitioned. */
+export interface Footprint {
   readonly object: Value;
   readonly parts: readonly Value[] | 'all';
 }
 
-export interface PlacedAction {
+export interface ActionEntry {
   readonly action: Action;
   readonly operation: Operation;
 }
 
 /**
- * For dropping branches early: an operation that waits for a state (a read, a compare-and-set) must still find one.
+ * Enables early pruning: an operation that requires a particular state (a read, a compare-and-set) must still be able
+ * to reach it.
  */
 export interface LookAhead {
-  /** True for actions that wait for a state. */
-  readonly waits: (action: Action) => boolean;
-  /** False when `action` can only happen in `state` or later after an action that `provides` for it. */
-  readonly mayCome: (state: Value, action: Action) => boolean;
-  /** True when `provider` may make `action` possible whatever the state was before. */
+  /** Whether the action is legal only in particular states. */
+  readonly requiresState: (action: Action) => boolean;
+  /** False if, starting from `state`, `action` can become legal only after an action that `provides` for it. */
+  readonly mayBecomeLegal: (state: Value, action: Action) => boolean;
+  /** Whether `provider` may make `action` legal regardless of the previous state. */
   readonly provides: (provider: Action, action: Action) => boolean;
 }

@@ -1,13 +1,10 @@
-/**
- * A lock: it is acquired when free and released when held. Who releases it does not matter: many locks let anybody do
- * so.
- */
+/** A lock that can be acquired when free and released when held. Any process may release it, as many locks allow. */
 import type { Operation } from '../history.ts';
-import { LOCK_WORDS } from '../meaning/words.ts';
-import { changeAction, verbOf, verbTable, wholeOf } from './fit.ts';
-import type { Action, Model, PlacedAction } from './model.ts';
+import { LOCK_FUNCTIONS } from '../interpretation/function-names.ts';
+import { updateAction, verbOf, verbTable, wholeObjectOf } from './actions.ts';
+import type { Action, ActionEntry, Model } from './model.ts';
 
-const VERBS = verbTable({ acquire: LOCK_WORDS, release: ['release', 'unlock'] });
+const VERBS = verbTable({ acquire: LOCK_FUNCTIONS, release: ['release', 'unlock'] });
 
 export function mutexModel(): Model {
   return {
@@ -26,11 +23,11 @@ export function mutexModel(): Model {
 
 function interpret(operation: Operation): Action | undefined {
   const verb = verbOf('mutex', VERBS, operation);
-  return operation.outcome === 'failed' ? undefined : changeAction(verb, null, wholeOf(operation));
+  return operation.outcome === 'failed' ? undefined : updateAction(verb, null, wholeObjectOf(operation));
 }
 
-/** An acquisition goes with the release by the same process that follows it, and the other way round. */
-function partnerOf(actions: readonly PlacedAction[], index: number): readonly number[] {
+/** Pairs an acquire with the next release by the same process, and vice versa. */
+function partnerOf(actions: readonly ActionEntry[], index: number): readonly number[] {
   const process = actions[index]?.operation.process;
   const own = actions.flatMap(({ operation }, other) => (operation.process === process ? [other] : []));
   const at = own.indexOf(index);

@@ -1,12 +1,12 @@
 /**
- * The FIFO queue and the stack: elements go in at one end and come out at the same or the other. Taking from an empty
- * one returns null (or the texts `empty`, `exhausted`). An open take removes what is next, if anything is.
+ * FIFO queue and stack models. A take from an empty container returns null (or the string `empty` or `exhausted`). An
+ * open take removes the next element, if there is one.
  */
 
 import type { Operation, Value } from '../history.ts';
 import { isList, sameValue, show } from '../values.ts';
-import { changeAction, type Verbs, verbOf, verbTable, wholeOf } from './fit.ts';
-import type { Action, Model, PlacedAction } from './model.ts';
+import { updateAction, type Verbs, verbOf, verbTable, wholeObjectOf } from './actions.ts';
+import type { Action, ActionEntry, Model } from './model.ts';
 
 interface Discipline {
   readonly name: string;
@@ -16,7 +16,7 @@ interface Discipline {
   readonly takeWord: string;
 }
 
-const EMPTY_WORDS: readonly Value[] = [null, 'empty', 'exhausted'];
+const EMPTY_RESULTS: readonly Value[] = [null, 'empty', 'exhausted'];
 
 const FIFO: Discipline = {
   name: 'fifo-queue',
@@ -34,22 +34,22 @@ const STACK: Discipline = {
 };
 
 export function fifoQueueModel(): Model {
-  return { ...modelOf(FIFO), shortcut: 'queue' };
+  return { ...modelOf(FIFO), fastPath: 'queue' };
 }
 
 export function stackModel(): Model {
-  return { ...modelOf(STACK), shortcut: 'stack' };
+  return { ...modelOf(STACK), fastPath: 'stack' };
 }
 
-/** The verbs and the reading are those of the unordered queue too. */
+/** Shared with the unordered queue. */
 export function interpretQueue(name: string, verbs: Verbs, operation: Operation): Action | undefined {
   const { outcome, input, output } = operation;
   const verb = verbOf(name, verbs, operation);
   if (outcome === 'failed') return undefined;
-  if (verb === 'put') return changeAction('put', input, wholeOf(operation));
-  if (outcome === 'open') return changeAction('take', null, wholeOf(operation));
-  const result = EMPTY_WORDS.includes(output) ? null : output;
-  return { f: 'take', argument: null, result, isRead: result === null, touches: wholeOf(operation) };
+  if (verb === 'put') return updateAction('put', input, wholeObjectOf(operation));
+  if (outcome === 'open') return updateAction('take', null, wholeObjectOf(operation));
+  const result = EMPTY_RESULTS.includes(output) ? null : output;
+  return { f: 'take', argument: null, result, isRead: result === null, touches: wholeObjectOf(operation) };
 }
 
 function modelOf(discipline: Discipline): Model {
@@ -80,17 +80,17 @@ export function elementsOf(state: Value): readonly Value[] {
   return isList(state) ? state : [];
 }
 
-/** An element goes with all that put and took it. */
-export function queueDependents(actions: readonly PlacedAction[], index: number): readonly number[] {
+/** All puts and takes of an element must be removed together. */
+export function queueDependents(actions: readonly ActionEntry[], index: number): readonly number[] {
   const removed = actions[index]?.action;
   if (removed === undefined || isEmptyTake(removed)) return [];
   const value = elementOf(removed);
-  // Nobody knows what an open take took: without it, things may be there that were not.
+  // An open take may have removed any element, so every other operation depends on it.
   if (value === undefined) return actions.map((_, other) => other).filter((other) => other !== index);
   return actions.flatMap(({ action }, other) => {
     const element = elementOf(action);
-    const goes = element === undefined || sameValue(element, value);
-    return goes && other !== index && !isEmptyTake(action) ? [other] : [];
+    const isDependent = element === undefined || sameValue(element, value);
+    return isDependent && other !== index && !isEmptyTake(action) ? [other] : [];
   });
 }
 
@@ -98,7 +98,7 @@ function isEmptyTake({ f, result }: Action): boolean {
   return f === 'take' && result === null;
 }
 
-/** Undefined for a take of which nobody knows what it took. */
+/** Undefined for an open take, whose element is unknown. */
 function elementOf({ f, argument, result }: Action): Value | undefined {
   return f === 'put' ? argument : result;
 }
@@ -108,6 +108,6 @@ export function describeQueueAction(
   { putWord, takeWord }: Pick<Discipline, 'putWord' | 'takeWord'>,
 ): string {
   if (f === 'put') return `${putWord} ${show(argument)}`;
-  if (result === undefined) return `${takeWord} something`;
-  return result === null ? 'found it empty' : `${takeWord} ${show(result)}`;
+  if (result === undefined) return `${takeWord} an unknown element`;
+  return result === null ? 'got an empty result' : `${takeWord} ${show(result)}`;
 }

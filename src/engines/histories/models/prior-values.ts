@@ -1,10 +1,10 @@
 /**
- * Tests also run against stores that are not empty. What was read before anybody can have written it, and what nobody
- * writes at any time, may have been there before the recording:
+ * Detects values that predate the history, since tests also run against non-empty stores. A value that is never
+ * written, and is read before any write to its key completes, may be such a value:
  *
  *     get cart:7 → "3 items"; put cart:7 "4 items"; get cart:7 → "4 items"
  *
- * Such values are put in front of the history as writes. Whether they were there, only the user knows.
+ * These values are prepended to the history as writes. Only the user can confirm that they existed.
  */
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import type { Operation, Value } from '../history.ts';
@@ -15,11 +15,11 @@ import { type Access, accessesOf } from './guess-initial.ts';
 export interface PriorValue {
   readonly key: Value;
   readonly value: Value;
-  /** Of the read that shows it. */
+  /** Line of the read that observed the value. */
   readonly line: number;
 }
 
-/** One value a key, in the order in which they were read. */
+/** At most one value per key, in read order. */
 export function findPriorValues(operations: readonly Operation[]): readonly PriorValue[] {
   const accesses = operations.flatMap(accessesOf);
   const written = new Set(accesses.filter(({ isRead }) => !isRead).map(({ name }) => name));
@@ -29,24 +29,24 @@ export function findPriorValues(operations: readonly Operation[]): readonly Prio
     const name = identityOf(key);
     writtenFrom.set(name, Math.min(writtenFrom.get(name) ?? Infinity, operation.completed));
   }
-  const found = new Map<Value, PriorValue>();
+  const priorValues = new Map<Value, PriorValue>();
   for (const { key, value, name, isRead, operation } of accesses) {
     const isUnwritten = isRead && operation.outcome === 'ok' && value !== null && !isList(value) && !written.has(name);
     const id = identityOf(key);
-    if (!isUnwritten || found.has(id) || operation.invoked > (writtenFrom.get(id) ?? Infinity)) continue;
-    found.set(id, { key, value, line: lineOf(operation) });
+    if (!isUnwritten || priorValues.has(id) || operation.invoked > (writtenFrom.get(id) ?? Infinity)) continue;
+    priorValues.set(id, { key, value, line: lineOf(operation) });
   }
-  return [...found.values()];
+  return [...priorValues.values()];
 }
 
-/** So many different values at least show that it is no accident. */
-const FOREIGN_MIN = 5;
+/** Minimum number of distinct unwritten values that rules out coincidence. */
+const UNWRITTEN_VALUES_MIN = 5;
 
 /**
- * The first read, where there are many and not one of them returned anything that anybody writes: then the recording
- * does not say what was written.
+ * Returns the first read if there are many reads and none returned a written value, which suggests that the history
+ * does not record the written values.
  */
-export function readOfForeignValues(operations: readonly Operation[]): PriorValue | undefined {
+export function findReadOfUnrecordedWrites(operations: readonly Operation[]): PriorValue | undefined {
   const accesses = operations.flatMap(accessesOf);
   const written = new Set(accesses.filter(isWrite).map(({ value }) => canonicalJson(value)));
   const reads = accesses.filter(
@@ -54,27 +54,32 @@ export function readOfForeignValues(operations: readonly Operation[]): PriorValu
   );
   const returned = new Set(reads.map(({ value }) => canonicalJson(value)));
   const [first] = reads;
-  if (first === undefined || written.size === 0 || returned.size < FOREIGN_MIN) return undefined;
+  if (first === undefined || written.size === 0 || returned.size < UNWRITTEN_VALUES_MIN) return undefined;
   if ([...returned].some((value) => written.has(value))) return undefined;
   return { key: first.key, value: first.value, line: lineOf(first.operation) };
 }
 
-/** The history after writes of these values, by a process of their own. */
+/** Prepends writes of the prior values, issued by a separate process. */
 export function withPriorValues(history: ReadHistory, prior: readonly PriorValue[]): ReadHistory {
   const { operations, processes } = history;
   const [first] = operations;
-  const word = operations.find((operation) => accessesOf(operation).some(isWrite))?.f ?? 'write';
+  const writeFunction = operations.find((operation) => accessesOf(operation).some(isWrite))?.f ?? 'write';
   const times = first?.invokedNs === undefined ? {} : { invokedNs: first.invokedNs, completedNs: first.invokedNs };
   const writes = prior.map(({ key, value, line }, id): Operation => {
     const micros = [['w', key, value]];
-    const done = first?.f === 'txn' ? { f: 'txn', key: undefined, input: micros, output: micros } : undefined;
+    const transaction = first?.f === 'txn' ? { f: 'txn', key: undefined, input: micros, output: micros } : undefined;
     return {
       id,
       process: processes.length,
       outcome: 'ok',
       invoked: 2 * id,
       completed: 2 * id + 1,
-      ...(done ?? { f: word, key: first?.key === undefined ? undefined : key, input: value, output: null }),
+      ...(transaction ?? {
+        f: writeFunction,
+        key: first?.key === undefined ? undefined : key,
+        input: value,
+        output: null,
+      }),
       invokedLine: line,
       completedLine: line,
       ...times,

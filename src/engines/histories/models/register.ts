@@ -1,52 +1,62 @@
 /**
- * Registers, each on one key, so every key is judged by itself: reads return what was written last. A compare-and-set
- * that succeeded found what it expected. One that failed says nothing, unless the store is known to fail only after
- * looking: then it found something else.
+ * Register models. Each key is a separate register, and a read returns the last value written. A successful
+ * compare-and-set observed its expected value. A failed one carries no information, unless the store is known to fail
+ * only on a mismatch.
  *
- * In a key-value store a key can also be deleted and appended to, which joins texts and adds an element to a list. So a
- * value may grow into another one there, while in a register it stays as it was written.
+ * The key-value model adds delete and append, which concatenates strings or adds an element to a list. Its values can
+ * therefore grow, whereas a register's value changes only by being overwritten.
  */
 
 import { renderReceived } from '../../../kernel/failure.ts';
 import { bisect } from '../bisect.ts';
 import type { Operation, Value } from '../history.ts';
-import { CAS_WORDS } from '../meaning/words.ts';
+import { CAS_FUNCTIONS } from '../interpretation/function-names.ts';
 import { isList, sameValue, show } from '../values.ts';
-import { casPair, changeAction, misfit, pairOf, readAction, type Verbs, verbOf, verbTable, wholeOf } from './fit.ts';
-import type { Action, Model, PlacedAction } from './model.ts';
+import {
+  casPair,
+  failModelMismatch,
+  pairOf,
+  readAction,
+  updateAction,
+  type Verbs,
+  verbOf,
+  verbTable,
+  wholeObjectOf,
+} from './actions.ts';
+import type { Action, ActionEntry, Model } from './model.ts';
 
-const WORDS = { read: ['read', 'get', 'r', 'load'], write: ['write', 'put', 'set', 'w', 'store'] };
-const VERBS = verbTable(WORDS);
-const CAS_VERBS = verbTable({ ...WORDS, cas: CAS_WORDS });
+const FUNCTIONS = { read: ['read', 'get', 'r', 'load'], write: ['write', 'put', 'set', 'w', 'store'] };
+const VERBS = verbTable(FUNCTIONS);
+const CAS_VERBS = verbTable({ ...FUNCTIONS, cas: CAS_FUNCTIONS });
 const KV_VERBS = verbTable({
   read: ['get', 'read', 'r'],
   write: ['put', 'write', 'set', 'w'],
   append: ['append'],
   delete: ['delete', 'del', 'remove'],
-  cas: CAS_WORDS,
+  cas: CAS_FUNCTIONS,
 });
 
 export interface RegisterOptions {
-  /** What a key holds that was never written, or was deleted. */
+  /** The value of a key that was never written or was deleted. */
   readonly initial?: Value;
-  /** A failed compare-and-set was refused because the value was another one. */
+  /** Whether a failed compare-and-set proves that the value differed from the expected one. */
   readonly failedCasObserves?: boolean;
 }
 
 export function registerModel({ initial }: Pick<RegisterOptions, 'initial'>): Model {
-  return modelNamed('register', VERBS, initial === undefined ? {} : { initial });
+  return createModel('register', VERBS, initial === undefined ? {} : { initial });
 }
 
 export function casRegisterModel(options: RegisterOptions): Model {
-  return modelNamed('cas-register', CAS_VERBS, options);
+  return createModel('cas-register', CAS_VERBS, options);
 }
 
 export function kvModel(options: RegisterOptions): Model {
-  return { ...modelNamed('kv', KV_VERBS, options, mayGrowInto), merge: mergeUnseen };
+  return { ...createModel('kv', KV_VERBS, options, mayGrowInto), merge: mergeUnobservable };
 }
 
-/** `mayBecome` tells whether a value, left alone by writes, may be seen as another one later. */
-function modelNamed(
+/** `mayBecome` tests whether a value can turn into another without being overwritten. */
+function createModel(
   name: string,
   verbs: Verbs,
   { initial = null, failedCasObserves = false }: RegisterOptions,
@@ -61,44 +71,44 @@ function modelNamed(
     describe,
     describeState: show,
     lookAhead: {
-      waits,
-      mayCome: (state, action) => mayBecome(state, neededBy(action)),
+      requiresState,
+      mayBecomeLegal: (state, action) => mayBecome(state, requiredValue(action)),
       provides: (provider, action) => {
-        const left = leftBy(provider, initial);
-        return left !== undefined && mayBecome(left, neededBy(action));
+        const written = writtenValue(provider, initial);
+        return written !== undefined && mayBecome(written, requiredValue(action));
       },
     },
     dependents: (actions, index) => {
       const provider = actions[index]?.action;
       if (provider === undefined || provider.isRead) return [];
-      const left = leftBy(provider, initial);
-      const sees = ({ action }: PlacedAction): boolean => maySee(action, provider, left, mayBecome);
-      return actions.flatMap((placed, other) => (other !== index && sees(placed) ? [other] : []));
+      const written = writtenValue(provider, initial);
+      const observes = ({ action }: ActionEntry): boolean => mayObserve(action, provider, written, mayBecome);
+      return actions.flatMap((entry, other) => (other !== index && observes(entry) ? [other] : []));
     },
-    shortcut: 'register',
+    fastPath: 'register',
   };
 }
 
 function interpret(model: string, verbs: Verbs, operation: Operation, failedCasObserves: boolean): Action | undefined {
   const { outcome, input, output } = operation;
   const verb = verbOf(model, verbs, operation);
-  const touches = wholeOf(operation);
+  const touches = wholeObjectOf(operation);
   if (verb === 'cas') {
     const [expected] = casPair(operation);
-    if (outcome !== 'failed') return changeAction('cas', input, touches);
+    if (outcome !== 'failed') return updateAction('cas', input, touches);
     return failedCasObserves ? readAction('cas_failed', expected, null, touches) : undefined;
   }
   if (outcome === 'failed') return undefined;
   if (verb === 'read') return outcome === 'ok' ? readAction('read', null, output, touches) : undefined;
-  if (verb === 'append' && typeof input === 'object' && input !== null) return unappendable(operation);
-  return changeAction(verb, verb === 'delete' ? null : input, touches);
+  if (verb === 'append' && typeof input === 'object' && input !== null) return failInvalidAppend(operation);
+  return updateAction(verb, verb === 'delete' ? null : input, touches);
 }
 
-function unappendable(operation: Operation): never {
-  return misfit(operation, 'append takes a string or an element', {
+function failInvalidAppend(operation: Operation): never {
+  return failModelMismatch(operation, 'append takes a string or an element', {
     received: renderReceived(operation.input),
     expected: 'a string, number, boolean or null',
-    nextStep: 'give each element its own append',
+    nextStep: 'use one append per element',
   });
 }
 
@@ -125,49 +135,49 @@ function appended(state: Value, element: Value): Value {
   return state === null ? element : `${typeof state === 'string' ? state : show(state)}${element}`;
 }
 
-/** The value that an action leaves whatever was there; undefined for an append, which keeps what was there. */
-function leftBy({ f, argument }: Action, initial: Value): Value | undefined {
+/** The value that an action writes. Undefined for an append, whose result depends on the previous value. */
+function writtenValue({ f, argument }: Action, initial: Value): Value | undefined {
   if (f === 'delete') return initial;
   if (f === 'cas') return pairOf(argument)[1];
   return f === 'write' ? argument : undefined;
 }
 
-function waits({ f }: Action): boolean {
+function requiresState({ f }: Action): boolean {
   return f === 'read' || f === 'cas';
 }
 
-/** The value that a read or a compare-and-set waits for. */
-function neededBy({ f, argument, result = null }: Action): Value {
+/** The value that a read or a compare-and-set requires. */
+function requiredValue({ f, argument, result = null }: Action): Value {
   return f === 'read' ? result : pairOf(argument)[0];
 }
 
 /**
- * A text that is not how any observed one begins stays so whatever is appended: nobody will see in which order it was
- * made.
+ * Merges all strings that are not a prefix of an observed string. Appending cannot make them observable, so the order
+ * of their appends is irrelevant.
  */
-function mergeUnseen(actions: readonly Action[]): ((state: Value) => Value) | undefined {
+function mergeUnobservable(actions: readonly Action[]): ((state: Value) => Value) | undefined {
   if (actions.some(({ f, argument }) => f === 'append' && typeof argument !== 'string')) return undefined;
   const observed = actions
-    .filter((action) => waits(action) || action.f === 'cas_failed')
-    .map((action) => (action.f === 'cas_failed' ? action.argument : neededBy(action)))
+    .filter((action) => requiresState(action) || action.f === 'cas_failed')
+    .map((action) => (action.f === 'cas_failed' ? action.argument : requiredValue(action)))
     .filter((value) => typeof value === 'string');
-  // Of a text that only grew the longest is enough: in order, what begins another text stands right before one.
-  const seen = [...new Set(observed)].sort().filter((text, index, all) => !isBeginning(text, all[index + 1] ?? ''));
-  const unseen = `${seen.reduce((longest, text) => (text.length > longest.length ? text : longest), '')}\u0000`;
-  // The first text that is not less than a prefix of any of them begins with it.
-  const beginsOne = (prefix: string): boolean =>
-    isBeginning(prefix, seen[bisect(seen.length, (place) => (seen[place] as string) < prefix)] ?? '');
-  return (state) => (typeof state !== 'string' || beginsOne(state) ? state : unseen);
+  // Keep only maximal strings. In sorted order, a prefix directly precedes one of its extensions.
+  const seen = [...new Set(observed)].sort().filter((text, index, all) => !isPrefix(text, all[index + 1] ?? ''));
+  const unobservable = `${seen.reduce((longest, text) => (text.length > longest.length ? text : longest), '')}\u0000`;
+  // If any string has the prefix, the first string that is not less than the prefix does.
+  const isObservedPrefix = (prefix: string): boolean =>
+    isPrefix(prefix, seen[bisect(seen.length, (index) => (seen[index] as string) < prefix)] ?? '');
+  return (state) => (typeof state !== 'string' || isObservedPrefix(state) ? state : unobservable);
 }
 
-/** Equality compares words and `startsWith` characters: ten times faster on a text of 500. */
-function isBeginning(prefix: string, text: string): boolean {
+/** Ten times faster than `startsWith` on 500 characters, because equality compares whole machine words. */
+function isPrefix(prefix: string, text: string): boolean {
   return text.slice(0, prefix.length) === prefix;
 }
 
 /** Whether appends may turn one value into the other. */
 function mayGrowInto(from: Value, to: Value): boolean {
-  if (typeof from === 'string' && typeof to === 'string') return isBeginning(from, to);
+  if (typeof from === 'string' && typeof to === 'string') return isPrefix(from, to);
   if (isList(from) && isList(to)) {
     return from.length <= to.length && from.every((element, index) => sameValue(element, to[index] ?? null));
   }
@@ -175,14 +185,19 @@ function mayGrowInto(from: Value, to: Value): boolean {
 }
 
 /**
- * Whether an action may have seen the value that a change left, or the piece that it appended. A compare-and-set that
- * found another value than it expected may have found this one.
+ * Whether `action` may have observed the value that `provider` wrote or appended. A failed compare-and-set may have
+ * observed any value other than its expected one.
  */
-function maySee(action: Action, provider: Action, left: Value | undefined, mayBecome: typeof sameValue): boolean {
-  if (action.f === 'cas_failed') return left === undefined || !sameValue(action.argument, left);
-  if (!waits(action)) return false;
-  const seen = neededBy(action);
-  if (left !== undefined) return mayBecome(left, seen);
+function mayObserve(
+  action: Action,
+  provider: Action,
+  written: Value | undefined,
+  mayBecome: typeof sameValue,
+): boolean {
+  if (action.f === 'cas_failed') return written === undefined || !sameValue(action.argument, written);
+  if (!requiresState(action)) return false;
+  const seen = requiredValue(action);
+  if (written !== undefined) return mayBecome(written, seen);
   if (typeof seen === 'string' && typeof provider.argument === 'string') return seen.includes(provider.argument);
   return !isList(seen) || seen.some((element) => sameValue(element, provider.argument));
 }
@@ -196,12 +211,12 @@ function describe({ f, argument, result = null }: Action): string {
     case 'append':
       return `appended ${show(argument)}`;
     case 'delete':
-      return 'deleted it';
+      return 'deleted the key';
     case 'cas_failed':
       return `found something other than ${show(argument)}`;
     default: {
       const [expected, value] = pairOf(argument);
-      return `replaced ${show(expected)} by ${show(value)}`;
+      return `replaced ${show(expected)} with ${show(value)}`;
     }
   }
 }

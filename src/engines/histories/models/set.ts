@@ -1,12 +1,21 @@
 /**
- * A set: add, remove, contains, and reads of the whole. Where nobody reads the whole, each element is judged by itself.
- * An add or a remove that returns a boolean tells whether it changed the set.
+ * A set with add, remove, contains and full reads. Without full reads, each element is checked independently. A boolean
+ * result of add or remove indicates whether the set changed.
  */
 
 import type { Operation, Value } from '../history.ts';
 import { isList, sameValue, show } from '../values.ts';
-import { changeAction, indexOfValue, listOutput, readAction, sorted, verbOf, verbTable, wholeOf } from './fit.ts';
-import type { Action, Model, PlacedAction } from './model.ts';
+import {
+  indexOfValue,
+  listOutput,
+  readAction,
+  sorted,
+  updateAction,
+  verbOf,
+  verbTable,
+  wholeObjectOf,
+} from './actions.ts';
+import type { Action, ActionEntry, Model } from './model.ts';
 
 const VERBS = verbTable({
   add: ['add', 'insert', 'broadcast'],
@@ -25,7 +34,7 @@ export function setModel(): Model {
     describe,
     describeState: (state) => `{${elementsOf(state).map(show).join(', ')}}`,
     dependents,
-    shortcut: 'growing',
+    fastPath: 'growing',
   };
 }
 
@@ -34,21 +43,23 @@ function interpret(operation: Operation): Action | undefined {
   const verb = verbOf('set', VERBS, operation);
   if (outcome === 'failed') return undefined;
   if (verb === 'read')
-    return outcome === 'ok' ? readAction('read', null, sorted(listOutput(operation)), wholeOf(operation)) : undefined;
-  const touches = { ...wholeOf(operation), parts: [input] };
+    return outcome === 'ok'
+      ? readAction('read', null, sorted(listOutput(operation)), wholeObjectOf(operation))
+      : undefined;
+  const touches = { ...wholeObjectOf(operation), parts: [input] };
   if (verb === 'contains')
     return outcome === 'ok' ? readAction('contains', input, output === true, touches) : undefined;
-  const change = changeAction(verb, input, touches);
-  // An echo of the element is no answer; a boolean is, unless the element is one itself.
-  const tells = outcome === 'ok' && typeof output === 'boolean' && typeof input !== 'boolean';
-  return tells ? { ...change, result: output } : change;
+  const change = updateAction(verb, input, touches);
+  // An echo of the element carries no information. A boolean does, unless the element is itself a boolean.
+  const hasResult = outcome === 'ok' && typeof output === 'boolean' && typeof input !== 'boolean';
+  return hasResult ? { ...change, result: output } : change;
 }
 
 function step(state: Value, { f, argument, result }: Action): Value | undefined {
   if (f === 'read') return sameValue(state, result ?? null) ? state : undefined;
-  const isThere = has(state, argument);
-  if (f === 'contains') return isThere === result ? state : undefined;
-  const changes = f === 'add' ? !isThere : isThere;
+  const isPresent = has(state, argument);
+  if (f === 'contains') return isPresent === result ? state : undefined;
+  const changes = f === 'add' ? !isPresent : isPresent;
   if (result !== undefined && result !== changes) return undefined;
   if (!changes) return state;
   const elements = elementsOf(state);
@@ -63,16 +74,13 @@ function has(state: Value, element: Value): boolean {
   return indexOfValue(elementsOf(state), element) >= 0;
 }
 
-/**
- * All that is done with an element stands or falls together; reads of the whole stay only while all that they show
- * does.
- */
-function dependents(actions: readonly PlacedAction[], index: number): readonly number[] {
+/** Removing an update also removes all other operations on its element, and all full reads. */
+function dependents(actions: readonly ActionEntry[], index: number): readonly number[] {
   const removed = actions[index]?.action;
   if (removed === undefined || removed.isRead) return [];
   return actions.flatMap(({ action }, other) => {
-    const goes = other !== index && (action.f === 'read' || sameValue(action.argument, removed.argument));
-    return goes ? [other] : [];
+    const isDependent = other !== index && (action.f === 'read' || sameValue(action.argument, removed.argument));
+    return isDependent ? [other] : [];
   });
 }
 
@@ -81,9 +89,9 @@ function describe({ f, argument, result }: Action): string {
     return `read {${elementsOf(result ?? null)
       .map(show)
       .join(', ')}}`;
-  if (f === 'contains') return result === true ? `found ${show(argument)} there` : `found no ${show(argument)} there`;
-  const what = f === 'add' ? `added ${show(argument)}` : `removed ${show(argument)}`;
-  if (result === undefined) return what;
-  if (result === true) return `${what}, which changed the set`;
-  return f === 'add' ? `found ${show(argument)} there already` : `found no ${show(argument)} to remove`;
+  if (f === 'contains') return `found ${show(argument)} ${result === true ? 'present' : 'absent'}`;
+  const description = f === 'add' ? `added ${show(argument)}` : `removed ${show(argument)}`;
+  if (result === undefined) return description;
+  if (result === true) return `${description}, which changed the set`;
+  return f === 'add' ? `found ${show(argument)} already present` : `found no ${show(argument)} to remove`;
 }

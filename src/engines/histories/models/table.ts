@@ -1,13 +1,12 @@
 /**
- * An object that the user defines: named states, and for each operation the states in which it may happen and what it
- * leaves. A row without an input or an output stands for any. Several rows may fit: the state is the set of all states
- * that are possible.
+ * A user-defined model, given as a transition table over named states. A row without an input or output matches any
+ * value. Several rows may match, so the model's state is the set of all possible table states.
  */
 
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import type { Operation, Value } from '../history.ts';
 import { isList, sameValue } from '../values.ts';
-import { changeAction, misfit, wholeOf } from './fit.ts';
+import { failModelMismatch, updateAction, wholeObjectOf } from './actions.ts';
 import type { Action, Model } from './model.ts';
 
 export interface StateTable {
@@ -18,7 +17,7 @@ export interface StateTable {
 export interface TableRow {
   readonly from: string;
   readonly f: string;
-  /** Any, when absent. */
+  /** Matches any value if absent. */
   readonly input?: Value;
   readonly output?: Value;
   readonly to: string;
@@ -27,24 +26,24 @@ export interface TableRow {
 export function tableModel({ initial, rows }: StateTable): Model {
   if (rows.length === 0 || !rows.some(({ from }) => from === initial)) {
     fail('input/invalid', {
-      message: 'the table of the model has no row that starts in its initial state',
+      message: "the model's table has no row that starts in the initial state",
       path: 'model.rows',
       received: renderReceived(initial),
       expected: 'at least one row from the initial state',
       nextStep: 'use a state from the rows as initial',
     });
   }
-  const isDeterministic = !rows.some((a) => rows.some((b) => contradicts(a, b)));
+  const isDeterministic = !rows.some((a) => rows.some((b) => isAmbiguous(a, b)));
   return {
     name: 'table',
     initial: [initial],
     interpret: (operation) => interpret(operation, rows, isDeterministic),
     step: (state, action) => {
-      const after = rows.filter((row) => namesOf(state).includes(row.from) && fits(row, action)).map(({ to }) => to);
+      const after = rows.filter((row) => namesOf(state).includes(row.from) && matches(row, action)).map(({ to }) => to);
       return after.length === 0 ? undefined : [...new Set(after)].sort();
     },
     describe: ({ f, argument, result }) =>
-      `did ${f}${argument === null ? '' : ` ${renderReceived(argument)}`}${result == null ? '' : ` and got ${renderReceived(result)}`}`,
+      `called ${f}${argument === null ? '' : ` ${renderReceived(argument)}`}${result == null ? '' : ` and got ${renderReceived(result)}`}`,
     describeState: (state) => namesOf(state).join(' or '),
   };
 }
@@ -53,30 +52,30 @@ function interpret(operation: Operation, rows: readonly TableRow[], isDeterminis
   const { f, input, output, outcome } = operation;
   if (outcome === 'failed') return undefined;
   const action: Action = {
-    ...changeAction(f, input, wholeOf(operation)),
+    ...updateAction(f, input, wholeObjectOf(operation)),
     result: outcome === 'ok' ? output : undefined,
   };
   const withInput = rows.filter((row) => row.f === f && (row.input === undefined || sameValue(row.input, input)));
   if (withInput.length === 0) {
-    return misfit(operation, `the table has no row for ${f} with this input`, {
+    return failModelMismatch(operation, `the table has no row for ${f} with this input`, {
       received: `${f} ${renderReceived(input)}`,
       expected: `one of ${[...new Set(rows.map((row) => row.f))].join(', ')}`,
       nextStep: 'add the rows for this operation, one for each state in which it is possible',
     });
   }
-  const staysEverywhere = withInput.filter((row) => fits(row, action)).every(({ from, to }) => from === to);
-  if (staysEverywhere && outcome === 'open') return undefined;
-  // Where several states are possible, an operation that leaves each as it is still rules some of them out.
-  return { ...action, isRead: staysEverywhere && isDeterministic };
+  const isSelfLoop = withInput.filter((row) => matches(row, action)).every(({ from, to }) => from === to);
+  if (isSelfLoop && outcome === 'open') return undefined;
+  // In a nondeterministic table, a self-loop can still narrow the set of possible states.
+  return { ...action, isRead: isSelfLoop && isDeterministic };
 }
 
-/** Two rows for what may be one operation in one state, which lead to different states. */
-function contradicts(a: TableRow, b: TableRow): boolean {
+/** Whether two rows can match the same operation in the same state but lead to different states. */
+function isAmbiguous(a: TableRow, b: TableRow): boolean {
   if (a.from !== b.from || a.f !== b.f || a.to === b.to) return false;
   return a.input === undefined || b.input === undefined || sameValue(a.input, b.input);
 }
 
-function fits(row: TableRow, { f, argument, result }: Action): boolean {
+function matches(row: TableRow, { f, argument, result }: Action): boolean {
   return (
     row.f === f &&
     (row.input === undefined || sameValue(row.input, argument)) &&

@@ -1,16 +1,15 @@
 /**
- * Stores in which a transaction touches several keys: the multi-register, and lists that are appended to and read as a
- * whole. A transaction is a list of micro-operations (read, write, append, each of a key) that take effect at one
- * moment. Keys that no transaction touches together are judged apart. The state holds what each key holds, by the
- * canonical text of the key.
+ * Multi-key transactional models: multi-register and list-append. A transaction is a list of micro-operations (a read,
+ * write or append of one key) that take effect atomically. Keys that no transaction accesses together are checked
+ * independently. The state maps each key's canonical JSON to its value.
  */
 
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import { renderReceived } from '../../../kernel/failure.ts';
 import type { Operation, Value } from '../history.ts';
-import { isList, isObject, type Members, sameValue, show } from '../values.ts';
-import { changeAction, misfit, type Verbs, verbOf, verbTable } from './fit.ts';
-import type { Action, Model, PlacedAction } from './model.ts';
+import { isList, isObject, type JsonObject, sameValue, show } from '../values.ts';
+import { failModelMismatch, updateAction, type Verbs, verbOf, verbTable } from './actions.ts';
+import type { Action, ActionEntry, Model } from './model.ts';
 
 type MicroVerb = 'r' | 'w' | 'append';
 type Micro = readonly [verb: MicroVerb, key: Value, value: Value];
@@ -21,24 +20,24 @@ const TRANSACTION = { txn: ['txn', 'transaction'], r: ['read', 'r', 'get'] };
 const REGISTER_VERBS = verbTable({ ...TRANSACTION, w: ['write', 'w', 'put', 'set'] });
 const LIST_VERBS = verbTable({ ...TRANSACTION, append: ['append', 'add'] });
 
-/** `initial` is what a register holds that nobody has written. */
+/** `initial` is the value of an unwritten register. */
 export function multiRegisterModel({ initial = null }: { readonly initial?: Value }): Model {
-  return modelNamed('multi-register', REGISTER_VERBS, 'w', initial);
+  return createModel('multi-register', REGISTER_VERBS, 'w', initial);
 }
 
 export function listAppendModel(): Model {
-  return { ...modelNamed('list-append', LIST_VERBS, 'append', []), shortcut: 'growing' };
+  return { ...createModel('list-append', LIST_VERBS, 'append', []), fastPath: 'growing' };
 }
 
-function modelNamed(name: string, verbs: Verbs, change: 'w' | 'append', initial: Value): Model {
+function createModel(name: string, verbs: Verbs, updateVerb: 'w' | 'append', initial: Value): Model {
   return {
     name,
     initial: {},
     isOneObject: true,
     interpret: (operation) => {
       const verb = verbOf(name, verbs, operation);
-      if (verb === 'txn') return interpretTransaction(operation, ['r', change]);
-      return singleAction(operation, verb === 'r' ? 'r' : change);
+      if (verb === 'txn') return interpretTransaction(operation, ['r', updateVerb]);
+      return singleAction(operation, verb === 'r' ? 'r' : updateVerb);
     },
     step: (state, action) => stepTransaction(state, action, initial),
     describe: describeTransaction,
@@ -47,17 +46,17 @@ function modelNamed(name: string, verbs: Verbs, change: 'w' | 'append', initial:
   };
 }
 
-/** An open transaction's reads returned nobody knows what. */
+/** The reads of an open transaction have unknown results and are ignored. */
 function interpretTransaction(operation: Operation, allowed: readonly MicroVerb[]): Action | undefined {
   if (operation.outcome === 'failed') return undefined;
   const isOpen = operation.outcome === 'open';
   const source = isOpen || operation.output === null ? operation.input : operation.output;
-  if (!isList(source)) return unreadable(operation, source);
+  if (!isList(source)) return failInvalidTransaction(operation, source);
   const micros = source.map((micro) => microOf(operation, micro, allowed));
   return actionOf(micros, isOpen);
 }
 
-/** A single operation on its key, as the transaction of just that. */
+/** Treats a single-key operation as a transaction with one micro-operation. */
 function singleAction(operation: Operation, verb: MicroVerb): Action | undefined {
   const { outcome, input, output } = operation;
   if (outcome === 'failed') return undefined;
@@ -68,9 +67,9 @@ function singleAction(operation: Operation, verb: MicroVerb): Action | undefined
 function actionOf(micros: readonly Micro[], isOpen: boolean): Action | undefined {
   const isRead = micros.every(([verb]) => verb === 'r');
   if (isOpen && isRead) return undefined;
-  const known = isOpen ? micros.filter(([verb]) => verb !== 'r') : micros;
-  const touches = { object: null, parts: known.map(([, key]) => key) };
-  return { ...changeAction('txn', known, touches), isRead };
+  const effective = isOpen ? micros.filter(([verb]) => verb !== 'r') : micros;
+  const touches = { object: null, parts: effective.map(([, key]) => key) };
+  return { ...updateAction('txn', effective, touches), isRead };
 }
 
 function microOf(operation: Operation, micro: Value, allowed: readonly MicroVerb[]): Micro {
@@ -78,11 +77,11 @@ function microOf(operation: Operation, micro: Value, allowed: readonly MicroVerb
     const verb = MICRO_VERBS[micro[0]];
     if (verb !== undefined && allowed.includes(verb)) return [verb, micro[1] ?? null, micro[2] ?? null];
   }
-  return unreadable(operation, micro);
+  return failInvalidTransaction(operation, micro);
 }
 
-function unreadable(operation: Operation, received: Value): never {
-  return misfit(operation, 'a transaction is a list of micro-operations', {
+function failInvalidTransaction(operation: Operation, received: Value): never {
+  return failModelMismatch(operation, 'a transaction must be a list of micro-operations', {
     received: renderReceived(received),
     expected: 'a list such as [["r", "x", 1], ["w", "y", 2]] or [["append", "x", 1]]',
     nextStep: 'check which model the history is for',
@@ -93,56 +92,58 @@ function stepTransaction(state: Value, action: Action, initial: Value): Value | 
   let store = storeOf(state);
   for (const [verb, key, value] of microsOf(action)) {
     const name = canonicalJson(key);
-    const held = store[name] ?? initial;
+    const current = store[name] ?? initial;
     if (verb === 'r') {
-      if (!sameValue(held, value) && !(isEmpty(held) && isEmpty(value))) return undefined;
+      if (!sameValue(current, value) && !(isEmpty(current) && isEmpty(value))) return undefined;
       continue;
     }
-    store = { ...store, [name]: verb === 'w' ? value : [...(isList(held) ? held : []), value] };
+    store = { ...store, [name]: verb === 'w' ? value : [...(isList(current) ? current : []), value] };
   }
   return store;
 }
 
-/** A list that nobody appended to reads as empty or as nothing. */
+/** An empty list may be read as [] or as null. */
 function isEmpty(value: Value): boolean {
   return value === null || (isList(value) && value.length === 0);
 }
 
-function storeOf(state: Value): Members {
+function storeOf(state: Value): JsonObject {
   return isObject(state) ? state : {};
 }
 
 export function microsOf({ argument }: Action): readonly Micro[] {
-  // `actionOf` above built it.
+  // The cast is safe because `actionOf` built the argument.
   return argument as unknown as readonly Micro[];
 }
 
 function describeTransaction(action: Action): string {
-  const words = microsOf(action).map(([verb, key, value]) => {
+  const phrases = microsOf(action).map(([verb, key, value]) => {
     if (verb === 'append') return `appended ${show(value)} to ${show(key)}`;
     return `${verb === 'r' ? 'read' : 'wrote'} ${show(key)}=${show(value)}`;
   });
-  return words.length === 0 ? 'did nothing' : words.join(', ');
+  return phrases.length === 0 ? 'ran an empty transaction' : phrases.join(', ');
 }
 
 function describeStore(state: Value): string {
-  const members = Object.entries(storeOf(state)).map(
+  const entries = Object.entries(storeOf(state)).map(
     ([name, value]) => `${show(JSON.parse(name) as Value)}=${show(value)}`,
   );
-  return members.length === 0 ? 'nothing written' : members.sort().join(' ');
+  return entries.length === 0 ? 'nothing written' : entries.sort().join(' ');
 }
 
-/** What read a value that the transaction wrote or appended. */
-function transactionDependents(actions: readonly PlacedAction[], index: number): readonly number[] {
+/** The transactions that read a value that this transaction wrote or appended. */
+function transactionDependents(actions: readonly ActionEntry[], index: number): readonly number[] {
   const removed = actions[index]?.action;
   if (removed === undefined || removed.isRead) return [];
-  const changes = microsOf(removed).filter(([verb]) => verb !== 'r');
-  const shows = ([verb, key, value]: Micro): boolean =>
+  const writes = microsOf(removed).filter(([verb]) => verb !== 'r');
+  const observesWrite = ([verb, key, value]: Micro): boolean =>
     verb === 'r' &&
-    changes.some(
-      ([, changedKey, changed]) =>
-        sameValue(key, changedKey) &&
-        (sameValue(value, changed) || (isList(value) && value.some((element) => sameValue(element, changed)))),
+    writes.some(
+      ([, writtenKey, written]) =>
+        sameValue(key, writtenKey) &&
+        (sameValue(value, written) || (isList(value) && value.some((element) => sameValue(element, written)))),
     );
-  return actions.flatMap(({ action }, other) => (other !== index && microsOf(action).some(shows) ? [other] : []));
+  return actions.flatMap(({ action }, other) =>
+    other !== index && microsOf(action).some(observesWrite) ? [other] : [],
+  );
 }

@@ -1,12 +1,12 @@
 /**
- * A queue that gives its elements back in any order. An open dequeue takes any one, or none: the state is the list of
- * all contents that are possible.
+ * A queue that returns its elements in any order. An open dequeue may remove any element or none, so the state is the
+ * list of all possible contents.
  */
 
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import type { Operation, Value } from '../history.ts';
 import { isList, show } from '../values.ts';
-import { indexOfValue, misfit, sorted, verbTable } from './fit.ts';
+import { failModelMismatch, indexOfValue, sorted, verbTable } from './actions.ts';
 import type { Action, Model } from './model.ts';
 import { describeQueueAction, elementsOf, interpretQueue, queueDependents } from './ordered-queue.ts';
 
@@ -31,23 +31,23 @@ export function unorderedQueueModel(): Model {
   };
 }
 
-/** Elements have nothing to do with each other, unless somebody found the queue empty or took nobody knows what. */
+/** Elements are independent, unless a dequeue returned empty or is open. */
 function interpret(operation: Operation): Action | undefined {
   if (operation.f === 'drain') {
-    misfit(operation, 'a drain takes several elements, each at a moment that nobody recorded', {
+    failModelMismatch(operation, 'a drain dequeues several elements, and the time of each dequeue is not recorded', {
       received: operation.f,
       expected: 'a dequeue for each element',
-      nextStep: 'leave consistency out: then it is checked whether anything was lost',
+      nextStep: 'omit consistency to check for lost elements instead',
     });
   }
   const action = interpretQueue('unordered-queue', VERBS, operation);
   const element = action?.f === 'put' ? action.argument : action?.result;
-  // To find it empty rules out contents that were possible, so it is no mere read.
+  // An empty dequeue narrows the set of possible contents, so it is not a pure read.
   if (action === undefined || element == null) return action && { ...action, isRead: false };
   return { ...action, touches: { ...action.touches, parts: [element] } };
 }
 
-/** Every content that one may become. */
+/** The possible contents after the action. */
 function stepOne(contents: readonly Value[], { f, argument, result }: Action): (readonly Value[])[] {
   if (f === 'put') return [sorted([...contents, argument])];
   if (result === null) return contents.length === 0 ? [contents] : [];

@@ -4,62 +4,64 @@ import { createPrng, type Prng } from '../../../kernel/prng.ts';
 import type { History, Operation, Value } from '../history.ts';
 import type { ModelSpec } from '../models/catalogue.ts';
 import { checkObjectConsistency } from './check-object-consistency.ts';
-import { ObjectJudge } from './object-judge.ts';
+import { ObjectChecker } from './object-checker.ts';
 import { implies, OBJECT_MODELS, type ObjectModel } from './object-models.ts';
 import { type Access, modelsByDefinition } from './testdata/by-definition.ts';
 
 const REGISTERS: ModelSpec = { name: 'cas-register' };
 const WEAKER = OBJECT_MODELS.filter((model) => model !== 'linearizable');
-/** More on demand. */
+/** Set HISTORIES for more. */
 const HISTORIES = Number(process.env.HISTORIES ?? 20_000);
 
 /** Each access completes before the next is invoked. */
 function historyOf(accesses: readonly Access[]): History {
-  const operations = accesses.map(({ process, key, found, left, isOpen }, id): Operation => {
-    const f = left === undefined ? 'read' : found === undefined ? 'write' : 'cas';
-    const input: Value = f === 'cas' ? [found ?? null, left ?? null] : (left ?? null);
-    const output = f === 'read' ? (found ?? null) : null;
+  const operations = accesses.map(({ process, key, readValue, writtenValue, isOpen }, id): Operation => {
+    const f = writtenValue === undefined ? 'read' : readValue === undefined ? 'write' : 'cas';
+    const input: Value = f === 'cas' ? [readValue ?? null, writtenValue ?? null] : (writtenValue ?? null);
+    const output = f === 'read' ? (readValue ?? null) : null;
     const times = { invoked: 2 * id, completed: isOpen ? Infinity : 2 * id + 1, invokedLine: id + 1 };
     return { id, process, f, key: 'xyz'[key] ?? null, input, output, outcome: isOpen ? 'open' : 'ok', ...times };
   });
   return { operations, processes: ['a', 'b', 'c'], remarks: [] };
 }
 
-/**
- * Reads return what was written before, and now and then what is only written later. In some histories every value is
- * written once.
- */
-function randomAccesses(prng: Prng): readonly Access[] {
-  const isUnique = prng.nextInt(2) === 0;
+/** Reads usually return an earlier write, and occasionally a later one. Some histories have unique values. */
+function randomAccesses(rng: Prng): readonly Access[] {
+  const isUnique = rng.nextInt(2) === 0;
   const isCrashed = new Set<number>();
-  const kinds = Array.from({ length: 4 + prng.nextInt(3) }, () => {
-    const kind = ['read', 'read', 'read', 'write', 'write', 'write', 'cas'][prng.nextInt(7)];
-    return { kind, key: prng.nextInt(2), process: prng.nextInt(3) };
+  const kinds = Array.from({ length: 4 + rng.nextInt(3) }, () => {
+    const kind = ['read', 'read', 'read', 'write', 'write', 'write', 'cas'][rng.nextInt(7)];
+    return { kind, key: rng.nextInt(2), process: rng.nextInt(3) };
   });
-  const written = kinds.map(({ kind }, index) => (kind === 'read' ? null : isUnique ? index + 1 : 1 + prng.nextInt(2)));
+  const written = kinds.map(({ kind }, index) => (kind === 'read' ? null : isUnique ? index + 1 : 1 + rng.nextInt(2)));
   return kinds.flatMap(({ kind, key, process }, index): Access[] => {
     if (isCrashed.has(process)) return [];
-    const until = prng.nextInt(8) === 0 ? kinds.length : index;
+    const until = rng.nextInt(8) === 0 ? kinds.length : index;
     const values = written.filter(
       (value, at) => at < until && at !== index && value !== null && kinds[at]?.key === key,
     );
-    const found = [null, ...values, ...values][prng.nextInt(1 + 2 * values.length)] ?? null;
-    const isOpen = kind !== 'read' && prng.nextInt(5) === 0;
+    const readValue = [null, ...values, ...values][rng.nextInt(1 + 2 * values.length)] ?? null;
+    const isOpen = kind !== 'read' && rng.nextInt(5) === 0;
     if (isOpen) isCrashed.add(process);
-    const read = kind === 'write' ? {} : { found };
-    return [{ process, key, isOpen, ...read, ...(kind === 'read' ? {} : { left: written[index] ?? null }) }];
+    const read = kind === 'write' ? {} : { readValue };
+    return [{ process, key, isOpen, ...read, ...(kind === 'read' ? {} : { writtenValue: written[index] ?? null }) }];
   });
 }
 
-const w = (process: number, key: number, left: Value): Access => ({ process, key, left, isOpen: false });
-const r = (process: number, key: number, found: Value): Access => ({ process, key, found, isOpen: false });
+const w = (process: number, key: number, writtenValue: Value): Access => ({
+  process,
+  key,
+  writtenValue,
+  isOpen: false,
+});
+const r = (process: number, key: number, readValue: Value): Access => ({ process, key, readValue, isOpen: false });
 const a = 0;
 const b = 1;
 const c = 2;
 const x = 0;
 const y = 1;
 const z = 2;
-const ask = (accesses: readonly Access[], consistency: ObjectModel, spec = REGISTERS) =>
+const check = (accesses: readonly Access[], consistency: ObjectModel, spec = REGISTERS) =>
   checkObjectConsistency(historyOf(accesses), { model: spec, consistency }, stepBudget(1e7));
 
 describe('the cases of Bouajjani et al., POPL 2017, figure 3', () => {
@@ -77,24 +79,27 @@ describe('the cases of Bouajjani et al., POPL 2017, figure 3', () => {
     ],
     ['d', ['causal'], [w(a, x, 1), w(b, x, 2), r(b, x, 1), r(b, x, 2)]],
     ['e', [], [w(a, x, 1), w(a, y, 1), r(b, y, 1), w(b, x, 2), r(c, x, 2), r(c, x, 1)]],
-  ])('%s fits no more than %j', (_, fitting, accesses) => {
+  ])('%s satisfies at most %j', (_, satisfied, accesses) => {
     for (const model of ['causal', 'causal-memory', 'causal-convergence', 'sequential'] as const) {
-      const isFitting = fitting.some((stronger) => implies(stronger, model));
-      expect({ model, ...ask(accesses, model) }).toMatchObject({ model, verdict: isFitting ? 'holds' : 'violated' });
+      const isSatisfied = satisfied.some((stronger) => implies(stronger, model));
+      expect({ model, ...check(accesses, model) }).toMatchObject({
+        model,
+        verdict: isSatisfied ? 'holds' : 'violated',
+      });
     }
   });
 });
 
 describe('a violation', () => {
-  it('is told by the weakest model that is broken, process by process', () => {
+  it('is explained with the weakest violated model, process by process', () => {
     const accesses = [w(a, x, 1), w(a, y, 1), r(b, y, 1), w(b, x, 2), r(c, x, 2), w(c, z, 1), r(c, x, 1)];
     const { operations } = historyOf(accesses);
-    expect(ask(accesses, 'sequential')).toMatchObject({
+    expect(check(accesses, 'sequential')).toMatchObject({
       verdict: 'violated',
       violation: {
         model: 'causal',
         sentence:
-          'process c read x=1 (line 7) after x=2 had replaced that value: process a wrote x=1 (line 1), then wrote y=1 (line 2); process b read y=1 (line 3), then wrote x=2 (line 4); process c read x=2 (line 5), then read x=1 (line 7)',
+          'process c read x=1 (line 7) after x=2 had overwritten that value: process a wrote x=1 (line 1), then wrote y=1 (line 2); process b read y=1 (line 3), then wrote x=2 (line 4); process c read x=2 (line 5), then read x=1 (line 7)',
         operations: operations.filter(({ id }) => id !== 5),
       },
       not: ['causal'],
@@ -104,32 +109,32 @@ describe('a violation', () => {
     });
   });
 
-  it('of sequential consistency alone is a cycle', () => {
-    const found = ask([w(a, x, 1), r(a, y, null), w(b, y, 1), r(b, x, null)], 'sequential');
+  it('is explained as a cycle if only sequential consistency is violated', () => {
+    const found = check([w(a, x, 1), r(a, y, null), w(b, y, 1), r(b, x, null)], 'sequential');
     expect(found).toMatchObject({ not: ['sequential'], strongestNotRuledOut: ['causal-memory', 'causal-convergence'] });
     expect(found.violation?.sentence).toBe(
-      'each of these would have to precede the next, in a cycle: process a wrote x=1 (line 1), then read y=null (line 2); process b wrote y=1 (line 3) after that, or the read would have found it, then read x=null (line 4); process a wrote x=1 (line 1) after that, or the read would have found it',
+      'these operations form a cycle, in which each must precede the next: process a wrote x=1 (line 1), then read y=null (line 2); process b wrote y=1 (line 3) after that, or the read would have observed the write, then read x=null (line 4); process a wrote x=1 (line 1) after that, or the read would have observed the write',
     );
   });
 });
 
 describe('random reads, writes and compare-and-sets', () => {
-  it('are judged by every model as by trying every order, and stronger models imply weaker ones', () => {
-    const prng = createPrng(7);
-    const broken = new Map<ObjectModel, number>();
+  it('get the same verdict as brute force under every model, and stronger models imply weaker ones', () => {
+    const rng = createPrng(7);
+    const violations = new Map<ObjectModel, number>();
     for (let index = 0; index < HISTORIES; index++) {
-      const accesses = randomAccesses(prng);
-      const judge = new ObjectJudge(historyOf(accesses), REGISTERS);
-      const fitting = modelsByDefinition(accesses);
+      const accesses = randomAccesses(rng);
+      const checker = new ObjectChecker(historyOf(accesses), REGISTERS);
+      const satisfied = modelsByDefinition(accesses);
       for (const model of WEAKER) {
-        const { verdict } = judge.judge(model, stepBudget(1e6));
-        const isImplied = [...fitting].some((stronger) => implies(stronger, model));
-        if (verdict !== (fitting.has(model) ? 'holds' : 'violated') || isImplied !== fitting.has(model)) {
-          expect({ model, verdict, accesses }).toEqual([...fitting]);
+        const { verdict } = checker.check(model, stepBudget(1e6));
+        const isImplied = [...satisfied].some((stronger) => implies(stronger, model));
+        if (verdict !== (satisfied.has(model) ? 'holds' : 'violated') || isImplied !== satisfied.has(model)) {
+          expect({ model, verdict, accesses }).toEqual([...satisfied]);
         }
-        if (verdict === 'violated') broken.set(model, 1 + (broken.get(model) ?? 0));
+        if (verdict === 'violated') violations.set(model, 1 + (violations.get(model) ?? 0));
       }
     }
-    for (const model of WEAKER) expect(broken.get(model)).toBeGreaterThan(HISTORIES / 20);
+    for (const model of WEAKER) expect(violations.get(model)).toBeGreaterThan(HISTORIES / 20);
   }, 120_000);
 });

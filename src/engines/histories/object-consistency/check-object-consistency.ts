@@ -1,96 +1,99 @@
 /**
  * Checks a history of operations on objects (registers, counters, sets, queues, …) against a consistency model, and
- * tells which other models it rules out.
+ * reports which other models the history rules out.
  *
- * What is linearizable fits them all, and so does what is sequential; that is tried first, as it is often found out
- * fast. Else the models are judged from the weakest up. For reads and writes of registers that takes polynomial time
- * where every value is written once, and a search over what the reads saw where not (`reads-from-search.ts`).
- * Sequential consistency, and every model of other objects, is a search for an order (`legal-order-search.ts`). Only
- * linearizability is judged object by object: no weaker model is local.
+ * Linearizability and sequential consistency are checked first, because they imply all weaker models and are often fast
+ * to confirm. Otherwise the models are checked from the weakest up. For registers this takes polynomial time if written
+ * values are unique, and a search over reads-from relations if not (`reads-from-search.ts`). Sequential consistency,
+ * and every model on other objects, requires a search for a legal order (`legal-order-search.ts`). Only linearizability
+ * is checked per object, because no weaker model is local.
  *
- * `unknown` says why. Causality is decided for reads and writes only: of other objects nobody can tell whose change an
- * operation saw.
+ * Causal models are decided only for reads and writes: for other objects it is unknown which update an operation
+ * observed.
  */
 import { type Budget, shareOf } from '../../../kernel/budget.ts';
 import type { History, Operation } from '../history.ts';
-import type { Ruling } from '../lattice.ts';
+import type { RuledOutModels } from '../lattice.ts';
 import type { ModelSpec } from '../models/catalogue.ts';
-import { type Judgement, ObjectJudge } from './object-judge.ts';
+import { type ModelResult, ObjectChecker } from './object-checker.ts';
 import { implies, OBJECT_MODELS, type ObjectModel, ruleOut } from './object-models.ts';
 
-export interface ObjectQuestion {
-  /** What kind of object the history is about. */
+export interface ObjectCheckOptions {
+  /** The data type of the objects. */
   readonly model: ModelSpec;
   readonly consistency: ObjectModel;
   /**
-   * False when the history does not order the events of different processes, so that linearizability cannot be judged.
-   * Default true.
+   * False if the history does not order events across processes, so that linearizability cannot be checked. Default
+   * true.
    */
   readonly hasRealTime?: boolean;
 }
 
-export interface ObjectResult extends Ruling<ObjectModel> {
+export interface ObjectResult extends RuledOutModels<ObjectModel> {
   readonly verdict: 'holds' | 'violated' | 'unknown';
   readonly consistency: ObjectModel;
-  /** Why, when it is violated. */
+  /** Present if the verdict is `violated`. */
   readonly violation?: ObjectViolation;
-  /**
-   * Models of which it is not known whether the history fits them, the one asked for among them when the verdict is
-   * `unknown`.
-   */
-  readonly undecided: readonly { readonly model: ObjectModel; readonly because: string }[];
+  /** The models that could not be decided, including the requested one if the verdict is `unknown`. */
+  readonly undecided: readonly { readonly model: ObjectModel; readonly reason: string }[];
   readonly steps: number;
 }
 
 export interface ObjectViolation {
-  /** The weakest model that is broken of those that the one asked for implies. */
+  /** The weakest violated model among those that the requested model implies. */
   readonly model: ObjectModel;
-  /** Names the operations. */
+  /** An explanation that names the operations. */
   readonly sentence: string;
-  /** Few operations that show it, in the order of invocation. */
+  /** A small counterexample, in invocation order. */
   readonly operations: readonly Operation[];
 }
 
-/** For each model beside the one that is asked for. */
-const STEPS_FOR_OTHERS = 200_000;
+/** Step limit for each model other than the requested one. */
+const SECONDARY_MODEL_STEPS = 200_000;
 
 export const NO_REAL_TIME = 'the history does not order the events of different processes';
-/** What is fast comes before what is not, too. */
+/** The weakest models are also the cheapest to check. */
 const WEAKEST_FIRST: readonly ObjectModel[] = OBJECT_MODELS.toReversed();
 
-export function checkObjectConsistency(history: History, question: ObjectQuestion, budget: Budget): ObjectResult {
-  const { consistency, model: spec, hasRealTime = true } = question;
-  const judge = new ObjectJudge(history, spec);
-  const judgeOne = (model: ObjectModel): Judgement =>
-    judge.judge(model, model === consistency ? budget : shareOf(budget, STEPS_FOR_OTHERS));
-  const known = new Map<ObjectModel, Judgement>();
-  const linearizable = judgeOne('linearizable');
-  known.set('linearizable', hasRealTime ? linearizable : { verdict: 'unknown', because: NO_REAL_TIME });
-  // An order that respects the one of all events respects that of each process, whether or not the events had one.
+export function checkObjectConsistency(history: History, options: ObjectCheckOptions, budget: Budget): ObjectResult {
+  const { consistency, model: spec, hasRealTime = true } = options;
+  const checker = new ObjectChecker(history, spec);
+  const checkModel = (model: ObjectModel): ModelResult =>
+    checker.check(model, model === consistency ? budget : shareOf(budget, SECONDARY_MODEL_STEPS));
+  const results = new Map<ObjectModel, ModelResult>();
+  const linearizable = checkModel('linearizable');
+  results.set('linearizable', hasRealTime ? linearizable : { verdict: 'unknown', reason: NO_REAL_TIME });
+  // A linearization respects process order, so it proves sequential consistency even without real-time information.
   const sequential =
-    linearizable.verdict === 'holds' ? linearizable : judge.judge('sequential', shareOf(budget, STEPS_FOR_OTHERS));
-  if (sequential.verdict !== 'unknown') known.set('sequential', sequential);
-  const asked = WEAKEST_FIRST.filter((model) => implies(consistency, model));
-  for (const model of new Set([...asked, ...WEAKEST_FIRST])) {
-    if (known.has(model)) continue;
-    if (sequential.verdict === 'holds') known.set(model, sequential);
-    else if (!isRuledOut(model, known)) known.set(model, judgeOne(model));
+    linearizable.verdict === 'holds'
+      ? linearizable
+      : checker.check('sequential', shareOf(budget, SECONDARY_MODEL_STEPS));
+  if (sequential.verdict !== 'unknown') results.set('sequential', sequential);
+  const implied = WEAKEST_FIRST.filter((model) => implies(consistency, model));
+  for (const model of new Set([...implied, ...WEAKEST_FIRST])) {
+    if (results.has(model)) continue;
+    if (sequential.verdict === 'holds') results.set(model, sequential);
+    else if (!isRuledOut(model, results)) results.set(model, checkModel(model));
   }
-  return conclude(consistency, known, budget);
+  return conclude(consistency, results, budget);
 }
 
-function isRuledOut(model: ObjectModel, known: ReadonlyMap<ObjectModel, Judgement>): boolean {
-  return [...known].some(([weaker, { verdict }]) => verdict === 'violated' && implies(model, weaker));
+function isRuledOut(model: ObjectModel, results: ReadonlyMap<ObjectModel, ModelResult>): boolean {
+  return [...results].some(([weaker, { verdict }]) => verdict === 'violated' && implies(model, weaker));
 }
 
-function conclude(consistency: ObjectModel, known: ReadonlyMap<ObjectModel, Judgement>, budget: Budget): ObjectResult {
-  const violated = WEAKEST_FIRST.filter((model) => known.get(model)?.verdict === 'violated');
-  const holding = [...known].flatMap(([model, { verdict }]) => (verdict === 'holds' ? [model] : []));
-  const undecided = [...known].flatMap(([model, judgement]) => {
-    const isSettled = isRuledOut(model, known) || holding.some((stronger) => implies(stronger, model));
-    return judgement.verdict === 'unknown' && !isSettled ? [{ model, because: judgement.because }] : [];
+function conclude(
+  consistency: ObjectModel,
+  results: ReadonlyMap<ObjectModel, ModelResult>,
+  budget: Budget,
+): ObjectResult {
+  const violated = WEAKEST_FIRST.filter((model) => results.get(model)?.verdict === 'violated');
+  const satisfied = [...results].flatMap(([model, { verdict }]) => (verdict === 'holds' ? [model] : []));
+  const undecided = [...results].flatMap(([model, result]) => {
+    const isSettled = isRuledOut(model, results) || satisfied.some((stronger) => implies(stronger, model));
+    return result.verdict === 'unknown' && !isSettled ? [{ model, reason: result.reason }] : [];
   });
-  const violation = violationOf(consistency, known);
+  const violation = violationOf(consistency, results);
   const isUndecided = undecided.some(({ model }) => model === consistency);
   return {
     verdict: violation === undefined ? (isUndecided ? 'unknown' : 'holds') : 'violated',
@@ -102,15 +105,15 @@ function conclude(consistency: ObjectModel, known: ReadonlyMap<ObjectModel, Judg
   };
 }
 
-/** By the weakest model that is broken: what it forbids is easiest to see. */
+/** Reports the weakest violated model, whose counterexample is the easiest to understand. */
 function violationOf(
   consistency: ObjectModel,
-  known: ReadonlyMap<ObjectModel, Judgement>,
+  results: ReadonlyMap<ObjectModel, ModelResult>,
 ): ObjectViolation | undefined {
   for (const model of WEAKEST_FIRST) {
-    const judgement = known.get(model);
-    if (judgement?.verdict !== 'violated' || !implies(consistency, model)) continue;
-    return { model, sentence: judgement.sentence, operations: judgement.operations };
+    const result = results.get(model);
+    if (result?.verdict !== 'violated' || !implies(consistency, model)) continue;
+    return { model, sentence: result.sentence, operations: result.operations };
   }
   return undefined;
 }

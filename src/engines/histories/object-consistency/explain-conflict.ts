@@ -1,10 +1,10 @@
 /**
- * Tells why reads and writes do not fit a model: the operations that by themselves do not, and a sentence that goes
- * through them.
+ * Explains why a register history violates a model, with a minimal set of operations and a sentence that walks through
+ * them.
  */
 
 import type { History, Operation, Value } from '../history.ts';
-import { type Naming, sourceNaming } from '../linearizability/explain-violation.ts';
+import { type Naming, sourceLabels } from '../linearizability/explain-violation.ts';
 import { show } from '../values.ts';
 import type { Edge } from './precedence-graph.ts';
 import type { RegisterConflict } from './reads-from-search.ts';
@@ -13,36 +13,39 @@ import type { Reason, ViewOrder } from './register-views.ts';
 
 export interface Explanation {
   readonly sentence: string;
-  /** In the order of invocation. */
+  /** In invocation order. */
   readonly operations: readonly Operation[];
 }
 
 type Link = Edge<Reason>;
 
 export function explainConflict(conflict: RegisterConflict, table: RegisterTable, history: History): Explanation {
-  const names = new Names(table, history);
-  const start = conflict.isOnlyChoice ? '' : 'no choice among the equal values fits; if the reads saw the latest, ';
-  const links = merged(linksOf(conflict));
+  const formatter = new StepFormatter(table, history);
+  const preamble = conflict.isOnlyChoice
+    ? ''
+    : 'no assignment of reads to the duplicate writes is consistent; assuming each read observed the latest write, ';
+  const links = mergeProcessOrder(linksOf(conflict));
   const steps = new Set(links.flatMap(({ from, to }) => [from, to]));
-  if (conflict.kind !== 'circle') steps.add(conflict.read);
+  if (conflict.kind !== 'cycle') steps.add(conflict.read);
   if (conflict.kind !== 'unwritten') addSupport(conflict.order, links, steps);
-  const operations = [...steps].sort((a, b) => a - b).flatMap((step) => table.steps[step]?.placed.operation ?? []);
-  return { sentence: `${start}${sentenceOf(conflict, links, names)}`, operations };
+  const operations = [...steps].sort((a, b) => a - b).flatMap((step) => table.steps[step]?.entry.operation ?? []);
+  return { sentence: `${preamble}${sentenceOf(conflict, links, formatter)}`, operations };
 }
 
-function sentenceOf(conflict: RegisterConflict, links: readonly Link[], names: Names): string {
-  if (conflict.kind === 'unwritten') return `${names.deed(conflict.read)}, which had not been written`;
-  const story = names.story(links);
-  if (conflict.kind === 'circle') return `each of these would have to precede the next, in a cycle: ${story}`;
-  return `${names.deed(conflict.read)} after ${names.left(conflict.by)} had replaced that value: ${story}`;
+function sentenceOf(conflict: RegisterConflict, links: readonly Link[], formatter: StepFormatter): string {
+  if (conflict.kind === 'unwritten') return `${formatter.describe(conflict.read)}, which had not been written`;
+  const narrative = formatter.describePath(links);
+  if (conflict.kind === 'cycle')
+    return `these operations form a cycle, in which each must precede the next: ${narrative}`;
+  return `${formatter.describe(conflict.read)} after ${formatter.writtenValue(conflict.by)} had overwritten that value: ${narrative}`;
 }
 
-/** The way around the circle, or from the write that was read over the one that replaced it to the read. */
+/** The path around the cycle, or from the observed write through the overwriting write to the read. */
 function linksOf(conflict: RegisterConflict): readonly Link[] {
   if (conflict.kind === 'unwritten') return [];
   const { order } = conflict;
   const { length } = order.edges;
-  if (conflict.kind === 'circle') {
+  if (conflict.kind === 'cycle') {
     const last = order.edges[length - 1] as Link;
     return [...order.pathOf(last.to, last.from, length - 1), last];
   }
@@ -51,60 +54,60 @@ function linksOf(conflict: RegisterConflict): readonly Link[] {
   return [...toOther, ...order.pathOf(conflict.by, conflict.read, length)];
 }
 
-/** What the links rest on: that one write is older than another follows from a read that came after it. */
+/** Adds the steps that justify the edges: a write-order edge is inferred from a later read. */
 function addSupport(order: ViewOrder, links: readonly Link[], steps: Set<number>): void {
-  const waiting = [...links];
+  const pending = [...links];
   const done = new Set<Link>();
-  for (const link of waiting) {
+  for (const link of pending) {
     if (done.has(link)) continue;
     done.add(link);
     const { from, reason } = link;
     if (reason.kind === 'seen') steps.add(reason.by);
     if (reason.kind !== 'older') continue;
     const path = order.pathOf(from, reason.by, order.edges.indexOf(link));
-    for (const { from: before, to } of merged(path)) steps.add(before).add(to);
-    waiting.push(...path);
+    for (const { from: before, to } of mergeProcessOrder(path)) steps.add(before).add(to);
+    pending.push(...path);
   }
 }
 
-/** What one process did in between says nothing. */
-function merged(links: readonly Link[]): readonly Link[] {
-  const found: Link[] = [];
+/** Collapses consecutive process-order edges, whose intermediate steps are irrelevant. */
+function mergeProcessOrder(links: readonly Link[]): readonly Link[] {
+  const result: Link[] = [];
   for (const link of links) {
-    const last = found[found.length - 1];
-    if (last?.reason.kind === 'process' && link.reason.kind === 'process') found.pop();
+    const last = result[result.length - 1];
+    if (last?.reason.kind === 'process' && link.reason.kind === 'process') result.pop();
     const isContinued = last?.reason.kind === 'process' && link.reason.kind === 'process';
-    found.push(isContinued ? { ...link, from: last.from } : link);
+    result.push(isContinued ? { ...link, from: last.from } : link);
   }
-  return found;
+  return result;
 }
 
-class Names {
+class StepFormatter {
   private readonly table: RegisterTable;
   private readonly naming: Naming;
 
   constructor(table: RegisterTable, history: History) {
     this.table = table;
-    this.naming = sourceNaming(history);
+    this.naming = sourceLabels(history);
   }
 
   /** `process 3 read x=5 (line 12)`. */
-  deed(step: number): string {
+  describe(step: number): string {
     return `${this.process(step)} ${this.verb(step)}`;
   }
 
-  /** What a write left: `x=5`. */
-  left(step: number): string {
+  /** The value that a write stored: `x=5`. */
+  writtenValue(step: number): string {
     return this.verb(step)
       .replace(/^\w+ /, '')
-      .replace(/^.* by /, '')
+      .replace(/^.* with /, '')
       .replace(/ \(line \d+\)$/, '');
   }
 
-  /** One thing after the other, process by process. */
-  story(links: readonly Link[]): string {
+  /** Describes a path step by step. */
+  describePath(links: readonly Link[]): string {
     const [first] = links;
-    return first === undefined ? '' : `${this.deed(first.from)}${links.map((link) => this.next(link)).join('')}`;
+    return first === undefined ? '' : `${this.describe(first.from)}${links.map((link) => this.next(link)).join('')}`;
   }
 
   private next({ to, reason }: Link): string {
@@ -112,13 +115,13 @@ class Names {
       case 'process':
         return `, then ${this.verb(to)}`;
       case 'read':
-        return `; ${this.deed(to)}`;
+        return `; ${this.describe(to)}`;
       case 'seen':
-        return `; ${this.deed(reason.by)}${reason.by === to ? '' : `, then ${this.verb(to)}`}`;
+        return `; ${this.describe(reason.by)}${reason.by === to ? '' : `, then ${this.verb(to)}`}`;
       case 'replaces':
-        return `; ${this.deed(to)} after that, or the read would have found it`;
+        return `; ${this.describe(to)} after that, or the read would have observed the write`;
       default:
-        return `; ${this.deed(to)} after that, because ${this.process(reason.by)} found it later (${this.place(reason.by)})`;
+        return `; ${this.describe(to)} after that, because ${this.process(reason.by)} read that value later (${this.location(reason.by)})`;
     }
   }
 
@@ -127,26 +130,26 @@ class Names {
   }
 
   private verb(step: number): string {
-    const { placed, key } = this.table.steps[step] as RegisterStep;
-    const { f, argument, result = null } = placed.action;
+    const { entry, key } = this.table.steps[step] as RegisterStep;
+    const { f, argument, result = null } = entry.action;
     const name = key === null ? '' : `${show(key)}=`;
-    return `${words(f, argument, result, name)} (${this.place(step)})`;
+    return `${describeAccess(f, argument, result, name)} (${this.location(step)})`;
   }
 
-  private place(step: number): string {
+  private location(step: number): string {
     return this.naming.place(this.operation(step));
   }
 
   private operation(step: number): Operation {
-    return (this.table.steps[step] as RegisterStep).placed.operation;
+    return (this.table.steps[step] as RegisterStep).entry.operation;
   }
 }
 
-function words(f: string, argument: Value, result: Value, name: string): string {
+function describeAccess(f: string, argument: Value, result: Value, name: string): string {
   if (f === 'read') return `read ${name}${show(result)}`;
-  if (f === 'delete') return `deleted ${name.slice(0, -1) || 'it'}`;
+  if (f === 'delete') return `deleted ${name.slice(0, -1) || 'the key'}`;
   const pair = Array.isArray(argument) ? (argument as readonly Value[]) : [];
-  if (f === 'cas') return `replaced ${name}${show(pair[0] ?? null)} by ${show(pair[1] ?? null)}`;
+  if (f === 'cas') return `replaced ${name}${show(pair[0] ?? null)} with ${show(pair[1] ?? null)}`;
   if (f !== 'txn') return `wrote ${name}${show(argument)}`;
   const [verb, , value = null] = (pair[0] ?? []) as readonly Value[];
   return `${verb === 'r' ? 'read' : 'wrote'} ${name}${show(value)}`;

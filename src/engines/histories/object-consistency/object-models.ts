@@ -1,26 +1,25 @@
 /**
- * Consistency models of plain objects, and which of them implies which.
+ * Consistency models for non-transactional objects, and their implication order.
  *
- * All but the first two are told by views. The view of a process is one order of its own operations and of everybody's
- * changes in which its reads return what they returned; a model says which pairs keep their order in it (R. Steinke, G.
- * Nutt, "A Unified Theory of Shared Memory Consistency", JACM 51(5), 2004; the session guarantees after D. Terry et
- * al., PDIS 1994, as far as clients can tell):
+ * The models below sequential consistency are defined by views. A process's view is a legal order of its own operations
+ * and of all processes' updates. Each model specifies which orderings a view must preserve (R. Steinke, G. Nutt, "A
+ * Unified Theory of Shared Memory Consistency", JACM 51(5), 2004; session guarantees follow D. Terry et al., PDIS 1994,
+ * as far as clients can observe them):
  *
- * - `read-your-writes`: the process's own changes, and each of them before its later reads.
+ * - `read-your-writes`: the process's own updates, each before the process's later reads.
  * - `monotonic-reads`: the process's reads.
- * - `monotonic-writes`: the process's reads, and the changes of every process. Only who reads in order can tell.
- * - `writes-follow-reads`: the process's reads, and every change after all changes that its process had seen.
- * - `pram`: everything that one process did, for each process (R. Lipton, J. Sandberg, Princeton CS-TR-180-88, 1988).
- * - `causal-memory`: also whatever was read before whatever its reader did next (M. Ahamad et al., Distributed
- *   Computing 9(1), 1995).
+ * - `monotonic-writes`: the process's reads, and each process's updates. Only ordered reads can detect a violation.
+ * - `writes-follow-reads`: the process's reads, and every update after the updates that its writer had observed.
+ * - `pram`: the program order of every process (R. Lipton, J. Sandberg, Princeton CS-TR-180-88, 1988).
+ * - `causal-memory`: program order and reads-from order (M. Ahamad et al., Distributed Computing 9(1), 1995).
  *
- * `causal` and `causal-convergence` look at each read by itself: it returns the last of the changes that it may know
- * of, in any order that respects causality, or in one order for all (A. Bouajjani et al., "On Verifying Causal
- * Consistency", POPL 2017: CC and CCv; causal memory is its CM).
+ * `causal` and `causal-convergence` constrain each read separately: a read returns the last write in its causal past,
+ * in some order consistent with causality or in one global arbitration order, respectively (A. Bouajjani et al., "On
+ * Verifying Causal Consistency", POPL 2017: CC and CCv; causal memory is CM).
  */
 import { latticeOf } from '../lattice.ts';
 
-/** Directly; the rest follows. */
+/** Direct implications only. */
 const LATTICE = latticeOf({
   linearizable: ['sequential'],
   sequential: ['causal-memory', 'causal-convergence'],

@@ -1,88 +1,93 @@
 /**
- * Sequential consistency, and the views of single processes, for any object, by search. In the view of a process the
- * answers that others got do not count, only what they changed; so it exists for objects whose changes can happen in
- * every state, whoever asks.
+ * Checks sequential consistency and per-process views for any object, by search. A process's view includes the updates
+ * of other processes but not their results, so views are defined only for objects whose updates are legal in every
+ * state.
  */
 import type { Budget } from '../../../kernel/budget.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
-import type { Action, Model, PlacedAction } from '../models/model.ts';
+import type { Action, ActionEntry, Model } from '../models/model.ts';
 import { microsOf } from '../models/transactions.ts';
-import { type OrderFound, type OrderProblem, searchLegalOrder } from './legal-order-search.ts';
+import { type OrderProblem, type OrderSearchResult, searchLegalOrder } from './legal-order-search.ts';
 
 export const SEARCHED_VIEWS = ['pram', 'monotonic-writes', 'monotonic-reads', 'read-your-writes'] as const;
 
 export type SearchedView = (typeof SEARCHED_VIEWS)[number];
 
 export function searchSequentialOrder(
-  actions: readonly PlacedAction[],
+  actions: readonly ActionEntry[],
   model: Model,
   pairs: OrderProblem['pairs'],
   budget: Budget,
-): OrderFound {
+): OrderSearchResult {
   return searchLegalOrder({ ...sequentialProblem(actions, model), pairs }, budget);
 }
 
-export function sequentialProblem(actions: readonly PlacedAction[], model: Model): OrderProblem {
+export function sequentialProblem(actions: readonly ActionEntry[], model: Model): OrderProblem {
   return { model, actions, chains: chainsOf(actions), pairs: [] };
 }
 
-export interface ViewFound {
-  readonly verdict: OrderFound['verdict'];
-  /** The process that has no view. */
+export interface ViewSearchResult {
+  readonly verdict: OrderSearchResult['verdict'];
+  /** The process that has no legal view. */
   readonly process?: number;
   readonly reason?: string;
 }
 
 export function searchViews(
-  wanted: SearchedView,
-  actions: readonly PlacedAction[],
+  viewModel: SearchedView,
+  actions: readonly ActionEntry[],
   model: Model,
   budget: Budget,
-): ViewFound {
-  let unknown: ViewFound | undefined;
-  // Who was told nothing has a view: changes alone always have an order.
-  for (const process of new Set(actions.filter(returnsSomething).map(({ operation }) => operation.process))) {
-    const seen = actions.flatMap((placed) => {
-      const action = placed.operation.process === process ? placed.action : changeOnly(placed.action);
-      return action === undefined ? [] : [{ ...placed, action }];
+): ViewSearchResult {
+  let unknown: ViewSearchResult | undefined;
+  // A process that observed no result trivially has a view, since updates alone can always be ordered.
+  for (const process of new Set(actions.filter(hasResult).map(({ operation }) => operation.process))) {
+    const visible = actions.flatMap((entry) => {
+      const action = entry.operation.process === process ? entry.action : asRemoteUpdate(entry.action);
+      return action === undefined ? [] : [{ ...entry, action }];
     });
-    const found = searchLegalOrder({ model, actions: seen, ...KEPT[wanted](seen, process) }, budget);
-    if (found.verdict === 'violated') return { verdict: 'violated', process };
-    if (found.verdict === 'unknown') unknown ??= found;
+    const result = searchLegalOrder(
+      { model, actions: visible, ...VIEW_CONSTRAINTS[viewModel](visible, process) },
+      budget,
+    );
+    if (result.verdict === 'violated') return { verdict: 'violated', process };
+    if (result.verdict === 'unknown') unknown ??= result;
   }
   return unknown ?? { verdict: 'holds' };
 }
 
-/** Undefined when others' operations on the object can be told apart from their answers; else why not. */
-export function whyNoViews(actions: readonly PlacedAction[], { name }: Model): string | undefined {
+/** The reason views are undefined for this history, or undefined if they are supported. */
+export function viewsUnsupportedReason(actions: readonly ActionEntry[], { name }: Model): string | undefined {
   if (name === 'mutex' || name === 'table' || name === 'bank')
     return `whether an operation on a ${name} is possible depends on earlier operations of other processes`;
   if (!actions.some(({ action }) => action.f === 'cas' || action.f === 'cas_failed')) return undefined;
   return 'compare-and-sets mixed with operations other than reads and writes have no defined effect for other processes';
 }
 
-/** What an action is to who did not issue it. */
-function changeOnly(action: Action): Action | undefined {
+/** An action as other processes see it: the update without its result. */
+function asRemoteUpdate(action: Action): Action | undefined {
   if (action.isRead) return undefined;
   if (action.f !== 'txn') return { ...action, result: undefined };
   return { ...action, argument: microsOf(action).filter(([verb]) => verb !== 'r') };
 }
 
-function returnsSomething({ action }: PlacedAction): boolean {
+function hasResult({ action }: ActionEntry): boolean {
   if (action.f === 'txn') return microsOf(action).some(([verb]) => verb === 'r');
   return action.isRead || action.result !== undefined;
 }
 
-type Kept = Pick<OrderProblem, 'chains' | 'pairs'>;
+type Constraints = Pick<OrderProblem, 'chains' | 'pairs'>;
 type Pair = OrderProblem['pairs'][number];
 
-/** The pairs that keep their order in a view; see `object-models.ts`. */
-const KEPT: Readonly<Record<SearchedView, (actions: readonly PlacedAction[], process: number) => Kept>> = {
+/** The orderings that each model preserves in a view; see `object-models.ts`. */
+const VIEW_CONSTRAINTS: Readonly<
+  Record<SearchedView, (actions: readonly ActionEntry[], process: number) => Constraints>
+> = {
   pram: (actions) => ({ chains: chainsOf(actions), pairs: [] }),
   'monotonic-writes': (actions, process) => {
-    const isChange = (index: number): boolean => actions[index]?.action.isRead === false;
-    const changes = chainsOf(actions).flatMap((chain) => pairsOf(chain.filter(isChange)));
-    return onlyPairs(actions, [...readsInOrder(actions, process), ...changes]);
+    const isUpdate = (index: number): boolean => actions[index]?.action.isRead === false;
+    const updates = chainsOf(actions).flatMap((chain) => pairsOf(chain.filter(isUpdate)));
+    return onlyPairs(actions, [...readsInOrder(actions, process), ...updates]);
   },
   'monotonic-reads': (actions, process) => onlyPairs(actions, readsInOrder(actions, process)),
   'read-your-writes': (actions, process) => {
@@ -97,13 +102,13 @@ const KEPT: Readonly<Record<SearchedView, (actions: readonly PlacedAction[], pro
   },
 };
 
-function onlyPairs(actions: readonly PlacedAction[], pairs: readonly Pair[]): Kept {
+function onlyPairs(actions: readonly ActionEntry[], pairs: readonly Pair[]): Constraints {
   return { chains: actions.map((_, index) => [index]), pairs };
 }
 
-function readsInOrder(actions: readonly PlacedAction[], process: number): readonly Pair[] {
-  const isOwnRead = (placed: PlacedAction): boolean => placed.operation.process === process && returnsSomething(placed);
-  return pairsOf(actions.flatMap((placed, index) => (isOwnRead(placed) ? [index] : [])));
+function readsInOrder(actions: readonly ActionEntry[], process: number): readonly Pair[] {
+  const isOwnRead = (entry: ActionEntry): boolean => entry.operation.process === process && hasResult(entry);
+  return pairsOf(actions.flatMap((entry, index) => (isOwnRead(entry) ? [index] : [])));
 }
 
 function pairsOf(chain: readonly number[]): readonly Pair[] {
@@ -111,6 +116,6 @@ function pairsOf(chain: readonly number[]): readonly Pair[] {
 }
 
 /** The actions of each process, in order. */
-function chainsOf(actions: readonly PlacedAction[]): readonly (readonly number[])[] {
+function chainsOf(actions: readonly ActionEntry[]): readonly (readonly number[])[] {
   return [...groupBy(actions.keys(), (index) => actions[index]?.operation.process).values()];
 }

@@ -1,7 +1,6 @@
 /**
- * An order that grows edge by edge. For every node the set of all that precedes it is kept as a row of bits, so what
- * precedes what is one look; an edge costs n/32 words for each node behind it. Every edge keeps its reason, to tell
- * afterwards why one thing came before another.
+ * An incrementally built partial order. Each node's predecessors are stored as a bitset, so a precedence query is O(1)
+ * and adding an edge costs n/32 words per successor. Each edge records its reason, for explanations.
  */
 
 export interface Edge<Reason> {
@@ -14,7 +13,7 @@ export class PrecedenceGraph<Reason> {
   readonly edges: Edge<Reason>[] = [];
   private readonly words: number;
   private readonly before: Uint32Array;
-  /** Numbers of the edges out of each node. */
+  /** Indexes of each node's outgoing edges. */
   private readonly out: number[][];
 
   constructor(size: number) {
@@ -27,37 +26,35 @@ export class PrecedenceGraph<Reason> {
     return (((this.before[b * this.words + (a >>> 5)] as number) >>> (a & 31)) & 1) === 1;
   }
 
-  /** False when it closes a circle, which is then to be found among the edges. */
+  /** Returns false if the edge closes a cycle. The edge is still recorded, so that the cycle can be extracted. */
   add(from: number, to: number, reason: Reason): boolean {
     if (this.precedes(from, to)) return true;
     this.out[from]?.push(this.edges.length);
     this.edges.push({ from, to, reason });
     if (from === to || this.precedes(to, from)) return false;
-    this.spread(from, to);
+    this.propagate(from, to);
     return true;
   }
 
-  /**
-   * The shortest way from one node to another over the first `limit` edges; empty when there is none, or nothing to go.
-   */
+  /** The shortest path that uses only the first `limit` edges. Empty if there is none, or if `from` equals `to`. */
   pathOf(from: number, to: number, limit: number): readonly Edge<Reason>[] {
-    const cameBy = new Map<number, Edge<Reason> | undefined>([[from, undefined]]);
-    for (const node of cameBy.keys()) {
+    const parentEdge = new Map<number, Edge<Reason> | undefined>([[from, undefined]]);
+    for (const node of parentEdge.keys()) {
       if (node === to) break;
-      for (const number of this.out[node] ?? []) {
-        const edge = this.edges[number];
-        if (edge !== undefined && number < limit && !cameBy.has(edge.to)) cameBy.set(edge.to, edge);
+      for (const index of this.out[node] ?? []) {
+        const edge = this.edges[index];
+        if (edge !== undefined && index < limit && !parentEdge.has(edge.to)) parentEdge.set(edge.to, edge);
       }
     }
     const path: Edge<Reason>[] = [];
-    for (let edge = cameBy.get(to); edge !== undefined; edge = cameBy.get(edge.from)) path.unshift(edge);
+    for (let edge = parentEdge.get(to); edge !== undefined; edge = parentEdge.get(edge.from)) path.unshift(edge);
     return path;
   }
 
-  /** What precedes `from`, and `from` itself, now precedes `to` and all behind it. */
-  private spread(from: number, to: number): void {
-    const waiting = [to];
-    for (let node = waiting.pop(); node !== undefined; node = waiting.pop()) {
+  /** Adds `from` and its predecessors to the predecessors of `to` and of all its successors. */
+  private propagate(from: number, to: number): void {
+    const pending = [to];
+    for (let node = pending.pop(); node !== undefined; node = pending.pop()) {
       if (this.precedes(from, node)) continue;
       const source = from * this.words;
       const target = node * this.words;
@@ -66,7 +63,7 @@ export class PrecedenceGraph<Reason> {
       }
       const own = target + (from >>> 5);
       this.before[own] = (this.before[own] as number) | (1 << (from & 31));
-      for (const number of this.out[node] ?? []) waiting.push(this.edges[number]?.to as number);
+      for (const index of this.out[node] ?? []) pending.push(this.edges[index]?.to as number);
     }
   }
 }

@@ -1,97 +1,100 @@
 /**
- * Decides whether reads and writes fit a model when a value may have been written more than once: some choice of the
- * write that each read saw must do. Where every value is written once there is one choice, and the answer takes
- * polynomial time; else choices are tried read by read, and given up as soon as the reads decided so far contradict the
- * model.
+ * Checks a register history by searching for a reads-from relation that satisfies the model. With unique values there
+ * is only one candidate, and the check is polynomial. Otherwise the search assigns a write to each read in turn, and
+ * backtracks as soon as the partial assignment violates the model.
  */
 import type { Budget } from '../../../kernel/budget.ts';
 import type { RegisterTable } from './register-table.ts';
 import {
   type Conflict,
   findConflict,
-  JUDGED_BY_PROCESS,
+  PER_PROCESS_MODELS,
   type Sources,
   UNDECIDED,
   type ViewModel,
 } from './register-views.ts';
 
-export interface ViewsFound {
+export interface RegisterCheckResult {
   readonly verdict: 'holds' | 'violated' | 'unknown';
   readonly conflict?: RegisterConflict;
   readonly reason?: string;
 }
 
 export type RegisterConflict = (Conflict | { readonly kind: 'unwritten'; readonly read: number }) & {
-  /** Whose view it is. */
+  /** The process whose view has the conflict. */
   readonly process: number;
   readonly sources: Sources;
-  /** False when other choices of what the reads saw lead to other conflicts. */
+  /** False if other reads-from assignments exist, which lead to different conflicts. */
   readonly isOnlyChoice: boolean;
 };
 
-export function judgeRegisters(model: ViewModel, table: RegisterTable, budget: Budget): ViewsFound {
-  const everybody = [...table.processes.keys()];
-  // These have one order for all, whoever looks.
-  const viewers = model === 'causal' || model === 'causal-convergence' ? everybody.slice(0, 1) : everybody;
-  if (!JUDGED_BY_PROCESS.includes(model)) return new ReadsFromSearch(model, table, viewers, budget).run();
-  let unknown: ViewsFound | undefined;
+export function checkRegisters(model: ViewModel, table: RegisterTable, budget: Budget): RegisterCheckResult {
+  const processes = [...table.processes.keys()];
+  // These models use one order for all processes.
+  const viewers = model === 'causal' || model === 'causal-convergence' ? processes.slice(0, 1) : processes;
+  if (!PER_PROCESS_MODELS.includes(model)) return new ReadsFromSearch(model, table, viewers, budget).run();
+  let unknown: RegisterCheckResult | undefined;
   for (const process of viewers) {
-    const found = new ReadsFromSearch(model, table, [process], budget).run();
-    if (found.verdict === 'violated') return found;
-    if (found.verdict === 'unknown') unknown ??= found;
+    const result = new ReadsFromSearch(model, table, [process], budget).run();
+    if (result.verdict === 'violated') return result;
+    if (result.verdict === 'unknown') unknown ??= result;
   }
   return unknown ?? { verdict: 'holds' };
 }
 
-export interface CertainSources {
+export interface UnambiguousSources {
   readonly sources: Sources;
-  /** Reads for which several writes come into question. */
-  readonly doubtful: readonly number[];
-  /** A read of a value that nobody wrote. */
+  /** Reads with several candidate writes. */
+  readonly ambiguous: readonly number[];
+  /** A read of a value that was never written. */
   readonly unwritten: number | undefined;
 }
 
-/** What reads saw where only one write comes into question. `isWanted` tells of which steps that has to be known. */
-export function certainSources(table: RegisterTable, isWanted: (step: number) => boolean = () => true): CertainSources {
+/** Assigns the source of every read that has only one candidate write. `isRelevant` selects the reads to assign. */
+export function unambiguousSources(
+  table: RegisterTable,
+  isRelevant: (step: number) => boolean = () => true,
+): UnambiguousSources {
   const sources = new Int32Array(table.steps.length).fill(UNDECIDED);
-  const doubtful: number[] = [];
-  const wanted = [...table.steps.keys()].filter(
-    (step) => readsFor(table, step) && !isOpen(table, step) && isWanted(step),
+  const ambiguous: number[] = [];
+  const pending = [...table.steps.keys()].filter(
+    (step) => hasRead(table, step) && !isOpen(table, step) && isRelevant(step),
   );
-  for (const read of wanted) {
+  for (const read of pending) {
     const [source, ...others] = table.steps[read]?.sources ?? [];
-    if (source === undefined) return { sources, doubtful, unwritten: read };
-    if (others.length > 0) doubtful.push(read);
-    else wanted.push(...decide(table, sources, read, source).filter(isWanted));
+    if (source === undefined) return { sources, ambiguous, unwritten: read };
+    if (others.length > 0) ambiguous.push(read);
+    else pending.push(...assignSource(table, sources, read, source).filter(isRelevant));
   }
-  return { sources, doubtful, unwritten: undefined };
+  return { sources, ambiguous, unwritten: undefined };
 }
 
 /**
- * Sets what the read saw. A compare-and-set that stayed open has happened when somebody saw it: then what it saw has to
- * be known too.
+ * Assigns a read's source. An open compare-and-set that is observed must have taken effect, so it is returned as
+ * another read to assign.
  */
-function decide(table: RegisterTable, sources: Sources, read: number, source: number): readonly number[] {
+function assignSource(table: RegisterTable, sources: Sources, read: number, source: number): readonly number[] {
   sources[read] = source;
-  const isNews = source >= 0 && isOpen(table, source) && readsFor(table, source) && sources[source] === UNDECIDED;
-  return isNews ? [source] : [];
+  const isNewlyEffective =
+    source >= 0 && isOpen(table, source) && hasRead(table, source) && sources[source] === UNDECIDED;
+  return isNewlyEffective ? [source] : [];
 }
 
-function readsFor(table: RegisterTable, step: number): boolean {
+function hasRead(table: RegisterTable, step: number): boolean {
   return table.steps[step]?.sources !== undefined;
 }
 
 function isOpen(table: RegisterTable, step: number): boolean {
-  return table.steps[step]?.placed.operation.completed === Infinity;
+  return table.steps[step]?.entry.operation.completed === Infinity;
 }
 
-/** For the views of some processes. */
+/** Searches for a reads-from relation that gives each of `viewers` a legal view. */
 class ReadsFromSearch {
   private readonly model: ViewModel;
   private readonly table: RegisterTable;
   private readonly viewers: readonly number[];
   private readonly budget: Budget;
-  private readonly certain: CertainSources;
+  private readonly unambiguous: UnambiguousSources;
   private readonly sources: Sources;
 
   constructor(model: ViewModel, table: RegisterTable, viewers: readonly number[], budget: Budget) {
@@ -99,52 +102,54 @@ class ReadsFromSearch {
     this.table = table;
     this.viewers = viewers;
     this.budget = budget;
-    this.certain = certainSources(table, (step) => this.isWanted(step));
-    this.sources = this.certain.sources;
+    this.unambiguous = unambiguousSources(table, (step) => this.isRelevant(step));
+    this.sources = this.unambiguous.sources;
   }
 
-  run(): ViewsFound {
-    const { doubtful, unwritten } = this.certain;
-    const certain = unwritten === undefined ? this.judge() : this.unwritten(unwritten);
+  run(): RegisterCheckResult {
+    const { ambiguous, unwritten } = this.unambiguous;
+    const certain = unwritten === undefined ? this.check() : this.unwritten(unwritten);
     if (certain !== undefined) return { verdict: 'violated', conflict: certain };
-    const plausible = this.tryPlausible(doubtful);
-    const verdict = plausible === undefined ? 'holds' : this.choose(doubtful);
+    const firstConflict = this.tryLatestWrites(ambiguous);
+    const verdict = firstConflict === undefined ? 'holds' : this.choose(ambiguous);
     if (this.budget.exhausted !== undefined) return { verdict: 'unknown', reason: this.budget.exhausted };
-    return verdict === 'holds' || plausible === undefined ? { verdict: 'holds' } : { verdict, conflict: plausible };
+    return verdict === 'holds' || firstConflict === undefined
+      ? { verdict: 'holds' }
+      : { verdict, conflict: firstConflict };
   }
 
-  /** The first choice for all; most stores return the latest write. Undefined when it will do. */
-  private tryPlausible(doubtful: readonly number[]): RegisterConflict | undefined {
-    if (doubtful.length === 0) return undefined;
-    const wanted = [...doubtful];
+  /** Tries the first candidate of every read, since most stores return the latest write. Undefined if that succeeds. */
+  private tryLatestWrites(ambiguous: readonly number[]): RegisterConflict | undefined {
+    if (ambiguous.length === 0) return undefined;
+    const pending = [...ambiguous];
     let conflict: RegisterConflict | undefined;
-    for (const read of wanted) {
+    for (const read of pending) {
       const source = this.table.steps[read]?.sources?.[0];
       if (source === undefined) conflict = this.unwritten(read);
-      else wanted.push(...this.decide(read, source));
+      else pending.push(...this.assign(read, source));
     }
-    conflict ??= this.judge();
-    if (conflict !== undefined) for (const read of wanted) this.sources[read] = UNDECIDED;
+    conflict ??= this.check();
+    if (conflict !== undefined) for (const read of pending) this.sources[read] = UNDECIDED;
     return conflict && { ...conflict, isOnlyChoice: false };
   }
 
-  /** Every choice for the first, then for the rest. */
+  /** Backtracks over the candidates of each read. */
   private choose([read, ...rest]: readonly number[]): 'holds' | 'violated' {
     if (read === undefined) return 'holds';
     for (const source of this.table.steps[read]?.sources ?? []) {
-      const wanted = this.decide(read, source);
-      if (this.judge() === undefined && this.choose([...wanted, ...rest]) === 'holds') return 'holds';
+      const pending = this.assign(read, source);
+      if (this.check() === undefined && this.choose([...pending, ...rest]) === 'holds') return 'holds';
       this.sources[read] = UNDECIDED;
       if (this.budget.exhausted !== undefined) break;
     }
     return 'violated';
   }
 
-  private decide(read: number, source: number): readonly number[] {
-    return decide(this.table, this.sources, read, source).filter((step) => this.isWanted(step));
+  private assign(read: number, source: number): readonly number[] {
+    return assignSource(this.table, this.sources, read, source).filter((step) => this.isRelevant(step));
   }
 
-  private judge(): RegisterConflict | undefined {
+  private check(): RegisterConflict | undefined {
     for (const process of this.viewers) {
       if (!this.budget.spend(this.table.steps.length)) return undefined;
       const conflict = findConflict(this.model, this.table, this.sources, process);
@@ -158,8 +163,8 @@ class ReadsFromSearch {
     return { kind: 'unwritten', read, process, sources: this.sources.slice(), isOnlyChoice: true };
   }
 
-  /** Where views are judged one by one, only what their own process read counts. */
-  private isWanted(step: number): boolean {
-    return !JUDGED_BY_PROCESS.includes(this.model) || this.viewers.includes(this.table.steps[step]?.process ?? -1);
+  /** For models that are checked per process, only the viewer's own reads matter. */
+  private isRelevant(step: number): boolean {
+    return !PER_PROCESS_MODELS.includes(this.model) || this.viewers.includes(this.table.steps[step]?.process ?? -1);
   }
 }

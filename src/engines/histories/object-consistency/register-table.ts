@@ -1,30 +1,30 @@
 /**
- * A history of reads and writes as the weaker models look at it: the steps of each process, and for each read the
- * writes that it may have seen. A compare-and-set that succeeded read the expected value and wrote the new one; for
- * those who did not issue it, it is a write.
+ * A register history in the form that the weaker models need: the steps of each process, and the candidate writes of
+ * each read. A successful compare-and-set reads its expected value and writes its new value; other processes see it as
+ * a write.
  */
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
 import type { Value } from '../history.ts';
-import type { Model, PlacedAction } from '../models/model.ts';
+import type { ActionEntry, Model } from '../models/model.ts';
 import { microsOf } from '../models/transactions.ts';
 
-/** A read may have seen the value that was there before every write. */
+/** The source of a read that observed the initial value. */
 export const INITIAL = -1;
 
 export interface RegisterStep {
-  readonly placed: PlacedAction;
+  readonly entry: ActionEntry;
   readonly process: number;
-  /** Number of the register. */
+  /** Index of the register. */
   readonly register: number;
   readonly key: Value;
   readonly isWrite: boolean;
-  /** Of a read: steps that wrote what it found, most plausible first, and INITIAL. */
+  /** For a read, the steps that wrote the observed value (or INITIAL), most plausible first. */
   readonly sources: readonly number[] | undefined;
 }
 
 export interface RegisterTable {
-  /** In the order of invocation. */
+  /** In invocation order. */
   readonly steps: readonly RegisterStep[];
   /** Steps by process, in order. */
   readonly processes: readonly (readonly number[])[];
@@ -34,40 +34,40 @@ export interface RegisterTable {
 
 interface Access {
   readonly key: Value;
-  /** Canonical texts; undefined where nothing was read or written. */
-  readonly found: string | undefined;
-  readonly left: string | undefined;
+  /** Canonical JSON of the values read and written, if any. */
+  readonly read: string | undefined;
+  readonly written: string | undefined;
 }
 
-/** Undefined when the history has more than reads and writes of single registers. */
-export function registerTable(actions: readonly PlacedAction[], model: Model): RegisterTable | undefined {
+/** Undefined if the history has operations other than single-register reads and writes. */
+export function registerTable(actions: readonly ActionEntry[], model: Model): RegisterTable | undefined {
   const accesses = actions.map(({ action }) => accessOf(action, model));
   if (accesses.includes(undefined)) return undefined;
-  const known = accesses as readonly Access[];
-  const keys = known.map(({ key }) => canonicalJson(key));
-  const registers = numbered(keys);
-  const processes = numbered(actions.map(({ operation }) => operation.process));
-  const writing = [...known.keys()].filter((index) => known[index]?.left !== undefined);
-  const writers = groupBy(writing, (index) => `${keys[index]} ${known[index]?.left}`);
-  const steps = known.map(({ key, found, left }, index): RegisterStep => {
-    const sources = found === undefined ? undefined : (writers.get(`${keys[index]} ${found}`) ?? []);
+  const registerAccesses = accesses as readonly Access[];
+  const keys = registerAccesses.map(({ key }) => canonicalJson(key));
+  const registers = internAll(keys);
+  const processes = internAll(actions.map(({ operation }) => operation.process));
+  const writeIndexes = [...registerAccesses.keys()].filter((index) => registerAccesses[index]?.written !== undefined);
+  const writers = groupBy(writeIndexes, (index) => `${keys[index]} ${registerAccesses[index]?.written}`);
+  const steps = registerAccesses.map(({ key, read, written }, index): RegisterStep => {
+    const sources = read === undefined ? undefined : (writers.get(`${keys[index]} ${read}`) ?? []);
     return {
-      placed: actions[index] as PlacedAction,
+      entry: actions[index] as ActionEntry,
       process: processes[index] as number,
       register: registers[index] as number,
       key,
-      isWrite: left !== undefined,
+      isWrite: written !== undefined,
       sources: sources && plausibleFirst(sources, index, actions, model),
     };
   });
   return {
     steps,
     processes: [...groupBy(steps.keys(), (step) => processes[step]).values()],
-    writes: groupBy(writing, (index) => registers[index] as number),
+    writes: groupBy(writeIndexes, (index) => registers[index] as number),
   };
 }
 
-function accessOf(action: PlacedAction['action'], model: Model): Access | undefined {
+function accessOf(action: ActionEntry['action'], model: Model): Access | undefined {
   const { f, argument, result = null, touches } = action;
   if (model.name === 'multi-register') {
     const [only, ...others] = microsOf(action);
@@ -75,7 +75,7 @@ function accessOf(action: PlacedAction['action'], model: Model): Access | undefi
     const [verb, key, value] = only;
     return accessTo(key, verb === 'r' ? value : undefined, verb === 'r' ? undefined : value);
   }
-  if (model.shortcut !== 'register') return undefined;
+  if (model.fastPath !== 'register') return undefined;
   const key = touches.object;
   if (f === 'read') return accessTo(key, result, undefined);
   if (f === 'write') return accessTo(key, undefined, argument);
@@ -85,33 +85,31 @@ function accessOf(action: PlacedAction['action'], model: Model): Access | undefi
   return accessTo(key, expected, value);
 }
 
-function accessTo(key: Value, found: Value | undefined, left: Value | undefined): Access {
+function accessTo(key: Value, read: Value | undefined, written: Value | undefined): Access {
   return {
     key,
-    found: found === undefined ? undefined : canonicalJson(found),
-    left: left === undefined ? undefined : canonicalJson(left),
+    read: read === undefined ? undefined : canonicalJson(read),
+    written: written === undefined ? undefined : canonicalJson(written),
   };
 }
 
-/**
- * The latest write that was under way or done when the read completed comes first: that is what a store mostly returns.
- */
+/** Puts the latest write invoked before the read completed first, because stores usually return that one. */
 function plausibleFirst(
   sources: readonly number[],
   read: number,
-  actions: readonly PlacedAction[],
+  actions: readonly ActionEntry[],
   model: Model,
 ): readonly number[] {
-  const placed = actions[read] as PlacedAction;
+  const entry = actions[read] as ActionEntry;
   const others = sources.filter((source) => source !== read);
-  const timely = others.filter((source) => (actions[source]?.operation.invoked ?? 0) < placed.operation.completed);
-  const late = others.slice(timely.length);
-  const isInitial = model.step(model.initial, placed.action) !== undefined;
-  return [...timely.reverse(), ...(isInitial ? [INITIAL] : []), ...late];
+  const earlier = others.filter((source) => (actions[source]?.operation.invoked ?? 0) < entry.operation.completed);
+  const late = others.slice(earlier.length);
+  const isInitial = model.step(model.initial, entry.action) !== undefined;
+  return [...earlier.reverse(), ...(isInitial ? [INITIAL] : []), ...late];
 }
 
-/** The number of each name among the distinct ones, as they are met. */
-function numbered(names: readonly unknown[]): readonly number[] {
-  const numbers = new Map([...new Set(names)].map((name, number) => [name, number]));
-  return names.map((name) => numbers.get(name) as number);
+/** Maps each name to a dense id, in order of first appearance. */
+function internAll(names: readonly unknown[]): readonly number[] {
+  const ids = new Map([...new Set(names)].map((name, id) => [name, id]));
+  return names.map((name) => ids.get(name) as number);
 }

@@ -1,54 +1,54 @@
 /**
- * Decides, once it is known which write every read saw, whether reads and writes fit a model; polynomial.
+ * Checks a register history against a model in polynomial time, given the reads-from relation.
  *
- * A view (see `object-models.ts`) exists exactly when its order has no circle after this was repeated until nothing
- * changes: what comes before a read, to the same register, also comes before the write that the read saw. (The pattern
- * CyclicHB of A. Bouajjani et al., POPL 2017; the argument, to take the reads in order and put before each what has to
- * be there, needs no more than that the process's reads are in order.) The patterns CyclicCO, WriteCOInitRead and
- * WriteCORead of the same paper decide causal consistency, and CyclicCF with them causal convergence.
+ * A view (see `object-models.ts`) exists if and only if its order is acyclic after saturation with this rule: a write
+ * that precedes a read of the same register also precedes the write that the read observed. This is the CyclicHB
+ * pattern of A. Bouajjani et al., POPL 2017, whose proof requires only that the process's reads are ordered. The
+ * patterns CyclicCO, WriteCOInitRead and WriteCORead from the same paper decide causal consistency; adding CyclicCF
+ * decides causal convergence.
  */
 import type { ObjectModel } from './object-models.ts';
 import { PrecedenceGraph } from './precedence-graph.ts';
 import { INITIAL, type RegisterTable } from './register-table.ts';
 
-/** Nobody has said yet what the read saw. */
+/** The read's source has not been assigned yet. */
 export const UNDECIDED = -2;
 
-/** Why one step comes before another. */
+/** The reason that one step precedes another. */
 export type Reason =
-  /** One process did both. */
+  /** Program order. */
   | { readonly kind: 'process' }
-  /** The second read what the first wrote. */
+  /** Reads-from: the second step read the first step's write. */
   | { readonly kind: 'read' }
-  /** The process of the second had read the first in the step `by`. */
+  /** The second step's process had read the first step's write in step `by`. */
   | { readonly kind: 'seen'; readonly by: number }
-  /** The step `by` came after the first and still returned what the second wrote. */
+  /** Write order: step `by` follows the first write but read the second. */
   | { readonly kind: 'older'; readonly by: number }
-  /** The second replaced what the first had read. */
+  /** Anti-dependency: the second step overwrote the value that the first read. */
   | { readonly kind: 'replaces' };
 
 export type ViewOrder = PrecedenceGraph<Reason>;
 
 export type Conflict =
-  /** The last edge of the order closes a circle. */
-  | { readonly kind: 'circle'; readonly order: ViewOrder }
-  /** The write `by` came between the write that was read, or the beginning, and the read. */
+  /** The last edge of the order closes a cycle. */
+  | { readonly kind: 'cycle'; readonly order: ViewOrder }
+  /** The write `by` is ordered between the observed write (or the initial state) and the read. */
   | { readonly kind: 'replaced'; readonly order: ViewOrder; readonly read: number; readonly by: number };
 
 export type ViewModel = Exclude<ObjectModel, 'linearizable' | 'sequential'>;
 
-/** By step the write that it saw, or INITIAL, or UNDECIDED. */
+/** The reads-from relation: for each step, the write it observed, INITIAL or UNDECIDED. */
 export type Sources = Int32Array;
 
-/** In these, what one process's reads saw does not bear on the view of another. */
-export const JUDGED_BY_PROCESS: readonly ViewModel[] = [
+/** In these models, one process's reads do not constrain another process's view. */
+export const PER_PROCESS_MODELS: readonly ViewModel[] = [
   'pram',
   'monotonic-writes',
   'monotonic-reads',
   'read-your-writes',
 ];
 
-/** Judges the view of one process. `causal` and `causal-convergence` have one order for all. */
+/** Checks the view of one process. `causal` and `causal-convergence` use one order for all processes. */
 export function findConflict(
   model: ViewModel,
   table: RegisterTable,
@@ -57,9 +57,9 @@ export function findConflict(
 ): Conflict | undefined {
   const order: ViewOrder = new PrecedenceGraph(table.steps.length);
   const view = { table, sources, order, own: table.processes[process] ?? [] };
-  if (!ORDERS[model](view)) return { kind: 'circle', order };
-  if (model === 'causal') return findReplaced(view);
-  if (model === 'causal-convergence') return findReplaced(view) ?? orderWrites(view);
+  if (!ORDERS[model](view)) return { kind: 'cycle', order };
+  if (model === 'causal') return findOverwrittenRead(view);
+  if (model === 'causal-convergence') return findOverwrittenRead(view) ?? orderWrites(view);
   return saturate(view);
 }
 
@@ -67,66 +67,66 @@ interface View {
   readonly table: RegisterTable;
   readonly sources: Sources;
   readonly order: ViewOrder;
-  /** The steps of the process whose view it is. */
+  /** The steps of the viewing process. */
   readonly own: readonly number[];
 }
 
 /**
- * What comes before what in every sequential order, as far as the sources are decided. All reads count here, so it also
- * holds that what replaced a value comes after its reads. No conflict does not mean that there is such an order: that
- * is NP-complete.
+ * Derives the orderings that every sequentially consistent order must have, given the assigned sources. All reads count
+ * here, so anti-dependency edges apply too. The absence of a conflict does not prove sequential consistency, which is
+ * NP-complete.
  */
 export function findSequentialConflict(table: RegisterTable, sources: Sources): Conflict | ViewOrder {
   const order: ViewOrder = new PrecedenceGraph(table.steps.length);
   const view = { table, sources, order, own: [...table.steps.keys()] };
-  if (!causality(view)) return { kind: 'circle', order };
+  if (!addCausalOrder(view)) return { kind: 'cycle', order };
   for (let edges = -1; edges < order.edges.length; ) {
     edges = order.edges.length;
     const conflict = saturate(view);
     if (conflict !== undefined) return conflict;
     for (const read of view.own) {
       for (const other of othersAfter(view, read)) {
-        if (!order.add(read, other, { kind: 'replaces' })) return { kind: 'circle', order };
+        if (!order.add(read, other, { kind: 'replaces' })) return { kind: 'cycle', order };
       }
     }
   }
   return order;
 }
 
-/** The pairs that each model keeps in order; false when they make a circle. */
+/** Adds the edges that each model requires. Each function returns false on a cycle. */
 const ORDERS: Readonly<Record<ViewModel, (view: View) => boolean>> = {
-  'causal-memory': causality,
-  'causal-convergence': causality,
-  causal: causality,
-  pram: (view) => issued(view, (step) => view.own.includes(step)),
-  'writes-follow-reads': (view) => chain(view, readsOf(view)) && ownSources(view) && seenBeforeWriting(view),
+  'causal-memory': addCausalOrder,
+  'causal-convergence': addCausalOrder,
+  causal: addCausalOrder,
+  pram: (view) => addProgramOrder(view, (step) => view.own.includes(step)),
+  'writes-follow-reads': (view) => addChain(view, readsOf(view)) && addOwnReadsFrom(view) && addWritesFollowReads(view),
   'monotonic-writes': (view) =>
-    view.table.processes.every((steps) => chain(view, writesOf(view, steps))) &&
-    chain(view, readsOf(view)) &&
-    ownSources(view),
-  'monotonic-reads': (view) => chain(view, readsOf(view)) && ownSources(view),
-  'read-your-writes': (view) => afterOwnWrites(view) && ownSources(view),
+    view.table.processes.every((steps) => addChain(view, writesOf(view, steps))) &&
+    addChain(view, readsOf(view)) &&
+    addOwnReadsFrom(view),
+  'monotonic-reads': (view) => addChain(view, readsOf(view)) && addOwnReadsFrom(view),
+  'read-your-writes': (view) => addReadYourWrites(view) && addOwnReadsFrom(view),
 };
 
-function causality(view: View): boolean {
-  return issued(view, () => true);
+function addCausalOrder(view: View): boolean {
+  return addProgramOrder(view, () => true);
 }
 
 /**
- * All that each process did, in order, with what some reads saw. Step by step, so that as a rule nothing lies behind a
- * new edge yet.
+ * Adds program order, and reads-from edges for the selected steps. Proceeds in step order, so that a new edge usually
+ * has no successors to update.
  */
-function issued(view: View, isTold: (step: number) => boolean): boolean {
+function addProgramOrder(view: View, includesReadsFrom: (step: number) => boolean): boolean {
   const last = new Map<number, number>();
   return view.table.steps.every(({ process }, step) => {
     const before = last.get(process);
     last.set(process, step);
     const isInOrder = before === undefined || view.order.add(before, step, { kind: 'process' });
-    return isInOrder && (!isTold(step) || fromSource(view, step));
+    return isInOrder && (!includesReadsFrom(step) || addReadsFrom(view, step));
   });
 }
 
-function chain({ order }: View, steps: readonly number[]): boolean {
+function addChain({ order }: View, steps: readonly number[]): boolean {
   return steps.every((step, index) => index === 0 || order.add(steps[index - 1] as number, step, { kind: 'process' }));
 }
 
@@ -138,16 +138,16 @@ function writesOf({ table }: View, steps: readonly number[]): readonly number[] 
   return steps.filter((step) => table.steps[step]?.isWrite === true);
 }
 
-function ownSources(view: View): boolean {
-  return view.own.every((step) => fromSource(view, step));
+function addOwnReadsFrom(view: View): boolean {
+  return view.own.every((step) => addReadsFrom(view, step));
 }
 
-function fromSource({ order, sources }: View, step: number): boolean {
+function addReadsFrom({ order, sources }: View, step: number): boolean {
   const source = sources[step] as number;
   return source < 0 || order.add(source, step, { kind: 'read' });
 }
 
-function afterOwnWrites({ table, order, own }: View): boolean {
+function addReadYourWrites({ table, order, own }: View): boolean {
   let last: number | undefined;
   return own.every((step) => {
     const isInOrder = last === undefined || order.add(last, step, { kind: 'process' });
@@ -156,7 +156,7 @@ function afterOwnWrites({ table, order, own }: View): boolean {
   });
 }
 
-function seenBeforeWriting({ table, order, sources }: View): boolean {
+function addWritesFollowReads({ table, order, sources }: View): boolean {
   return table.processes.every((steps) => {
     const seen = new Map<number, number>();
     return steps.every((step) => {
@@ -168,7 +168,7 @@ function seenBeforeWriting({ table, order, sources }: View): boolean {
   });
 }
 
-/** Repeats until nothing changes: of two writes before a read, the one that it did not see is the older. */
+/** Applies this rule to a fixpoint: any other write that precedes a read also precedes the write that it observed. */
 function saturate(view: View): Conflict | undefined {
   const { sources, order, own } = view;
   for (let edges = -1; edges < order.edges.length; ) {
@@ -184,7 +184,7 @@ function saturate(view: View): Conflict | undefined {
   return undefined;
 }
 
-function findReplaced(view: View): Conflict | undefined {
+function findOverwrittenRead(view: View): Conflict | undefined {
   const { table, sources, order } = view;
   for (const read of table.steps.keys()) {
     const source = sources[read] as number;
@@ -194,30 +194,32 @@ function findReplaced(view: View): Conflict | undefined {
   return undefined;
 }
 
-/** One order of all writes for everybody: only causality says what came before a read, so nothing is repeated. */
+/** Builds the global arbitration order. Only causality determines what precedes a read, so one pass suffices. */
 function orderWrites(view: View): Conflict | undefined {
   const { table, sources, order } = view;
   const older = [...table.steps.keys()].flatMap((read) => othersBefore(view, read).map((other) => ({ other, read })));
   for (const { other, read } of older) {
-    if (!order.add(other, sources[read] as number, { kind: 'older', by: read })) return { kind: 'circle', order };
+    if (!order.add(other, sources[read] as number, { kind: 'older', by: read })) return { kind: 'cycle', order };
   }
   return undefined;
 }
 
-/** The writes to its register that come before a read, without the one that it saw. */
+/** The writes to the read's register that precede the read, except its source. */
 function othersBefore(view: View, read: number): readonly number[] {
-  return writesBeside(view, read).filter((other) => other !== view.sources[read] && view.order.precedes(other, read));
+  return writesToSameRegister(view, read).filter(
+    (other) => other !== view.sources[read] && view.order.precedes(other, read),
+  );
 }
 
-/** The writes to its register that come after the one that it saw. */
+/** The writes to the read's register that follow its source. */
 function othersAfter(view: View, read: number): readonly number[] {
   const source = view.sources[read] as number;
-  return writesBeside(view, read).filter(
+  return writesToSameRegister(view, read).filter(
     (other) => other !== read && (source === INITIAL || view.order.precedes(source, other)),
   );
 }
 
-/** All writes to the register of a read, if it is decided what that saw. */
-function writesBeside({ table: { steps, writes }, sources }: View, read: number): readonly number[] {
+/** All writes to the read's register. Empty if the read has no source yet. */
+function writesToSameRegister({ table: { steps, writes }, sources }: View, read: number): readonly number[] {
   return sources[read] === UNDECIDED ? [] : (writes.get(steps[read]?.register as number) ?? []);
 }

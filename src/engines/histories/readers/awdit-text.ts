@@ -1,12 +1,12 @@
 /**
- * AWDIT's test format (github.com/lassemoldrup/AWDIT): `r key value` and `w key value`, one a line; `----` ends a
- * transaction, `====` a session. A read of 0 that nobody wrote is that of the initial value.
+ * AWDIT's test format (github.com/lassemoldrup/AWDIT): one `r key value` or `w key value` per line. `----` ends a
+ * transaction and `====` ends a session. The initial value is 0.
  */
 import type { Value } from '../history.ts';
 import { readLines } from './lines.ts';
 import type { SourceEvent } from './source-event.ts';
-import { excerpt, unreadable } from './source-failure.ts';
-import { transactionEvents, valueNamed } from './transaction-events.ts';
+import { excerpt, failUnreadable } from './source-failure.ts';
+import { parseScalar, transactionEvents } from './transaction-events.ts';
 
 const OPERATION = /^([rw]) (-?\d{1,15}) (-?\d{1,15})$/;
 const TRANSACTION_END = /^-{3,}$/;
@@ -25,11 +25,11 @@ export function* awditTextEvents(chunks: Iterable<string>): Generator<SourceEven
     if (match !== null) {
       if (micros.length === 0) firstLine = line;
       const [, verb = '', key = '', value = ''] = match;
-      micros.push([verb, valueNamed(key), valueNamed(value)]);
+      micros.push([verb, parseScalar(key), parseScalar(value)]);
       continue;
     }
     if (text !== '' && !isAwditLine(text)) {
-      unreadable({ line }, 'not a read, a write or an end', {
+      failUnreadable({ line }, 'not a read, a write or a separator', {
         received: excerpt(text),
         expected: '"r 1 2", "w 1 2", "----" or "===="',
       });

@@ -1,7 +1,7 @@
 /**
- * The histories of dbcop (github.com/rnbguy/dbcop, docs/history-format.md): sessions of transactions, as JSON or in its
- * short text, `[x:=1 y==2] [x==?]!` with a line of dashes between sessions. Every version is written once; a
- * transaction with an exclamation mark did not commit.
+ * dbcop histories (github.com/rnbguy/dbcop, docs/history-format.md): sessions of transactions, as JSON or in the text
+ * form `[x:=1 y==2] [x==?]!`, with a line of dashes between sessions. Versions are unique. An exclamation mark denotes
+ * an aborted transaction.
  */
 import { renderReceived } from '../../../kernel/failure.ts';
 import type { Value } from '../history.ts';
@@ -9,8 +9,8 @@ import { isObject } from '../values.ts';
 import { readRecords } from './edn.ts';
 import { readLines } from './lines.ts';
 import type { SourceEvent } from './source-event.ts';
-import { excerpt, unreadable } from './source-failure.ts';
-import { transactionEvents, valueNamed } from './transaction-events.ts';
+import { excerpt, failUnreadable } from './source-failure.ts';
+import { parseScalar, transactionEvents } from './transaction-events.ts';
 
 const TRANSACTION = /\[((?:[^[\]]){0,100000})\](!?)/y;
 const OPERATION = /^(\w{1,100})(:=|==)(\d{1,15}|\?)$/;
@@ -19,12 +19,12 @@ export function isDbcopLine(text: string): boolean {
   return /^\[\w{1,100}(?::=|==)[\d?]/.test(text);
 }
 
-/** `[[{"events":` or the same under `data`. */
+/** Matches `[[{"events":`, at the top level or under `data`. */
 export function isDbcopJson(text: string): boolean {
   return /\[\s*\[\s*\{\s*"(?:events|committed)"\s*:/.test(text);
 }
 
-/** The beginning of the text shows which of the two forms it is. */
+/** `head`, the start of the text, determines whether it is the JSON or the text form. */
 export function dbcopEvents(chunks: Iterable<string>, head: string): Generator<SourceEvent> {
   return isDbcopJson(head) ? jsonEvents(chunks) : textEvents(chunks);
 }
@@ -39,7 +39,7 @@ function* textEvents(chunks: Iterable<string>): Generator<SourceEvent> {
       TRANSACTION.lastIndex = at;
       const match = TRANSACTION.exec(text);
       if (match === null) {
-        return unreadable({ line }, 'not a transaction', {
+        return failUnreadable({ line }, 'not a transaction', {
           received: excerpt(text.slice(at)),
           expected: '"[x:=1 y==2]"',
         });
@@ -56,13 +56,13 @@ function* textEvents(chunks: Iterable<string>): Generator<SourceEvent> {
 function microOf(line: number, word: string): Value {
   const match = OPERATION.exec(word);
   if (match === null) {
-    return unreadable({ line }, 'not a read or write', {
+    return failUnreadable({ line }, 'not a read or write', {
       received: excerpt(word),
       expected: '"x:=1", "x==1" or "x==?"',
     });
   }
   const [, key = '', verb, version = ''] = match;
-  return [verb === ':=' ? 'w' : 'r', key, version === '?' ? null : valueNamed(version)];
+  return [verb === ':=' ? 'w' : 'r', key, version === '?' ? null : parseScalar(version)];
 }
 
 function* jsonEvents(chunks: Iterable<string>): Generator<SourceEvent> {
@@ -87,7 +87,7 @@ function jsonMicro(line: number, event: Value): Value {
 }
 
 function failNoSession(line: number, value: Value): never {
-  return unreadable({ line }, 'not a session of transactions', {
+  return failUnreadable({ line }, 'not a session of transactions', {
     received: renderReceived(value),
     expected: '[{"events":[{"Write":{"variable":1,"version":2}}],"committed":true}]',
   });

@@ -34,7 +34,7 @@ describe('EDN', () => {
     expect(JSON.stringify(values(text))).toBe(JSON.stringify([value]));
   });
 
-  test('records stand one after the other, in one vector, or in one list', () => {
+  test('reads records from a sequence, a vector or a list', () => {
     const records = [{ a: 1 }, { a: 2 }];
     for (const text of ['{:a 1} {:a 2}', '[{:a 1}\n{:a 2}]', '({:a 1}, {:a 2})', '[ ; why\n{:a 1} #_{:a 3} {:a 2}]']) {
       expect(values(text)).toEqual(records);
@@ -53,12 +53,12 @@ describe('EDN', () => {
     expect(values('[[0 :invoke :read nil]\n[0 :ok :read 1]]')).toEqual(records);
   });
 
-  test('each record comes with its line', () => {
+  test('reports the line of each record', () => {
     const text = '[{:a 1}\n; no\n {:a\n 2} {:a "\n"}\n{:a 4}]';
     expect([...readRecords([text], 'edn')].map(({ line }) => line)).toEqual([1, 3, 4, 6]);
   });
 
-  test('a byte order mark is passed over', () => {
+  test('skips a byte order mark', () => {
     expect(values('\uFEFF{:a 1}')).toEqual([{ a: 1 }]);
   });
 
@@ -74,12 +74,12 @@ describe('EDN', () => {
   });
 });
 
-/** Integers that a double cannot hold exactly become texts. */
-function isKept(number: number): boolean {
+/** Integers that a double cannot represent exactly become strings. */
+function staysNumber(number: number): boolean {
   return Number.isSafeInteger(number) || !/^-?\d+$/.test(String(number));
 }
 
-/** Plain JSON values with the traps of both notations in their texts. */
+/** JSON values whose strings contain the special characters of both notations. */
 const value: fc.Arbitrary<Value> = fc.letrec<{ value: Value }>((tie) => ({
   value: fc.oneof(
     { maxDepth: 4 },
@@ -88,7 +88,7 @@ const value: fc.Arbitrary<Value> = fc.letrec<{ value: Value }>((tie) => ({
     fc.integer(),
     fc
       .double({ noNaN: true, noDefaultInfinity: true })
-      .filter(isKept)
+      .filter(staysNumber)
       .map((number) => number + 0),
     fc.string({
       unit: fc.constantFrom('a', ' ', '"', '\\', '\n', '\t', ',', ';', ':', '{', ']', '#', 'é', '😀', '\u0001'),
@@ -98,12 +98,12 @@ const value: fc.Arbitrary<Value> = fc.letrec<{ value: Value }>((tie) => ({
   ),
 })).value;
 
-/** The other direction of what the reader does, written without regard to it. */
+/** An EDN printer, written independently of the reader. */
 function printEdn(printed: Value): string {
   if (printed === null) return 'nil';
   if (Array.isArray(printed)) return `[${(printed as readonly Value[]).map(printEdn).join(' ')}]`;
   if (typeof printed === 'object') {
-    const entries = Object.entries(printed).map(([name, member]) => `${printName(name)} ${printEdn(member)}`);
+    const entries = Object.entries(printed).map(([name, item]) => `${printName(name)} ${printEdn(item)}`);
     return `{${entries.join(', ')}}`;
   }
   if (typeof printed !== 'string') return String(printed).replace('e+', 'e');
@@ -116,11 +116,11 @@ function printName(name: string): string {
 
 describe('any value', () => {
   const records = fc.array(
-    value.map((member) => ({ value: member })),
+    value.map((item) => ({ value: item })),
     { maxLength: 4 },
   );
 
-  test('printed as EDN reads back, in whatever chunks it comes', () => {
+  test('round-trips through EDN at any chunk size', () => {
     fc.assert(
       fc.property(records, fc.integer({ min: 1, max: 9 }), (printed, chunkLength) => {
         const text = printed.map((record) => `${printEdn(record)} ; comment\n`).join('');
@@ -130,7 +130,7 @@ describe('any value', () => {
     );
   });
 
-  test('printed as JSON reads as JSON.parse reads it, in whatever chunks it comes', () => {
+  test('is read from JSON like JSON.parse, at any chunk size', () => {
     fc.assert(
       fc.property(records, fc.integer({ min: 1, max: 9 }), fc.boolean(), (printed, chunkLength, isArray) => {
         const text = isArray
@@ -142,13 +142,13 @@ describe('any value', () => {
     );
   });
 
-  test('cut off anywhere, either reads as a part or fails with a place', () => {
+  test('either reads as a prefix or fails with a location when truncated', () => {
     fc.assert(
       fc.property(records, fc.nat(), (printed, at) => {
         const text = printed.map((record) => printEdn(record)).join('\n');
-        const cut = text.slice(0, at % (text.length + 1));
+        const truncated = text.slice(0, at % (text.length + 1));
         try {
-          const read = values(cut);
+          const read = values(truncated);
           expect(read).toEqual(printed.slice(0, read.length));
         } catch (error) {
           expect(error).toMatchObject({

@@ -1,25 +1,25 @@
 /**
- * Reads EDN (github.com/edn-format/edn) as Jepsen writes it, and JSON, by recursive descent over chunks of text, in
- * linear time.
+ * A streaming, linear-time recursive descent parser for EDN (github.com/edn-format/edn) as Jepsen writes it, and for
+ * JSON.
  *
- * Maps become objects, vectors, lists and sets become arrays, keywords and symbols their names. A tag is passed over
- * and its value taken. A ratio becomes a number. An integer beyond 2^53 becomes its digits as a text, since rounding
- * would make different values equal; so do the numbers that JSON lacks. JSON is the same grammar with other words, so
- * it shares the reader, which knows lines and columns where JSON.parse does not.
+ * Maps become objects; vectors, lists and sets become arrays; keywords and symbols become strings. Tags are ignored,
+ * and ratios become numbers. Integers beyond 2^53 become digit strings, since rounding would make distinct values
+ * equal; numbers that JSON cannot represent become strings too. JSON shares this parser because JSON.parse does not
+ * report lines and columns.
  *
- * A source is a sequence of records: all forms of the text, or all elements of the one vector or list that holds them.
- * A vector whose first element is no collection is itself a record, the old tuple form of Jepsen. Records are read one
- * at a time, so memory is that of the largest record.
+ * A source is a sequence of records: its top-level forms, or the elements of one enclosing vector or list. A vector
+ * whose first element is not a collection is itself a record (Jepsen's old tuple form). Records are parsed one at a
+ * time, so memory is bounded by the largest record.
  */
 import { attempt, FailureError } from '../../../kernel/failure.ts';
 import type { Value } from '../history.ts';
 import { numberOf } from './numerals.ts';
-import { excerpt, type Place, renderPlace, unreadable } from './source-failure.ts';
+import { excerpt, failUnreadable, formatLocation, type SourceLocation } from './source-failure.ts';
 import { TextCursor } from './text-cursor.ts';
 
-/** Brackets may not be nested more deeply. */
+/** Maximum nesting depth. */
 export const DEPTH_MAX = 200;
-/** One record may not be longer: a bracket that is never closed must not fill the memory. */
+/** Maximum record length, so that an unclosed bracket cannot exhaust memory. */
 export const RECORD_CHARACTERS_MAX = 67_108_864;
 
 export type Notation = 'edn' | 'json';
@@ -29,7 +29,7 @@ export interface SourceRecord {
   readonly value: Value;
 }
 
-/** One object around them all, such as `{"history": [...]}`, is stepped into too; its records then have its line. */
+/** Also unwraps an enclosing object such as `{"history": [...]}`, whose records all get the object's line. */
 export function* readRecords(chunks: Iterable<string>, notation: Notation): Generator<SourceRecord> {
   const reader = new FormReader(new TextCursor(chunks), notation);
   for (let record = reader.record(); record !== undefined; record = nextOf(reader)) {
@@ -39,7 +39,7 @@ export function* readRecords(chunks: Iterable<string>, notation: Notation): Gene
   }
 }
 
-/** A recorder that was stopped leaves half a line at the end of the file. */
+/** Gives a specific error for a truncated last line, which an interrupted recorder leaves behind. */
 function nextOf(reader: FormReader): SourceRecord | undefined {
   const next = attempt(() => reader.record());
   if (next.ok) return next.value;
@@ -48,26 +48,26 @@ function nextOf(reader: FormReader): SourceRecord | undefined {
   throw new FailureError({
     ...failure,
     message: `the text ends in the middle of an operation: ${failure.message}`,
-    nextStep: 'the recorder was stopped while it wrote: complete the last line, or delete it if it is that of a read',
+    nextStep: 'the recorder was interrupted mid-write: complete the last line, or delete it if it records a read',
   });
 }
 
-const AROUND_RECORDS = ['history', 'operations', 'ops', 'events', 'records', 'data'];
+const WRAPPER_FIELDS = ['history', 'operations', 'ops', 'events', 'records', 'data'];
 
 function recordsWithin(value: Value): readonly Value[] | undefined {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return undefined;
-  const members = value as { readonly [name: string]: Value };
-  if (members.process !== undefined) return undefined;
-  for (const name of AROUND_RECORDS) {
-    const inner = members[name];
+  const fields = value as { readonly [name: string]: Value };
+  if (fields.process !== undefined) return undefined;
+  for (const name of WRAPPER_FIELDS) {
+    const inner = fields[name];
     if (Array.isArray(inner) && inner.length > 0 && inner.every((each) => typeof each === 'object')) return inner;
   }
   return undefined;
 }
 
-/** Reads the first form of a short text that stands at a place of a source; what follows is not looked at. */
-export function readFirstForm(text: string, notation: Notation, place: Place): Value {
-  return new FormReader(new TextCursor([text], place), notation).form();
+/** Parses the first form of a short text that starts at `location` in the source, and ignores the rest. */
+export function readFirstForm(text: string, notation: Notation, location: SourceLocation): Value {
+  return new FormReader(new TextCursor([text], location), notation).form();
 }
 
 const END = -1;
@@ -86,7 +86,7 @@ const CURLY_OPEN = 123;
 const CLOSER_OF: Readonly<Record<number, number>> = { [ROUND_OPEN]: 41, [SQUARE_OPEN]: 93, [CURLY_OPEN]: 125 };
 const COLLECTION_OF: Readonly<Record<number, string>> = { 41: 'list', 93: 'vector', 125: 'map or set' };
 
-/** 1: ends a token. */
+/** 1 for each character that ends a token. */
 const ENDS_TOKEN = new Uint8Array(128);
 for (const character of '\t\n\v\f\r ,"()[]{};\\') ENDS_TOKEN[character.charCodeAt(0)] = 1;
 
@@ -109,7 +109,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
   '/': '/',
 };
 
-/** Keywords recur; finding one again spares a new string. */
+/** Size of the keyword cache, which avoids allocating a string for every repeated keyword. */
 const KEYWORD_SLOTS = 1024;
 
 class FormReader {
@@ -117,16 +117,16 @@ class FormReader {
   readonly #isEdn: boolean;
   readonly #keywords: string[] = Array.from({ length: KEYWORD_SLOTS }, () => '');
   /**
-   * Items of the collections that are open. Copied out when one is closed, an array has no room to spare: a third of
-   * the memory.
+   * A shared stack of the items of all open collections. Copying the items out on close yields arrays without spare
+   * capacity, which take a third of the memory.
    */
   readonly #items: Value[] = [];
   #itemsTop = 0;
   #depth = 0;
   #recordOffset = 0;
-  /** What closes the collection of all records, and where that was opened. */
+  /** The closing bracket of the collection that encloses all records, and the location of its opening bracket. */
   #outerCloser = 0;
-  #outerPlace: Place = { line: 1 };
+  #outerLocation: SourceLocation = { line: 1 };
 
   constructor(cursor: TextCursor, notation: Notation) {
     this.#cursor = cursor;
@@ -140,7 +140,7 @@ class FormReader {
       const first = this.#skip();
       const { line } = this.#cursor;
       if (first === END)
-        return this.#outerCloser === 0 ? undefined : this.#failOpen(first, this.#outerCloser, this.#outerPlace);
+        return this.#outerCloser === 0 ? undefined : this.#failOpen(first, this.#outerCloser, this.#outerLocation);
       if (first === this.#outerCloser) {
         this.#cursor.position++;
         this.#outerCloser = 0;
@@ -155,7 +155,7 @@ class FormReader {
     return this.#cursor.position >= this.#cursor.text.length;
   }
 
-  /** Whether one list holds all records. */
+  /** Whether the records are inside an enclosing list. */
   get isWithinList(): boolean {
     return this.#outerCloser !== 0;
   }
@@ -164,10 +164,10 @@ class FormReader {
     return this.#value(this.#skip());
   }
 
-  /** Steps into a vector or list of records. */
+  /** Enters a vector or list of records, if one starts here. */
   #entersOuter(first: number): boolean {
     if (first !== SQUARE_OPEN && first !== ROUND_OPEN) return false;
-    const place = this.#cursor.place();
+    const location = this.#cursor.location();
     const { position } = this.#cursor;
     const next = this.#peekPastSpace(position + 1);
     const isOuter =
@@ -181,7 +181,7 @@ class FormReader {
     if (!isOuter) return false;
     this.#cursor.position++;
     this.#outerCloser = CLOSER_OF[first] ?? 0;
-    this.#outerPlace = place;
+    this.#outerLocation = location;
     return true;
   }
 
@@ -196,7 +196,7 @@ class FormReader {
     }
   }
 
-  /** Steps over space, commas, comments and discarded forms; the code of what stands there. */
+  /** Skips whitespace, commas, comments and discarded forms. Returns the next character code. */
   #skip(): number {
     const cursor = this.#cursor;
     for (;;) {
@@ -227,14 +227,14 @@ class FormReader {
   #refill(keepFrom: number): boolean {
     const cursor = this.#cursor;
     if (cursor.offset - this.#recordOffset > RECORD_CHARACTERS_MAX) {
-      this.#fail(`one record is longer than ${RECORD_CHARACTERS_MAX} characters`, {
-        nextStep: 'check that every bracket is closed; an open one turns the rest of the file into one record',
+      this.#fail(`a record is longer than ${RECORD_CHARACTERS_MAX} characters`, {
+        nextStep: 'check that every bracket is closed; an unclosed bracket turns the rest of the file into one record',
       });
     }
     return cursor.refill(keepFrom);
   }
 
-  /** The code some characters ahead. */
+  /** The character code `ahead` positions after the cursor. */
   #at(ahead: number): number {
     const cursor = this.#cursor;
     while (cursor.position + ahead >= cursor.text.length) {
@@ -254,7 +254,7 @@ class FormReader {
       case 41:
       case 93:
       case 125:
-        return this.#fail('a closing bracket has no opening one', { expected: 'a value' });
+        return this.#fail('unmatched closing bracket', { expected: 'a value' });
       case END:
         return this.#fail('the text ends where a value was expected', { expected: 'a value' });
       default:
@@ -276,62 +276,60 @@ class FormReader {
   #jsonWord(): Value {
     const first = this.#at(0);
     if (first === 45 || (first >= 48 && first <= 57)) return this.#number();
-    const place = this.#cursor.place();
+    const location = this.#cursor.location();
     const word = this.#token(0);
     if (word === 'null' || word === 'true' || word === 'false') return wordValue(word, 'null');
-    return unreadable(place, 'not a JSON value', { received: excerpt(word), expected: 'a JSON value' });
+    return failUnreadable(location, 'not a JSON value', { received: excerpt(word), expected: 'a JSON value' });
   }
 
   #map(): Value {
-    const place = this.#enter(1);
+    const location = this.#enter(1);
     const map: Record<string, Value> = {};
     for (;;) {
       const first = this.#skip();
       if (first === 125) break;
-      if (endsForms(first)) this.#failOpen(first, 125, place);
+      if (endsForms(first)) this.#failOpen(first, 125, location);
       const name = this.#name(first);
-      const value = this.#mapped(place);
-      if (name in map || name === '__proto__') this.#defineMember(map, name, value);
+      const value = this.#entryValue(location);
+      if (name in map || name === '__proto__') this.#defineField(map, name, value);
       else map[name] = value;
     }
     this.#leave();
     return map;
   }
 
-  /** The value of a map's entry, behind its key. */
-  #mapped(place: Place): Value {
+  /** Parses the value of a map entry, after its key. */
+  #entryValue(location: SourceLocation): Value {
     let first = this.#skip();
     if (!this.#isEdn) {
-      if (first !== COLON) this.#fail('a colon is missing between a name and its value', { expected: '":"' });
+      if (first !== COLON) this.#fail('missing colon between a key and its value', { expected: '":"' });
       this.#cursor.position++;
       first = this.#skip();
     }
     if (first === 125) this.#fail('the last key of a map has no value', { expected: 'a value' });
-    if (endsForms(first)) this.#failOpen(first, 125, place);
+    if (endsForms(first)) this.#failOpen(first, 125, location);
     return this.#value(first);
   }
 
   #name(first: number): string {
-    if (!this.#isEdn && first !== QUOTE)
-      this.#fail('a name in an object is not a string', { expected: 'a name in quotes' });
+    if (!this.#isEdn && first !== QUOTE) this.#fail('an object key is not a string', { expected: 'a quoted key' });
     const key = this.#value(first);
     return typeof key === 'string' ? key : JSON.stringify(key);
   }
 
-  /** For names that plain assignment would not make members: those of Object.prototype. */
-  #defineMember(map: Record<string, Value>, name: string, value: Value): void {
-    if (Object.hasOwn(map, name))
-      this.#fail(`a map has the key ${excerpt(name)} twice`, { expected: 'every key once' });
+  /** Handles duplicate keys, and keys such as `__proto__` that plain assignment would not make own properties. */
+  #defineField(map: Record<string, Value>, name: string, value: Value): void {
+    if (Object.hasOwn(map, name)) this.#fail(`duplicate key ${excerpt(name)} in a map`, { expected: 'unique keys' });
     Object.defineProperty(map, name, { value, enumerable: true, configurable: true, writable: true });
   }
 
   #sequence(closer: number, openerLength: number): Value {
-    const place = this.#enter(openerLength);
+    const location = this.#enter(openerLength);
     const start = this.#itemsTop;
     for (;;) {
       const first = this.#skip();
       if (first === closer) break;
-      if (endsForms(first)) this.#failOpen(first, closer, place);
+      if (endsForms(first)) this.#failOpen(first, closer, location);
       const item = this.#value(first);
       this.#items[this.#itemsTop++] = item;
     }
@@ -341,11 +339,11 @@ class FormReader {
     return items;
   }
 
-  #enter(openerLength: number): Place {
-    const place = this.#cursor.place();
+  #enter(openerLength: number): SourceLocation {
+    const location = this.#cursor.location();
     if (++this.#depth > DEPTH_MAX) this.#fail(`brackets are nested more than ${DEPTH_MAX} deep`);
     this.#cursor.position += openerLength;
-    return place;
+    return location;
   }
 
   #leave(): void {
@@ -355,18 +353,18 @@ class FormReader {
 
   #string(): string {
     const cursor = this.#cursor;
-    const place = cursor.place();
+    const location = cursor.location();
     let start = ++cursor.position;
-    let done = '';
+    let prefix = '';
     for (;;) {
       if (cursor.position >= cursor.text.length) {
-        if (!this.#refill(start)) unreadable(place, 'a string is not closed', { expected: 'a closing quote' });
+        if (!this.#refill(start)) failUnreadable(location, 'unterminated string', { expected: 'a closing quote' });
         start = 0;
       }
       const code = cursor.text.charCodeAt(cursor.position);
       if (code === QUOTE) break;
       if (code === BACKSLASH) {
-        done += cursor.text.slice(start, cursor.position) + this.#escape(place);
+        prefix += cursor.text.slice(start, cursor.position) + this.#escape(location);
         start = cursor.position;
       } else {
         cursor.position++;
@@ -374,19 +372,19 @@ class FormReader {
       }
     }
     const rest = cursor.text.slice(start, cursor.position++);
-    return done === '' ? rest : done + rest;
+    return prefix === '' ? rest : prefix + rest;
   }
 
-  #escape(place: Place): string {
+  #escape(location: SourceLocation): string {
     const code = this.#at(1);
-    if (code === END) unreadable(place, 'a string is not closed', { expected: 'a closing quote' });
+    if (code === END) failUnreadable(location, 'unterminated string', { expected: 'a closing quote' });
     const letter = String.fromCharCode(code);
     if (letter !== 'u') {
-      const meant =
+      const unescaped =
         ESCAPES[letter] ??
-        this.#fail(`the escape \\${letter} is unknown`, { expected: '\\n, \\t, \\", \\\\ or \\u0041' });
+        this.#fail(`unknown escape sequence \\${letter}`, { expected: '\\n, \\t, \\", \\\\ or \\u0041' });
       this.#cursor.position += 2;
-      return meant;
+      return unescaped;
     }
     this.#at(5);
     const digits = this.#cursor.text.slice(this.#cursor.position + 2, this.#cursor.position + 6);
@@ -419,18 +417,18 @@ class FormReader {
 
   #keywordAt(start: number, end: number, hash: number): string {
     const slot = hash & (KEYWORD_SLOTS - 1);
-    const known = this.#keywords[slot] ?? '';
-    if (known.length === end - start && this.#cursor.text.startsWith(known, start)) return known;
+    const cached = this.#keywords[slot] ?? '';
+    if (cached.length === end - start && this.#cursor.text.startsWith(cached, start)) return cached;
     const name = this.#cursor.text.slice(start, end);
     this.#keywords[slot] = name;
     return name;
   }
 
-  /** The characters up to a delimiter; the first `least` are taken whatever they are. */
-  #token(least: number): string {
+  /** Reads up to the next delimiter. The first `minLength` characters are consumed unconditionally. */
+  #token(minLength: number): string {
     const cursor = this.#cursor;
     let start = cursor.position;
-    let index = start + least;
+    let index = start + minLength;
     for (;;) {
       if (index >= cursor.text.length) {
         cursor.position = index;
@@ -443,7 +441,7 @@ class FormReader {
       index++;
     }
     cursor.position = Math.min(index, cursor.text.length);
-    if (index === start) this.#fail('no value can start here', { received: excerpt(cursor.text.charAt(start)) });
+    if (index === start) this.#fail('unexpected character', { received: excerpt(cursor.text.charAt(start)) });
     return cursor.text.slice(start, index);
   }
 
@@ -462,8 +460,8 @@ class FormReader {
       this.#cursor.position = index;
       return isNegative && number !== 0 ? -number : number;
     }
-    const place = this.#cursor.place();
-    return numberOf(this.#token(0), this.#isEdn) ?? unreadable(place, 'not a number, although it starts like one');
+    const location = this.#cursor.location();
+    return numberOf(this.#token(0), this.#isEdn) ?? failUnreadable(location, 'malformed number');
   }
 
   #dispatch(): Value {
@@ -482,32 +480,37 @@ class FormReader {
   }
 
   #character(): Value {
-    const place = this.#cursor.place();
-    if (this.#at(1) === END) unreadable(place, 'nothing follows the backslash', { expected: 'a character' });
+    const location = this.#cursor.location();
+    if (this.#at(1) === END)
+      failUnreadable(location, 'a backslash is not followed by a character', { expected: 'a character' });
     const name = this.#token(2).slice(1);
     if (name.length === 1) return name;
     if (/^u[0-9a-fA-F]{4}$/.test(name)) return String.fromCharCode(Number.parseInt(name.slice(1), 16));
-    return NAMED_CHARACTERS[name] ?? unreadable(place, 'unknown character name', { received: excerpt(name) });
+    return NAMED_CHARACTERS[name] ?? failUnreadable(location, 'unknown character name', { received: excerpt(name) });
   }
 
-  #failOpen(first: number, closer: number, opened: Place): never {
+  #failOpen(first: number, closer: number, opened: SourceLocation): never {
     const expected = `"${String.fromCharCode(closer)}"`;
     const collection = COLLECTION_OF[closer] ?? 'bracket';
     if (first !== END) {
-      return this.#fail(`the wrong bracket closes the ${collection} that was opened at ${renderPlace(opened)}`, {
+      return this.#fail(`mismatched closing bracket for the ${collection} opened at ${formatLocation(opened)}`, {
         expected,
       });
     }
-    return unreadable(opened, `a ${collection} opened here is not closed: the text ends at line ${this.#cursor.line}`, {
-      expected,
-      nextStep: 'check that the file is complete and every bracket is closed',
-    });
+    return failUnreadable(
+      opened,
+      `a ${collection} opened here is not closed: the text ends at line ${this.#cursor.line}`,
+      {
+        expected,
+        nextStep: 'check that the file is complete and every bracket is closed',
+      },
+    );
   }
 
-  #fail(message: string, details: Parameters<typeof unreadable>[2] = {}): never {
+  #fail(message: string, details: Parameters<typeof failUnreadable>[2] = {}): never {
     const { text, position } = this.#cursor;
     const received = position < text.length ? { received: excerpt(text.slice(position, position + 100)) } : {};
-    return unreadable(this.#cursor.place(), message, { ...received, ...details });
+    return failUnreadable(this.#cursor.location(), message, { ...received, ...details });
   }
 }
 
@@ -515,8 +518,8 @@ function endsForms(code: number): boolean {
   return code === END || code === 41 || code === 93 || code === 125;
 }
 
-function wordValue(word: string, nothing: string): Value {
-  if (word === nothing) return null;
+function wordValue(word: string, nullLiteral: string): Value {
+  if (word === nullLiteral) return null;
   if (word === 'true') return true;
   return word === 'false' ? false : word;
 }

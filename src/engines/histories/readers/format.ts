@@ -1,36 +1,33 @@
-/**
- * Which format a text has, by its beginning.
- */
+/** Detects the format of a history from the start of its text. */
 import { fail } from '../../../kernel/failure.ts';
 import { isAwditLine } from './awdit-text.ts';
 import { isDbcopJson, isDbcopLine } from './dbcop.ts';
 import { isLogLine } from './jepsen-log.ts';
-import { columnsOf, type Names, NO_NAMES } from './names.ts';
+import { columnsOf, EMPTY_NAME_MAP, type NameMap } from './name-map.ts';
 import { isPlumeLine } from './plume-text.ts';
 import { isRegisterLine } from './register-text.ts';
 import { isSessionLine } from './session-text.ts';
 import { excerpt } from './source-failure.ts';
 import { headerIn } from './table-text.ts';
 
-/** Every format with its one line of documentation. */
+/** Each format with a one-line description. */
 export const FORMATS = {
   jepsen_edn: 'Jepsen or Porcupine EDN: operations as maps or old tuples, in sequence or in one vector',
-  jepsen_log: "lines of Jepsen's log, such as INFO  jepsen.util - 0 :invoke :read nil",
-  event_json:
-    'JSON as of elle-cli: objects with process, type, f, value (and key, time_ns, index), as lines or in one array',
+  jepsen_log: 'Jepsen log lines, such as INFO  jepsen.util - 0 :invoke :read nil',
+  event_json: 'elle-cli JSON: objects with process, type, f, value (and key, time_ns, index), as lines or in one array',
   operation_json: 'JSON lines with one operation each: process, f, key, input, output, start_ns, end_ns, outcome',
   register_text: 'a register in lines such as c 7 2 1 35',
   awdit_text: 'transactions in lines such as r 1 2, with ---- and ==== between them',
   plume_text: 'transactions in lines such as r(key,value,session,transaction)',
   session_text: 'transactions such as w(x,1)w(y,1)|r(x,1);r(y,0)',
-  dbcop: 'sessions of dbcop, as JSON or in lines such as [x:=1 y==2]',
+  dbcop: 'dbcop sessions, as JSON or in lines such as [x:=1 y==2]',
   table: 'a table with a header, such as process,f,key,input,output,start_ns,end_ns',
 } as const;
 
 export type Format = keyof typeof FORMATS;
 
-/** `head` should hold the first lines whole; 64 kB are plenty. */
-export function detectFormat(head: string, names: Names = NO_NAMES): Format {
+/** `head` should contain the first few complete lines; 64 kB is plenty. */
+export function detectFormat(head: string, names: NameMap = EMPTY_NAME_MAP): Format {
   const text = head.replace(/^\uFEFF/, '');
   const lines = text
     .split('\n', 200)
@@ -47,23 +44,23 @@ export function detectFormat(head: string, names: Names = NO_NAMES): Format {
   );
 }
 
-/** Jepsen's verdict, which lies beside the history in its store. */
+/** Whether the text is Jepsen's results.edn, which is stored next to the history. */
 function isResults(text: string): boolean {
   return /^\s*\{\s*(?::[\w-]+\s+\{\s*)?:valid\?/.test(text) || /^\s*\{[\s\S]{0,5000}\n\s*:valid\? /.test(text);
 }
 
 function failOnResults(): never {
   return fail('history/unknown_format', {
-    message: 'these are the results of a checker, and not a history',
+    message: "this is a checker's result, not a history",
     path: 'line 1',
     expected: 'the history, which Jepsen keeps in history.edn in the same folder',
-    nextStep: 'check history.edn, or the folder that holds it',
+    nextStep: 'check history.edn, or the folder that contains it',
   });
 }
 
 function failOnPython(firstLine: string): never {
   return fail('history/unreadable', {
-    message: 'this is how Python prints a dict, and not JSON',
+    message: 'this is a Python dict, not JSON',
     path: 'line 1',
     received: excerpt(firstLine),
     expected: 'JSON, with double quotes',
@@ -73,15 +70,15 @@ function failOnPython(firstLine: string): never {
 
 const JSON_OBJECT = /^\{\s*"(?:[^"\\]|\\.){0,100}"\s*:/;
 const JSON_NAME = /"((?:[^"\\]|\\.){1,100})"\s*:/g;
-const RECORDS_LOOKED_AT = 20;
+const SAMPLED_RECORDS = 20;
 
-function formatOfForms(text: string, firstForm: string, lines: readonly string[], names: Names): Format | undefined {
+function formatOfForms(text: string, firstForm: string, lines: readonly string[], names: NameMap): Format | undefined {
   if (!/^[[({#]/.test(firstForm)) return undefined;
   const start = text.indexOf(firstForm);
   const body = text.slice(start).replace(/^[[(]\s*(?=[{\]])/, '');
   if (!JSON_OBJECT.test(body)) return 'jepsen_edn';
-  // Lines of the recorder itself may stand among the first.
-  const records = [body.slice(0, 2000), ...lines.slice(0, RECORDS_LOOKED_AT)];
+  // The first lines may include the recorder's own log output.
+  const records = [body.slice(0, 2000), ...lines.slice(0, SAMPLED_RECORDS)];
   if (records.some((record) => hasEventType(record, names))) return 'event_json';
   const columns = records.map((record) =>
     columnsOf(
@@ -93,7 +90,7 @@ function formatOfForms(text: string, firstForm: string, lines: readonly string[]
   return isTimed || columns.every(({ type }) => type === undefined) ? 'operation_json' : 'event_json';
 }
 
-function hasEventType(record: string, { types }: Names): boolean {
+function hasEventType(record: string, { types }: NameMap): boolean {
   if (/"\s*:\s*":?(?:invoke|ok|fail|info)"/i.test(record) && /"(?:type|event|kind)"\s*:/i.test(record)) return true;
   return [...types.keys()].some(
     (word) => record.includes(`:${JSON.stringify(word)}`) || record.includes(`: "${word}"`),
@@ -112,11 +109,11 @@ function formatOfLines(lines: readonly string[]): Format | undefined {
 
 function failUnknown(firstLine: string): never {
   return fail(firstLine === '' ? 'history/empty' : 'history/unknown_format', {
-    message: firstLine === '' ? 'the text is empty' : 'the text is in none of the known formats',
+    message: firstLine === '' ? 'the text is empty' : 'the text is not in a known format',
     path: 'line 1',
     received: firstLine === '' ? 'nothing' : excerpt(firstLine),
     expected: `one of ${Object.keys(FORMATS).join(', ')}`,
     nextStep:
-      'write a line for each operation, such as {"process":1,"f":"write","input":5,"start_ns":10,"end_ns":20}; with names of your own, say which is which: map ["process=client","f=op"]',
+      'write one line per operation, such as {"process":1,"f":"write","input":5,"start_ns":10,"end_ns":20}; if your field names differ, map them: map ["process=client","f=op"]',
   });
 }

@@ -1,6 +1,4 @@
-/**
- * The lines of a text that arrives in chunks, numbered from 1, without their ends.
- */
+/** Splits chunked text into lines, numbered from 1 and without line terminators. */
 import { TextCursor } from './text-cursor.ts';
 
 export interface SourceLine {
@@ -8,14 +6,14 @@ export interface SourceLine {
   readonly text: string;
 }
 
-/** `withoutEnd` gets each line without its line feed; by default it removes all trailing white space. */
-export function* readLines(chunks: Iterable<string>, withoutEnd = withoutTrailingSpace): Generator<SourceLine> {
+/** `trimEnd` receives each line without its line feed. By default it removes all trailing whitespace. */
+export function* readLines(chunks: Iterable<string>, trimEnd = withoutTrailingSpace): Generator<SourceLine> {
   const cursor = new TextCursor(chunks);
   let searched = cursor.position;
   for (;;) {
     const end = cursor.text.indexOf('\n', searched);
     if (end >= 0) {
-      yield { line: cursor.line, text: withoutEnd(cursor.text.slice(cursor.position, end)) };
+      yield { line: cursor.line, text: trimEnd(cursor.text.slice(cursor.position, end)) };
       cursor.position = end + 1;
       cursor.startLine();
       searched = cursor.position;
@@ -26,7 +24,7 @@ export function* readLines(chunks: Iterable<string>, withoutEnd = withoutTrailin
       searched = pending;
       continue;
     }
-    if (pending > 0) yield { line: cursor.line, text: withoutEnd(cursor.text.slice(cursor.position)) };
+    if (pending > 0) yield { line: cursor.line, text: trimEnd(cursor.text.slice(cursor.position)) };
     return;
   }
 }

@@ -5,7 +5,7 @@
 import type { IgnoredArgument } from '../../../kernel/ignored-arguments.ts';
 import { ignoredWhen, itemPaths } from '../../../kernel/ignored-when.ts';
 
-/** An absent or empty value goes by these names too. */
+/** These names also match an absent or empty value. */
 const NULL_NAMES: ReadonlySet<string> = new Set(['nil', 'null']);
 
 export class MapWatcher {

@@ -1,6 +1,5 @@
 /**
- * Transactions as sources write them: a list of reads, writes and appends. The verbs `read` and `write` become `r` and
- * `w`.
+ * Recognizes and normalizes transactions: lists of reads, writes and appends. `read` and `write` become `r` and `w`.
  */
 
 import type { Value } from '../history.ts';
@@ -14,7 +13,7 @@ const VERBS: Readonly<Record<string, 'r' | 'w' | 'append'>> = {
   append: 'append',
 };
 
-/** Whether the value is a list of micro-operations with at least one in it. */
+/** Whether the value is a non-empty list of micro-operations. */
 export function isTransaction(value: Value): value is readonly Value[] {
   return isList(value) && value.length > 0 && value.every(isMicroOperation);
 }
@@ -25,33 +24,33 @@ function isMicroOperation(value: Value): boolean {
   return typeof verb === 'string' && Object.hasOwn(VERBS, verb);
 }
 
-/** The micro-operations in their one spelling, each with three members. */
-export function normalTransaction(transaction: readonly Value[]): Value {
-  return transaction.every(isNormal) ? transaction : transaction.map(normalMicroOperation);
+/** Normalizes each micro-operation to [verb, key, value] with the short verb. */
+export function normalizeTransaction(transaction: readonly Value[]): Value {
+  return transaction.every(isNormalized) ? transaction : transaction.map(normalizeMicroOperation);
 }
 
-function isNormal(micro: Value): boolean {
+function isNormalized(micro: Value): boolean {
   return isList(micro) && micro.length === 3 && micro[0] !== 'read' && micro[0] !== 'write';
 }
 
-function normalMicroOperation(micro: Value): Value {
+function normalizeMicroOperation(micro: Value): Value {
   if (!isList(micro)) return micro;
   const [verb, key = null, value = null] = micro;
   return [typeof verb === 'string' ? (VERBS[verb] ?? verb) : null, key, value];
 }
 
-/** Whether a completion may be that of the transaction: same verbs and keys, and same values except of reads. */
+/** Whether a completion matches the invoked transaction: the same verbs and keys, and the same written values. */
 export function completesTransaction(invoked: readonly Value[], completed: readonly Value[]): boolean {
   return (
     invoked.length === completed.length &&
     invoked.every((micro, index) => {
       const other = completed[index];
       if (!isList(micro) || !isList(other)) return false;
-      return sameText(micro.slice(0, 2), other.slice(0, 2)) && (micro[0] === 'r' || sameText(micro[2], other[2]));
+      return sameJson(micro.slice(0, 2), other.slice(0, 2)) && (micro[0] === 'r' || sameJson(micro[2], other[2]));
     })
   );
 }
 
-export function sameText(a: Value | undefined, b: Value | undefined): boolean {
+export function sameJson(a: Value | undefined, b: Value | undefined): boolean {
   return a === b || JSON.stringify(a) === JSON.stringify(b);
 }

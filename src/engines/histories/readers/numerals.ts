@@ -1,6 +1,6 @@
 /**
- * What a numeral of EDN or JSON is as a value. An integer beyond 2^53 stays its digits, since rounding would make
- * different values equal; so does what no finite number is.
+ * Converts an EDN or JSON number token to a value. Integers beyond 2^53 stay strings, since rounding would make
+ * distinct values equal. Non-finite numbers stay strings too.
  */
 import type { Value } from '../history.ts';
 

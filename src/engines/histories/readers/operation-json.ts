@@ -1,41 +1,39 @@
 /**
- * JSON lines with one operation each, for stores that log what they did after the fact:
+ * JSON lines with one operation each, for clients that log operations after they finish:
  *
  *     {"process": "c1", "f": "write", "key": "x", "input": 1, "start_ns": 100, "end_ns": 250}
- *     {"process": "c2", "f": "read",  "key": "x", "output": 1, "start_ns": 120, "end_ns": 180}
- *     {"process": "c1", "f": "cas",   "key": "x", "input": [1, 2], "start_ns": 300, "outcome": "open"}
+ *     {"process": "c2", "f": "read", "key": "x", "output": 1, "start_ns": 120, "end_ns": 180}
+ *     {"process": "c1", "f": "cas", "key": "x", "input": [1, 2], "start_ns": 300, "outcome": "open"}
  *
- * - `process` (required): number or name. One that ended an operation as `open` counts as a new one when it goes on.
- * - `f` (required): what is asked, by the word of the model. `key`: of which part of the store.
- * - `input`: the argument, null if absent. `output`: what was returned, null if absent. Transactions: `f` is `txn`,
- *   both are lists of `["r" | "w" | "append", key, value]`.
- * - `start_ns` (required) and `end_ns`: nanoseconds of one clock, from any zero. Times that touch count as overlap.
- * - `outcome`: `ok` (the default where there is an `end_ns`), `failed` (certainly without effect), `open` (the default
- *   where there is none: nobody knows).
+ * - `process` (required): a number or name. A process that continues after an `open` operation becomes a new process.
+ * - `f` (required): the function, as the model names it. `key`: the key that it accesses.
+ * - `input`, `output`: the argument and the result, null if absent.
+ * - For transactions, `f` is `txn`, and `input` and `output` are lists of `["r" | "w" | "append", key, value]`.
+ * - `start_ns` (required), `end_ns`: nanoseconds on one clock, with any epoch. Intervals that touch are concurrent.
+ * - `outcome`: `ok` (default with `end_ns`), `failed` (no effect) or `open` (indeterminate; default without `end_ns`).
  *
- * Other usual names are known, and `names.ts` takes any. Lines may stand in any order. They are sorted by time, so they
- * are held in memory; sources that do not fit there give events, which are read as they come: {"process": "c1", "type":
- * "invoke", "f": "write", "key": "x", "value": 1, "time_ns": 100}, and later the same with `ok`, `fail` or `info`. See
- * `jepsen-event.ts`.
+ * `name-map.ts` handles other field names. Lines may be in any order; they are sorted by time and therefore held in
+ * memory. Larger sources must record events, which are streamed: {"process": "c1", "type": "invoke", "f": "write",
+ * "key": "x", "value": 1, "time_ns": 100}, followed later by `ok`, `fail` or `info`. See `jepsen-event.ts`.
  */
 import type { SourceRecord } from './edn.ts';
-import type { Names } from './names.ts';
-import { OperationReader, RETURNING_WORDS } from './operation-record.ts';
-import { settleOutcomes } from './outcome-column.ts';
+import type { NameMap } from './name-map.ts';
+import { OperationReader, VALUE_RETURNING_FUNCTIONS } from './operation-record.ts';
+import { detectOutcomeColumn } from './outcome-column.ts';
 import type { SourceEvent, SourceNotes } from './source-event.ts';
 import { failAt } from './source-failure.ts';
 import { eventsInTimeOrder, type TimedOperation } from './time-order.ts';
 
 export function* operationEvents(
   records: Iterable<SourceRecord>,
-  names: Names,
+  names: NameMap,
   notes: SourceNotes,
   operationsMax: number,
 ): Generator<SourceEvent> {
-  const settled = settleOutcomes(records, names, RETURNING_WORDS);
-  const reader = new OperationReader(settled.names, notes);
+  const resolved = detectOutcomeColumn(records, names, VALUE_RETURNING_FUNCTIONS);
+  const reader = new OperationReader(resolved.names, notes);
   const operations: TimedOperation[] = [];
-  for (const record of settled.records) {
+  for (const record of resolved.records) {
     if (operations.length >= operationsMax) failTooMany(record.line, operationsMax);
     const operation = reader.read(record);
     if (operation !== undefined) operations.push(operation);
@@ -48,7 +46,7 @@ export function failTooMany(line: number, operationsMax: number): never {
     'history/too_large',
     { line },
     {
-      message: `the history has more than ${operationsMax} operations, the most that fit in memory`,
+      message: `the history has more than ${operationsMax} operations, the maximum that fits in memory`,
       nextStep: 'split the history by key or by time, or record events, which are checked as they are read',
     },
   );

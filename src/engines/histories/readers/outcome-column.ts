@@ -1,53 +1,57 @@
 /**
- * Load tests record a read as `get x, value 1, result OK`: the value is what it returned, and the result only says that
- * it did. Without such a read the result may be the value itself, as in `get x, result 1`.
+ * Detects a `result` column that holds a status rather than a value. Load tests record a read as `get x, value 1,
+ * result OK`. Without such a read, the result may be the value itself, as in `get x, result 1`.
  */
-import { plainWord } from '../meaning/words.ts';
+import { normalizeFunctionName } from '../interpretation/function-names.ts';
 import { isObject, sameValue } from '../values.ts';
 import type { SourceRecord } from './edn.ts';
-import { type Column, columnsOf, type Names, operationNamed } from './names.ts';
+import { type Column, columnsOf, mapFunctionName, type NameMap } from './name-map.ts';
 
-/** So many records at most wait until it is known. */
-const LOOKED_AT_MAX = 10_000;
+/** Maximum number of records buffered for detection. */
+const BUFFERED_RECORDS_MAX = 10_000;
 
-export interface SettledRecords {
+export interface ResolvedRecords {
   readonly records: Iterable<SourceRecord>;
-  readonly names: Names;
+  readonly names: NameMap;
 }
 
-/** The same records, and names by which a result that only tells the outcome is one. */
-export function settleOutcomes(
+/** Returns the same records, and a name map that treats a status-only result column as the outcome. */
+export function detectOutcomeColumn(
   records: Iterable<SourceRecord>,
-  names: Names,
-  returns: ReadonlySet<string>,
-): SettledRecords {
-  if (['outcome', 'output', 'value'].some((member) => names.members.has(member as 'outcome')))
-    return { records, names };
+  names: NameMap,
+  returningFunctions: ReadonlySet<string>,
+): ResolvedRecords {
+  if (['outcome', 'output', 'value'].some((field) => names.fields.has(field as 'outcome'))) return { records, names };
   const iterator = records[Symbol.iterator]();
-  const waiting: SourceRecord[] = [];
+  const buffered: SourceRecord[] = [];
   let outcome: Column | undefined;
-  while (outcome === undefined && waiting.length < LOOKED_AT_MAX) {
+  while (outcome === undefined && buffered.length < BUFFERED_RECORDS_MAX) {
     const next = iterator.next();
     if (next.done === true) break;
-    waiting.push(next.value);
-    outcome = outcomeIn(next.value, names, returns);
+    buffered.push(next.value);
+    outcome = outcomeIn(next.value, names, returningFunctions);
   }
   return {
-    records: resumed(waiting, iterator),
-    names: outcome === undefined ? names : { ...names, members: new Map([...names.members, ['outcome', outcome]]) },
+    records: chain(buffered, iterator),
+    names: outcome === undefined ? names : { ...names, fields: new Map([...names.fields, ['outcome', outcome]]) },
   };
 }
 
-function outcomeIn({ value: record }: SourceRecord, names: Names, returns: ReadonlySet<string>): Column | undefined {
+function outcomeIn(
+  { value: record }: SourceRecord,
+  names: NameMap,
+  returningFunctions: ReadonlySet<string>,
+): Column | undefined {
   if (!isObject(record)) return undefined;
   const { f, value, output, outcome } = columnsOf(Object.keys(record), names);
   if (f === undefined || value === undefined || output === undefined || outcome !== undefined) return undefined;
-  const [word, returned = null, said = null] = [f, value, output].map(({ name }) => record[name]);
-  const isReturning = typeof word === 'string' && returns.has(plainWord(operationNamed(word, names)));
-  return isReturning && returned !== null && said !== null && !sameValue(returned, said) ? output : undefined;
+  const [word, returned = null, status = null] = [f, value, output].map(({ name }) => record[name]);
+  const isReturning =
+    typeof word === 'string' && returningFunctions.has(normalizeFunctionName(mapFunctionName(word, names)));
+  return isReturning && returned !== null && status !== null && !sameValue(returned, status) ? output : undefined;
 }
 
-function* resumed(first: readonly SourceRecord[], rest: Iterator<SourceRecord>): Generator<SourceRecord> {
+function* chain(first: readonly SourceRecord[], rest: Iterator<SourceRecord>): Generator<SourceRecord> {
   yield* first;
   for (let next = rest.next(); next.done !== true; next = rest.next()) yield next.value;
 }

@@ -23,7 +23,7 @@ function brief(operations: readonly Operation[]): unknown[] {
 }
 
 describe('pairing', () => {
-  test('ok and fail complete, info and the end leave open', () => {
+  test('ok and fail complete an operation; info and end of input leave it open', () => {
     const { operations, processes, remarks } = read([
       [7, 'invoke', 'write', 1],
       [3, 'invoke', 'read'],
@@ -49,7 +49,7 @@ describe('pairing', () => {
     ]);
   });
 
-  test('a process that acts after its own info counts as a new one, and each time again', () => {
+  test('a process becomes a new process after each info', () => {
     const { operations, processes, remarks } = read([
       [0, 'invoke', 'write', 1],
       [0, 'info', 'write'],
@@ -70,7 +70,7 @@ describe('pairing', () => {
     ]);
   });
 
-  test('a failure without an invocation is left out with a remark', () => {
+  test('skips a fail without an invocation and adds a remark', () => {
     const { operations, remarks } = read([
       [0, 'fail', 'write', 1],
       [0, 'invoke', 'read'],
@@ -78,11 +78,11 @@ describe('pairing', () => {
     ]);
     expect(operations).toHaveLength(1);
     expect(remarks).toEqual([
-      { line: 1, kind: 'completion_without_invocation', text: expect.stringMatching(/^left out: this fail /) },
+      { line: 1, kind: 'completion_without_invocation', text: expect.stringMatching(/^skipped: this fail /) },
     ]);
   });
 
-  test('what breaks the history can be left out', () => {
+  test('skips inconsistent events on request', () => {
     const { operations, remarks } = read(
       [
         [0, 'invoke', 'write', 1],
@@ -91,7 +91,7 @@ describe('pairing', () => {
         [0, 'ok', 'write', 2],
         [5, 'ok', 'write', 3],
       ],
-      { leaveOutBroken: true },
+      { skipBroken: true },
     );
     expect(operations.map(({ input, outcome }) => [input, outcome])).toEqual([
       [1, 'open'],
@@ -104,7 +104,7 @@ describe('pairing', () => {
     ]);
   });
 
-  test('events without a process complete what they fit', () => {
+  test('pairs events without a process by function and value', () => {
     const { operations, hasRealTime } = readHistory([
       `{:type :invoke :f :read :value nil}
        {:type :invoke :f :write :value 425}
@@ -121,7 +121,7 @@ describe('pairing', () => {
     expect(hasRealTime).toBe(true);
   });
 
-  test('transactions without a process and a word complete by their keys and writes', () => {
+  test('pairs transactions without a process or function by their keys and writes', () => {
     const { operations } = readHistory([
       `{:type :invoke :value [[:r 1 nil] [:append 2 3]]}
        {:type :invoke :value [[:r 1 nil] [:append 2 4]]}
@@ -141,7 +141,7 @@ describe('pairing', () => {
   });
 });
 
-/** A history as it may come: each process invokes and completes by turns, and ends with an info or open. */
+/** A well-formed history: each process alternates invocations and completions, and stops after an info. */
 const steps = fc
   .array(
     fc.record({
@@ -154,23 +154,23 @@ const steps = fc
   )
   .map((moves) => {
     const open = new Map<number, Step>();
-    const gone = new Set<number>();
+    const crashed = new Set<number>();
     const built: Step[] = [];
     for (const { process, type, f, value } of moves) {
-      if (gone.has(process)) continue;
+      if (crashed.has(process)) continue;
       const running = open.get(process);
       const step: Step = running === undefined ? [process, 'invoke', f, value] : [process, type, running[2], value];
       if (running === undefined) open.set(process, step);
       else open.delete(process);
-      if (step[1] === 'info') gone.add(process);
+      if (step[1] === 'info') crashed.add(process);
       built.push(step);
     }
     return built;
   })
   .filter((built) => built.length > 0);
 
-/** Looks, for each invocation, for the next event of its process. Events are numbered without the infos. */
-function pairedSlowly(events: readonly Step[]): unknown[] {
+/** Pairs each invocation with the next event of its process. Info events are not numbered. */
+function pairNaively(events: readonly Step[]): unknown[] {
   const numberOf = (at: number): number => events.slice(0, at).filter(([, type]) => type !== 'info').length;
   const names = [...new Set(events.map(([process]) => process))];
   return events.flatMap(([process, type, f, input = null], at) => {
@@ -184,16 +184,16 @@ function pairedSlowly(events: readonly Step[]): unknown[] {
 }
 
 describe('any history', () => {
-  test('pairs as by looking ahead for the next event of the process', () => {
+  test('pairs like the naive reference implementation', () => {
     fc.assert(
       fc.property(steps, (events) => {
-        expect(brief(read(events).operations)).toEqual(pairedSlowly(events));
+        expect(brief(read(events).operations)).toEqual(pairNaively(events));
       }),
       { seed: 42, numRuns: 1000 },
     );
   });
 
-  test('reads the same from JSON, EDN maps, tuples and a log, but for the lines', () => {
+  test('reads the same from JSON, EDN maps, tuples and a log, except for line numbers', () => {
     const texts = (events: readonly Step[]): string[] => [
       events.map(([process, type, f, value = null]) => JSON.stringify({ process, type, f, value })).join('\n'),
       `[${events.map(([process, type, f, value = null]) => JSON.stringify({ index: 3, f, process, value, type })).join(',')}]`,
@@ -217,7 +217,7 @@ describe('any history', () => {
     );
   });
 
-  test('streamed, shows each operation first open and then as it ended', () => {
+  test('streams each operation as open and then with its final outcome', () => {
     fc.assert(
       fc.property(steps, (events) => {
         const text = events.map(

@@ -1,57 +1,54 @@
 /**
- * Pairs the events of a source into operations.
+ * Pairs invocation and completion events into operations.
  *
- * - `ok`: it took effect between its invocation and this event. `fail`: it had none. `info`, or no completion at all:
- *   it stays open for ever and may take effect at any later time (github.com/jepsen-io/history). An open read has no
- *   effect either way; it is kept, as a checker may be asked what it could return.
- * - A process that acts after its own `info` cannot be the one that still waits: from there on it counts as a new
- *   process, and a remark says so.
- * - A `fail` without an invocation is left out. An `ok` or `info` without one, an invocation in a process that has an
- *   operation open, and a completion of another operation than the open one break the history: any reading of them
- *   might change the verdict. They are failures, or, if the caller asks for it, left out with a remark.
- * - Events that name no process complete the earliest open operation that they fit; each such operation counts as a
- *   process of its own.
+ * `ok` means that the operation took effect between its invocation and completion, and `fail` that it had no effect.
+ * After `info`, or without a completion, the operation stays open and may take effect at any later time
+ * (github.com/jepsen-io/history). Open reads are kept so that their possible results can be computed.
  *
- * O(1) per event, except that events without a process look through what is open.
+ * A process that continues after its own `info` becomes a new process, with a remark. A `fail` without an invocation is
+ * skipped. Three cases make the history malformed, because any interpretation could change the verdict: an `ok` or
+ * `info` without an invocation, a second invocation while one is in flight, and a completion of a different function.
+ * These are errors unless `skipBroken` is set.
+ *
+ * A completion without a process matches the earliest compatible open operation, and each such operation gets its own
+ * process. Pairing is O(1) per event, except for this scan.
  */
 
 import { renderReceived } from '../../../kernel/failure.ts';
 import type { Operation, Value } from '../history.ts';
 import { isList } from '../values.ts';
-import { completesTransaction, sameText } from './micro-operations.ts';
+import { completesTransaction, sameJson } from './micro-operations.ts';
 import type { SourceEvent, SourceNotes } from './source-event.ts';
-import { failAt, unreadable } from './source-failure.ts';
+import { failAt, failUnreadable } from './source-failure.ts';
 
-/**
- * `invoked`: the operation as it stands then, open. `completed`: the operation as it ended; what crashed stays open.
- */
+/** `invoked` carries the operation as open. `completed` carries its final outcome, which stays open after `info`. */
 export interface HistoryEvent {
   readonly kind: 'invoked' | 'completed';
   readonly operation: Operation;
 }
 
 export interface PairingOptions {
-  /** Leave out what breaks the history, with a remark, instead of failing. The verdict may then be wrong. */
-  readonly leaveOutBroken?: boolean;
+  /** Skip inconsistent events with a remark instead of failing. The verdict may then be wrong. */
+  readonly skipBroken?: boolean;
 }
 
-/** So many operations without a process may be open at a time. */
+/** Maximum number of open operations without a process. */
 export const ANONYMOUS_OPEN_MAX = 1000;
 
-/** What a reader knows of a process. */
+/** The state of one process. */
 interface Client {
   readonly number: number;
   open: Operation | undefined;
-  /** Line of the `info` after which it cannot act. */
+  /** Line of the `info` event that ended the process. */
   stoppedLine: number | undefined;
 }
 
 interface Pairing {
   readonly notes: SourceNotes;
-  readonly leaveOutBroken: boolean;
+  readonly skipBroken: boolean;
   readonly processes: string[];
   readonly clients: Map<string, Client>;
-  /** Those without a name that have an operation open. */
+  /** Unnamed clients with an open operation. */
   readonly anonymous: Client[];
   hasAnonymous: boolean;
   operations: number;
@@ -63,10 +60,10 @@ export function* pairEvents(
   events: Iterable<SourceEvent>,
   notes: SourceNotes,
   processes: string[],
-  { leaveOutBroken = false }: PairingOptions,
+  { skipBroken = false }: PairingOptions,
 ): Generator<HistoryEvent> {
-  const known = { clients: new Map<string, Client>(), anonymous: [], hasAnonymous: false };
-  const pairing: Pairing = { notes, leaveOutBroken, processes, ...known, operations: 0, events: 0 };
+  const initial = { clients: new Map<string, Client>(), anonymous: [], hasAnonymous: false };
+  const pairing: Pairing = { notes, skipBroken, processes, ...initial, operations: 0, events: 0 };
   for (const event of events) {
     const paired = event.type === 'invoke' ? invoke(pairing, event) : complete(pairing, event);
     if (paired !== undefined) yield paired;
@@ -75,35 +72,35 @@ export function* pairEvents(
 
 function invoke(pairing: Pairing, event: SourceEvent): HistoryEvent {
   const client =
-    event.process === undefined ? anonymousClient(pairing, event) : actingClient(pairing, event, event.process);
+    event.process === undefined ? anonymousClient(pairing, event) : namedClient(pairing, event, event.process);
   const operation = openOperation(pairing, event, client.number);
   client.open = operation;
   return { kind: 'invoked', operation };
 }
 
-function actingClient(pairing: Pairing, event: SourceEvent, name: string): Client {
+function namedClient(pairing: Pairing, event: SourceEvent, name: string): Client {
   const client = pairing.clients.get(name);
   if (client === undefined) return newClient(pairing, name, name);
   if (client.open === undefined && client.stoppedLine === undefined) return client;
-  if (client.open !== undefined) breaks(pairing, event, twoOpen(name, client.open));
+  if (client.open !== undefined) reportInconsistency(pairing, event, doubleInvocation(name, client.open));
   if (client.stoppedLine !== undefined) {
-    const text = `process ${name} continues after its info in line ${client.stoppedLine}; from here on it counts as a new process`;
+    const text = `process ${name} continues after its info in line ${client.stoppedLine}; it is treated as a new process from here on`;
     pairing.notes.remark(event, 'acts_after_info', text);
   }
   return newClient(pairing, name, `${name} from line ${event.line}`);
 }
 
-function twoOpen(name: string, { f, invokedLine }: Operation): Breach {
+function doubleInvocation(name: string, { f, invokedLine }: Operation): Inconsistency {
   return {
     kind: 'two_open_in_one_process',
-    message: `process ${name} starts an operation while its ${f} of line ${invokedLine} is still open`,
-    nextStep: 'give each client a process of its own, and end timed-out operations with info',
-    remedy: 'the earlier one counts as never completed',
+    message: `process ${name} starts an operation while its ${f} from line ${invokedLine} is still open`,
+    nextStep: 'give each client its own process, and end timed-out operations with info',
+    remedy: 'the earlier operation is treated as never completed',
   };
 }
 
-function newClient(pairing: Pairing, name: string, shownName: string): Client {
-  const client: Client = { number: pairing.processes.push(shownName) - 1, open: undefined, stoppedLine: undefined };
+function newClient(pairing: Pairing, name: string, displayName: string): Client {
+  const client: Client = { number: pairing.processes.push(displayName) - 1, open: undefined, stoppedLine: undefined };
   pairing.clients.set(name, client);
   return client;
 }
@@ -112,7 +109,7 @@ function anonymousClient(pairing: Pairing, event: SourceEvent): Client {
   const { processes, anonymous, notes } = pairing;
   if (!pairing.hasAnonymous) {
     pairing.hasAnonymous = true;
-    notes.remark(event, 'process_missing', 'operations name no process, so each counts as its own process');
+    notes.remark(event, 'process_missing', 'operations have no process, so each is treated as its own process');
   }
   if (anonymous.length > ANONYMOUS_OPEN_MAX) {
     failAt('history/broken', event, {
@@ -132,7 +129,7 @@ function openOperation(pairing: Pairing, event: SourceEvent, process: number): O
   const operation: Draft = {
     id: pairing.operations++,
     process,
-    f: event.f ?? unnamedVerb(event),
+    f: event.f ?? implicitFunction(event),
     key: event.key,
     input: event.value,
     output: null,
@@ -145,24 +142,21 @@ function openOperation(pairing: Pairing, event: SourceEvent, process: number): O
   return operation;
 }
 
-/**
- * Files for Elle leave the verb out. Lists of micro-operations were named before; an empty list is the empty
- * transaction.
- */
-function unnamedVerb({ line, value }: SourceEvent): string {
+/** Elle's files omit `f`. Non-empty transactions were recognized earlier, so an empty list is an empty transaction. */
+function implicitFunction({ line, value }: SourceEvent): string {
   if (isList(value) && value.length === 0) return 'txn';
-  return unreadable({ line }, 'the operation does not say what it does', {
+  return failUnreadable({ line }, 'the operation has no function name', {
     received: renderReceived(value),
-    expected: 'a word such as read as :f, or a list of micro-operations as the value',
+    expected: 'a name such as read in :f, or a list of micro-operations as the value',
   });
 }
 
 function complete(pairing: Pairing, event: SourceEvent): HistoryEvent | undefined {
-  const client = event.process === undefined ? fittingClient(pairing, event) : pairing.clients.get(event.process);
+  const client = event.process === undefined ? takeMatchingClient(pairing, event) : pairing.clients.get(event.process);
   const open = client?.open;
-  if (client === undefined || open === undefined) return leaveUnpaired(pairing, event, client);
+  if (client === undefined || open === undefined) return skipUnpaired(pairing, event, client);
   if (event.f !== undefined && event.f !== open.f) {
-    breaks(pairing, event, otherOperation(event, open));
+    reportInconsistency(pairing, event, mismatchedCompletion(event, open));
     return undefined;
   }
   client.open = undefined;
@@ -170,7 +164,7 @@ function complete(pairing: Pairing, event: SourceEvent): HistoryEvent | undefine
   return { kind: 'completed', operation: completedOperation(pairing, event, open) };
 }
 
-/** Written out member by member: this runs for every operation, and a spread is slow. */
+/** Copies field by field, because this runs for every operation and a spread is slow. */
 function completedOperation(pairing: Pairing, event: SourceEvent, open: Operation): Operation {
   const { line, timeNs, type } = event;
   if (type === 'info') return { ...open, completedLine: line };
@@ -192,56 +186,56 @@ function completedOperation(pairing: Pairing, event: SourceEvent, open: Operatio
   return completed;
 }
 
-function leaveUnpaired(pairing: Pairing, event: SourceEvent, client: Client | undefined): undefined {
+function skipUnpaired(pairing: Pairing, event: SourceEvent, client: Client | undefined): undefined {
   const stopped =
     client?.stoppedLine === undefined ? '' : `, and its process ended with the info in line ${client.stoppedLine}`;
   const message = `this ${event.type} completes no open operation${stopped}`;
   if (event.type === 'fail') {
-    pairing.notes.remark(event, 'completion_without_invocation', `left out: ${message}`);
+    pairing.notes.remark(event, 'completion_without_invocation', `skipped: ${message}`);
     return;
   }
-  const nextStep = 'look for missing lines: every operation needs its invoke, in order of time';
-  breaks(pairing, event, { kind: 'completion_without_invocation', message, nextStep, remedy: 'left out' });
+  const nextStep = 'look for missing lines: every completion needs an earlier invoke';
+  reportInconsistency(pairing, event, { kind: 'completion_without_invocation', message, nextStep, remedy: 'skipped' });
 }
 
-function otherOperation(event: SourceEvent, { f, invokedLine }: Operation): Breach {
+function mismatchedCompletion(event: SourceEvent, { f, invokedLine }: Operation): Inconsistency {
   return {
     kind: 'completion_of_another_operation',
-    message: `this completes a ${event.f}, but its process has a ${f} open since line ${invokedLine}`,
-    nextStep: 'look for missing lines: a process ends one operation before it starts the next',
-    remedy: 'left out',
+    message: `this event completes a ${event.f}, but its process has had a ${f} open since line ${invokedLine}`,
+    nextStep: 'look for missing lines: a process must complete one operation before it starts the next',
+    remedy: 'skipped',
   };
 }
 
-interface Breach {
+interface Inconsistency {
   readonly kind: string;
   readonly message: string;
   readonly nextStep: string;
-  /** What is done about it if the caller wants no failure. */
+  /** Describes the repair that is applied with `skipBroken`. */
   readonly remedy: string;
 }
 
-function breaks(
-  { leaveOutBroken, notes }: Pairing,
+function reportInconsistency(
+  { skipBroken, notes }: Pairing,
   event: SourceEvent,
-  { kind, message, nextStep, remedy }: Breach,
+  { kind, message, nextStep, remedy }: Inconsistency,
 ): void {
-  if (!leaveOutBroken) failAt('history/broken', { line: event.line }, { message, nextStep });
+  if (!skipBroken) failAt('history/broken', { line: event.line }, { message, nextStep });
   notes.remark(event, kind, `${message}; ${remedy}`);
 }
 
-/** Takes the client out of those that wait. */
-function fittingClient({ anonymous }: Pairing, event: SourceEvent): Client | undefined {
+/** Finds the unnamed client that a completion belongs to, and removes it from the list. */
+function takeMatchingClient({ anonymous }: Pairing, event: SourceEvent): Client | undefined {
   const sameVerb = (client: Client): boolean => event.f === undefined || client.open?.f === event.f;
-  const fitting = anonymous.findIndex((client) => sameVerb(client) && fits(client.open, event.value));
-  const index = fitting < 0 ? anonymous.findIndex(sameVerb) : fitting;
+  const matching = anonymous.findIndex((client) => sameVerb(client) && matches(client.open, event.value));
+  const index = matching < 0 ? anonymous.findIndex(sameVerb) : matching;
   return index < 0 ? undefined : anonymous.splice(index, 1)[0];
 }
 
-function fits(open: Operation | undefined, completed: Value): boolean {
+function matches(open: Operation | undefined, completed: Value): boolean {
   if (open === undefined) return false;
   const { f, input } = open;
   if (input === null || f === 'read' || f === 'get') return true;
   if (f === 'txn' && isList(input) && isList(completed)) return completesTransaction(input, completed);
-  return sameText(input, completed);
+  return sameJson(input, completed);
 }

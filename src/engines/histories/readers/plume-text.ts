@@ -1,14 +1,14 @@
 /**
- * The text of Plume and PolySI (github.com/amnore/PolySI): `r(key,value,session,transaction)` and `w(...)`, one a line.
- * Lines of one transaction need not stand together; transactions of a session are in the order of their first lines. A
- * read of 0 that nobody wrote is that of the initial value. All is held in memory.
+ * The text format of Plume and PolySI (github.com/amnore/PolySI): one `r(key,value,session,transaction)` or `w(...)`
+ * per line. The lines of a transaction need not be contiguous, so the whole history is held in memory. A session's
+ * transactions are ordered by their first lines. The initial value is 0.
  */
 import type { Value } from '../history.ts';
 import { readLines } from './lines.ts';
 import { failTooMany } from './operation-json.ts';
 import type { SourceEvent } from './source-event.ts';
-import { excerpt, unreadable } from './source-failure.ts';
-import { transactionEvents, valueNamed } from './transaction-events.ts';
+import { excerpt, failUnreadable } from './source-failure.ts';
+import { parseScalar, transactionEvents } from './transaction-events.ts';
 
 const OPERATION = /^([rw])\((-?\w{1,40}),(-?\w{1,40}),(\w{1,40}),(\w{1,40})\)$/;
 
@@ -28,15 +28,15 @@ export function* plumeTextEvents(chunks: Iterable<string>, operationsMax: number
     if (text === '') continue;
     const match = OPERATION.exec(text);
     if (match === null)
-      return unreadable({ line }, 'not a read or write', {
+      return failUnreadable({ line }, 'not a read or write', {
         received: excerpt(text),
         expected: '"r(key,value,session,transaction)"',
       });
     const [, verb = '', key = '', value = '', session = '', number = ''] = match;
     const name = `${session},${number}`;
-    const known = transactions.get(name);
-    const micro: Value = [verb, valueNamed(key), valueNamed(value)];
-    if (known !== undefined) known.micros.push(micro);
+    const existing = transactions.get(name);
+    const micro: Value = [verb, parseScalar(key), parseScalar(value)];
+    if (existing !== undefined) existing.micros.push(micro);
     else if (transactions.size >= operationsMax) failTooMany(line, operationsMax);
     else transactions.set(name, { line, session, micros: [micro] });
   }

@@ -38,13 +38,13 @@ describe('formats', () => {
     expect(detectFormat(text)).toBe(format);
   });
 
-  test('all have an example here', () => {
+  test('every format has an example', () => {
     expect(new Set(EXAMPLES.map(([format]) => format))).toEqual(new Set(Object.keys(FORMATS)));
   });
 });
 
-/** Line by line with a regular expression, and the next line of the process. */
-function readLogSlowly(text: string): unknown[] {
+/** A naive reference parser: one regular expression per line, paired with the next line of the process. */
+function readLogNaively(text: string): unknown[] {
   const events = text
     .trim()
     .split('\n')
@@ -62,8 +62,8 @@ function readLogSlowly(text: string): unknown[] {
   });
 }
 
-describe('files of others', () => {
-  test.each(['etcd_000.log', 'etcd_002.log'])('%s reads as a simple reader of its lines reads it', (name) => {
+describe('third-party files', () => {
+  test.each(['etcd_000.log', 'etcd_002.log'])('%s matches the naive reference parser', (name) => {
     const { operations, processes, remarks } = readHistory([testdata(name)]);
     const words = { ok: 'ok', failed: 'fail', open: 'info' };
     const read = operations.map(({ process, f, input, output, outcome }) => [
@@ -73,7 +73,7 @@ describe('files of others', () => {
       output,
       words[outcome],
     ]);
-    expect(read).toEqual(readLogSlowly(testdata(name)));
+    expect(read).toEqual(readLogNaively(testdata(name)));
     expect(remarks).toEqual([]);
   });
 
@@ -117,7 +117,7 @@ describe('files of others', () => {
 });
 
 describe('text formats', () => {
-  test('a register in calls and returns', () => {
+  test('reads a register history of calls and returns', () => {
     const { operations, initial, hasRealTime } = readHistory(['c 0 4 1 7\nc 1 5 0 0\nr 1 5 0 7\nr 0 4 1 7\n']);
     expect(operations).toMatchObject([
       { f: 'write', input: 7, invoked: 0, completed: 3, process: 0 },
@@ -126,7 +126,7 @@ describe('text formats', () => {
     expect([initial, hasRealTime]).toEqual([0, true]);
   });
 
-  test('transactions of Plume, whose lines may be mixed', () => {
+  test('reads Plume transactions with interleaved lines', () => {
     const { operations, processes } = readHistory(['w(0,1,s,1)\nw(k,2,t,2)\nr(k,2,s,1)\nr(0,1,s,3)\n']);
     expect(operations.map(({ process, output }) => [processes[process], output])).toEqual([
       [
@@ -141,7 +141,7 @@ describe('text formats', () => {
     ]);
   });
 
-  test('sessions on one line, with an aborted transaction', () => {
+  test('reads sessions on one line, with an aborted transaction', () => {
     const { operations, hasRealTime } = readHistory(['w(x,1) w(y,2)! ; w(x,3)\n| r(x,3)']);
     expect(operations.map(({ process, input, outcome }) => [process, input, outcome])).toEqual([
       [
@@ -159,8 +159,8 @@ describe('text formats', () => {
   });
 });
 
-describe('what the source leaves unsaid', () => {
-  test('values that are pairs of a key and a value are told from pairs of a compare-and-set', () => {
+describe('inferred structure', () => {
+  test('distinguishes [key value] pairs from compare-and-set pairs', () => {
     const independent = readHistory([
       `{:process 0 :type :invoke :f :write :value [3 1]}
        {:process 0 :type :ok :f :write :value [3 1]}
@@ -183,7 +183,7 @@ describe('what the source leaves unsaid', () => {
     ]);
   });
 
-  test('a history of completions has operations without real time', () => {
+  test('a history with only completions has no real-time order', () => {
     const { operations, hasRealTime, remarks } = readHistory([
       `[{"process": 0, "type": "ok", "f": "txn", "value": [["append", "x", 1], ["r", "y", [2]]]},
         {"process": 1, "type": "fail", "f": "txn", "value": [["append", "y", 2]]}]`,
@@ -206,7 +206,7 @@ describe('what the source leaves unsaid', () => {
     expect(remarks.map(({ kind }) => kind)).toEqual(['completions_only']);
   });
 
-  test('micro-operations get their short names, and make an operation a transaction', () => {
+  test('normalizes micro-operations and treats their operation as a transaction', () => {
     const { operations } = readHistory(['{:process 0 :type :invoke :f :read :value [[:read :x nil] [:write :y 2]]}']);
     expect(operations[0]).toMatchObject({
       f: 'txn',
@@ -218,31 +218,31 @@ describe('what the source leaves unsaid', () => {
   });
 });
 
-describe('oddities', () => {
+describe('irregularities', () => {
   function remarks(text: string): unknown[] {
-    return readHistory([text]).remarks.map(({ line, kind, text: said }) => [line, kind, said]);
+    return readHistory([text]).remarks.map(({ line, kind, text: message }) => [line, kind, message]);
   }
 
-  test('the nemesis is left out', () => {
-    const { operations, remarks: said } = readHistory([
+  test('skips nemesis events', () => {
+    const { operations, remarks: notes } = readHistory([
       `{:process :nemesis, :type :info, :f :start, :value nil}
        {:process 0, :type :invoke, :f :read, :value nil}
        [:nemesis :info :stop "n1"]`,
     ]);
     expect(operations).toMatchObject([{ f: 'read', invoked: 0 }]);
-    expect(said.map(({ line, kind }) => [line, kind])).toEqual([
+    expect(notes.map(({ line, kind }) => [line, kind])).toEqual([
       [1, 'nemesis'],
       [3, 'nemesis'],
     ]);
   });
 
-  test('a history of the nemesis alone has no operations', () => {
-    const { operations, remarks: said } = readHistory(['{:process :nemesis, :type :info, :f :start}']);
+  test('a history with only nemesis events has no operations', () => {
+    const { operations, remarks: notes } = readHistory(['{:process :nemesis, :type :info, :f :start}']);
     expect(operations).toEqual([]);
-    expect(said.map(({ kind }) => kind)).toEqual(['nemesis', 'no_operations']);
+    expect(notes.map(({ kind }) => kind)).toEqual(['nemesis', 'no_operations']);
   });
 
-  test('time that goes back, and numbers that come twice or out of order', () => {
+  test('reports decreasing timestamps, and duplicate or out-of-order indexes', () => {
     expect(
       remarks(`{:process 0 :type :invoke :f :read :time 20 :index 0}
                {:process 1 :type :invoke :f :read :time 15 :index 2}
@@ -255,15 +255,15 @@ describe('oddities', () => {
     ]);
   });
 
-  test('other lines of a log are counted, twenty at most each for itself', () => {
+  test('reports at most twenty skipped log lines and counts the rest', () => {
     const noise = Array.from({ length: 30 }, (_, index) => `INFO  jepsen.core - note ${index}`).join('\n');
-    const { operations, remarks: said } = readHistory([`${noise}\nINFO  jepsen.util - 0\t:invoke\t:write\t3\tnil\n`]);
+    const { operations, remarks: notes } = readHistory([`${noise}\nINFO  jepsen.util - 0\t:invoke\t:write\t3\tnil\n`]);
     expect(operations).toMatchObject([{ f: 'write', input: 3 }]);
-    expect(said).toHaveLength(20);
-    expect(said[19]).toEqual({
+    expect(notes).toHaveLength(20);
+    expect(notes[19]).toEqual({
       line: 20,
       kind: 'line_not_recognised',
-      text: expect.stringMatching(/^left out/),
+      text: expect.stringMatching(/^skipped/),
       more: 10,
     });
   });

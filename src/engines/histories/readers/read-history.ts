@@ -1,59 +1,56 @@
 /**
- * Reads a history from text in any of the known formats.
+ * Reads a history from text in any supported format.
  *
- * `readHistory` gives it whole; `openHistory` gives its events as they are read, with memory bounded by what is open
- * (except for the two formats that say otherwise). The text arrives in chunks of any size, so that the caller may read
- * a file piece by piece.
+ * `readHistory` returns the whole history. `openHistory` streams its events, with memory bounded by the open operations
+ * (except for formats that must be sorted or grouped first). The text arrives in chunks of any size, so the caller can
+ * read a file incrementally.
  */
 
 import type { History, Operation, Remark, Value } from '../history.ts';
 import { awditTextEvents } from './awdit-text.ts';
 import { dbcopEvents } from './dbcop.ts';
 import { readRecords, type SourceRecord } from './edn.ts';
+import { checkEventOrder } from './event-order.ts';
 import { detectFormat, type Format } from './format.ts';
 import { isEvent, jepsenEvent } from './jepsen-event.ts';
 import { jepsenLogEvents } from './jepsen-log.ts';
-import { type Names, NO_NAMES } from './names.ts';
-import { watchedEvents } from './oddities.ts';
+import { EMPTY_NAME_MAP, type NameMap } from './name-map.ts';
 import { failTooMany, operationEvents } from './operation-json.ts';
 import { type HistoryEvent, type PairingOptions, pairEvents } from './pairing.ts';
 import { plumeTextEvents } from './plume-text.ts';
 import { registerTextEvents } from './register-text.ts';
 import { sessionTextEvents } from './session-text.ts';
-import { type SourceFacts, settledEvents } from './settlement.ts';
 import { type SourceEvent, type SourceNotes, sourceNotes } from './source-event.ts';
 import { failAt } from './source-failure.ts';
+import { normalizeEvents, type SourceFacts } from './source-shape.ts';
 import { tableRecords } from './table-text.ts';
-import { remarkOtherClock } from './times.ts';
+import { remarkIfNotJepsenTime } from './times.ts';
 
 export const OPERATIONS_MAX = 4_000_000;
 const HEAD_CHARACTERS = 65_536;
 
 export interface ReadOptions extends PairingOptions {
-  /** Found out from the text if absent. */
+  /** Detected from the text if absent. */
   readonly format?: Format;
-  /** What the user says about the names and words of the recording. */
-  readonly names?: Names;
-  /** So many operations are held in memory at most. */
+  /** The user's mapping of field names and values. */
+  readonly names?: NameMap;
+  /** Maximum number of operations held in memory. */
   readonly operationsMax?: number;
 }
 
-/** What the text says besides the operations. */
-export interface Provenance {
+/** Properties of the source format. */
+export interface SourceMetadata {
   readonly format: Format;
-  /**
-   * False where the source tells only the order within each process: nothing then precedes anything of another process,
-   * whatever the numbers of the events.
-   */
+  /** False if the source gives only per-process order. Event indexes then imply no order across processes. */
   readonly hasRealTime: boolean;
-  /** What reads return before anything is written, by the convention of the format. */
+  /** The initial value, by the format's convention. */
   readonly initial: Value;
 }
 
-export interface ReadHistory extends History, Provenance {}
+export interface ReadHistory extends History, SourceMetadata {}
 
-/** `processes`, `remarks` and `hasRealTime` grow and settle as the events are read. */
-export interface HistoryStream extends Provenance {
+/** `processes`, `remarks` and `hasRealTime` are updated as the events are consumed. */
+export interface HistoryStream extends SourceMetadata {
   readonly events: Generator<HistoryEvent>;
   readonly processes: readonly string[];
   readonly remarks: readonly Remark[];
@@ -74,16 +71,16 @@ export function readHistory(chunks: Iterable<string>, options: ReadOptions = {})
 export function openHistory(chunks: Iterable<string>, options: ReadOptions = {}): HistoryStream {
   const iterator = chunks[Symbol.iterator]();
   const head = withoutFences(readHead(iterator));
-  const { names = NO_NAMES } = options;
+  const { names = EMPTY_NAME_MAP } = options;
   const format = options.format ?? detectFormat(head, names);
   const notes = sourceNotes();
   const facts: SourceFacts = { hasRealTime: !ORDERED_BY_SESSION.has(format) };
   const processes: string[] = [];
-  const { operationsMax = OPERATIONS_MAX, leaveOutBroken = false } = options;
-  const source = { chunks: resumed(head, iterator), head, names, notes, operationsMax, leaveOutBroken };
-  const settled = settledEvents(watchedEvents(READERS[format](source), notes), notes, facts);
+  const { operationsMax = OPERATIONS_MAX, skipBroken = false } = options;
+  const source = { chunks: chain(head, iterator), head, names, notes, operationsMax, skipBroken };
+  const normalized = normalizeEvents(checkEventOrder(READERS[format](source), notes), notes, facts);
   return {
-    events: nonEmpty(pairEvents(settled, notes, processes, options), notes),
+    events: nonEmpty(pairEvents(normalized, notes, processes, options), notes),
     processes,
     remarks: notes.remarks,
     format,
@@ -94,7 +91,7 @@ export function openHistory(chunks: Iterable<string>, options: ReadOptions = {})
   };
 }
 
-/** These tell the order within each session, and nothing of time. */
+/** Formats with session order but no real-time order. */
 export const ORDERED_BY_SESSION: ReadonlySet<Format> = new Set<Format>([
   'awdit_text',
   'plume_text',
@@ -108,7 +105,7 @@ const STARTS_WITH_ZERO: ReadonlySet<Format> = new Set<Format>([
   'register_text',
 ]);
 
-/** Pasted from a page or a chat, with the lines that mark code there. */
+/** Strips Markdown code fences from pasted text. */
 function withoutFences(head: string): string {
   return head.length < HEAD_CHARACTERS && /^\s*```/.test(head) ? head.replaceAll(/^[ \t]*```.*$/gm, '') : head;
 }
@@ -123,7 +120,7 @@ function readHead(iterator: Iterator<string>): string {
   return head;
 }
 
-function* resumed(head: string, rest: Iterator<string>): Generator<string> {
+function* chain(head: string, rest: Iterator<string>): Generator<string> {
   yield head;
   for (let next = rest.next(); next.done !== true; next = rest.next()) yield next.value;
 }
@@ -132,16 +129,16 @@ interface Source {
   readonly chunks: Iterable<string>;
   /** The beginning of the text. */
   readonly head: string;
-  readonly names: Names;
+  readonly names: NameMap;
   readonly notes: SourceNotes;
   readonly operationsMax: number;
-  readonly leaveOutBroken: boolean;
+  readonly skipBroken: boolean;
 }
 
 const READERS: Readonly<Record<Format, (source: Source) => Iterable<SourceEvent>>> = {
   jepsen_edn: (source) => recordEvents(readRecords(source.chunks, 'edn'), source),
   event_json: (source) => recordEvents(readRecords(source.chunks, 'json'), source),
-  jepsen_log: ({ chunks, names, notes, leaveOutBroken }) => jepsenLogEvents(chunks, names, notes, leaveOutBroken),
+  jepsen_log: ({ chunks, names, notes, skipBroken }) => jepsenLogEvents(chunks, names, notes, skipBroken),
   operation_json: ({ chunks, names, notes, operationsMax }) =>
     operationEvents(readRecords(chunks, 'json'), names, notes, operationsMax),
   register_text: ({ chunks }) => registerTextEvents(chunks),
@@ -157,13 +154,13 @@ function* recordEvents(records: Iterable<SourceRecord>, { names, notes }: Source
   for (const record of records) {
     const event = jepsenEvent(record, notes, names);
     if (event === undefined) continue;
-    if (isFirst) remarkOtherClock(record, notes);
+    if (isFirst) remarkIfNotJepsenTime(record, notes);
     isFirst = false;
     yield event;
   }
 }
 
-/** Its rows are events where their types say so, and operations otherwise. */
+/** Rows are events if they have an event type, and whole operations otherwise. */
 function* tableEvents(source: Source): Generator<SourceEvent> {
   const { chunks, names, notes, operationsMax } = source;
   const records = tableRecords(chunks, names, notes);
@@ -177,10 +174,7 @@ function* tableEvents(source: Source): Generator<SourceEvent> {
   else yield* operationEvents(all(), names, notes, operationsMax);
 }
 
-/**
- * A source in which nothing at all happened is a mistake; one in which only the nemesis acted is a history without
- * operations.
- */
+/** A source without any event is an error. A source with only nemesis events is a valid, empty history. */
 function* nonEmpty(events: Iterable<HistoryEvent>, notes: SourceNotes): Generator<HistoryEvent> {
   let isEmpty = true;
   for (const event of events) {
@@ -198,5 +192,5 @@ function* nonEmpty(events: Iterable<HistoryEvent>, notes: SourceNotes): Generato
       },
     );
   }
-  notes.remark({ line: 1 }, 'no_operations', 'no client did anything');
+  notes.remark({ line: 1 }, 'no_operations', 'the history has no client operations');
 }

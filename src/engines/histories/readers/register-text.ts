@@ -1,10 +1,10 @@
 /**
- * A register's history in short lines in order of time: `c <operation> <client> <1 write | 0 read> <value>` calls, `r`
- * with the same members returns. The register holds 0 at first; a read is called with 0.
+ * A register history with one event per line, in time order. `c <operation> <client> <1 write | 0 read> <value>` is a
+ * call, and `r` with the same fields is a return. The initial value is 0, and a read is called with 0.
  */
 import { readLines } from './lines.ts';
 import type { SourceEvent } from './source-event.ts';
-import { excerpt, unreadable } from './source-failure.ts';
+import { excerpt, failUnreadable } from './source-failure.ts';
 
 const EVENT = /^([cr]) (\d{1,15}) (\d{1,15}) ([01]) (-?\d{1,15})$/;
 
@@ -17,7 +17,7 @@ export function* registerTextEvents(chunks: Iterable<string>): Generator<SourceE
     if (text === '') continue;
     const match = EVENT.exec(text);
     if (match === null)
-      return unreadable({ line }, 'not a call or return', { received: excerpt(text), expected: '"c 7 2 1 35"' });
+      return failUnreadable({ line }, 'not a call or return', { received: excerpt(text), expected: '"c 7 2 1 35"' });
     const [, kind, , process, direction, value] = match;
     const isRead = direction === '0';
     yield {

@@ -1,14 +1,13 @@
 /**
- * Short histories of transactions as papers write them: `w(x,1)w(y,1)|r(x,1);r(y,0)!`. A bar begins the next session, a
- * semicolon the next transaction of a session, an exclamation mark behind a transaction says that it was aborted. Lines
- * are joined as if there were no line ends; spaces are ignored. A read of 0 that nobody wrote is that of the initial
- * value.
+ * The transaction notation used in papers: `w(x,1)w(y,1)|r(x,1);r(y,0)!`. A bar starts the next session, a semicolon
+ * starts the next transaction, and a trailing exclamation mark denotes an abort. Whitespace and line breaks are
+ * ignored. The initial value is 0.
  */
 import type { Value } from '../history.ts';
 import { readLines } from './lines.ts';
 import type { SourceEvent } from './source-event.ts';
-import { excerpt, unreadable } from './source-failure.ts';
-import { transactionEvents, valueNamed } from './transaction-events.ts';
+import { excerpt, failUnreadable } from './source-failure.ts';
+import { parseScalar, transactionEvents } from './transaction-events.ts';
 
 const OPERATION = /([rw])\((\w{1,40}),(-?\w{1,40})\)/y;
 
@@ -40,13 +39,13 @@ export function* sessionTextEvents(chunks: Iterable<string>): Generator<SourceEv
       OPERATION.lastIndex = at;
       const match = OPERATION.exec(joined);
       if (match === null)
-        return unreadable({ line }, 'not a read or write', {
+        return failUnreadable({ line }, 'not a read or write', {
           received: excerpt(joined.slice(at)),
           expected: '"r(x,1)" or "w(x,1)"',
         });
       if (micros.length === 0) firstLine = line;
       const [, verb = '', key = '', value = ''] = match;
-      micros.push([verb, valueNamed(key), valueNamed(value)]);
+      micros.push([verb, parseScalar(key), parseScalar(value)]);
       at = OPERATION.lastIndex;
     }
   }

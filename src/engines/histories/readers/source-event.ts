@@ -1,32 +1,30 @@
-/**
- * What every reader of a format makes of its source: events of processes, in the order in which they happened.
- */
+/** The common output of all format readers: process events, in order. */
 import type { Remark, Value } from '../history.ts';
-import type { Place } from './source-failure.ts';
+import type { SourceLocation } from './source-failure.ts';
 
 export type EventType = 'invoke' | 'ok' | 'fail' | 'info';
 
 export interface SourceEvent {
   readonly line: number;
-  /** Name of the process; undefined where the source does not say. */
+  /** Undefined if the source names no process. */
   readonly process: string | undefined;
   readonly type: EventType;
   readonly f: string | undefined;
   readonly key?: Value | undefined;
   readonly value: Value;
   readonly timeNs?: number | undefined;
-  /** The number that the source itself gives to the event. */
+  /** The event's index as recorded in the source. */
   readonly index?: number | undefined;
 }
 
-/** What a reader says besides its events. */
+/** Collects the remarks that a reader makes while parsing. */
 export interface SourceNotes {
-  readonly remark: (place: Place, kind: string, text: string) => void;
+  readonly remark: (index: SourceLocation, kind: string, text: string) => void;
   readonly remarks: readonly Remark[];
 }
 
-/** Of each kind as many are kept; the last one tells how many more there were. */
-const REMARKS_OF_A_KIND_MAX = 20;
+/** Maximum remarks kept per kind. The last one records how many more were dropped. */
+const REMARKS_PER_KIND_MAX = 20;
 
 export function sourceNotes(): SourceNotes {
   const remarks: Remark[] = [];
@@ -37,13 +35,13 @@ export function sourceNotes(): SourceNotes {
     remark: ({ line }, kind, text) => {
       const count = (counts.get(kind) ?? 0) + 1;
       counts.set(kind, count);
-      if (count <= REMARKS_OF_A_KIND_MAX) {
+      if (count <= REMARKS_PER_KIND_MAX) {
         lastOf.set(kind, remarks.push({ line, kind, text }) - 1);
         return;
       }
       const last = lastOf.get(kind) ?? 0;
-      const known = remarks[last];
-      if (known !== undefined) remarks[last] = { ...known, more: count - REMARKS_OF_A_KIND_MAX };
+      const previous = remarks[last];
+      if (previous !== undefined) remarks[last] = { ...previous, more: count - REMARKS_PER_KIND_MAX };
     },
   };
 }

@@ -1,28 +1,28 @@
 /**
- * A table with a header, as spreadsheets and databases export it: a row for each operation, or for each event. The
- * header is the first row that names what was done and when; a title above it is passed over. Cells hold JSON where
- * they look like it, and text otherwise.
+ * Reads a table with a header, as exported by spreadsheets and databases, with one row per operation or per event. The
+ * header is the first row with process, operation and time columns; any title above it is skipped. Cells are parsed as
+ * JSON if possible, and are strings otherwise.
  */
 import { type Row, readRows, rowDefect, SEPARATORS } from '../../../kernel/delimited-text.ts';
 import type { Value } from '../history.ts';
 import type { SourceRecord } from './edn.ts';
 import { readLines } from './lines.ts';
-import { type Columns, columnsOf, type Names } from './names.ts';
+import { type Columns, columnsOf, type NameMap } from './name-map.ts';
 import type { SourceNotes } from './source-event.ts';
-import { excerpt, unreadable } from './source-failure.ts';
+import { excerpt, failUnreadable } from './source-failure.ts';
 
-/** A title and notes may stand above the header. */
+/** A title and notes may precede the header. */
 const HEADER_LINE_MAX = 20;
 
 export interface Header {
   readonly separator: string;
   readonly columns: Columns;
-  /** Of the lines that were looked at. */
+  /** Index of the header among the given lines. */
   readonly index: number;
 }
 
-/** Undefined where no line is a header. */
-export function headerIn(lines: readonly string[], names: Names): Header | undefined {
+/** Undefined if no line is a header. */
+export function headerIn(lines: readonly string[], names: NameMap): Header | undefined {
   for (const [index, text] of lines.slice(0, HEADER_LINE_MAX).entries()) {
     for (const separator of SEPARATORS) {
       const [row] = readRows([{ line: 1, text }], separator);
@@ -36,9 +36,9 @@ export function headerIn(lines: readonly string[], names: Names): Header | undef
   return undefined;
 }
 
-export function* tableRecords(chunks: Iterable<string>, names: Names, notes: SourceNotes): Generator<SourceRecord> {
+export function* tableRecords(chunks: Iterable<string>, names: NameMap, notes: SourceNotes): Generator<SourceRecord> {
   const above: { line: number; text: string }[] = [];
-  // A trailing tab separates an empty last cell, so only the carriage return goes.
+  // A trailing tab delimits an empty last cell, so only the carriage return is stripped.
   const lines = readLines(chunks, (line) => line.replace(/\r$/, ''))[Symbol.iterator]();
   let header: Header | undefined;
   for (let next = lines.next(); next.done !== true; next = lines.next()) {
@@ -48,13 +48,13 @@ export function* tableRecords(chunks: Iterable<string>, names: Names, notes: Sou
   }
   const last = above.at(-1);
   if (header === undefined || last === undefined) {
-    return unreadable({ line: 1 }, 'no line names the columns', {
+    return failUnreadable({ line: 1 }, 'the table has no header row', {
       expected: 'a header such as process,f,key,input,output,start_ns,end_ns',
-      nextStep: 'add a header, or say what your columns are: map ["process=client","f=op","start_ms=begin"]',
+      nextStep: 'add a header, or map your columns: map ["process=client","f=op","start_ms=begin"]',
     });
   }
   for (const { line, text } of above.slice(0, -1)) {
-    if (text.trim() !== '') notes.remark({ line }, 'title', 'left out: it stands above the header');
+    if (text.trim() !== '') notes.remark({ line }, 'title', 'skipped: the line precedes the header');
   }
   const [{ cells: titles } = { cells: [] }] = readRows([last], header.separator);
   const rest = { [Symbol.iterator]: () => lines };
@@ -67,7 +67,7 @@ function recordOf(row: Row, titles: readonly string[], { separator, columns }: H
   const defect = cells.length === 1 && row.hasOpenQuote !== true ? undefined : rowDefect(row, titles);
   if (defect !== undefined) {
     const { message, ...details } = defect;
-    unreadable({ line }, message, { received: excerpt(cells.join(separator)), ...details });
+    failUnreadable({ line }, message, { received: excerpt(cells.join(separator)), ...details });
   }
   const times = new Set([columns.start, columns.end, columns.duration, columns.time].map((column) => column?.name));
   return Object.fromEntries(
@@ -79,17 +79,14 @@ function recordOf(row: Row, titles: readonly string[], { separator, columns }: H
   );
 }
 
-/**
- * Marks between thousands, where there is no doubt that they are. `1,500` may be 1.5 as well, and stays as it is: it is
- * refused.
- */
+/** Unambiguous thousands separators. `1,500` could also mean 1.5, so it is left unchanged and rejected later. */
 const GROUPED: readonly (readonly [RegExp, decimal: string])[] = [
   [/^\d{1,3}(?:[ \u00A0\u202F'’]\d{3})+(?:[.,]\d+)?$/, ','],
   [/^\d{1,3}(?:(?:,\d{3})+\.\d+|(?:,\d{3}){2,})$/, '.'],
   [/^\d{1,3}(?:(?:\.\d{3})+,\d+|(?:\.\d{3}){2,})$/, ','],
 ];
 
-/** With a decimal point, and without marks between thousands. */
+/** Normalizes a time to use a decimal point and no thousands separators. */
 function timeIn(cell: string): Value {
   const grouped = GROUPED.find(([pattern]) => pattern.test(cell));
   if (grouped !== undefined) {
@@ -100,18 +97,22 @@ function timeIn(cell: string): Value {
   return /^-?\d+,(?!\d{3}$)\d+$/.test(cell) ? cell.replace(',', '.') : cell;
 }
 
-/** `1,500`, and where commas are decimal also `1.500`. */
-const MARKED = /^-?\d{1,3}(?:[,. \u00A0\u202F'’]\d{3})+(?:[.,]\d+)?$/;
+/** Matches `1,500`, and also `1.500` for locales with a decimal comma. */
+const WITH_SEPARATORS = /^-?\d{1,3}(?:[,. \u00A0\u202F'’]\d{3})+(?:[.,]\d+)?$/;
 const DECIMAL = /^-?\d+\.\d+$/;
 
 function valueIn(line: number, cell: string, separator: string): Value {
-  if (MARKED.test(cell) && (separator === ';' || !DECIMAL.test(cell))) {
+  if (WITH_SEPARATORS.test(cell) && (separator === ';' || !DECIMAL.test(cell))) {
     const digits = cell.replaceAll(/[^\d-]/g, '');
-    return unreadable({ line }, 'a value may be one number with marks in it, or several', {
-      received: JSON.stringify(cell),
-      expected: `${digits}, or a list such as [${cell.split(/[^\d-]/).join(', ')}]`,
-      nextStep: 'write numbers without marks between thousands: in a spreadsheet, format the cells as plain numbers',
-    });
+    return failUnreadable(
+      { line },
+      'a value is ambiguous: it may be one number with thousands separators, or several numbers',
+      {
+        received: JSON.stringify(cell),
+        expected: `${digits}, or a list such as [${cell.split(/[^\d-]/).join(', ')}]`,
+        nextStep: 'write numbers without thousands separators: in a spreadsheet, format the cells as plain numbers',
+      },
+    );
   }
   const plain = separator !== ',' && /^-?\d+,\d+$/.test(cell) ? cell.replace(',', '.') : cell;
   if (/^(?:null|nil|none)$/i.test(plain)) return null;

@@ -1,58 +1,58 @@
 /**
- * A place in a text that arrives in chunks of any size. Only what the reader still needs is kept, so memory does not
- * depend on the length of the text.
+ * A cursor over text that arrives in chunks of any size. It keeps only the text that the reader still needs, so memory
+ * is independent of the input length.
  *
- * A reader that runs out of characters calls `refill(keepFrom)`: what stands before is forgotten, positions into `text`
- * shift accordingly.
+ * A reader that runs out of characters calls `refill(keepFrom)`, which discards the text before `keepFrom` and shifts
+ * positions accordingly.
  */
-import { excerpt, type Place, unreadable } from './source-failure.ts';
+import { excerpt, failUnreadable, type SourceLocation } from './source-failure.ts';
 
-/** One token, or one line, may not be longer. */
+/** Maximum length of a token or line. */
 export const TOKEN_CHARACTERS_MAX = 16_777_216;
 
 const REPLACEMENT_CHARACTER = '\uFFFD';
 const BYTE_ORDER_MARK = 0xfeff;
 
-/** A class, as it is the hot mutable structure of the readers. */
+/** Mutable, because it is on the readers' hot path. */
 export class TextCursor {
   text = '';
-  /** Index into `text` of what is read next. */
+  /** Index of the next character in `text`. */
   position = 0;
   line: number;
-  /** Characters of the whole source that stand before `text`. */
-  #forgotten = 0;
+  /** Number of source characters before `text`. */
+  #discarded = 0;
   #lineStart = 0;
   readonly #chunks: Iterator<string>;
 
-  constructor(chunks: Iterable<string>, { line, column = 1 }: Place = { line: 1 }) {
+  constructor(chunks: Iterable<string>, { line, column = 1 }: SourceLocation = { line: 1 }) {
     this.#chunks = chunks[Symbol.iterator]();
     this.line = line;
     this.#lineStart = 1 - column;
     if (this.refill(0) && this.text.charCodeAt(0) === BYTE_ORDER_MARK) this.position = 1;
   }
 
-  /** Characters of the source before the position. */
+  /** Offset of the cursor in the whole source. */
   get offset(): number {
-    return this.#forgotten + this.position;
+    return this.#discarded + this.position;
   }
 
-  place(at = this.position): Place {
-    return { line: this.line, column: this.#forgotten + at - this.#lineStart + 1 };
+  location(at = this.position): SourceLocation {
+    return { line: this.line, column: this.#discarded + at - this.#lineStart + 1 };
   }
 
-  /** To be called when the position stands behind a line feed. */
+  /** Call when the cursor is just after a line feed. */
   startLine(): void {
     this.line++;
-    this.#lineStart = this.#forgotten + this.position;
+    this.#lineStart = this.#discarded + this.position;
   }
 
-  /** Appends more of the source and forgets what stands before `keepFrom`; false at its end. */
+  /** Appends the next chunk and discards the text before `keepFrom`. Returns false at the end of the source. */
   refill(keepFrom: number): boolean {
     const kept = this.text.length - keepFrom;
     if (kept > TOKEN_CHARACTERS_MAX) {
-      unreadable(this.place(keepFrom), `one piece is longer than ${TOKEN_CHARACTERS_MAX} characters`, {
+      failUnreadable(this.location(keepFrom), `a token or line is longer than ${TOKEN_CHARACTERS_MAX} characters`, {
         received: excerpt(this.text.slice(keepFrom, keepFrom + 100)),
-        nextStep: 'check that the file is a history, and that no quote or line end is missing',
+        nextStep: 'check that the file is a history, and that no quote or line break is missing',
       });
     }
     for (;;) {
@@ -61,7 +61,7 @@ export class TextCursor {
       if (next.value.length === 0) continue;
       this.text = kept === 0 ? next.value : this.text.slice(keepFrom) + next.value;
       this.position -= keepFrom;
-      this.#forgotten += keepFrom;
+      this.#discarded += keepFrom;
       const damaged = this.text.indexOf(REPLACEMENT_CHARACTER, kept);
       if (damaged >= 0) this.#failDamaged(damaged);
       return true;
@@ -75,7 +75,7 @@ export class TextCursor {
       this.position = lineEnd + 1;
       this.startLine();
     }
-    return unreadable(this.place(index), 'the text is not valid UTF-8: it contains replacement characters', {
+    return failUnreadable(this.location(index), 'the text is not valid UTF-8: it contains replacement characters', {
       expected: 'text in UTF-8',
       nextStep: 'convert the file to UTF-8, for example with iconv, or decompress it first',
     });

@@ -21,7 +21,7 @@ function read(operations: readonly Timed[]): ReturnType<typeof readHistory> {
   return readHistory([lines.join('\n')]);
 }
 
-/** What each process does one after the other, with times so coarse that they often touch. */
+/** Sequential operations per process, with timestamps so coarse that intervals often touch. */
 const timedOperations = fc
   .array(fc.array(fc.tuple(fc.integer({ min: 0, max: 2 }), fc.integer({ min: 0, max: 2 })), { maxLength: 4 }), {
     minLength: 1,
@@ -30,10 +30,10 @@ const timedOperations = fc
   .map((processes) =>
     processes.flatMap((moves, process) => {
       let nowNs = 0;
-      return moves.map(([waitNs, lastsNs], index): Timed => {
+      return moves.map(([waitNs, durationNs], index): Timed => {
         const startNs = nowNs + waitNs;
-        nowNs = startNs + lastsNs;
-        return { process: `p${process}`, startNs, endNs: lastsNs === 2 && index % 2 === 1 ? undefined : nowNs };
+        nowNs = startNs + durationNs;
+        return { process: `p${process}`, startNs, endNs: durationNs === 2 && index % 2 === 1 ? undefined : nowNs };
       });
     }),
   )
@@ -41,7 +41,7 @@ const timedOperations = fc
   .chain((operations) => fc.shuffledSubarray(operations, { minLength: operations.length }));
 
 describe('operations with start and end', () => {
-  test('precede each other exactly when one ended before the other started, but for the order within a process', () => {
+  test('are ordered exactly when one ends before the other starts, apart from program order', () => {
     fc.assert(
       fc.property(timedOperations, (timed) => {
         const { operations, remarks } = read(timed);
@@ -63,7 +63,7 @@ describe('operations with start and end', () => {
     );
   });
 
-  test('of one process may touch, and those of others overlap both', () => {
+  test('may touch within one process while overlapping those of other processes', () => {
     const { operations, remarks } = read([
       { process: 'a', startNs: 0, endNs: 10 },
       { process: 'a', startNs: 10, endNs: 20 },
@@ -78,7 +78,7 @@ describe('operations with start and end', () => {
     expect(remarks).toEqual([]);
   });
 
-  test('leave a process only while nothing stays open', () => {
+  test('move to a new process after an open operation', () => {
     const { operations, processes } = read([
       { process: 'a', startNs: 20, endNs: 30 },
       { process: 'a', startNs: 0, endNs: undefined },
@@ -91,7 +91,7 @@ describe('operations with start and end', () => {
     ]);
   });
 
-  test('take their outcome from what they say, and else from whether they ended', () => {
+  test('use the recorded outcome, or else infer it from the end time', () => {
     const { operations, processes } = readHistory([
       `{"process": 1, "f": "read", "output": 4, "start_ns": 1, "end_ns": 2}
        {"process": 1, "f": "cas", "key": "x", "input": [1, 2], "start_ns": 3, "end_ns": 4, "outcome": "failed"}

@@ -1,9 +1,7 @@
-/**
- * Transactions of sessions, for formats that tell their order within each session and nothing of time.
- */
+/** Events for transactions in formats that have session order but no timestamps. */
 import type { Value } from '../history.ts';
-import { asked } from './settlement.ts';
 import type { SourceEvent } from './source-event.ts';
+import { invocationOf } from './source-shape.ts';
 
 export interface SessionTransaction {
   readonly line: number;
@@ -15,11 +13,11 @@ export interface SessionTransaction {
 export function* transactionEvents({ line, session, micros, isAborted }: SessionTransaction): Generator<SourceEvent> {
   const type = isAborted ? 'fail' : 'ok';
   const completion: SourceEvent = { line, process: session, type, f: 'txn', value: micros };
-  yield asked(completion);
+  yield invocationOf(completion);
   yield completion;
 }
 
-/** Keys and values are integers where they look like it, and names otherwise. */
-export function valueNamed(text: string): Value {
+/** Parses a key or value as an integer if possible, and as a string otherwise. */
+export function parseScalar(text: string): Value {
   return /^-?\d{1,15}$/.test(text) ? Number(text) : text;
 }

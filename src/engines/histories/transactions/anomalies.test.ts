@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { stepBudget } from '../../../kernel/budget.ts';
 import type { History, Operation, Outcome, Value } from '../history.ts';
-import { checkTransactions, type TransactionQuestion } from './check-transactions.ts';
+import { checkTransactions, type TransactionCheckOptions } from './check-transactions.ts';
 
 type Row = readonly [process: number, invoked: number, completed: number, micros: Value, outcome?: Outcome];
 
@@ -24,15 +24,15 @@ function history(...rows: readonly Row[]): History {
   return { operations, processes: ['p0', 'p1', 'p2', 'p3'], remarks: [] };
 }
 
-const ask = (given: History, question: TransactionQuestion, steps = 1_000_000) =>
-  checkTransactions(given, question, stepBudget(steps));
+const check = (input: History, options: TransactionCheckOptions, steps = 1_000_000) =>
+  checkTransactions(input, options, stepBudget(steps));
 
 const lists = { workload: 'list-append', consistency: 'strict-serializable' } as const;
 const registers = { workload: 'rw-register', consistency: 'serializable' } as const;
 
 describe('list-append', () => {
-  test('each edge of a cycle has its reason', () => {
-    const given = history(
+  test('explains each edge of a cycle', () => {
+    const input = history(
       [
         0,
         0,
@@ -52,7 +52,7 @@ describe('list-append', () => {
         ],
       ],
     );
-    const result = ask(given, { ...lists, consistency: 'read-committed' });
+    const result = check(input, { ...lists, consistency: 'read-committed' });
     expect(result.verdict).toBe('violated');
     expect(result.not).toEqual(['read-committed']);
     expect(result.anomalies[0]?.cycle?.map(({ kind, reason }) => [kind, reason])).toEqual([
@@ -61,17 +61,17 @@ describe('list-append', () => {
     ]);
   });
 
-  test('a stale read is wrong only where real time counts', () => {
-    const given = history([0, 0, 1, [['append', 'x', 1]]], [1, 2, 3, [['r', 'x', null]]], [2, 4, 5, [['r', 'x', [1]]]]);
-    expect(ask(given, { ...lists, consistency: 'serializable' }).verdict).toBe('holds');
-    const strict = ask(given, lists);
+  test('a stale read violates only real-time models', () => {
+    const input = history([0, 0, 1, [['append', 'x', 1]]], [1, 2, 3, [['r', 'x', null]]], [2, 4, 5, [['r', 'x', [1]]]]);
+    expect(check(input, { ...lists, consistency: 'serializable' }).verdict).toBe('holds');
+    const strict = check(input, lists);
     expect(strict.forbidden).toEqual(['G-single-item-realtime']);
     expect(strict.not).toEqual(['strong-snapshot-isolation']);
     expect(strict.strongestNotRuledOut).toEqual(['strong-session-serializable', 'strong-read-committed']);
   });
 
   test('write skew is allowed by snapshot isolation and not by serializability', () => {
-    const given = history(
+    const input = history(
       [
         0,
         0,
@@ -91,13 +91,13 @@ describe('list-append', () => {
         ],
       ],
     );
-    expect(ask(given, { ...lists, consistency: 'snapshot-isolation' }).verdict).toBe('holds');
-    const result = ask(given, { ...lists, consistency: 'serializable' });
+    expect(check(input, { ...lists, consistency: 'snapshot-isolation' }).verdict).toBe('holds');
+    const result = check(input, { ...lists, consistency: 'serializable' });
     expect(result.anomalies.map(({ type, pattern }) => [type, pattern])).toEqual([['G2-item', 'write-skew']]);
   });
 
-  test('a long fork is named', () => {
-    const given = history(
+  test('identifies a long fork', () => {
+    const input = history(
       [0, 0, 10, [['append', 'x', 1]]],
       [1, 1, 11, [['append', 'y', 1]]],
       [
@@ -119,26 +119,26 @@ describe('list-append', () => {
         ],
       ],
     );
-    const result = ask(given, { ...lists, consistency: 'snapshot-isolation' });
+    const result = check(input, { ...lists, consistency: 'snapshot-isolation' });
     expect(result.anomalies.map(({ type, pattern }) => [type, pattern])).toEqual([['G-nonadjacent-item', 'long-fork']]);
-    expect(ask(given, { ...lists, consistency: 'causal' }).verdict).toBe('holds');
+    expect(check(input, { ...lists, consistency: 'causal' }).verdict).toBe('holds');
   });
 
-  test('a process that does not see its own append is wrong only where sessions count', () => {
-    const given = history([0, 0, 1, [['append', 'x', 1]]], [0, 2, 3, [['r', 'x', null]]], [1, 4, 5, [['r', 'x', [1]]]]);
-    const asked = { ...lists, consistency: 'strong-session-serializable', hasRealTime: false } as const;
-    expect(ask(given, asked).forbidden).toEqual(['G-single-item-process']);
-    expect(ask(given, { ...asked, consistency: 'serializable' }).verdict).toBe('holds');
+  test('a process that misses its own append violates only session models', () => {
+    const input = history([0, 0, 1, [['append', 'x', 1]]], [0, 2, 3, [['r', 'x', null]]], [1, 4, 5, [['r', 'x', [1]]]]);
+    const options = { ...lists, consistency: 'strong-session-serializable', hasRealTime: false } as const;
+    expect(check(input, options).forbidden).toEqual(['G-single-item-process']);
+    expect(check(input, { ...options, consistency: 'serializable' }).verdict).toBe('holds');
   });
 
-  test('an open transaction that was read did commit, one that was not need not', () => {
+  test('an open transaction counts as committed only if a read observed it', () => {
     const open: Row = [0, 0, Infinity, [['append', 'x', 1]], 'open'];
-    expect(ask(history(open, [1, 1, 2, [['r', 'x', null]]]), lists)).toMatchObject({
+    expect(check(history(open, [1, 1, 2, [['r', 'x', null]]]), lists)).toMatchObject({
       verdict: 'holds',
       openButObserved: 0,
     });
-    const seen = ask(history(open, [1, 1, 2, [['r', 'x', [1]]]], [2, 3, 4, [['r', 'x', null]]]), lists);
-    expect(seen).toMatchObject({ verdict: 'violated', openButObserved: 1 });
+    const observed = check(history(open, [1, 1, 2, [['r', 'x', [1]]]], [2, 3, 4, [['r', 'x', null]]]), lists);
+    expect(observed).toMatchObject({ verdict: 'violated', openButObserved: 1 });
   });
 
   test.each([
@@ -212,52 +212,52 @@ describe('list-append', () => {
         ],
       ),
     ],
-  ] as const)('%s is found', (type, given) => {
-    const result = ask(given, lists);
+  ] as const)('%s is found', (type, input) => {
+    const result = check(input, lists);
     expect(result.verdict).toBe('violated');
     expect(result.forbidden).toContain(type);
   });
 });
 
 describe('rw-register', () => {
-  test('a value that nobody wrote is an anomaly, unless keys begin with it', () => {
-    const given = history([0, 0, 1, [['w', 'x', 1]]], [1, 2, 3, [['r', 'x', 2]]]);
-    expect(ask(given, registers).forbidden).toEqual(['unwritten-read']);
-    expect(ask(given, { ...registers, initial: 2 }).verdict).toBe('holds');
+  test('an unwritten value is an anomaly unless it is the initial value', () => {
+    const input = history([0, 0, 1, [['w', 'x', 1]]], [1, 2, 3, [['r', 'x', 2]]]);
+    expect(check(input, registers).forbidden).toEqual(['unwritten-read']);
+    expect(check(input, { ...registers, initial: 2 }).verdict).toBe('holds');
   });
 
-  test('two updates of an initial value that is given lose one', () => {
+  test('two updates of the configured initial value are a lost update', () => {
     const update = (value: number): Value => [
       ['r', 'x', 0],
       ['w', 'x', value],
     ];
-    const given = history([0, 0, 2, update(1)], [1, 1, 3, update(2)]);
-    expect(ask(given, { ...registers, initial: 0 }).forbidden).toContain('lost-update');
+    const input = history([0, 0, 2, update(1)], [1, 1, 3, update(2)]);
+    expect(check(input, { ...registers, initial: 0 }).forbidden).toContain('lost-update');
   });
 
   test('a stale read of a single key is caught under strict serializability', () => {
-    const given = history([0, 0, 1, [['w', 'x', 1]]], [0, 2, 3, [['w', 'x', 2]]], [1, 4, 5, [['r', 'x', 1]]]);
-    const result = ask(given, { ...registers, consistency: 'strict-serializable' });
+    const input = history([0, 0, 1, [['w', 'x', 1]]], [0, 2, 3, [['w', 'x', 2]]], [1, 4, 5, [['r', 'x', 1]]]);
+    const result = check(input, { ...registers, consistency: 'strict-serializable' });
     expect(result.verdict).toBe('violated');
     expect(result.anomalies[0]?.text).toMatch(/realtime|completed at event|must come before/);
-    expect(ask(given, registers).verdict).toBe('holds');
+    expect(check(input, registers).verdict).toBe('holds');
   });
 
-  test('promises of single keys give the cycle its plain name', () => {
-    const given = history([0, 0, 1, [['w', 'x', 1]]], [0, 2, 3, [['w', 'x', 2]]], [1, 4, 5, [['r', 'x', 1]]]);
-    const result = ask(given, { ...registers, linearizableKeys: true });
+  test('per-key linearizability turns the stale read into a version cycle', () => {
+    const input = history([0, 0, 1, [['w', 'x', 1]]], [0, 2, 3, [['w', 'x', 2]]], [1, 4, 5, [['r', 'x', 1]]]);
+    const result = check(input, { ...registers, linearizableKeys: true });
     expect(result.forbidden).toEqual(['cyclic-versions']);
   });
 
-  test('a value written twice is a broken precondition, not a verdict', () => {
-    const given = history([0, 0, 1, [['w', 'x', 1]]], [1, 2, 3, [['w', 'x', 1]]], [2, 4, 5, [['r', 'x', 1]]]);
-    const result = ask(given, registers);
+  test('a duplicate write violates the precondition and makes the verdict unknown', () => {
+    const input = history([0, 0, 1, [['w', 'x', 1]]], [1, 2, 3, [['w', 'x', 1]]], [2, 4, 5, [['r', 'x', 1]]]);
+    const result = check(input, registers);
     expect(result.verdict).toBe('unknown');
     expect(result.unknownBecause[0]).toMatch(/written more than once/);
   });
 
-  test('a read of a value that the reader writes later is a read of the future', () => {
-    const given = history([
+  test('reading a value that the same transaction writes later is a future read', () => {
+    const input = history([
       0,
       0,
       1,
@@ -266,22 +266,22 @@ describe('rw-register', () => {
         ['w', 'x', 1],
       ],
     ]);
-    expect(ask(given, registers).forbidden).toEqual(['future-read']);
+    expect(check(input, registers).forbidden).toEqual(['future-read']);
   });
 });
 
-test('an exhausted budget is unknown, with the reason', () => {
-  const given = history([0, 0, 1, [['append', 'x', 1]]], [1, 2, 3, [['r', 'x', [1]]]]);
-  const result = ask(given, lists, 1);
+test('an exhausted budget yields unknown, with the reason', () => {
+  const input = history([0, 0, 1, [['append', 'x', 1]]], [1, 2, 3, [['r', 'x', [1]]]]);
+  const result = check(input, lists, 1);
   expect(result.verdict).toBe('unknown');
   expect(result.unknownBecause).toEqual(['step limit of 1 reached']);
 });
 
 test('an empty history satisfies everything', () => {
-  expect(ask(history(), lists).strongestNotRuledOut).toEqual(['strict-serializable']);
+  expect(check(history(), lists).strongestNotRuledOut).toEqual(['strict-serializable']);
 });
 
-test('what does not fit the workload is refused with its place', () => {
-  expect(() => ask(history([0, 0, 1, [['w', 'x', 1]]]), lists)).toThrow(/does not fit the workload/);
-  expect(() => ask(history([0, 0, 1, [['r', 'x', 5]]]), lists)).toThrow(/must return a list/);
+test('rejects micro-operations that do not match the workload', () => {
+  expect(() => check(history([0, 0, 1, [['w', 'x', 1]]]), lists)).toThrow(/does not fit the workload/);
+  expect(() => check(history([0, 0, 1, [['r', 'x', 5]]]), lists)).toThrow(/must return a list/);
 });

@@ -1,11 +1,11 @@
-/** Anomalies as they are reported: named as Adya (1999) and Elle (Kingsbury and Alvaro, VLDB 2020) name them. */
+/** Anomaly types, named after Adya (1999) and Elle (Kingsbury and Alvaro, VLDB 2020). */
 import type { Value } from '../history.ts';
 import type { TransactionTable } from './transaction-table.ts';
 
-type Plain = 'G0' | 'G1c' | 'G-single-item' | 'G-nonadjacent-item' | 'G2-item';
+type DependencyCycle = 'G0' | 'G1c' | 'G-single-item' | 'G-nonadjacent-item' | 'G2-item';
 
-/** Cycles; with a suffix where the cycle needs the order within a process, or real time. */
-export type CycleAnomaly = Plain | `${Plain}-process` | `${Plain}-realtime`;
+/** The suffix indicates that the cycle needs process order or real-time order. */
+export type CycleAnomaly = DependencyCycle | `${DependencyCycle}-process` | `${DependencyCycle}-realtime`;
 
 export type AnomalyType =
   | CycleAnomaly
@@ -18,15 +18,15 @@ export type AnomalyType =
   | 'incompatible-order'
   | 'cyclic-versions'
   | 'future-read'
-  /** A read of a value that nobody wrote. */
+  /** A read of a value that was never written. */
   | 'unwritten-read'
-  /** No order of commits satisfies the axiom of the model that was asked for. */
+  /** No commit order satisfies the axiom of the requested model. */
   | 'no-commit-order';
 
 export type EdgeKind = 'ww' | 'wr' | 'rw' | 'process' | 'realtime' | 'inferred';
 
 export interface ExplainedEdge {
-  /** Numbers of operations. */
+  /** Operation ids. */
   readonly from: number;
   readonly to: number;
   readonly kind: EdgeKind;
@@ -36,19 +36,19 @@ export interface ExplainedEdge {
 
 export interface Anomaly {
   readonly type: AnomalyType;
-  /** A shape that has a name of its own. */
+  /** A well-known special case of the type. */
   readonly pattern?: 'write-skew' | 'long-fork';
-  /** Numbers of operations; T1, T2, … in the texts are the first, the second, … of these. */
+  /** Operation ids. T1, T2, … in the texts refer to these, in order. */
   readonly transactions: readonly number[];
-  /** From T1 round to T1 again. */
+  /** The edges from T1 back to T1. */
   readonly cycle?: readonly ExplainedEdge[];
   readonly key?: Value;
   readonly text: string;
 }
 
-const MOST_KEPT_OF_A_TYPE = 16;
+const EXAMPLES_PER_TYPE_MAX = 16;
 
-/** Counts all, keeps the first few of each type: a broken store breaks the same promise a million times. */
+/** Counts all anomalies but keeps only the first few of each type, since a buggy store can produce millions. */
 export interface AnomalyLog {
   readonly kept: Anomaly[];
   readonly counts: Map<AnomalyType, number>;
@@ -61,18 +61,18 @@ export function newLog(): AnomalyLog {
 export function logAnomaly(log: AnomalyLog, type: AnomalyType, describe: () => Omit<Anomaly, 'type'>): void {
   const count = (log.counts.get(type) ?? 0) + 1;
   log.counts.set(type, count);
-  if (count <= MOST_KEPT_OF_A_TYPE) log.kept.push({ type, ...describe() });
+  if (count <= EXAMPLES_PER_TYPE_MAX) log.kept.push({ type, ...describe() });
 }
 
-/** One about a key, by its number; `textOf` gets the name of the key. */
-export function logOfKey(
+/** Logs an anomaly on one key. `textOf` receives the formatted key. */
+export function logKeyAnomaly(
   { table, anomalies }: { readonly table: Pick<TransactionTable, 'keys'>; readonly anomalies: AnomalyLog },
   type: AnomalyType,
   transactions: readonly number[],
-  keyNumber: number,
+  keyId: number,
   textOf: (key: string) => string,
 ): void {
-  const key = table.keys[keyNumber] ?? null;
+  const key = table.keys[keyId] ?? null;
   logAnomaly(anomalies, type, () => ({ transactions, key, text: textOf(show(key)) }));
 }
 

@@ -1,21 +1,20 @@
 /**
- * Checks a history of transactions against a consistency model, and tells which other models it rules out.
+ * Checks a transactional history against a consistency model, and reports which other models it rules out.
  *
- * First everything that a linear pass shows: anomalies of single reads, then the cycles of the dependency graph (Adya
- * 1999; Elle, Kingsbury and Alvaro, VLDB 2020). Where these do not settle the model that is asked for, it is decided
- * exactly: read committed, read atomic and causal by their axioms in polynomial time (`visibility-axioms.ts`); prefix
- * consistency, snapshot isolation and serializability by a search over the orders of the writes
- * (`commit-order-search.ts`). List-append histories leave nothing to search, as a rule: their reads show the order of
- * the writes.
+ * A linear pass first finds read anomalies and then cycles in the dependency graph (Adya 1999; Elle, Kingsbury and
+ * Alvaro, VLDB 2020). If that does not refute the requested model, the model is decided exactly: read committed, read
+ * atomic and causal by their axioms in polynomial time (`visibility-axioms.ts`); prefix consistency, snapshot isolation
+ * and serializability by a search over version orders (`commit-order-search.ts`). List-append histories rarely need the
+ * search, because their reads reveal the version order.
  *
- * Does not decide models that need predicates. `unknown` says why.
+ * Models that involve predicates are not supported.
  */
 import type { Budget } from '../../../kernel/budget.ts';
 import type { History } from '../history.ts';
 import { type Anomaly, type AnomalyType, logAnomaly } from './anomaly.ts';
 import { type CommitAxiom, commitProblem } from './commit-order-problem.ts';
 import { searchCommitOrder } from './commit-order-search.ts';
-import { type ConsistencyModel, forbidders, implies, ruleOut, ruleOutAxiomatic } from './consistency-models.ts';
+import { type ConsistencyModel, implies, modelsForbidding, ruleOut, ruleOutAxiomatic } from './consistency-models.ts';
 import { cyclesOf } from './cycle-search.ts';
 import { PROCESS, REALTIME, rowsOf } from './edge-list.ts';
 import { explainCycle, stepsOf } from './edge-reasons.ts';
@@ -31,7 +30,7 @@ import { strongComponents } from './strong-components.ts';
 import { OPEN, tabulate, type Workload } from './transaction-table.ts';
 import { checkVisibility, type VisibilityAxiom } from './visibility-axioms.ts';
 
-/** The models that can be asked for. */
+/** The models that can be requested. */
 export const DECIDED_MODELS = [
   'read-uncommitted',
   'read-committed',
@@ -54,13 +53,13 @@ export const DECIDED_MODELS = [
 
 export type DecidedModel = (typeof DECIDED_MODELS)[number];
 
-export interface TransactionQuestion extends RegisterOptions {
+export interface TransactionCheckOptions extends RegisterOptions {
   readonly workload: Workload;
   readonly consistency: DecidedModel;
   /**
-   * `adya` (the default): cycles of dependencies, sessions count only in the `strong-session` models and in causal.
-   * `axiomatic`: Biswas and Enea 2019, where every model respects the sessions and a transaction never reads backwards,
-   * not even under read committed.
+   * `adya` (default): dependency cycles; session order applies only to `causal` and the `strong-session` models.
+   * `axiomatic`: Biswas and Enea 2019; every model respects session order, and reads within a transaction are monotonic
+   * even under read committed.
    */
   readonly definitions?: 'adya' | 'axiomatic';
 }
@@ -71,15 +70,15 @@ export interface TransactionResult {
   /** The first few of each type; a cycle is the shortest of its type in its component. */
   readonly anomalies: readonly Anomaly[];
   readonly anomalyCounts: ReadonlyMap<AnomalyType, number>;
-  /** Those of the types found that the model asked for forbids. */
+  /** The detected anomaly types that the requested model forbids. */
   readonly forbidden: readonly AnomalyType[];
-  /** The weakest models ruled out, the others ruled out with them, and the strongest that are not. */
+  /** The weakest models ruled out, the stronger models ruled out by implication, and the strongest remaining models. */
   readonly not: readonly ConsistencyModel[];
   readonly alsoNot: readonly ConsistencyModel[];
   readonly strongestNotRuledOut: readonly ConsistencyModel[];
   readonly unknownBecause: readonly string[];
   readonly transactions: { readonly committed: number; readonly failed: number; readonly open: number };
-  /** Open transactions that a read showed to have committed. */
+  /** Number of open transactions whose commit was proved by a read. */
   readonly openButObserved: number;
   readonly steps: number;
 }
@@ -114,7 +113,7 @@ const RULES: Readonly<Record<DecidedModel, Rule>> = {
   'strict-serializable': commits('serializable', REALTIME),
 };
 
-/** With sessions in every model, these are what the plain names mean. */
+/** The model that each plain name denotes under the axiomatic definitions. */
 const WITH_SESSIONS: Partial<Record<DecidedModel, DecidedModel>> = {
   prefix: 'strong-session-prefix',
   'snapshot-isolation': 'strong-session-snapshot-isolation',
@@ -122,43 +121,48 @@ const WITH_SESSIONS: Partial<Record<DecidedModel, DecidedModel>> = {
   serializable: 'strong-session-serializable',
 };
 
-export function checkTransactions(history: History, question: TransactionQuestion, budget: Budget): TransactionResult {
-  const observations = observe(history, question);
-  const because = new Set<string>();
+export function checkTransactions(
+  history: History,
+  options: TransactionCheckOptions,
+  budget: Budget,
+): TransactionResult {
+  const observations = observe(history, options);
+  const unknownReasons = new Set<string>();
   const isWithinBudget = budget.spend(observations.edges.count + history.operations.length);
-  if (!isWithinBudget) because.add(budget.exhausted ?? '');
-  const graph = isWithinBudget ? graphOf(observations, question.hasRealTime !== false) : NO_GRAPH;
+  if (!isWithinBudget) unknownReasons.add(budget.exhausted ?? '');
+  const graph = isWithinBudget ? graphOf(observations, options.hasRealTime !== false) : NO_GRAPH;
   if (!graph.isSerial && isWithinBudget && findCycles(observations, graph.barriers, budget))
-    because.add('there are too many cycles of dependencies to look at them all');
-  return conclude(question, observations, graph, because, budget);
+    unknownReasons.add('there are too many dependency cycles to examine them all');
+  return conclude(options, observations, graph, unknownReasons, budget);
 }
 
 interface Graph {
-  /** The reads show one order of everything, in real time: every model holds. */
+  /** Whether the history is strictly serializable, which implies every model. */
   readonly isSerial: boolean;
   readonly barriers: number;
 }
 
 const NO_GRAPH: Graph = { isSerial: false, barriers: 0 };
 
-/** Adds the order of the processes and real time to the edges, unless the history turns out to be in order without. */
+/** Adds process and real-time edges, unless the cheaper serial-order check already succeeds. */
 function graphOf(observations: Observations, hasRealTime: boolean): Graph {
   const { table, committed, edges, anomalies } = observations;
-  const isSettled = table.workload === 'list-append' && anomalies.counts.size === 0;
-  if (isSettled && hasRealTime && hasSerialOrder(observations)) return { isSerial: true, barriers: 0 };
+  const isAnomalyFreeList = table.workload === 'list-append' && anomalies.counts.size === 0;
+  if (isAnomalyFreeList && hasRealTime && hasSerialOrder(observations)) return { isSerial: true, barriers: 0 };
   addProcessEdges(table, committed, edges);
   return { isSerial: false, barriers: hasRealTime ? addRealtimeEdges(table, committed, edges) : 0 };
 }
 
-function observe(history: History, question: TransactionQuestion): Observations {
-  const table = tabulate(history, question.workload);
-  const observations =
-    question.workload === 'list-append' ? observeListAppend(table) : observeRegisters(table, question);
+function observe(history: History, options: TransactionCheckOptions): Observations {
+  const table = tabulate(history, options.workload);
+  const observations = options.workload === 'list-append' ? observeListAppend(table) : observeRegisters(table, options);
   findLostUpdates(observations);
   return observations;
 }
 
-/** Logs the shortest cycle of each class and component; true when a search was cut short before it found one. */
+/**
+ * Logs the shortest cycle of each class in each component. Returns true if a search ran out of budget without a result.
+ */
 function findCycles(observations: Observations, barriers: number, budget: Budget): boolean {
   const { edges, table, anomalies } = observations;
   const nodes = table.size + barriers;
@@ -168,9 +172,9 @@ function findCycles(observations: Observations, barriers: number, budget: Budget
   const local = new Int32Array(nodes).fill(-1);
   let isIncomplete = false;
   for (const component of cyclic) {
-    const found = cyclesOf(edges, rows, component, local, table.size, budget);
-    isIncomplete ||= found.isIncomplete;
-    for (const { type, edges: cycle } of found.cycles) {
+    const result = cyclesOf(edges, rows, component, local, table.size, budget);
+    isIncomplete ||= result.isIncomplete;
+    for (const { type, edges: cycle } of result.cycles) {
       logAnomaly(anomalies, type, () => explainCycle(observations, stepsOf(edges, cycle, table.size)));
     }
   }
@@ -178,81 +182,81 @@ function findCycles(observations: Observations, barriers: number, budget: Budget
 }
 
 function conclude(
-  question: TransactionQuestion,
+  options: TransactionCheckOptions,
   observations: Observations,
   graph: Graph,
-  because: Set<string>,
+  unknownReasons: Set<string>,
   budget: Budget,
 ): TransactionResult {
   const { anomalies } = observations;
-  const asked = meaningOf(question);
+  const model = effectiveModel(options);
   const types = [...anomalies.counts.keys()];
-  const forbidden: AnomalyType[] = types.filter((type) => isForbidden(asked, type));
-  if (question.definitions === 'axiomatic' && observations.missesOwnWrites && asked !== 'read-uncommitted') {
+  const forbidden: AnomalyType[] = types.filter((type) => isForbidden(model, type));
+  if (options.definitions === 'axiomatic' && observations.missesOwnWrites && model !== 'read-uncommitted') {
     if (!forbidden.includes('internal')) forbidden.push('internal');
   }
-  const ruledOut = types.flatMap((type) => (type === 'no-commit-order' ? [] : forbidders(type)));
+  const ruledOut = types.flatMap((type) => (type === 'no-commit-order' ? [] : modelsForbidding(type)));
   let verdict: 'holds' | 'violated' | 'unknown' = 'violated';
   if (forbidden.length === 0) {
-    verdict = because.size > 0 ? 'unknown' : decide(ruleOf(asked, question), observations, graph, because, budget);
-    if (verdict === 'holds') for (const doubt of observations.doubts) because.add(doubt);
-    if (verdict === 'holds' && because.size > 0) verdict = 'unknown';
+    verdict =
+      unknownReasons.size > 0 ? 'unknown' : decide(ruleOf(model, options), observations, graph, unknownReasons, budget);
+    if (verdict === 'holds') for (const caveat of observations.caveats) unknownReasons.add(caveat);
+    if (verdict === 'holds' && unknownReasons.size > 0) verdict = 'unknown';
     if (verdict === 'violated') {
       forbidden.push('no-commit-order');
-      ruledOut.push(asked);
+      ruledOut.push(model);
     }
   }
   return {
     verdict,
-    consistency: question.consistency,
+    consistency: options.consistency,
     anomalies: anomalies.kept,
     anomalyCounts: anomalies.counts,
     forbidden,
-    ...(question.definitions === 'axiomatic' ? ruleOutAxiomatic : ruleOut)(ruledOut),
-    unknownBecause: verdict === 'unknown' ? [...because] : [],
+    ...(options.definitions === 'axiomatic' ? ruleOutAxiomatic : ruleOut)(ruledOut),
+    unknownBecause: verdict === 'unknown' ? [...unknownReasons] : [],
     ...countTransactions(observations),
     steps: budget.stepsSpent,
   };
 }
 
-function meaningOf({ consistency, definitions }: TransactionQuestion): DecidedModel {
+function effectiveModel({ consistency, definitions }: TransactionCheckOptions): DecidedModel {
   return definitions === 'axiomatic' ? (WITH_SESSIONS[consistency] ?? consistency) : consistency;
 }
 
-function ruleOf(asked: DecidedModel, { definitions }: TransactionQuestion): Rule {
+function ruleOf(model: DecidedModel, { definitions }: TransactionCheckOptions): Rule {
   if (definitions === 'axiomatic') {
-    if (asked === 'read-committed' || asked === 'read-atomic') return visible(asked, true);
+    if (model === 'read-committed' || model === 'read-atomic') return visible(model, true);
   }
-  return RULES[asked];
+  return RULES[model];
 }
 
-function isForbidden(asked: DecidedModel, type: AnomalyType): boolean {
-  return type === 'no-commit-order' || forbidders(type).some((weakest) => implies(asked, weakest));
+function isForbidden(model: DecidedModel, type: AnomalyType): boolean {
+  return type === 'no-commit-order' || modelsForbidding(type).some((weakest) => implies(model, weakest));
 }
 
 function decide(
   rule: Rule,
   observations: Observations,
   graph: Graph,
-  because: Set<string>,
+  unknownReasons: Set<string>,
   budget: Budget,
 ): 'holds' | 'violated' | 'unknown' {
   const { anomalies } = observations;
   if (graph.isSerial || rule.kind === 'cycles') return 'holds';
   if (rule.kind === 'visibility') {
-    const found = checkVisibility(rule.axiom, observations, rule.withSessions, budget);
-    if (found.verdict === 'violated') {
-      logAnomaly(anomalies, 'no-commit-order', () => explainVisibility(observations, found, budget));
+    const result = checkVisibility(rule.axiom, observations, rule.withSessions, budget);
+    if (result.verdict === 'violated') {
+      logAnomaly(anomalies, 'no-commit-order', () => explainVisibility(observations, result, budget));
     }
-    if (found.unknownBecause !== undefined) because.add(found.unknownBecause);
-    return found.verdict;
+    if (result.unknownBecause !== undefined) unknownReasons.add(result.unknownBecause);
+    return result.verdict;
   }
-  // Reads of lists show all that matters: appends that nobody read may stand in any order of a serial execution. All
-  // cycles are found by now.
+  // List reads reveal the version order, and unread appends may go in any serial order. All cycles were already found.
   if (rule.axiom === 'serializable' && observations.table.workload === 'list-append') return 'holds';
   const problem = commitProblem(rule.axiom, observations, observations.edges, graph.barriers, rule.order);
   const outcome = searchCommitOrder(problem, budget);
-  if (outcome.verdict === 'unknown') because.add(outcome.reason);
+  if (outcome.verdict === 'unknown') unknownReasons.add(outcome.reason);
   if (outcome.verdict === 'violated') {
     logAnomaly(anomalies, 'no-commit-order', () =>
       'cycle' in outcome ? explainCommitCycle(problem, outcome) : explainRefutation(problem, outcome),

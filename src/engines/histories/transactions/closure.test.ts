@@ -10,9 +10,9 @@ test.each([5, 32, 33, 100])('reachability among %i nodes agrees with a graph sea
   const edges = Array.from({ length: 4 * nodes }, () => [rng.nextInt(nodes), rng.nextInt(nodes)] as const).filter(
     ([from, to]) => height[from]! < height[to]!,
   );
-  const reachable = (known: typeof edges, start: number): number[] => {
+  const reachable = (subset: typeof edges, start: number): number[] => {
     const found = new Set([start]);
-    for (const node of found) for (const [from, to] of known) if (from === node) found.add(to);
+    for (const node of found) for (const [from, to] of subset) if (from === node) found.add(to);
     return all.filter((node) => node !== start && found.has(node));
   };
   const early = edges.slice(0, nodes);

@@ -1,6 +1,6 @@
 /**
- * Reachability in a growing acyclic graph, as a square of bits: asked in one look, kept up under new edges in n²/32
- * words at worst.
+ * The transitive closure of a growing DAG as a bit matrix: O(1) queries, and at most n²/32 word operations per new
+ * edge.
  */
 import { type EdgeList, type Rows, rowsOf } from './edge-list.ts';
 import { strongComponents } from './strong-components.ts';
@@ -8,31 +8,31 @@ import { strongComponents } from './strong-components.ts';
 export interface Closure {
   readonly nodes: number;
   readonly words: number;
-  /** Row by row: what a node reaches. A node does not reach itself. */
+  /** Row v holds the nodes reachable from v, excluding v itself. */
   readonly bits: Uint32Array;
 }
 
-/** Undefined where the graph has a cycle. */
+/** Undefined if the graph has a cycle. */
 export function closureOf(list: EdgeList, nodes: number): Closure | undefined {
   const rows = rowsOf(list, nodes, ~0);
   const components = strongComponents(list, rows);
   if (components.cyclic.length > 0) return undefined;
   const words = (nodes + 31) >>> 5;
   const closure = { nodes, words, bits: new Uint32Array(nodes * words) };
-  // Components are numbered against the edges, so what a node reaches is complete before the node is.
+  // Components are in reverse topological order, so a node's successors are processed before the node.
   const order = new Int32Array(nodes);
   for (let v = 0; v < nodes; v++) order[components.of[v] as number] = v;
-  for (const v of order) takeOver(closure, list, rows, v);
+  for (const v of order) joinSuccessors(closure, list, rows, v);
   return closure;
 }
 
-function takeOver(closure: Closure, list: EdgeList, rows: Rows, v: number): void {
+function joinSuccessors(closure: Closure, list: EdgeList, rows: Rows, v: number): void {
   for (let at = rows.starts[v] as number; at < (rows.starts[v + 1] as number); at++) {
     join(closure, v, list.to[rows.edges[at] as number] as number);
   }
 }
 
-/** `v` reaches `to` and all that it reaches. */
+/** Marks `to` and everything reachable from it as reachable from `v`. */
 function join({ words, bits }: Closure, v: number, to: number): void {
   const own = v * words;
   const other = to * words;

@@ -1,8 +1,8 @@
 /**
- * Prefix consistency, snapshot isolation and serializability as one problem: order the writes of each key so that a
- * graph stays acyclic (a polygraph, Papadimitriou 1979). Under serializability a transaction is one node. Under the
- * others it reads at one moment and writes at a later one (Biswas and Enea 2019): a read that sees a write comes after
- * it, a read that misses it comes before it, and under snapshot isolation the writers of a key do not overlap.
+ * Reduces prefix consistency, snapshot isolation and serializability to one problem: order the writes of each key so
+ * that a graph stays acyclic (a polygraph, Papadimitriou 1979). Under serializability a transaction is one node. Under
+ * the other models it has a snapshot node and a later commit node (Biswas and Enea 2019): a read follows the writes it
+ * observes and precedes those it misses. Snapshot isolation also forbids concurrent writers of a key.
  */
 import { EdgeList, PROCESS, REALTIME, RW, WR, WW } from './edge-list.ts';
 import { installedBy } from './edge-reasons.ts';
@@ -15,22 +15,22 @@ export interface CommitProblem {
   readonly axiom: CommitAxiom;
   readonly observations: Observations;
   readonly nodes: number;
-  /** The known edges between nodes; the label is the number of the edge they come from, or -1 within a transaction. */
+  /** The known edges. Each label is the index of the source dependency edge, or -1 for an edge within a transaction. */
   readonly known: EdgeList;
-  /** By transaction: where it reads and where it writes; the same under serializability. */
+  /** Each transaction's snapshot node and commit node, which are equal under serializability. */
   readonly readNode: Int32Array;
   readonly writeNode: Int32Array;
-  /** By node, the transaction; -1 for barriers. */
+  /** The transaction of each node, or -1 for a barrier. */
   readonly transactionOf: Int32Array;
-  /** By key: the transactions that write it. */
+  /** The writers of each key. */
   readonly writers: readonly (readonly number[])[];
-  /** By key, by writer: who read that writer's version. */
+  /** For each key and writer, the transactions that read that writer's version. */
   readonly readers: readonly ReadonlyMap<number, readonly number[]>[];
 }
 
 /**
- * `order` is PROCESS, REALTIME or 0: whether commits respect the sessions or real time. `barriers` lie in `edges` after
- * the transactions.
+ * `order` is PROCESS, REALTIME or 0, and selects the order that commits must respect. The `barriers` nodes of `edges`
+ * are numbered after the transactions.
  */
 export function commitProblem(
   axiom: CommitAxiom,
@@ -94,16 +94,16 @@ function writersAndReaders({
     if (version === INITIAL) continue;
     const byWriter = readers[readKey[r] as number];
     const writer = table.versionWriter[version] as number;
-    const known = byWriter?.get(writer);
-    if (known === undefined) byWriter?.set(writer, [readBy[r] as number]);
-    else known.push(readBy[r] as number);
+    const existing = byWriter?.get(writer);
+    if (existing === undefined) byWriter?.set(writer, [readBy[r] as number]);
+    else existing.push(readBy[r] as number);
   }
   return { writers, readers };
 }
 
 /**
- * Calls `edge` for each edge that follows when `before` writes the key before `after`, until it answers true; whether
- * it did.
+ * Calls `edge` for each edge implied by ordering `before` ahead of `after` on the key. Stops and returns true as soon
+ * as `edge` returns true.
  */
 export function someEdgeOfOrder(
   problem: CommitProblem,

@@ -1,9 +1,9 @@
 /**
- * Decides a commit-order problem. First a guess: write orders taken from a topological order that prefers early
- * completions; if the graph that follows is acyclic, it is a witness, in linear time. Otherwise the closure of what is
- * known decides pairs of writers by contradiction (one order would close a cycle, so the other holds), to a fixed
- * point; then a new guess; then it branches on a pair that the guess got wrong. Exact; NP-complete in general
- * (Papadimitriou 1979), so large or hard rests end in `unknown`, with the reason.
+ * Solves a commit-order problem exactly. It first guesses the version orders from a topological order that prefers
+ * early completions; if the resulting graph is acyclic, the model holds, in linear time. Otherwise it propagates
+ * constraints to a fixpoint (if one order of two writers closes a cycle, the other is forced), guesses again, and
+ * branches on a pair that the guess got wrong. NP-complete in general (Papadimitriou 1979), so large or hard instances
+ * end in `unknown`.
  */
 import type { Budget } from '../../../kernel/budget.ts';
 import { grouped } from '../../../kernel/time-text.ts';
@@ -16,18 +16,18 @@ import { topologicalOrder } from './topological-order.ts';
 
 export type CommitOutcome =
   | { readonly verdict: 'holds' }
-  /** The graph of what is known is cyclic, after so many pairs of writers were ordered by contradiction. */
+  /** The graph is cyclic after propagation ordered the writer pairs in `inferences`. */
   | {
       readonly verdict: 'violated';
       readonly edges: EdgeList;
       readonly cycle: readonly number[];
       readonly inferences: readonly WritePair[];
     }
-  /** Every way to order the writes was refuted. */
+  /** Every version order was refuted. */
   | { readonly verdict: 'violated'; readonly refuted: number; readonly pair: WritePair }
   | { readonly verdict: 'unknown'; readonly reason: string };
 
-/** Two transactions that write a key, in this order. */
+/** An ordered pair of transactions that write the same key. */
 export interface WritePair {
   readonly key: number;
   readonly before: number;
@@ -41,13 +41,13 @@ interface State {
   readonly inferences: WritePair[];
 }
 
-const MOST_NODES = 16_384;
-const MOST_PAIRS = 2_000_000;
-const MOST_DEPTH = 48;
-/** Each assumption holds a closure of its own. */
-const MOST_CLOSURE_BYTES = 256 * 1024 * 1024;
-/** Words of a closure that are joined for about the price of one step. */
-const WORDS_A_STEP = 1024;
+const NODES_MAX = 16_384;
+const PAIRS_MAX = 2_000_000;
+const DEPTH_MAX = 48;
+/** Each level of branching holds its own closure. */
+const CLOSURE_BYTES_MAX = 256 * 1024 * 1024;
+/** Number of closure words that can be joined for the cost of one step. */
+const WORDS_PER_STEP = 1024;
 
 export function searchCommitOrder(problem: CommitProblem, budget: Budget): CommitOutcome {
   const { nodes, known } = problem;
@@ -62,28 +62,28 @@ export function searchCommitOrder(problem: CommitProblem, budget: Budget): Commi
   }
   if (!budget.spend(nodes + known.count)) return { verdict: 'unknown', reason: budget.exhausted ?? '' };
   if (guess(problem, known) === undefined) return { verdict: 'holds' };
-  if (nodes > MOST_NODES) return { verdict: 'unknown', reason: tooMany(problem) };
+  if (nodes > NODES_MAX) return { verdict: 'unknown', reason: describeSizeLimit(problem) };
   const open = openPairs(problem);
   if (open === undefined)
-    return { verdict: 'unknown', reason: `more than ${grouped(MOST_PAIRS)} pairs of writes have no known order` };
+    return { verdict: 'unknown', reason: `more than ${grouped(PAIRS_MAX)} pairs of writes have no known order` };
   const closure = closureOf(known, nodes);
   if (closure === undefined) return { verdict: 'unknown', reason: 'the graph changed during the search' };
   const counter = { refuted: 0 };
   return solve(problem, { closure, edges: known, open, inferences: [] }, budget, counter, 0);
 }
 
-/** Some models take two nodes for each transaction. */
-function tooMany({ nodes, transactionOf }: CommitProblem): string {
+/** Converts the node limit to transactions, since some models use two nodes per transaction. */
+function describeSizeLimit({ nodes, transactionOf }: CommitProblem): string {
   const count = new Set(transactionOf.filter((transaction) => transaction >= 0)).size;
-  const most = Math.floor((count * MOST_NODES) / nodes);
-  return `the reads do not show the order of the writes, and it can be searched for among at most ${grouped(most)} transactions, not ${grouped(count)}`;
+  const limit = Math.floor((count * NODES_MAX) / nodes);
+  return `the reads do not reveal the version order, and the search for it supports at most ${grouped(limit)} transactions, not ${grouped(count)}`;
 }
 
 function openPairs({ writers }: CommitProblem): WritePair[] | undefined {
   const pairs: WritePair[] = [];
   for (let key = 0; key < writers.length; key++) {
     const list = writers[key] ?? [];
-    if (pairs.length + (list.length * (list.length - 1)) / 2 > MOST_PAIRS) return undefined;
+    if (pairs.length + (list.length * (list.length - 1)) / 2 > PAIRS_MAX) return undefined;
     for (let i = 0; i < list.length; i++) {
       for (let j = i + 1; j < list.length; j++)
         pairs.push({ key, before: list[i] as number, after: list[j] as number });
@@ -99,19 +99,19 @@ function solve(
   counter: { refuted: number },
   depth: number,
 ): CommitOutcome {
-  const settled = propagate(problem, start, budget);
-  if ('verdict' in settled) return settled;
-  const wrong = guess(problem, settled.edges);
-  if (wrong === undefined) return { verdict: 'holds' };
-  if (depth === MOST_DEPTH || (depth + 2) * start.closure.bits.byteLength > MOST_CLOSURE_BYTES)
+  const propagated = propagate(problem, start, budget);
+  if ('verdict' in propagated) return propagated;
+  const suspects = guess(problem, propagated.edges);
+  if (suspects === undefined) return { verdict: 'holds' };
+  if (depth === DEPTH_MAX || (depth + 2) * start.closure.bits.byteLength > CLOSURE_BYTES_MAX)
     return {
       verdict: 'unknown',
-      reason: `${settled.open.length} pairs of writes are still undecided after ${depth} assumptions`,
+      reason: `${propagated.open.length} pairs of writes are still undecided after ${depth} assumptions`,
     };
-  const pair = pairToBranchOn(settled.open, wrong);
+  const pair = pairToBranchOn(propagated.open, suspects);
   if (pair === undefined) return { verdict: 'unknown', reason: 'a guess failed with nothing left to decide' };
   for (const choice of [{ ...pair, before: pair.after, after: pair.before }, pair]) {
-    const assumed = assume(problem, settled, choice);
+    const assumed = assume(problem, propagated, choice);
     const outcome = assumed === undefined ? undefined : solve(problem, assumed, budget, counter, depth + 1);
     if (outcome !== undefined && outcome.verdict !== 'violated') return outcome;
     counter.refuted++;
@@ -130,7 +130,7 @@ function assume(
     open: open.filter((pair) => !isSamePair(pair, choice)),
     inferences: [...inferences],
   };
-  return place(problem, state, choice) ? state : undefined;
+  return orderPair(problem, state, choice) ? state : undefined;
 }
 
 function isSamePair(one: WritePair, other: WritePair): boolean {
@@ -138,10 +138,10 @@ function isSamePair(one: WritePair, other: WritePair): boolean {
   return one.key === other.key && (same || (one.before === other.after && one.after === other.before));
 }
 
-/** Orders pairs by contradiction until nothing changes. */
+/** Orders every pair that has only one acyclic order, until a fixpoint. */
 function propagate(problem: CommitProblem, start: State, budget: Budget): State | CommitOutcome {
   let state: State = { ...start, edges: copyEdges(start.edges), inferences: [...start.inferences] };
-  const joinCost = Math.ceil(state.closure.bits.length / WORDS_A_STEP);
+  const joinCost = Math.ceil(state.closure.bits.length / WORDS_PER_STEP);
   for (;;) {
     const open: WritePair[] = [];
     for (const pair of state.open) {
@@ -153,7 +153,7 @@ function propagate(problem: CommitProblem, start: State, budget: Budget): State 
       if (isForced && !budget.spend(joinCost)) return { verdict: 'unknown', reason: budget.exhausted ?? '' };
       if (forward && backward) open.push(pair);
       else if (!forward && !backward) return contradiction(problem, state, pair, budget);
-      else if (!place(problem, state, forward ? pair : reverse))
+      else if (!orderPair(problem, state, forward ? pair : reverse))
         return cyclic(problem, state.edges, state.inferences, budget);
     }
     if (open.length === state.open.length) return state;
@@ -165,13 +165,13 @@ function isPossible(problem: CommitProblem, closure: Closure, { key, before, aft
   return !someEdgeOfOrder(problem, key, before, after, (from, to) => from === to || reaches(closure, to, from));
 }
 
-/** Adds what follows from the order of a pair; false when that closes a cycle, which the last edge then does. */
-function place(problem: CommitProblem, state: State, pair: WritePair): boolean {
+/** Adds the edges implied by ordering a pair. Returns false if the last added edge closes a cycle. */
+function orderPair(problem: CommitProblem, state: State, pair: WritePair): boolean {
   const { key, before, after } = pair;
   const label = state.inferences.length;
   state.inferences.push(pair);
   return !someEdgeOfOrder(problem, key, before, after, (from, to, kind) => {
-    // Edges that do not change what is reachable are kept too: they make for short cycles.
+    // Redundant edges are kept too, because they shorten the reported cycles.
     state.edges.add(from, to, kind | INFERRED, label);
     if (reaches(state.closure, to, from)) return true;
     extend(state.closure, from, to);
@@ -179,9 +179,9 @@ function place(problem: CommitProblem, state: State, pair: WritePair): boolean {
   });
 }
 
-/** Neither order is possible: the cycle that one of them closes is shown. */
+/** Neither order of the pair is possible, so this reports the cycle that one of them closes. */
 function contradiction(problem: CommitProblem, state: State, pair: WritePair, budget: Budget): CommitOutcome {
-  place(problem, state, pair);
+  orderPair(problem, state, pair);
   return cyclic(problem, state.edges, state.inferences, budget);
 }
 
@@ -196,19 +196,19 @@ function cyclic(
 }
 
 /**
- * Orders all writes as a topological order has them; undefined when nothing speaks against it, else the guessed pairs
- * on a cycle.
+ * Guesses the version orders from a topological order. Returns undefined if the resulting graph is acyclic, and
+ * otherwise the guessed pairs that lie on a cycle.
  */
 function guess(problem: CommitProblem, known: EdgeList): WritePair[] | undefined {
   const { nodes, writers, readers, writeNode, transactionOf, observations } = problem;
   const { operations } = observations.table.history;
   const priority = Float64Array.from(transactionOf, (t) => (t < 0 ? -1 : (operations[t]?.completed ?? Infinity)));
-  const place = topologicalOrder(known, nodes, priority);
+  const ranks = topologicalOrder(known, nodes, priority);
   const edges = copyEdges(known);
   const pairs: WritePair[] = [];
   const target = problem.axiom === 'prefix' ? writeNode : problem.readNode;
   for (let key = 0; key < writers.length; key++) {
-    const order = [...(writers[key] ?? [])].sort((a, b) => placeOf(place, writeNode, a) - placeOf(place, writeNode, b));
+    const order = [...(writers[key] ?? [])].sort((a, b) => rankOf(ranks, writeNode, a) - rankOf(ranks, writeNode, b));
     for (let index = 0; index + 1 < order.length; index++) {
       const before = order[index] as number;
       const after = order[index + 1] as number;
@@ -218,7 +218,7 @@ function guess(problem: CommitProblem, known: EdgeList): WritePair[] | undefined
       for (const reader of readers[key]?.get(before) ?? []) {
         if (reader !== after)
           edges.add(problem.readNode[reader] as number, writeNode[after] as number, RW | INFERRED, label);
-        // A reader that overwrites at once is bound to what comes after it through its own write.
+        // A reader that is also the next writer is already ordered by its own write.
       }
     }
   }
@@ -242,15 +242,15 @@ function guessedOnCycle(
   return [...onCycle];
 }
 
-function placeOf(place: Int32Array, writeNode: Int32Array, t: number): number {
-  return place[writeNode[t] as number] as number;
+function rankOf(ranks: Int32Array, writeNode: Int32Array, t: number): number {
+  return ranks[writeNode[t] as number] as number;
 }
 
-/** Neighbours in the guessed order may be decided already; then any open pair of the same key will do. */
-function pairToBranchOn(open: readonly WritePair[], wrong: readonly WritePair[]): WritePair | undefined {
-  const first = wrong.find((pair) => open.some((other) => isSamePair(pair, other)));
+/** Prefers a suspect pair. If all are already ordered, falls back to an open pair on the same key. */
+function pairToBranchOn(open: readonly WritePair[], suspects: readonly WritePair[]): WritePair | undefined {
+  const first = suspects.find((pair) => open.some((other) => isSamePair(pair, other)));
   if (first !== undefined) return first;
-  const keys = new Set(wrong.map(({ key }) => key));
+  const keys = new Set(suspects.map(({ key }) => key));
   return open.find(({ key }) => keys.has(key)) ?? open[0];
 }
 

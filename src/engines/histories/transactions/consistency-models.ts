@@ -1,15 +1,12 @@
 /**
- * Consistency models, which of them implies which, and which anomalies each forbids: Adya's thesis (1999), Cerone,
- * Bernardi and Gotsman (2015), and the lattice in which Elle reports. Predicates are not observed, so repeatable read
- * (PL-2.99) and serializability (PL-3) forbid the same cycles here; they differ in name only.
+ * Transactional consistency models, their implication order, and the anomalies that each forbids. Follows Adya's thesis
+ * (1999), Cerone, Bernardi and Gotsman (2015), and Elle's lattice. Predicates are not observed, so repeatable read
+ * (PL-2.99) and serializability (PL-3) forbid the same cycles here.
  */
-import { latticeOf, type Ruling } from '../lattice.ts';
+import { latticeOf, type RuledOutModels } from '../lattice.ts';
 import type { AnomalyType } from './anomaly.ts';
 
-/**
- * What each model promises beside its own: directly, the rest follows. `causal` counts sessions, the plain models do
- * not.
- */
+/** Direct implications only. `causal` includes session order; the other unprefixed models do not. */
 const LATTICE = latticeOf({
   'read-uncommitted': [],
   'read-committed': ['read-uncommitted'],
@@ -70,13 +67,12 @@ const FORBIDDEN_BY: Readonly<Record<Exclude<AnomalyType, 'no-commit-order'>, rea
   'unwritten-read': ['read-uncommitted'],
 };
 
-export function forbidders(anomaly: Exclude<AnomalyType, 'no-commit-order'>): readonly ConsistencyModel[] {
+export function modelsForbidding(anomaly: Exclude<AnomalyType, 'no-commit-order'>): readonly ConsistencyModel[] {
   return FORBIDDEN_BY[anomaly];
 }
 
 /**
- * The axiomatic models, each stronger than the one before, with what each adds in the lattice: all of them include the
- * order within a session.
+ * The axiomatic models from weakest to strongest, each with its counterpart in the lattice. All include session order.
  */
 const AXIOMATIC_CHAIN = [
   ['read-uncommitted', 'strong-session-read-uncommitted'],
@@ -90,8 +86,8 @@ const AXIOMATIC_CHAIN = [
   ['serializable', 'strong-session-serializable'],
 ] as const satisfies readonly (readonly [name: ConsistencyModel, meaning: ConsistencyModel])[];
 
-/** The same by axiomatic definitions (Biswas and Enea 2019), without real time. */
-export function ruleOutAxiomatic(forbidding: readonly ConsistencyModel[]): Ruling<ConsistencyModel> {
+/** Like `ruleOut`, for the axiomatic definitions (Biswas and Enea 2019), which have no real-time models. */
+export function ruleOutAxiomatic(forbidding: readonly ConsistencyModel[]): RuledOutModels<ConsistencyModel> {
   const names = AXIOMATIC_CHAIN.map(([name]) => name);
   const from = AXIOMATIC_CHAIN.findIndex(([, meaning]) => forbidding.some((weaker) => implies(meaning, weaker)));
   const weakest = from < 0 ? names.length : from;

@@ -26,7 +26,7 @@ function graphOf(edges: readonly Edge[], nodes: number) {
 const isClosed = (cycle: readonly Edge[]): boolean =>
   cycle.every(([, to], index) => to === cycle[(index + 1) % cycle.length]![0]);
 
-test('the shortest cycle of any edges is found, whatever their kinds', () => {
+test('finds the shortest cycle regardless of edge kinds', () => {
   const rng = createPrng(1);
   for (let run = 0; run < 200; run++) {
     const edges = Array.from({ length: 7 }, (): Edge => {
@@ -42,12 +42,12 @@ test('the shortest cycle of any edges is found, whatever their kinds', () => {
   }
 });
 
-test.each([1, 2, 3])('%i real-time barriers do not count towards the length of a cycle', (barriers) => {
+test.each([1, 2, 3])('%i real-time barriers do not count toward the length of a cycle', (barriers) => {
   const transactions = 5;
   const path = (kind: number, ...nodes: number[]): Edge[] =>
     nodes.slice(1).map((to, index) => [nodes[index]!, to, kind]);
   const detour = Array.from({ length: barriers }, (_, index) => transactions + index);
-  // Both ways back from 1 to 0 need real time. The one through the barriers has fewer transactions.
+  // Both paths from 1 back to 0 need real time. The path through the barriers has fewer transactions.
   const edges = [...path(WW, 0, 1), ...path(REALTIME, 1, 3, 4, 0), ...path(REALTIME, 1, ...detour, 2, 0)];
   const { list, rows, components } = graphOf(edges, transactions + barriers);
   const local = new Int32Array(transactions + barriers).fill(-1);

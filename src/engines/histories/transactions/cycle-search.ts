@@ -1,10 +1,10 @@
 /**
- * The shortest cycle of each class of Adya's within a strongly connected component: breadth-first from every edge that
- * the class demands, back to its source. Classes differ in the edges a cycle may have: ww alone (G0), ww and wr (G1c),
- * one rw (G-single), rw that never follow each other (G-nonadjacent: what snapshot isolation forbids), any (G2-item).
- * Each is looked for in the dependencies alone, then with the order of the processes, then with real time.
+ * Finds the shortest cycle of each of Adya's classes in a strongly connected component, by breadth-first search from
+ * every edge that the class requires back to its source. The classes differ in the edges they allow: only ww (G0), ww
+ * and wr (G1c), exactly one rw (G-single), no two adjacent rw (G-nonadjacent, which snapshot isolation forbids), or any
+ * (G2-item). Each class is searched with data dependencies only, then with process order, then with real time.
  *
- * Costs up to edges² within a component; when the budget of a class runs out, the shortest cycle so far is given.
+ * Quadratic in the edges of a component. If the budget of a class runs out, the shortest cycle so far is returned.
  */
 import { type Budget, shareOf, stepBudget } from '../../../kernel/budget.ts';
 import type { CycleAnomaly } from './anomaly.ts';
@@ -12,16 +12,16 @@ import { EdgeList, PROCESS, REALTIME, type Rows, RW, rowsOf, WR, WW } from './ed
 import { type Components, strongComponents } from './strong-components.ts';
 
 interface CycleShape {
-  /** The edge that the search starts from. */
+  /** The kind of edge that the search starts from. */
   readonly through: number;
-  /** Kinds of the edges that lead back. */
+  /** The kinds of edges allowed on the path back. */
   readonly back: number;
   readonly isNonadjacent: boolean;
 }
 
 interface CycleClass extends CycleShape {
   readonly name: 'G0' | 'G1c' | 'G-single-item' | 'G-nonadjacent-item' | 'G2-item';
-  /** Classes that are worse; where one was found, this one tells nothing new. */
+  /** This class is redundant once a cycle of any of these classes has been found. */
   readonly impliedBy: readonly string[];
 }
 
@@ -51,21 +51,21 @@ const ORDERS = [
   { suffix: '-realtime', kinds: REALTIME },
 ] as const;
 
-const MOST_STEPS_OF_A_CLASS = 5_000_000;
+const STEPS_PER_CLASS_MAX = 5_000_000;
 
 export interface FoundCycle {
   readonly type: CycleAnomaly;
-  /** Numbers of edges in the list, in order. */
+  /** Edge indexes, in cycle order. */
   readonly edges: readonly number[];
 }
 
 export interface CycleFindings {
   readonly cycles: readonly FoundCycle[];
-  /** The budget ended a search that had found nothing. */
+  /** Whether a search ran out of budget without finding a cycle. */
   readonly isIncomplete: boolean;
 }
 
-/** `nodes` is a component; `local` gives back room for their numbers and must hold -1 outside it. */
+/** `nodes` is one component. `local` is scratch space for node indexes and must be filled with -1. */
 export function cyclesOf(
   list: EdgeList,
   rows: Rows,
@@ -74,18 +74,18 @@ export function cyclesOf(
   transactions: number,
   budget: Budget,
 ): CycleFindings {
-  const part = partOf(list, rows, nodes, local);
+  const subgraph = subgraphOf(list, rows, nodes, local);
   const cycles: FoundCycle[] = [];
   const found = new Set<string>();
   let isIncomplete = false;
   for (const order of ORDERS) {
     for (const kind of CLASSES) {
       if (kind.impliedBy.some((name) => found.has(name))) continue;
-      const search = newSearch(part, nodes, transactions, kind, order.kinds, shareOf(budget, MOST_STEPS_OF_A_CLASS));
+      const search = newSearch(subgraph, nodes, transactions, kind, order.kinds, shareOf(budget, STEPS_PER_CLASS_MAX));
       const cycle = shortestCycle(search);
       if (cycle !== undefined) {
         found.add(kind.name);
-        cycles.push({ type: `${kind.name}${order.suffix}`, edges: cycle.map((e) => part.origin[e] as number) });
+        cycles.push({ type: `${kind.name}${order.suffix}`, edges: cycle.map((e) => subgraph.origin[e] as number) });
       } else if (search.budget.exhausted !== undefined) {
         isIncomplete = true;
       }
@@ -94,7 +94,7 @@ export function cyclesOf(
   return { cycles, isIncomplete };
 }
 
-/** A shortest cycle of any edges, which must exist in the graph: the first component that has one is searched. */
+/** A shortest cycle of any edge kinds in the first cyclic component. The graph must have a cycle. */
 export function shortestCycleIn(
   list: EdgeList,
   nodes: number,
@@ -102,23 +102,24 @@ export function shortestCycleIn(
   budget: Budget,
 ): readonly number[] {
   const component = components.cyclic[0] ?? new Int32Array();
-  const part = partOf(list, rowsOf(list, nodes, ~0), component, new Int32Array(nodes).fill(-1));
+  const subgraph = subgraphOf(list, rowsOf(list, nodes, ~0), component, new Int32Array(nodes).fill(-1));
   const any: CycleShape = { through: ~0, back: ~0, isNonadjacent: false };
-  // One cycle is owed even when there is no budget left: the first edge inside a component always leads back.
-  const search = newSearch(part, component, nodes, any, 0, shareOf(budget, MOST_STEPS_OF_A_CLASS));
-  const owed = { ...search, seenIn: search.seenIn.slice(), budget: stepBudget(2 * (list.count + nodes) + 2) };
-  const cycle = shortestCycle(search) ?? shortestCycle(owed);
-  return (cycle ?? []).map((e) => part.origin[e] as number);
+  // A cycle must be returned even without budget. A linear fallback suffices, since every edge of a component is on a
+  // cycle.
+  const search = newSearch(subgraph, component, nodes, any, 0, shareOf(budget, STEPS_PER_CLASS_MAX));
+  const fallback = { ...search, seenIn: search.seenIn.slice(), budget: stepBudget(2 * (list.count + nodes) + 2) };
+  const cycle = shortestCycle(search) ?? shortestCycle(fallback);
+  return (cycle ?? []).map((e) => subgraph.origin[e] as number);
 }
 
-/** The component as a graph of its own. */
-interface Part {
+/** The subgraph induced by a component. */
+interface Subgraph {
   readonly edges: EdgeList;
-  /** By edge of the part, its number in the whole. */
+  /** For each edge, its index in the full graph. */
   readonly origin: readonly number[];
 }
 
-function partOf(list: EdgeList, rows: Rows, nodes: Int32Array, local: Int32Array): Part {
+function subgraphOf(list: EdgeList, rows: Rows, nodes: Int32Array, local: Int32Array): Subgraph {
   nodes.forEach((node, index) => {
     local[node] = index;
   });
@@ -138,33 +139,33 @@ function partOf(list: EdgeList, rows: Rows, nodes: Int32Array, local: Int32Array
 }
 
 interface Search {
-  readonly part: Part;
+  readonly subgraph: Subgraph;
   readonly kind: CycleShape;
   readonly rows: Rows;
   readonly components: Components;
   readonly budget: Budget;
-  /** 1 for barriers of real time: they are passed at no cost. */
+  /** 1 for real-time barriers, which do not count toward the length of a cycle. */
   readonly isBarrier: Uint8Array;
-  /** A state is a node and whether it was entered by an rw edge, where that matters. */
+  /** Indexed by search state: a node, plus whether it was entered by an rw edge (for G-nonadjacent). */
   readonly seenIn: Int32Array;
   readonly enteredBy: Int32Array;
   readonly enteredFrom: Int32Array;
 }
 
 function newSearch(
-  part: Part,
+  subgraph: Subgraph,
   nodes: Int32Array,
   transactions: number,
   kind: CycleShape,
   order: number,
   budget: Budget,
 ): Search {
-  const rows = rowsOf(part.edges, nodes.length, kind.through | kind.back | order);
+  const rows = rowsOf(subgraph.edges, nodes.length, kind.through | kind.back | order);
   return {
-    part,
+    subgraph,
     kind,
     rows,
-    components: strongComponents(part.edges, rows),
+    components: strongComponents(subgraph.edges, rows),
     budget,
     isBarrier: Uint8Array.from(nodes, (node) => (node >= transactions ? 1 : 0)),
     seenIn: new Int32Array(nodes.length * 2).fill(-1),
@@ -174,14 +175,14 @@ function newSearch(
 }
 
 function shortestCycle(search: Search): readonly number[] | undefined {
-  const { edges } = search.part;
+  const { edges } = search.subgraph;
   const { of } = search.components;
   let best: readonly number[] | undefined;
   let bestLength = Infinity;
   for (let e = 0; e < edges.count; e++) {
     if (!((edges.kind[e] as number) & search.kind.through)) continue;
     if (of[edges.from[e] as number] !== of[edges.to[e] as number]) continue;
-    const back = wayBack(search, e, bestLength - 2);
+    const back = findPathBack(search, e, bestLength - 2);
     if (back !== undefined) {
       best = [e, ...back.edges];
       bestLength = back.length + 1;
@@ -191,18 +192,18 @@ function shortestCycle(search: Search): readonly number[] | undefined {
   return best;
 }
 
-/** Breadth-first from where the edge leads to where it comes from, in at most `limit` steps. */
-function wayBack(search: Search, start: number, limit: number): { edges: number[]; length: number } | undefined {
-  const { part, kind, seenIn } = search;
-  const goal = (part.edges.from[start] as number) * 2;
-  const origin = (part.edges.to[start] as number) * 2 + (kind.isNonadjacent ? 1 : 0);
+/** Breadth-first search from the target of edge `start` back to its source, in at most `limit` steps. */
+function findPathBack(search: Search, start: number, limit: number): { edges: number[]; length: number } | undefined {
+  const { subgraph, kind, seenIn } = search;
+  const goal = (subgraph.edges.from[start] as number) * 2;
+  const origin = (subgraph.edges.to[start] as number) * 2 + (kind.isNonadjacent ? 1 : 0);
   seenIn[origin] = start;
   let level = [origin];
   for (let length = 1; level.length > 0 && length <= limit; length++) {
     const next: number[] = [];
-    // Grows while it is walked through: a barrier is passed within the level.
+    // `level` grows during the loop, because crossing a barrier does not advance the level.
     for (let index = 0; index < level.length; index++) {
-      if (leave(search, start, level[index] as number, level, next, goal))
+      if (expand(search, start, level[index] as number, level, next, goal))
         return { edges: trace(search, origin, goal), length };
     }
     if (search.budget.exhausted !== undefined) return undefined;
@@ -211,9 +212,9 @@ function wayBack(search: Search, start: number, limit: number): { edges: number[
   return undefined;
 }
 
-/** Follows the edges out of a state; true when the goal was reached. */
-function leave(search: Search, start: number, state: number, level: number[], next: number[], goal: number): boolean {
-  const { part, kind, rows, components, isBarrier, seenIn } = search;
+/** Follows the outgoing edges of a state. Returns true if the goal was reached. */
+function expand(search: Search, start: number, state: number, level: number[], next: number[], goal: number): boolean {
+  const { subgraph, kind, rows, components, isBarrier, seenIn } = search;
   const node = state >> 1;
   const fromBarrier = isBarrier[node] === 1;
   const first = rows.starts[node] as number;
@@ -221,10 +222,10 @@ function leave(search: Search, start: number, state: number, level: number[], ne
   if (!search.budget.spend(end - first + 1)) return false;
   for (let at = first; at < end; at++) {
     const e = rows.edges[at] as number;
-    const edgeKind = part.edges.kind[e] as number;
+    const edgeKind = subgraph.edges.kind[e] as number;
     const isRw = edgeKind === RW;
     if (isRw && (!(kind.back & RW) || (state & 1) === 1)) continue;
-    const to = part.edges.to[e] as number;
+    const to = subgraph.edges.to[e] as number;
     if (components.of[to] !== components.of[node]) continue;
     const after = to * 2 + (isRw && kind.isNonadjacent ? 1 : 0);
     if (seenIn[after] === start) continue;

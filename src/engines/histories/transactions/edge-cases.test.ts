@@ -2,12 +2,12 @@
 import { describe, expect, test } from 'vitest';
 import { stepBudget } from '../../../kernel/budget.ts';
 import type { History, Operation, Value } from '../history.ts';
-import { checkTransactions, type TransactionQuestion, type TransactionResult } from './check-transactions.ts';
+import { checkTransactions, type TransactionCheckOptions, type TransactionResult } from './check-transactions.ts';
 import { EdgeList, WW } from './edge-list.ts';
 import { someCommitOrder } from './testdata/every-commit-order.ts';
 
-const LISTS: TransactionQuestion = { workload: 'list-append', consistency: 'serializable' };
-const REGISTERS: TransactionQuestion = { workload: 'rw-register', consistency: 'serializable' };
+const LISTS: TransactionCheckOptions = { workload: 'list-append', consistency: 'serializable' };
+const REGISTERS: TransactionCheckOptions = { workload: 'rw-register', consistency: 'serializable' };
 
 const read = (key: Value, value: Value): Value => ['r', key, value];
 const write = (key: Value, value: Value): Value => ['w', key, value];
@@ -15,7 +15,7 @@ const append = (key: Value, value: Value): Value => ['append', key, value];
 const times = (length: number, make: (index: number) => Value): Value[] =>
   Array.from({ length }, (_, index) => make(index));
 
-/** All transactions overlap and complete in the given order. `failed` lists the indexes of those that abort. */
+/** All transactions overlap and complete in the given order. `failed` lists the indexes of the aborted transactions. */
 function concurrent(transactions: readonly Value[], failed: readonly number[] = []): History {
   const operations = transactions.map(
     (micros, id): Operation => ({
@@ -34,12 +34,12 @@ function concurrent(transactions: readonly Value[], failed: readonly number[] = 
   return { operations, processes: operations.map(({ id }) => `p${id}`), remarks: [] };
 }
 
-function check(history: History, question: TransactionQuestion, steps = 10_000_000): TransactionResult {
-  return checkTransactions(history, question, stepBudget(steps));
+function check(history: History, options: TransactionCheckOptions, steps = 10_000_000): TransactionResult {
+  return checkTransactions(history, options, stepBudget(steps));
 }
 
 describe('commit order search', () => {
-  /** Either order of the writes to x is possible by itself, and so is either order for y, but no combination is. */
+  /** Each order of the writes to x is possible on its own, and so is each order for y, but no combination is. */
   const conflicting = (lastReader: Value): Value[] => [
     [write('x', 1), write('a', 1)],
     [write('x', 2), write('b', 1)],

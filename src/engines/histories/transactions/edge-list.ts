@@ -1,21 +1,18 @@
-/**
- * Edges between transactions, as they are inferred: grown in typed arrays, frozen into compressed rows (CSR) for the
- * searches.
- */
-import { enlarged } from '../enlarged.ts';
+/** Dependency edges between transactions: appended to typed arrays, then indexed as compressed sparse rows (CSR). */
+import { growArray } from '../grow-array.ts';
 
-/** Kinds of edges, as bits, so that a set of kinds is a number. */
+/** Edge kinds are bit flags, so that a set of kinds is a mask. */
 export const WW = 1;
 export const WR = 2;
 export const RW = 4;
 export const PROCESS = 8;
 export const REALTIME = 16;
-/** Follows from an axiom of the model, not from what was observed of these two. */
+/** The edge follows from an axiom of the model rather than from a direct observation. */
 export const INFERRED = 32;
 
 export const NO_LABEL = -1;
 
-/** Hot and mutable on purpose: a million transactions bring several million edges. */
+/** Mutable and unboxed for speed: a million transactions have several million edges. */
 export class EdgeList {
   count = 0;
   from: Int32Array;
@@ -24,13 +21,13 @@ export class EdgeList {
   /** The version that explains the edge: the one read (wr) or the later one (ww, rw). */
   label: Int32Array;
 
-  /** Room for so many edges is taken at once; more may come. */
+  /** `expected` is the initial capacity. */
   constructor(expected = 1024) {
-    const room = Math.max(expected, 1);
-    this.from = new Int32Array(room);
-    this.to = new Int32Array(room);
-    this.kind = new Uint8Array(room);
-    this.label = new Int32Array(room);
+    const capacity = Math.max(expected, 1);
+    this.from = new Int32Array(capacity);
+    this.to = new Int32Array(capacity);
+    this.kind = new Uint8Array(capacity);
+    this.label = new Int32Array(capacity);
   }
 
   add(from: number, to: number, kind: number, label: number): void {
@@ -44,14 +41,14 @@ export class EdgeList {
 
   private grow(): void {
     const length = this.from.length * 2;
-    this.from = enlarged(this.from, length);
-    this.to = enlarged(this.to, length);
-    this.kind = enlarged(this.kind, length);
-    this.label = enlarged(this.label, length);
+    this.from = growArray(this.from, length);
+    this.to = growArray(this.to, length);
+    this.kind = growArray(this.kind, length);
+    this.label = growArray(this.label, length);
   }
 }
 
-/** The edges out of node v lie from `starts[v]` up to `starts[v + 1]` in `edges`, which holds numbers of edges. */
+/** A CSR index: the outgoing edge indexes of node v are `edges[starts[v]]` up to `edges[starts[v + 1]]`. */
 export interface Rows {
   readonly nodes: number;
   readonly starts: Int32Array;

@@ -1,11 +1,11 @@
-/** Cycles in words: each edge with what was observed that makes one transaction come before the other. */
+/** Explains a cycle by giving, for each edge, the observation that orders its two transactions. */
 import { bisect } from '../bisect.ts';
 import { type Anomaly, type EdgeKind, type ExplainedEdge, show } from './anomaly.ts';
 import { type EdgeList, INFERRED, PROCESS, REALTIME, RW, WR, WW } from './edge-list.ts';
 import { INITIAL, type Observations } from './observations.ts';
 import { type TransactionTable, writtenValue } from './transaction-table.ts';
 
-/** One step of a cycle between transactions; barriers are gone. */
+/** One edge of a cycle between transactions, with barriers removed. */
 export interface Step {
   readonly from: number;
   readonly to: number;
@@ -13,7 +13,7 @@ export interface Step {
   readonly label: number;
 }
 
-/** The edges of a cycle as steps between transactions: what passes barriers is one step of real time. */
+/** Converts a cycle to steps between transactions. A path through barriers becomes one real-time step. */
 export function stepsOf(list: EdgeList, edges: readonly number[], transactions: number): Step[] {
   const steps: Step[] = [];
   let start = -1;
@@ -27,13 +27,13 @@ export function stepsOf(list: EdgeList, edges: readonly number[], transactions: 
   return steps;
 }
 
-/** Why an inferred edge holds between the transactions of these names. */
+/** Explains an inferred edge between the transactions named `a` and `b`. */
 export type InferredReason = (step: Step, a: string, b: string) => string;
 
 export function explainCycle(
   observations: Observations,
   steps: readonly Step[],
-  inferred: InferredReason = () => 'it was inferred',
+  inferred: InferredReason = () => 'the order was inferred',
 ): Omit<Anomaly, 'type'> {
   const transactions = steps.map(({ from }) => from);
   const names = new Map<number, string>();
@@ -41,10 +41,10 @@ export function explainCycle(
   const cycle = steps.map((step, index): ExplainedEdge => {
     const a = names.get(step.from) ?? '';
     const b = names.get(step.to) ?? '';
-    const why = step.kind & INFERRED ? inferred(step, a, b) : because(observations, step, a, b);
+    const reason = step.kind & INFERRED ? inferred(step, a, b) : explainEdge(observations, step, a, b);
     const but = index === steps.length - 1 ? 'but ' : '';
     const kind = KIND_NAMES.get(step.kind) ?? 'inferred';
-    return { from: step.from, to: step.to, kind, reason: `${but}${a} < ${b}, because ${why}` };
+    return { from: step.from, to: step.to, kind, reason: `${but}${a} < ${b}, because ${reason}` };
   });
   const pattern = patternOf(steps);
   return {
@@ -70,7 +70,7 @@ const KIND_NAMES: ReadonlyMap<number, EdgeKind> = new Map([
   [REALTIME, 'realtime'],
 ]);
 
-function because(observations: Observations, { from, to, kind, label }: Step, a: string, b: string): string {
+function explainEdge(observations: Observations, { from, to, kind, label }: Step, a: string, b: string): string {
   const { table } = observations;
   const { operations, processes } = table.history;
   if (kind === PROCESS) return `process ${processes[operations[from]?.process ?? 0]} ran ${a} before ${b}`;
@@ -78,21 +78,21 @@ function because(observations: Observations, { from, to, kind, label }: Step, a:
     return `${a} completed at event ${operations[from]?.completed}, before ${b} was invoked at event ${operations[to]?.invoked}`;
   }
   const key = table.versionKey[label] ?? 0;
-  const what = writeWords(table, label);
-  if (kind === WR) return `${b} observed ${a}'s ${what}`;
-  if (kind === RW) return `${a} ${sawWords(observations, from, key)} and did not observe ${b}'s ${what}`;
+  const write = describeWrite(table, label);
+  if (kind === WR) return `${b} observed ${a}'s ${write}`;
+  if (kind === RW) return `${a} ${describeRead(observations, from, key)} and did not observe ${b}'s ${write}`;
   const before = installedBy(table, from, key);
-  return `${b}'s ${what} came after ${a}'s ${before === undefined ? 'write' : writeWords(table, before)}`;
+  return `${b}'s ${write} came after ${a}'s ${before === undefined ? 'write' : describeWrite(table, before)}`;
 }
 
 /** `append of 1 to key y`, `write of x = 1`. */
-export function writeWords(table: TransactionTable, version: number): string {
+export function describeWrite(table: TransactionTable, version: number): string {
   const key = show(table.keys[table.versionKey[version] ?? 0] ?? null);
   const value = show(writtenValue(table, version));
   return table.workload === 'list-append' ? `append of ${value} to key ${key}` : `write of ${key} = ${value}`;
 }
 
-function sawWords(observations: Observations, reader: number, key: number): string {
+function describeRead(observations: Observations, reader: number, key: number): string {
   const { table } = observations;
   const name = show(table.keys[key] ?? null);
   const seen = versionRead(observations, reader, key);
@@ -103,7 +103,7 @@ function sawWords(observations: Observations, reader: number, key: number): stri
     : `read ${name} = ${show(value)}`;
 }
 
-/** Reads are in the order of their transactions, so the place is found by bisection. */
+/** Reads are sorted by transaction, which allows binary search. */
 function versionRead(observations: Observations, reader: number, key: number): number | undefined {
   const { readBy, readKey, readVersion } = observations;
   const first = bisect(readBy.length, (read) => (readBy[read] as number) < reader);

@@ -1,28 +1,25 @@
-/**
- * Contradictions in words where edges follow from an axiom or from the refuted order of two writes, not from a read
- * alone.
- */
+/** Explains violations whose edges were inferred from an axiom or from a refuted write order. */
 import type { Budget } from '../../../kernel/budget.ts';
 import { type Anomaly, show } from './anomaly.ts';
 import { type CommitProblem, versionInstalled } from './commit-order-problem.ts';
 import type { CommitOutcome, WritePair } from './commit-order-search.ts';
 import { shortestCycleIn } from './cycle-search.ts';
 import { type EdgeList, INFERRED, RW } from './edge-list.ts';
-import { explainCycle, type Step, writeWords } from './edge-reasons.ts';
+import { describeWrite, explainCycle, type Step } from './edge-reasons.ts';
 import type { Observations } from './observations.ts';
 import type { VisibilityVerdict } from './visibility-axioms.ts';
 
 type Description = Omit<Anomaly, 'type'>;
 
-export function explainVisibility(observations: Observations, found: VisibilityVerdict, budget: Budget): Description {
+export function explainVisibility(observations: Observations, result: VisibilityVerdict, budget: Budget): Description {
   const { table } = observations;
-  if (found.stale !== undefined) {
-    const { reader, writer, key } = found.stale;
+  if (result.stale !== undefined) {
+    const { reader, writer, key } = result.stale;
     const name = table.keys[key] ?? null;
     const text = `T1 sees T2, which writes key ${show(name)}, yet it read the initial state of that key`;
     return { transactions: [reader, writer], key: name, text };
   }
-  const { edges, components, causes } = found;
+  const { edges, components, causes } = result;
   if (edges === undefined || components === undefined) return { transactions: [], text: '' };
   const cycle = shortestCycleIn(edges, table.size, components, budget);
   const steps = cycle.map((e): Step => stepOf(edges, e, edges.from[e] as number, edges.to[e] as number));
@@ -43,8 +40,7 @@ export function explainCommitCycle(
 ): Description {
   const { observations, transactionOf } = problem;
   const steps: Step[] = [];
-  // A cycle may begin within a transaction or at a barrier: begin where an edge leaves a transaction for another node
-  // than its own.
+  // The cycle may begin at a barrier, so start at the first edge that leaves a transaction.
   const first = cycle.findIndex((e) => (transactionOf[edges.from[e] as number] as number) >= 0);
   let from = -1;
   for (let index = 0; index < cycle.length; index++) {
@@ -55,25 +51,25 @@ export function explainCommitCycle(
     if (target < 0 || target === from) continue;
     const kind = edges.kind[e] as number;
     const label = edges.label[e] as number;
-    // What is known carries the number of its edge among the observations, which carries the version.
-    const known = kind & INFERRED ? label : (observations.edges.label[label] as number);
-    steps.push({ from, to: target, kind, label: known });
+    // A known edge's label is the index of its dependency edge, whose label is the version.
+    const stepLabel = kind & INFERRED ? label : (observations.edges.label[label] as number);
+    steps.push({ from, to: target, kind, label: stepLabel });
   }
   return explainCycle(observations, steps, (step, a, b) => {
     const pair = inferences[step.label];
-    return pair === undefined ? 'nothing else is possible' : inferenceWords(problem, step, pair, a, b);
+    return pair === undefined ? 'no other order is possible' : describeInference(problem, step, pair, a, b);
   });
 }
 
-function inferenceWords(problem: CommitProblem, step: Step, pair: WritePair, a: string, b: string): string {
+function describeInference(problem: CommitProblem, step: Step, pair: WritePair, a: string, b: string): string {
   const { table } = problem.observations;
   const earlier = versionInstalled(problem, pair.before, pair.key);
   const later = versionInstalled(problem, pair.after, pair.key);
-  const first = writeWords(table, earlier);
-  const second = writeWords(table, later);
-  const why = 'the other order would contradict what was read';
-  if (step.kind & RW) return `${a} saw the ${first}, and ${b}'s ${second} must come after that one: ${why}`;
-  return `the ${first} must come before the ${second}: ${why}`;
+  const first = describeWrite(table, earlier);
+  const second = describeWrite(table, later);
+  const reason = 'the other order would contradict what was read';
+  if (step.kind & RW) return `${a} saw the ${first}, and ${b}'s ${second} must come after that write: ${reason}`;
+  return `the ${first} must come before the ${second}: ${reason}`;
 }
 
 export function explainRefutation(
@@ -86,7 +82,7 @@ export function explainRefutation(
     transactions: [pair.before, pair.after],
     key: name,
     text:
-      `no order of the writes explains what was read: whether T1's ${writeWords(table, versionInstalled(problem, pair.before, pair.key))} ` +
-      `or T2's ${writeWords(table, versionInstalled(problem, pair.after, pair.key))} comes first, there is a contradiction (${refuted} assumptions refuted)`,
+      `no order of the writes explains what was read: whether T1's ${describeWrite(table, versionInstalled(problem, pair.before, pair.key))} ` +
+      `or T2's ${describeWrite(table, versionInstalled(problem, pair.after, pair.key))} comes first, there is a contradiction (${refuted} assumptions refuted)`,
   };
 }

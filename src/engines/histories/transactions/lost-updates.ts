@@ -1,8 +1,8 @@
 /**
- * Lost updates: two committed transactions read the same version of a key, and both write the key. Whatever the order
- * of their writes, the later one overwrote what it had not seen. Linear.
+ * Finds lost updates: two committed transactions read the same version of a key and both write that key. In either
+ * order, the later one overwrites a value it did not read. Linear time.
  */
-import { logOfKey, show } from './anomaly.ts';
+import { logKeyAnomaly, show } from './anomaly.ts';
 import { INITIAL, type Observations } from './observations.ts';
 import { writtenValue } from './transaction-table.ts';
 
@@ -22,16 +22,16 @@ export function findLostUpdates(observations: Observations): void {
       if (readBy[read] !== t || writerOf[key] !== t) continue;
       const version = readVersion[read] as number;
       const updaters = version === INITIAL ? updaterOfInitial : updaterOf;
-      const place = version === INITIAL ? key : version;
-      const other = updaters[place] as number;
-      if (other < 0) updaters[place] = t;
+      const slot = version === INITIAL ? key : version;
+      const other = updaters[slot] as number;
+      if (other < 0) updaters[slot] = t;
       else if (other !== t) logLostUpdate(observations, other, t, key, version);
     }
   }
 }
 
-function logLostUpdate(observations: Observations, one: number, other: number, key: number, version: number): void {
-  logOfKey(observations, 'lost-update', [one, other], key, (name) => {
+function logLostUpdate(observations: Observations, first: number, other: number, key: number, version: number): void {
+  logKeyAnomaly(observations, 'lost-update', [first, other], key, (name) => {
     const state =
       version === INITIAL ? 'in its initial state' : `as of ${show(writtenValue(observations.table, version))}`;
     return `T1 and T2 both read key ${name} ${state} and both wrote it, so one update is lost`;

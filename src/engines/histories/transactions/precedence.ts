@@ -1,15 +1,15 @@
 /**
- * Edges that do not come from data: the order within a process, and real time.
+ * Process-order and real-time edges.
  *
- * Real time would need an edge from every transaction to all that were invoked after it completed. Instead completions
- * between two invocations share one barrier, a node of its own; barriers form a chain. A path through barriers exists
- * exactly where one transaction completed before the other was invoked, with at most three edges for each transaction
- * at any concurrency.
+ * A naive real-time order needs an edge from every transaction to all transactions invoked after it completed. Instead,
+ * the completions between two invocations share a barrier node, and the barriers form a chain. A path through barriers
+ * exists exactly when one transaction completed before the other was invoked. This takes at most three edges per
+ * transaction at any concurrency.
  */
 import { type EdgeList, NO_LABEL, PROCESS, REALTIME } from './edge-list.ts';
 import type { TransactionTable } from './transaction-table.ts';
 
-const MOST_EVENTS_OF_AN_OPERATION = 8;
+const EVENTS_PER_OPERATION_MAX = 8;
 
 export function addProcessEdges(table: TransactionTable, committed: Uint8Array, edges: EdgeList): void {
   const last = new Int32Array(table.history.processes.length).fill(-1);
@@ -22,7 +22,7 @@ export function addProcessEdges(table: TransactionTable, committed: Uint8Array, 
   }
 }
 
-/** Barriers are numbered from `table.size` on; how many there are. */
+/** Returns the number of barriers, which are numbered from `table.size`. */
 export function addRealtimeEdges(table: TransactionTable, committed: Uint8Array, edges: EdgeList): number {
   const { invoked, completed } = table;
   const completions = committedByCompletion(table, committed);
@@ -42,14 +42,14 @@ export function addRealtimeEdges(table: TransactionTable, committed: Uint8Array,
   return barriers;
 }
 
-/** Events are numbered, so the order of completions is found by putting each in its place. */
+/** Event indexes are normally dense, so a bucket sort orders the completions. */
 function committedByCompletion({ size, completed }: TransactionTable, committed: Uint8Array): Int32Array {
   const done = Int32Array.from({ length: size }, (_, t) => t).filter(
     (t) => committed[t] === 1 && (completed[t] as number) < Infinity,
   );
   const last = done.reduce((latest, t) => Math.max(latest, completed[t] as number), 0);
-  if (last >= MOST_EVENTS_OF_AN_OPERATION * size) {
-    // A cutting of a longer history, whose numbers are far apart.
+  if (last >= EVENTS_PER_OPERATION_MAX * size) {
+    // A subset of a longer history has sparse event indexes.
     return done.sort((a, b) => (completed[a] as number) - (completed[b] as number));
   }
   const at = new Int32Array(last + 1).fill(-1);

@@ -1,7 +1,4 @@
-/**
- * Small histories of other checkers' tests, with the verdicts that those and a search over all orders of commits agree
- * on.
- */
+/** Small histories from other checkers' test suites, with verdicts confirmed by brute force over commit orders. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { stepBudget } from '../../../kernel/budget.ts';
@@ -21,10 +18,10 @@ const CASES = JSON.parse(
 test.each(CASES)('$id', ({ sessions, expected }) => {
   const history = historyOf(sessions);
   for (const [consistency, holds] of Object.entries(expected)) {
-    const question = { workload: 'rw-register', definitions: 'axiomatic', initial: 0, hasRealTime: false } as const;
+    const options = { workload: 'rw-register', definitions: 'axiomatic', initial: 0, hasRealTime: false } as const;
     const result = checkTransactions(
       history,
-      { ...question, consistency: consistency as DecidedModel },
+      { ...options, consistency: consistency as DecidedModel },
       stepBudget(1_000_000),
     );
     expect(`${consistency} ${result.verdict}`).toBe(`${consistency} ${holds ? 'holds' : 'violated'}`);

@@ -1,7 +1,6 @@
 /**
- * What each register by itself is promised to do, as an order of its versions: writes follow reads, and the order of
- * the processes or of real time over the transactions that touch the key. Linear in the touches times how many of them
- * overlap.
+ * Derives version orders from per-key guarantees: writes follow reads, and process or real-time order among the
+ * transactions that access the key. Linear in the number of accesses times their concurrency.
  */
 import { type EdgeList, NO_LABEL, WW } from './edge-list.ts';
 import { INITIAL } from './observations.ts';
@@ -17,20 +16,22 @@ interface Reads {
   readonly readVersion: ArrayLike<number>;
 }
 
-/** A transaction at a key: the version it found, and the one it left. INITIAL where it found none. */
-interface Touch {
+/**
+ * A transaction's access to a key: the first and last versions that it read or wrote, either of which may be INITIAL.
+ */
+interface KeyAccess {
   readonly transaction: number;
-  found: number;
-  left: number;
+  firstVersion: number;
+  lastVersion: number;
 }
 
-export function addKeyOrders(work: Reads, order: EdgeList): void {
-  const { writesFollowReads, sequentialKeys, linearizableKeys } = work.options;
+export function addKeyOrders(context: Reads, order: EdgeList): void {
+  const { writesFollowReads, sequentialKeys, linearizableKeys } = context.options;
   if (!writesFollowReads && !sequentialKeys && !linearizableKeys) return;
-  for (const touches of touchesByKey(work)) {
-    for (const { found, left } of touches) addOrder(order, found, left);
-    if (sequentialKeys) addSequential(work.table, touches, order);
-    if (linearizableKeys) addRealtime(work.table, touches, order);
+  for (const accesses of accessesByKey(context)) {
+    for (const { firstVersion, lastVersion } of accesses) addOrder(order, firstVersion, lastVersion);
+    if (sequentialKeys) addSequential(context.table, accesses, order);
+    if (linearizableKeys) addRealtime(context.table, accesses, order);
   }
 }
 
@@ -38,56 +39,64 @@ function addOrder(order: EdgeList, before: number, after: number): void {
   if (before !== INITIAL && after !== INITIAL && before !== after) order.add(before, after, WW, NO_LABEL);
 }
 
-function touchesByKey(work: Reads): Touch[][] {
-  const { table, committed } = work;
-  const touches: Touch[][] = table.keys.map(() => []);
+function accessesByKey(context: Reads): KeyAccess[][] {
+  const { table, committed } = context;
+  const accesses: KeyAccess[][] = table.keys.map(() => []);
   let read = 0;
   for (let t = 0; t < table.size; t++) {
-    for (; work.readBy[read] === t; read++) {
-      const version = work.readVersion[read] as number;
-      touch(touches[work.readKey[read] as number], t, version, version);
+    for (; context.readBy[read] === t; read++) {
+      const version = context.readVersion[read] as number;
+      recordAccess(accesses[context.readKey[read] as number], t, version, version);
     }
     if (!committed[t]) continue;
     for (let at = table.starts[t] as number; at < (table.starts[t + 1] as number); at++) {
       const version = table.versionAt[at] as number;
-      if (version >= 0 && !table.superseded[version]) touch(touches[table.keyAt[at] as number], t, version, version);
+      if (version >= 0 && !table.superseded[version])
+        recordAccess(accesses[table.keyAt[at] as number], t, version, version);
     }
   }
-  return touches;
+  return accesses;
 }
 
-function touch(touches: Touch[] | undefined, transaction: number, found: number, left: number): void {
-  const last = touches?.[touches.length - 1];
-  if (last?.transaction === transaction) last.left = left;
-  else touches?.push({ transaction, found, left });
+function recordAccess(
+  accesses: KeyAccess[] | undefined,
+  transaction: number,
+  firstVersion: number,
+  lastVersion: number,
+): void {
+  const last = accesses?.[accesses.length - 1];
+  if (last?.transaction === transaction) last.lastVersion = lastVersion;
+  else accesses?.push({ transaction, firstVersion, lastVersion });
 }
 
-function addSequential(table: TransactionTable, touches: readonly Touch[], order: EdgeList): void {
-  const last = new Map<number, Touch>();
-  for (const now of touches) {
-    const process = table.history.operations[now.transaction]?.process ?? 0;
+function addSequential(table: TransactionTable, accesses: readonly KeyAccess[], order: EdgeList): void {
+  const last = new Map<number, KeyAccess>();
+  for (const current of accesses) {
+    const process = table.history.operations[current.transaction]?.process ?? 0;
     const before = last.get(process);
-    if (before !== undefined) addOrder(order, before.left, now.found);
-    last.set(process, now);
+    if (before !== undefined) addOrder(order, before.lastVersion, current.firstVersion);
+    last.set(process, current);
   }
 }
 
-/** Touches come in the order of their invocations. `frontier` are the completed ones that no completed one follows. */
-function addRealtime(table: TransactionTable, touches: readonly Touch[], order: EdgeList): void {
+/**
+ * `accesses` are in invocation order. `frontier` holds the completed accesses that no other completed access follows.
+ */
+function addRealtime(table: TransactionTable, accesses: readonly KeyAccess[], order: EdgeList): void {
   const { operations } = table.history;
-  const completed = ({ transaction }: Touch): number => operations[transaction]?.completed ?? Infinity;
-  const invoked = ({ transaction }: Touch): number => operations[transaction]?.invoked ?? 0;
-  let frontier: Touch[] = [];
-  let running: Touch[] = [];
-  for (const now of touches) {
-    const start = invoked(now);
-    const done = running.filter((touch) => completed(touch) < start).sort((a, b) => completed(a) - completed(b));
-    if (done.length > 0) running = running.filter((touch) => completed(touch) >= start);
-    for (const touch of done) {
-      frontier = frontier.filter((before) => completed(before) >= invoked(touch));
-      frontier.push(touch);
+  const completed = ({ transaction }: KeyAccess): number => operations[transaction]?.completed ?? Infinity;
+  const invoked = ({ transaction }: KeyAccess): number => operations[transaction]?.invoked ?? 0;
+  let frontier: KeyAccess[] = [];
+  let running: KeyAccess[] = [];
+  for (const current of accesses) {
+    const start = invoked(current);
+    const done = running.filter((access) => completed(access) < start).sort((a, b) => completed(a) - completed(b));
+    if (done.length > 0) running = running.filter((access) => completed(access) >= start);
+    for (const access of done) {
+      frontier = frontier.filter((before) => completed(before) >= invoked(access));
+      frontier.push(access);
     }
-    for (const before of frontier) addOrder(order, before.left, now.found);
-    running.push(now);
+    for (const before of frontier) addOrder(order, before.lastVersion, current.firstVersion);
+    running.push(current);
   }
 }

@@ -1,14 +1,14 @@
 import type { Value } from '../history.ts';
 
 export interface RegisterOptions {
-  /** What a key reads as, beside null, where nobody wrote that value. */
+  /** The value of an unwritten key, in addition to null. */
   readonly initial?: Value;
-  /** Within a transaction, what is written to a key follows what was read of it. */
+  /** Within a transaction, a write to a key follows the version that was read. */
   readonly writesFollowReads?: boolean;
-  /** Each key by itself is sequentially consistent. */
+  /** Each key is individually sequentially consistent. */
   readonly sequentialKeys?: boolean;
-  /** Each key by itself is linearizable. */
+  /** Each key is individually linearizable. */
   readonly linearizableKeys?: boolean;
-  /** False when the events of different processes have no order. Default true. */
+  /** False if events are not ordered across processes. Default true. */
   readonly hasRealTime?: boolean;
 }

@@ -1,14 +1,13 @@
 /**
- * The workload rw-register: transactions write unique values to registers and read single values. A read tells which
- * write it saw, but not the order of the writes. That is known only in part: the initial state comes before every
- * write, and each option that the caller takes adds what a key by itself is promised to do (Elle, section 5). What
- * stays open is for the search in `polygraph.ts`.
+ * The rw-register workload: transactions write unique values to registers and read single values. A read identifies the
+ * write it observed, but the version order is only partly known: the initial state precedes every write, and each
+ * per-key guarantee in the options adds constraints (Elle, section 5). `commit-order-search.ts` resolves the rest.
  */
 
 import { groupBy } from '../../../kernel/group-by.ts';
 import type { Value } from '../history.ts';
 import { identityOf } from '../values.ts';
-import { type AnomalyLog, logOfKey, newLog, show } from './anomaly.ts';
+import { type AnomalyLog, logKeyAnomaly, newLog, show } from './anomaly.ts';
 import { EdgeList, RW, rowsOf, WR, WW } from './edge-list.ts';
 import { INITIAL, type Observations } from './observations.ts';
 import { addKeyOrders } from './register-key-orders.ts';
@@ -16,7 +15,7 @@ import type { RegisterOptions } from './register-options.ts';
 import { strongComponents } from './strong-components.ts';
 import { FAILED, OK, OPEN, READ, type TransactionTable, versionsByKey, writtenValue } from './transaction-table.ts';
 
-interface Work {
+interface Context {
   readonly table: TransactionTable;
   readonly options: RegisterOptions;
   readonly anomalies: AnomalyLog;
@@ -26,16 +25,16 @@ interface Work {
   readonly readBy: number[];
   readonly readKey: number[];
   readonly readVersion: number[];
-  readonly doubted: Set<string>;
+  readonly caveats: Set<string>;
   missesOwnWrites: boolean;
 }
 
-/** Most edges from the readers of one version to the writers after it. */
-const MOST_EDGES_OF_A_VERSION = 1 << 20;
+/** Maximum number of edges from the readers of one version to later writers. */
+const EDGES_PER_VERSION_MAX = 1 << 20;
 
 export function observeRegisters(table: TransactionTable, options: RegisterOptions): Observations {
   const committed = table.outcome.map((outcome) => (outcome === OK ? 1 : 0));
-  const work: Work = {
+  const context: Context = {
     table,
     options,
     anomalies: newLog(),
@@ -45,18 +44,18 @@ export function observeRegisters(table: TransactionTable, options: RegisterOptio
     readBy: [],
     readKey: [],
     readVersion: [],
-    doubted: new Set(),
+    caveats: new Set(),
     missesOwnWrites: false,
   };
-  collectReads(work);
-  addInitialOrder(work);
-  addKnownVersionOrder(work);
-  return { ...work, doubts: [...work.doubted] };
+  collectReads(context);
+  addInitialOrder(context);
+  addKnownVersionOrder(context);
+  return { ...context, caveats: [...context.caveats] };
 }
 
-/** Gives each read its write; reads of own writes are only compared. */
-function collectReads(work: Work): void {
-  const { table } = work;
+/** Resolves each external read to its write. Reads of a transaction's own writes are only validated. */
+function collectReads(context: Context): void {
+  const { table } = context;
   const writer = new Int32Array(table.keys.length).fill(-1);
   const own = new Int32Array(table.keys.length);
   const reader = new Int32Array(table.keys.length).fill(-1);
@@ -76,121 +75,123 @@ function collectReads(work: Work): void {
       const expected = writer[key] === t ? own[key] : undefined;
       if (expected !== undefined) {
         if (identityOf(writtenValue(table, expected)) === identityOf(value)) continue;
-        work.missesOwnWrites = true;
+        context.missesOwnWrites = true;
         const written = show(writtenValue(table, expected));
         const textOf = (name: string) => `T1, on key ${name}, read ${show(value)} after it had written ${written}`;
-        logOfKey(work, 'internal', [t], key, textOf);
+        logKeyAnomaly(context, 'internal', [t], key, textOf);
         continue;
       }
       const before = reader[key] === t ? table.valueAt[readAt[key] as number] : undefined;
       if (before !== undefined && identityOf(before) !== identityOf(value)) {
         const textOf = (name: string) => `T1, on key ${name}, read ${show(before)} and later ${show(value)}`;
-        logOfKey(work, 'internal', [t], key, textOf);
+        logKeyAnomaly(context, 'internal', [t], key, textOf);
       }
       reader[key] = t;
       readAt[key] = at;
-      addRead(work, t, key, value);
+      addRead(context, t, key, value);
     }
   }
 }
 
-function addRead(work: Work, t: number, key: number, value: Value): void {
-  const { table, committed } = work;
+function addRead(context: Context, t: number, key: number, value: Value): void {
+  const { table, committed } = context;
   const version = table.versionOf(key, value);
   if (version < 0) {
-    const isInitial = value === null || identityOf(value) === identityOf(work.options.initial ?? null);
-    if (isInitial) pushRead(work, t, key, INITIAL);
+    const isInitial = value === null || identityOf(value) === identityOf(context.options.initial ?? null);
+    if (isInitial) pushRead(context, t, key, INITIAL);
     else {
-      const what =
+      const detail =
         'which no transaction wrote; it may be the initial value (set `initial`) or left over from an earlier run';
-      logOfRead(work, 'unwritten-read', [t], key, value, what);
+      logReadAnomaly(context, 'unwritten-read', [t], key, value, detail);
     }
     return;
   }
   const writer = table.versionWriter[version] as number;
   if (table.ambiguous[version] || value === null) {
     const name = show(table.keys[key] ?? null);
-    work.doubted.add(
+    context.caveats.add(
       `${show(value)} was ${value === null ? 'written to' : 'written more than once to'} key ${name}; values must be unique`,
     );
-    // Whoever of them it was, a write that stayed open may have been it.
-    for (const other of work.versionsOf(key)) if (table.ambiguous[other]) maybeCommitted(work, other);
+    // The read cannot be attributed, so any of the open writers may have committed.
+    for (const other of context.versionsOf(key)) if (table.ambiguous[other]) assumeCommittedIfOpen(context, other);
     return;
   }
   if (table.outcome[writer] === FAILED) {
     const isTooEarly = (table.completed[t] as number) < (table.invoked[writer] as number);
-    if (isTooEarly && work.options.hasRealTime !== false) {
-      const what = 'which nobody had written yet; it may be left over from an earlier run';
-      logOfRead(work, 'unwritten-read', [t], key, value, what);
+    if (isTooEarly && context.options.hasRealTime !== false) {
+      const detail = 'which had not been written yet; it may be left over from an earlier run';
+      logReadAnomaly(context, 'unwritten-read', [t], key, value, detail);
       return;
     }
-    logOfRead(work, 'G1a', [t, writer], key, value, 'which T2 wrote, although T2 failed');
+    logReadAnomaly(context, 'G1a', [t, writer], key, value, 'which T2 wrote, although T2 failed');
     return;
   }
   if (writer === t) {
-    logOfRead(work, 'future-read', [t], key, value, 'before writing it');
+    logReadAnomaly(context, 'future-read', [t], key, value, 'before writing it');
     return;
   }
   committed[writer] = 1;
   if (table.superseded[version]) {
-    logOfRead(work, 'G1b', [t, writer], key, value, 'which T2 wrote and then overwrote');
+    logReadAnomaly(context, 'G1b', [t, writer], key, value, 'which T2 wrote and then overwrote');
   }
-  pushRead(work, t, key, version);
-  work.edges.add(writer, t, WR, version);
+  pushRead(context, t, key, version);
+  context.edges.add(writer, t, WR, version);
 }
 
-function maybeCommitted(work: Work, version: number): void {
-  const writer = work.table.versionWriter[version] as number;
-  if (work.table.outcome[writer] === OPEN) work.committed[writer] = 1;
+function assumeCommittedIfOpen(context: Context, version: number): void {
+  const writer = context.table.versionWriter[version] as number;
+  if (context.table.outcome[writer] === OPEN) context.committed[writer] = 1;
 }
 
-function pushRead(work: Work, t: number, key: number, version: number): void {
-  work.readBy.push(t);
-  work.readKey.push(key);
-  work.readVersion.push(version);
+function pushRead(context: Context, t: number, key: number, version: number): void {
+  context.readBy.push(t);
+  context.readKey.push(key);
+  context.readVersion.push(version);
 }
 
-function addInitialOrder(work: Work): void {
-  const initial = [...work.readBy.keys()].filter((read) => work.readVersion[read] === INITIAL);
-  for (const [key, reads] of groupBy(initial, (read) => work.readKey[read] as number)) {
-    addOverwrites(work, key, readersIn(work, reads), installedVersions(work, key));
+function addInitialOrder(context: Context): void {
+  const initial = [...context.readBy.keys()].filter((read) => context.readVersion[read] === INITIAL);
+  for (const [key, reads] of groupBy(initial, (read) => context.readKey[read] as number)) {
+    addOverwrites(context, key, readersIn(context, reads), installedVersions(context, key));
   }
 }
 
 /** The last write of each committed transaction that writes the key. */
-function installedVersions({ table, committed, versionsOf }: Work, key: number): Int32Array {
+function installedVersions({ table, committed, versionsOf }: Context, key: number): Int32Array {
   return versionsOf(key).filter(
     (version) => !table.superseded[version] && committed[table.versionWriter[version] as number] === 1,
   );
 }
 
 function addOverwrites(
-  work: Work,
+  context: Context,
   key: number,
   readers: readonly number[],
   versions: ArrayLike<number> & Iterable<number>,
 ): void {
-  if (readers.length * versions.length > MOST_EDGES_OF_A_VERSION) {
-    work.doubted.add(
-      `key ${show(work.table.keys[key] ?? null)}: ${readers.length} reads and ${versions.length} writes give too many edges`,
+  if (readers.length * versions.length > EDGES_PER_VERSION_MAX) {
+    context.caveats.add(
+      `key ${show(context.table.keys[key] ?? null)}: ${readers.length} reads and ${versions.length} writes produce too many edges`,
     );
     return;
   }
   for (const version of versions) {
-    const writer = work.table.versionWriter[version] as number;
-    for (const reader of readers) if (reader !== writer) work.edges.add(reader, writer, RW, version);
+    const writer = context.table.versionWriter[version] as number;
+    for (const reader of readers) if (reader !== writer) context.edges.add(reader, writer, RW, version);
   }
 }
 
-/** The orders that the options promise; a cycle among them is an anomaly, and its versions are left unordered. */
-function addKnownVersionOrder(work: Work): void {
-  const { table, edges } = work;
+/**
+ * Adds the version orders that the options imply. A cycle among them is an anomaly, and its versions stay unordered.
+ */
+function addKnownVersionOrder(context: Context): void {
+  const { table, edges } = context;
   const order = new EdgeList();
-  addKeyOrders(work, order);
+  addKeyOrders(context, order);
   if (order.count === 0) return;
   const components = strongComponents(order, rowsOf(order, table.versionKey.length, ~0));
-  for (const versions of components.cyclic) logCyclic(work, versions);
-  const reads = groupBy(work.readBy.keys(), (read) => work.readVersion[read] as number);
+  for (const versions of components.cyclic) logCyclic(context, versions);
+  const reads = groupBy(context.readBy.keys(), (read) => context.readVersion[read] as number);
   for (let e = 0; e < order.count; e++) {
     const before = order.from[e] as number;
     const after = order.to[e] as number;
@@ -198,31 +199,31 @@ function addKnownVersionOrder(work: Work): void {
     const writer = table.versionWriter[before] as number;
     const overwriter = table.versionWriter[after] as number;
     if (writer !== overwriter) edges.add(writer, overwriter, WW, after);
-    addOverwrites(work, table.versionKey[after] as number, readersIn(work, reads.get(before) ?? []), [after]);
+    addOverwrites(context, table.versionKey[after] as number, readersIn(context, reads.get(before) ?? []), [after]);
   }
 }
 
-function readersIn({ readBy }: Work, reads: readonly number[]): readonly number[] {
+function readersIn({ readBy }: Context, reads: readonly number[]): readonly number[] {
   return reads.map((read) => readBy[read] as number);
 }
 
-/** What is wrong with a value that T1 read. */
-function logOfRead(
-  work: Work,
+/** Logs an anomaly about a value that T1 read. */
+function logReadAnomaly(
+  context: Context,
   type: 'unwritten-read' | 'G1a' | 'G1b' | 'future-read',
   transactions: readonly number[],
   key: number,
   value: Value,
-  what: string,
+  detail: string,
 ): void {
-  logOfKey(work, type, transactions, key, (name) => `T1 read ${name} = ${show(value)}, ${what}`);
+  logKeyAnomaly(context, type, transactions, key, (name) => `T1 read ${name} = ${show(value)}, ${detail}`);
 }
 
-function logCyclic(work: Work, versions: Int32Array): void {
-  const { table } = work;
+function logCyclic(context: Context, versions: Int32Array): void {
+  const { table } = context;
   const writers = Array.from(versions, (version) => table.versionWriter[version] as number);
-  logOfKey(work, 'cyclic-versions', writers, table.versionKey[versions[0] as number] as number, (name) => {
+  logKeyAnomaly(context, 'cyclic-versions', writers, table.versionKey[versions[0] as number] as number, (name) => {
     const values = Array.from(versions, (version) => show(writtenValue(table, version))).join(', ');
-    return `under the assumed guarantee of each key, the values ${values} of key ${name} would have to precede each other`;
+    return `under the assumed per-key guarantees, the values ${values} of key ${name} form a cycle in the version order`;
   });
 }

@@ -1,8 +1,8 @@
 /**
- * Whether the committed transactions have an order that respects their dependencies and real time: one pass over the
- * dependencies alone (Kahn 1962), since real time needs no edges for that. A transaction takes effect at the earliest
- * when it and all that it depends on have been invoked; there is an order exactly if each does so before it completes.
- * Linear; says nothing about why there is none.
+ * Whether the committed transactions have an order that respects both their dependencies and real time. One topological
+ * pass over the dependencies suffices (Kahn 1962): a transaction can take effect no earlier than the latest invocation
+ * among itself and its dependencies, and an order exists if and only if that is never after its completion. Linear
+ * time; produces no counterexample.
  */
 import { rowsOf } from './edge-list.ts';
 import type { Observations } from './observations.ts';
@@ -10,31 +10,31 @@ import type { Observations } from './observations.ts';
 export function hasSerialOrder({ table, edges }: Observations): boolean {
   const { size, invoked, completed } = table;
   const { starts, edges: out } = rowsOf(edges, size, ~0);
-  const waitsFor = new Int32Array(size);
+  const inDegree = new Int32Array(size);
   for (let e = 0; e < edges.count; e++) {
     const to = edges.to[e] as number;
-    waitsFor[to] = (waitsFor[to] as number) + 1;
+    inDegree[to] = (inDegree[to] as number) + 1;
   }
   const earliest = invoked.slice();
   const ready: number[] = [];
-  let placed = 0;
+  let sorted = 0;
   for (let root = 0; root < size; root++) {
-    // What became ready through another one was taken from the stack then, and waits for less than nothing.
-    if (waitsFor[root] !== 0) continue;
+    // Nodes that were already processed have in-degree -1.
+    if (inDegree[root] !== 0) continue;
     ready.push(root);
     while (ready.length > 0) {
       const t = ready.pop() as number;
-      waitsFor[t] = -1;
-      placed++;
-      const moment = earliest[t] as number;
-      if (moment > (completed[t] as number)) return false;
+      inDegree[t] = -1;
+      sorted++;
+      const effectiveAt = earliest[t] as number;
+      if (effectiveAt > (completed[t] as number)) return false;
       for (let at = starts[t] as number; at < (starts[t + 1] as number); at++) {
         const to = edges.to[out[at] as number] as number;
-        if ((earliest[to] as number) < moment) earliest[to] = moment;
-        waitsFor[to] = (waitsFor[to] as number) - 1;
-        if (waitsFor[to] === 0) ready.push(to);
+        if ((earliest[to] as number) < effectiveAt) earliest[to] = effectiveAt;
+        inDegree[to] = (inDegree[to] as number) - 1;
+        if (inDegree[to] === 0) ready.push(to);
       }
     }
   }
-  return placed === size;
+  return sorted === size;
 }

@@ -1,14 +1,14 @@
 /**
- * Strongly connected components by Tarjan's algorithm (1972), without recursion: histories make chains of a million
- * transactions. Linear in nodes and edges. Components come in reverse topological order.
+ * Tarjan's strongly connected components algorithm (1972), iterative because histories can have chains of a million
+ * transactions. Linear in nodes and edges. Components are numbered in reverse topological order.
  */
 import type { EdgeList, Rows } from './edge-list.ts';
 
 export interface Components {
-  /** Number of the component of each node; a higher number never comes after a lower one along an edge. */
+  /** The component of each node. Component numbers never increase along an edge. */
   readonly of: Int32Array;
   readonly count: number;
-  /** The components of two and more nodes, each as its nodes in ascending order. */
+  /** The components with at least two nodes, each as a sorted node list. */
   readonly cyclic: readonly Int32Array[];
 }
 
@@ -19,14 +19,14 @@ export function strongComponents(list: EdgeList, rows: Rows): Components {
   const index = new Int32Array(nodes);
   const cursor = new Int32Array(nodes);
   const path = new Int32Array(nodes);
-  const open = new Int32Array(nodes);
+  const stack = new Int32Array(nodes);
   const cyclic: Int32Array[] = [];
   let count = 0;
   let time = 0;
   for (let root = 0; root < nodes; root++) {
     if (index[root] !== 0) continue;
     let depth = 0;
-    let opened = 0;
+    let stackSize = 0;
     path[depth++] = root;
     while (depth > 0) {
       const v = path[depth - 1] as number;
@@ -34,7 +34,7 @@ export function strongComponents(list: EdgeList, rows: Rows): Components {
         index[v] = ++time;
         low[v] = time;
         cursor[v] = starts[v] as number;
-        open[opened++] = v;
+        stack[stackSize++] = v;
       }
       const end = starts[v + 1] as number;
       let descended = false;
@@ -49,25 +49,25 @@ export function strongComponents(list: EdgeList, rows: Rows): Components {
         if (of[w] === -1 && (low[w] as number) < (low[v] as number)) low[v] = low[w] as number;
         at++;
       }
-      // The edge to the child stays next, so that on return its low point is taken over.
+      // The cursor stays on the edge to the child, so that the child's low link is picked up on return.
       cursor[v] = at;
       if (descended) continue;
       depth--;
       if (low[v] !== index[v]) continue;
-      const bottom = close(open, opened, v, of, count++);
-      if (opened - bottom > 1) cyclic.push(open.slice(bottom, opened).sort());
-      opened = bottom;
+      const bottom = popComponent(stack, stackSize, v, of, count++);
+      if (stackSize - bottom > 1) cyclic.push(stack.slice(bottom, stackSize).sort());
+      stackSize = bottom;
     }
   }
   return { of, count, cyclic };
 }
 
-/** Gives the nodes above and with `v` their component; where they begin on the stack. */
-function close(open: Int32Array, opened: number, v: number, of: Int32Array, component: number): number {
-  let bottom = opened;
+/** Assigns the component to `v` and the nodes above it on the stack. Returns the stack index of `v`. */
+function popComponent(stack: Int32Array, stackSize: number, v: number, of: Int32Array, component: number): number {
+  let bottom = stackSize;
   do {
     bottom--;
-    of[open[bottom] as number] = component;
-  } while (open[bottom] !== v);
+    of[stack[bottom] as number] = component;
+  } while (stack[bottom] !== v);
   return bottom;
 }

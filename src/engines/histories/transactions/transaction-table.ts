@@ -1,16 +1,16 @@
 /**
- * The transactions of a history in flat arrays: keys and written values are numbered once, so that everything after
- * this works on integers.
+ * The transactions of a history in flat arrays. Keys and written values are interned once, so that later passes work on
+ * integers.
  *
- * A transaction's number is its operation's place in the history. A version is one write of one value to one key.
- * Transactions that failed keep their writes, because a read of such a write is an anomaly; those that stayed open keep
- * theirs, because a read may show that they committed. Linear in the number of micro-operations.
+ * A transaction's id is its operation's index in the history. A version is one write of one value to one key. Failed
+ * transactions keep their writes, because reading one is an anomaly; open transactions keep theirs, because a read may
+ * prove that they committed. Linear in the number of micro-operations.
  */
 
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import type { History, Operation, Outcome, Value } from '../history.ts';
 import { identityOf, isList } from '../values.ts';
-import { ValueNumbers, VersionIndex } from './version-index.ts';
+import { ValueInterner, VersionIndex } from './version-index.ts';
 
 export type Workload = 'list-append' | 'rw-register';
 
@@ -18,53 +18,50 @@ export interface TransactionTable {
   readonly history: History;
   readonly workload: Workload;
   readonly size: number;
-  /** By transaction, as its operation says. */
+  /** Indexed by transaction. */
   readonly outcome: Uint8Array;
   readonly process: Int32Array;
   readonly invoked: Float64Array;
   readonly completed: Float64Array;
   readonly keys: readonly Value[];
-  /** The micro-operations of transaction t lie from `starts[t]` up to `starts[t + 1]`. */
+  /** The micro-operations of transaction t have the indexes from `starts[t]` up to `starts[t + 1]`. */
   readonly starts: Int32Array;
   readonly keyAt: Int32Array;
-  /**
-   * The version that a write makes; `READ` where the micro-operation is a read. What was read is known of those that
-   * are `OK`.
-   */
+  /** The version that a write creates, or `READ` for a read. Read results are known only for `OK` transactions. */
   readonly versionAt: Int32Array;
-  /** What was written or read. */
+  /** The value written or read. */
   readonly valueAt: readonly Value[];
   readonly versionKey: Int32Array;
   readonly versionWriter: Int32Array;
-  /** By version, its place among the micro-operations. */
-  readonly versionPlace: Int32Array;
-  /** 1 where the same transaction wrote the key again later: nobody else should ever see it. */
+  /** For each version, the index of its micro-operation. */
+  readonly versionPosition: Int32Array;
+  /** 1 for an intermediate version, which its transaction overwrote and no other transaction should observe. */
   readonly superseded: Uint8Array;
-  /** 1 where another write of the same value to the same key exists, so that a read cannot be attributed. */
+  /** 1 if another write has the same key and value, so that reads of it cannot be attributed. */
   readonly ambiguous: Uint8Array;
   /** The version that wrote a value to a key, or -1. */
   readonly versionOf: (key: number, value: Value) => number;
 }
 
-/** In `versionAt`: the micro-operation reads. */
+/** Marks a read in `versionAt`. */
 export const READ = -1;
 
-/** In `outcome`. */
+/** The codes in `outcome`. */
 export const FAILED = 0;
 export const OK = 1;
 export const OPEN = 2;
 const OUTCOME_CODES: Readonly<Record<Outcome, number>> = { failed: FAILED, ok: OK, open: OPEN };
 
-/** Arrays are as long as they can get, and cut at the end. */
+/** Arrays are allocated at their maximum length and truncated at the end. */
 interface Draft extends Omit<TransactionTable, 'versionOf'> {
   readonly valueAt: Value[];
   readonly keys: Value[];
-  readonly keyNumber: Map<Value, number>;
-  /** By key, its last version so far. */
+  readonly keyIds: Map<Value, number>;
+  /** The latest version of each key so far. */
   readonly latest: number[];
-  readonly values: ValueNumbers;
-  /** By version, the number of its value. */
-  readonly valueNumber: Int32Array;
+  readonly values: ValueInterner;
+  /** The id of each version's value. */
+  readonly valueIds: Int32Array;
   versions: number;
 }
 
@@ -88,24 +85,24 @@ export function tabulate(history: History, workload: Workload): TransactionTable
     valueAt: new Array<Value>(micros),
     versionKey: new Int32Array(micros),
     versionWriter: new Int32Array(micros),
-    versionPlace: new Int32Array(micros),
+    versionPosition: new Int32Array(micros),
     superseded: new Uint8Array(micros),
     ambiguous: new Uint8Array(micros),
-    keyNumber: new Map(),
+    keyIds: new Map(),
     latest: [],
-    values: new ValueNumbers(),
-    valueNumber: new Int32Array(micros),
+    values: new ValueInterner(),
+    valueIds: new Int32Array(micros),
     versions: 0,
   };
   for (let t = 0; t < size; t++) addTransaction(draft, history.operations[t] as Operation, t);
-  return finished(draft);
+  return finalize(draft);
 }
 
-export function writtenValue({ valueAt, versionPlace }: TransactionTable, version: number): Value {
+export function writtenValue({ valueAt, versionPosition: versionPlace }: TransactionTable, version: number): Value {
   return valueAt[versionPlace[version] as number] ?? null;
 }
 
-/** The versions of each key, in the order in which they were asked for. */
+/** The versions of each key, in invocation order. */
 export function versionsByKey({ keys, versionKey }: TransactionTable): (key: number) => Int32Array {
   const starts = new Int32Array(keys.length + 2);
   const shift = (at: number, by: number): void => {
@@ -114,7 +111,7 @@ export function versionsByKey({ keys, versionKey }: TransactionTable): (key: num
   for (const key of versionKey) shift(key + 2, 1);
   for (let at = 2; at < starts.length; at++) shift(at, starts[at - 1] as number);
   const grouped = new Int32Array(versionKey.length);
-  // Where a key begins moves on as it fills up, until it stands where the next key begins.
+  // Counting sort: each key's start offset advances as it fills, and ends at the start of the next key.
   for (let version = 0; version < versionKey.length; version++) {
     const at = (versionKey[version] as number) + 1;
     grouped[starts[at] as number] = version;
@@ -127,7 +124,7 @@ function microsOf(operation: Operation | undefined, t: number): readonly Value[]
   if (operation === undefined) return [];
   const { f, input, output, outcome } = operation;
   const micros = outcome === 'ok' && output !== null ? output : input;
-  return f === 'txn' && isList(micros) ? micros : refuseOperation(operation, t);
+  return f === 'txn' && isList(micros) ? micros : rejectOperation(operation, t);
 }
 
 function addTransaction(draft: Draft, operation: Operation, t: number): void {
@@ -140,25 +137,25 @@ function addTransaction(draft: Draft, operation: Operation, t: number): void {
   const writes = draft.workload === 'list-append' ? 'append' : 'w';
   for (let index = 0; index < micros.length; index++) {
     const micro = micros[index];
-    if (!isList(micro) || micro.length < 2) refuseMicro(draft.workload, t, index, micro);
-    const key = keyNumberOf(draft, micro[1] ?? null);
+    if (!isList(micro) || micro.length < 2) rejectMicroOperation(draft.workload, t, index, micro);
+    const key = internKey(draft, micro[1] ?? null);
     const value = micro[2] ?? null;
     draft.valueAt[start + index] = value;
     draft.keyAt[start + index] = key;
     if (micro[0] === 'r') draft.versionAt[start + index] = READ;
     else if (micro[0] === writes) addWrite(draft, t, start + index, key, value);
-    else refuseMicro(draft.workload, t, index, micro);
+    else rejectMicroOperation(draft.workload, t, index, micro);
   }
 }
 
-function keyNumberOf({ keys, keyNumber, latest }: Draft, key: Value): number {
+function internKey({ keys, keyIds, latest }: Draft, key: Value): number {
   const identity = identityOf(key);
-  const known = keyNumber.get(identity);
-  if (known !== undefined) return known;
-  const number = keys.push(key) - 1;
-  keyNumber.set(identity, number);
+  const existing = keyIds.get(identity);
+  if (existing !== undefined) return existing;
+  const id = keys.push(key) - 1;
+  keyIds.set(identity, id);
   latest.push(-1);
-  return number;
+  return id;
 }
 
 function addWrite(draft: Draft, t: number, at: number, key: number, value: Value): void {
@@ -169,33 +166,40 @@ function addWrite(draft: Draft, t: number, at: number, key: number, value: Value
   draft.versionAt[at] = version;
   draft.versionKey[version] = key;
   draft.versionWriter[version] = t;
-  draft.versionPlace[version] = at;
-  draft.valueNumber[version] = draft.values.numberOf(value);
+  draft.versionPosition[version] = at;
+  draft.valueIds[version] = draft.values.intern(value);
 }
 
-function finished(draft: Draft): TransactionTable {
+function finalize(draft: Draft): TransactionTable {
   const { values, versions } = draft;
   const versionKey = draft.versionKey.subarray(0, versions);
-  const index = new VersionIndex(versionKey, draft.valueNumber);
+  const index = new VersionIndex(versionKey, draft.valueIds);
   const table: TransactionTable = {
     ...draft,
     versionKey,
     versionWriter: draft.versionWriter.subarray(0, versions),
-    versionPlace: draft.versionPlace.subarray(0, versions),
+    versionPosition: draft.versionPosition.subarray(0, versions),
     superseded: draft.superseded.subarray(0, versions),
     ambiguous: draft.ambiguous.subarray(0, versions),
-    versionOf: (key, value) => index.find(key, values.numberOf(value)),
+    versionOf: (key, value) => index.find(key, values.intern(value)),
   };
   for (let version = 0; version < versions; version++) {
-    const other = index.find(versionKey[version] as number, draft.valueNumber[version] as number);
-    if (other >= 0 && !isReplaced(table, other, version)) continue;
+    const other = index.find(versionKey[version] as number, draft.valueIds[version] as number);
+    if (other >= 0 && !replacesFailedWrite(table, other, version)) continue;
     index.put(version);
   }
   return table;
 }
 
-/** A value written again after an attempt that failed belongs to the attempt that did not. */
-function isReplaced({ outcome, versionWriter, ambiguous }: TransactionTable, other: number, version: number): boolean {
+/**
+ * If a value is rewritten after a failed attempt, reads are attributed to the later write. Two non-failed writes are
+ * marked ambiguous.
+ */
+function replacesFailedWrite(
+  { outcome, versionWriter, ambiguous }: TransactionTable,
+  other: number,
+  version: number,
+): boolean {
   if (outcome[versionWriter[version] as number] === FAILED) return false;
   if (outcome[versionWriter[other] as number] === FAILED) return true;
   ambiguous[other] = 1;
@@ -203,7 +207,7 @@ function isReplaced({ outcome, versionWriter, ambiguous }: TransactionTable, oth
   return false;
 }
 
-function refuseOperation(operation: Operation, t: number): never {
+function rejectOperation(operation: Operation, t: number): never {
   return fail('input/invalid', {
     message: 'every operation must be a transaction',
     path: `operations[${t}]`,
@@ -213,7 +217,7 @@ function refuseOperation(operation: Operation, t: number): never {
   });
 }
 
-function refuseMicro(workload: Workload, t: number, index: number, micro: Value | undefined): never {
+function rejectMicroOperation(workload: Workload, t: number, index: number, micro: Value | undefined): never {
   const write = workload === 'list-append' ? 'append' : 'w';
   return fail('input/invalid', {
     message: `a micro-operation does not fit the workload ${workload}`,

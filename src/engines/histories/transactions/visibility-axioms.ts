@@ -1,12 +1,13 @@
 /**
- * Read committed, read atomic and causal consistency as axioms on a commit order (Biswas and Enea, OOPSLA 2019),
- * decided in polynomial time in the manner of AWDIT (Møldrup and Pavlogiannis, PLDI 2025): whenever T3 reads a key from
- * T1 although it also sees T2, which writes the key, T2 must commit before T1. The history satisfies the axiom exactly
- * if these edges together with what is known make no cycle.
+ * Checks read committed, read atomic and causal consistency as axioms on a commit order (Biswas and Enea, OOPSLA 2019),
+ * in polynomial time following AWDIT (Møldrup and Pavlogiannis, PLDI 2025). If T3 reads a key from T1 while T2, which
+ * also writes that key, is visible to T3, then T2 must commit before T1. The history satisfies the axiom if and only if
+ * these edges and the known edges are acyclic.
  *
- * What T3 sees: read committed, the transactions from which it had read before that read; read atomic, all from which
- * it reads and its own session; causal, all of which it can know through any chain of these. Costs n^1.5, n^1.5 and n
- * times the number of sessions.
+ * The transactions visible to T3, and the cost:
+ * - read committed: those that T3 read from earlier; O(n^1.5).
+ * - read atomic: all that T3 reads from, and its session predecessors; O(n^1.5).
+ * - causal: the transitive closure of those; O(n · sessions).
  */
 import type { Budget } from '../../../kernel/budget.ts';
 import { bisect } from '../bisect.ts';
@@ -18,12 +19,12 @@ export type VisibilityAxiom = 'read-committed' | 'read-atomic' | 'causal';
 
 export interface VisibilityVerdict {
   readonly verdict: 'holds' | 'violated' | 'unknown';
-  /** The commit order as far as it is forced, where it is cyclic. */
+  /** The forced commit order, present if it is cyclic. */
   readonly edges?: EdgeList;
   readonly components?: Components;
-  /** By the label of an INFERRED edge: who read, and which key. */
+  /** The read behind each INFERRED edge, indexed by the edge's label. */
   readonly causes: readonly Cause[];
-  /** A transaction that read the initial state of a key although it saw a write to it. */
+  /** A transaction that read the initial state of a key although a write to that key was visible to it. */
   readonly stale?: Cause & { readonly writer: number };
   readonly unknownBecause?: string;
 }
@@ -33,19 +34,19 @@ export interface Cause {
   readonly key: number;
 }
 
-interface Work {
+interface Context {
   readonly observations: Observations;
   readonly forced: EdgeList;
   readonly causes: Cause[];
   readonly budget: Budget;
   stale?: Cause & { readonly writer: number };
-  /** Keys that a transaction installs, and where its reads lie. */
+  /** The keys that each transaction writes. */
   readonly keysWritten: readonly (readonly number[])[];
   readonly writes: ReadonlySet<number>;
   readonly readStarts: Int32Array;
 }
 
-const MOST_CLOCK_ENTRIES = 64_000_000;
+const CLOCK_ENTRIES_MAX = 64_000_000;
 
 export function checkVisibility(
   axiom: VisibilityAxiom,
@@ -53,31 +54,31 @@ export function checkVisibility(
   withSessions: boolean,
   budget: Budget,
 ): VisibilityVerdict {
-  const work = newWork(observations, withSessions, budget);
+  const context = createContext(observations, withSessions, budget);
   const { table } = observations;
-  const before = strongComponents(work.forced, rowsOf(work.forced, table.size, WR | PROCESS));
-  if (before.cyclic.length > 0) return { verdict: 'violated', edges: work.forced, components: before, causes: [] };
-  const failure = force(work, axiom, withSessions, before);
-  if (work.stale !== undefined) return { verdict: 'violated', causes: [], stale: work.stale };
+  const before = strongComponents(context.forced, rowsOf(context.forced, table.size, WR | PROCESS));
+  if (before.cyclic.length > 0) return { verdict: 'violated', edges: context.forced, components: before, causes: [] };
+  const failure = force(context, axiom, withSessions, before);
+  if (context.stale !== undefined) return { verdict: 'violated', causes: [], stale: context.stale };
   if (failure !== undefined) return { verdict: 'unknown', causes: [], unknownBecause: failure };
-  const components = strongComponents(work.forced, rowsOf(work.forced, table.size, ~0));
+  const components = strongComponents(context.forced, rowsOf(context.forced, table.size, ~0));
   if (components.cyclic.length === 0) return { verdict: 'holds', causes: [] };
-  return { verdict: 'violated', edges: work.forced, components, causes: work.causes };
+  return { verdict: 'violated', edges: context.forced, components, causes: context.causes };
 }
 
-function force(work: Work, axiom: VisibilityAxiom, withSessions: boolean, order: Components): string | undefined {
-  if (axiom === 'causal') return forceCausal(work, order);
-  for (let t = 0; t < work.observations.table.size; t++) {
-    if (!work.budget.spend(1 + (work.readStarts[t + 1] as number) - (work.readStarts[t] as number)))
-      return work.budget.exhausted;
-    if (axiom === 'read-committed') forceByEarlierReads(work, t);
-    else forceBySources(work, t);
+function force(context: Context, axiom: VisibilityAxiom, withSessions: boolean, order: Components): string | undefined {
+  if (axiom === 'causal') return forceCausal(context, order);
+  for (let t = 0; t < context.observations.table.size; t++) {
+    if (!context.budget.spend(1 + (context.readStarts[t + 1] as number) - (context.readStarts[t] as number)))
+      return context.budget.exhausted;
+    if (axiom === 'read-committed') forceByEarlierReads(context, t);
+    else forceBySources(context, t);
   }
-  if (axiom === 'read-atomic' && withSessions) forceBySessions(work);
+  if (axiom === 'read-atomic' && withSessions) forceBySessions(context);
   return undefined;
 }
 
-function newWork(observations: Observations, withSessions: boolean, budget: Budget): Work {
+function createContext(observations: Observations, withSessions: boolean, budget: Budget): Context {
   const { table, committed, edges, readBy } = observations;
   const forced = new EdgeList();
   for (let e = 0; e < edges.count; e++) {
@@ -119,125 +120,125 @@ function chain(session: readonly number[], edges: EdgeList): void {
   }
 }
 
-function sourceOf({ observations }: Work, read: number): number {
+function sourceOf({ observations }: Context, read: number): number {
   const version = observations.readVersion[read] as number;
   return version === INITIAL ? INITIAL : (observations.table.versionWriter[version] as number);
 }
 
-function isWriter(work: Work, t: number, key: number): boolean {
-  return work.writes.has(t * work.observations.table.keys.length + key);
+function isWriter(context: Context, t: number, key: number): boolean {
+  return context.writes.has(t * context.observations.table.keys.length + key);
 }
 
-/** T3 = `reader` reads `key` from `source` and sees `seen`, which writes it. */
-function require(work: Work, seen: number, source: number, reader: number, key: number): void {
-  if (seen === source || seen === reader) return;
+/** Applies the axiom: `reader` reads `key` from `source` while `visible` also writes it. */
+function requireOrder(context: Context, visible: number, source: number, reader: number, key: number): void {
+  if (visible === source || visible === reader) return;
   if (source === INITIAL) {
-    work.stale ??= { reader, key, writer: seen };
+    context.stale ??= { reader, key, writer: visible };
     return;
   }
-  work.forced.add(seen, source, INFERRED, work.causes.length);
-  work.causes.push({ reader, key });
+  context.forced.add(visible, source, INFERRED, context.causes.length);
+  context.causes.push({ reader, key });
 }
 
-function forceByEarlierReads(work: Work, t: number): void {
-  const { readKey } = work.observations;
+function forceByEarlierReads(context: Context, t: number): void {
+  const { readKey } = context.observations;
   const sources: number[] = [];
-  for (let read = work.readStarts[t] as number; read < (work.readStarts[t + 1] as number); read++) {
+  for (let read = context.readStarts[t] as number; read < (context.readStarts[t + 1] as number); read++) {
     const key = readKey[read] as number;
-    const source = sourceOf(work, read);
-    for (const seen of sources) if (isWriter(work, seen, key)) require(work, seen, source, t, key);
+    const source = sourceOf(context, read);
+    for (const visible of sources) if (isWriter(context, visible, key)) requireOrder(context, visible, source, t, key);
     if (source !== INITIAL && !sources.includes(source)) sources.push(source);
   }
 }
 
-/** Goes through the keys of the source or through the reads, whichever are fewer: this is where n^1.5 comes from. */
-function forceBySources(work: Work, t: number): void {
-  const { readKey } = work.observations;
-  const from = work.readStarts[t] as number;
-  const to = work.readStarts[t + 1] as number;
+/** Iterates over the smaller of the source's keys and the reader's keys, which gives the n^1.5 bound. */
+function forceBySources(context: Context, t: number): void {
+  const { readKey } = context.observations;
+  const from = context.readStarts[t] as number;
+  const to = context.readStarts[t + 1] as number;
   const sources = new Set<number>();
   const readsOf = new Map<number, number[]>();
   for (let read = from; read < to; read++) {
-    const source = sourceOf(work, read);
+    const source = sourceOf(context, read);
     if (source !== INITIAL) sources.add(source);
-    const known = readsOf.get(readKey[read] as number);
-    if (known === undefined) readsOf.set(readKey[read] as number, [read]);
-    else known.push(read);
+    const existing = readsOf.get(readKey[read] as number);
+    if (existing === undefined) readsOf.set(readKey[read] as number, [read]);
+    else existing.push(read);
   }
-  for (const seen of sources) {
-    const keys = work.keysWritten[seen] ?? [];
+  for (const visible of sources) {
+    const keys = context.keysWritten[visible] ?? [];
     const candidates = keys.length < readsOf.size ? keys : readsOf.keys();
     for (const key of candidates) {
-      if (!isWriter(work, seen, key)) continue;
-      for (const read of readsOf.get(key) ?? []) require(work, seen, sourceOf(work, read), t, key);
+      if (!isWriter(context, visible, key)) continue;
+      for (const read of readsOf.get(key) ?? []) requireOrder(context, visible, sourceOf(context, read), t, key);
     }
   }
 }
 
-/** The last write of the session is enough: those before it commit before it. */
-function forceBySessions(work: Work): void {
-  const { table, readKey } = work.observations;
+/** Only the session's last write of a key matters, since earlier writes commit before it. */
+function forceBySessions(context: Context): void {
+  const { table, readKey } = context.observations;
   const last = new Int32Array(table.keys.length).fill(-1);
-  for (const session of sessionsOf(work.observations)) {
+  for (const session of sessionsOf(context.observations)) {
     for (const t of session) {
-      for (let read = work.readStarts[t] as number; read < (work.readStarts[t + 1] as number); read++) {
+      for (let read = context.readStarts[t] as number; read < (context.readStarts[t + 1] as number); read++) {
         const key = readKey[read] as number;
-        const seen = last[key] as number;
-        if (seen >= 0) require(work, seen, sourceOf(work, read), t, key);
+        const visible = last[key] as number;
+        if (visible >= 0) requireOrder(context, visible, sourceOf(context, read), t, key);
       }
-      for (const key of work.keysWritten[t] ?? []) last[key] = t;
+      for (const key of context.keysWritten[t] ?? []) last[key] = t;
     }
-    for (const t of session) for (const key of work.keysWritten[t] ?? []) last[key] = -1;
+    for (const t of session) for (const key of context.keysWritten[t] ?? []) last[key] = -1;
   }
 }
 
-/** Vector clocks: how many transactions of each session each transaction knows of. */
-function forceCausal(work: Work, order: Components): string | undefined {
-  const { table, committed, readKey } = work.observations;
-  const sessions = sessionsOf(work.observations).filter((session) => session.length > 0);
+/** Uses vector clocks: for each transaction, the number of transactions of each session in its causal past. */
+function forceCausal(context: Context, order: Components): string | undefined {
+  const { table, committed, readKey } = context.observations;
+  const sessions = sessionsOf(context.observations).filter((session) => session.length > 0);
   const width = sessions.length;
-  if (table.size * width > MOST_CLOCK_ENTRIES)
+  if (table.size * width > CLOCK_ENTRIES_MAX)
     return `${table.size} transactions in ${width} sessions are too many for vector clocks`;
   const sessionOf = new Int32Array(table.size).fill(-1);
-  const placeOf = new Int32Array(table.size);
+  const positionOf = new Int32Array(table.size);
   sessions.forEach((session, s) => {
-    session.forEach((t, place) => {
+    session.forEach((t, position) => {
       sessionOf[t] = s;
-      placeOf[t] = place;
+      positionOf[t] = position;
     });
   });
-  const writers = writersBySession(work, sessions, width);
+  const writers = writersBySession(context, sessions, width);
   const clocks = new Int32Array(table.size * width);
   for (const t of topological(order, committed)) {
     const s = sessionOf[t] as number;
     const own = t * width;
-    const before = sessions[s]?.[(placeOf[t] as number) - 1];
-    if (before !== undefined) learn(clocks, own, before * width, width);
-    clocks[own + s] = placeOf[t] as number;
-    const first = work.readStarts[t] as number;
-    const end = work.readStarts[t + 1] as number;
+    const before = sessions[s]?.[(positionOf[t] as number) - 1];
+    if (before !== undefined) mergeClock(clocks, own, before * width, width);
+    clocks[own + s] = positionOf[t] as number;
+    const first = context.readStarts[t] as number;
+    const end = context.readStarts[t + 1] as number;
     for (let read = first; read < end; read++) {
-      const source = sourceOf(work, read);
+      const source = sourceOf(context, read);
       if (source === INITIAL || source === t) continue;
-      learn(clocks, own, source * width, width);
-      const theirs = own + (sessionOf[source] as number);
-      clocks[theirs] = Math.max(clocks[theirs] as number, (placeOf[source] as number) + 1);
+      mergeClock(clocks, own, source * width, width);
+      const sourceEntry = own + (sessionOf[source] as number);
+      clocks[sourceEntry] = Math.max(clocks[sourceEntry] as number, (positionOf[source] as number) + 1);
     }
-    if (!work.budget.spend(1 + (end - first) * width)) return work.budget.exhausted;
+    if (!context.budget.spend(1 + (end - first) * width)) return context.budget.exhausted;
     for (let read = first; read < end; read++) {
       const key = readKey[read] as number;
-      const source = sourceOf(work, read);
-      for (const { session, places } of writers[key] ?? []) {
+      const source = sourceOf(context, read);
+      for (const { session, positions } of writers[key] ?? []) {
         const bound = clocks[own + session] as number;
-        const seen = places[bisect(places.length, (place) => (places[place] as number) < bound) - 1];
-        if (seen !== undefined) require(work, sessions[session]?.[seen] as number, source, t, key);
+        const visible = positions[bisect(positions.length, (position) => (positions[position] as number) < bound) - 1];
+        if (visible !== undefined) requireOrder(context, sessions[session]?.[visible] as number, source, t, key);
       }
     }
   }
   return undefined;
 }
 
-function learn(clocks: Int32Array, own: number, other: number, width: number): void {
+function mergeClock(clocks: Int32Array, own: number, other: number, width: number): void {
   for (let s = 0; s < width; s++) {
     if ((clocks[other + s] as number) > (clocks[own + s] as number)) clocks[own + s] = clocks[other + s] as number;
   }
@@ -245,26 +246,30 @@ function learn(clocks: Int32Array, own: number, other: number, width: number): v
 
 interface SessionWriters {
   readonly session: number;
-  /** Places within the session, ascending. */
-  readonly places: number[];
+  /** Positions within the session, ascending. */
+  readonly positions: number[];
 }
 
-function writersBySession(work: Work, sessions: readonly (readonly number[])[], width: number): SessionWriters[][] {
-  const writers: SessionWriters[][] = work.observations.table.keys.map(() => []);
+function writersBySession(
+  context: Context,
+  sessions: readonly (readonly number[])[],
+  width: number,
+): SessionWriters[][] {
+  const writers: SessionWriters[][] = context.observations.table.keys.map(() => []);
   for (let session = 0; session < width; session++) {
-    sessions[session]?.forEach((t, place) => {
-      for (const key of work.keysWritten[t] ?? []) {
+    sessions[session]?.forEach((t, position) => {
+      for (const key of context.keysWritten[t] ?? []) {
         const list = writers[key];
         const last = list?.[list.length - 1];
-        if (last?.session === session) last.places.push(place);
-        else list?.push({ session, places: [place] });
+        if (last?.session === session) last.positions.push(position);
+        else list?.push({ session, positions: [position] });
       }
     });
   }
   return writers;
 }
 
-/** Components of an acyclic graph are its nodes, numbered against the edges. */
+/** In an acyclic graph each node is its own component, numbered in reverse topological order. */
 function topological(order: Components, committed: Uint8Array): Int32Array {
   const at = new Int32Array(order.count).fill(-1);
   for (let t = 0; t < order.of.length; t++) if (committed[t]) at[order.count - 1 - (order.of[t] as number)] = t;

@@ -23,7 +23,7 @@ const oneOf = (rng: Prng, inputs: Readonly<Record<string, () => Value>>) => (): 
 };
 const none = (): Value => null;
 
-/** Small values that repeat, or unique ones, for which the checker has polynomial shortcuts. */
+/** Generates either small repeating values or unique values, for which the checker has polynomial fast paths. */
 function values(rng: Prng): () => number {
   let last = 0;
   return rng.nextInt(2) === 0 ? () => ++last : () => 1 + rng.nextInt(2);
@@ -177,7 +177,7 @@ const transactions =
     };
   };
 
-/** A random state machine, often nondeterministic. Its verbs are those of a register, with another meaning. */
+/** A random state machine, often nondeterministic. It reuses the operation names of a register with other semantics. */
 function table(rng: Prng): ReferenceObject<string> {
   const state = (): string => pick(rng, ['p', 'q', 'r']);
   const rows = Array.from({ length: 3 + rng.nextInt(4) }, (_, index) => {
@@ -214,7 +214,7 @@ export const REFERENCE_OBJECTS: Readonly<Record<string, (rng: Prng) => Reference
   table,
 };
 
-/** Three clients use the object. A faulty one sometimes answers from, and continues with, an earlier state. */
+/** Records three clients using the object. A faulty object sometimes rolls back to an earlier state. */
 export function recordHistory(rng: Prng, object: ReferenceObject, length: number): History {
   const isFaulty = rng.nextInt(3) > 0;
   const states = [object.initial];
@@ -268,11 +268,11 @@ export function* finalStates(
   precedes: Precedes,
   state = object.initial,
 ): Generator<unknown> {
-  const left = operations.filter(({ outcome }) => outcome !== 'failed');
-  if (left.every(({ outcome }) => outcome === 'open')) yield state;
-  for (const operation of left) {
-    if (left.some((other) => precedes(other, operation))) continue;
-    const rest = left.filter((other) => other !== operation);
+  const remaining = operations.filter(({ outcome }) => outcome !== 'failed');
+  if (remaining.every(({ outcome }) => outcome === 'open')) yield state;
+  for (const operation of remaining) {
+    if (remaining.some((other) => precedes(other, operation))) continue;
+    const rest = remaining.filter((other) => other !== operation);
     for (const [next, output] of object.perform(state, operation))
       if (operation.outcome === 'open' || JSON.stringify(output) === JSON.stringify(operation.output))
         yield* finalStates(object, rest, precedes, next);

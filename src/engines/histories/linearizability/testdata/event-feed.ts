@@ -1,4 +1,4 @@
-/** Feeds a stream by hand: events are numbered as they come. */
+/** Feeds a stream in tests, numbering the events in order. */
 import type { Operation, Outcome, Value } from '../../history.ts';
 import type { LinearizabilityStream, StreamVerdict } from '../linearizability-stream.ts';
 
@@ -11,12 +11,12 @@ export class EventFeed {
     this.stream = stream;
   }
 
-  /** The number of the operation. */
-  invoke(asked: Pick<Operation, 'process' | 'f' | 'key' | 'input'>): number {
+  /** Returns the operation id. */
+  invoke(invocation: Pick<Operation, 'process' | 'f' | 'key' | 'input'>): number {
     const id = this.operations.length;
     const invoked = this.events++;
     const open = { output: null, outcome: 'open', completed: Infinity } as const;
-    const operation = { id, ...asked, ...open, invoked, invokedLine: invoked + 1 };
+    const operation = { id, ...invocation, ...open, invoked, invokedLine: invoked + 1 };
     this.operations.push(operation);
     this.stream.invoke(operation);
     return id;

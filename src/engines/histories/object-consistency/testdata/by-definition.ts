@@ -1,23 +1,23 @@
 /**
- * The weaker models by their definitions (see `object-models.ts`), for tests: tries every choice of the write that each
- * read saw, and every order. Sets of accesses are words of bits, as histories are small.
+ * Brute-force definitions of the weaker models (see `object-models.ts`), for tests: tries every reads-from relation and
+ * every order. Histories are small, so sets of accesses are bitmasks.
  */
 import type { Value } from '../../history.ts';
 import type { ObjectModel } from '../object-models.ts';
 
-/** A read, a write, or both, of one register. Given in the order in which each process issued them. */
+/** A read, a write, or both, of one register. Accesses are listed in program order. */
 export interface Access {
   readonly process: number;
   readonly key: number;
-  readonly found?: Value;
-  readonly left?: Value;
-  /** It may have happened or not. */
+  readonly readValue?: Value;
+  readonly writtenValue?: Value;
+  /** Whether the access may or may not have taken effect. */
   readonly isOpen: boolean;
 }
 
-/** By access the write that it saw; INITIAL, or undefined for what reads nothing or did not happen. */
-type Seen = readonly (number | undefined)[];
-/** By access the set of those that come before it. */
+/** For each access, the write it observed: an index, INITIAL, or undefined if it does not read or did not happen. */
+type ReadsFrom = readonly (number | undefined)[];
+/** For each access, the set of its predecessors. */
 type Before = readonly number[];
 
 const INITIAL = -1;
@@ -25,94 +25,95 @@ const INITIAL = -1;
 export function modelsByDefinition(accesses: readonly Access[]): ReadonlySet<ObjectModel> {
   const bits = (isIn: (access: Access, index: number) => boolean): number =>
     accesses.reduce((set, access, index) => (isIn(access, index) ? set | (1 << index) : set), 0);
-  const reads = bits(({ found }) => found !== undefined);
-  const writes = bits(({ left }) => left !== undefined);
-  const issued: Before = accesses.map(({ process }, index) =>
+  const reads = bits(({ readValue }) => readValue !== undefined);
+  const writes = bits(({ writtenValue }) => writtenValue !== undefined);
+  const programOrder: Before = accesses.map(({ process }, index) =>
     bits((other, at) => at < index && other.process === process),
   );
   const owners = [...new Set(accesses.map(({ process }) => process))].map((owner) =>
     bits(({ process }) => process === owner),
   );
-  const eachView = (pairs: (own: number) => Before, seen?: Seen): boolean =>
-    owners.every((own) => hasOrder(accesses, own | writes, pairs(own), own, seen));
-  const pairs = (isKept: (a: number) => number): Before => issued.map((before, a) => before & isKept(a));
+  const eachView = (pairs: (own: number) => Before, readsFrom?: ReadsFrom): boolean =>
+    owners.every((own) => hasOrder(accesses, own | writes, pairs(own), own, readsFrom));
+  const pairs = (isKept: (a: number) => number): Before => programOrder.map((before, a) => before & isKept(a));
   const ifIn = (set: number, a: number, kept: number): number => ((set >> a) & 1 ? kept : 0);
   const ownReads = (own: number) => pairs((a) => ifIn(own & reads, a, reads));
 
-  const found = new Set<ObjectModel>();
-  if (hasOrder(accesses, ~0, issued, ~0)) found.add('sequential');
-  if (eachView(() => issued)) found.add('pram');
-  if (eachView((own) => pairs((a) => ifIn(own, a, writes)))) found.add('read-your-writes');
-  if (eachView(ownReads)) found.add('monotonic-reads');
+  const models = new Set<ObjectModel>();
+  if (hasOrder(accesses, ~0, programOrder, ~0)) models.add('sequential');
+  if (eachView(() => programOrder)) models.add('pram');
+  if (eachView((own) => pairs((a) => ifIn(own, a, writes)))) models.add('read-your-writes');
+  if (eachView(ownReads)) models.add('monotonic-reads');
   if (eachView((own) => pairs((a) => ifIn(own & reads, a, reads) | ifIn(writes, a, writes)))) {
-    found.add('monotonic-writes');
+    models.add('monotonic-writes');
   }
-  for (const seen of choicesOf(accesses)) {
-    const sources: Before = seen.map((source = INITIAL) => (source === INITIAL ? 0 : 1 << source));
-    const follows = issued.map((before, a) => ifIn(writes, a, union(before | (1 << a), sources)));
-    if (eachView((own) => ownReads(own).map((before, a) => before | (follows[a] as number)), seen)) {
-      found.add('writes-follow-reads');
+  for (const readsFrom of choicesOf(accesses)) {
+    const sources: Before = readsFrom.map((source = INITIAL) => (source === INITIAL ? 0 : 1 << source));
+    const follows = programOrder.map((before, a) => ifIn(writes, a, union(before | (1 << a), sources)));
+    if (eachView((own) => ownReads(own).map((before, a) => before | (follows[a] as number)), readsFrom)) {
+      models.add('writes-follow-reads');
     }
-    const causes = closure(issued.map((before, a) => before | (sources[a] as number)));
+    const causes = closure(programOrder.map((before, a) => before | (sources[a] as number)));
     if (causes.some((before, a) => (before >> a) & 1)) continue;
-    if (eachView(() => causes, seen)) found.add('causal-memory');
+    if (eachView(() => causes, readsFrom)) models.add('causal-memory');
     const isExplained = causes.every((before, a) =>
-      hasOrder(accesses, (before & writes) | (1 << a), causes, 1 << a, seen),
+      hasOrder(accesses, (before & writes) | (1 << a), causes, 1 << a, readsFrom),
     );
-    if (isExplained) found.add('causal');
-    if (hasArbitration(accesses, writes, causes, seen)) found.add('causal-convergence');
+    if (isExplained) models.add('causal');
+    if (hasArbitration(accesses, writes, causes, readsFrom)) models.add('causal-convergence');
   }
-  return found;
+  return models;
 }
 
 /**
- * One order of some accesses in which those that tell return what they found, or saw what they are said to have seen.
+ * Whether `members` have an order in which every read in `checkedReads` returns its value or observes its assigned
+ * write.
  */
-function hasOrder(accesses: readonly Access[], some: number, before: Before, tells: number, seen?: Seen): boolean {
-  const place = (left: number, last: readonly (number | undefined)[]): boolean =>
-    accesses.every((access, a) => !((left >> a) & 1) || (access.isOpen && seen?.includes(a) !== true)) ||
-    accesses.some(({ key, found, left: value }, a) => {
-      if (!((left >> a) & 1) || (left & (before[a] as number)) !== 0) return false;
+function hasOrder(accesses: readonly Access[], members: number, before: Before, checkedReads: number, readsFrom?: ReadsFrom): boolean {
+  const extend = (remaining: number, last: readonly (number | undefined)[]): boolean =>
+    accesses.every((access, a) => !((remaining >> a) & 1) || (access.isOpen && readsFrom?.includes(a) !== true)) ||
+    accesses.some(({ key, readValue, writtenValue: value }, a) => {
+      if (!((remaining >> a) & 1) || (remaining & (before[a] as number)) !== 0) return false;
       const writer = last[key] ?? INITIAL;
-      if ((tells >> a) & 1 && found !== undefined) {
-        if (seen === undefined && (accesses[writer]?.left ?? null) !== found) return false;
-        if (seen?.[a] !== undefined && writer !== seen[a]) return false;
+      if ((checkedReads >> a) & 1 && readValue !== undefined) {
+        if (readsFrom === undefined && (accesses[writer]?.writtenValue ?? null) !== readValue) return false;
+        if (readsFrom?.[a] !== undefined && writer !== readsFrom[a]) return false;
       }
       const after = value === undefined ? last : last.with(key, a);
-      return place(left & ~(1 << a), after);
+      return extend(remaining & ~(1 << a), after);
     });
-  return place(some & ((1 << accesses.length) - 1), [undefined, undefined, undefined]);
+  return extend(members & ((1 << accesses.length) - 1), [undefined, undefined, undefined]);
 }
 
-/** One order of all writes in which everybody saw the last that came before it. */
-function hasArbitration(accesses: readonly Access[], writes: number, causes: Before, seen: Seen): boolean {
-  const place = (left: number, order: readonly number[]): boolean => {
-    if (left === 0) {
+/** Whether one order of all writes exists in which every read observes the last write in its causal past. */
+function hasArbitration(accesses: readonly Access[], writes: number, causes: Before, readsFrom: ReadsFrom): boolean {
+  const extend = (remaining: number, order: readonly number[]): boolean => {
+    if (remaining === 0) {
       return accesses.every(({ key }, a) => {
         const last = order.findLast((write) => accesses[write]?.key === key && ((causes[a] as number) >> write) & 1);
-        return seen[a] === undefined || seen[a] === (last ?? INITIAL);
+        return readsFrom[a] === undefined || readsFrom[a] === (last ?? INITIAL);
       });
     }
     return accesses.some(
-      (_, a) => (left >> a) & 1 && (left & (causes[a] as number)) === 0 && place(left & ~(1 << a), [...order, a]),
+      (_, a) => (remaining >> a) & 1 && (remaining & (causes[a] as number)) === 0 && extend(remaining & ~(1 << a), [...order, a]),
     );
   };
-  return place(writes, []);
+  return extend(writes, []);
 }
 
-function choicesOf(accesses: readonly Access[]): readonly Seen[] {
-  let choices: Seen[] = [[]];
-  for (const [index, { key, found, isOpen }] of accesses.entries()) {
-    const sources: (number | undefined)[] = found === null ? [INITIAL] : [];
+function choicesOf(accesses: readonly Access[]): readonly ReadsFrom[] {
+  let choices: ReadsFrom[] = [[]];
+  for (const [index, { key, readValue, isOpen }] of accesses.entries()) {
+    const sources: (number | undefined)[] = readValue === null ? [INITIAL] : [];
     for (const [at, other] of accesses.entries()) {
-      if (found !== undefined && at !== index && other.key === key && other.left === found) sources.push(at);
+      if (readValue !== undefined && at !== index && other.key === key && other.writtenValue === readValue) sources.push(at);
     }
-    if (found === undefined || isOpen) sources.push(undefined);
-    choices = choices.flatMap((seen) => sources.map((source) => [...seen, source]));
+    if (readValue === undefined || isOpen) sources.push(undefined);
+    choices = choices.flatMap((readsFrom) => sources.map((source) => [...readsFrom, source]));
   }
-  // Nobody sees a compare-and-set that did not happen.
-  return choices.filter((seen) =>
-    accesses.every(({ found }, a) => found === undefined || seen[a] !== undefined || !seen.includes(a)),
+  // A compare-and-set that did not happen cannot be observed.
+  return choices.filter((readsFrom) =>
+    accesses.every(({ readValue }, a) => readValue === undefined || readsFrom[a] !== undefined || !readsFrom.includes(a)),
   );
 }
 

@@ -1,37 +1,36 @@
 /**
- * The definitions taken at their word, for tests: tries every set of open transactions that may have committed and
- * every order of commits. Factorial; for histories of six transactions. Shares nothing with the checker but the form of
- * a history.
+ * A brute-force reference checker for tests: tries every subset of the open transactions and every commit order.
+ * Factorial time, so it suits histories of about six transactions. Shares only the history type with the real checker.
  */
 import type { History, MicroOperation, Operation, Value } from '../../history.ts';
 
-export type PlainModel =
+export type ReferenceModel =
   | 'read-committed'
-  /** Of Biswas and Enea. */
+  /** Read committed as defined by Biswas and Enea. */
   | 'monotonic-read-committed'
   | 'read-atomic'
   | 'causal'
   | 'prefix'
   | 'snapshot-isolation'
   | 'serializable';
-export type PlainOrder = 'none' | 'session' | 'realtime';
+export type ReferenceOrder = 'none' | 'session' | 'realtime';
 
 interface Transaction {
   readonly operation: Operation;
-  /** Reads of what the transaction had not written: key and what was seen. */
+  /** External reads: the key and the observed value. */
   readonly reads: readonly (readonly [key: string, seen: string])[];
-  /** Whole lists that were read, own elements with them: each shows how the key's list begins. */
+  /** The lists that were read, including own elements. Each must be a prefix of the key's final list. */
   readonly lists: readonly (readonly [key: string, list: readonly Value[]])[];
   readonly finalWrites: ReadonlyMap<string, readonly Value[]>;
-  /** It saw its own writes, and the same whenever it read a key again. */
+  /** Whether the transaction observed its own writes and had repeatable reads. */
   readonly isSelfConsistent: boolean;
 }
 
-export function someCommitOrder(history: History, model: PlainModel, order: PlainOrder): boolean {
-  const certain = history.operations.filter(({ outcome }) => outcome === 'ok');
+export function someCommitOrder(history: History, model: ReferenceModel, order: ReferenceOrder): boolean {
+  const committed = history.operations.filter(({ outcome }) => outcome === 'ok');
   const open = history.operations.filter(({ outcome }) => outcome === 'open');
   for (let mask = 0; mask < 1 << open.length; mask++) {
-    const chosen = [...certain, ...open.filter((_, index) => (mask >> index) & 1)].map(digest);
+    const chosen = [...committed, ...open.filter((_, index) => (mask >> index) & 1)].map(digest);
     if (model !== 'read-committed' && chosen.some((t) => needsSelfConsistency(model) && !t.isSelfConsistent))
       return false;
     if (permutations(chosen).some((commits) => respects(commits, order) && satisfies(commits, model, order)))
@@ -40,7 +39,7 @@ export function someCommitOrder(history: History, model: PlainModel, order: Plai
   return false;
 }
 
-function needsSelfConsistency(model: PlainModel): boolean {
+function needsSelfConsistency(model: ReferenceModel): boolean {
   return model !== 'read-committed' && model !== 'monotonic-read-committed';
 }
 
@@ -49,29 +48,29 @@ function digest(operation: Operation): Transaction {
   const reads: [string, string][] = [];
   const lists: [string, readonly Value[]][] = [];
   const own = new Map<string, Value[]>();
-  const foreign = new Map<string, string>();
+  const externalReads = new Map<string, string>();
   let isSelfConsistent = true;
   let isRegister = false;
   for (const [f, rawKey, value] of source as unknown as readonly MicroOperation[]) {
     const key = JSON.stringify(rawKey);
-    const mine = own.get(key);
+    const ownWrites = own.get(key);
     if (f === 'w') isRegister = true;
     if (f === 'w') own.set(key, [value]);
-    else if (f === 'append') own.set(key, [...(mine ?? []), value]);
+    else if (f === 'append') own.set(key, [...(ownWrites ?? []), value]);
     else if (operation.outcome === 'ok') {
       const list = Array.isArray(value) ? (value as Value[]) : undefined;
       if (list !== undefined) lists.push([key, list]);
       let seen = value;
-      if (mine !== undefined && list !== undefined) {
-        isSelfConsistent &&= JSON.stringify(list.slice(list.length - mine.length)) === JSON.stringify(mine);
-        seen = list.slice(0, Math.max(0, list.length - mine.length));
-      } else if (mine !== undefined && (isRegister || value === null)) {
-        isSelfConsistent &&= value === mine[0] && isRegister;
+      if (ownWrites !== undefined && list !== undefined) {
+        isSelfConsistent &&= JSON.stringify(list.slice(list.length - ownWrites.length)) === JSON.stringify(ownWrites);
+        seen = list.slice(0, Math.max(0, list.length - ownWrites.length));
+      } else if (ownWrites !== undefined && (isRegister || value === null)) {
+        isSelfConsistent &&= value === ownWrites[0] && isRegister;
         continue;
       }
       const text = JSON.stringify(Array.isArray(seen) && seen.length === 0 ? null : seen);
-      isSelfConsistent &&= (foreign.get(key) ?? text) === text;
-      foreign.set(key, text);
+      isSelfConsistent &&= (externalReads.get(key) ?? text) === text;
+      externalReads.set(key, text);
       reads.push([key, text]);
     }
   }
@@ -85,17 +84,17 @@ function permutations<T>(items: readonly T[]): T[][] {
   );
 }
 
-function mustPrecede(a: Transaction, b: Transaction, order: PlainOrder): boolean {
+function mustPrecede(a: Transaction, b: Transaction, order: ReferenceOrder): boolean {
   if (order === 'none') return false;
   if (order === 'realtime') return a.operation.completed < b.operation.invoked;
   return a.operation.process === b.operation.process && a.operation.id < b.operation.id;
 }
 
-function respects(commits: readonly Transaction[], order: PlainOrder): boolean {
+function respects(commits: readonly Transaction[], order: ReferenceOrder): boolean {
   return commits.every((b, later) => commits.slice(later + 1).every((a) => !mustPrecede(a, b, order)));
 }
 
-/** What a key reads as after the first so many commits, and the commit that made it so. */
+/** The value of a key after the first `count` commits, and the index of its last writer. */
 function stateAfter(commits: readonly Transaction[], count: number, key: string): { seen: string; writer: number } {
   let list: Value[] = [];
   let seen = 'null';
@@ -115,13 +114,13 @@ function usesLists({ operation }: Transaction): boolean {
   return (operation.input as unknown as readonly MicroOperation[]).some(([f]) => f === 'append');
 }
 
-function satisfies(commits: readonly Transaction[], model: PlainModel, order: PlainOrder): boolean {
-  if (!commits.every(({ lists }) => lists.every(([key, list]) => beginsSo(commits, key, list)))) return false;
-  if (model === 'serializable') return commits.every((_, at) => readsFit(commits, at, at));
+function satisfies(commits: readonly Transaction[], model: ReferenceModel, order: ReferenceOrder): boolean {
+  if (!commits.every(({ lists }) => lists.every(([key, list]) => isPrefixOfAppends(commits, key, list)))) return false;
+  if (model === 'serializable') return commits.every((_, at) => readsMatch(commits, at, at));
   if (model === 'prefix' || model === 'snapshot-isolation') {
     return commits.every((t, at) =>
       snapshots(commits, t, at, order).some((snapshot) => {
-        if (!readsFit(commits, at, snapshot)) return false;
+        if (!readsMatch(commits, at, snapshot)) return false;
         if (model === 'prefix') return true;
         return commits
           .slice(snapshot, at)
@@ -132,17 +131,17 @@ function satisfies(commits: readonly Transaction[], model: PlainModel, order: Pl
   return satisfiesVisibility(commits, model, order);
 }
 
-function beginsSo(commits: readonly Transaction[], key: string, list: readonly Value[]): boolean {
-  const whole = commits.flatMap(({ finalWrites }) => finalWrites.get(key) ?? []);
-  return JSON.stringify(whole.slice(0, list.length)) === JSON.stringify(list);
+function isPrefixOfAppends(commits: readonly Transaction[], key: string, list: readonly Value[]): boolean {
+  const allAppends = commits.flatMap(({ finalWrites }) => finalWrites.get(key) ?? []);
+  return JSON.stringify(allAppends.slice(0, list.length)) === JSON.stringify(list);
 }
 
-function readsFit(commits: readonly Transaction[], at: number, snapshot: number): boolean {
+function readsMatch(commits: readonly Transaction[], at: number, snapshot: number): boolean {
   return (commits[at] as Transaction).reads.every(([key, seen]) => stateAfter(commits, snapshot, key).seen === seen);
 }
 
-/** The snapshot is that of the first so many commits, and holds all that must precede. */
-function snapshots(commits: readonly Transaction[], t: Transaction, at: number, order: PlainOrder): number[] {
+/** The valid snapshots of `t`, as lengths of commit prefixes that include all its required predecessors. */
+function snapshots(commits: readonly Transaction[], t: Transaction, at: number, order: ReferenceOrder): number[] {
   const choices: number[] = [];
   for (let snapshot = 0; snapshot <= at; snapshot++) {
     if (commits.slice(snapshot, at).every((other) => !mustPrecede(other, t, order))) choices.push(snapshot);
@@ -150,8 +149,8 @@ function snapshots(commits: readonly Transaction[], t: Transaction, at: number, 
   return choices;
 }
 
-/** Each read sees the state after some commit; which one tells from whom it read. */
-function satisfiesVisibility(commits: readonly Transaction[], model: PlainModel, order: PlainOrder): boolean {
+/** Each read must observe the state after some commit, which identifies the writer it read from. */
+function satisfiesVisibility(commits: readonly Transaction[], model: ReferenceModel, order: ReferenceOrder): boolean {
   const sources: number[][] = [];
   for (let at = 0; at < commits.length; at++) {
     const from: number[] = [];
@@ -174,8 +173,8 @@ function seesNothingNewer(
   commits: readonly Transaction[],
   sources: readonly (readonly number[])[],
   at: number,
-  model: PlainModel,
-  order: PlainOrder,
+  model: ReferenceModel,
+  order: ReferenceOrder,
 ): boolean {
   const reads = (commits[at] as Transaction).reads;
   const own = sources[at] as readonly number[];
@@ -194,7 +193,7 @@ function addVisible(
   commits: readonly Transaction[],
   sources: readonly (readonly number[])[],
   at: number,
-  order: PlainOrder,
+  order: ReferenceOrder,
   isTransitive: boolean,
   visible: Set<number>,
 ): void {

@@ -1,4 +1,4 @@
-/** Random small histories of transactions for tests: a plausible store that now and then shows something else. */
+/** Random small transactional histories for tests, from a simulated store that occasionally returns a wrong value. */
 import type { Prng } from '../../../../kernel/prng.ts';
 import type { History, Operation, Outcome, Value } from '../../history.ts';
 import type { Workload } from '../transaction-table.ts';
@@ -8,16 +8,17 @@ export interface TransactionShape {
   readonly transactions: number;
   readonly processes: number;
   readonly keys: number;
-  readonly most: number;
-  /** Of ten reads, so many show an older or otherwise wrong state. */
+  /** Maximum number of micro-operations per transaction. */
+  readonly microOperationsMax: number;
+  /** Out of ten reads, the number that return a stale or otherwise wrong value. */
   readonly wrongInTen: number;
-  /** Of ten transactions, so many fail and so many stay open. */
+  /** Out of ten transactions, the numbers that fail and that stay open. */
   readonly failedInTen: number;
   readonly openInTen: number;
 }
 
-/** A read that is to show any state its key ever had, once these are known. */
-interface Wrong {
+/** A read whose result is replaced by a random state of its key once all states are known. */
+interface FaultyRead {
   readonly output: Value[];
   readonly index: number;
   readonly key: number;
@@ -25,21 +26,21 @@ interface Wrong {
 
 type Draft = { -readonly [Name in keyof Operation]: Operation[Name] };
 
-export function randomTransactions(prng: Prng, shape: TransactionShape): History {
+export function randomTransactions(rng: Prng, shape: TransactionShape): History {
   const operations: Draft[] = [];
   const running: (Draft | undefined)[] = Array.from({ length: shape.processes });
   const names = running.map((_, index) => index);
-  /** By key: all lists or values there ever were, and those of attempts that came to nothing. */
+  /** Every state of each key, including some from transactions that did not take effect. */
   const states: Value[][] = Array.from({ length: shape.keys }, () => [null]);
-  const wrong: Wrong[] = [];
+  const faultyReads: FaultyRead[] = [];
   let event = 0;
   let nextName = shape.processes;
   while (operations.length < shape.transactions || running.some((draft) => draft !== undefined)) {
-    const at = prng.nextInt(shape.processes);
+    const at = rng.nextInt(shape.processes);
     const draft = running[at];
     if (draft === undefined) {
       if (operations.length === shape.transactions) continue;
-      const opened = invoke(prng, shape, states, wrong, operations.length, names[at] ?? 0, event++);
+      const opened = invoke(rng, shape, states, faultyReads, operations.length, names[at] ?? 0, event++);
       operations.push(opened);
       running[at] = opened;
       continue;
@@ -48,36 +49,36 @@ export function randomTransactions(prng: Prng, shape: TransactionShape): History
     if (draft.outcome === 'open') names[at] = nextName++;
     else draft.completed = event++;
   }
-  for (const { output, index, key } of wrong) {
+  for (const { output, index, key } of faultyReads) {
     const possible = states[key] ?? [];
-    output[index] = ['r', key, possible[prng.nextInt(possible.length)] ?? null];
+    output[index] = ['r', key, possible[rng.nextInt(possible.length)] ?? null];
   }
   return { operations, processes: Array.from({ length: nextName }, (_, index) => `${index}`), remarks: [] };
 }
 
 /** The transaction takes effect at its invocation. */
 function invoke(
-  prng: Prng,
+  rng: Prng,
   shape: TransactionShape,
   states: Value[][],
-  wrong: Wrong[],
+  faultyReads: FaultyRead[],
   id: number,
   process: number,
   event: number,
 ): Draft {
-  const outcome = outcomeOf(prng, shape);
-  const takesEffect = outcome === 'ok' || (outcome === 'open' && prng.nextInt(2) === 0);
+  const outcome = outcomeOf(rng, shape);
+  const takesEffect = outcome === 'ok' || (outcome === 'open' && rng.nextInt(2) === 0);
   const isList = shape.workload === 'list-append';
   const input: Value[] = [];
   const output: Value[] = [];
   const written = new Map<number, Value>();
   const read = new Set<number>();
-  const length = 1 + prng.nextInt(shape.most);
+  const length = 1 + rng.nextInt(shape.microOperationsMax);
   for (let index = 0; index < length; index++) {
-    const key = prng.nextInt(shape.keys);
+    const key = rng.nextInt(shape.keys);
     const history = states[key] ?? [];
     const now = written.get(key) ?? history[history.length - 1] ?? null;
-    if (prng.nextInt(2) === 0) {
+    if (rng.nextInt(2) === 0) {
       const value = id * 10 + index;
       const micro = [isList ? 'append' : 'w', key, value];
       input.push(micro);
@@ -85,17 +86,17 @@ function invoke(
       written.set(key, isList ? [...((now ?? []) as Value[]), value] : value);
       continue;
     }
-    // A second read of a key that shows something else is wrong under nearly every model: rarely.
-    const isAgain = written.has(key) || read.has(key);
-    if (prng.nextInt(10) < shape.wrongInTen && (!isAgain || prng.nextInt(8) === 0)) wrong.push({ output, index, key });
+    // A wrong repeated read violates nearly every model, so keep it rare.
+    const isRepeated = written.has(key) || read.has(key);
+    if (rng.nextInt(10) < shape.wrongInTen && (!isRepeated || rng.nextInt(8) === 0)) faultyReads.push({ output, index, key });
     read.add(key);
     input.push(['r', key, null]);
     output.push(['r', key, now]);
   }
-  // A failed attempt is seen now and then, which is wrong; one that came to nothing is not the present state.
+  // Aborted writes occasionally become readable, but never become the current state.
   for (const [key, value] of written) {
     if (takesEffect) states[key]?.push(value);
-    else if (prng.nextInt(4) === 0) states[key]?.splice(0, 0, value);
+    else if (rng.nextInt(4) === 0) states[key]?.splice(0, 0, value);
   }
   return {
     id,
@@ -111,8 +112,8 @@ function invoke(
   };
 }
 
-function outcomeOf(prng: Prng, { failedInTen, openInTen }: TransactionShape): Outcome {
-  const chance = prng.nextInt(10);
+function outcomeOf(rng: Prng, { failedInTen, openInTen }: TransactionShape): Outcome {
+  const chance = rng.nextInt(10);
   if (chance < failedInTen) return 'failed';
   return chance < failedInTen + openInTen ? 'open' : 'ok';
 }

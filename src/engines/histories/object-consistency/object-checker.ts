@@ -1,0 +1,162 @@
+/** Checks one history against one consistency model at a time, and explains violations with a small counterexample. */
+import { type Budget, shareOf } from '../../../kernel/budget.ts';
+import { minimiseViolation, minimize } from '../explanation/minimise-history.ts';
+import type { History, Operation } from '../history.ts';
+import type { CheckFunction } from '../linearizability/culprit.ts';
+import { sourceLabels } from '../linearizability/explain-violation.ts';
+import { checkLinearizability } from '../linearizability/linearizability.ts';
+import { interpretAll } from '../linearizability/partition.ts';
+import { type ModelSpec, modelOf } from '../models/catalogue.ts';
+import type { ActionEntry, Model } from '../models/model.ts';
+import { explainConflict } from './explain-conflict.ts';
+import type { OrderProblem } from './legal-order-search.ts';
+import type { ObjectModel } from './object-models.ts';
+import {
+  SEARCHED_VIEWS,
+  type SearchedView,
+  searchSequentialOrder,
+  searchViews,
+  viewsUnsupportedReason,
+} from './object-views.ts';
+import { checkRegisters, type RegisterConflict, unambiguousSources } from './reads-from-search.ts';
+import { type RegisterTable, registerTable } from './register-table.ts';
+import { findSequentialConflict, type ViewModel } from './register-views.ts';
+
+export type ModelResult =
+  | { readonly verdict: 'holds' }
+  | { readonly verdict: 'violated'; readonly sentence: string; readonly operations: readonly Operation[] }
+  | { readonly verdict: 'unknown'; readonly reason: string };
+
+/**
+ * Computing the precedence order of reads and writes takes cubic time, which reaches seconds above this size. The
+ * searches are bounded by their budget instead.
+ */
+const REGISTER_OPERATIONS_MAX = 2_000;
+const OPERATIONS_MAX = 20_000;
+const STEPS_TO_EXPLAIN = 200_000;
+const STEPS_PER_CHECK = 10_000;
+
+const LISTED_OPERATIONS_MAX = 8;
+const NO_SOURCES = 'the reads-from relation is known only for reads and writes of single registers';
+
+export class ObjectChecker {
+  private readonly history: History;
+  private readonly spec: ModelSpec;
+  private readonly model: Model;
+  private readonly actions: readonly ActionEntry[];
+  private readonly table: RegisterTable | undefined;
+
+  constructor(history: History, spec: ModelSpec) {
+    this.history = history;
+    this.spec = spec;
+    this.model = modelOf(spec);
+    this.actions = interpretAll(history.operations, this.model);
+    this.table = registerTable(this.actions, this.model);
+  }
+
+  check(model: ObjectModel, budget: Budget): ModelResult {
+    if (model === 'linearizable') return this.linearizable(budget);
+    const { length } = this.actions;
+    const limit = this.table === undefined ? OPERATIONS_MAX : REGISTER_OPERATIONS_MAX;
+    if (length > limit) return unknown(`${length} operations are too many (at most ${limit})`);
+    if (model === 'sequential') return this.sequential(budget);
+    return this.table === undefined ? this.views(model, budget) : this.registers(model, this.table, budget);
+  }
+
+  private linearizable(budget: Budget): ModelResult {
+    const result = checkLinearizability(this.history, this.spec, {}, budget);
+    if (result.verdict === 'holds') return { verdict: 'holds' };
+    if (result.violation === undefined) return unknown(result.unknown?.sentence);
+    const { operations } = minimiseViolation(result.violation, this.spec, shareOf(budget, STEPS_TO_EXPLAIN));
+    return { verdict: 'violated', sentence: result.violation.sentence, operations };
+  }
+
+  /** Derives the forced orderings first: they refute quickly, and otherwise constrain the search. */
+  private sequential(budget: Budget): ModelResult {
+    const { table, actions, model } = this;
+    const order = table && this.forcedOrder(table);
+    if (order !== undefined && 'conflict' in order) return this.toViolation(order.conflict, table as RegisterTable);
+    const pairs = order?.pairs ?? [];
+    const result = searchSequentialOrder(actions, model, pairs, budget);
+    if (result.verdict === 'unknown') return unknown(result.reason);
+    if (result.verdict === 'holds') return { verdict: 'holds' };
+    const check: CheckFunction = (subset) =>
+      searchSequentialOrder(subset, model, [], shareOf(budget, STEPS_PER_CHECK)).verdict;
+    return this.minimizedViolation(
+      actions,
+      check,
+      budget,
+      'no order of these operations respects the order within each process',
+    );
+  }
+
+  private forcedOrder(table: RegisterTable): { conflict: RegisterConflict } | { pairs: OrderProblem['pairs'] } {
+    const { sources, unwritten } = unambiguousSources(table);
+    const common = { process: 0, sources, isOnlyChoice: true };
+    if (unwritten !== undefined) return { conflict: { kind: 'unwritten', read: unwritten, ...common } };
+    const result = findSequentialConflict(table, sources);
+    if ('kind' in result) return { conflict: { ...result, ...common } };
+    return { pairs: result.edges.map(({ from, to }) => [from, to]) };
+  }
+
+  private registers(viewModel: ViewModel, table: RegisterTable, budget: Budget): ModelResult {
+    const { verdict, conflict, reason } = checkRegisters(viewModel, table, budget);
+    if (conflict !== undefined) return this.toViolation(conflict, table);
+    return verdict === 'holds' ? { verdict } : unknown(reason);
+  }
+
+  private toViolation(conflict: RegisterConflict, table: RegisterTable): ModelResult {
+    return { verdict: 'violated', ...explainConflict(conflict, table, this.history) };
+  }
+
+  private views(viewModel: ViewModel, budget: Budget): ModelResult {
+    const { actions, model } = this;
+    if (!isSearched(viewModel)) return unknown(NO_SOURCES);
+    const reason = viewsUnsupportedReason(actions, model);
+    if (reason !== undefined) return unknown(reason);
+    const result = searchViews(viewModel, actions, model, budget);
+    if (result.verdict === 'unknown') return unknown(result.reason);
+    if (result.verdict === 'holds') return { verdict: 'holds' };
+    const name = this.history.processes[result.process ?? -1] ?? result.process;
+    const check: CheckFunction = (subset) =>
+      searchViews(viewModel, subset, model, shareOf(budget, STEPS_PER_CHECK)).verdict;
+    return this.minimizedViolation(
+      actions,
+      check,
+      budget,
+      `no order of these operations explains what process ${name} observed`,
+    );
+  }
+
+  private minimizedViolation(
+    actions: readonly ActionEntry[],
+    check: CheckFunction,
+    budget: Budget,
+    headline: string,
+  ): ModelResult {
+    const { model } = this;
+    const naming = sourceLabels(this.history);
+    const { operations } = minimize(actions, undefined, model, check, shareOf(budget, STEPS_TO_EXPLAIN));
+    const descriptions = interpretAll(operations, model)
+      .slice(0, LISTED_OPERATIONS_MAX)
+      .map(
+        ({ action, operation }) =>
+          `${naming.process(operation)} ${model.describe(action)} (${naming.place(operation)})`,
+      );
+    const more = operations.length - descriptions.length;
+    return {
+      verdict: 'violated',
+      // A partial list would not prove anything.
+      sentence: more <= 0 ? `${headline}: ${descriptions.join('; ')}` : `${headline} (${operations.length} operations)`,
+      operations,
+    };
+  }
+}
+
+function unknown(reason = ''): ModelResult {
+  return { verdict: 'unknown', reason };
+}
+
+function isSearched(model: ViewModel): model is SearchedView {
+  return SEARCHED_VIEWS.some((searched) => searched === model);
+}

@@ -1,0 +1,143 @@
+/**
+ * Checks a history that is too large for memory while reading it. Only linearizability is supported. A violation
+ * reports the culprit and the possible states, but no minimal counterexample.
+ */
+
+import type { Operation } from '../../src/engines/histories/history.ts';
+import {
+  LinearizabilityStream,
+  type StreamVerdict,
+} from '../../src/engines/histories/linearizability/linearizability-stream.ts';
+import { MapWatcher } from '../../src/engines/histories/readers/map-watcher.ts';
+import { type HistoryStream, openHistory, type ReadOptions } from '../../src/engines/histories/readers/read-history.ts';
+import { defined } from '../../src/kernel/defined.ts';
+import { fail } from '../../src/kernel/failure.ts';
+import { plural } from '../../src/kernel/format.ts';
+import { withIgnored } from '../../src/kernel/ignored-when.ts';
+import { withNotes } from '../../src/kernel/verdict.ts';
+import { type ObjectPlan, planCheck } from './check-plan.ts';
+import { Coverage } from './coverage.ts';
+import type { HistoryContext } from './history-case.ts';
+import { type DraftReport, withVerdict } from './history-verdict.ts';
+import { ignoredArguments, ignoredWhileStreaming } from './ignored.ts';
+import { reportedOperation, skippedInputNotes, summarizeRemarks } from './input-summary.ts';
+import { cited } from './references.ts';
+import { readWriteExercise } from './requirements.ts';
+import type { HistoryReport, HistoryRequest } from './schema.ts';
+
+/** Number of leading operations used to infer the model. */
+const SAMPLE_MAX = 20_000;
+
+/** `chunks` are read twice. */
+export function checkStreaming(
+  chunks: Iterable<string>,
+  options: ReadOptions,
+  input: HistoryRequest,
+  context: HistoryContext,
+): HistoryReport {
+  const plan = planFromSample(openHistory(chunks, options), input);
+  const watcher = new MapWatcher(input.map);
+  const source = openHistory(watcher.watch(chunks), options);
+  const stream = new LinearizabilityStream(plan.spec, context.budget);
+  const coverage = new Coverage(plan);
+  const counts = { total: 0, ok: 0, failed: 0, open: 0 };
+  for (const { kind, operation } of source.events) {
+    if (kind === 'invoked') {
+      counts.total += 1;
+      stream.invoke(operation);
+    } else {
+      counts[operation.outcome] += 1;
+      stream.complete(operation);
+      coverage.add(operation);
+    }
+    if (stream.verdict.verdict === 'violated' || context.budget.exhausted !== undefined) break;
+  }
+  // Unread operations were not checked, so an exhausted budget cannot yield `holds`.
+  const { exhausted } = context.budget;
+  const result = exhausted === undefined ? stream.finish() : stream.verdict;
+  const verdict: StreamVerdict =
+    exhausted !== undefined && result.verdict !== 'violated' ? { verdict: 'unknown', reason: exhausted } : result;
+  counts.open = counts.total - counts.ok - counts.failed;
+  const draft: DraftReport = {
+    ...findingOf(verdict, counts.total, source, plan),
+    consistency: plan.consistency,
+    model: plan.model,
+    format: source.format,
+    operations: { ...counts, processes: source.processes.length },
+    remarks: summarizeRemarks(source.remarks),
+    assumptions: [...plan.assumptions],
+  };
+  const report = withVerdict(draft, readWriteExercise(coverage, plan, source.hasRealTime));
+  return withIgnored(withNotes(report, skippedInputNotes(report.remarks)), input, [
+    ...ignoredWhileStreaming(input),
+    ...ignoredArguments(input, plan, source.hasRealTime, report),
+    // With any other verdict, reading stopped early and a name may occur later in the file.
+    ...(verdict.verdict === 'holds' ? watcher.ignored : []),
+  ]);
+}
+
+function planFromSample({ events, ...metadata }: HistoryStream, input: HistoryRequest): ObjectPlan {
+  const operations: Operation[] = [];
+  for (const { operation } of events) {
+    operations[operation.id] = operation;
+    if (operations.length >= SAMPLE_MAX) break;
+  }
+  const plan = planCheck({ ...metadata, operations }, input);
+  if (plan.kind === 'object' && plan.consistency === 'linearizable') return plan;
+  return fail('history/too_large', {
+    message: `the history does not fit in memory, and ${plan.consistency} cannot be checked while reading`,
+    path: 'path',
+    expected: 'a shorter history, or consistency linearizable',
+    nextStep: 'check a part of the history',
+  });
+}
+
+type Finding = Omit<
+  DraftReport,
+  'consistency' | 'model' | 'format' | 'operations' | 'remarks' | 'assumptions' | 'order' | 'outcomes'
+>;
+
+function findingOf(
+  { verdict, culprit, states = [], reason = 'the time limit was reached' }: StreamVerdict,
+  total: number,
+  source: HistoryStream,
+  { model }: ObjectPlan,
+): Finding {
+  const operationCount = plural(total, 'operation');
+  const isViolated = verdict === 'violated' && culprit !== undefined;
+  const culpritText = isViolated ? `the ${culprit.f} in line ${culprit.invokedLine}` : '';
+  const sentence = `${culpritText} cannot be linearized: the ${model} had to be ${states.slice(0, 4).join(' or ')}`;
+  const summaries = {
+    holds: `Linearizable: ${operationCount}, checked while reading.`,
+    violated: `Not linearizable: ${sentence}.`,
+    unknown: `Undecided after ${operationCount}: ${reason}. No violation up to that point.`,
+  };
+  return {
+    summary: summaries[verdict],
+    verdict,
+    anomalies: isViolated ? [{ type: 'not-linearizable', count: 1, forbidden: true, text: 'see witness' }] : [],
+    ...defined({
+      witness: isViolated
+        ? { text: sentence, culprit: reportedOperation(source, culprit), minimal_history: [] }
+        : undefined,
+      unknown:
+        verdict === 'unknown'
+          ? { because: [reason], advice: 'allow more time, or check a part of the history' }
+          : undefined,
+    }),
+    ruled_out: isViolated ? ['linearizable'] : [],
+    strongest_not_ruled_out: isViolated ? [] : ['linearizable'],
+    evidence: [
+      {
+        kind: 'history',
+        claim: `The history is ${isViolated ? 'not ' : ''}linearizable.`,
+        method: 'just-in-time linearization while reading',
+        result: `${verdict}, over ${operationCount}`,
+      },
+    ],
+    references: cited(['herlihy1990', 'lowe2017']),
+    next_steps: isViolated
+      ? [`Truncate the history after line ${culprit.completedLine} and check it again to get a minimal counterexample.`]
+      : [],
+  };
+}

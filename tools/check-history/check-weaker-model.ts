@@ -1,0 +1,87 @@
+/** Checks objects against the models weaker than linearizability: sequential, causal and the session guarantees. */
+
+import {
+  checkObjectConsistency,
+  NO_REAL_TIME,
+  type ObjectResult,
+} from '../../src/engines/histories/object-consistency/check-object-consistency.ts';
+import { defined } from '../../src/kernel/defined.ts';
+import { plural } from '../../src/kernel/format.ts';
+import { highlightsOf, historyDiagram } from './drawn-history.ts';
+import type { Findings } from './history-case.ts';
+import { objectLevels } from './levels.ts';
+import { type ObjectCase, operationFormatter } from './object-case.ts';
+import { possibleOutcomes } from './outcomes.ts';
+import { cited } from './references.ts';
+
+export function checkWeakerModel(historyCase: ObjectCase): Findings {
+  const { history, plan, context, input } = historyCase;
+  const { spec, consistency } = plan;
+  const result = checkObjectConsistency(
+    history,
+    { model: spec, consistency, hasRealTime: history.hasRealTime },
+    context.budget,
+  );
+  const { verdict, violation, undecided } = result;
+  const because = undecided.filter(({ model }) => model === consistency).map((each) => each.reason);
+  return {
+    summary: summaryOf(result, historyCase, because),
+    verdict,
+    toDiagram: () => {
+      const sentence = violation?.sentence ?? `${consistency}: ${verdict}`;
+      return historyDiagram(history, { verdict, sentence, proof: highlightsOf(violation?.operations ?? []) });
+    },
+    anomalies:
+      violation === undefined
+        ? []
+        : [{ type: `not-${violation.model}`, count: 1, forbidden: true, text: 'see witness' }],
+    ...defined({
+      witness:
+        violation === undefined
+          ? undefined
+          : { text: violation.sentence, minimal_history: violation.operations.map(operationFormatter(historyCase)) },
+      unknown: verdict === 'unknown' ? { because, advice: ADVICE } : undefined,
+      // Weaker models have no final state that all processes agree on.
+      outcomes:
+        consistency === 'sequential' && input.include.includes('outcomes') ? possibleOutcomes(historyCase) : undefined,
+    }),
+    levels: objectLevels(
+      result,
+      undecided.map(({ model }) => model),
+    ),
+    ruled_out: [...result.not],
+    strongest_not_ruled_out: [...result.strongestNotRuledOut],
+    evidence: [
+      {
+        kind: 'history',
+        claim: `The history is ${verdict === 'violated' ? 'not ' : ''}${consistency}.`,
+        method: `per-process views, from the weakest model up; ${result.steps} steps`,
+        result: verdict,
+      },
+    ],
+    references: cited(['terry1994', 'gibbons1997']),
+    next_steps: undecided
+      .filter(({ model }) => model !== consistency)
+      .map(({ model, reason }) =>
+        reason === NO_REAL_TIME
+          ? `Undecided whether the history is ${model}: ${reason}.`
+          : `To decide ${model}, which takes longer, check "consistency":"${model}".`,
+      ),
+  };
+}
+
+const ADVICE = 'allow more time, write unique values, or check a shorter part of the history';
+
+function summaryOf(
+  { verdict, consistency, violation, strongestNotRuledOut }: ObjectResult,
+  { history }: ObjectCase,
+  because: readonly string[],
+): string {
+  const scope = plural(history.operations.length, 'operation');
+  if (violation !== undefined) {
+    const weaker = violation.model === consistency ? '' : `, not even ${violation.model}`;
+    return `Not ${consistency}${weaker}: ${violation.sentence}. Strongest not ruled out: ${strongestNotRuledOut.join(', ') || 'none'}.`;
+  }
+  if (verdict === 'holds') return `Satisfies ${consistency}: no violation in ${scope}.`;
+  return `Undecided whether ${scope} are ${consistency}: ${because.join('; ')}.`;
+}
