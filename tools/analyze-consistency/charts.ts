@@ -1,13 +1,11 @@
-/**
- * The curves behind the percentiles: how the chance of a fresh read grows with time, and how latencies are distributed.
- */
+/** Charts of the probability of a fresh read over time, and of the latency distributions. */
 
 import type { StalenessEstimate } from '../../src/engines/consistency/staleness/estimate-staleness.ts';
 import type { QuorumSizes } from '../../src/engines/consistency/staleness/wars.ts';
 import { type Point, renderChart } from '../../src/render/diagrams/chart.ts';
 
 const POINTS = 80;
-/** Beyond it the few slowest trials say little. */
+/** Beyond this quantile there are too few trials to plot. */
 const SHARE_MAX = 0.9999;
 
 export function stalenessChart(
@@ -17,9 +15,9 @@ export function stalenessChart(
 ): string {
   const isAlwaysFresh = visibilityMs.p999.value === 0;
   return renderChart({
-    title: 'Reads that see the last write, by the time since it ended',
+    title: 'Fresh reads by time since the last write',
     subtitle: subtitleOf(sizes, source),
-    x: { label: 'time between the end of the write and the read, ms', scale: 'log' },
+    x: { label: 'time from write completion to read, ms', scale: 'log' },
     y: { label: 'fresh reads', isPercent: true, max: 1 },
     series: [{ name: 'fresh reads', points: curveOf(samples.staleMs) }],
     marks: isAlwaysFresh ? [] : [{ at: visibilityMs.p999.value, label: '99.9%' }],
@@ -28,10 +26,10 @@ export function stalenessChart(
 
 export function latencyChart(sizes: QuorumSizes, { samples }: StalenessEstimate, source: string): string {
   return renderChart({
-    title: 'Operations answered, by latency',
+    title: 'Cumulative latency distribution',
     subtitle: subtitleOf(sizes, source),
     x: { label: 'latency, ms', scale: 'log' },
-    y: { label: 'operations answered', isPercent: true, max: 1 },
+    y: { label: 'operations completed', isPercent: true, max: 1 },
     series: [
       { name: 'reads', points: curveOf(samples.readMs) },
       { name: 'writes', points: curveOf(samples.writeMs) },
@@ -43,16 +41,16 @@ function subtitleOf({ replicas, readQuorum, writeQuorum }: QuorumSizes, source: 
   return `N = ${replicas}, R = ${readQuorum}, W = ${writeQuorum}; ${source}`;
 }
 
-/** The share of trials up to each time; times are evenly spaced on a logarithmic axis. */
+/** The empirical CDF, at points evenly spaced on a logarithmic axis. */
 function curveOf(valuesMs: Float64Array): readonly Point[] {
   const sorted = valuesMs.toSorted();
   const firstPositive = sorted.findIndex((ms) => ms > 0);
-  const leastMs = sorted[firstPositive] ?? 0.01;
-  const greatestMs = Math.max(leastMs * 10, sorted[Math.floor(SHARE_MAX * (sorted.length - 1))] as number);
-  const fromMs = Math.max(leastMs, greatestMs / 1e4);
+  const minMs = sorted[firstPositive] ?? 0.01;
+  const maxMs = Math.max(minMs * 10, sorted[Math.floor(SHARE_MAX * (sorted.length - 1))] as number);
+  const fromMs = Math.max(minMs, maxMs / 1e4);
   let count = 0;
   return Array.from({ length: POINTS + 1 }, (_, index): Point => {
-    const ms = fromMs * (greatestMs / fromMs) ** (index / POINTS);
+    const ms = fromMs * (maxMs / fromMs) ** (index / POINTS);
     while (count < sorted.length && (sorted[count] as number) <= ms) count++;
     return [ms, count / sorted.length];
   });

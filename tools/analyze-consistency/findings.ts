@@ -1,16 +1,16 @@
-import type { PricedSetUp } from '../../src/engines/consistency/guarantees/cheapest-set-up.ts';
-import type { BrokenModel, SetUpJudgement } from '../../src/engines/consistency/guarantees/judge-set-up.ts';
+import type { PricedConfig } from '../../src/engines/consistency/guarantees/cheapest-config.ts';
+import type { Guarantees, ViolatedModel } from '../../src/engines/consistency/guarantees/judge-set-up.ts';
 import type { SetUp } from '../../src/engines/consistency/guarantees/set-up.ts';
 import type { ObjectModel } from '../../src/engines/histories/object-consistency/object-models.ts';
 import type { Timing } from './timing.ts';
 
-/** What the sentences are about. */
+/** The analysis results from which the summary, evidence and next steps are written. */
 export interface Findings {
-  readonly setUp: SetUp;
-  readonly judgement: SetUpJudgement;
+  readonly config: SetUp;
+  readonly analysis: Guarantees;
   readonly required: readonly ObjectModel[];
-  /** Those of the required models that are not kept. */
-  readonly missing: readonly BrokenModel[];
-  readonly cheapest: readonly PricedSetUp[];
+  /** The required models that the configuration violates. */
+  readonly missing: readonly ViolatedModel[];
+  readonly cheapest: readonly PricedConfig[];
   readonly timing: Timing | undefined;
 }

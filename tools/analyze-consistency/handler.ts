@@ -1,11 +1,11 @@
 /**
- * Answers `analyze_consistency`: what a replication set-up keeps and breaks, how stale and how slow it is, and what
- * would do.
+ * Handles `analyze_consistency`: the guarantees, staleness and latency of a replication configuration, and the cheapest
+ * configuration that meets the requirements.
  */
 
 import { remarkOn, settingsOf, systemNamed } from '../../src/catalog/products/catalogue.ts';
-import { cheapestSetUps, type PricedSetUp } from '../../src/engines/consistency/guarantees/cheapest-set-up.ts';
-import { judgeSetUp, type SetUpJudgement } from '../../src/engines/consistency/guarantees/judge-set-up.ts';
+import { cheapestConfigs, type PricedConfig } from '../../src/engines/consistency/guarantees/cheapest-config.ts';
+import { type Guarantees, judgeSetUp } from '../../src/engines/consistency/guarantees/judge-set-up.ts';
 import { completeSetUp, type GivenSetUp, type SetUp } from '../../src/engines/consistency/guarantees/set-up.ts';
 import { describeSteps, SHORT_HISTORIES } from '../../src/engines/consistency/guarantees/short-histories.ts';
 import { tradeOffOf } from '../../src/engines/consistency/guarantees/trade-off.ts';
@@ -17,24 +17,24 @@ import { holdsIfExercised, type Verdict, violated, withNotes } from '../../src/k
 import { ignoredSettingNotes } from '../analyze-quorum/ignored-settings.ts';
 import type { Findings } from './findings.ts';
 import type { ConsistencyReport, ConsistencyRequest } from './schema.ts';
+import { assumptionsOf, evidenceOf, nextSteps, referencesOf, summaryOf } from './summary.ts';
 import { timingOf } from './timing.ts';
-import { assumptionsOf, evidenceOf, nextSteps, referencesOf, summaryOf } from './wording.ts';
 
-export function answerConsistency(input: ConsistencyRequest, budget: Budget): ConsistencyReport {
-  const setUp = setUpFrom(input);
-  const judgement = judgeSetUp(setUp);
+export function handleAnalyzeConsistency(input: ConsistencyRequest, budget: Budget): ConsistencyReport {
+  const config = configFrom(input);
+  const analysis = judgeSetUp(config);
   const { required = [] } = input;
-  const missing = judgement.violates.filter(({ model }) => required.includes(model));
-  const cheapest = required.length === 0 ? [] : cheapestSetUps(setUp.replicas, required);
-  const timing = timingOf(setUp, input, budget);
-  const findings: Findings = { setUp, judgement, required, missing, cheapest, timing };
+  const missing = analysis.violates.filter(({ model }) => required.includes(model));
+  const cheapest = required.length === 0 ? [] : cheapestConfigs(config.replicas, required);
+  const timing = timingOf(config, input, budget);
+  const findings: Findings = { config, analysis, required, missing, cheapest, timing };
   const summary = `${summaryOf(findings)} ${remarkOn(input.system, input.settings, input.replicas)}`.trim();
   const report: ConsistencyReport = {
     ...(input.required === undefined ? { summary } : verdictOf(findings, summary)),
-    guarantees: [...judgement.guarantees],
-    guarantees_without_faults: [...judgement.guaranteesWithoutFaults],
-    violates: violationRows(judgement),
-    pacelc: tradeOffOf(setUp),
+    guarantees: [...analysis.guarantees],
+    guarantees_without_faults: [...analysis.guaranteesWithoutFaults],
+    violates: violationRows(analysis),
+    pacelc: tradeOffOf(config),
     ...timing?.fields,
     ...(cheapest.length === 0 ? {} : { cheapest: cheapest.map(pricedRow) }),
     evidence: evidenceOf(findings),
@@ -42,27 +42,27 @@ export function answerConsistency(input: ConsistencyRequest, budget: Budget): Co
     references: referencesOf(findings),
     next_steps: nextSteps(findings),
   };
-  return withIgnoredArguments(report, input, setUp);
+  return withIgnoredArguments(report, input, config);
 }
 
-function withIgnoredArguments(report: ConsistencyReport, input: ConsistencyRequest, setUp: SetUp): ConsistencyReport {
+function withIgnoredArguments(report: ConsistencyReport, input: ConsistencyRequest, config: SetUp): ConsistencyReport {
   const { system, replicas } = input;
-  const isOverridden = system !== undefined && productSetUp(system, input).replication !== setUp.replication;
-  const named = withIgnored(report, input, [
-    ...ignoredWhen(setUp.replication !== 'leaderless', ['versions'], 'a leader orders the writes'),
+  const isOverridden = system !== undefined && productConfig(system, input).replication !== config.replication;
+  const withIgnoredFields = withIgnored(report, input, [
+    ...ignoredWhen(config.replication !== 'leaderless', ['versions'], 'a leader orders the writes'),
     ...ignoredWhen(
-      setUp.reads !== 'any',
+      config.reads !== 'any',
       ['latency'],
       'staleness and latency are simulated only for reads from any replica',
     ),
   ]);
-  return withNotes(named, [
+  return withNotes(withIgnoredFields, [
     ...(isOverridden
-      ? [`replication ${setUp.replication} overrides system: this is not how ${system} replicates.`]
+      ? [`replication ${config.replication} overrides system: this is not how ${system} replicates.`]
       : []),
     ...ignoredSettingNotes(
       input,
-      (settings) => [setUpFrom({ ...input, settings }), remarkOn(system, settings, replicas)],
+      (settings) => [configFrom({ ...input, settings }), remarkOn(system, settings, replicas)],
       'the guarantees',
     ),
   ]);
@@ -75,16 +75,16 @@ function verdictOf({ required, missing }: Findings, summary: string): Verdict {
   const requirement = {
     isMet: required.length > 0,
     missing: 'The list of required models is empty',
-    remedy: 'name the models to check, e.g. ["linearizable"], or leave required out',
+    remedy: 'name the models to check, e.g. ["linearizable"], or omit required',
   };
   const verdict = holdsIfExercised({ ...evidence, requires: [requirement] });
   return verdict.verdict === 'holds' ? verdict : withNotes(verdict, [summary]);
 }
 
-/** As the product replicates, where one is meant, but for what the caller says otherwise. */
-function setUpFrom(input: ConsistencyRequest): SetUp {
-  const product = input.system === undefined ? undefined : productSetUp(input.system, input);
-  const given = defined({
+/** Starts from the product's configuration, if a product is named, and applies the caller's overrides. */
+function configFrom(input: ConsistencyRequest): SetUp {
+  const product = input.system === undefined ? undefined : productConfig(input.system, input);
+  const overrides = defined({
     replication: input.replication,
     readQuorum: input.read_quorum,
     writeQuorum: input.write_quorum,
@@ -94,24 +94,24 @@ function setUpFrom(input: ConsistencyRequest): SetUp {
     sloppyQuorum: input.sloppy_quorum,
     stickySessions: input.sticky_sessions,
   });
-  return completeSetUp({ replication: 'leaderless', ...product, ...given, replicas: input.replicas });
+  return completeSetUp({ replication: 'leaderless', ...product, ...overrides, replicas: input.replicas });
 }
 
-function productSetUp(name: string, { settings, replicas }: ConsistencyRequest): Omit<GivenSetUp, 'replicas'> {
+function productConfig(name: string, { settings, replicas }: ConsistencyRequest): Omit<GivenSetUp, 'replicas'> {
   const product = systemNamed(name, 'replication');
   const { title, consistency } = product;
   if (consistency !== undefined) return consistency(settingsOf(product, settings), replicas);
   return fail('input/invalid', {
-    message: `${title} keeps no registers that clients read and write`,
+    message: `${title} is not a store with registers that clients read and write`,
     path: 'system',
     received: renderReceived(name),
     expected: 'a store',
-    nextStep: `Call run_simulation {"system":"${name}"} to see what it keeps.`,
+    nextStep: `Call run_simulation {"system":"${name}"} to see its guarantees.`,
   });
 }
 
-/** One history often speaks against several models. */
-function violationRows({ violates }: SetUpJudgement): ConsistencyReport['violates'] {
+/** Groups the violated models by the counterexample that they share. */
+function violationRows({ violates }: Guarantees): ConsistencyReport['violates'] {
   const first = violates.filter(
     (each, index) => violates.findIndex(({ history }) => history === each.history) === index,
   );
@@ -123,18 +123,22 @@ function violationRows({ violates }: SetUpJudgement): ConsistencyReport['violate
   }));
 }
 
-function pricedRow({ setUp, readWaits, writeWaits }: PricedSetUp): NonNullable<ConsistencyReport['cheapest']>[number] {
-  const isLeaderless = setUp.replication === 'leaderless';
+function pricedRow({
+  config,
+  readWaits,
+  writeWaits,
+}: PricedConfig): NonNullable<ConsistencyReport['cheapest']>[number] {
+  const isLeaderless = config.replication === 'leaderless';
   return {
-    replication: setUp.replication,
-    read_quorum: setUp.readQuorum,
-    write_quorum: setUp.writeQuorum,
+    replication: config.replication,
+    read_quorum: config.readQuorum,
+    write_quorum: config.writeQuorum,
     ...defined({
-      reads: isLeaderless ? undefined : setUp.reads,
-      read_repair: isLeaderless ? setUp.readRepair : undefined,
-      versions: isLeaderless ? setUp.versions : undefined,
+      reads: isLeaderless ? undefined : config.reads,
+      read_repair: isLeaderless ? config.readRepair : undefined,
+      versions: isLeaderless ? config.versions : undefined,
     }),
-    sticky_sessions: setUp.stickySessions,
+    sticky_sessions: config.stickySessions,
     read_waits: readWaits,
     write_waits: writeWaits,
   };

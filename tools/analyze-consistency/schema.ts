@@ -1,6 +1,4 @@
-/**
- * What `analyze_consistency` takes and answers.
- */
+/** Input and output schemas of `analyze_consistency`. */
 import * as z from 'zod';
 import {
   READ_PATHS,
@@ -39,14 +37,16 @@ const latencySchema = z.strictObject({
   write_ms: delaysMs
     .optional()
     .describe(
-      'Your own delays from coordinator to stored write, ms: [median, 99th percentile] or at least 10 samples, e.g. [2, 40].',
+      'Custom delays from coordinator to stored write, ms: [median, 99th percentile] or at least 10 samples, e.g. [2, 40].',
     ),
   answer_ms: delaysMs
     .optional()
-    .describe('The same for acknowledgements, read requests and responses, one way; default write_ms, e.g. [0.5, 3].'),
+    .describe(
+      'One-way delays of acknowledgments, read requests and responses, in the same form; default write_ms, e.g. [0.5, 3].',
+    ),
   lag_ms: delaysMs
     .optional()
-    .describe('How far followers are behind their leader, ms: [median, 99th percentile], e.g. [200, 3000].'),
+    .describe('Replication lag of followers, ms: [median, 99th percentile], e.g. [200, 3000].'),
   remote_ms: unlisted(
     z
       .number()
@@ -61,7 +61,7 @@ const latencySchema = z.strictObject({
       .min(1_000)
       .max(TRIALS_MAX)
       .optional()
-      .describe('Simulated writes, default 200000; more of them narrow the confidence intervals.'),
+      .describe('Simulated writes, default 200000; more trials narrow the confidence intervals.'),
   ),
 });
 
@@ -75,20 +75,20 @@ export const consistencyRequestSchema = z.strictObject({
   reads: z.enum(READ_PATHS).optional().describe('With a leader.'),
   read_repair: unlisted(z.enum(READ_REPAIRS).optional().describe('Leaderless.')),
   versions: unlisted(
-    z.enum(VERSION_SOURCES).optional().describe('Leaderless: what orders writes, default wall_clock.'),
+    z.enum(VERSION_SOURCES).optional().describe('Leaderless: how writes are ordered, default wall_clock.'),
   ),
   sloppy_quorum: unlisted(z.boolean().optional().describe('Hinted handoff.')),
-  sticky_sessions: z.boolean().optional().describe('One replica each.'),
+  sticky_sessions: z.boolean().optional().describe('Pin to a replica.'),
   latency: listedAs('object', latencySchema)
     .optional()
-    .describe('E.g. {preset: linkedin-disk}, or median and p99 of followers: {lag_ms: [200, 3000]}.'),
-  // An empty list asks for a verdict and gives it nothing to check; without the argument there is no verdict.
+    .describe('E.g. {preset: linkedin-disk}, or follower lag as median and p99: {lag_ms: [200, 3000]}.'),
+  // An empty list requests a verdict with nothing to check. Without the argument there is no verdict.
   required: z
     .array(z.enum(OBJECT_MODELS))
     .max(OBJECT_MODELS.length)
     .optional()
     .meta({ default: [] })
-    .describe('Models to keep, e.g. causal.'),
+    .describe('Required models, e.g. causal.'),
   seed: seedField,
   response_format: responseFormatField,
 });
@@ -101,77 +101,80 @@ const percentilesSchema = z.object({
   p95: z.number().describe('95th percentile.'),
   p99: z.number().describe('99th percentile.'),
   p999: z.number().describe('99.9th percentile.'),
-  p999_low: z.number().describe('Lower end of its 95% confidence interval.'),
-  p999_high: z.number().describe('Upper end.'),
+  p999_low: z.number().describe('Lower bound of the 95% confidence interval of p999.'),
+  p999_high: z.number().describe('Upper bound of that interval.'),
 });
 
-const setUpSchema = z.object({
-  replication: z.string().describe('Kind of replication.'),
+const configSchema = z.object({
+  replication: z.string().describe('Replication mode.'),
   read_quorum: replicaCount.describe('R.'),
   write_quorum: replicaCount.describe('W.'),
-  reads: z.string().optional().describe('Who answers reads, where there is a leader.'),
-  read_repair: z.string().optional().describe('Read repair, where it is needed.'),
-  versions: z.string().optional().describe('What orders leaderless writes.'),
+  reads: z.string().optional().describe('Read path, for leader-based replication.'),
+  read_repair: z.string().optional().describe('Read repair mode, for leaderless replication.'),
+  versions: z.string().optional().describe('How leaderless writes are ordered.'),
   sticky_sessions: z.boolean().describe('Whether sessions have to be sticky.'),
-  read_waits: z.int().min(1).max(1_000).describe('Copies whose answers a read waits for, over all its rounds.'),
-  write_waits: z.int().min(1).max(1_000).describe('The same for a write.'),
+  read_waits: z.int().min(1).max(1_000).describe('Replica responses that a read waits for, over all its rounds.'),
+  write_waits: z.int().min(1).max(1_000).describe('Replica responses that a write waits for, over all its rounds.'),
 });
 
 export const consistencyReportSchema = z.object({
   summary: summaryField,
-  verdict: verdictSchema.optional().describe('Whether every required model is kept; absent without required.'),
+  verdict: verdictSchema.optional().describe('Whether every required model is guaranteed; absent without required.'),
   basis: basisFields.basis.optional(),
   exercised: basisFields.exercised.optional(),
-  guarantees: z
-    .array(model)
-    .describe('Models kept whatever crashes, is cut off or has a wrong clock; strongest first.'),
-  guarantees_without_faults: z.array(model).describe('Models kept while none of that happens.'),
+  guarantees: z.array(model).describe('Models guaranteed despite crashes, partitions and clock skew; strongest first.'),
+  guarantees_without_faults: z.array(model).describe('Models guaranteed in the absence of faults.'),
   violates: z
     .array(
       z.object({
-        models: z.array(model).describe('Models that are not kept, strongest first.'),
-        because: z.string().describe('What goes wrong.'),
-        needs_fault: z.boolean().describe('Whether it takes a crash, a partition or wrong clocks.'),
-        history: z.array(z.string()).describe('The shortest history that shows it, in order of time.'),
+        models: z.array(model).describe('Violated models, strongest first.'),
+        because: z.string().describe('Cause of the violation.'),
+        needs_fault: z.boolean().describe('Whether the violation requires a crash, a partition or clock skew.'),
+        history: z.array(z.string()).describe('The shortest counterexample, in time order.'),
       }),
     )
-    .describe('Models not kept, by the counterexample that they share.'),
-  pacelc: z.enum(TRADE_OFFS).describe('In a partition available or consistent; else low latency or consistent.'),
+    .describe('Violated models, grouped by counterexample.'),
+  pacelc: z
+    .enum(TRADE_OFFS)
+    .describe('PACELC class: availability or consistency in a partition; else latency or consistency.'),
   staleness: z
     .object({
-      p_consistent_at_0: probability.describe('That a read begun when the write ends sees it.'),
-      p_low: probability.describe('Lower end of its 95% confidence interval.'),
-      p_high: probability.describe('Upper end.'),
+      p_consistent_at_0: probability.describe('Probability that a read started right after a write observes it.'),
+      p_low: probability.describe('Lower bound of its 95% confidence interval.'),
+      p_high: probability.describe('Upper bound of that interval.'),
       t_visibility_ms: percentilesSchema.describe(
-        'How long after the end of a write reads must begin to see it with that probability.',
+        'Time after a write completes until a read observes it with the given probability.',
       ),
       k: z
         .array(
           z.object({
-            versions: z.int().min(1).max(1_000_000_000).describe('How many of the last versions.'),
-            probability: probability.describe('That a read returns one of them.'),
+            versions: z.int().min(1).max(1_000_000_000).describe('k, the number of most recent versions.'),
+            probability: probability.describe('Probability that a read returns one of the last k versions.'),
           }),
         )
-        .describe('Staleness in versions if writes never spread beyond their quorum: a lower bound.'),
+        .describe('k-staleness if writes never propagate beyond their quorum: a lower bound.'),
       trials: z.int().min(0).max(1_000_000_000).describe('Simulated writes, each with a read.'),
     })
     .optional()
-    .describe('How stale reads are; absent where a leader answers them.'),
+    .describe('Read staleness; absent if a leader serves reads.'),
   latency_ms: z
     .object({
-      read: percentilesSchema.describe('Until a read is answered.'),
-      write: percentilesSchema.describe('Until a write is answered.'),
+      read: percentilesSchema.describe('Read latency.'),
+      write: percentilesSchema.describe('Write latency.'),
     })
     .optional()
     .describe('Latency of operations.'),
-  cheapest: z.array(setUpSchema).optional().describe('Cheapest set-ups that keep what is required, best first.'),
+  cheapest: z
+    .array(configSchema)
+    .optional()
+    .describe('Cheapest configurations that guarantee the required models, best first.'),
   charts: z
     .object({
-      staleness_svg: z.string().describe('Share of reads that see the last write, by the time since it ended.'),
+      staleness_svg: z.string().describe('Share of fresh reads by time since the last write.'),
       latency_svg: z.string().describe('Distribution of latencies.'),
     })
     .optional()
-    .describe('Curves as SVG, when detailed.'),
+    .describe('SVG charts, in the detailed format only.'),
   ...closingFields,
 });
 

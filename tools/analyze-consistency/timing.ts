@@ -1,6 +1,4 @@
-/**
- * Latency and staleness of reads from replicas, simulated with delays from production or the caller's own.
- */
+/** Latency and staleness of replica reads, simulated with preset or custom delays. */
 
 import type { SetUp } from '../../src/engines/consistency/guarantees/set-up.ts';
 import {
@@ -23,12 +21,12 @@ import type { ConsistencyReport, ConsistencyRequest } from './schema.ts';
 
 export interface Timing {
   readonly estimate: StalenessEstimate;
-  /** Where the delays come from. */
+  /** Describes the source of the delays. */
   readonly source: string;
-  /** Whether the caller said nothing of delays. */
+  /** Whether the default preset was used because the caller gave no delays. */
   readonly isAssumed: boolean;
-  /** Why fewer trials than requested ran. */
-  readonly cutShort: string | undefined;
+  /** The reason that fewer trials ran than requested. */
+  readonly stopReason: string | undefined;
   readonly fields: Pick<ConsistencyReport, 'staleness' | 'latency_ms' | 'charts'>;
 }
 
@@ -36,34 +34,34 @@ const VERSIONS = [1, 2, 3, 5, 10];
 const DEFAULT_PRESET = 'linkedin-ssd';
 const TRIALS = 200_000;
 
-/** Absent if a leader answers reads: its copy is the newest. */
-export function timingOf(setUp: SetUp, input: ConsistencyRequest, budget: Budget): Timing | undefined {
-  const { delays, source } = delaysFrom(input.latency, setUp);
-  if (setUp.reads !== 'any') return undefined;
-  const trialsWanted = input.latency?.trials ?? TRIALS;
-  const estimate = estimateStaleness(setUp, delays, trialsWanted, createPrng(input.seed), budget);
-  const { trials, readMs, writeMs, visibilityMs, consistentAtOnce } = estimate;
+/** Undefined if a leader serves reads, since its data is always the newest. */
+export function timingOf(config: SetUp, input: ConsistencyRequest, budget: Budget): Timing | undefined {
+  const { delays, source } = delaysFrom(input.latency, config);
+  if (config.reads !== 'any') return undefined;
+  const requestedTrials = input.latency?.trials ?? TRIALS;
+  const estimate = estimateStaleness(config, delays, requestedTrials, createPrng(input.seed), budget);
+  const { trials, readMs, writeMs, visibilityMs, immediateConsistency } = estimate;
   const isDetailed = input.response_format === 'detailed';
   return {
     estimate,
     source,
     isAssumed: input.latency === undefined,
-    cutShort: trials < trialsWanted ? budget.exhausted : undefined,
+    stopReason: trials < requestedTrials ? budget.exhausted : undefined,
     fields: {
       staleness: {
-        p_consistent_at_0: round(consistentAtOnce.value),
-        p_low: round(consistentAtOnce.low),
-        p_high: round(consistentAtOnce.high),
+        p_consistent_at_0: round(immediateConsistency.value),
+        p_low: round(immediateConsistency.low),
+        p_high: round(immediateConsistency.high),
         t_visibility_ms: percentileFields(visibilityMs),
-        k: VERSIONS.map((versions) => ({ versions, probability: round(withinVersions(setUp, versions)) })),
+        k: VERSIONS.map((versions) => ({ versions, probability: round(withinVersions(config, versions)) })),
         trials,
       },
       latency_ms: { read: percentileFields(readMs), write: percentileFields(writeMs) },
       ...(isDetailed
         ? {
             charts: {
-              staleness_svg: stalenessChart(setUp, estimate, source),
-              latency_svg: latencyChart(setUp, estimate, source),
+              staleness_svg: stalenessChart(config, estimate, source),
+              latency_svg: latencyChart(config, estimate, source),
             },
           }
         : {}),
@@ -76,12 +74,12 @@ interface SourcedDelays {
   readonly source: string;
 }
 
-function delaysFrom(given: ConsistencyRequest['latency'] = {}, { replication }: SetUp): SourcedDelays {
-  const { lag_ms: lagMs, ...others } = given;
+function delaysFrom(latency: ConsistencyRequest['latency'] = {}, { replication }: SetUp): SourcedDelays {
+  const { lag_ms: lagMs, ...others } = latency;
   if (lagMs === undefined) return networkDelays(others);
   if (replication === 'leaderless') {
     fail('input/conflict', {
-      message: 'without a leader no replica lags behind one',
+      message: 'lag_ms requires leader-based replication',
       path: 'latency.lag_ms',
       expected: 'write_ms, or replication with a leader',
       nextStep: 'Set replication, e.g. "asynchronous", or rename lag_ms to write_ms.',
@@ -93,15 +91,15 @@ function delaysFrom(given: ConsistencyRequest['latency'] = {}, { replication }: 
   };
 }
 
-function networkDelays(given: NonNullable<ConsistencyRequest['latency']>): SourcedDelays {
-  const { preset, write_ms, answer_ms, remote_ms } = given;
+function networkDelays(latency: NonNullable<ConsistencyRequest['latency']>): SourcedDelays {
+  const { preset, write_ms, answer_ms, remote_ms } = latency;
   if (write_ms === undefined) {
     if (answer_ms !== undefined) {
       fail('input/missing', {
-        message: 'the delays of responses are given, but not those of writes',
+        message: 'response delays are given without write delays',
         path: 'latency.write_ms',
         expected: '[median, 99th percentile] in ms, e.g. [2, 40]',
-        nextStep: 'Call it again with latency={"write_ms":[2,40],"answer_ms":[0.5,3]}.',
+        nextStep: 'Call again with latency={"write_ms":[2,40],"answer_ms":[0.5,3]}.',
       });
     }
     const name = preset ?? DEFAULT_PRESET;
@@ -110,16 +108,16 @@ function networkDelays(given: NonNullable<ConsistencyRequest['latency']>): Sourc
   }
   if (preset !== undefined) {
     fail('input/conflict', {
-      message: 'both a preset and your own delays are given',
+      message: 'both a preset and custom delays are given',
       path: 'latency.preset',
       received: renderReceived(preset),
       expected: 'either preset or write_ms',
-      nextStep: 'Leave latency.preset out.',
+      nextStep: 'Omit latency.preset.',
     });
   }
   const write = distributionOf(write_ms, 'latency.write_ms');
-  const answer = answer_ms === undefined ? write : distributionOf(answer_ms, 'latency.answer_ms');
-  return { delays: { write, answer, remoteMs: remote_ms ?? 0 }, source: 'the given delays' };
+  const response = answer_ms === undefined ? write : distributionOf(answer_ms, 'latency.answer_ms');
+  return { delays: { write, response, remoteMs: remote_ms ?? 0 }, source: 'the given delays' };
 }
 
 const SAMPLES_MIN = 10;
@@ -133,7 +131,7 @@ function distributionOf(valuesMs: readonly number[], path: string): DelayDistrib
     path,
     received: renderReceived(valuesMs),
     expected: `[median, 99th percentile] with the smaller value first, or at least ${SAMPLES_MIN} measured delays`,
-    nextStep: `Give ${path}=[2,40] for a median of 2 ms and a 99th percentile of 40 ms.`,
+    nextStep: `Set ${path}=[2,40] for a median of 2 ms and a 99th percentile of 40 ms.`,
   });
 }
 
@@ -148,7 +146,7 @@ function percentileFields({ p50, p95, p99, p999 }: Percentiles) {
   };
 }
 
-/** The trials do not support more digits. */
+/** The number of trials does not justify more digits. */
 function round(value: number): number {
   return Number(value.toPrecision(5));
 }

@@ -6,8 +6,8 @@ const { answerTo: analyze, refusalOf } = askTool<ConsistencyReport>('analyze_con
 
 const FEW = { trials: 20_000 };
 
-test('R + W > N is not linearizable, and what would be', async () => {
-  const answer = await analyze({
+test('R + W > N is not linearizable, and the result suggests configurations that are', async () => {
+  const result = await analyze({
     replicas: 3,
     read_quorum: 2,
     write_quorum: 2,
@@ -21,7 +21,7 @@ test('R + W > N is not linearizable, and what would be', async () => {
     cheapest,
     evidence,
     pacelc,
-  } = answer;
+  } = result;
   expect(verdict).toBe('violated');
   expect(violates[0]).toMatchObject({
     models: ['linearizable'],
@@ -38,39 +38,39 @@ test('R + W > N is not linearizable, and what would be', async () => {
   );
 });
 
-test('the cheapest set-up, given back, holds', async () => {
+test('the suggested cheapest configurations hold when analyzed', async () => {
   const required = ['linearizable'];
   const { cheapest = [] } = await analyze({ replicas: 5, required });
   expect(cheapest).toHaveLength(2);
-  for (const { read_waits: _, write_waits: __, ...setUp } of cheapest) {
-    expect((await analyze({ replicas: 5, required, ...setUp })).verdict).toBe('holds');
+  for (const { read_waits: _, write_waits: __, ...config } of cheapest) {
+    expect((await analyze({ replicas: 5, required, ...config })).verdict).toBe('holds');
   }
 });
 
-describe('a brief answer', () => {
+describe('a brief result', () => {
   const brief = (input: object): Promise<ConsistencyReport> => analyze({ ...input, response_format: 'brief' });
 
-  test('shows what breaks the required model, and no times', async () => {
+  test('shows the violation of the required model, and no timing', async () => {
     const { violates, staleness, latency_ms: latency, cheapest } = await brief({ required: ['causal'] });
     expect(violates.map(({ models }) => models)).toEqual([['causal']]);
     expect([staleness, latency]).toEqual([undefined, undefined]);
     expect(cheapest?.length).toBeGreaterThan(0);
   });
 
-  test('shows times to callers who give delays', async () => {
+  test('includes timing if the caller gives delays', async () => {
     const { staleness, latency_ms: latency } = await brief({ read_quorum: 1, write_quorum: 1, latency: FEW });
     expect(staleness?.p_consistent_at_0).toBeLessThan(1);
     expect(latency?.write.p99).toBeGreaterThan(0);
   });
 });
 
-test('a share of fresh reads is stated with the delays that it rests on', async () => {
+test('the summary names the delay preset behind the share of fresh reads', async () => {
   const { summary } = await analyze({ read_quorum: 1, write_quorum: 1, latency: FEW });
   expect(summary).toMatch(/linkedin-ssd.*%/);
 });
 
 describe('staleness', () => {
-  test('is that of the paper, with delays by name', async () => {
+  test('matches the paper for a named preset', async () => {
     const { staleness } = await analyze({
       read_quorum: 1,
       write_quorum: 1,
@@ -80,7 +80,7 @@ describe('staleness', () => {
     expect(staleness?.k[0]).toEqual({ versions: 1, probability: 0.33333 });
   });
 
-  test('follows own delays', async () => {
+  test('uses custom delays', async () => {
     const { latency_ms: latency } = await analyze({
       replicas: 1,
       latency: { ...FEW, write_ms: [10, 10.1], answer_ms: [1, 1.01] },
@@ -89,11 +89,11 @@ describe('staleness', () => {
     expect(latency?.read.p50).toBeCloseTo(2, 1);
   });
 
-  test('is left out where a leader answers', async () => {
+  test('is omitted if a leader serves reads', async () => {
     expect((await analyze({ replication: 'consensus' })).staleness).toBeUndefined();
   });
 
-  test('comes with curves when detailed', async () => {
+  test('includes charts in the detailed format', async () => {
     const { charts } = await analyze({
       read_quorum: 1,
       write_quorum: 1,
@@ -113,6 +113,6 @@ test.each([
   [{ latency: { write_ms: [1, 2, 3] } }, 'input/invalid', 'latency.write_ms', 'at least 10'],
   [{ latency: { answer_ms: [1, 2] } }, 'input/missing', 'latency.write_ms', 'percentile'],
   [{ latency: { preset: 'wan', write_ms: [1, 2] } }, 'input/conflict', 'latency.preset', 'either'],
-])('%j is refused', async (input, code, path, expected) => {
+])('%j is rejected', async (input, code, path, expected) => {
   expect(await refusalOf(input)).toMatchObject({ code, path, expected: expect.stringContaining(expected) });
 });

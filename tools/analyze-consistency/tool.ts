@@ -1,14 +1,13 @@
 import { renderChartsPage } from '../../src/render/diagrams/charts-page.ts';
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
 import { briefConsistency } from './brief-consistency.ts';
-import { answerConsistency } from './handler.ts';
+import { handleAnalyzeConsistency } from './handler.ts';
 import { consistencyReportSchema, consistencyRequestSchema } from './schema.ts';
 
 export const analyzeConsistency = defineTool({
   name: 'analyze_consistency',
   title: 'Analyze consistency',
-  description:
-    'Says which consistency models a replication set-up keeps, how stale its reads are, and which is cheapest.',
+  description: 'Reports the consistency guarantees and read staleness of a replication setup, and the cheapest setup.',
   useWhen: 'the question is about R + W > N, stale reads or replication lag',
   notFor: 'recorded histories (check_history)',
   input: consistencyRequestSchema,
@@ -21,19 +20,23 @@ export const analyzeConsistency = defineTool({
   },
   examples: [
     {
-      title: 'Quorums that meet are not linearizable',
+      title: 'Intersecting quorums are not linearizable',
       input: { replicas: 3, read_quorum: 2, write_quorum: 2, required: ['linearizable'] },
     },
     {
-      title: 'How long reads are stale with one answer each, on disks',
+      title: 'Read staleness with R = W = 1 on spinning disks',
       input: { replicas: 3, read_quorum: 1, write_quorum: 1, latency: { preset: 'linkedin-disk' } },
     },
     {
-      title: 'Reads from followers of a leader, sessions stay with one',
+      title: 'Follower reads with sticky sessions',
       input: { replication: 'consensus', reads: 'any', sticky_sessions: true, latency: { write_ms: [2, 40] } },
     },
-    { title: 'More answers than replicas', input: { replicas: 3, read_quorum: 4 }, fails: 'input/conflict' },
+    {
+      title: 'A quorum larger than the replica count',
+      input: { replicas: 3, read_quorum: 4 },
+      fails: 'input/conflict',
+    },
   ],
-  run: (request, { budget }) => answerConsistency(request, budget),
+  run: (request, { budget }) => handleAnalyzeConsistency(request, budget),
   brief: briefConsistency,
 });

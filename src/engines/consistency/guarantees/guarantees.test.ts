@@ -5,20 +5,20 @@ import { createPrng } from '../../../kernel/prng.ts';
 import type { History } from '../../histories/history.ts';
 import { checkObjectConsistency } from '../../histories/object-consistency/check-object-consistency.ts';
 import { OBJECT_MODELS, type ObjectModel } from '../../histories/object-consistency/object-models.ts';
-import { cheapestSetUps } from './cheapest-set-up.ts';
+import { cheapestConfigs } from './cheapest-config.ts';
 import { checkShortHistory, judgeSetUp } from './judge-set-up.ts';
 import { completeSetUp, type GivenSetUp, type SetUp } from './set-up.ts';
 import { historyOf, SHORT_HISTORIES, type ShortHistory, type Step } from './short-histories.ts';
 import { randomRun, randomStore } from './testdata/random-store.ts';
 import { tradeOffOf } from './trade-off.ts';
 
-/** More on demand. */
+/** Set RUNS for more. */
 const RUNS = Number(process.env.RUNS ?? 60);
 const ATTEMPTS = 200_000;
 const OPERATIONS = 7;
 
-const three = (given: Partial<GivenSetUp>): SetUp =>
-  completeSetUp({ replicas: 3, replication: 'leaderless', ...given });
+const threeReplicas = (overrides: Partial<GivenSetUp>): SetUp =>
+  completeSetUp({ replicas: 3, replication: 'leaderless', ...overrides });
 
 const leaderless: readonly Partial<GivenSetUp>[] = [
   {},
@@ -29,7 +29,7 @@ const leaderless: readonly Partial<GivenSetUp>[] = [
   { readRepair: 'before_answer', versions: 'quorum' },
   { readRepair: 'before_answer', versions: 'quorum', sloppyQuorum: true },
 ];
-const led: readonly Partial<GivenSetUp>[] = [
+const leaderBased: readonly Partial<GivenSetUp>[] = [
   ...(['any', 'leader', 'confirmed'] as const).flatMap((reads) =>
     (['asynchronous', 'semi_synchronous', 'synchronous', 'consensus'] as const).map((replication) => ({
       replication,
@@ -39,79 +39,83 @@ const led: readonly Partial<GivenSetUp>[] = [
   { replicas: 5, replication: 'semi_synchronous', writeQuorum: 2, reads: 'confirmed' },
   { replicas: 5, replication: 'synchronous', reads: 'any' },
 ];
-const setUps = [...leaderless, ...led].flatMap((given) => [given, { ...given, stickySessions: true }]);
+const configs = [...leaderless, ...leaderBased].flatMap((overrides) => [
+  overrides,
+  { ...overrides, stickySessions: true },
+]);
 
-function brokenInRuns(setUp: SetUp, hasFaults: boolean): Set<ObjectModel> {
-  const prng = createPrng(7);
-  const runs = Array.from({ length: RUNS }, () => ruledOut(randomRun(setUp, hasFaults, OPERATIONS, prng)));
+function violatedInRuns(config: SetUp, hasFaults: boolean): Set<ObjectModel> {
+  const rng = createPrng(7);
+  const runs = Array.from({ length: RUNS }, () => ruledOut(randomRun(config, hasFaults, OPERATIONS, rng)));
   return new Set(runs.flat());
 }
 
 describe('a replicated store', () => {
-  it.each(setUps.map((given) => [JSON.stringify(given), given] as const))('%s', (_, given) => {
-    const setUp = three(given);
-    const { violates, guarantees, guaranteesWithoutFaults } = judgeSetUp(setUp);
-    const broken = brokenInRuns(setUp, true);
-    expect(guarantees.filter((model) => broken.has(model))).toEqual([]);
-    const withoutFaults = brokenInRuns(setUp, false);
+  it.each(configs.map((overrides) => [JSON.stringify(overrides), overrides] as const))('%s', (_, overrides) => {
+    const config = threeReplicas(overrides);
+    const { violates, guarantees, guaranteesWithoutFaults } = judgeSetUp(config);
+    const violated = violatedInRuns(config, true);
+    expect(guarantees.filter((model) => violated.has(model))).toEqual([]);
+    const withoutFaults = violatedInRuns(config, false);
     expect(guaranteesWithoutFaults.filter((model) => withoutFaults.has(model))).toEqual([]);
     for (const { history, needsFault } of new Map(violates.map((each) => [each.history, each])).values()) {
-      expect(canHappen(SHORT_HISTORIES[history], setUp, needsFault), `${history} happens`).toBe(true);
+      expect(canHappen(SHORT_HISTORIES[history], config, needsFault), `${history} happens`).toBe(true);
     }
   });
 });
 
-/** Whether some random run answers the clients of the history as it says. */
-function canHappen(steps: readonly Step[], setUp: SetUp, hasFaults: boolean): boolean {
-  const prng = createPrng(11);
+/** Whether some random run reproduces the results of the history. */
+function canHappen(steps: readonly Step[], config: SetUp, hasFaults: boolean): boolean {
+  const rng = createPrng(11);
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
-    const store = randomStore(setUp, hasFaults, prng);
-    const isAnsweredSo = steps.every(({ client, key, written, read, isUnanswered }) => {
-      while (prng.nextInt(3) === 0) store.pass();
+    const store = randomStore(config, hasFaults, rng);
+    const matches = steps.every(({ client, key, written, read, isOpen }) => {
+      while (rng.nextInt(3) === 0) store.tick();
       if (written === undefined) return store.read(client.charCodeAt(0), key) === read;
-      store.write(client.charCodeAt(0), key, written, isUnanswered !== true);
+      store.write(client.charCodeAt(0), key, written, isOpen !== true);
       return true;
     });
-    if (isAnsweredSo) return true;
+    if (matches) return true;
   }
   return false;
 }
 
-it.each(Object.keys(SHORT_HISTORIES) as ShortHistory[])('%s: nothing can be left out', (name) => {
+it.each(Object.keys(SHORT_HISTORIES) as ShortHistory[])('%s is minimal', (name) => {
   const steps: readonly Step[] = SHORT_HISTORIES[name];
   const [weakest] = checkShortHistory(name).models;
-  for (const left of steps) {
-    // Nobody can read what was not written.
+  for (const removed of steps) {
+    // Removing a write also removes the reads of its value.
     const rest = steps.filter((step) => {
-      const isReadOfIt = left.written !== undefined && step.key === left.key && step.read === left.written;
-      return step !== left && !isReadOfIt;
+      const readsRemovedWrite =
+        removed.written !== undefined && step.key === removed.key && step.read === removed.written;
+      return step !== removed && !readsRemovedWrite;
     });
     expect(ruledOut(historyOf(rest))).not.toContain(weakest);
   }
 });
 
 function ruledOut(history: History): readonly ObjectModel[] {
-  const question = { model: { name: 'register' }, consistency: 'linearizable' } as const;
-  const { not, alsoNot } = checkObjectConsistency(history, question, stepBudget(1e6));
+  const options = { model: { name: 'register' }, consistency: 'linearizable' } as const;
+  const { not, alsoNot } = checkObjectConsistency(history, options, stepBudget(1e6));
   return [...not, ...alsoNot];
 }
 
 describe('PACELC, as Abadi classifies systems', () => {
   it.each<[string, Partial<GivenSetUp>, string]>([
     ['Dynamo, Cassandra and Riak by default', { readQuorum: 1, writeQuorum: 1 }, 'PA/EL'],
-    ['Dynamo with R + W > N and stand-ins', { sloppyQuorum: true }, 'PA/EC'],
-    ['MongoDB by its old default', { replication: 'asynchronous' }, 'PA/EC'],
-    ['PNUTS: one master a record, reads anywhere', { replication: 'consensus', reads: 'any' }, 'PC/EL'],
-    ['VoltDB, BigTable: consistent whatever happens', { replication: 'consensus' }, 'PC/EC'],
-  ])('%s', (_, given, expected) => {
-    expect(tradeOffOf(three(given))).toBe(expected);
+    ['Dynamo with R + W > N and a sloppy quorum', { sloppyQuorum: true }, 'PA/EC'],
+    ['MongoDB with its old defaults', { replication: 'asynchronous' }, 'PA/EC'],
+    ['PNUTS: one master per record, reads from any replica', { replication: 'consensus', reads: 'any' }, 'PC/EL'],
+    ['VoltDB, BigTable: always consistent', { replication: 'consensus' }, 'PC/EC'],
+  ])('%s', (_, overrides, expected) => {
+    expect(tradeOffOf(threeReplicas(overrides))).toBe(expected);
   });
 });
 
-describe('the cheapest set-up', () => {
-  const inShort = (replicas: number, required: readonly ObjectModel[]) =>
-    cheapestSetUps(replicas, required).map(({ setUp, readWaits, writeWaits }) => {
-      const { replication, reads, readQuorum, writeQuorum, stickySessions } = setUp;
+describe('the cheapest configuration', () => {
+  const summarize = (replicas: number, required: readonly ObjectModel[]) =>
+    cheapestConfigs(replicas, required).map(({ config, readWaits, writeWaits }) => {
+      const { replication, reads, readQuorum, writeQuorum, stickySessions } = config;
       const session = stickySessions ? ', sticky' : '';
       const by = replication === 'leaderless' ? `R${readQuorum}` : `by ${reads},`;
       return `${replication} ${by} W${writeQuorum}${session}: ${readWaits} + ${writeWaits}`;
@@ -126,20 +130,20 @@ describe('the cheapest set-up', () => {
     ],
     [5, ['causal'], ['consensus by any, W3, sticky: 1 + 3', 'leaderless R3 W3: 6 + 6']],
   ])('of %d replicas for %j', (replicas, required, expected) => {
-    expect(inShort(replicas, required)).toEqual(expected);
+    expect(summarize(replicas, required)).toEqual(expected);
   });
 
-  it('keeps what is asked for, and survives the loss of a replica', () => {
+  it('guarantees the required model and tolerates the loss of a replica', () => {
     for (const model of OBJECT_MODELS) {
-      for (const { setUp } of cheapestSetUps(5, [model])) {
-        expect(judgeSetUp(setUp).guarantees).toContain(model);
-        expect(Math.max(setUp.readQuorum, setUp.writeQuorum)).toBeLessThan(5);
+      for (const { config } of cheapestConfigs(5, [model])) {
+        expect(judgeSetUp(config).guarantees).toContain(model);
+        expect(Math.max(config.readQuorum, config.writeQuorum)).toBeLessThan(5);
       }
     }
   });
 });
 
-describe('what contradicts itself is refused', () => {
+describe('rejects a contradictory configuration', () => {
   it.each<[Partial<GivenSetUp>, string]>([
     [{ readQuorum: 4 }, 'read_quorum'],
     [{ writeQuorum: 4 }, 'write_quorum'],
@@ -150,7 +154,10 @@ describe('what contradicts itself is refused', () => {
     [{ replication: 'consensus', sloppyQuorum: true }, 'sloppy_quorum'],
     [{ replication: 'consensus', readRepair: 'background' }, 'read_repair'],
     [{ reads: 'lease' }, 'reads'],
-  ])('%j', (given, path) => {
-    expect(attempt(() => three(given))).toMatchObject({ ok: false, failure: { code: 'input/conflict', path } });
+  ])('%j', (overrides, path) => {
+    expect(attempt(() => threeReplicas(overrides))).toMatchObject({
+      ok: false,
+      failure: { code: 'input/conflict', path },
+    });
   });
 });

@@ -1,11 +1,11 @@
 /**
- * What can go wrong in a set-up, and the histories that clients then see.
+ * The hazards of a replication configuration, and the anomalous histories that each allows.
  *
- * Without a leader each key is replicated on its own, so sticky sessions do not stop a reader from seeing an effect
- * without its cause. With a leader they do, because followers apply one log in order. If every read quorum meets every
- * write quorum (D. Gifford, SOSP 1979), reads see completed writes but nothing more: one reader may see a write in
- * progress that the next one misses, unless reads write back what they return (H. Attiya, A. Bar-Noy, D. Dolev, JACM
- * 42(1), 1995) or ask all replicas.
+ * Without a leader, each key is replicated independently, so sticky sessions do not stop a reader from seeing an effect
+ * without its cause. With a leader they do, because followers apply one log in order. If every read quorum intersects
+ * every write quorum (D. Gifford, SOSP 1979), reads observe completed writes, but one reader may see a write in
+ * progress that a later reader misses. Preventing that requires reads to write back their result (H. Attiya, A.
+ * Bar-Noy, D. Dolev, JACM 42(1), 1995) or to query all replicas.
  */
 import { unreachable } from '../../../kernel/invariant.ts';
 import { majorityOf, type SetUp } from './set-up.ts';
@@ -13,14 +13,14 @@ import type { ShortHistory } from './short-histories.ts';
 
 export interface Hazard {
   readonly because: string;
-  /** Whether it takes a crash, a partition, or clocks that differ. */
+  /** Whether the hazard requires a crash, a partition or clock skew. */
   readonly needsFault: boolean;
   readonly histories: readonly ShortHistory[];
-  /** Whether a client may miss its own write, because an older one has the later timestamp. */
+  /** Whether a client may miss its own write because an older write has a later timestamp. */
   readonly losesOwnWrites?: true;
 }
 
-const EVERYTHING: readonly ShortHistory[] = [
+const ALL_ANOMALIES: readonly ShortHistory[] = [
   'staleRead',
   'newThenOld',
   'ownWriteUnseen',
@@ -29,25 +29,25 @@ const EVERYTHING: readonly ShortHistory[] = [
   'effectWithoutCause',
 ];
 
-export function hazardsOf(setUp: SetUp): readonly Hazard[] {
-  const found = setUp.replication === 'leaderless' ? leaderlessHazards(setUp) : leaderHazards(setUp);
-  return found.filter(({ histories }) => histories.length > 0);
+export function hazardsOf(config: SetUp): readonly Hazard[] {
+  const hazards = config.replication === 'leaderless' ? leaderlessHazards(config) : leaderHazards(config);
+  return hazards.filter(({ histories }) => histories.length > 0);
 }
 
-/** Whether every read asks a replica that has the last completed write. */
-export function quorumsMeet({ replicas, readQuorum, writeQuorum, sloppyQuorum }: SetUp): boolean {
+/** Whether every read quorum includes a replica that has the last completed write. */
+export function quorumsIntersect({ replicas, readQuorum, writeQuorum, sloppyQuorum }: SetUp): boolean {
   return readQuorum + writeQuorum > replicas && !sloppyQuorum;
 }
 
-function leaderlessHazards(setUp: SetUp): Hazard[] {
-  const { replicas, readQuorum, writeQuorum, readRepair, versions, stickySessions } = setUp;
+function leaderlessHazards(config: SetUp): Hazard[] {
+  const { replicas, readQuorum, writeQuorum, readRepair, versions, stickySessions } = config;
   const unlessSticky = (...histories: ShortHistory[]): ShortHistory[] => (stickySessions ? [] : histories);
   const hazards: Hazard[] = [];
-  if (!quorumsMeet(setUp)) {
+  if (!quorumsIntersect(config)) {
     const isSloppy = readQuorum + writeQuorum > replicas;
     hazards.push({
       because: isSloppy
-        ? 'stand-in nodes may hold the write while its replicas are down, and reads do not ask them'
+        ? 'fallback nodes may hold the write while its replicas are down, and reads do not query them'
         : `R + W = ${readQuorum + writeQuorum} does not exceed N = ${replicas}, so a read can miss every replica that has the write`,
       needsFault: isSloppy,
       histories: [
@@ -68,7 +68,7 @@ function leaderlessHazards(setUp: SetUp): Hazard[] {
   }
   if (versions === 'wall_clock') {
     hazards.push({
-      because: 'clocks differ, so a later write can get an earlier timestamp and be lost',
+      because: 'clock skew can give a later write an earlier timestamp, so that it is lost',
       needsFault: true,
       histories: ['writeOvertaken', 'writeSkipped'],
       losesOwnWrites: true,
@@ -77,53 +77,53 @@ function leaderlessHazards(setUp: SetUp): Hazard[] {
   return hazards;
 }
 
-function leaderHazards(setUp: SetUp): Hazard[] {
-  if (setUp.replicas === 1) return [];
+function leaderHazards(config: SetUp): Hazard[] {
+  if (config.replicas === 1) return [];
   const hazards: Hazard[] = [];
-  if (losesAnsweredWrites(setUp)) {
+  if (losesAnsweredWrites(config)) {
     hazards.push({
       because: 'a failover loses acknowledged writes that have not reached the new leader',
       needsFault: true,
-      histories: EVERYTHING,
+      histories: ALL_ANOMALIES,
     });
   }
-  if (setUp.reads === 'any' && setUp.replication !== 'consensus' && mayMissCopies(2, setUp.replicas)) {
+  if (config.reads === 'any' && config.replication !== 'consensus' && majorityMayMiss(2, config.replicas)) {
     hazards.push({
       because: 'a failover can drop a write that a follower has already returned to a reader',
       needsFault: true,
       histories: ['newThenOld', 'readsGoBack', 'effectWithoutCause'],
     });
   }
-  return [...hazards, ...readHazards(setUp)];
+  return [...hazards, ...readHazards(config)];
 }
 
 /** Whether a new leader may lack an acknowledged write. */
 export function losesAnsweredWrites({ replication, replicas, writeQuorum }: SetUp): boolean {
   if (replicas === 1 || replication === 'leaderless') return false;
-  return replication === 'asynchronous' || mayMissCopies(writeQuorum, replicas);
+  return replication === 'asynchronous' || majorityMayMiss(writeQuorum, replicas);
 }
 
-/** A majority elects the member with the longest log. Whether that many copies can all be outside the majority. */
-function mayMissCopies(copies: number, replicas: number): boolean {
+/** Whether an electing majority can exclude all `copies` replicas that have a write. */
+function majorityMayMiss(copies: number, replicas: number): boolean {
   return copies + majorityOf(replicas) <= replicas;
 }
 
 function readHazards({ reads, replication, stickySessions }: SetUp): Hazard[] {
   const isBehind = replication !== 'synchronous';
-  const sees: ShortHistory[] = isBehind ? ['staleRead', 'newThenOld'] : ['newThenOld'];
-  const unlessSticky: readonly ShortHistory[] = isBehind ? EVERYTHING : ['readsGoBack'];
-  const histories = stickySessions ? sees : [...new Set([...sees, ...unlessSticky])];
+  const baseAnomalies: ShortHistory[] = isBehind ? ['staleRead', 'newThenOld'] : ['newThenOld'];
+  const unlessSticky: readonly ShortHistory[] = isBehind ? ALL_ANOMALIES : ['readsGoBack'];
+  const histories = stickySessions ? baseAnomalies : [...new Set([...baseAnomalies, ...unlessSticky])];
   switch (reads) {
     case 'any': {
       const because = isBehind
-        ? 'followers answer reads from copies that lag behind the leader'
-        : 'one replica applies a write before the next one does';
+        ? 'followers serve reads while they lag behind the leader'
+        : 'replicas apply a write at different times';
       return [{ because, needsFault: false, histories }];
     }
     case 'leader':
       return [
         {
-          because: 'a replaced leader may keep answering until it learns of its successor',
+          because: 'a deposed leader may keep serving reads until it learns of its successor',
           needsFault: true,
           histories,
         },

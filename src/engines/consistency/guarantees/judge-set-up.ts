@@ -1,8 +1,9 @@
 /**
- * Which consistency models a set-up keeps.
+ * Determines which consistency models a replication configuration guarantees.
  *
- * Its hazards say which histories can happen, and the history checker says which models each of them rules out. The
- * rest are kept, by the arguments in `hazards.ts`; tests look for exceptions in random runs of a replicated store.
+ * The configuration's hazards give the possible histories, and the history checker gives the models that each rules
+ * out. The remaining models are guaranteed by the arguments in `hazards.ts`. Tests search for counterexamples in random
+ * runs of a simulated store.
  */
 
 import { stepBudget } from '../../../kernel/budget.ts';
@@ -13,27 +14,27 @@ import { type Hazard, hazardsOf } from './hazards.ts';
 import type { SetUp } from './set-up.ts';
 import { historyOf, SHORT_HISTORIES, type ShortHistory } from './short-histories.ts';
 
-export interface BrokenModel {
+export interface ViolatedModel {
   readonly model: ObjectModel;
-  /** The shortest one that breaks the model, without a fault if possible. */
+  /** The shortest history that violates the model, preferring one that needs no fault. */
   readonly history: ShortHistory;
   readonly because: string;
   readonly needsFault: boolean;
 }
 
-export interface SetUpJudgement {
+export interface Guarantees {
   /** Strongest first. */
   readonly guarantees: readonly ObjectModel[];
-  /** While nothing crashes or is cut off, and clocks agree. */
+  /** The guarantees in the absence of crashes, partitions and clock skew. */
   readonly guaranteesWithoutFaults: readonly ObjectModel[];
-  readonly violates: readonly BrokenModel[];
+  readonly violates: readonly ViolatedModel[];
 }
 
-export function judgeSetUp(setUp: SetUp): SetUpJudgement {
-  const hazards = hazardsOf(setUp);
-  const violates = OBJECT_MODELS.flatMap((model) => brokenBy(hazards, model) ?? []);
-  const without = (broken: readonly BrokenModel[]): ObjectModel[] =>
-    OBJECT_MODELS.filter((model) => !broken.some((each) => each.model === model));
+export function judgeSetUp(config: SetUp): Guarantees {
+  const hazards = hazardsOf(config);
+  const violates = OBJECT_MODELS.flatMap((model) => findViolation(hazards, model) ?? []);
+  const without = (violated: readonly ViolatedModel[]): ObjectModel[] =>
+    OBJECT_MODELS.filter((model) => !violated.some((each) => each.model === model));
   return {
     guarantees: without(violates),
     guaranteesWithoutFaults: without(violates.filter(({ needsFault }) => !needsFault)),
@@ -41,8 +42,8 @@ export function judgeSetUp(setUp: SetUp): SetUpJudgement {
   };
 }
 
-function brokenBy(hazards: readonly Hazard[], model: ObjectModel): BrokenModel | undefined {
-  const [worst] = hazards
+function findViolation(hazards: readonly Hazard[], model: ObjectModel): ViolatedModel | undefined {
+  const [simplest] = hazards
     .flatMap(({ histories, because, needsFault, losesOwnWrites }) =>
       histories
         .filter(
@@ -50,41 +51,41 @@ function brokenBy(hazards: readonly Hazard[], model: ObjectModel): BrokenModel |
             checkShortHistory(history).models.includes(model) ||
             (losesOwnWrites === true && history === OWN_WRITE_LOST && model === 'read-your-writes'),
         )
-        .map((history): BrokenModel => ({ model, history, because, needsFault })),
+        .map((history): ViolatedModel => ({ model, history, because, needsFault })),
     )
     .sort((a, b) => Number(a.needsFault) - Number(b.needsFault) || lengthOf(a) - lengthOf(b));
-  return worst;
+  return simplest;
 }
 
 /**
- * "b writes x = 2, b reads x: 1", with 1 written before. The model by its definition allows that, as if 1 had come
- * later; clients who are promised to read their writes do not expect it.
+ * "b writes x = 2, b reads x: 1", where 1 was written earlier. The formal definition of read-your-writes allows this,
+ * by ordering 1 last, but users of that guarantee do not expect it.
  */
 const OWN_WRITE_LOST: ShortHistory = 'writeOvertaken';
 
-function lengthOf({ history }: BrokenModel): number {
+function lengthOf({ history }: ViolatedModel): number {
   return SHORT_HISTORIES[history].length;
 }
 
-/** More than the longest history takes. */
+/** Step limit, ample for the longest history. */
 const STEPS = 1_000_000;
 
 export interface Verdict {
   readonly models: readonly ObjectModel[];
-  /** Why the weakest of them is broken. */
+  /** Explains the violation of the weakest model. */
   readonly sentence: string;
 }
 
-const known = new Map<ShortHistory, Verdict>();
+const verdictCache = new Map<ShortHistory, Verdict>();
 
-/** The checker's verdict on a history, computed once. */
+/** The checker's verdict on a history, memoized. */
 export function checkShortHistory(name: ShortHistory): Verdict {
-  const before = known.get(name);
-  if (before !== undefined) return before;
-  const question = { model: { name: 'register' }, consistency: 'linearizable' } as const;
-  const result = checkObjectConsistency(historyOf(SHORT_HISTORIES[name]), question, stepBudget(STEPS));
-  invariant(result.violation !== undefined, 'every short history breaks a model');
+  const cached = verdictCache.get(name);
+  if (cached !== undefined) return cached;
+  const options = { model: { name: 'register' }, consistency: 'linearizable' } as const;
+  const result = checkObjectConsistency(historyOf(SHORT_HISTORIES[name]), options, stepBudget(STEPS));
+  invariant(result.violation !== undefined, 'every short history violates a model');
   const verdict = { models: [...result.not, ...result.alsoNot], sentence: result.violation.sentence };
-  known.set(name, verdict);
+  verdictCache.set(name, verdict);
   return verdict;
 }

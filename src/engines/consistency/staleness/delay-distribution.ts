@@ -1,13 +1,12 @@
 /**
- * Distributions of message delays, each told by its tail: the probability that a message takes longer than so many
- * milliseconds. Tails mix by their weights, and keep their precision where the slow messages are, which decide how
- * stale reads are.
+ * Message delay distributions, represented by their survival functions. These mix linearly and stay precise in the
+ * tail, where the slow messages determine staleness.
  */
 
 import { invariant } from '../../../kernel/invariant.ts';
 import { bisect } from '../../histories/bisect.ts';
 
-/** The probability of more than `ms`; from 1 at 0 it never rises, and goes to 0. */
+/** The probability that a delay exceeds `ms`: non-increasing, from 1 at 0 toward 0. */
 export type DelayDistribution = (ms: number) => number;
 
 /** Never below `minimumMs`; the smaller the shape, the heavier the tail. */
@@ -24,17 +23,17 @@ export function mixture(firstShare: number, first: DelayDistribution, second: De
   return (ms) => firstShare * first(ms) + (1 - firstShare) * second(ms);
 }
 
-/** Where the standard normal distribution has 1% above it. */
+/** The 99th percentile of the standard normal distribution. */
 const NORMAL_P99 = 2.3263478740408408;
 
-/** The logarithms are normally distributed, which fits most services between their median and their 99th percentile. */
+/** A log-normal distribution, which fits most services between their median and their 99th percentile. */
 export function lognormal(medianMs: number, p99Ms: number): DelayDistribution {
   const deviation = Math.log(p99Ms / medianMs) / NORMAL_P99;
   invariant(medianMs > 0 && deviation > 0, 'the 99th percentile lies above the median');
   return (ms) => (ms <= 0 ? 1 : normalTail(Math.log(ms / medianMs) / deviation));
 }
 
-/** Each of the measured delays is as likely as the next. */
+/** The empirical distribution of the samples. */
 export function measured(samplesMs: readonly number[]): DelayDistribution {
   const sorted = Float64Array.from(samplesMs).sort();
   invariant(sorted.length > 0, 'there are samples');

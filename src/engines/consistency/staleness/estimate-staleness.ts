@@ -1,9 +1,8 @@
 /**
- * How long operations take and how stale reads are, with what the random trials leave open.
+ * Monte Carlo estimates of latency and staleness, with confidence intervals.
  *
- * Percentiles are order statistics, and their intervals those between which the true percentile lies with 95%
- * probability whatever the distribution (H. A. David, H. N. Nagaraja, Order Statistics, 2003, section 7.1); that of a
- * share is Wilson's (JASA 22, 1927).
+ * Percentiles are order statistics with distribution-free 95% intervals (H. A. David, H. N. Nagaraja, Order Statistics,
+ * 2003, section 7.1). Proportions use the Wilson interval (JASA 22, 1927).
  */
 import type { Budget } from '../../../kernel/budget.ts';
 import type { Prng } from '../../../kernel/prng.ts';
@@ -13,13 +12,13 @@ import { BLOCK, createWars, type QuorumSizes, type WarsTrials } from './wars.ts'
 
 export interface Estimate {
   readonly value: number;
-  /** Of 95% confidence. */
+  /** Bounds of the 95% confidence interval. */
   readonly low: number;
   readonly high: number;
 }
 
 const PERCENTILES = { p50: 0.5, p95: 0.95, p99: 0.99, p999: 0.999 } as const;
-/** The highest comes with its interval: the others are known better. */
+/** Only the highest percentile has an interval, because the others are more precise. */
 export interface Percentiles {
   readonly p50: number;
   readonly p95: number;
@@ -28,37 +27,37 @@ export interface Percentiles {
 }
 
 export interface StalenessEstimate {
-  /** Fewer than asked for when the budget ran out. */
+  /** Fewer than requested if the budget ran out. */
   readonly trials: number;
   readonly readMs: Percentiles;
   readonly writeMs: Percentiles;
-  /** A read that begins so long after the end of a write sees it, with that probability. */
+  /** t-visibility: the time after a write completes at which a read observes it with the given probability. */
   readonly visibilityMs: Percentiles;
-  /** A read that begins right after the end of a write sees it. */
-  readonly consistentAtOnce: Estimate;
-  /** The trials themselves, sorted only in part: for curves. */
+  /** The probability that a read that starts immediately after a write observes it. */
+  readonly immediateConsistency: Estimate;
+  /** The raw trials, partially sorted, for charts. */
   readonly samples: WarsTrials;
 }
 
-/** Standard deviations of the normal distribution that hold 95%. */
+/** The z-score of a two-sided 95% interval. */
 const Z = 1.959964;
 
 export function estimateStaleness(
   sizes: QuorumSizes,
   delays: Delays,
-  trialsWanted: number,
-  prng: Prng,
+  requestedTrials: number,
+  rng: Prng,
   budget: Budget,
 ): StalenessEstimate {
-  const simulate = createWars(sizes, delays, prng);
+  const simulate = createWars(sizes, delays, rng);
   const all = {
-    readMs: new Float64Array(trialsWanted),
-    writeMs: new Float64Array(trialsWanted),
-    staleMs: new Float64Array(trialsWanted),
+    readMs: new Float64Array(requestedTrials),
+    writeMs: new Float64Array(requestedTrials),
+    staleMs: new Float64Array(requestedTrials),
   };
   let trials = 0;
   do trials = simulate(all, trials);
-  while (trials < trialsWanted && budget.spend(BLOCK * sizes.replicas));
+  while (trials < requestedTrials && budget.spend(BLOCK * sizes.replicas));
   const samples = {
     readMs: all.readMs.subarray(0, trials),
     writeMs: all.writeMs.subarray(0, trials),
@@ -69,7 +68,7 @@ export function estimateStaleness(
     readMs: percentilesOf(samples.readMs),
     writeMs: percentilesOf(samples.writeMs),
     visibilityMs: percentilesOf(samples.staleMs),
-    consistentAtOnce: share(
+    immediateConsistency: proportion(
       samples.staleMs.reduce((count, ms) => (ms === 0 ? count + 1 : count), 0),
       trials,
     ),
@@ -95,7 +94,7 @@ function percentilesOf(values: Float64Array): Percentiles {
   return { p50, p95, p99, p999: { value, low, high } };
 }
 
-function share(count: number, trials: number): Estimate {
+function proportion(count: number, trials: number): Estimate {
   const value = count / trials;
   const middle = (value + Z ** 2 / (2 * trials)) / (1 + Z ** 2 / trials);
   const margin = (Z * Math.sqrt((value * (1 - value)) / trials + Z ** 2 / (4 * trials ** 2))) / (1 + Z ** 2 / trials);

@@ -1,7 +1,7 @@
 /**
- * The elements that would stand at some ranks if the list were sorted: quickselect (C. A. R. Hoare, "Algorithm 65:
- * Find", CACM 4(7), 1961) with the median of three as pivot. Expected O(n) a rank; each search only looks at what lies
- * above the last. Reorders the list.
+ * The elements at the given ranks in sorted order, by quickselect (C. A. R. Hoare, "Algorithm 65: Find", CACM 4(7),
+ * 1961) with a median-of-three pivot. Expected O(n) per rank; each search covers only the elements above the previous
+ * rank. Reorders `values`.
  */
 export function selectRanks(values: Float64Array, ranks: readonly number[]): number[] {
   const found = new Map<number, number>();

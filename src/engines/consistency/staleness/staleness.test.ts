@@ -26,16 +26,16 @@ describe('table 4 of the paper', () => {
   );
 
   it.each(rows)('%s, R %d, W %d', (preset, readQuorum, writeQuorum, readMs, writeMs, visibilityMs) => {
-    const found = estimate({ replicas: 3, readQuorum, writeQuorum }, LATENCY_PRESETS[preset]);
-    expectNear(found.readMs.p999, 0.97 * readMs, 1.03 * readMs);
-    expectNear(found.writeMs.p999, 0.97 * writeMs, 1.03 * writeMs);
-    // The paper swept t with 50,000 trials and stopped at the first that looked good: its figures are low, by up to
-    // 17%.
-    expectNear(found.visibilityMs.p999, visibilityMs, 1.17 * visibilityMs);
+    const actual = estimate({ replicas: 3, readQuorum, writeQuorum }, LATENCY_PRESETS[preset]);
+    expectNear(actual.readMs.p999, 0.97 * readMs, 1.03 * readMs);
+    expectNear(actual.writeMs.p999, 0.97 * writeMs, 1.03 * writeMs);
+    // The paper swept t with 50,000 trials and stopped at the first passing value, so its figures are up to 17% too
+    // low.
+    expectNear(actual.visibilityMs.p999, visibilityMs, 1.17 * visibilityMs);
   });
 });
 
-/** Whether the interval reaches into the range. */
+/** Expects a narrow confidence interval that overlaps the range. */
 function expectNear({ low, high }: Estimate, from: number, to: number): void {
   expect(high).toBeGreaterThanOrEqual(from);
   expect(low).toBeLessThanOrEqual(to);
@@ -49,21 +49,21 @@ describe('other figures of the paper', () => {
     ['yammer', 0.893],
     ['wan', 0.33],
   ])('%s: reads right after the write are consistent with probability %d', (preset, probability) => {
-    const { consistentAtOnce } = estimate({ replicas: 3, readQuorum: 1, writeQuorum: 1 }, LATENCY_PRESETS[preset]);
-    expect(consistentAtOnce.value).toBeCloseTo(probability, 2);
+    const { immediateConsistency } = estimate({ replicas: 3, readQuorum: 1, writeQuorum: 1 }, LATENCY_PRESETS[preset]);
+    expect(immediateConsistency.value).toBeCloseTo(probability, 2);
   });
 
   it.each([
     [4, 0.94, 1],
     [0.1, 0.41, 65],
-  ])('exponential writes at rate %d', (rate, atOnce, visibilityMs) => {
-    const delays = { write: exponential(rate), answer: exponential(1), remoteMs: 0 };
-    const found = estimate({ replicas: 3, readQuorum: 1, writeQuorum: 1 }, delays);
-    expect(Math.abs(found.consistentAtOnce.value - atOnce)).toBeLessThan(0.015);
-    expect(Math.abs(found.visibilityMs.p999.value / visibilityMs - 1)).toBeLessThan(0.05);
+  ])('exponential writes at rate %d', (rate, immediate, visibilityMs) => {
+    const delays = { write: exponential(rate), response: exponential(1), remoteMs: 0 };
+    const actual = estimate({ replicas: 3, readQuorum: 1, writeQuorum: 1 }, delays);
+    expect(Math.abs(actual.immediateConsistency.value - immediate)).toBeLessThan(0.015);
+    expect(Math.abs(actual.visibilityMs.p999.value / visibilityMs - 1)).toBeLessThan(0.05);
   });
 
-  it('versions: three replicas, one read and one written', () => {
+  it('k-staleness with N = 3, R = 1, W = 1', () => {
     const one = { replicas: 3, readQuorum: 1, writeQuorum: 1 };
     expect([1, 2, 3].map((versions) => withinVersions(one, versions).toFixed(4))).toEqual([
       '0.3333',
@@ -76,16 +76,16 @@ describe('other figures of the paper', () => {
   });
 });
 
-/** The model once more, by the inverse of the distribution function, sorting whole lists. */
-function plainTrial(prng: Prng, { replicas, readQuorum, writeQuorum }: QuorumSizes, remoteMs: number): number {
-  const draw = (): number => -Math.log(1 - prng.nextFloat());
-  const writer = prng.nextInt(replicas);
-  const reader = prng.nextInt(replicas);
+/** A naive implementation of the model, with inverse transform sampling and full sorts. */
+function naiveTrial(rng: Prng, { replicas, readQuorum, writeQuorum }: QuorumSizes, remoteMs: number): number {
+  const sample = (): number => -Math.log(1 - rng.nextFloat());
+  const writer = rng.nextInt(replicas);
+  const reader = rng.nextInt(replicas);
   const all = Array.from({ length: replicas }, (_, replica) => {
-    const write = 3 * draw() + (replica === writer ? 0 : remoteMs);
-    const request = draw() + (replica === reader ? 0 : remoteMs);
-    const done = write + draw() + (replica === writer ? 0 : remoteMs);
-    return { write, done, request, answered: request + draw() + (replica === reader ? 0 : remoteMs) };
+    const write = 3 * sample() + (replica === writer ? 0 : remoteMs);
+    const request = sample() + (replica === reader ? 0 : remoteMs);
+    const done = write + sample() + (replica === writer ? 0 : remoteMs);
+    return { write, done, request, answered: request + sample() + (replica === reader ? 0 : remoteMs) };
   });
   const written = all.map(({ done }) => done).sort((a, b) => a - b)[writeQuorum - 1] as number;
   const fastest = all.sort((a, b) => a.answered - b.answered).slice(0, readQuorum);
@@ -97,39 +97,39 @@ it.each([
   [5, 2, 2, 0],
   [5, 3, 1, 2],
   [7, 2, 3, 4],
-])('agrees with a plain simulation: N %d, R %d, W %d, remote %d ms', (replicas, readQuorum, writeQuorum, remoteMs) => {
+])('agrees with a naive simulation: N %d, R %d, W %d, remote %d ms', (replicas, readQuorum, writeQuorum, remoteMs) => {
   const sizes = { replicas, readQuorum, writeQuorum };
-  const prng = createPrng(2);
-  const plain = Array.from({ length: 40_000 }, () => plainTrial(prng, sizes, remoteMs)).sort((a, b) => a - b);
-  const found = estimate(sizes, { write: exponential(1 / 3), answer: exponential(1), remoteMs });
-  expect(found.consistentAtOnce.value).toBeCloseTo(plain.filter((ms) => ms === 0).length / plain.length, 2);
-  expect(found.visibilityMs.p99).toBeCloseTo(plain[39_600] as number, 0);
+  const rng = createPrng(2);
+  const naive = Array.from({ length: 40_000 }, () => naiveTrial(rng, sizes, remoteMs)).sort((a, b) => a - b);
+  const actual = estimate(sizes, { write: exponential(1 / 3), response: exponential(1), remoteMs });
+  expect(actual.immediateConsistency.value).toBeCloseTo(naive.filter((ms) => ms === 0).length / naive.length, 2);
+  expect(actual.visibilityMs.p99).toBeCloseTo(naive[39_600] as number, 0);
 });
 
-it('draws follow the distribution, into its tail', () => {
+it('samples follow the distribution, including its tail', () => {
   const delays = { ...LATENCY_PRESETS['linkedin-disk'], lognormal: lognormal(2, 40), measured: measured([1, 2, 2, 9]) };
-  for (const distribution of [delays.write, delays.answer, delays.lognormal, delays.measured]) {
+  for (const distribution of [delays.write, delays.response, delays.lognormal, delays.measured]) {
     const table = new DelayTable(distribution);
-    const prng = createPrng(3);
-    const drawn = new Float64Array(200_000);
-    table.fill(drawn, prng);
-    drawn.sort();
+    const rng = createPrng(3);
+    const samples = new Float64Array(200_000);
+    table.fill(samples, rng);
+    samples.sort();
     for (const share of [0.5, 0.1, 0.01, 0.001]) {
-      // A step below, as measured delays are single points.
-      const ms = drawn[Math.floor(drawn.length * (1 - share))] as number;
-      const deviation = 5 * Math.sqrt(share / drawn.length);
+      // Evaluate just above and below the sample, because an empirical distribution has point masses.
+      const ms = samples[Math.floor(samples.length * (1 - share))] as number;
+      const deviation = 5 * Math.sqrt(share / samples.length);
       expect(distribution(ms * 1.0001)).toBeLessThanOrEqual(share + deviation);
       expect(distribution(ms * 0.9999)).toBeGreaterThanOrEqual(share - deviation);
     }
   }
 });
 
-it('lognormal delays meet the percentiles that they are given by', () => {
+it('a log-normal distribution matches its median and 99th percentile', () => {
   expect(lognormal(2, 40)(2)).toBeCloseTo(0.5, 6);
   expect(lognormal(2, 40)(40)).toBeCloseTo(0.01, 6);
 });
 
-it('selects what sorting would put there', () => {
+it('selectRanks agrees with sorting', () => {
   const values = fc.array(fc.integer({ min: 0, max: 30 }), { minLength: 1, maxLength: 60 });
   fc.assert(
     fc.property(values, fc.array(fc.nat(), { minLength: 1, maxLength: 5 }), (list, numbers) => {
@@ -141,7 +141,7 @@ it('selects what sorting would put there', () => {
   );
 });
 
-it('says how far it came when the budget ran out', () => {
+it('reports the completed trials when the budget runs out', () => {
   const sizes = { replicas: 3, readQuorum: 1, writeQuorum: 1 };
   const { trials, samples } = estimateStaleness(sizes, LATENCY_PRESETS.wan, 1e6, createPrng(1), stepBudget(20_000));
   expect(trials).toBe(4 * BLOCK);

@@ -1,7 +1,4 @@
-/**
- * A store without a leader, at random: every key has versions, and of two a replica keeps the one with the higher
- * stamp. For tests.
- */
+/** A randomized leaderless store for tests. Each replica keeps the version of a key with the highest timestamp. */
 import type { Value } from '../../../histories/history.ts';
 import type { Prng } from '../../../../kernel/prng.ts';
 import type { RandomStore } from './store.ts';
@@ -13,88 +10,90 @@ interface Version {
   readonly value: Value;
 }
 
-const NOTHING: Version = { stamp: 0, value: null };
+const INITIAL_VERSION: Version = { stamp: 0, value: null };
 
 export class RandomLeaderlessStore implements RandomStore {
-  private readonly setUp: SetUp;
+  private readonly config: SetUp;
   private readonly hasFaults: boolean;
-  private readonly prng: Prng;
-  private readonly copies: readonly Map<string, Version>[];
-  private late: { readonly replica: number; readonly key: string; readonly version: Version }[] = [];
-  /** The highest stamp that a client met, by client and key. */
+  private readonly rng: Prng;
+  private readonly replicaStores: readonly Map<string, Version>[];
+  private delayed: { readonly replica: number; readonly key: string; readonly version: Version }[] = [];
+  /** The highest timestamp that each client has observed, by client and key. */
   private readonly sessions = new Map<string, number>();
   private readonly skews = new Map<number, number>();
   private now = 1;
 
-  constructor(setUp: SetUp, hasFaults: boolean, prng: Prng) {
-    this.setUp = setUp;
+  constructor(config: SetUp, hasFaults: boolean, rng: Prng) {
+    this.config = config;
     this.hasFaults = hasFaults;
-    this.prng = prng;
-    this.copies = Array.from({ length: setUp.replicas }, () => new Map<string, Version>());
+    this.rng = rng;
+    this.replicaStores = Array.from({ length: config.replicas }, () => new Map<string, Version>());
   }
 
-  write(client: number, key: string, value: number, isAnswered: boolean): void {
+  write(client: number, key: string, value: number, isAcknowledged: boolean): void {
     this.now++;
     const version = { stamp: this.stampFor(client, key), value };
-    const { writeQuorum } = this.setUp;
-    this.send(key, version, isAnswered ? writeQuorum : this.prng.nextInt(writeQuorum));
-    this.remember(client, key, version);
+    const { writeQuorum } = this.config;
+    this.send(key, version, isAcknowledged ? writeQuorum : this.rng.nextInt(writeQuorum));
+    this.updateSession(client, key, version);
   }
 
   read(client: number, key: string): Value {
     this.now++;
-    let found = this.newest(key);
-    while (found.stamp < this.required(client, key)) {
-      this.pass();
-      found = this.newest(key);
+    let latest = this.newest(key);
+    while (latest.stamp < this.required(client, key)) {
+      this.tick();
+      latest = this.newest(key);
     }
-    if (this.setUp.readRepair === 'before_answer') this.send(key, found, this.setUp.writeQuorum);
-    this.remember(client, key, found);
-    return found.value;
+    if (this.config.readRepair === 'before_answer') this.send(key, latest, this.config.writeQuorum);
+    this.updateSession(client, key, latest);
+    return latest.value;
   }
 
-  pass(): void {
-    const next = this.late[this.prng.nextInt(Math.max(1, this.late.length))];
+  tick(): void {
+    const next = this.delayed[this.rng.nextInt(Math.max(1, this.delayed.length))];
     if (next !== undefined) this.deliver(next.replica, next.key, next.version);
-    this.late = this.late.filter((message) => message !== next);
+    this.delayed = this.delayed.filter((message) => message !== next);
   }
 
   private stampFor(client: number, key: string): number {
     const tieBreak = client / 1000;
-    if (this.setUp.versions === 'quorum') {
+    if (this.config.versions === 'quorum') {
       return Math.floor(Math.max(this.required(client, key), this.newest(key).stamp)) + 1 + tieBreak;
     }
-    const skew = this.skews.get(client) ?? (this.hasFaults ? 10 * this.prng.nextInt(3) : 0);
+    const skew = this.skews.get(client) ?? (this.hasFaults ? 10 * this.rng.nextInt(3) : 0);
     this.skews.set(client, skew);
     return this.now + skew + tieBreak;
   }
 
   private newest(key: string): Version {
-    return shuffled(this.setUp.replicas, this.prng)
-      .slice(0, this.setUp.readQuorum)
-      .map((replica) => this.copies[replica]?.get(key) ?? NOTHING)
+    return shuffled(this.config.replicas, this.rng)
+      .slice(0, this.config.readQuorum)
+      .map((replica) => this.replicaStores[replica]?.get(key) ?? INITIAL_VERSION)
       .reduce((best, version) => (version.stamp > best.stamp ? version : best));
   }
 
-  /** Reaches so many replicas at once, and the others late. Stand-ins take some of the writes. */
+  /**
+   * Delivers to `count` replicas immediately and to the others later. With a sloppy quorum, fallback nodes absorb some.
+   */
   private send(key: string, version: Version, count: number): void {
-    const direct = this.setUp.sloppyQuorum && this.hasFaults ? this.prng.nextInt(count + 1) : count;
-    for (const [index, replica] of shuffled(this.setUp.replicas, this.prng).entries()) {
+    const direct = this.config.sloppyQuorum && this.hasFaults ? this.rng.nextInt(count + 1) : count;
+    for (const [index, replica] of shuffled(this.config.replicas, this.rng).entries()) {
       if (index < direct) this.deliver(replica, key, version);
-      else this.late.push({ replica, key, version });
+      else this.delayed.push({ replica, key, version });
     }
   }
 
   private deliver(replica: number, key: string, version: Version): void {
-    const copy = this.copies[replica];
-    if (version.stamp > (copy?.get(key) ?? NOTHING).stamp) copy?.set(key, version);
+    const store = this.replicaStores[replica];
+    if (version.stamp > (store?.get(key) ?? INITIAL_VERSION).stamp) store?.set(key, version);
   }
 
   private required(client: number, key: string): number {
-    return this.setUp.stickySessions ? (this.sessions.get(`${client} ${key}`) ?? 0) : 0;
+    return this.config.stickySessions ? (this.sessions.get(`${client} ${key}`) ?? 0) : 0;
   }
 
-  private remember(client: number, key: string, { stamp }: Version): void {
+  private updateSession(client: number, key: string, { stamp }: Version): void {
     this.sessions.set(`${client} ${key}`, Math.max(stamp, this.sessions.get(`${client} ${key}`) ?? 0));
   }
 }

@@ -1,0 +1,169 @@
+/** Builds the summary, evidence, assumptions and next steps of a consistency result. */
+
+import { reference } from '../../src/catalog/knowledge/bibliography.ts';
+import type { ReferenceId } from '../../src/catalog/knowledge/knowledge.generated.ts';
+import { quorumsIntersect } from '../../src/engines/consistency/guarantees/hazards.ts';
+import { checkShortHistory } from '../../src/engines/consistency/guarantees/judge-set-up.ts';
+import type { SetUp } from '../../src/engines/consistency/guarantees/set-up.ts';
+import { describeSteps, SHORT_HISTORIES } from '../../src/engines/consistency/guarantees/short-histories.ts';
+import { type ObjectModel, strongest } from '../../src/engines/histories/object-consistency/object-models.ts';
+import { roundFigure } from '../../src/kernel/figures.ts';
+import { formatNumber, formatPercent, listed } from '../../src/kernel/format.ts';
+import type { Evidence } from '../../src/runtime/schemas/answer.ts';
+import type { Findings } from './findings.ts';
+import type { ConsistencyReport } from './schema.ts';
+
+export function summaryOf({ analysis, missing, required, timing, config }: Findings): string {
+  const name = nameOf(config);
+  const [worst] = missing.length > 0 ? missing : analysis.violates;
+  const guaranteed = nounsOf(strongest(analysis.guarantees));
+  const guaranteedWithoutFaults = nounsOf(strongest(analysis.guaranteesWithoutFaults));
+  const reason = worst === undefined ? '' : `: ${worst.because}`;
+  const isAllGuaranteed = required.length > 0 && missing.length === 0;
+  const verdict = isAllGuaranteed
+    ? `${name} guarantees ${nounsOf(required)}.`
+    : missing.length > 0
+      ? `${name} does not guarantee ${nounsOf(missing.map(({ model }) => model))}${reason}.${guaranteed === '' ? '' : ` It guarantees ${guaranteed}.`}`
+      : guaranteed !== ''
+        ? `${name} guarantees ${guaranteed}${worst === undefined ? '' : ` but not ${NOUNS[worst.model]}${reason}`}.`
+        : guaranteedWithoutFaults !== ''
+          ? `${name} guarantees ${guaranteedWithoutFaults} only in the absence of faults${reason}.`
+          : `${name} guarantees none of the consistency models${reason}.`;
+  return `${verdict}${freshness(config, timing)}`;
+}
+
+const NOUNS: Readonly<Record<ObjectModel, string>> = {
+  linearizable: 'linearizability',
+  sequential: 'sequential consistency',
+  'causal-memory': 'causal memory',
+  'causal-convergence': 'causal convergence',
+  causal: 'causal consistency',
+  pram: 'PRAM consistency',
+  'writes-follow-reads': 'writes-follow-reads',
+  'monotonic-writes': 'monotonic writes',
+  'monotonic-reads': 'monotonic reads',
+  'read-your-writes': 'read-your-writes',
+};
+
+function nounsOf(models: readonly ObjectModel[]): string {
+  return listed(models.map((model) => NOUNS[model]));
+}
+
+/** Staleness depends on the delays, so the sentence names their source. */
+function freshness(config: SetUp, timing: Findings['timing']): string {
+  if (timing === undefined) return '';
+  if (quorumsIntersect(config)) return ' Every read reaches a replica that has the last completed write.';
+  const { immediateConsistency, visibilityMs } = timing.estimate;
+  // Assumed delays justify only two significant digits.
+  const digits = (value: number): number => (timing.isAssumed ? Number(value.toPrecision(2)) : roundFigure(value));
+  const immediate = formatPercent(digits(immediateConsistency.value));
+  const laterMs = formatNumber(digits(visibilityMs.p999.value));
+  return ` With ${timing.source},${timing.isAssumed ? ' about' : ''} ${immediate} of reads that start when a write completes see it, and 99.9% of those that start ${laterMs} ms later.`;
+}
+
+function nameOf({ replication, replicas, readQuorum, writeQuorum, reads }: SetUp): string {
+  if (replication === 'leaderless') return `N = ${replicas}, R = ${readQuorum}, W = ${writeQuorum}`;
+  const readSource = {
+    any: 'any replica',
+    leader: 'the leader',
+    lease: 'a leader with a lease',
+    confirmed: 'a confirmed leader',
+  };
+  return `${replication.replace('_', '-')} replication on ${replicas} replicas with reads from ${readSource[reads]}`.replace(
+    /^./,
+    (first) => first.toUpperCase(),
+  );
+}
+
+export function evidenceOf({ config, analysis, timing }: Findings): Evidence[] {
+  const counterexamples = [...new Set(analysis.violates.map(({ history }) => history))];
+  const histories = counterexamples.map((history): Evidence => {
+    const models = analysis.violates.filter((each) => each.history === history).map(({ model }) => model);
+    return {
+      kind: 'history',
+      claim: `not ${models.join(', ')}: ${describeSteps(SHORT_HISTORIES[history]).join('; ')}`,
+      method: 'history checker',
+      result: `violated: ${checkShortHistory(history).sentence}`,
+    };
+  });
+  const intersection: Evidence = {
+    kind: 'computation',
+    claim: `every read ${quorumsIntersect(config) ? 'reaches' : 'does not reach'} a replica that has the last completed write`,
+    method: `R + W > N${config.sloppyQuorum ? ' without a sloppy quorum' : ''}`,
+    result: `R = ${config.readQuorum}, W = ${config.writeQuorum}, N = ${config.replicas}`,
+  };
+  const simulated: Evidence[] =
+    timing === undefined
+      ? []
+      : [
+          {
+            kind: 'simulation',
+            claim: 'latency and staleness of reads',
+            method: `WARS model, ${timing.source}`,
+            result: `${timing.estimate.trials} trials${timing.stopReason === undefined ? '' : `; ${timing.stopReason}`}`,
+          },
+        ];
+  return [...histories, ...(config.replication === 'leaderless' ? [intersection] : []), ...simulated];
+}
+
+export function assumptionsOf({ config, timing, cheapest }: Findings): string[] {
+  const { replication, reads, versions, sloppyQuorum, stickySessions } = config;
+  const hasLeader = replication !== 'leaderless';
+  const all: readonly (readonly [boolean, string])[] = [
+    [true, 'Replicas can crash, be partitioned and recover with their data, but are not Byzantine.'],
+    [true, MINOR_ASSUMPTIONS.registers],
+    [!hasLeader && versions === 'wall_clock', "A client's clock never goes backward."],
+    [hasLeader, 'A new leader has the longest log of a majority; writes that only the old leader had are lost.'],
+    [
+      replication === 'synchronous',
+      'Writes stop while a follower is down; if it is dropped instead, replication is semi-synchronous.',
+    ],
+    [reads === 'lease', 'Clock drift stays within the bound that the lease assumes.'],
+    [stickySessions, 'A session blocks or fails while no replica has all its earlier reads and writes.'],
+    [timing !== undefined, MINOR_ASSUMPTIONS.repair],
+    [timing !== undefined && sloppyQuorum, MINOR_ASSUMPTIONS.fallbackNodes],
+    [timing !== undefined && hasLeader, MINOR_ASSUMPTIONS.leader],
+    [
+      cheapest.length > 0,
+      'Cheapest means the fewest responses to wait for, with as many reads as writes; one of three or more replicas may fail.',
+    ],
+  ];
+  return all.filter(([applies]) => applies).map(([, text]) => text);
+}
+
+/** Assumptions that do not affect the verdict. */
+export const MINOR_ASSUMPTIONS = {
+  registers: 'The models apply to single reads and writes, not to transactions.',
+  repair: 'Staleness ignores read repair and anti-entropy, which make reads fresher.',
+  fallbackNodes: 'Staleness assumes that no fallback node is needed.',
+  leader: 'Latency and staleness count the leader as one of the replicas.',
+} as const;
+
+export function referencesOf({ config, timing }: Findings): ConsistencyReport['references'] {
+  const ids: readonly ReferenceId[] = [
+    'herlihy1990',
+    'terry1994',
+    'abadi2012',
+    ...(config.replication === 'leaderless' ? (['gifford1979', 'attiya1995'] as const) : []),
+    ...(timing === undefined ? [] : (['bailis2012'] as const)),
+  ];
+  return ids.map(reference);
+}
+
+export function nextSteps({ missing, cheapest, analysis, required, config }: Findings): string[] {
+  const [best] = cheapest;
+  const steps = [];
+  if (missing.length > 0 && best !== undefined) {
+    steps.push(`Switch to the first configuration in cheapest, which guarantees ${listed(required)}.`);
+  }
+  if (required.length === 0 && analysis.violates.length > 0) steps.push(OPTIONAL_STEPS.required);
+  if (config.replication === 'leaderless') steps.push(OPTIONAL_STEPS.quorums);
+  return [...steps, OPTIONAL_STEPS.history];
+}
+
+/** Suggestions for other tool calls, which brief results omit. */
+export const OPTIONAL_STEPS = {
+  required: 'Set required, e.g. ["linearizable"], to get the cheapest configuration that guarantees it.',
+  quorums: 'Call analyze_quorum for the availability and load of these quorums.',
+  history: 'Record a history and call check_history to see whether the real store satisfies these models.',
+} as const;
