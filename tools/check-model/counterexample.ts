@@ -29,7 +29,7 @@ export function counterexampleFields(check: Check, finding: Finding): Fields {
   const replayed = replayedPath(check, finding);
   return {
     property: finding.property,
-    values: replayed?.values ?? finding.complaint,
+    values: replayed?.values ?? finding.message,
     shortest: finding.isShortest,
     length: stem.length,
     steps: stem.map(({ text, changes }) => ({ text, changes: [...changes] })),

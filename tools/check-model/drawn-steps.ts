@@ -34,7 +34,7 @@ export function drawnSteps(check: Check, finding: Finding): DrawnSteps {
   }));
   return {
     title: `${title}: ${steps.length} steps to a breach`,
-    breach: `${finding.property} is violated: ${finding.complaint}`,
+    breach: `${finding.property} is violated: ${finding.message}`,
     property: finding.property,
     lanes,
     steps: [{ text: 'initial state' }, ...steps],

@@ -252,7 +252,7 @@ describe('whatever path the model takes, the simulator comes to the same states'
           const actions = walk(check, seed, 60);
           const request = replayOf(check, {
             property: '',
-            complaint: '',
+            message: '',
             actions,
             throughRepresentatives: false,
             isShortest: false,

@@ -58,7 +58,7 @@ function isBreach(event: TraceEvent): event is Breach {
 }
 
 /** A property that no monitor watches is broken by the last step, one tick before the end. */
-function breachAtEnd({ endUs }: Trace, { property, complaint }: Finding): Breach {
+function breachAtEnd({ endUs }: Trace, { property, message: complaint }: Finding): Breach {
   return { kind: 'violation', atUs: endUs - US_PER_MS, property, text: complaint };
 }
 

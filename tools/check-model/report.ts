@@ -60,7 +60,7 @@ export function statesOf({ unique, generated, depth, frontier, bytes }: Measures
 }
 
 function notJudged({ subject }: Check): ModelCheckReport['properties'] {
-  return subject.notJudged.map((name) => ({
+  return subject.uncheckable.map((name) => ({
     name,
     kind: 'always',
     statement: 'It is judged by the simulator.',

@@ -100,7 +100,7 @@ function variantOf({ protocol, variant, faults }: ClusterRequest, { subject }: C
 
 /** A reference model selects its bug by the setting `mistake`, or by the one in which a recorded pair of configurations differs. */
 function modelBugOf(model: string, config: Readonly<Record<string, string>>): Shortfall | undefined {
-  for (const { config: shared, wrong, right = {} } of modelNamed(model).mistakes ?? []) {
+  for (const { config: shared, wrong, right = {} } of modelNamed(model).seededBugs ?? []) {
     const selecting = Object.entries(wrong).filter(([name, value]) => right[name] !== value);
     if (!selecting.every(([name, value]) => config[name] === value)) continue;
     const call = JSON.stringify({ model, config: { ...shared, ...wrong } });

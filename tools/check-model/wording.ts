@@ -14,7 +14,7 @@ export function checkSummary(check: Check, stoppedBy: string | undefined): strin
   if (finding !== undefined) {
     const length = finding.actions.length - 1;
     const path = `${finding.isShortest ? 'a shortest path has' : 'a path of'} ${plural(length, 'step')}`;
-    return `${subject.title}: ${finding.property} is broken: ${finding.complaint}; ${path}. Explored ${explored}.`;
+    return `${subject.title}: ${finding.property} is broken: ${finding.message}; ${path}. Explored ${explored}.`;
   }
   if (!isExhaustive) {
     const reason = stoppedBy === undefined ? '' : `: ${stoppedBy}`;

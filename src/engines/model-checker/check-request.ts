@@ -1,23 +1,21 @@
-/**
- * What is to be checked, as plain data: what tools send and what travels to worker threads.
- */
+/** A model-checking request as plain data, so that tools can send it to worker threads. */
 import type { ClusterRequest } from './cluster/cluster-request.ts';
 
 export interface CheckRequest {
   readonly subject: Subject;
   readonly search: SearchRequest;
-  /** Written by the user, in the language of `expressions`; judged beside those of the subject. */
+  /** User-written properties in the language of `expressions`, checked in addition to the built-in properties. */
   readonly properties: readonly string[];
-  /** Names of the subject's properties to judge; absent: all but those that must be asked for. */
+  /** Names of the built-in properties to check. Defaults to all except the opt-in properties. */
   readonly only?: readonly string[];
   readonly fairness: Fairness;
-  /** Texts of steps that are taken first, in order: all paths begin with them. */
+  /** Descriptions of the steps that every path must start with, in order. */
   readonly firstSteps?: readonly string[];
 }
 
 export type Subject =
   | { readonly kind: 'protocol'; readonly cluster: ClusterRequest }
-  /** A reference model with its settings as text. */
+  /** A reference model, with its settings as strings. */
   | { readonly kind: 'model'; readonly model: string; readonly config: Readonly<Record<string, string>> };
 
 export type SearchOrder = 'breadth_first' | 'depth_first' | 'iterative_deepening' | 'random_walk';
@@ -26,19 +24,19 @@ export type Fairness = 'none' | 'weak' | 'strong';
 
 export interface SearchRequest {
   readonly order: SearchOrder;
-  /** Keep the words of each state instead of a fingerprint. */
+  /** Store full states instead of fingerprints. */
   readonly isExact: boolean;
-  /** Explore one state of each orbit, where the system knows its symmetry. */
+  /** Explore one state per orbit, if the system declares a symmetry. */
   readonly usesSymmetry: boolean;
-  /** Depth-first: leave out orders of steps on different nodes that come to the same (sleep sets). */
+  /** Depth-first only: skip equivalent interleavings of steps on different nodes (partial-order reduction). */
   readonly usesSleepSets: boolean;
   readonly statesMax: number;
-  /** Longest path, in states; the initial state counts. */
+  /** Maximum path length in states, including the initial state. */
   readonly depthMax: number;
   readonly bytesMax: number;
-  /** Go on after a property is broken, so that the whole space is counted. */
+  /** Continue after a violation, so that the whole state space is counted. */
   readonly goesOnAfterViolation: boolean;
-  /** Random walks: the seed, and how many there are. */
+  /** The seed and the number of random walks. */
   readonly seed: number;
   readonly walks: number;
 }

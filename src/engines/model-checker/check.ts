@@ -1,10 +1,10 @@
 /**
- * Checks a request: explores its subject within bounds, and says of each property what came of it. `run` can be called
- * again and again, each time with a budget of its own, until it ends. Between two calls it can be saved, and gone on
- * with from what was saved.
+ * Runs a model check: explores the subject within its bounds and reports a status for each property. Call `run`
+ * repeatedly, each time with a new budget, until it returns true. Between calls, the check can be saved and later
+ * resumed.
  *
- * `holds` is said only of a space that was explored to the end of its bounds; a property that must come true is judged
- * afterwards, over the whole graph (`liveness`).
+ * A property is reported as `holds` only after an exhaustive search. Liveness properties are checked afterward, on the
+ * full state graph (`liveness`).
  */
 import type { Budget } from '../../kernel/budget.ts';
 import { defined } from '../../kernel/defined.ts';
@@ -19,18 +19,18 @@ import { RandomWalk } from './explore/random-walk.ts';
 import type { ByteReader, ByteWriter } from './explore/saved-bytes.ts';
 import { shortenPath } from './explore/shorten-path.ts';
 import { type NodewiseSystem, SleepSetSearch } from './explore/sleep-set-search.ts';
-import { judgeLiveness, type Lasso, type LivenessProperty, type LivenessResult } from './liveness/judge-liveness.ts';
+import { judgeLiveness, type Lasso, type LivenessProperty, type LivenessResult } from './liveness/check-liveness.ts';
 import { type PreparedSubject, prepareSubject } from './subject.ts';
 import type { SystemProperty, TransitionSystem } from './transition-system.ts';
 
 export type PropertyStatus =
   | 'holds'
   | 'violated'
-  /** Of `sometimes`: an example was found, or there is none. */
+  /** For `sometimes`: an example was found, or none exists. */
   | 'reached'
   | 'never_reached'
   | 'unknown'
-  /** Beyond this search: the text says what would judge it. */
+  /** Not checked by this search; `text` explains how to check the property. */
   | 'not_judged';
 
 export interface PropertyResult {
@@ -39,15 +39,15 @@ export interface PropertyResult {
   readonly statement: string;
   readonly source?: string;
   readonly status: PropertyStatus;
-  /** The values that broke it, or why it was not judged. */
+  /** The violation message, or the reason why the property was not checked. */
   readonly text?: string;
-  /** Where it is broken: the steps to the breach. */
+  /** Length of the counterexample in steps, if the property is violated. */
   readonly steps?: number;
 }
 
-/** A walk that found nothing until here begins anew. */
+/** A random walk restarts after this many states. */
 const WALK_STATES_MAX = 300;
-/** Graphs for what must come true are held in memory whole. */
+/** Liveness checking keeps the whole state graph in memory. */
 const GRAPH_STATES_MAX = 5_000_000;
 
 export class Check {
@@ -55,35 +55,32 @@ export class Check {
   readonly subject: PreparedSubject;
   readonly explorer: Explorer;
   private liveness: readonly LivenessResult[] | undefined;
-  private told: Finding | undefined;
-  /** Whether states were waiting when this began. */
-  private readonly hadStates: boolean;
-  /** There was no time to judge what must come true. */
+  private shortenedFinding: Finding | undefined;
+  /** Whether the frontier was non-empty when this check was created. */
+  private readonly hadFrontier: boolean;
+  /** Whether the budget ran out during liveness checking. */
   lackedTime = false;
 
-  /** `saved` by a check of the same request; limits may have been others. */
+  /** `saved` must come from a check of the same request, though its limits may differ. */
   constructor(request: CheckRequest, saved?: ByteReader) {
     this.request = request;
     this.subject = prepareSubject(request);
     if (saved !== undefined) this.subject.system.restoreNumbers?.(saved);
     this.explorer = explorerOf(this.subject.system, request.search, saved);
-    this.hadStates = this.explorer.measures.frontier > 0;
+    this.hadFrontier = this.explorer.measures.frontier > 0;
   }
 
-  /** Whether there is more to do, and another check could go on from here. */
+  /** Whether work remains that a new check could resume from a checkpoint. */
   get canGoOn(): boolean {
     const { explorer, ending, measures } = this;
     if (explorer.save === undefined) return false;
     if (ending === undefined) return true;
-    // With all states explored before this began, the same time would not do again.
-    if (this.lackedTime) return this.hadStates;
+    // If this call already spent its whole budget on liveness, resuming with the same budget would fail again.
+    if (this.lackedTime) return this.hadFrontier;
     return ending.kind === 'stopped' && measures.frontier > 0 && measures.unique >= this.request.search.statesMax;
   }
 
-  /**
-   * What another check of the same request goes on from; for one that can go on. Call this before its findings are
-   * reported.
-   */
+  /** Writes a checkpoint. Requires `canResume`, and must be called before the findings are read. */
   save(into: ByteWriter): void {
     this.subject.system.saveNumbers?.(into);
     this.explorer.save?.(into);
@@ -97,25 +94,26 @@ export class Check {
     return this.explorer.measures;
   }
 
-  /** The first breach that was found. */
+  /** The first violation found. */
   get finding(): Finding | undefined {
     const [first] = this.explorer.findings;
-    if (first !== undefined) this.told ??= shortenPath(this.subject.system, this.concrete(first));
-    return this.told ?? this.lassos[0];
+    if (first !== undefined) this.shortenedFinding ??= shortenPath(this.subject.system, this.concretize(first));
+    return this.shortenedFinding ?? this.lassos[0];
   }
 
-  /** Actions recorded under symmetry lead through representatives; these lead from state to state. */
-  private concrete(finding: Finding): Finding {
+  /** Converts a path through orbit representatives into a path through concrete states. */
+  private concretize(finding: Finding): Finding {
     if (!finding.throughRepresentatives) return finding;
     const { system } = this.subject;
     const path = pathOf(system, finding.actions, true);
     const property = system.properties.find(({ name }) => name === finding.property);
     const words = path.at(-1)?.words;
-    // The nodes that the complaint names depend on which state of the orbit is examined.
-    const complaint = property?.kind === 'always' && words !== undefined ? property.complaint?.(words, 0) : undefined;
+    // The node names in the message depend on which state of the orbit is examined.
+    const message =
+      property?.kind === 'always' && words !== undefined ? property.describeViolation?.(words, 0) : undefined;
     return {
       ...finding,
-      complaint: complaint ?? finding.complaint,
+      message: message ?? finding.message,
       actions: path.map(({ action }) => action),
       throughRepresentatives: false,
     };
@@ -124,25 +122,27 @@ export class Check {
   run(budget: Budget, onProgress?: (measures: Measures) => void): boolean {
     if (!this.explorer.run(budget, onProgress)) return false;
     if (!this.isExhaustive || this.liveness !== undefined) return true;
-    this.liveness = this.judgeLiveness(budget);
+    this.liveness = this.checkLiveness(budget);
     this.lackedTime =
       budget.exhausted !== undefined &&
-      this.liveness.some((each) => each.status === 'unknown' && each.because === 'too_large');
+      this.liveness.some((each) => each.status === 'unknown' && each.reason === 'too_large');
     return true;
   }
 
-  private judgeLiveness(budget: Budget): readonly LivenessResult[] {
+  private checkLiveness(budget: Budget): readonly LivenessResult[] {
     const { search, fairness } = this.request;
-    const properties = this.subject.system.properties.filter(isAwaiting).filter((each) => this.isAskedFor(each.name));
+    const properties = this.subject.system.properties
+      .filter(isLivenessProperty)
+      .filter((each) => this.isRequested(each.name));
     const limits = { statesMax: Math.min(search.statesMax, GRAPH_STATES_MAX), bytesMax: search.bytesMax };
     return judgeLiveness(this.subject.system, properties, fairness, limits, budget);
   }
 
   /**
-   * A protocol's own `eventually` speaks of the time after the faults, of which a model without a clock knows nothing:
-   * it is judged only where it was named.
+   * A protocol's built-in `eventually` properties apply after faults stop, which an untimed model cannot express. They
+   * are therefore checked only if requested by name.
    */
-  private isAskedFor(name: string): boolean {
+  private isRequested(name: string): boolean {
     const { subject, only } = this.request;
     return subject.kind === 'model' || only?.includes(name) === true || !this.subject.ownProperties.includes(name);
   }
@@ -153,7 +153,7 @@ export class Check {
     );
   }
 
-  /** Every state within the bounds was explored. */
+  /** Whether every state within the bounds was explored. */
   get isExhaustive(): boolean {
     const { ending, measures } = this;
     return ending?.kind === 'exhausted' || (ending?.kind === 'violated' && measures.frontier === 0);
@@ -169,12 +169,11 @@ export class Check {
   }
 
   private statusOf(property: SystemProperty): Pick<PropertyResult, 'status' | 'text' | 'steps'> {
-    if (isAwaiting(property)) return this.livenessStatusOf(property);
+    if (isLivenessProperty(property)) return this.livenessStatusOf(property);
     const { name, kind } = property;
     const { findings, reached } = this.explorer;
     const finding = findings.find(({ property }) => property === name);
-    if (finding !== undefined)
-      return { status: 'violated', text: finding.complaint, steps: finding.actions.length - 1 };
+    if (finding !== undefined) return { status: 'violated', text: finding.message, steps: finding.actions.length - 1 };
     if (kind === 'sometimes') {
       const isNever = this.isExhaustive;
       return { status: reached.includes(name) ? 'reached' : isNever ? 'never_reached' : 'unknown' };
@@ -183,38 +182,41 @@ export class Check {
   }
 
   private livenessStatusOf({ name }: LivenessProperty): Pick<PropertyResult, 'status' | 'text' | 'steps'> {
-    if (!this.isAskedFor(name))
-      return { status: 'not_judged', text: `to check it, name it in only: {"only":[${JSON.stringify(name)}]}` };
+    if (!this.isRequested(name))
+      return { status: 'not_judged', text: `opt-in; to check this property, pass {"only":[${JSON.stringify(name)}]}` };
     const result = this.liveness?.find(({ property }) => property === name);
     switch (result?.status) {
       case undefined:
-        return { status: 'unknown', text: 'it is judged only after everything within the bounds has been explored' };
+        return {
+          status: 'unknown',
+          text: 'liveness is checked only after all states within the bounds have been explored',
+        };
       case 'unknown':
         return {
           status: 'unknown',
-          text: this.lackedTime ? 'no time was left to judge it' : UNKNOWN_BECAUSE[result.because],
+          text: this.lackedTime ? 'no time was left for liveness checking' : UNKNOWN_REASONS[result.reason],
         };
       case 'violated':
-        return { status: 'violated', text: lassoText(result.lasso), steps: result.lasso.stem.length - 1 };
+        return { status: 'violated', text: describeLasso(result.lasso), steps: result.lasso.stem.length - 1 };
       case 'holds':
         return { status: 'holds' };
     }
   }
 }
 
-const UNKNOWN_BECAUSE = {
-  too_large: 'its graph exceeds a limit',
-  leaves_bounds: 'some paths leave the bounds before it comes true: wider bounds may tell',
+const UNKNOWN_REASONS = {
+  too_large: 'the state graph exceeds a limit',
+  leaves_bounds: 'some paths leave the bounds before the property is satisfied; try larger bounds',
 } as const;
 
-function isAwaiting(property: SystemProperty): property is LivenessProperty {
+function isLivenessProperty(property: SystemProperty): property is LivenessProperty {
   return property.kind === 'eventually' || property.kind === 'leads_to';
 }
 
 function lassoFinding(property: string, lasso: Lasso): Finding {
   return {
     property,
-    complaint: lassoText(lasso),
+    message: describeLasso(lasso),
     actions: lasso.stem,
     isShortest: false,
     throughRepresentatives: false,
@@ -222,11 +224,11 @@ function lassoFinding(property: string, lasso: Lasso): Finding {
   };
 }
 
-function lassoText({ stem, loop }: Lasso): string {
+function describeLasso({ stem, loop }: Lasso): string {
   const after = `after ${stem.length - 1} steps`;
   return loop.length === 0
-    ? `${after} nothing more can happen, and it never came true`
-    : `${after} ${loop.length} steps repeat forever, and it never comes true`;
+    ? `${after} no action is enabled, and the property was never satisfied`
+    : `${after}, a cycle of ${loop.length} steps repeats forever without satisfying the property`;
 }
 
 function explorerOf(system: TransitionSystem, search: SearchRequest, saved?: ByteReader): Explorer {
@@ -244,34 +246,33 @@ function explorerOf(system: TransitionSystem, search: SearchRequest, saved?: Byt
   }
 }
 
-const WORKING_CALL = 'check_model {"search":"depth_first","symmetry":false,"sleep_sets":true, …}';
+const VALID_CALL = 'check_model {"search":"depth_first","symmetry":false,"sleep_sets":true, …}';
 
 /**
- * Refuses what sleep sets cannot be combined with: they are a way of searching depth-first, they compare the
- * steps of single states and not of orbits, and they need to know on which node a step takes place.
+ * Rejects options that are incompatible with sleep sets, which require depth-first search, concrete states rather than
+ * orbits, and a system that maps each step to a node.
  */
 function requireSleepSets(system: TransitionSystem, { order, usesSymmetry }: SearchRequest): NodewiseSystem {
   if (order !== 'depth_first')
     return fail('input/conflict', {
-      message: 'sleep sets are a way of searching depth-first',
+      message: 'sleep sets require depth-first search',
       path: 'sleep_sets',
       received: renderReceived(order),
       expected: 'search depth_first',
-      nextStep: `Call ${WORKING_CALL}, or leave sleep_sets out.`,
+      nextStep: `Call ${VALID_CALL}, or omit sleep_sets.`,
     });
   if (usesSymmetry && system.canonicalise !== undefined)
     return fail('input/conflict', {
-      message: 'sleep sets compare the steps of one state, and symmetry merges states',
+      message: 'sleep sets cannot be combined with symmetry reduction',
       path: 'sleep_sets',
       expected: 'one of sleep_sets and symmetry',
-      nextStep: `Call ${WORKING_CALL}, or leave sleep_sets out: symmetry often saves more.`,
+      nextStep: `Call ${VALID_CALL}, or omit sleep_sets: symmetry reduction is often more effective.`,
     });
   if (system.nodeOf !== undefined) return system as NodewiseSystem;
   return fail('input/conflict', {
-    message: 'sleep sets need to know on which node a step takes place, which this model does not say',
+    message: 'sleep sets require each step to belong to a node, and this model does not provide that mapping',
     path: 'sleep_sets',
-    expected: 'a protocol without bounds.late_steps, or a model of actors, e.g. paxos or two_phase_commit',
-    nextStep:
-      'Leave sleep_sets out, or call e.g. check_model {"model":"paxos","search":"depth_first","sleep_sets":true}.',
+    expected: 'a protocol without bounds.late_steps, or an actor model, e.g. paxos or two_phase_commit',
+    nextStep: 'Omit sleep_sets, or call e.g. check_model {"model":"paxos","search":"depth_first","sleep_sets":true}.',
   });
 }

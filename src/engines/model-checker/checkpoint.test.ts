@@ -37,20 +37,20 @@ function requestOf(subject: Subject, search: Partial<SearchRequest> = {}): Check
   return { subject, search: { ...STANDARD_SEARCH, ...search }, properties: [], fairness: 'weak' };
 }
 
-function saved(check: Check): Uint8Array {
+function saveCheckpoint(check: Check): Uint8Array {
   const into = new ByteWriter(BYTES_MAX);
   check.save(into);
   expect(into.isFull).toBe(false);
   return into.written;
 }
 
-/** Many short slices, each by another check that knows nothing but what the one before saved. */
-function inSlices(request: CheckRequest, steps: number): { readonly check: Check; readonly slices: number } {
+/** Runs a check in short slices, each in a new `Check` restored from the previous checkpoint. */
+function runInSlices(request: CheckRequest, steps: number): { readonly check: Check; readonly slices: number } {
   let check = new Check(request);
   let slices = 1;
   while (!check.run(stepBudget(steps))) {
     expect(check.canGoOn).toBe(true);
-    check = new Check(request, new ByteReader(saved(check)));
+    check = new Check(request, new ByteReader(saveCheckpoint(check)));
     slices += 1;
   }
   return { check, slices };
@@ -63,11 +63,11 @@ function outcomeOf(check: Check): unknown {
 
 const SUBJECTS: readonly (readonly [string, CheckRequest, number])[] = [
   ['a model, breadth-first', requestOf(model('two_phase_commit', { rms: '4' })), 2000],
-  ['a model by whole states', requestOf(model('two_phase_commit', { rms: '4' }), { isExact: true }), 2000],
+  ['a model with exact states', requestOf(model('two_phase_commit', { rms: '4' }), { isExact: true }), 2000],
   ['a model, depth-first', requestOf(model('two_phase_commit', { rms: '4' }), { order: 'depth_first' }), 2000],
-  ['actors whose history is judged', requestOf(model('single_copy_register', { clients: '3' })), 1000],
+  ['actors with a linearizability check', requestOf(model('single_copy_register', { clients: '3' })), 1000],
   [
-    'a broken model under symmetry, all of it counted',
+    'a buggy model with symmetry, continuing after the violation',
     requestOf(model('increment_lock', { threads: '4', lock: 'false' }), {
       order: 'depth_first',
       goesOnAfterViolation: true,
@@ -76,7 +76,7 @@ const SUBJECTS: readonly (readonly [string, CheckRequest, number])[] = [
   ],
   ['a cluster with a crash', requestOf(cluster({ faults: { ...NO_FAULTS, crashes: 1 } })), 500],
   [
-    'a cluster that breaks, with the way there',
+    'a cluster with a violation and its counterexample',
     requestOf(
       cluster({
         variant: 'forgets-vote',
@@ -87,7 +87,7 @@ const SUBJECTS: readonly (readonly [string, CheckRequest, number])[] = [
     1000,
   ],
   [
-    'a cluster with a loss by whole states, depth-first, without symmetry',
+    'a cluster with message loss, exact states, depth-first, without symmetry',
     requestOf(cluster({ faults: { ...NO_FAULTS, losses: 1 } }), {
       isExact: true,
       order: 'depth_first',
@@ -96,65 +96,65 @@ const SUBJECTS: readonly (readonly [string, CheckRequest, number])[] = [
     2000,
   ],
   [
-    'a cluster on an ordered network that is cut',
+    'a cluster on an ordered network with a partition',
     requestOf(cluster({ network: 'ordered', faults: { ...NO_FAULTS, partitions: 1 } })),
     1000,
   ],
   [
-    'a cluster with prompt messages but for two steps, after a first one',
+    'a cluster with two delayed steps and a fixed first step',
     {
       ...requestOf(cluster({ bounds: { ...ONE_TIMEOUT, timeoutsMax: 3, lateStepsMax: 2 } })),
-      firstSteps: ['the timer election of n1 fires'],
+      firstSteps: ['election timer fires on n1'],
     },
     300,
   ],
 ];
 
-describe('an exploration that is saved and gone on with again and again', () => {
-  it.each(SUBJECTS)('gives what it gives in one run: %s', (_name, request, steps) => {
-    const whole = new Check(request);
-    whole.run(stepBudget(1e9));
-    const { check, slices } = inSlices(request, steps);
+describe('an exploration that is repeatedly saved and resumed', () => {
+  it.each(SUBJECTS)('gives the same result as an uninterrupted run: %s', (_name, request, steps) => {
+    const uninterrupted = new Check(request);
+    uninterrupted.run(stepBudget(1e9));
+    const { check, slices } = runInSlices(request, steps);
     expect(slices).toBeGreaterThan(2);
-    expect(outcomeOf(check)).toEqual(outcomeOf(whole));
+    expect(outcomeOf(check)).toEqual(outcomeOf(uninterrupted));
   });
 });
 
-it('more states may be allowed to what stopped at the limit', () => {
+it('a check that stopped at the state limit resumes with a higher limit', () => {
   const request = requestOf(model('two_phase_commit', { rms: '4' }), { statesMax: 500 });
   const check = new Check(request);
   expect(check.run(stepBudget(1e9))).toBe(true);
   expect(check.canGoOn).toBe(true);
   const more = { ...request, search: { ...request.search, statesMax: 10_000 } };
-  const next = new Check(more, new ByteReader(saved(check)));
+  const next = new Check(more, new ByteReader(saveCheckpoint(check)));
   next.run(stepBudget(1e9));
   expect(next.measures).toMatchObject({ unique: 1568, generated: 8258, depth: 14 });
   expect(next.canGoOn).toBe(false);
 });
 
-it('what must come true is judged by the next, where time was left for exploring only', () => {
+it('a resumed check completes liveness checking that ran out of time', () => {
   const request = requestOf(model('increment_lock', { threads: '4', lock: 'true' }));
   const properties = ['eventually counter = 4'];
-  const awaiting = { ...request, properties };
-  const whole = new Check(awaiting);
-  whole.run(stepBudget(1e9));
-  const check = new Check(awaiting);
-  expect(check.run(stepBudget(whole.measures.generated + 10))).toBe(true);
-  const unjudged = { status: 'unknown', text: 'no time was left to judge it' };
-  expect(check.properties.at(-1)).toMatchObject(unjudged);
+  const livenessRequest = { ...request, properties };
+  const uninterrupted = new Check(livenessRequest);
+  uninterrupted.run(stepBudget(1e9));
+  const check = new Check(livenessRequest);
+  expect(check.run(stepBudget(uninterrupted.measures.generated + 10))).toBe(true);
+  const timedOut = { status: 'unknown', text: 'no time was left for liveness checking' };
+  expect(check.properties.at(-1)).toMatchObject(timedOut);
   expect(check.canGoOn).toBe(true);
-  const next = new Check(awaiting, new ByteReader(saved(check)));
+  const next = new Check(livenessRequest, new ByteReader(saveCheckpoint(check)));
   next.run(stepBudget(1e9));
-  expect(next.properties).toEqual(whole.properties);
+  expect(next.properties).toEqual(uninterrupted.properties);
   expect(next.canGoOn).toBe(false);
-  // One that had all its time for judging would need more each time.
-  const again = new Check(awaiting, new ByteReader(saved(check)));
+  // A check that spent its whole budget on liveness would fail the same way on every resume.
+  const again = new Check(livenessRequest, new ByteReader(saveCheckpoint(check)));
   again.run(stepBudget(10));
-  expect(again.properties.at(-1)).toMatchObject(unjudged);
+  expect(again.properties.at(-1)).toMatchObject(timedOut);
   expect(again.canGoOn).toBe(false);
 });
 
-it('walks and iterative deepening cannot be gone on with', () => {
+it('random walks and iterative deepening cannot be resumed', () => {
   for (const order of ['random_walk', 'iterative_deepening'] as const) {
     const check = new Check(requestOf(model('two_phase_commit', { rms: '5' }), { order }));
     expect(check.run(stepBudget(1000))).toBe(false);
@@ -162,23 +162,23 @@ it('walks and iterative deepening cannot be gone on with', () => {
   }
 });
 
-it('what another protocol saved is refused, and so is what was cut off', () => {
+it('rejects a checkpoint from another protocol, and a truncated checkpoint', () => {
   const raft = new Check(requestOf(cluster()));
   raft.run(stepBudget(500));
-  const bytes = saved(raft);
-  const foreign = requestOf(cluster({}, 'multi-paxos'));
-  for (const [request, given] of [
-    [foreign, bytes],
+  const bytes = saveCheckpoint(raft);
+  const otherProtocol = requestOf(cluster({}, 'multi-paxos'));
+  for (const [request, checkpoint] of [
+    [otherProtocol, bytes],
     [raft.request, bytes.subarray(0, bytes.length / 2)],
     [raft.request, bytes.subarray(0, 10)],
   ] as const)
-    expect(attempt(() => new Check(request, new ByteReader(given)))).toMatchObject({
+    expect(attempt(() => new Check(request, new ByteReader(checkpoint)))).toMatchObject({
       ok: false,
       failure: { code: 'model/foreign_checkpoint' },
     });
 });
 
-it('what would be larger than a limit is not written to the end', () => {
+it('stops writing a checkpoint at the size limit', () => {
   const check = new Check(requestOf(model('two_phase_commit', { rms: '5' })));
   check.run(stepBudget(10_000));
   const into = new ByteWriter(1000);

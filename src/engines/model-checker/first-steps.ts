@@ -1,23 +1,23 @@
 /**
- * A system whose paths all begin with given steps, so that what is searched is what may follow from a situation: of a
- * deep space only that part. The steps are named by their texts, as a counterexample tells them, and are taken as they
- * are looked up: the situation is one that can be reached. Where consequences come by themselves (`isUnderWay`) they
- * need not be named.
+ * Restricts a system to the paths that start with the given steps, so that a search can focus on one scenario deep in
+ * the state space. Steps are identified by their descriptions, as printed in counterexamples, and are executed during
+ * lookup, so the scenario is always reachable. Forced steps (`hasForcedStep`) may be omitted.
  *
- * A state has one word more: how many of the steps were taken.
+ * Each state gets one extra word: the number of prefix steps taken.
  */
 import { fail, renderReceived } from '../../kernel/failure.ts';
+import { upgradeStepText } from './legacy-step-text.ts';
 import { Successors } from './successors.ts';
 import type { TransitionSystem } from './transition-system.ts';
 import { derivedSystem } from './transition-system.ts';
 
-/** What is named and what comes by itself. */
+/** Maximum prefix length, including omitted forced steps. */
 const STEPS_MAX = 10_000;
-/** How many of the possible steps are listed. */
-const TOLD_MAX = 20;
+/** Maximum number of enabled steps listed in an error. */
+const LISTED_STEPS_MAX = 20;
 
 export function afterSteps(system: TransitionSystem, texts: readonly string[]): TransitionSystem {
-  const path = pathBy(system, texts);
+  const path = resolveSteps(system, texts);
   const { width, canonicalise } = system;
   const results = new Successors(width);
   const append = (taken: number, only: number | undefined, into: Successors): void => {
@@ -43,15 +43,15 @@ export function afterSteps(system: TransitionSystem, texts: readonly string[]): 
       system.expand(words, at, results);
       append(Math.min(taken + 1, path.length), path[taken], into);
     },
-    // The steps lead through the states themselves, not through representatives.
+    // The prefix runs through concrete states, so symmetry reduction starts after it.
     ...(canonicalise === undefined
       ? {}
       : { canonicalise: (words, at) => (words[at + width] === path.length ? canonicalise(words, at) : undefined) }),
   });
 }
 
-/** The actions along the steps; the first is the number of the initial state. */
-function pathBy(system: TransitionSystem, texts: readonly string[]): readonly number[] {
+/** Resolves step descriptions to actions. The first element is the index of the initial state. */
+function resolveSteps(system: TransitionSystem, texts: readonly string[]): readonly number[] {
   const successors = new Successors(system.width);
   system.initial(successors);
   const path = [successors.actions[0] as number];
@@ -59,14 +59,14 @@ function pathBy(system: TransitionSystem, texts: readonly string[]): readonly nu
   for (let next = 0; next < texts.length; ) {
     successors.clear();
     system.expand(state, 0, successors);
-    const possible = textsOf(system, state, successors);
-    const named = possible.indexOf(texts[next] as string);
-    const isConsequence = named === -1 && system.isUnderWay?.(state, 0) === true && path.length < STEPS_MAX;
-    if (named === -1 && !isConsequence) failStep(texts, next, possible);
-    const index = Math.max(named, 0);
+    const enabled = textsOf(system, state, successors);
+    const matchIndex = enabled.indexOf(upgradeStepText(texts[next] as string));
+    const isForced = matchIndex === -1 && system.isUnderWay?.(state, 0) === true && path.length < STEPS_MAX;
+    if (matchIndex === -1 && !isForced) failStep(texts, next, enabled);
+    const index = Math.max(matchIndex, 0);
     path.push(successors.actions[index] as number);
     state = successors.words.slice(index * system.width, (index + 1) * system.width);
-    if (!isConsequence) next += 1;
+    if (!isForced) next += 1;
   }
   return path;
 }
@@ -75,14 +75,17 @@ function textsOf(system: TransitionSystem, state: Int32Array, { count, actions }
   return Array.from(actions.subarray(0, count), (action) => system.describeAction(state, 0, action).text);
 }
 
-function failStep(texts: readonly string[], index: number, possible: readonly string[]): never {
-  const told = possible.slice(0, TOLD_MAX);
-  const others = possible.length > TOLD_MAX ? ` | … ${possible.length - TOLD_MAX} others` : '';
+function failStep(texts: readonly string[], index: number, enabled: readonly string[]): never {
+  const listed = enabled.slice(0, LISTED_STEPS_MAX);
+  const others = enabled.length > LISTED_STEPS_MAX ? ` | … ${enabled.length - LISTED_STEPS_MAX} others` : '';
   return fail('input/invalid', {
-    message: `the step cannot be taken${index === 0 ? ' at the start' : ' after the previous ones'}`,
+    message: `the step is not enabled${index === 0 ? ' in the initial state' : ' after the previous steps'}`,
     path: `first_steps[${index}]`,
     received: renderReceived(texts[index]),
-    expected: told.length === 0 ? 'no further step: nothing can happen there' : `one of: ${told.join(' | ')}${others}`,
-    nextStep: 'Give one of these, or leave out this step and those after it.',
+    expected:
+      listed.length === 0
+        ? 'no further steps: no action is enabled in that state'
+        : `one of: ${listed.join(' | ')}${others}`,
+    nextStep: 'Use one of these steps, or remove this step and all later steps.',
   });
 }

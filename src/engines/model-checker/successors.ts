@@ -1,33 +1,33 @@
 /**
- * The successors of one state, written side by side into one array that is used again and again. A system copies the
- * state, changes the copy and keeps it:
+ * A reusable buffer that holds the successors of one state in a flat array. A system copies the state, modifies the
+ * copy and keeps it:
  *
  *     const next = into.copy(words, at);
  *     into.words[next + TERM] = term + 1;
  *     into.keep(action);
  *
- * Where one word changes, `keepWith` says the same.
+ * `keepWith` is a shorthand for changing a single word.
  */
-const FIRST_CAPACITY = 64;
+const INITIAL_CAPACITY = 64;
 
 export class Successors {
   readonly width: number;
-  /** Replaced by a larger one, now and then, by `keep`. */
+  /** `keep` may reallocate this array. */
   words: Int32Array;
   actions: Int32Array;
   count = 0;
 
   constructor(width: number) {
     this.width = width;
-    this.words = new Int32Array(FIRST_CAPACITY * width);
-    this.actions = new Int32Array(FIRST_CAPACITY);
+    this.words = new Int32Array(INITIAL_CAPACITY * width);
+    this.actions = new Int32Array(INITIAL_CAPACITY);
   }
 
   clear(): void {
     this.count = 0;
   }
 
-  /** Copies a state into the next place and tells where it stands. Without `keep` the next copy takes its place. */
+  /** Copies a state into the next free row and returns its offset. Without `keep`, the next copy overwrites the row. */
   copy(words: Int32Array, at: number): number {
     const { width } = this;
     const to = this.count * width;
@@ -36,22 +36,22 @@ export class Successors {
     return to;
   }
 
-  /** Keeps what was copied last as the successor by this action. */
+  /** Keeps the last copy as the successor for `action`. */
   keep(action: number): void {
     this.actions[this.count] = action;
     this.count += 1;
-    // There is room for the next copy before it is asked for, so that `words` stands still between `copy` and `keep`.
+    // Grow in advance, so that `words` is never reallocated between `copy` and `keep`.
     if ((this.count + 1) * this.width > this.words.length) this.grow();
   }
 
-  /** Keeps the state in which one word is another. */
+  /** Keeps a copy of the state with one word replaced. */
   keepWith(words: Int32Array, at: number, index: number, word: number, action: number): void {
     const next = this.copy(words, at);
     this.words[next + index] = word;
     this.keep(action);
   }
 
-  /** Keeps a state that is no successor: an initial one. */
+  /** Keeps an initial state. */
   keepState(words: Int32Array, number = 0): void {
     this.copy(words, 0);
     this.keep(number);
@@ -62,7 +62,7 @@ export class Successors {
     return this.words.slice(index * this.width, (index + 1) * this.width);
   }
 
-  /** Whether the successor at `next` is the state itself: a step that changes nothing. */
+  /** Whether the successor at `next` equals the source state (a self-loop). */
   isCopyOf(words: Int32Array, at: number, next: number): boolean {
     for (let word = 0; word < this.width; word++) if (this.words[next + word] !== words[at + word]) return false;
     return true;

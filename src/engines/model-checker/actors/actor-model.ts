@@ -1,26 +1,25 @@
 /**
- * Actors that exchange messages, as plain functions over plain data: what a model of a message-passing algorithm
- * consists of. The protocols of `src/engines/protocols` are presented in this form too (`../cluster`), so that one explorer
- * serves both.
+ * The actor model: a message-passing algorithm written as pure functions over plain data. The protocols in
+ * `src/engines/protocols` are adapted to this interface (`../cluster`), so one explorer handles both.
  *
- * States, messages, environments and actions are plain readonly JSON, members always in the same order: two that print
- * alike are one. Every function is pure; each is called once for distinct arguments and then remembered.
+ * States, messages, environments and actions are readonly JSON with a fixed field order: two values are equal if they
+ * serialize identically. Every function is memoized, so it is called once per distinct argument list.
  */
 export type ActorIndex = number;
 
 /**
- * - `unordered_non_duplicating`: a bag; each message is delivered at most once, in any order.
- * - `unordered_duplicating`: a set; a message that was sent can be delivered again and again.
- * - `ordered`: between two actors, in the order of sending, each once.
+ * - `unordered_non_duplicating`: a multiset; each message is delivered at most once, in any order.
+ * - `unordered_duplicating`: a set; a sent message can be redelivered any number of times.
+ * - `ordered`: FIFO per pair of actors; each message is delivered once.
  */
 export type NetworkKind = 'unordered_non_duplicating' | 'unordered_duplicating' | 'ordered';
 
 export interface ActorStep<State, Message, Observation> {
   readonly state: State;
   readonly sends: readonly Envelope<Message>[];
-  /** Told to the environment, in order: operations invoked and returned, budgets spent. */
+  /** Events reported to the environment, in order: operation invocations and returns, and budget usage. */
   readonly observations?: readonly Observation[];
-  /** What was chosen on the way, where this is one of several outcomes: for replays. */
+  /** The nondeterministic choices that led to this outcome, for replay. */
   readonly choices?: readonly number[];
 }
 
@@ -35,44 +34,45 @@ export interface ActorModel<State, Message, Environment, Observation, Action> {
   readonly network: NetworkKind;
   /** Any message may be lost, at any time. */
   readonly isLossy: boolean;
-  /** A delivery that changes nothing and sends nothing is no step on an unordered network: the message stays. */
+  /** On an unordered network, skip deliveries that change nothing and send nothing. The message stays in flight. */
   readonly dropsIdleDeliveries: boolean;
-  /** Most messages on the way from one actor to another; what is sent beyond is lost. No bound where absent. */
+  /**
+   * Maximum number of in-flight messages from one actor to another; further messages are dropped. Unbounded by default.
+   */
   readonly messagesPerLinkMax?: number;
-  /** The text by which two states are one, where it is less than all of their JSON. */
-  readonly textOf?: (state: State) => string;
-  /** What stands beside the actors: the history of operations, budgets of faults, partitions. */
+  /** Returns the key that identifies a state. Defaults to the state's full JSON. */
+  readonly serializeState?: (state: State) => string;
+  /** Initial global state outside the actors: the operation history, fault budgets and partitions. */
   readonly environment: Environment;
   start(actor: ActorIndex): ActorStep<State, Message, Observation>;
-  /** undefined: the actor ignores it. */
+  /** Returns undefined if the actor ignores the message. */
   receive(
     actor: ActorIndex,
     state: State,
     from: ActorIndex,
     message: Message,
   ): ActorStep<State, Message, Observation> | undefined;
-  /** What an actor may do by itself: timers, requests, crashes. */
+  /** The actor's spontaneous actions: timers, requests, crashes. */
   actions?(actor: ActorIndex, state: State): readonly Action[];
-  /** One step for each outcome; none where it cannot happen. */
+  /** Returns one step per outcome, or none if the action is disabled. */
   act?(actor: ActorIndex, state: State, action: Action): readonly ActorStep<State, Message, Observation>[];
-  /**
-   * Whether an action can happen at all beside this environment: asked before `act`, so that states nobody reaches are
-   * not computed.
-   */
+  /** Whether the environment enables an action. Called before `act` to avoid computing unreachable states. */
   readonly isPossible?: (environment: Environment, actor: ActorIndex, action: Action) => boolean;
-  /** What the environment becomes; undefined forbids the step. */
+  /** Returns the next environment, or undefined to disable the step. */
   readonly observe?: (environment: Environment, observation: Observation) => Environment | undefined;
-  /** Told of each loss, where losses are counted; undefined forbids it. */
+  /** Returns the environment after a message loss, or undefined if the loss budget is exhausted. */
   readonly lose?: (environment: Environment) => Environment | undefined;
-  /** Whether what `from` sends can reach `to` now; else it is lost, and what is on the way waits. */
+  /**
+   * Whether the link from `from` to `to` is up. While it is down, new messages are dropped and in-flight messages wait.
+   */
   readonly isLinked?: (environment: Environment, from: ActorIndex, to: ActorIndex) => boolean;
-  /** States of an actor outside are neither kept nor explored. */
+  /** The state constraint for one actor. States outside it are not stored or explored. */
   readonly isWithinBoundary?: (actor: ActorIndex, state: State) => boolean;
-  /** Which actors are interchangeable, where some are. */
+  /** Declares interchangeable actors for symmetry reduction. */
   readonly symmetry?: ActorSymmetry<State, Message, Environment>;
   readonly properties: readonly ActorProperty<State, Message, Environment>[];
   readonly describe: {
-    /** Plain JSON that people and invariants see. */
+    /** Plain JSON for traces and user-written invariants. */
     state(actor: ActorIndex, state: State): unknown;
     environment?(environment: Environment): unknown;
     message(message: Message): string;
@@ -83,7 +83,7 @@ export interface ActorModel<State, Message, Environment, Observation, Action> {
 
 /** Renaming of actors. A permutation gives each actor's new index. */
 export interface ActorSymmetry<State, Message, Environment> {
-  /** All but the identity. */
+  /** All permutations except the identity. */
   readonly permutations: readonly (readonly ActorIndex[])[];
   state(state: State, names: readonly ActorIndex[]): State;
   message(message: Message, names: readonly ActorIndex[]): Message;
@@ -93,29 +93,29 @@ export interface ActorSymmetry<State, Message, Environment> {
 export interface ActorView<State, Message, Environment> {
   readonly states: readonly State[];
   readonly environment: Environment;
-  /** Messages on the way. A property that calls this says so by `looksAt`. */
+  /** In-flight messages. A property that calls this must set `dependsOn` to `network`. */
   inFlight(): readonly (Envelope<Message> & { readonly from: ActorIndex })[];
 }
 
 interface PropertyText {
   readonly name: string;
-  /** One sentence that says what it demands. */
+  /** One sentence that states the property. */
   readonly statement: string;
   readonly source?: string;
   /**
-   * What it depends on: by default the actors and the environment, and not what is on the way. It is judged once for
-   * what is the same.
+   * The part of the state that the property reads; results are cached per distinct value of that part. The default is
+   * the actors and the environment, excluding in-flight messages.
    */
   readonly looksAt?: 'environment' | 'network';
 }
 
 export type ActorProperty<State, Message, Environment> =
-  /** undefined where all is well, else which values broke it. */
+  /** `holds` returns a violation message, or undefined if the invariant holds. */
   | (PropertyText & {
       readonly kind: 'always';
       holds(view: ActorView<State, Message, Environment>): string | undefined;
     })
-  /** Judged on each change of an actor's state. */
+  /** Checked on each transition of an actor's state. */
   | (PropertyText & {
       readonly kind: 'always_step';
       holds(actor: ActorIndex, before: State, after: State): string | undefined;

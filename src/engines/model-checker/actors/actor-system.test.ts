@@ -7,7 +7,7 @@ import { afterSteps } from '../first-steps.ts';
 import { exploreFully } from '../models/testdata/explore-fully.ts';
 import type { ActorModel, ActorSymmetry } from './actor-model.ts';
 import { type ActorSystem, actorSystem } from './actor-system.ts';
-import { PromptSystem } from './prompt-system.ts';
+import { PromptSystem } from './delay-bounded-system.ts';
 
 type Counters = ActorModel<number, string, number, string, string>;
 
@@ -35,14 +35,14 @@ function symmetryOf(permutations: readonly (readonly number[])[]): ActorSymmetry
   return { permutations, state: (count) => count, message: (text) => text, environment: (value) => value };
 }
 
-test.each([true, false])('an action is described with the isFault of its model: %s', (isFault) => {
+test.each([true, false])("describeAction reports the model's isFault: %s", (isFault) => {
   const system = counters({ describe: { ...DESCRIBE, isFault: () => isFault } });
   const initial = successorsOf(system, undefined).rowOf(0);
   const [action = -1] = successorsOf(system, initial).actions;
   expect(system.describeAction(initial, 0, action)).toMatchObject({ text: 'a does "increment"', isFault });
 });
 
-test('a symmetry merges swapped states, and one without permutations merges none', () => {
+test('symmetry merges permuted states, and an empty permutation list merges none', () => {
   expect(exploreFully(counters({ symmetry: symmetryOf([[1, 0]]) })).unique).toBe(6);
   expect(exploreFully(counters({ symmetry: symmetryOf([]) })).unique).toBe(9);
 });
@@ -56,7 +56,7 @@ test.each(['a', 'b'])('symmetry reduction starts only after the first steps: %s 
   expect(exploreFully(afterSteps(system, [step, step])).unique).toBe(5);
 });
 
-test('a start that the environment forbids leaves no initial state, also with prompt delivery', () => {
+test('has no initial state if the environment rejects the start, with or without delay bounding', () => {
   const system = counters({
     start: () => ({ state: 0, sends: [], observations: ['started'] }),
     observe: () => undefined,

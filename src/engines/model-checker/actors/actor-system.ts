@@ -1,11 +1,10 @@
 /**
- * A model of actors as a transition system. A state is a row of numbers: one cell an actor (which stands for the
- * actor's whole state), one for the environment, one inbox an actor. All that a step needs was found out when its pair
- * of cell and input came up first (`step-table.ts`), so that exploring is looking up and copying numbers (state
- * collapsing: G. Holzmann, "State Compression in SPIN", 1997).
+ * Adapts an actor model to a transition system. A state is a row of ids: one cell per actor (its interned local state),
+ * one environment, and one inbox per actor. The outcomes of each (cell, input) pair are computed once
+ * (`step-table.ts`), so exploration only looks up and copies integers (collapse compression: G. Holzmann, "State
+ * Compression in SPIN", 1997).
  *
- * Action codes: twice the number of the outcome for a step; an odd number for the loss, or the idle delivery, of an
- * input.
+ * Action codes: a step is twice its outcome id; a message loss or an idle delivery is odd.
  */
 import type { ByteReader, ByteWriter } from '../explore/saved-bytes.ts';
 import { ExactSet } from '../explore/state-set.ts';
@@ -14,12 +13,12 @@ import type { ActionDescription, StateDescription, SystemProperty, TransitionSys
 import type { ActorIndex, ActorModel, ActorProperty, ActorView, Envelope } from './actor-model.ts';
 import { Environments } from './environments.ts';
 import { Inboxes } from './inboxes.ts';
+import { Questions } from './memo-table.ts';
 import { Orbits } from './orbits.ts';
 import { PairLists } from './pair-table.ts';
-import { Questions } from './questions.ts';
 import { type Cell, type Input, type Outcome, StepTable } from './step-table.ts';
 
-/** Builds the transition system; types do not survive it. */
+/** Builds the transition system, erasing the model's type parameters. */
 export function actorSystem<State, Message, Environment, Observation, Action>(
   model: ActorModel<State, Message, Environment, Observation, Action>,
 ): ActorSystem {
@@ -30,12 +29,12 @@ type Model = ActorModel<unknown, unknown, unknown, unknown, unknown>;
 type View = ActorView<unknown, unknown, unknown>;
 type Property = ActorProperty<unknown, unknown, unknown>;
 
-/** Words of a delivery: the code of the action, the inbox after it, the sender. */
+/** A delivery is stored as: action code, resulting inbox, sender. */
 const WORDS_PER_DELIVERY = 3;
-/** Of what an actor does by itself: the code of the action, the environment after it. */
-const WORDS_PER_OWN_STEP = 2;
+/** A spontaneous step is stored as: action code, resulting environment. */
+const WORDS_PER_SPONTANEOUS_STEP = 2;
 
-/** What happens to one input besides a step. */
+/** The ways to consume a message without an actor step. */
 type Loss = 'lost' | 'idle';
 
 export class ActorSystem implements TransitionSystem {
@@ -49,19 +48,21 @@ export class ActorSystem implements TransitionSystem {
   readonly canonicalise?: (words: Int32Array, at: number) => void;
   readonly isSettled: (words: Int32Array, at: number) => boolean;
 
-  /** By cell and inbox: the deliveries that are steps. */
+  /** Enabled deliveries, by cell and inbox. */
   private readonly deliveries = new PairLists((cell, inbox, actor) => this.findDeliveries(cell, inbox, actor));
-  /** By cell and environment: what the environment allows the actor to do by itself. */
-  private readonly ownSteps = new PairLists((cell, environment, actor) => this.findOwnSteps(cell, environment, actor));
+  /** Enabled spontaneous steps, by cell and environment. */
+  private readonly spontaneousSteps = new PairLists((cell, environment, actor) =>
+    this.findSpontaneousSteps(cell, environment, actor),
+  );
   private readonly questions = new Questions();
   private readonly actors: number;
-  private readonly isUnlinked: boolean;
+  private readonly hasPartitions: boolean;
 
   constructor(model: Model) {
     this.model = model;
     this.actors = model.names.length;
     this.width = 2 * this.actors + 1;
-    this.isUnlinked = model.isLinked !== undefined;
+    this.hasPartitions = model.isLinked !== undefined;
     const { questions } = this;
     this.steps = new StepTable(model, questions);
     const perSenderMax = model.messagesPerLinkMax ?? Number.POSITIVE_INFINITY;
@@ -73,9 +74,9 @@ export class ActorSystem implements TransitionSystem {
       const orbits = new Orbits(model.symmetry, this.actors, this, questions);
       this.canonicalise = (words, at) => orbits.canonicalise(words, at);
     }
-    // Cells and environment are all that the properties look at: few of them differ among many states.
-    const judged = new ExactSet(this.actors + 1);
-    this.isSettled = (words, at) => judged.insert(words, at) === -1;
+    // By default, properties read only the cells and the environment, which many states share.
+    const checkedViews = new ExactSet(this.actors + 1);
+    this.isSettled = (words, at) => checkedViews.insert(words, at) === -1;
   }
 
   initial(into: Successors): void {
@@ -92,33 +93,33 @@ export class ActorSystem implements TransitionSystem {
     const { actors, model } = this;
     for (let actor = 0; actor < actors; actor++) {
       this.expandDeliveries(words, at, actor, into);
-      if (model.actions !== undefined) this.expandOwnSteps(words, at, actor, into);
+      if (model.actions !== undefined) this.expandSpontaneousSteps(words, at, actor, into);
       if (model.isLossy) this.expandLosses(words, at, actor, into);
     }
   }
 
-  /** Whether a message is on the way, first in line where there is one, and its link is not cut. */
+  /** Whether a message is in flight, first in its queue on an ordered network, and not blocked by a partition. */
   canDeliver(words: Int32Array, at: number, actor: ActorIndex, input: number): boolean {
     const isFirst = this.inboxes.deliverableOf(words[at + this.actors + 1 + actor] as number).includes(input);
-    return isFirst && (!this.isUnlinked || this.mayPass(words, at, this.steps.senderOf(input), actor));
+    return isFirst && (!this.hasPartitions || this.isLinkUp(words, at, this.steps.senderOf(input), actor));
   }
 
   /**
-   * Only the delivery of one message, which must be deliverable; one that is ignored is taken off the network all the
-   * same.
+   * Appends the successors for delivering one deliverable message. An ignored message is still removed from the
+   * network.
    */
   deliver(words: Int32Array, at: number, actor: ActorIndex, input: number, into: Successors): void {
-    const place = this.actors + 1 + actor;
+    const inboxOffset = this.actors + 1 + actor;
     const outcomes = this.steps.outcomesOf(words[at + actor] as number, input);
     const codes = outcomes?.map((number) => 2 * number) ?? [this.lossCode('idle', input, actor)];
     for (const code of codes) {
       const next = into.copy(words, at);
-      into.words[next + place] = this.inboxes.afterDelivery(words[at + place] as number, input);
+      into.words[next + inboxOffset] = this.inboxes.afterDelivery(words[at + inboxOffset] as number, input);
       if (outcomes === undefined || this.apply(this.outcome(code), actor, into.words, next)) into.keep(code);
     }
   }
 
-  /** What came of an action; undefined for losses and idle deliveries. */
+  /** The outcome of an action, or undefined for a loss or an idle delivery. */
   outcomeOf(action: number): Outcome | undefined {
     return (action & 1) === 1 ? undefined : this.outcome(action);
   }
@@ -137,9 +138,9 @@ export class ActorSystem implements TransitionSystem {
   }
 
   /**
-   * A step changes its actor's cell, takes from its inbox, and adds to others' inboxes in the actor's own name: in bags
-   * and sets the order does not matter, queues are by sender. What changes the environment may allow or forbid
-   * anything.
+   * A step changes its actor's cell, removes from that actor's inbox and appends to other inboxes. Appends by different
+   * senders commute: multisets and sets are unordered, and queues are per sender. A step that changes the environment
+   * can enable or disable any other step.
    */
   nodeOf(words: Int32Array, at: number, action: number): number {
     if ((action & 1) === 1) return this.lossOf(action).kind === 'idle' ? this.lossOf(action).actor : -1;
@@ -148,12 +149,12 @@ export class ActorSystem implements TransitionSystem {
     return this.environments.after(environment, observations) === environment ? this.cellOf(cell).actor : -1;
   }
 
-  /** On bounded links a delivery makes room for what its sender sends. */
+  /** On bounded links, a delivery frees capacity for the sender, so it depends on the sender's actions. */
   secondNodeOf(_words: Int32Array, _at: number, action: number): number {
     if (this.model.messagesPerLinkMax === undefined || this.model.network === 'unordered_duplicating') return -1;
     const input = (action & 1) === 1 ? this.lossOf(action).input : this.outcome(action).input;
-    const given = this.inputOf(input);
-    return given.kind === 'message' ? given.from : -1;
+    const payload = this.inputOf(input);
+    return payload.kind === 'message' ? payload.from : -1;
   }
 
   tableBytes(): number {
@@ -192,22 +193,28 @@ export class ActorSystem implements TransitionSystem {
   }
 
   saveNumbers(into: ByteWriter): void {
-    this.questions.save(into, this.print());
+    this.questions.save(into, this.fingerprint());
   }
 
   restoreNumbers(from: ByteReader): void {
     this.initial(new Successors(this.width));
-    this.questions.askAgain(from, () => this.print());
+    this.questions.replay(from, () => this.fingerprint());
   }
 
-  /** A fingerprint of what the numbers mean. */
-  private print(): number {
+  /** A fingerprint of the interning tables. */
+  private fingerprint(): number {
     const { steps, environments, inboxes } = this;
-    const prints = [steps.cells.print, steps.inputs.print, steps.outcomes.length, environments.print, inboxes.print];
-    return prints.reduce((all, print) => (Math.imul(all, 31) + print) | 0, 0);
+    const fingerprints = [
+      steps.cells.fingerprint,
+      steps.inputs.fingerprint,
+      steps.outcomes.length,
+      environments.fingerprint,
+      inboxes.fingerprint,
+    ];
+    return fingerprints.reduce((all, fingerprint) => (Math.imul(all, 31) + fingerprint) | 0, 0);
   }
 
-  /** What a state looks like from outside; valid as long as nobody changes the row. */
+  /** Decodes a state. The view is valid until the row changes. */
   viewOf(words: Int32Array, at: number): View {
     const { actors } = this;
     const states = new Array<unknown>(actors);
@@ -226,46 +233,46 @@ export class ActorSystem implements TransitionSystem {
   }
 
   private expandDeliveries(words: Int32Array, at: number, actor: ActorIndex, into: Successors): void {
-    const place = this.actors + 1 + actor;
+    const inboxOffset = this.actors + 1 + actor;
     const { deliveries } = this;
-    const list = deliveries.of(words[at + actor] as number, words[at + place] as number, actor);
-    const known = deliveries.words;
-    const end = list + 1 + (known[list] as number);
+    const list = deliveries.of(words[at + actor] as number, words[at + inboxOffset] as number, actor);
+    const table = deliveries.words;
+    const end = list + 1 + (table[list] as number);
     for (let index = list + 1; index < end; index += WORDS_PER_DELIVERY) {
-      if (this.isUnlinked && !this.mayPass(words, at, known[index + 2] as number, actor)) continue;
-      const code = known[index] as number;
+      if (this.hasPartitions && !this.isLinkUp(words, at, table[index + 2] as number, actor)) continue;
+      const code = table[index] as number;
       const next = into.copy(words, at);
-      into.words[next + place] = known[index + 1] as number;
+      into.words[next + inboxOffset] = table[index + 1] as number;
       if ((code & 1) === 1 || this.apply(this.outcome(code), actor, into.words, next)) into.keep(code);
     }
   }
 
-  private expandOwnSteps(words: Int32Array, at: number, actor: ActorIndex, into: Successors): void {
-    const { actors, ownSteps } = this;
-    const list = ownSteps.of(words[at + actor] as number, words[at + actors] as number, actor);
-    const known = ownSteps.words;
-    const end = list + 1 + (known[list] as number);
-    for (let index = list + 1; index < end; index += WORDS_PER_OWN_STEP) {
-      const code = known[index] as number;
+  private expandSpontaneousSteps(words: Int32Array, at: number, actor: ActorIndex, into: Successors): void {
+    const { actors, spontaneousSteps } = this;
+    const list = spontaneousSteps.of(words[at + actor] as number, words[at + actors] as number, actor);
+    const table = spontaneousSteps.words;
+    const end = list + 1 + (table[list] as number);
+    for (let index = list + 1; index < end; index += WORDS_PER_SPONTANEOUS_STEP) {
+      const code = table[index] as number;
       const next = into.copy(words, at);
-      into.words[next + actors] = known[index + 1] as number;
-      this.move(this.outcome(code), actor, into.words, next);
+      into.words[next + actors] = table[index + 1] as number;
+      this.applyToActors(this.outcome(code), actor, into.words, next);
       into.keep(code);
     }
   }
 
   private findDeliveries(cell: number, inbox: number, actor: ActorIndex): readonly number[] {
     const { steps, inboxes, model } = this;
-    // On an ordered network an ignored message is still removed, or those behind it would wait forever.
-    const takesIdle = model.network === 'ordered' || !model.dropsIdleDeliveries;
+    // On an ordered network an ignored message must still be removed, or it would block its queue forever.
+    const includesIdle = model.network === 'ordered' || !model.dropsIdleDeliveries;
     return inboxes.deliverableOf(inbox).flatMap((input) => {
-      const idle = takesIdle ? [this.lossCode('idle', input, actor)] : [];
+      const idle = includesIdle ? [this.lossCode('idle', input, actor)] : [];
       const codes = steps.outcomesOf(cell, input)?.map((number) => 2 * number) ?? idle;
       return codes.flatMap((code) => [code, inboxes.afterDelivery(inbox, input), steps.senderOf(input)]);
     });
   }
 
-  private findOwnSteps(cell: number, environment: number, actor: ActorIndex): readonly number[] {
+  private findSpontaneousSteps(cell: number, environment: number, actor: ActorIndex): readonly number[] {
     const { steps, environments } = this;
     return steps.actionsOf(cell).flatMap((action) => {
       const input = this.inputOf(action);
@@ -293,7 +300,7 @@ export class ActorSystem implements TransitionSystem {
     }
   }
 
-  /** Carries an outcome out on the row at `next`; false where the environment forbids it. */
+  /** Applies an outcome to the row at `next`. Returns false if the environment rejects it. */
   private apply(outcome: Outcome, actor: ActorIndex, words: Int32Array, next: number): boolean {
     const { actors } = this;
     if (outcome.observations !== 0) {
@@ -301,23 +308,23 @@ export class ActorSystem implements TransitionSystem {
       if (environment === -1) return false;
       words[next + actors] = environment;
     }
-    this.move(outcome, actor, words, next);
+    this.applyToActors(outcome, actor, words, next);
     return true;
   }
 
-  /** The actor's new cell, and what it sends. */
-  private move({ cell, to, sent }: Outcome, actor: ActorIndex, words: Int32Array, next: number): void {
+  /** Writes the actor's new cell and enqueues the messages that it sends. */
+  private applyToActors({ cell, to, sent }: Outcome, actor: ActorIndex, words: Int32Array, next: number): void {
     const { actors, inboxes } = this;
     words[next + actor] = cell;
     for (let index = 0; index < to.length; index++) {
       const receiver = to[index] as number;
-      if (this.isUnlinked && !this.mayPass(words, next, actor, receiver)) continue;
+      if (this.hasPartitions && !this.isLinkUp(words, next, actor, receiver)) continue;
       const inbox = next + actors + 1 + receiver;
       words[inbox] = inboxes.with(words[inbox] as number, sent[index] as number);
     }
   }
 
-  private mayPass(words: Int32Array, at: number, from: ActorIndex, to: ActorIndex): boolean {
+  private isLinkUp(words: Int32Array, at: number, from: ActorIndex, to: ActorIndex): boolean {
     return this.environments.isLinked(words[at + this.actors] as number, from, to);
   }
 
@@ -344,15 +351,15 @@ export class ActorSystem implements TransitionSystem {
         return {
           ...text,
           kind: 'always',
-          holds: this.holdsBy(property),
-          complaint: (words, at) => property.holds(this.viewOf(words, at)) ?? statement,
+          holds: this.compileInvariant(property),
+          describeViolation: (words, at) => property.holds(this.viewOf(words, at)) ?? statement,
         };
       case 'always_step':
         return {
           ...text,
           kind: 'always_step',
-          holds: (_words, _at, action) => this.stepComplaint(name, action) === undefined,
-          complaint: (_words, _at, action) => this.stepComplaint(name, action) ?? statement,
+          holds: (_words, _at, action) => this.stepViolationMessage(name, action) === undefined,
+          describeViolation: (_words, _at, action) => this.stepViolationMessage(name, action) ?? statement,
         };
       case 'sometimes':
         return { ...text, kind: 'sometimes', reached: (words, at) => property.reached(this.viewOf(words, at)) };
@@ -361,21 +368,23 @@ export class ActorSystem implements TransitionSystem {
     }
   }
 
-  private holdsBy(property: Property & { readonly kind: 'always' }): (words: Int32Array, at: number) => boolean {
+  private compileInvariant(
+    property: Property & { readonly kind: 'always' },
+  ): (words: Int32Array, at: number) => boolean {
     if (property.looksAt !== 'environment') return (words, at) => property.holds(this.viewOf(words, at)) === undefined;
-    const known: boolean[] = [];
+    const cache: boolean[] = [];
     return (words, at) => {
       const environment = words[at + this.actors] as number;
-      const verdict = known[environment] ?? property.holds(this.viewOf(words, at)) === undefined;
-      known[environment] = verdict;
+      const verdict = cache[environment] ?? property.holds(this.viewOf(words, at)) === undefined;
+      cache[environment] = verdict;
       return verdict;
     };
   }
 
-  private stepComplaint(name: string, action: number): string | undefined {
+  private stepViolationMessage(name: string, action: number): string | undefined {
     if ((action & 1) === 1) return undefined;
     const { breaches } = this.outcome(action);
-    return breaches.length === 0 ? undefined : breaches.find(({ property }) => property === name)?.complaint;
+    return breaches.length === 0 ? undefined : breaches.find(({ property }) => property === name)?.message;
   }
 
   private describeDelivery(
@@ -392,12 +401,12 @@ export class ActorSystem implements TransitionSystem {
 
   private describeLoss(action: number): ActionDescription {
     const { kind, input, actor } = this.lossOf(action);
-    const given = this.inputOf(input) as Input & { readonly kind: 'message' };
-    if (kind === 'idle') return this.describeDelivery(actor, given, 'ignores');
-    const from = this.model.names[given.from] as string;
+    const payload = this.inputOf(input) as Input & { readonly kind: 'message' };
+    if (kind === 'idle') return this.describeDelivery(actor, payload, 'ignores');
+    const from = this.model.names[payload.from] as string;
     const to = this.model.names[actor] as string;
-    const message = this.model.describe.message(given.message);
-    const event = { kind: 'loss', actor, from: given.from, message: given.message };
+    const message = this.model.describe.message(payload.message);
+    const event = { kind: 'loss', actor, from: payload.from, message: payload.message };
     return { text: `${message} from ${from} to ${to} is lost`, from, message, isFault: true, event };
   }
 

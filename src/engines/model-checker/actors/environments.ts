@@ -1,11 +1,8 @@
-/**
- * What stands beside the actors, as a number, and what it becomes by what it is told: looked up once each pair is
- * known.
- */
+/** Interns environments and memoizes their transitions. */
 import type { ActorIndex, ActorModel } from './actor-model.ts';
 import { Interner } from './interner.ts';
+import { Question, type Questions } from './memo-table.ts';
 import { ABSENT, PairTable } from './pair-table.ts';
-import { Question, type Questions } from './questions.ts';
 
 type Model = ActorModel<unknown, unknown, unknown, unknown, unknown>;
 
@@ -14,18 +11,18 @@ const FORBIDDEN = -1;
 
 export class Environments extends Interner<unknown> {
   private readonly possible = new PairTable();
-  /** By environment: which links are up, by sender times actors plus receiver. */
+  /** Link state per environment, indexed by `sender * actors + receiver`. */
   private readonly links: (Uint8Array | undefined)[] = [];
   private readonly model: Model;
   private readonly afterLists: Question;
   private readonly afterLosses: Question;
 
-  /** Number 0 is the environment at the beginning. */
+  /** The initial environment gets id 0. */
   constructor(model: Model, observationLists: Interner<readonly unknown[]>, questions: Questions) {
     super();
     this.model = model;
     this.afterLists = new Question(questions, 'environment_after', (environment, observations) =>
-      this.tell(environment, observationLists.values[observations] ?? []),
+      this.applyObservations(environment, observationLists.values[observations] ?? []),
     );
     this.afterLosses = new Question(questions, 'environment_after_loss', (environment) => {
       const value = model.lose?.(this.values[environment]);
@@ -34,26 +31,26 @@ export class Environments extends Interner<unknown> {
     this.numberOf(model.environment);
   }
 
-  /** After a list of observations; -1 where one is forbidden. */
+  /** The environment after a list of observations, or -1 if the model rejects one of them. */
   after(environment: number, observations: number): number {
-    return this.afterLists.ask(environment, observations);
+    return this.afterLists.get(environment, observations);
   }
 
-  /** After a loss; -1 where no more may happen. */
+  /** The environment after a message loss, or -1 if the loss budget is exhausted. */
   afterLoss(environment: number): number {
-    return this.model.lose === undefined ? environment : this.afterLosses.ask(environment, 0);
+    return this.model.lose === undefined ? environment : this.afterLosses.get(environment, 0);
   }
 
-  /** Whether what an actor may do by itself is possible now; `action` is the number of its input. */
+  /** Whether the environment enables a spontaneous action. `action` is its input id. */
   isPossible(environment: number, actor: ActorIndex, action: number, value: unknown): boolean {
     const { isPossible, names } = this.model;
     if (isPossible === undefined) return true;
     const key = action * names.length + actor;
-    const known = this.possible.get(environment, key);
-    if (known !== ABSENT) return known === 1;
-    const found = isPossible(this.values[environment], actor, value);
-    this.possible.set(environment, key, found ? 1 : 0);
-    return found;
+    const cached = this.possible.get(environment, key);
+    if (cached !== ABSENT) return cached === 1;
+    const result = isPossible(this.values[environment], actor, value);
+    this.possible.set(environment, key, result ? 1 : 0);
+    return result;
   }
 
   isLinked(environment: number, from: ActorIndex, to: ActorIndex): boolean {
@@ -61,7 +58,7 @@ export class Environments extends Interner<unknown> {
     return links[from * this.model.names.length + to] === 1;
   }
 
-  private tell(environment: number, observations: readonly unknown[]): number {
+  private applyObservations(environment: number, observations: readonly unknown[]): number {
     let value: unknown = this.values[environment];
     for (const observation of observations) {
       value = this.model.observe === undefined ? value : this.model.observe(value, observation);

@@ -1,17 +1,17 @@
 /**
- * What is on the way to one actor, as a number. An inbox lists inputs (a message and its sender, itself a number);
- * equal inboxes have equal numbers, and what an inbox becomes by one more or one less is looked up.
+ * Interns inboxes. An inbox lists the inputs (interned message and sender pairs) in flight to one actor. Equal inboxes
+ * share an id, and insertion and removal are memoized. The layout depends on the network:
  *
- * - a bag: each input as often as it is on the way, in order of its number;
- * - a set (duplicating network): each input once, and a delivery leaves it there;
- * - queues (ordered network): by sender, in order of sending; only the first of each can be delivered.
+ * - multiset: one entry per in-flight copy, sorted by input id;
+ * - set (duplicating network): one entry per input, which a delivery does not remove;
+ * - queues (ordered network): grouped by sender, in send order; only the head of each queue is deliverable.
  */
 import type { NetworkKind } from './actor-model.ts';
 import { Interner } from './interner.ts';
-import { Question, type Questions } from './questions.ts';
+import { Question, type Questions } from './memo-table.ts';
 
 export class Inboxes extends Interner<readonly number[]> {
-  /** By inbox: what can be delivered, each input once. */
+  /** The distinct deliverable inputs of each inbox. */
   private readonly deliverable: (readonly number[])[] = [];
   private readonly kind: NetworkKind;
   private readonly senderOf: (input: number) => number;
@@ -26,8 +26,8 @@ export class Inboxes extends Interner<readonly number[]> {
       const inputs = this.inputsOf(inbox);
       const sender = senderOf(input);
       const isFull = inputs.filter((each) => senderOf(each) === sender).length >= perSenderMax;
-      const isThere = kind === 'unordered_duplicating' && inputs.includes(input);
-      return isFull || isThere ? inbox : this.numberOf([...inputs, input]);
+      const isDuplicate = kind === 'unordered_duplicating' && inputs.includes(input);
+      return isFull || isDuplicate ? inbox : this.numberOf([...inputs, input]);
     });
     this.removed = new Question(questions, 'inbox_without', (inbox, input) => {
       const inputs = this.inputsOf(inbox);
@@ -36,7 +36,7 @@ export class Inboxes extends Interner<readonly number[]> {
     this.numberOf([]);
   }
 
-  /** All inputs on the way, as often as they are. */
+  /** All in-flight inputs, including duplicates. */
   inputsOf(inbox: number): readonly number[] {
     return this.values[inbox] as readonly number[];
   }
@@ -45,9 +45,9 @@ export class Inboxes extends Interner<readonly number[]> {
     return this.deliverable[inbox] as readonly number[];
   }
 
-  /** The inbox with one more input; the same one where the link is full. */
+  /** The inbox with the input added; unchanged if the link is full. */
   with(inbox: number, input: number): number {
-    return this.added.ask(inbox, input);
+    return this.added.get(inbox, input);
   }
 
   /** The inbox after a delivery. */
@@ -55,12 +55,12 @@ export class Inboxes extends Interner<readonly number[]> {
     return this.kind === 'unordered_duplicating' ? inbox : this.without(inbox, input);
   }
 
-  /** The inbox after an input is lost, or taken once. */
+  /** The inbox with one copy of the input removed. */
   without(inbox: number, input: number): number {
-    return this.removed.ask(inbox, input);
+    return this.removed.get(inbox, input);
   }
 
-  /** The number of an inbox that lists these inputs, in any order that its kind allows. */
+  /** Interns an inbox after sorting its inputs into canonical order. */
   override numberOf(inputs: readonly number[]): number {
     const number = super.numberOf(this.canonical(inputs));
     if (number === this.deliverable.length) this.deliverable.push(this.firstOfEach(this.inputsOf(number)));

@@ -28,8 +28,8 @@ function historyOf(...events: readonly OperationEvent[]): OperationHistory {
   return events.reduce(recordOperation, emptyHistory(3));
 }
 
-describe('a history of operations', () => {
-  it('keeps with each operation what had completed before it', () => {
+describe('an operation history', () => {
+  it('records with each operation the operations that completed before its invocation', () => {
     const history = historyOf(write(0, 1), read(1), ok(0), read(2), ok(1, 1));
     expect(history.clients.map(({ completed, open }) => [...completed, open].map((each) => each?.after))).toEqual([
       [[0, 0, 0], undefined],
@@ -38,15 +38,15 @@ describe('a history of operations', () => {
     ]);
   });
 
-  it('is the same whatever the order of steps that nobody can tell apart', () => {
+  it('is identical for indistinguishable interleavings', () => {
     const one = historyOf(write(0, 1), write(1, 2), ok(0), ok(1));
     const other = historyOf(write(1, 2), write(0, 1), ok(1), ok(0));
     expect(JSON.stringify(one)).toBe(JSON.stringify(other));
   });
 
-  it('refuses a second operation of a client, and an answer to none', () => {
-    expect(() => historyOf(write(0, 1), read(0))).toThrow('one operation open');
-    expect(() => historyOf(ok(0))).toThrow('was invoked');
+  it('rejects a second open operation per client, and a response without an invocation', () => {
+    expect(() => historyOf(write(0, 1), read(0))).toThrow('one open operation');
+    expect(() => historyOf(ok(0))).toThrow('must have been invoked');
   });
 });
 
@@ -56,7 +56,7 @@ describe('linearizability', () => {
     expect(isLinearizable(historyOf(write(0, 1), read(1), ok(1, 1), ok(0)))).toBe(true);
   });
 
-  it('does not let a read see what a completed write replaced', () => {
+  it('does not let a read see a value that a completed write overwrote', () => {
     expect(isLinearizable(historyOf(write(0, 1), ok(0), read(1), ok(1, null)))).toBe(false);
   });
 
@@ -64,36 +64,36 @@ describe('linearizability', () => {
     expect(isLinearizable(historyOf(read(0), ok(0, 1), write(1, 1), ok(1)))).toBe(false);
   });
 
-  it('does not let a later read see the value before an earlier read, though the write is still open', () => {
+  it('does not let a read see an older value than an earlier read, even while the write is pending', () => {
     const halfway = [write(0, 1), read(1), ok(1, 1), read(2)];
     expect(isLinearizable(historyOf(...halfway, ok(2, 1)))).toBe(true);
     expect(isLinearizable(historyOf(...halfway, ok(2, null)))).toBe(false);
   });
 
-  it('lets an open write take effect at any time, or never, and a failed one never', () => {
+  it('lets a pending write take effect at any time or never, and a failed write never', () => {
     expect(isLinearizable(historyOf(write(0, 1), read(1), ok(1, null), read(1), ok(1, 1)))).toBe(true);
     expect(isLinearizable(historyOf(write(0, 1), read(1), ok(1, null)))).toBe(true);
     expect(isLinearizable(historyOf(write(0, 1), failed(0), read(1), ok(1, 1)))).toBe(false);
   });
 
-  it('lets one of two equal compare-and-sets succeed, not both', () => {
+  it('lets only one of two competing compare-and-set operations succeed', () => {
     expect(isLinearizable(historyOf(swap(0, null, 1), swap(1, null, 2), ok(0), failed(1)))).toBe(true);
     expect(isLinearizable(historyOf(swap(0, null, 1), swap(1, null, 2), ok(0), ok(1)))).toBe(false);
   });
 
-  it('judges each key by itself', () => {
+  it('checks each key independently', () => {
     expect(isLinearizable(historyOf(write(0, 1, 7), ok(0), read(1, 8), ok(1, null)))).toBe(true);
     expect(isLinearizable(historyOf(write(0, 1, 7), ok(0), write(1, 2, 8), read(2, 7), ok(2, null)))).toBe(false);
   });
 
-  it('says who saw what on the key that has no order', () => {
+  it("lists each client's operations on the non-linearizable key", () => {
     const history = historyOf(write(0, 'A'), ok(0), write(1, 'B'), read(2), ok(2, null));
     expect(linearizabilityComplaint(history, (client) => `client ${client + 1}`)).toBe(
-      'no order explains what was seen of key 0: client 1 wrote A; client 2 may have written B; client 3 read null',
+      'the history of key 0 is not linearizable: client 1 wrote A; client 2 may have written B; client 3 read null',
     );
   });
 
-  it('agrees with the checker of recorded histories', () => {
+  it('agrees with the linearizability checker for recorded histories', () => {
     fc.assert(
       fc.property(fc.array(arbitraryChoice(), { maxLength: 24 }), (choices) => {
         const { history, operations } = replay(choices);
@@ -122,12 +122,13 @@ function arbitraryChoice(): fc.Arbitrary<Choice> {
     fc.record({ kind: fc.constant('write' as const), key, value }),
     fc.record({ kind: fc.constant('cas' as const), key, expected: seen, value }),
   );
-  const fails = fc.integer({ min: 0, max: 9 }).map((draw) => draw === 0);
+  const fails = fc.integer({ min: 0, max: 9 }).map((roll) => roll === 0);
   return fc.record({ client: fc.integer({ min: 0, max: 2 }), operation, fails, result: seen });
 }
 
 /**
- * Each choice invokes an operation of its client, or ends the one that is open; its place is the number of the event.
+ * Each choice invokes an operation for its client, or completes the client's open operation. Its index is the event
+ * number.
  */
 function replay(choices: readonly Choice[]): {
   readonly history: OperationHistory;
@@ -140,7 +141,7 @@ function replay(choices: readonly Choice[]): {
     const open = openOf.get(client);
     if (open === undefined) {
       history = recordOperation(history, { kind: 'invoke', client, operation });
-      const invoked = numbered(operations.length, client, operation, event);
+      const invoked = toNumberedOperation(operations.length, client, operation, event);
       operations.push(invoked);
       openOf.set(client, invoked);
     } else {
@@ -155,7 +156,12 @@ function replay(choices: readonly Choice[]): {
   return { history, operations };
 }
 
-function numbered(id: number, process: number, operation: RegisterOperation, event: number): NumberedOperation {
+function toNumberedOperation(
+  id: number,
+  process: number,
+  operation: RegisterOperation,
+  event: number,
+): NumberedOperation {
   const { kind, key } = operation;
   const value = kind === 'read' ? null : (operation.value as number);
   const input = kind === 'cas' ? [operation.expected as number | null, value] : value;

@@ -1,16 +1,16 @@
 /**
- * The history of operations that clients see, kept as part of a model's state, and whether it is linearizable: each key
- * a register that first holds null, read, written, or compared and set.
+ * The client operation history, stored in a model's state, and its linearizability check. Each key is a register,
+ * initially null, that supports read, write and compare-and-set.
  *
- * A state has no clock, so of real time it keeps just what linearizability asks for: with each operation, how many
- * operations each client had completed when it was invoked. Those came before it, all others may have overlapped.
- * (Stateright's tester keeps the same, so two histories are one state there exactly when they are here.)
+ * A state has no clock, so the history keeps only the real-time order that linearizability needs: for each operation,
+ * how many operations each client had completed at its invocation. Those operations precede it; all others may be
+ * concurrent. Stateright's tester stores the same data, so both tools distinguish the same histories.
  *
- * An operation takes effect once, between its invocation and its return (M. Herlihy, J. Wing, TOPLAS 12(3), 1990). One
- * that has not returned may have taken effect or not; one that failed certainly did not. Keys are judged one by one
- * (theorem 1 there). The search tries every order and remembers where it failed (J. Wing, C. Gong, JPDC 17, 1993; G.
- * Lowe's memory of configurations, CPE 29(4), 2017): exponential in the operations that overlap, which in models are
- * few. Long histories with times are for `../../histories`.
+ * An operation takes effect once, between its invocation and its return (M. Herlihy, J. Wing, TOPLAS 12(3), 1990). A
+ * pending operation may or may not have taken effect; a failed operation has not. Keys are checked independently
+ * (theorem 1 of that paper). The search tries every order (J. Wing, C. Gong, JPDC 17, 1993) and memoizes failed
+ * configurations (G. Lowe, CPE 29(4), 2017). It is exponential in the number of concurrent operations, which is small
+ * in models. Use `../../histories` for long, timestamped histories.
  */
 import { invariant } from '../../../kernel/invariant.ts';
 
@@ -21,12 +21,12 @@ export type RegisterOperation =
   | { readonly kind: 'write'; readonly key: number; readonly value: RegisterValue }
   | { readonly kind: 'cas'; readonly key: number; readonly expected: RegisterValue; readonly value: RegisterValue };
 
-/** What a model tells its history. Clients count from 0; each has at most one operation open. */
+/** A history event. Clients are numbered from 0, and each has at most one open operation. */
 export type OperationEvent =
   | { readonly kind: 'invoke'; readonly client: number; readonly operation: RegisterOperation }
-  /** `result` is what a read returned, null for the others. A returned compare-and-set has succeeded. */
+  /** `result` is the value read, or null for other operations. A compare-and-set that returns has succeeded. */
   | { readonly kind: 'return'; readonly client: number; readonly result: RegisterValue }
-  /** The open operation certainly has no effect. */
+  /** The open operation definitely had no effect. */
   | { readonly kind: 'fail'; readonly client: number };
 
 export interface OperationHistory {
@@ -40,7 +40,7 @@ export interface ClientHistory {
 
 export interface OpenOperation {
   readonly operation: RegisterOperation;
-  /** Of each client, how many operations had completed when this one was invoked. */
+  /** The number of operations that each client had completed when this operation was invoked. */
   readonly after: readonly number[];
 }
 
@@ -54,7 +54,7 @@ export function emptyHistory(clients: number): OperationHistory {
 
 export function recordOperation(history: OperationHistory, event: OperationEvent): OperationHistory {
   const client = history.clients[event.client];
-  invariant(client !== undefined, 'a history knows its clients');
+  invariant(client !== undefined, "the event's client must exist in the history");
   const clients = history.clients.with(event.client, recordOf(history, client, event));
   return { clients };
 }
@@ -62,22 +62,23 @@ export function recordOperation(history: OperationHistory, event: OperationEvent
 function recordOf(history: OperationHistory, client: ClientHistory, event: OperationEvent): ClientHistory {
   const { completed, open } = client;
   if (event.kind === 'invoke') {
-    invariant(open === null, 'a client has one operation open at a time');
+    invariant(open === null, 'a client has at most one open operation');
     const after = history.clients.map((each) => each.completed.length);
     return { completed, open: { operation: event.operation, after } };
   }
-  invariant(open !== null, 'what returns or fails was invoked');
+  invariant(open !== null, 'an operation that returns or fails must have been invoked');
   if (event.kind === 'fail') return { completed, open: null };
   return { completed: [...completed, { ...open, result: event.result }], open: null };
 }
 
-/** Whether some order of the operations explains what every client saw. */
+/** Whether some sequential order of the operations is consistent with every response. */
 export function isLinearizable(history: OperationHistory): boolean {
   return keysOf(history).every((key) => isKeyLinearizable(history, key));
 }
 
 /**
- * undefined where the history is linearizable, else a sentence that gives the operations on the first key that is not.
+ * Returns a message that lists the operations on the first non-linearizable key, or undefined if the history is
+ * linearizable.
  */
 export function linearizabilityComplaint(
   history: OperationHistory,
@@ -85,11 +86,11 @@ export function linearizabilityComplaint(
 ): string | undefined {
   const key = keysOf(history).find((each) => !isKeyLinearizable(history, each));
   if (key === undefined) return undefined;
-  const told = history.clients.flatMap((client, index) => {
-    const texts = operationsOn(client, key).map(operationText);
+  const summaries = history.clients.flatMap((client, index) => {
+    const texts = operationsOn(client, key).map(describeOperation);
     return texts.length === 0 ? [] : [`${nameOf(index)} ${texts.join(', ')}`];
   });
-  return `no order explains what was seen of key ${key}: ${told.join('; ')}`;
+  return `the history of key ${key} is not linearizable: ${summaries.join('; ')}`;
 }
 
 function keysOf({ clients }: OperationHistory): readonly number[] {
@@ -97,14 +98,14 @@ function keysOf({ clients }: OperationHistory): readonly number[] {
   return [...new Set(keys)].sort((a, b) => a - b);
 }
 
-/** An operation on the key in question; `at` is its place among all of its client. */
-interface PlacedOperation extends OpenOperation {
+/** An operation on the key being checked. `at` is its index among all operations of its client. */
+interface IndexedOperation extends OpenOperation {
   readonly at: number;
   /** Absent while open. */
   readonly result?: RegisterValue;
 }
 
-function operationsOn(client: ClientHistory, key: number): readonly PlacedOperation[] {
+function operationsOn(client: ClientHistory, key: number): readonly IndexedOperation[] {
   return operationsOf(client)
     .map((operation, at) => ({ ...operation, at }))
     .filter(({ operation }) => operation.key === key);
@@ -115,19 +116,22 @@ function operationsOf({ completed, open }: ClientHistory): readonly (OpenOperati
 }
 
 function isKeyLinearizable(history: OperationHistory, key: number): boolean {
-  const lanes = history.clients.map((client) => operationsOn(client, key).filter((each) => !isOpenRead(each)));
-  /** How many operations of each lane have their places in the order. */
-  const placed = lanes.map(() => 0);
+  const byClient = history.clients.map((client) => operationsOn(client, key).filter((each) => !isOpenRead(each)));
+  /** The number of operations of each client that are already linearized. */
+  const linearized = byClient.map(() => 0);
   const failed = new Set<string>();
 
-  /** Whether the rest, of which `completedLeft` must have places, can follow when the register holds `value`. */
-  function canFollow(value: RegisterValue, completedLeft: number): boolean {
+  /**
+   * Whether the remaining operations can be linearized starting from `value`. `completedLeft` of them have completed
+   * and must be included.
+   */
+  function canLinearize(value: RegisterValue, completedLeft: number): boolean {
     if (completedLeft === 0) return true;
-    if (failed.size > 0 && failed.has(configurationText(placed, value))) return false;
-    const read = lanes.findIndex((_, client) => isReadOf(value, nextOf(client)));
-    if (read !== -1) return canFollowPlaced(read, value, completedLeft - 1);
-    for (let client = 0; client < lanes.length; client++) if (canBeNext(client, value, completedLeft)) return true;
-    failed.add(configurationText(placed, value));
+    if (failed.size > 0 && failed.has(configurationKey(linearized, value))) return false;
+    const read = byClient.findIndex((_, client) => isReadOf(value, nextOf(client)));
+    if (read !== -1) return canLinearizeAfter(read, value, completedLeft - 1);
+    for (let client = 0; client < byClient.length; client++) if (canBeNext(client, value, completedLeft)) return true;
+    failed.add(configurationKey(linearized, value));
     return false;
   }
 
@@ -135,60 +139,60 @@ function isKeyLinearizable(history: OperationHistory, key: number): boolean {
     const next = nextOf(client);
     const after = next === undefined ? undefined : apply(next, value);
     if (next === undefined || after === undefined) return false;
-    return canFollowPlaced(client, after, isOpen(next) ? completedLeft : completedLeft - 1);
+    return canLinearizeAfter(client, after, isOpen(next) ? completedLeft : completedLeft - 1);
   }
 
-  function canFollowPlaced(client: number, value: RegisterValue, completedLeft: number): boolean {
-    const at = placed[client] as number;
-    placed[client] = at + 1;
-    const isExplained = canFollow(value, completedLeft);
-    placed[client] = at;
-    return isExplained;
+  function canLinearizeAfter(client: number, value: RegisterValue, completedLeft: number): boolean {
+    const at = linearized[client] as number;
+    linearized[client] = at + 1;
+    const succeeded = canLinearize(value, completedLeft);
+    linearized[client] = at;
+    return succeeded;
   }
 
-  /** What a client did next, if it may come next. */
-  function nextOf(client: number): PlacedOperation | undefined {
-    const next = lanes[client]?.[placed[client] as number];
-    return next !== undefined && mayComeNext(next, lanes, placed) ? next : undefined;
+  /** The client's next operation, if real-time order allows it to be linearized next. */
+  function nextOf(client: number): IndexedOperation | undefined {
+    const next = byClient[client]?.[linearized[client] as number];
+    return next !== undefined && mayComeNext(next, byClient, linearized) ? next : undefined;
   }
 
-  const completed = lanes.reduce((sum, lane) => sum + lane.filter((each) => !isOpen(each)).length, 0);
-  return canFollow(null, completed);
+  const completed = byClient.reduce((sum, lane) => sum + lane.filter((each) => !isOpen(each)).length, 0);
+  return canLinearize(null, completed);
 }
 
-function isOpen({ result }: PlacedOperation): boolean {
+function isOpen({ result }: IndexedOperation): boolean {
   return result === undefined;
 }
 
-/** Nobody knows what it saw, and nothing waits for it: any order is as good with it as without. */
-function isOpenRead(each: PlacedOperation): boolean {
+/** A pending read has no result and no later operation depends on it, so the search can ignore it. */
+function isOpenRead(each: IndexedOperation): boolean {
   return isOpen(each) && each.operation.kind === 'read';
 }
 
-/** Once such a read may come next, it may come at once: it changes nothing, and what waits for it waits no longer. */
-function isReadOf(value: RegisterValue, next: PlacedOperation | undefined): boolean {
+/** A read of the current value can be linearized greedily: it changes nothing and only unblocks other operations. */
+function isReadOf(value: RegisterValue, next: IndexedOperation | undefined): boolean {
   return next !== undefined && next.operation.kind === 'read' && next.result === value;
 }
 
-function configurationText(placed: readonly number[], value: RegisterValue): string {
-  return `${placed.join()} ${JSON.stringify(value)}`;
+function configurationKey(linearized: readonly number[], value: RegisterValue): string {
+  return `${linearized.join()} ${JSON.stringify(value)}`;
 }
 
-/** Whether all that completed before its invocation have their places. */
+/** Whether all operations that completed before this invocation are already linearized. */
 function mayComeNext(
   { after }: OpenOperation,
-  lanes: readonly (readonly PlacedOperation[])[],
-  placed: readonly number[],
+  byClient: readonly (readonly IndexedOperation[])[],
+  linearized: readonly number[],
 ): boolean {
-  for (let client = 0; client < lanes.length; client++) {
-    const next = lanes[client]?.[placed[client] as number];
+  for (let client = 0; client < byClient.length; client++) {
+    const next = byClient[client]?.[linearized[client] as number];
     if (next !== undefined && next.at < (after[client] as number)) return false;
   }
   return true;
 }
 
-/** What the register holds after the operation; undefined where it cannot have happened on this value. */
-function apply({ operation, result }: PlacedOperation, value: RegisterValue): RegisterValue | undefined {
+/** The register value after the operation, or undefined if the operation is inconsistent with `value`. */
+function apply({ operation, result }: IndexedOperation, value: RegisterValue): RegisterValue | undefined {
   switch (operation.kind) {
     case 'read':
       return result === value ? value : undefined;
@@ -199,14 +203,14 @@ function apply({ operation, result }: PlacedOperation, value: RegisterValue): Re
   }
 }
 
-function operationText({ operation, result }: PlacedOperation): string {
+function describeOperation({ operation, result }: IndexedOperation): string {
   const isDone = result !== undefined;
   switch (operation.kind) {
     case 'read':
-      return isDone ? `read ${result}` : 'began to read';
+      return isDone ? `read ${result}` : 'started a read';
     case 'write':
       return `${isDone ? 'wrote' : 'may have written'} ${operation.value}`;
     case 'cas':
-      return `${isDone ? 'replaced' : 'may have replaced'} ${operation.expected} by ${operation.value}`;
+      return `${isDone ? 'replaced' : 'may have replaced'} ${operation.expected} with ${operation.value}`;
   }
 }

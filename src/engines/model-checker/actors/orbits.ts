@@ -1,15 +1,16 @@
 /**
- * The representative of a state's orbit under renaming of actors: of all permutations of interchangeable actors, the
- * one whose row of numbers is least. Identities stand inside states, messages and the environment, so each is renamed
- * by the model, once for each permutation, and remembered. With n actors there are n! permutations: for at most five.
+ * Symmetry reduction for actors. The representative of an orbit is the lexicographically smallest row over all
+ * permutations of interchangeable actors. Actor ids also occur inside states, messages and the environment, so the
+ * model renames each value once per permutation and the result is memoized. There are n! permutations, so n is limited
+ * to 5.
  *
- * Rows are compared from the first word on, so that most permutations lose after a look or two.
+ * Rows are compared word by word, so most permutations are rejected after one or two lookups.
  */
 import type { ActorSymmetry } from './actor-model.ts';
 import type { Environments } from './environments.ts';
 import type { Inboxes } from './inboxes.ts';
+import { Question, type Questions } from './memo-table.ts';
 import { ABSENT } from './pair-table.ts';
-import { Question, type Questions } from './questions.ts';
 import type { Cell, Input, StepTable } from './step-table.ts';
 
 interface Tables {
@@ -19,8 +20,8 @@ interface Tables {
 }
 
 export class Orbits {
-  /** By permutation: from the new place of an actor to the old one. */
-  private readonly oldPlaces: readonly (readonly number[])[];
+  /** The inverse of each permutation: maps an actor's new index to its old index. */
+  private readonly inverses: readonly (readonly number[])[];
   private readonly actors: number;
   private readonly cells: Question;
   private readonly inboxes: Question;
@@ -36,14 +37,14 @@ export class Orbits {
     const { permutations } = symmetry;
     this.actors = actors;
     this.best = new Int32Array(2 * actors + 1);
-    this.oldPlaces = permutations.map((permutation) => permutation.map((_, at) => permutation.indexOf(at)));
+    this.inverses = permutations.map((permutation) => permutation.map((_, at) => permutation.indexOf(at)));
     const renaming = (
       topic: 'renamed_cell' | 'renamed_inbox' | 'renamed_environment',
       rename: (number: number, names: readonly number[]) => number,
     ): Question => {
       const renamed = (number: number, permutation: number): number =>
         rename(number, permutations[permutation] as readonly number[]);
-      return new Question(questions, topic, renamed, new RenamedNumbers(permutations.length));
+      return new Question(questions, topic, renamed, new RenamedIds(permutations.length));
     };
     this.cells = renaming('renamed_cell', (cell, names) => {
       const { actor, state } = steps.cells.values[cell] as Cell;
@@ -62,23 +63,23 @@ export class Orbits {
   }
 
   canonicalise(words: Int32Array, at: number): void {
-    const { best, oldPlaces } = this;
+    const { best, inverses } = this;
     const width = best.length;
     let isChanged = false;
     for (let word = 0; word < width; word++) best[word] = words[at + word] as number;
-    for (let permutation = 0; permutation < oldPlaces.length; permutation++)
+    for (let permutation = 0; permutation < inverses.length; permutation++)
       if (this.improve(words, at, permutation)) isChanged = true;
     if (isChanged) for (let word = 0; word < width; word++) words[at + word] = best[word] as number;
   }
 
-  /** Puts the permuted row into `best` if it is less. */
+  /** Copies the permuted row into `best` if it is smaller. */
   private improve(words: Int32Array, at: number, permutation: number): boolean {
     const { best } = this;
     for (let word = 0; word < best.length; word++) {
       const renamed = this.renamedWord(words, at, permutation, word);
-      const known = best[word] as number;
-      if (renamed > known) return false;
-      if (renamed === known) continue;
+      const smallest = best[word] as number;
+      if (renamed > smallest) return false;
+      if (renamed === smallest) continue;
       best[word] = renamed;
       for (let rest = word + 1; rest < best.length; rest++) best[rest] = this.renamedWord(words, at, permutation, rest);
       return true;
@@ -86,34 +87,34 @@ export class Orbits {
     return false;
   }
 
-  /** The word that stands at `word` after the permutation. */
+  /** The word at index `word` of the permuted row. */
   private renamedWord(words: Int32Array, at: number, permutation: number, word: number): number {
     const { actors } = this;
-    if (word === actors) return this.environments.ask(words[at + actors] as number, permutation);
-    const places = this.oldPlaces[permutation] as readonly number[];
-    if (word < actors) return this.cells.ask(words[at + (places[word] as number)] as number, permutation);
-    const old = places[word - actors - 1] as number;
-    return this.inboxes.ask(words[at + actors + 1 + old] as number, permutation);
+    if (word === actors) return this.environments.get(words[at + actors] as number, permutation);
+    const inverse = this.inverses[permutation] as readonly number[];
+    if (word < actors) return this.cells.get(words[at + (inverse[word] as number)] as number, permutation);
+    const old = inverse[word - actors - 1] as number;
+    return this.inboxes.get(words[at + actors + 1 + old] as number, permutation);
   }
 }
 
-const FIRST_NUMBERS = 1 << 10;
+const INITIAL_CAPACITY = 1 << 10;
 
-/** What a number becomes under each permutation, side by side. */
-class RenamedNumbers {
+/** A dense table from (id, permutation) to the renamed id. */
+class RenamedIds {
   private readonly permutations: number;
-  /** One more than the number; 0 where it is not known yet. */
+  /** The renamed id plus one; 0 if not computed yet. */
   private words: Int32Array;
 
   constructor(permutations: number) {
     this.permutations = permutations;
-    this.words = new Int32Array(FIRST_NUMBERS * permutations);
+    this.words = new Int32Array(INITIAL_CAPACITY * permutations);
   }
 
   get(number: number, permutation: number): number {
     const at = number * this.permutations + permutation;
-    const known = at < this.words.length ? (this.words[at] as number) : 0;
-    return known === 0 ? ABSENT : known - 1;
+    const stored = at < this.words.length ? (this.words[at] as number) : 0;
+    return stored === 0 ? ABSENT : stored - 1;
   }
 
   set(number: number, permutation: number, renamed: number): void {

@@ -1,41 +1,41 @@
 /**
- * A table from pairs of numbers to numbers: what a step, an inbox or an environment becomes. Open addressing with
- * linear probing, at most half full: it is looked into several times for every successor.
+ * A hash table from integer pairs to integers, for memoized step, inbox and environment transitions. It is read several
+ * times per successor, so it uses open addressing with linear probing and a load factor of at most 1/2.
  */
 import type { ActorIndex } from './actor-model.ts';
 
-const FIRST_SLOTS = 1 << 10;
+const INITIAL_SLOTS = 1 << 10;
 const WORDS_PER_SLOT = 3;
 
-/** What `get` gives for a pair that was never set. */
+/** Returned by `get` for a missing pair. */
 export const ABSENT = -2;
 
 export class PairTable {
   private count = 0;
-  private mask = FIRST_SLOTS - 1;
-  /** First number plus one (0 where the slot is free), second number, value. */
-  private slots = new Int32Array(WORDS_PER_SLOT * FIRST_SLOTS);
+  private mask = INITIAL_SLOTS - 1;
+  /** Each slot holds the first key plus one (0 if the slot is free), the second key, and the value. */
+  private slots = new Int32Array(WORDS_PER_SLOT * INITIAL_SLOTS);
 
   get(first: number, second: number): number {
     const { slots, mask } = this;
     let slot = slotOf(first, second) & mask;
     for (;;) {
       const at = slot * WORDS_PER_SLOT;
-      const there = slots[at] as number;
-      if (there === 0) return ABSENT;
-      if (there === first + 1 && slots[at + 1] === second) return slots[at + 2] as number;
+      const stored = slots[at] as number;
+      if (stored === 0) return ABSENT;
+      if (stored === first + 1 && slots[at + 1] === second) return slots[at + 2] as number;
       slot = (slot + 1) & mask;
     }
   }
 
-  /** Sets a pair that is absent. */
+  /** Inserts a pair that is not in the table yet. */
   set(first: number, second: number, value: number): void {
     this.count += 1;
     if (this.count * 2 > this.mask) this.grow();
-    this.place(first, second, value);
+    this.insert(first, second, value);
   }
 
-  private place(first: number, second: number, value: number): void {
+  private insert(first: number, second: number, value: number): void {
     const { slots, mask } = this;
     let slot = slotOf(first, second) & mask;
     while (slots[slot * WORDS_PER_SLOT] !== 0) slot = (slot + 1) & mask;
@@ -51,7 +51,7 @@ export class PairTable {
     this.slots = new Int32Array(WORDS_PER_SLOT * (this.mask + 1));
     for (let at = 0; at < old.length; at += WORDS_PER_SLOT) {
       const first = old[at] as number;
-      if (first !== 0) this.place(first - 1, old[at + 1] as number, old[at + 2] as number);
+      if (first !== 0) this.insert(first - 1, old[at + 1] as number, old[at + 2] as number);
     }
   }
 }
@@ -61,43 +61,42 @@ function slotOf(first: number, second: number): number {
   return mixed ^ (mixed >>> 15);
 }
 
-const FIRST_CAPACITY = 1 << 12;
+const INITIAL_CAPACITY = 1 << 12;
 
 type Find = (first: number, second: number, actor: ActorIndex) => readonly number[];
 
 /**
- * Lists of words for pairs of numbers, found out once for each pair and kept in one array. Many states share such a
- * pair, and most messages on the way are ignored by the cell they wait for: looking up what can come of a cell and its
- * whole inbox costs one look, where looking up each message would cost as many as there are messages.
+ * Memoized word lists keyed by integer pairs, packed into one array. Many states share a pair, and most in-flight
+ * messages are ignored by their receiver, so one lookup per (cell, inbox) is cheaper than one lookup per message.
  */
 export class PairLists {
-  /** One list after another, each behind its length. Grows: read it after `of`. */
-  words = new Int32Array(FIRST_CAPACITY);
+  /** Length-prefixed lists. `of` may reallocate this array, so read it afterward. */
+  words = new Int32Array(INITIAL_CAPACITY);
   private used = 0;
-  private readonly places = new PairTable();
+  private readonly offsets = new PairTable();
   private readonly find: Find;
 
   constructor(find: Find) {
     this.find = find;
   }
 
-  /** Where in `words` the list of a pair stands. */
+  /** The offset in `words` of the pair's list. */
   of(first: number, second: number, actor: ActorIndex): number {
-    const known = this.places.get(first, second);
-    return known === ABSENT ? this.add(first, second, this.find(first, second, actor)) : known;
+    const offset = this.offsets.get(first, second);
+    return offset === ABSENT ? this.add(first, second, this.find(first, second, actor)) : offset;
   }
 
   private add(first: number, second: number, list: readonly number[]): number {
-    const place = this.used;
+    const offset = this.used;
     this.used += 1 + list.length;
     while (this.used > this.words.length) {
       const words = new Int32Array(2 * this.words.length);
       words.set(this.words);
       this.words = words;
     }
-    this.words[place] = list.length;
-    this.words.set(list, place + 1);
-    this.places.set(first, second, place);
-    return place;
+    this.words[offset] = list.length;
+    this.words.set(list, offset + 1);
+    this.offsets.set(first, second, offset);
+    return offset;
   }
 }

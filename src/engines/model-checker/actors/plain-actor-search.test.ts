@@ -8,10 +8,10 @@ import { searchActorsPlainly } from './testdata/plain-actor-search.ts';
 const NETWORKS: readonly NetworkKind[] = ['unordered_non_duplicating', 'unordered_duplicating', 'ordered'];
 
 interface Received {
-  readonly got: readonly string[];
+  readonly received: readonly string[];
 }
 
-/** The first actor sends all of `sent` to the second, which keeps those that are not `ignored`. */
+/** The first actor sends all of `sent` to the second, which records every message except `ignored`. */
 function sender(network: NetworkKind, sent: readonly string[], isLossy: boolean) {
   const model: ActorModel<Received, string, null, never, never> = {
     names: ['sender', 'receiver'],
@@ -20,34 +20,34 @@ function sender(network: NetworkKind, sent: readonly string[], isLossy: boolean)
     dropsIdleDeliveries: true,
     environment: null,
     start: (actor) => ({
-      state: { got: [] },
+      state: { received: [] },
       sends: actor === 0 ? sent.map((message) => ({ to: 1, message })) : [],
     }),
-    receive: (_, { got }, __, message) =>
-      message === 'ignored' || got.length > 2 ? undefined : { state: { got: [...got, message] }, sends: [] },
+    receive: (_, { received: got }, __, message) =>
+      message === 'ignored' || got.length > 2 ? undefined : { state: { received: [...got, message] }, sends: [] },
     properties: [],
     describe: { state: (_, state) => state, message: (message) => message },
   };
   return model;
 }
 
-describe('the plain search', () => {
-  it('takes an ignored message from an ordered network only', () => {
-    // Stateright v0.31.0, src/actor/model.rs, test no_op_depends_on_network: 2, 2 and 3 states. There a redelivery is
-    // ignored too.
+describe('the reference search', () => {
+  it('removes an ignored message only from an ordered network', () => {
+    // Stateright v0.31.0, src/actor/model.rs, test no_op_depends_on_network: 2, 2 and 3 states. That test also ignores
+    // redeliveries.
     const uniqueOn = (network: NetworkKind) =>
       searchActorsPlainly(sender(network, ['ignored', 'interesting'], false)).unique;
     expect(uniqueOn('unordered_non_duplicating')).toBe(2);
     expect(uniqueOn('ordered')).toBe(3);
   });
 
-  it('delivers in any order, or in the order of sending', () => {
+  it('delivers in any order, or in FIFO order on an ordered network', () => {
     // Stateright v0.31.0, src/actor/model.rs, test handles_ordered_network_flag: 5 states of the receiver, and 3.
     expect(searchActorsPlainly(sender('unordered_non_duplicating', ['2', '1'], false)).unique).toBe(5);
     expect(searchActorsPlainly(sender('ordered', ['2', '1'], false)).unique).toBe(3);
   });
 
-  it('keeps two equal messages apart in a bag, and not in a set', () => {
+  it('keeps duplicate messages in a multiset but merges them in a set', () => {
     expect(searchActorsPlainly(sender('unordered_non_duplicating', ['1', '1'], true))).toMatchObject({
       unique: 6,
       generated: 7,
@@ -62,18 +62,22 @@ describe('the plain search', () => {
 });
 
 describe('a model as a transition system', () => {
-  it('has the states, steps and verdicts of the plain search, whatever the actors do', () => {
+  it('matches the states, transitions and verdicts of the reference search on random models', () => {
     fc.assert(
       fc.property(arbitraryModel(), (model) => {
-        const plain = searchActorsPlainly(model);
+        const reference = searchActorsPlainly(model);
         const explored = exploreFully(actorSystem(model));
-        expect(explored).toMatchObject({ unique: plain.unique, generated: plain.generated, depth: plain.depth });
-        const judged = plain.properties.map(({ name, holds, states }) => ({
+        expect(explored).toMatchObject({
+          unique: reference.unique,
+          generated: reference.generated,
+          depth: reference.depth,
+        });
+        const verdicts = reference.properties.map(({ name, holds, states }) => ({
           name,
           holds,
           steps: name === 'some reach 2' || states === undefined ? undefined : states - 1,
         }));
-        expect(judged).toEqual([
+        expect(verdicts).toEqual([
           verdict(explored, 'all below 2'),
           verdict(explored, 'no step to 2'),
           verdict(explored, 'counter below 3'),
@@ -96,12 +100,10 @@ const MESSAGES = 2;
 interface Rule {
   readonly state: number;
   readonly sends: readonly { readonly to: number; readonly message: number }[];
-  readonly told: readonly number[];
+  readonly observations: readonly number[];
 }
 
-/**
- * Actors that follow tables drawn at random, beside a counter of what they tell that forbids what would go beyond 3.
- */
+/** Random table-driven actors. The environment sums their observations and rejects steps that would exceed 3. */
 function arbitraryModel(): fc.Arbitrary<ActorModel<number, number, number, number, number>> {
   const sends = fc.array(fc.record({ to: fc.nat({ max: ACTORS - 1 }), message: fc.nat({ max: MESSAGES - 1 }) }), {
     maxLength: 1,
@@ -161,7 +163,7 @@ function arbitraryModel(): fc.Arbitrary<ActorModel<number, number, number, numbe
         {
           kind: 'sometimes',
           name: 'some reach 2',
-          statement: 'Somebody is in state 2 with a message on the way.',
+          statement: 'Some actor is in state 2 while a message is in flight.',
           looksAt: 'network',
           reached: (view) => view.states.includes(2) && view.inFlight().length > 0,
         },
@@ -171,5 +173,5 @@ function arbitraryModel(): fc.Arbitrary<ActorModel<number, number, number, numbe
 }
 
 function stepOf(rule: Rule | undefined): ActorStep<number, number, number> | undefined {
-  return rule === undefined ? undefined : { state: rule.state, sends: rule.sends, observations: rule.told };
+  return rule === undefined ? undefined : { state: rule.state, sends: rule.sends, observations: rule.observations };
 }

@@ -1,13 +1,12 @@
 /**
- * What each actor does, found out once: `receive` and `act` are called for each distinct pair of a cell and an input,
- * and the outcomes are kept as numbers. A cell is an actor with its state; an input is a message with its sender, or
- * something an actor does by itself. An outcome is one way a step can go: the cell after it, what is sent, what the
- * environment is told.
+ * Memoizes actor steps: `receive` and `act` are called once per distinct (cell, input) pair, and their outcomes are
+ * stored as ids. A cell is an actor with its state. An input is a message with its sender, or a spontaneous action. An
+ * outcome is one possible result of a step: the next cell, the messages sent and the observations.
  */
 import { invariant } from '../../../kernel/invariant.ts';
 import type { ActorIndex, ActorModel, ActorStep } from './actor-model.ts';
 import { Interner } from './interner.ts';
-import { Question, type Questions } from './questions.ts';
+import { Question, type Questions } from './memo-table.ts';
 
 export interface Cell {
   readonly actor: ActorIndex;
@@ -22,22 +21,22 @@ export interface Outcome {
   readonly cellBefore: number;
   readonly input: number;
   readonly cell: number;
-  /** Receivers, and the inputs that they will get. */
+  /** The receivers and, at the same indexes, the inputs sent to them. */
   readonly to: readonly ActorIndex[];
   readonly sent: readonly number[];
-  /** Number of the list of observations; 0 is the empty one. */
+  /** Id of the observation list; 0 is the empty list. */
   readonly observations: number;
   readonly choices?: readonly number[];
-  /** Which `always_step` properties it breaks, and how. */
+  /** Violations of `always_step` properties by this outcome. */
   readonly breaches: readonly StepBreach[];
 }
 
 export interface StepBreach {
   readonly property: string;
-  readonly complaint: string;
+  readonly message: string;
 }
 
-/** An outcome and the list that holds it. */
+/** Approximate size of an outcome and its enclosing list. */
 const BYTES_PER_PAIR = 400;
 
 type Model = ActorModel<unknown, unknown, unknown, unknown, unknown>;
@@ -52,10 +51,10 @@ export class StepTable {
   readonly observationLists = new Interner<readonly unknown[]>();
   readonly outcomes: Outcome[] = [];
   private readonly model: Model;
-  /** From a cell and an input to the number of a list of outcomes; -1 where the actor ignores the message. */
-  private readonly known: Question;
+  /** Maps (cell, input) to the id of an outcome list, or to -1 if the actor ignores the message. */
+  private readonly outcomeListIds: Question;
   private readonly lists: (readonly number[])[] = [];
-  /** From a cell to the number of a list of what its actor may do by itself. */
+  /** Maps a cell to the id of its list of spontaneous actions. */
   private readonly actions: Question;
   private readonly actionLists: (readonly number[])[] = [];
   private readonly senders: number[] = [];
@@ -63,9 +62,11 @@ export class StepTable {
 
   constructor(model: Model, questions: Questions) {
     this.model = model;
-    this.known = new Question(questions, 'outcomes', (cell, input) => this.tryOut(cell, input));
+    this.outcomeListIds = new Question(questions, 'outcomes', (cell, input) => this.computeOutcomes(cell, input));
     this.actions = new Question(questions, 'actions', (cell) => this.actionLists.push(this.findActions(cell)) - 1);
-    this.cells = new Interner(({ actor, state }) => `${actor} ${model.textOf?.(state) ?? JSON.stringify(state)}`);
+    this.cells = new Interner(
+      ({ actor, state }) => `${actor} ${model.serializeState?.(state) ?? JSON.stringify(state)}`,
+    );
     this.observationLists.numberOf([]);
   }
 
@@ -79,24 +80,24 @@ export class StepTable {
     return input;
   }
 
-  /** Of an input that is a message. */
+  /** The sender of a message input. */
   senderOf(input: number): ActorIndex {
     return this.senders[input] as ActorIndex;
   }
 
-  /** Inputs that stand for what the actor of a cell may do by itself. */
+  /** The input ids of the spontaneous actions of a cell. */
   actionsOf(cell: number): readonly number[] {
-    return this.actionLists[this.actions.ask(cell, 0)] as readonly number[];
+    return this.actionLists[this.actions.get(cell, 0)] as readonly number[];
   }
 
   /** Whether a cell is within the boundary of the model. */
   isWithin(cell: number): boolean {
-    return (this.within[cell] ?? this.judgeBoundary(cell)) === 1;
+    return (this.within[cell] ?? this.checkBoundary(cell)) === 1;
   }
 
-  /** The outcomes of an input; undefined where the actor ignores it. */
+  /** The outcomes of an input, or undefined if the actor ignores it. */
   outcomesOf(cell: number, input: number): readonly number[] | undefined {
-    return this.lists[this.known.ask(cell, input)];
+    return this.lists[this.outcomeListIds.get(cell, input)];
   }
 
   start(actor: ActorIndex): Outcome {
@@ -111,17 +112,17 @@ export class StepTable {
       : actions.map((action) => this.inputs.numberOf({ kind: 'action', action }));
   }
 
-  private judgeBoundary(cell: number): number {
+  private checkBoundary(cell: number): number {
     const { actor, state } = this.cells.values[cell] as Cell;
     const within = this.model.isWithinBoundary?.(actor, state) === false ? 0 : 1;
     this.within[cell] = within;
     return within;
   }
 
-  private tryOut(cell: number, input: number): number {
+  private computeOutcomes(cell: number, input: number): number {
     const { actor, state } = this.cells.values[cell] as Cell;
-    const given = this.inputs.values[input] as Input;
-    const steps = this.stepsOf(actor, state, given);
+    const payload = this.inputs.values[input] as Input;
+    const steps = this.stepsOf(actor, state, payload);
     const list = steps?.map((step) => this.outcomes.push(this.outcomeOf(cell, input, actor, step)) - 1);
     return list === undefined ? -1 : this.lists.push(list) - 1;
   }
@@ -135,7 +136,7 @@ export class StepTable {
 
   private outcomeOf(cellBefore: number, input: number, actor: ActorIndex, step: Step): Outcome {
     const { state, sends, observations = [], choices } = step;
-    for (const { to } of sends) invariant(to in this.model.names, 'messages go to actors');
+    for (const { to } of sends) invariant(to in this.model.names, 'a message must be addressed to an existing actor');
     const cell = this.cells.numberOf({ actor, state });
     return {
       cellBefore,
@@ -151,8 +152,8 @@ export class StepTable {
 
   private breachesOf(actor: ActorIndex, before: unknown, after: unknown): readonly StepBreach[] {
     const breaches = this.model.properties.flatMap((property) => {
-      const complaint = property.kind === 'always_step' ? property.holds(actor, before, after) : undefined;
-      return complaint === undefined ? [] : [{ property: property.name, complaint }];
+      const message = property.kind === 'always_step' ? property.holds(actor, before, after) : undefined;
+      return message === undefined ? [] : [{ property: property.name, complaint: message }];
     });
     return breaches.length === 0 ? NO_BREACHES : breaches;
   }

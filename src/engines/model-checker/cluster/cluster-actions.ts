@@ -1,7 +1,4 @@
-/**
- * What a node, or its surroundings, may do besides receiving messages: which actions there are, when they are possible,
- * and what each does.
- */
+/** Spontaneous cluster actions (timers, client requests and faults): their enabling conditions and effects. */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import type { AnyDefinition } from '../../protocols/definition.ts';
 import type { Command } from '../../protocols/protocol.ts';
@@ -20,16 +17,16 @@ export type ClusterAction =
   | { readonly kind: 'crash' }
   | { readonly kind: 'disk_loss' }
   | { readonly kind: 'restart' }
-  /** At node 0 only: cuts the nodes off from the others; heals where there are none. */
+  /** Partitions `nodes` from the rest, or heals the network if `nodes` is empty. Attached to node 0 only. */
   | { readonly kind: 'cut'; readonly nodes: readonly NodeIndex[] };
 
 export function actionsOf(
   { definition, config, request }: Bed,
-  cuts: readonly (readonly NodeIndex[])[],
+  partitions: readonly (readonly NodeIndex[])[],
   node: NodeIndex,
   cell: NodeCell,
 ): readonly ClusterAction[] {
-  const global: ClusterAction[] = node === 0 ? cuts.map((nodes) => ({ kind: 'cut', nodes })) : [];
+  const global: ClusterAction[] = node === 0 ? partitions.map((nodes) => ({ kind: 'cut', nodes })) : [];
   if (!cell.isUp) return [{ kind: 'restart' }, ...global];
   const timers = cell.timers.map((timer): ClusterAction => ({ kind: 'timer', timer }));
   const isContact = definition.clients.contacts(config).includes(node);
@@ -46,24 +43,24 @@ export function actionsOf(
 }
 
 export function isPossible(rules: AskingRules, environment: ClusterEnvironment, action: ClusterAction): boolean {
-  const may = (observation: ClusterObservation): boolean =>
+  const isAllowed = (observation: ClusterObservation): boolean =>
     afterObservation(rules, environment, observation) !== undefined;
   switch (action.kind) {
     case 'timer':
-      return may({ kind: 'spent', what: 'timeouts' });
+      return isAllowed({ kind: 'spent', what: 'timeouts' });
     case 'request':
-      return may({ ...action, kind: 'asked' });
+      return isAllowed({ ...action, kind: 'asked' });
     case 'crash':
-      return may({ kind: 'spent', what: 'crashes' });
+      return isAllowed({ kind: 'spent', what: 'crashes' });
     case 'disk_loss':
-      return may({ kind: 'spent', what: 'disk_losses' });
+      return isAllowed({ kind: 'spent', what: 'disk_losses' });
     case 'restart':
       return true;
     case 'cut':
-      // Cuts follow each other by way of a whole network.
+      // A partition must heal before the next one starts.
       return action.nodes.length === 0
         ? environment.cutOff.length > 0
-        : environment.cutOff.length === 0 && may({ kind: 'spent', what: 'partitions' });
+        : environment.cutOff.length === 0 && isAllowed({ kind: 'spent', what: 'partitions' });
   }
 }
 
@@ -71,14 +68,14 @@ export function isLinked({ cutOff }: ClusterEnvironment, from: NodeIndex, to: No
   return cutOff.length === 0 || cutOff.includes(from) === cutOff.includes(to);
 }
 
-/** Every way to cut the nodes in two, told by the side without node 0; and healing. */
+/** Every two-way partition, identified by the side without node 0. The empty side means a healed network. */
 export function cutsOf(nodes: number): readonly (readonly NodeIndex[])[] {
   return Array.from({ length: 2 ** (nodes - 1) }, (_, bits) =>
     Array.from({ length: nodes - 1 }, (_each, index) => index + 1).filter((node) => (bits >> (node - 1)) % 2 === 1),
   );
 }
 
-/** A protocol under its config. */
+/** A protocol with its configuration and the cluster request. */
 export interface Bed {
   readonly definition: AnyDefinition;
   readonly config: unknown;
@@ -105,17 +102,17 @@ export function act(
     }
     case 'crash':
     case 'disk_loss': {
-      const what = action.kind === 'crash' ? 'crashes' : 'disk_losses';
+      const resource = action.kind === 'crash' ? 'crashes' : 'disk_losses';
       const disk = action.kind === 'crash' ? cell.disk : {};
       const down = { ...cell, isUp: false, timers: [], disk };
-      return [{ state: down, sends: [], observations: [{ kind: 'spent', what }] }];
+      return [{ state: down, sends: [], observations: [{ kind: 'spent', what: resource }] }];
     }
     case 'restart':
       return startNode(protocol, config, node, cell.disk, cell.incarnation + 1).map((step) => cellStep(node, step, []));
     case 'cut': {
-      const cut: ClusterObservation = { kind: 'cut', nodes: action.nodes };
+      const partition: ClusterObservation = { kind: 'cut', nodes: action.nodes };
       const spent: ClusterObservation[] = action.nodes.length === 0 ? [] : [{ kind: 'spent', what: 'partitions' }];
-      return [{ state: cell, sends: [], observations: [...spent, cut] }];
+      return [{ state: cell, sends: [], observations: [...spent, partition] }];
     }
   }
 }
@@ -129,10 +126,10 @@ export function actionText(
   const name = names[node] ?? '';
   switch (action.kind) {
     case 'timer':
-      return `the timer ${action.timer} of ${name} fires`;
+      return `${action.timer} timer fires on ${name}`;
     case 'request': {
       const command = request.operations[action.client]?.[action.number - 1];
-      return `client ${action.client} asks ${name}: ${JSON.stringify(command)}`;
+      return `client ${action.client} sends a request to ${name}: ${JSON.stringify(command)}`;
     }
     case 'crash':
       return `${name} crashes`;
@@ -142,7 +139,7 @@ export function actionText(
       return `${name} restarts`;
     case 'cut':
       return action.nodes.length === 0
-        ? 'the network is whole again'
-        : `the network is cut: ${action.nodes.map((each) => names[each]).join(', ')} on one side`;
+        ? 'the partition heals'
+        : `the network is partitioned: ${action.nodes.map((each) => names[each]).join(', ')} on one side`;
   }
 }

@@ -1,10 +1,9 @@
 /**
- * What stands beside the nodes of a cluster: the clients and what they were told, what is left of the budgets, and the
- * cut between the nodes.
+ * The global state of a cluster outside its nodes: client progress, remaining fault budgets and the current partition.
  *
- * A client asks one thing after the other. Its request reaches a node at once and the answer reaches the client at
- * once, which is the strictest case for what the history must allow; requests that come late are steps that happen
- * late, if need be when the client has its answer already.
+ * Each client issues one request at a time. Requests and responses are delivered instantly, which is the strictest case
+ * for linearizability. A delayed request is modeled as a step that happens later, possibly after the client has its
+ * response.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import type { Answered } from '../../protocols/property.ts';
@@ -21,20 +20,20 @@ import type { ClusterRequest } from './cluster-request.ts';
 export interface ClusterEnvironment {
   readonly clients: readonly ClientProgress[];
   readonly left: Readonly<Record<Spending, number>>;
-  /** Nodes on one side of a cut; empty where there is none. */
+  /** The nodes on one side of the partition; empty if there is none. */
   readonly cutOff: readonly NodeIndex[];
-  /** What clients saw, where it is judged. */
+  /** The operation history, if linearizability is checked. */
   readonly history: OperationHistory | null;
 }
 
 export type Spending = 'crashes' | 'disk_losses' | 'losses' | 'partitions' | 'timeouts';
 
 export interface ClientProgress {
-  /** By request, in order: how often it came to a node. */
+  /** The number of times each request has reached a node. */
   readonly sent: readonly number[];
-  /** Whether the client waits for an answer to the last request. */
+  /** Whether the client is waiting for a response to its last request. */
   readonly isOpen: boolean;
-  /** What it was told while it waited, in order. */
+  /** The responses received while waiting, in order. */
   readonly answers: readonly ClientAnswer[];
 }
 
@@ -66,9 +65,9 @@ export function firstEnvironment(request: ClusterRequest): ClusterEnvironment {
   };
 }
 
-/** Operations on registers alone are judged as a history. */
-export function judgesHistory({ judgesHistory: isWanted, operations }: ClusterRequest): boolean {
-  return isWanted && operations.flat().every((command) => registerOperation(command) !== undefined);
+/** Linearizability is checked only if all operations are register operations. */
+export function judgesHistory({ judgesHistory: isRequested, operations }: ClusterRequest): boolean {
+  return isRequested && operations.flat().every((command) => registerOperation(command) !== undefined);
 }
 
 function registerOperation({ kind, key = 0, value, expected }: Command): RegisterOperation | undefined {
@@ -78,11 +77,12 @@ function registerOperation({ kind, key = 0, value, expected }: Command): Registe
   return kind === 'cas' && expected !== undefined ? { kind, key, expected, value } : undefined;
 }
 
-/** Infinity is no JSON. */
+/** JSON cannot represent Infinity. */
 const UNLIMITED = -1;
 
 /**
- * What clients do: how often they send the same request, and how many equal answers of distinct nodes they wait for.
+ * Client behavior: the operations, the maximum attempts per request, and the number of matching responses required from
+ * distinct nodes.
  */
 export interface AskingRules {
   readonly operations: readonly (readonly Command[])[];
@@ -90,7 +90,7 @@ export interface AskingRules {
   readonly answersNeeded: number;
 }
 
-/** undefined: this cannot happen now. */
+/** Returns the next environment, or undefined if the observation is not allowed now. */
 export function afterObservation(
   rules: AskingRules,
   environment: ClusterEnvironment,
@@ -105,16 +105,16 @@ export function afterObservation(
     case 'answered': {
       const after = withClient(environment, observation.client, (client) =>
         observation.kind === 'asked'
-          ? afterAsking(rules, client, observation)
-          : afterAnswer(rules, client, observation),
+          ? afterRequest(rules, client, observation)
+          : afterResponse(rules, client, observation),
       );
-      return recorded(rules, environment, after, observation);
+      return updateHistory(rules, environment, after, observation);
     }
   }
 }
 
-/** The environment with what its client saw in the history: that it began to wait, or no longer waits. */
-function recorded(
+/** Appends an invocation or completion to the history if the client started or stopped waiting. */
+function updateHistory(
   { operations }: AskingRules,
   before: ClusterEnvironment,
   after: ClusterEnvironment | undefined,
@@ -122,16 +122,16 @@ function recorded(
 ): ClusterEnvironment | undefined {
   const { client, number } = observation;
   if (after === undefined || before.history === null) return after;
-  const [waited, waits] = [before, after].map(({ clients }) => clients[client]?.isOpen === true);
+  const [wasOpen, isOpen] = [before, after].map(({ clients }) => clients[client]?.isOpen === true);
   const operation = registerOperation(operations[client]?.[number - 1] ?? { kind: 'unknown' });
-  if (waited === waits || operation === undefined) return after;
+  if (wasOpen === isOpen || operation === undefined) return after;
   const event: OperationEvent =
-    observation.kind === 'asked' ? { kind: 'invoke', client, operation } : endOf(operation, observation);
+    observation.kind === 'asked' ? { kind: 'invoke', client, operation } : completionEvent(operation, observation);
   return { ...after, history: recordOperation(before.history, event) };
 }
 
-/** A redirect ends an operation that nobody holds: it has no effect. */
-function endOf(
+/** A redirect completes the operation as failed, because no node holds the request. */
+function completionEvent(
   { kind }: RegisterOperation,
   { client, response }: { readonly client: number; readonly response: Response },
 ): OperationEvent {
@@ -140,10 +140,10 @@ function endOf(
   return { kind: 'return', client, result: kind === 'read' && typeof value === 'number' ? value : null };
 }
 
-function afterSpending(environment: ClusterEnvironment, what: Spending): ClusterEnvironment | undefined {
-  const left = environment.left[what];
+function afterSpending(environment: ClusterEnvironment, resource: Spending): ClusterEnvironment | undefined {
+  const left = environment.left[resource];
   if (left === UNLIMITED) return environment;
-  return left === 0 ? undefined : { ...environment, left: { ...environment.left, [what]: left - 1 } };
+  return left === 0 ? undefined : { ...environment, left: { ...environment.left, [resource]: left - 1 } };
 }
 
 function withClient(
@@ -157,8 +157,8 @@ function withClient(
   return { ...environment, clients: environment.clients.map((each, at) => (at === client ? after : each)) };
 }
 
-/** The next request, where the client waits for nothing; or one that was sent before comes again, which may be late. */
-function afterAsking(
+/** An idle client can send its next request. An earlier request can also be retried, and may arrive late. */
+function afterRequest(
   { attemptsMax }: AskingRules,
   { sent, isOpen, answers }: ClientProgress,
   { number }: { readonly number: number },
@@ -169,16 +169,16 @@ function afterAsking(
   return { sent: sent.with(number - 1, times + 1), isOpen, answers };
 }
 
-function afterAnswer({ answersNeeded }: AskingRules, client: ClientProgress, answer: ClientAnswer): ClientProgress {
+function afterResponse({ answersNeeded }: AskingRules, client: ClientProgress, answer: ClientAnswer): ClientProgress {
   const { sent, isOpen, answers } = client;
   const { number, response } = answer;
   if (!isOpen || number !== sent.length) return client;
   if (response.status === 'redirect') return afterRedirect(client);
-  const heard = [...answers, answer];
-  return { sent, isOpen: !isEnough(answersNeeded, heard, answer), answers: heard };
+  const responses = [...answers, answer];
+  return { sent, isOpen: !hasEnoughResponses(answersNeeded, responses, answer), answers: responses };
 }
 
-/** It is as if this node had not been asked. */
+/** A redirect does not count as an attempt. */
 function afterRedirect({ sent, answers }: ClientProgress): ClientProgress {
   const times = (sent.at(-1) ?? 0) - 1;
   return times > 0
@@ -186,15 +186,19 @@ function afterRedirect({ sent, answers }: ClientProgress): ClientProgress {
     : { sent: sent.slice(0, -1), isOpen: false, answers };
 }
 
-/** Equal answers from as many distinct nodes as the client waits for. */
-function isEnough(needed: number, answers: readonly ClientAnswer[], { number, response }: ClientAnswer): boolean {
+/** Whether enough distinct nodes have returned matching responses. */
+function hasEnoughResponses(
+  needed: number,
+  answers: readonly ClientAnswer[],
+  { number, response }: ClientAnswer,
+): boolean {
   if (needed === 1) return true;
   const text = JSON.stringify(response);
   const equal = answers.filter((each) => each.number === number && JSON.stringify(each.response) === text);
   return new Set(equal.map(({ node }) => node)).size >= needed;
 }
 
-/** What clients were told, by client and then in order. */
+/** All responses, grouped by client and in order of arrival. */
 export function answeredOf(
   environment: ClusterEnvironment,
   operations: readonly (readonly Command[])[],

@@ -1,7 +1,6 @@
 /**
- * Renaming of nodes in a protocol's plain data, by the names of its members: a member holds a node, a list of nodes, or
- * a list with one item for each node. The checker may permute whatever a protocol declares this way: with three nodes
- * up to six states become one.
+ * Renames nodes in a protocol's plain data, based on field names: a declared field holds a node, a list of nodes, or a
+ * list indexed by node. This enables symmetry reduction, which merges up to six states into one with three nodes.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import type { AnyDefinition, NodeMembers } from '../../protocols/definition.ts';
@@ -10,32 +9,32 @@ import type { ClusterAction } from './cluster-actions.ts';
 import type { ClusterEnvironment, ClusterObservation } from './cluster-environment.ts';
 import type { NodeCell } from './node-step.ts';
 
-/** `names` gives each node's new index. The same members in the same order, so that equal states still print alike. */
-export function renameNodes(value: unknown, members: NodeMembers, names: readonly NodeIndex[]): unknown {
-  return new NodeRenaming(members, names).rename(value);
+/** `names` maps each node to its new index. Field order is preserved, so equal states still serialize identically. */
+export function renameNodes(value: unknown, fields: NodeMembers, names: readonly NodeIndex[]): unknown {
+  return new NodeRenaming(fields, names).rename(value);
 }
 
 /**
- * One renaming for many states. States share most of their parts (logs, entries, configurations): each part is renamed
- * once, and stays the same object where it names no node.
+ * Applies one permutation to many states. States share most of their parts (logs, entries, configurations), so each
+ * part is renamed once, and a part that mentions no node keeps its identity.
  */
 class NodeRenaming {
   private readonly names: readonly NodeIndex[];
   private readonly kinds = new Map<string, keyof NodeMembers | 'config'>([['config', 'config']]);
-  private readonly known = new WeakMap<object, unknown>();
+  private readonly cache = new WeakMap<object, unknown>();
 
-  constructor(members: NodeMembers, names: readonly NodeIndex[]) {
+  constructor(fields: NodeMembers, names: readonly NodeIndex[]) {
     this.names = names;
     for (const kind of ['node', 'nodes', 'byNode'] as const)
-      for (const member of members[kind]) if (!this.kinds.has(member)) this.kinds.set(member, kind);
+      for (const field of fields[kind]) if (!this.kinds.has(field)) this.kinds.set(field, kind);
   }
 
   rename(value: unknown): unknown {
     if (typeof value !== 'object' || value === null) return value;
-    const known = this.known.get(value);
-    if (known !== undefined) return known;
-    const renamed = Array.isArray(value) ? this.renameItems(value) : this.renameMembers(value);
-    this.known.set(value, renamed);
+    const cached = this.cache.get(value);
+    if (cached !== undefined) return cached;
+    const renamed = Array.isArray(value) ? this.renameItems(value) : this.renameFields(value);
+    this.cache.set(value, renamed);
     return renamed;
   }
 
@@ -44,21 +43,21 @@ class NodeRenaming {
     return renamed.some((item, at) => item !== items[at]) ? renamed : items;
   }
 
-  private renameMembers(value: object): unknown {
+  private renameFields(value: object): unknown {
     const renamed: Record<string, unknown> = {};
     let isSame = true;
-    for (const [member, inner] of Object.entries(value)) {
-      const item = this.renameMember(member, inner);
+    for (const [field, inner] of Object.entries(value)) {
+      const item = this.renameField(field, inner);
       if (item !== inner) isSame = false;
-      renamed[member] = item;
+      renamed[field] = item;
     }
     return isSame ? value : renamed;
   }
 
-  private renameMember(member: string, inner: unknown): unknown {
+  private renameField(field: string, inner: unknown): unknown {
     const { names } = this;
-    const kind = this.kinds.get(member);
-    // The same for all, and held by reference.
+    const kind = this.kinds.get(field);
+    // All nodes share one config object.
     if (kind === 'config') return inner;
     if (kind === 'node') return typeof inner === 'number' ? (names[inner] ?? inner) : inner;
     if (kind === 'nodes' && Array.isArray(inner))
@@ -69,7 +68,7 @@ class NodeRenaming {
   }
 }
 
-/** Every renaming of n nodes but the identity. */
+/** Every permutation of the nodes except the identity. */
 export function permutationsOf(nodes: number): readonly (readonly NodeIndex[])[] {
   const all = permute(Array.from({ length: nodes }, (_, node) => node));
   return all.filter((names) => names.some((name, at) => name !== at));
@@ -86,34 +85,34 @@ type Model = ActorModel<NodeCell, unknown, ClusterEnvironment, ClusterObservatio
 
 const PERMUTED_NODES_MAX = 5;
 
-/** Nodes that are interchangeable, where a protocol declares which of its members name nodes. */
+/** The node symmetry of a protocol that declares which of its fields hold node ids. */
 export function symmetryOf(definition: AnyDefinition, config: unknown, nodes: number): Pick<Model, 'symmetry'> {
-  const members = definition.nodeMembers?.(config);
-  if (members === undefined || nodes > PERMUTED_NODES_MAX) return {};
+  const fields = definition.nodeMembers?.(config);
+  if (fields === undefined || nodes > PERMUTED_NODES_MAX) return {};
   const permutations = permutationsOf(nodes);
-  const ofProtocol = renamer(members, permutations);
-  const ofEnvironment = renamer({ node: ['node'], nodes: ['cutOff'], byNode: [] }, permutations);
+  const renameInProtocol = renamer(fields, permutations);
+  const renameInEnvironment = renamer({ node: ['node'], nodes: ['cutOff'], byNode: [] }, permutations);
   return {
     symmetry: {
       permutations,
       state: (cell, names) => ({
         ...cell,
-        state: ofProtocol(cell.state, names),
-        disk: ofProtocol(cell.disk, names),
+        state: renameInProtocol(cell.state, names),
+        disk: renameInProtocol(cell.disk, names),
       }),
-      message: ofProtocol,
-      environment: (environment, names) => withNodeZeroOutside(ofEnvironment(environment, names), nodes),
+      message: renameInProtocol,
+      environment: (environment, names) => withNodeZeroOutside(renameInEnvironment(environment, names), nodes),
     },
   };
 }
 
-/** `names` is one of the permutations. */
-function renamer(members: NodeMembers, permutations: readonly (readonly NodeIndex[])[]) {
-  const renamings = new Map(permutations.map((names) => [names, new NodeRenaming(members, names)]));
+/** The returned function requires `names` to be an element of `permutations`. */
+function renamer(fields: NodeMembers, permutations: readonly (readonly NodeIndex[])[]) {
+  const renamings = new Map(permutations.map((names) => [names, new NodeRenaming(fields, names)]));
   return <Value>(value: Value, names: readonly NodeIndex[]): Value => renamings.get(names)?.rename(value) as Value;
 }
 
-/** A cut is described by the side without node 0. */
+/** A partition is identified by the side without node 0. */
 function withNodeZeroOutside(environment: ClusterEnvironment, nodes: number): ClusterEnvironment {
   const { cutOff } = environment;
   if (!cutOff.includes(0)) return environment;

@@ -1,6 +1,6 @@
 /**
- * One step of a node of a protocol, to the end: what it gives itself is handed over at once, in order, writes reach the
- * disk at once, and each answer to a `choose` is an outcome of its own. A node crashes between steps, never within one.
+ * Runs one step of a protocol node to completion: messages to itself are handled immediately and in order, writes are
+ * durable immediately, and each option of a `choose` is a separate outcome. A node can crash only between steps.
  */
 
 import { invariant } from '../../../kernel/invariant.ts';
@@ -14,13 +14,13 @@ export interface NodeCell {
   readonly incarnation: number;
   /** Armed timers, sorted. */
   readonly timers: readonly string[];
-  /** Of a node that is down: the one it had. */
+  /** For a crashed node, its last state before the crash. */
   readonly state: NodeState<unknown>;
-  /** What the disk holds, as an object of its own so that its absence prints too. */
+  /** The durable state, wrapped in an object so that an empty disk also serializes. */
   readonly disk: { readonly durable?: unknown };
 }
 
-export interface Answer {
+export interface NodeResponse {
   readonly client: number;
   readonly number: number;
   readonly response: Response;
@@ -29,12 +29,12 @@ export interface Answer {
 export interface NodeStep {
   readonly cell: NodeCell;
   readonly sends: readonly Envelope<unknown>[];
-  readonly answers: readonly Answer[];
-  /** What the node chose on the way. */
+  readonly answers: readonly NodeResponse[];
+  /** The nondeterministic choices made during the step. */
   readonly choices: readonly number[];
 }
 
-/** A start with what the disk holds. */
+/** Starts a node from the contents of its disk. */
 export function startNode(
   protocol: AnyProtocol,
   config: unknown,
@@ -44,49 +44,49 @@ export function startNode(
 ): readonly NodeStep[] {
   const first = protocol.initial(config, self, disk.durable, incarnation);
   const cell: NodeCell = { isUp: true, incarnation, timers: [], state: first.state, disk };
-  return carriedOut(protocol, fresh(cell), NO_OWN, first);
+  return applyOutputs(protocol, emptyStep(cell), NO_LOCAL_INPUTS, first);
 }
 
 /** The outcomes of an input to a node that is up. */
 function stepNode(protocol: AnyProtocol, cell: NodeCell, input: Input<unknown>): readonly NodeStep[] {
-  return give(protocol, fresh(cell), NO_OWN, input);
+  return handleInput(protocol, emptyStep(cell), NO_LOCAL_INPUTS, input);
 }
 
-/** What a node gives itself next: one input, or one of several. */
-type Own = readonly Input<unknown>[];
+/** The alternatives for one input that a node sends to itself. */
+type LocalInput = readonly Input<unknown>[];
 
-const NO_OWN: readonly Own[] = [];
+const NO_LOCAL_INPUTS: readonly LocalInput[] = [];
 
-function fresh(cell: NodeCell): NodeStep {
+function emptyStep(cell: NodeCell): NodeStep {
   return { cell, sends: [], answers: [], choices: [] };
 }
 
-/** `waiting` is what the node gave itself before, and comes next. */
-function give(
+/** `waiting` holds the node's pending inputs to itself, which are handled next. */
+function handleInput(
   protocol: AnyProtocol,
   before: NodeStep,
-  waiting: readonly Own[],
+  waiting: readonly LocalInput[],
   input: Input<unknown>,
 ): readonly NodeStep[] {
   const chosen = input.kind === 'choice' ? { ...before, choices: [...before.choices, input.chosen] } : before;
-  return carriedOut(protocol, chosen, waiting, protocol.step(before.cell.state, input));
+  return applyOutputs(protocol, chosen, waiting, protocol.step(before.cell.state, input));
 }
 
-function carriedOut(
+function applyOutputs(
   protocol: AnyProtocol,
   before: NodeStep,
-  waiting: readonly Own[],
+  waiting: readonly LocalInput[],
   { state, outputs }: Step<NodeState<unknown>, unknown, unknown>,
 ): readonly NodeStep[] {
   const { self } = state;
   let { timers, disk } = before.cell;
-  const own = [...waiting];
+  const localInputs = [...waiting];
   const sends = [...before.sends];
   const answers = [...before.answers];
   for (const output of outputs)
     switch (output.kind) {
       case 'send':
-        if (output.to === self) own.push([{ kind: 'message', from: self, message: output.message }]);
+        if (output.to === self) localInputs.push([{ kind: 'message', from: self, message: output.message }]);
         else sends.push({ to: output.to, message: output.message });
         break;
       case 'set_timer':
@@ -99,7 +99,7 @@ function carriedOut(
         disk = { durable: output.durable };
         break;
       case 'choose':
-        own.push(
+        localInputs.push(
           Array.from({ length: output.options }, (_, chosen) => ({ kind: 'choice', name: output.name, chosen })),
         );
         break;
@@ -108,12 +108,12 @@ function carriedOut(
     }
   const { isUp, incarnation } = before.cell;
   const cell = { isUp, incarnation, timers, state, disk };
-  const reached: NodeStep = { cell, sends, answers, choices: before.choices };
-  const [next, ...rest] = own;
-  return next === undefined ? [reached] : next.flatMap((input) => give(protocol, reached, rest, input));
+  const result: NodeStep = { cell, sends, answers, choices: before.choices };
+  const [next, ...rest] = localInputs;
+  return next === undefined ? [result] : next.flatMap((input) => handleInput(protocol, result, rest, input));
 }
 
-/** Steps of nodes as steps of actors: cells are their states, answers are told to the environment. */
+/** A node step as an actor step: the cell is the actor's state, and responses are observations. */
 export type CellStep = ActorStep<NodeCell, unknown, ClusterObservation>;
 
 /** A node that is down takes no step. */
@@ -126,12 +126,12 @@ export function cellStep(
   { cell, sends, answers, choices }: NodeStep,
   before: readonly ClusterObservation[],
 ): CellStep {
-  const told = answers.map((answer): ClusterObservation => ({ kind: 'answered', ...answer, node }));
-  const step = { state: cell, sends, observations: [...before, ...told] };
+  const observations = answers.map((answer): ClusterObservation => ({ kind: 'answered', ...answer, node }));
+  const step = { state: cell, sends, observations: [...before, ...observations] };
   return choices.length === 0 ? step : { ...step, choices };
 }
 
-/** A step that changes nothing and sends nothing did not happen: the message may as well stay on its way. */
+/** Returns undefined for a delivery that changes nothing and sends nothing, so the message can stay in flight. */
 export function received(node: NodeIndex, before: NodeCell, steps: readonly NodeStep[]): CellStep | undefined {
   if (steps.length === 0) return undefined;
   const step = onlyOutcome(steps.map((each) => cellStep(node, each, [])));
@@ -139,7 +139,7 @@ export function received(node: NodeIndex, before: NodeCell, steps: readonly Node
   return isIdle && isSameCell(step.state, before) ? undefined : step;
 }
 
-/** Most that changes nothing leaves the same objects, which need not be printed to be compared. */
+/** Most idle steps return the same objects, so an identity check usually avoids serialization. */
 function isSameCell(after: NodeCell, before: NodeCell): boolean {
   const { state, timers, disk } = before;
   const isUntouched = after.state === state && after.timers === timers && after.disk === disk;
@@ -147,34 +147,36 @@ function isSameCell(after: NodeCell, before: NodeCell): boolean {
 }
 
 export function onlyOutcome(steps: readonly CellStep[]): CellStep {
-  invariant(steps.length === 1, 'nodes choose on timers and requests only');
+  invariant(steps.length === 1, 'a node may only make choices on timers and requests');
   return steps[0] as CellStep;
 }
 
-/** A state holds its config by reference; it is the same for all. */
+/** Omits the config, which all states share. */
 export function textOfCell({ isUp, incarnation, timers, state, disk }: NodeCell): string {
-  const text = textOfMembers({ ...state, config: undefined });
-  return `${isUp ? 'up' : 'down'} ${incarnation} ${timers.join()} ${text} ${textOfMembers(disk)}`;
+  const text = serializeFields({ ...state, config: undefined });
+  return `${isUp ? 'up' : 'down'} ${incarnation} ${timers.join()} ${text} ${serializeFields(disk)}`;
 }
 
-/** Of parts that many states share: logs, entries, configurations. */
-const texts = new WeakMap<object, string>();
+/** Caches the JSON of parts that many states share: logs, entries, configurations. */
+const jsonCache = new WeakMap<object, string>();
 
-/** What `JSON.stringify` gives for plain data. */
-function textOf(value: unknown): string | undefined {
+/** A memoized `JSON.stringify` for plain data. */
+function serialize(value: unknown): string | undefined {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);
-  const known = texts.get(value);
-  if (known !== undefined) return known;
-  const text = Array.isArray(value) ? `[${value.map((item) => textOf(item) ?? 'null').join()}]` : textOfMembers(value);
-  texts.set(value, text);
+  const cached = jsonCache.get(value);
+  if (cached !== undefined) return cached;
+  const text = Array.isArray(value)
+    ? `[${value.map((item) => serialize(item) ?? 'null').join()}]`
+    : serializeFields(value);
+  jsonCache.set(value, text);
   return text;
 }
 
-function textOfMembers(value: object): string {
-  const members: string[] = [];
-  for (const [member, inner] of Object.entries(value)) {
-    const text = textOf(inner);
-    if (text !== undefined) members.push(`"${member}":${text}`);
+function serializeFields(value: object): string {
+  const fields: string[] = [];
+  for (const [field, inner] of Object.entries(value)) {
+    const text = serialize(inner);
+    if (text !== undefined) fields.push(`"${field}":${text}`);
   }
-  return `{${members.join()}}`;
+  return `{${fields.join()}}`;
 }

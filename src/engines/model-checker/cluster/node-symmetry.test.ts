@@ -1,6 +1,6 @@
 /**
- * Clusters of nodes that are alike, with and without symmetry: the same verdicts and the same shortest lengths from
- * fewer states, and the paths told are such as the cluster can take.
+ * Symmetry reduction must give the same verdicts and shortest counterexample lengths with fewer states, and its
+ * counterexamples must be real paths of the cluster.
  */
 import { describe, expect, it } from 'vitest';
 import { stepBudget } from '../../../kernel/budget.ts';
@@ -13,7 +13,7 @@ import { type ClusterRequest, NO_FAULTS } from './cluster-request.ts';
 
 const GENERATED_MAX = 5_000_000;
 
-function raft(nodes: number, given: Partial<ClusterRequest>): ClusterRequest {
+function raft(nodes: number, overrides: Partial<ClusterRequest>): ClusterRequest {
   const { name, settings } = protocolNamed('raft');
   return {
     protocol: name,
@@ -24,11 +24,11 @@ function raft(nodes: number, given: Partial<ClusterRequest>): ClusterRequest {
     faults: NO_FAULTS,
     operations: [],
     judgesHistory: false,
-    ...given,
+    ...overrides,
   };
 }
 
-function explored(cluster: ClusterRequest, search: Partial<SearchRequest>): Check {
+function explore(cluster: ClusterRequest, search: Partial<SearchRequest>): Check {
   const check = new Check({
     subject: { kind: 'protocol', cluster },
     search: { ...STANDARD_SEARCH, goesOnAfterViolation: true, ...search },
@@ -46,7 +46,7 @@ function verdictsOf({ properties }: Check) {
 const BOUNDS = { attemptsMax: 1, messagesPerLinkMax: 1, termMax: 1 };
 const WRITE = { kind: 'write', key: 0, value: 1 };
 
-/** `counts` are states and orbits. */
+/** `counts` holds the number of states and the number of orbits. */
 const CLUSTERS: readonly { readonly name: string; readonly cluster: ClusterRequest; readonly counts: number[] }[] = [
   { name: '3 nodes, term 1', cluster: raft(3, {}), counts: [26_889, 4488] },
   {
@@ -59,21 +59,21 @@ const CLUSTERS: readonly { readonly name: string; readonly cluster: ClusterReque
     counts: [14_434, 2413],
   },
   {
-    name: '2 nodes, term 2, a write, a commit index that goes back',
+    name: '2 nodes, term 2, a write, a regressing commit index',
     cluster: raft(2, { variant: 'commit-index-regresses', bounds: { ...BOUNDS, termMax: 2 }, operations: [[WRITE]] }),
     counts: [1092, 548],
   },
   {
-    name: '3 nodes, term 1, a cut',
+    name: '3 nodes, term 1, a partition',
     cluster: raft(3, { bounds: { ...BOUNDS, timeoutsMax: 2 }, faults: { ...NO_FAULTS, partitions: 1 } }),
     counts: [6752, 1134],
   },
 ];
 
-describe('nodes that are alike', () => {
-  it.each(CLUSTERS)('are the same with fewer states: $name', ({ cluster, counts }) => {
-    const all = explored(cluster, { usesSymmetry: false });
-    const orbits = explored(cluster, { usesSymmetry: true });
+describe('symmetry reduction', () => {
+  it.each(CLUSTERS)('gives the same verdicts with fewer states: $name', ({ cluster, counts }) => {
+    const all = explore(cluster, { usesSymmetry: false });
+    const orbits = explore(cluster, { usesSymmetry: true });
     expect(verdictsOf(orbits)).toEqual(verdictsOf(all));
     expect([all.measures.unique, orbits.measures.unique]).toEqual(counts);
     for (const finding of orbits.explorer.findings) {

@@ -1,8 +1,8 @@
 /**
- * A cluster of a protocol as a model of actors: the protocol's own code, under every schedule within bounds. There is
- * no clock: a timer that is armed may fire at any time, and a message takes as long as it likes. So what holds here
- * holds whatever the timing; and a property that needs timing (leases) breaks here even where clocks would have saved
- * it.
+ * Adapts a protocol cluster to the actor model, so that the protocol's real code runs under every schedule within the
+ * bounds. The model is untimed: an armed timer can fire at any time, and message delay is unbounded. A property that
+ * holds here holds under any timing, but a property that relies on timing (leases) is violated here even if real clocks
+ * would protect it.
  */
 
 import type { NodeIndex } from '../../../kernel/units.ts';
@@ -40,26 +40,26 @@ export function protocolCluster(definition: AnyDefinition, config: unknown, requ
   const { protocol } = definition;
   const names = definition.nodeNames(config);
   const { bounds } = request;
-  const rules = askingRules(definition, config, request);
-  const bed: Bed = { definition, config, request };
-  const cuts = request.faults.partitions > 0 ? cutsOf(names.length) : [];
+  const rules = clientRules(definition, config, request);
+  const setup: Bed = { definition, config, request };
+  const partitions = request.faults.partitions > 0 ? cutsOf(names.length) : [];
   return {
     names,
     network: request.network,
     isLossy: request.faults.losses > 0,
     dropsIdleDeliveries: request.takesIdleDeliveries !== true,
     ...(bounds.messagesPerLinkMax === undefined ? {} : { messagesPerLinkMax: bounds.messagesPerLinkMax }),
-    textOf: textOfCell,
+    serializeState: textOfCell,
     environment: firstEnvironment(request),
     start: (node) => onlyOutcome(startNode(protocol, config, node, {}, 0).map((step) => cellStep(node, step, []))),
     receive: (node, cell, from, message) =>
       received(node, cell, stepIfUp(protocol, cell, { kind: 'message', from, message })),
-    actions: (node, cell) => actionsOf(bed, cuts, node, cell),
-    act: (node, cell, action) => act(bed, node, cell, action),
+    actions: (node, cell) => actionsOf(setup, partitions, node, cell),
+    act: (node, cell, action) => act(setup, node, cell, action),
     isPossible: (environment, _node, action) => isPossible(rules, environment, action),
     observe: (environment, observation) => afterObservation(rules, environment, observation),
     lose: (environment) => afterObservation(rules, environment, { kind: 'spent', what: 'losses' }),
-    ...(cuts.length > 0 ? { isLinked } : {}),
+    ...(partitions.length > 0 ? { isLinked } : {}),
     ...boundary(definition, bounds.termMax),
     ...symmetryOf(definition, config, names.length),
     properties: [
@@ -67,7 +67,7 @@ export function protocolCluster(definition: AnyDefinition, config: unknown, requ
       ...(judgesHistory(request) ? [LINEARIZABLE] : []),
     ],
     describe: {
-      state: (node, cell) => describedCell(definition, names[node] ?? '', cell),
+      state: (node, cell) => describeCell(definition, names[node] ?? '', cell),
       environment: (environment) => environment,
       message: (message) => protocol.describe.message(message),
       action: (node, action) => actionText(request, names, node, action),
@@ -76,7 +76,7 @@ export function protocolCluster(definition: AnyDefinition, config: unknown, requ
   };
 }
 
-function askingRules({ clients }: AnyDefinition, config: unknown, request: ClusterRequest): AskingRules {
+function clientRules({ clients }: AnyDefinition, config: unknown, request: ClusterRequest): AskingRules {
   const { operations, bounds } = request;
   return { operations, attemptsMax: bounds.attemptsMax, answersNeeded: clients.answersNeeded?.(config) ?? 1 };
 }
@@ -89,35 +89,38 @@ function boundary({ protocol }: AnyDefinition, termMax: number | undefined): Pic
   };
 }
 
-/** What people and invariants see of a node: its state by the paper's names, and how it fares. */
-function describedCell({ protocol }: AnyDefinition, name: string, cell: NodeCell): unknown {
+/** A node as shown in traces and user-written invariants: its protocol state, role, up/down status and timers. */
+function describeCell({ protocol }: AnyDefinition, name: string, cell: NodeCell): unknown {
   const { config: _config, self: _self, ...state } = cell.state;
   return { name, ...state, role: protocol.describe.role(cell.state), up: cell.isUp, timers: cell.timers };
 }
 
-/** A protocol's properties as properties of its cluster, and that what clients saw is linearizable. */
+/**
+ * Converts a protocol property into an actor property. Returns an empty list if single states and steps cannot express
+ * it.
+ */
 function actorProperty(
   property: Property<NodeState<unknown>>,
   request: ClusterRequest,
 ): ActorProperty<NodeCell, unknown, ClusterEnvironment>[] {
   const { name, statement } = property;
   const text = { name, statement, ...(property.source === undefined ? {} : { source: property.source }) };
-  const view = (seen: ActorView<NodeCell, unknown, ClusterEnvironment>): ClusterView<NodeState<unknown>> =>
-    clusterView(seen, request);
+  const view = (actorView: ActorView<NodeCell, unknown, ClusterEnvironment>): ClusterView<NodeState<unknown>> =>
+    clusterView(actorView, request);
   switch (property.kind) {
     case 'always': {
       if (property.holds !== undefined)
-        return [{ ...text, kind: 'always', holds: (seen) => property.holds?.(view(seen)) }];
+        return [{ ...text, kind: 'always', holds: (actorView) => property.holds?.(view(actorView)) }];
       return property.step === undefined ? [] : [{ ...text, kind: 'always_step', holds: onRunning(property) }];
     }
     case 'sometimes':
-      return [{ ...text, kind: 'sometimes', reached: (seen) => property.reached(view(seen)) }];
+      return [{ ...text, kind: 'sometimes', reached: (actorView) => property.reached(view(actorView)) }];
     case 'eventually':
-      return [{ ...text, kind: 'eventually', holds: (seen) => property.holds(view(seen)) === undefined }];
+      return [{ ...text, kind: 'eventually', holds: (actorView) => property.holds(view(actorView)) === undefined }];
   }
 }
 
-/** A crash and a start are no changes of a running node. */
+/** Step properties apply only to a running node, not to crashes and restarts. */
 function onRunning(property: AlwaysProperty<NodeState<unknown>>) {
   return (node: NodeIndex, before: NodeCell, after: NodeCell): string | undefined =>
     before.isUp && after.isUp ? property.step?.(node, before.state, after.state) : undefined;
@@ -126,7 +129,7 @@ function onRunning(property: AlwaysProperty<NodeState<unknown>>) {
 const LINEARIZABLE: ActorProperty<NodeCell, unknown, ClusterEnvironment> = {
   kind: 'always',
   name: 'linearizability',
-  statement: 'Some order of the operations, each between its invocation and its return, explains what clients saw.',
+  statement: 'Every client operation appears to take effect atomically between its invocation and its return.',
   source: 'herlihy1990',
   looksAt: 'environment',
   holds: ({ environment: { history } }) =>

@@ -1,7 +1,7 @@
 /**
- * Every run of the simulator is a path of the model: whatever a node is given in a run, the model allows at that
- * moment, and it leads to the same state. So what the checker proves within its bounds holds for the runs within these,
- * and a run that breaks what the checker proved would show a mistake in one of the two.
+ * Every simulator run must be a path of the model: the model enables each input that a node receives in the run, and
+ * reaches the same state. The checker's verdicts therefore apply to all runs within its bounds, and a run that
+ * contradicts a verdict would reveal a bug in the checker or the simulator.
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -30,7 +30,7 @@ import { protocolCluster } from './protocol-cluster.ts';
 
 type State = NodeState<unknown>;
 
-type Recorded =
+type ProtocolCall =
   | {
       readonly kind: 'start';
       readonly node: number;
@@ -47,9 +47,12 @@ type Recorded =
       readonly outputs: readonly Output<unknown, unknown>[];
     };
 
-/** The same protocol, which writes down what it is given. */
-function recorded(definition: AnyDefinition): { readonly definition: AnyDefinition; readonly records: Recorded[] } {
-  const records: Recorded[] = [];
+/** Wraps a protocol to record its inputs and resulting states. */
+function withRecording(definition: AnyDefinition): {
+  readonly definition: AnyDefinition;
+  readonly records: ProtocolCall[];
+} {
+  const records: ProtocolCall[] = [];
   const { protocol } = definition;
   return {
     records,
@@ -72,21 +75,21 @@ function recorded(definition: AnyDefinition): { readonly definition: AnyDefiniti
   };
 }
 
-/** One input from outside, with what the node gives itself because of it. */
+/** One external input, together with the inputs that the node then sends to itself. */
 interface Turn {
-  readonly first: Recorded;
+  readonly first: ProtocolCall;
   readonly choices: readonly number[];
   readonly after: State;
   readonly isIdle: boolean;
 }
 
-function turnsOf(records: readonly Recorded[]): Turn[] {
+function turnsOf(records: readonly ProtocolCall[]): Turn[] {
   const turns: Turn[] = [];
   for (const record of records) {
     const last = turns.at(-1);
     const isQuiet =
       record.kind === 'input' && !record.outputs.some(({ kind }) => kind === 'send' || kind === 'respond');
-    if (last !== undefined && record.kind === 'input' && isOwn(record)) {
+    if (last !== undefined && record.kind === 'input' && isSelfInput(record)) {
       const { input } = record;
       const choices = input.kind === 'choice' ? [...last.choices, input.chosen] : last.choices;
       turns[turns.length - 1] = { ...last, choices, after: record.after, isIdle: last.isIdle && isQuiet };
@@ -95,11 +98,11 @@ function turnsOf(records: readonly Recorded[]): Turn[] {
   return turns;
 }
 
-function isOwn({ input, node }: Recorded & { readonly kind: 'input' }): boolean {
+function isSelfInput({ input, node }: ProtocolCall & { readonly kind: 'input' }): boolean {
   return input.kind === 'choice' || (input.kind === 'message' && input.from === node);
 }
 
-/** Clocks stand still in the model. */
+/** Zeroes timestamps, because the model has no clock. */
 function textOf(value: unknown): string {
   return JSON.stringify(value).replaceAll(/"stampMs":\d+/g, '"stampMs":0');
 }
@@ -134,7 +137,7 @@ class Walk {
     return this.system.viewOf(this.words, 0).states[node] as NodeCell;
   }
 
-  /** What is wrong; undefined when the model goes where the simulator went. */
+  /** Returns a description of the mismatch, or undefined if the model reaches the simulator's state. */
   follow(turn: Turn): string | undefined {
     const { first, after } = turn;
     const { node } = first;
@@ -157,32 +160,34 @@ class Walk {
     return `not enabled: ${JSON.stringify(event)} at ${textOf(this.cell(event.actor))}`;
   }
 
-  /** False where the model does not allow it. */
+  /** Returns false if the model does not enable the event. */
   private take(event: Event, choices: readonly number[]): boolean {
     for (;;) {
       const successors = successorsOf(this.system, this.words);
       let lost = -1;
       for (let index = 0; index < successors.count; index++) {
-        const { event: offered } = this.system.describeAction(this.words, 0, successors.actions[index] as number);
+        const { event: candidate } = this.system.describeAction(this.words, 0, successors.actions[index] as number);
         const words = (): Int32Array =>
           successors.words.slice(index * this.system.width, (index + 1) * this.system.width);
-        if (isSame(offered as Event, event, choices)) {
+        if (isSame(candidate as Event, event, choices)) {
           this.words = words();
           this.steps += 1;
           return true;
         }
-        if (this.isOrdered && isSame(offered as Event, { ...event, kind: 'loss' }, choices, false)) lost = index;
+        if (this.isOrdered && isSame(candidate as Event, { ...event, kind: 'loss' }, choices, false)) lost = index;
       }
-      // Over links that keep the order, what the simulator lost on the way is lost first.
+      // On FIFO links, first drop the earlier messages that the simulator lost.
       if (lost === -1) return false;
       this.words = successors.words.slice(lost * this.system.width, (lost + 1) * this.system.width);
     }
   }
 
   private compare(node: number, expected: State): string | undefined {
-    const found = stateText(this.cell(node).state);
-    const wanted = stateText(expected);
-    return found === wanted ? undefined : `node ${node}: the model has ${found}, the simulator ${wanted}`;
+    const actualText = stateText(this.cell(node).state);
+    const expectedText = stateText(expected);
+    return actualText === expectedText
+      ? undefined
+      : `node ${node}: the model has ${actualText}, the simulator ${expectedText}`;
   }
 }
 
@@ -197,21 +202,21 @@ function eventOf(actor: number, input: Input<unknown>): Event {
       return { kind: 'action', actor, action: { kind: 'request', client, number } };
     }
     case 'choice':
-      throw new Error('a choice stands within a turn');
+      throw new Error('a choice cannot start a turn');
   }
 }
 
-function isSame(offered: Event, event: Event, choices: readonly number[], withMessage = true): boolean {
-  if (offered.kind !== event.kind || offered.actor !== event.actor) return false;
+function isSame(candidate: Event, event: Event, choices: readonly number[], withMessage = true): boolean {
+  if (candidate.kind !== event.kind || candidate.actor !== event.actor) return false;
   if (event.kind !== 'action')
-    return offered.from === event.from && (!withMessage || textOf(offered.message) === textOf(event.message));
+    return candidate.from === event.from && (!withMessage || textOf(candidate.message) === textOf(event.message));
   return (
-    textOf(offered.action) === textOf(event.action) &&
-    (offered.choices === undefined || String(offered.choices) === String(choices))
+    textOf(candidate.action) === textOf(event.action) &&
+    (candidate.choices === undefined || String(candidate.choices) === String(choices))
   );
 }
 
-function operationsOf(records: readonly Recorded[]): Command[][] {
+function operationsOf(records: readonly ProtocolCall[]): Command[][] {
   const operations: Command[][] = [];
   for (const record of records) {
     if (record.kind !== 'input' || record.input.kind !== 'request') continue;
@@ -222,14 +227,14 @@ function operationsOf(records: readonly Recorded[]): Command[][] {
   return operations;
 }
 
-/** Runs the request and walks the model along; the first thing that does not fit. */
-function walkAlong(
+/** Simulates the request, replays the run in the model, and returns the first mismatch. */
+function replayInModel(
   request: SimulationRequest,
   network: NetworkKind,
-  edited: (turns: readonly Turn[]) => readonly Turn[] = (turns) => turns,
+  editTurns: (turns: readonly Turn[]) => readonly Turn[] = (turns) => turns,
 ) {
   const definition = protocolNamed(request.protocol);
-  const { definition: observed, records } = recorded(definition);
+  const { definition: observed, records } = withRecording(definition);
   const prepared = prepare(request);
   run({ ...prepared.optionsOf(request.seed, stepBudget(1e6)), definition: observed });
   const cluster: ClusterRequest = {
@@ -245,17 +250,17 @@ function walkAlong(
   };
   const system = actorSystem(protocolCluster(definition, prepared.config, cluster));
   const walk = new Walk(system, network === 'ordered');
-  const turns = edited(turnsOf(records));
+  const turns = editTurns(turnsOf(records));
   for (const [index, turn] of turns.entries()) {
-    const complaint = walk.follow(turn);
-    if (complaint !== undefined) return { complaint: `turn ${index}: ${complaint}`, walk };
+    const mismatch = walk.follow(turn);
+    if (mismatch !== undefined) return { mismatch: `turn ${index}: ${mismatch}`, walk };
   }
-  return { complaint: undefined, walk };
+  return { mismatch: undefined, walk };
 }
 
 const DURATION_MS = 700;
 
-const drawnFaults = (nodes: number): fc.Arbitrary<Fault[]> => {
+const arbitraryFaults = (nodes: number): fc.Arbitrary<Fault[]> => {
   const at = fc.integer({ min: 0, max: DURATION_MS - 200 });
   const length = fc.integer({ min: 1, max: 200 });
   const node = fc.integer({ min: 0, max: nodes - 1 });
@@ -291,14 +296,14 @@ const drawnFaults = (nodes: number): fc.Arbitrary<Fault[]> => {
 
 const NETWORKS: readonly NetworkKind[] = ['unordered_non_duplicating', 'unordered_duplicating', 'ordered'];
 
-const drawnRequest = (
+const arbitraryRequest = (
   definition: AnyDefinition,
   settings: Readonly<Record<string, string>>,
 ): fc.Arbitrary<{ request: SimulationRequest; network: NetworkKind }> =>
   fc
     .record({
       seed: fc.integer({ min: 1, max: 1_000_000 }),
-      faults: drawnFaults(definition.nodes.min),
+      faults: arbitraryFaults(definition.nodes.min),
       lossProbability: fc.constantFrom(0, 0.05, 0.3),
       reorderingProbability: fc.constantFrom(0, 0.3),
       network: fc.constantFrom(...NETWORKS),
@@ -344,9 +349,9 @@ describe('every run of the simulator is a path of the model', () => {
   test.each(SUBJECTS)('%s %o', (name, settings) => {
     let steps = 0;
     fc.assert(
-      fc.property(drawnRequest(protocolNamed(name), settings), ({ request, network }) => {
-        const { complaint, walk } = walkAlong(request, network);
-        expect(complaint).toBeUndefined();
+      fc.property(arbitraryRequest(protocolNamed(name), settings), ({ request, network }) => {
+        const { mismatch, walk } = replayInModel(request, network);
+        expect(mismatch).toBeUndefined();
         steps += walk.steps;
       }),
       { seed: 42, numRuns: 6 },
@@ -355,21 +360,21 @@ describe('every run of the simulator is a path of the model', () => {
   });
 });
 
-describe('what is no run is no path:', () => {
-  const [drawn] = fc.sample(drawnRequest(protocolNamed('raft'), {}), { seed: 1, numRuns: 1 });
-  const calm = { ...(drawn as { request: SimulationRequest }).request, network: STANDARD_NETWORK, faults: [] };
+describe('the model rejects a corrupted run with', () => {
+  const [sampled] = fc.sample(arbitraryRequest(protocolNamed('raft'), {}), { seed: 1, numRuns: 1 });
+  const faultFree = { ...(sampled as { request: SimulationRequest }).request, network: STANDARD_NETWORK, faults: [] };
   const isDelivery = ({ first, isIdle }: Turn): boolean =>
     !isIdle && first.kind === 'input' && first.input.kind === 'message';
 
-  test('a message that comes twice', () => {
+  test('a duplicated delivery', () => {
     const twice = (turns: readonly Turn[]): Turn[] =>
       turns.flatMap((turn) => (isDelivery(turn) ? [turn, turn] : [turn]));
-    expect(walkAlong(calm, 'unordered_non_duplicating', twice).complaint).toContain('not enabled');
+    expect(replayInModel(faultFree, 'unordered_non_duplicating', twice).mismatch).toContain('not enabled');
   });
 
-  test('a message that changed nothing where it should have', () => {
+  test('a missing delivery', () => {
     const at = (turns: readonly Turn[]): number => turns.findIndex(isDelivery);
     const without = (turns: readonly Turn[]): Turn[] => turns.filter((_, index) => index !== at(turns));
-    expect(walkAlong(calm, 'unordered_non_duplicating', without).complaint).toBeDefined();
+    expect(replayInModel(faultFree, 'unordered_non_duplicating', without).mismatch).toBeDefined();
   });
 });

@@ -1,15 +1,13 @@
 /**
- * Explores every state of a transition system within bounds, breadth-first (the first breach of a property has a
- * shortest path) or depth-first (little memory for what is not yet explored). `run` goes on until everything was
- * explored, a property is broken, a bound is reached or its budget ends; in the last case another `run` continues.
+ * Explores every state of a transition system within bounds, either breadth-first (counterexamples are shortest) or
+ * depth-first (the frontier stays small). `run` continues until the space is exhausted, a property is violated, a limit
+ * is reached or the budget runs out; in the last case, call `run` again.
  *
- * A new exploration of the same system restores what was saved, so its numbers must mean the same again
- * (`TransitionSystem.restoreNumbers`); it then goes on as if nothing had been between. Cost: one expansion per state,
- * one insertion per successor.
+ * To resume from a checkpoint, first restore the system's interning tables (`TransitionSystem.restoreTables`); the
+ * search then continues as if uninterrupted. Cost: one expansion per state and one insertion per successor.
  */
 import type { SearchRequest } from '../check-request.ts';
 import type { TransitionSystem } from '../transition-system.ts';
-import type { Found } from './judge.ts';
 import { successorsOf } from './path.ts';
 import { type ByteReader, type ByteWriter, failForeign } from './saved-bytes.ts';
 import type { StateSet } from './state-set.ts';
@@ -29,28 +27,40 @@ export const STANDARD_EXPLORATION: ExplorationOptions = {
   goesOnAfterViolation: false,
 };
 
-/** The numbers that are not in its tables. */
-interface Progress {
+/** The checkpoint's JSON header. The field names are part of the stored format. */
+interface SavedProgress {
   readonly generated: number;
   readonly depth: number;
   readonly explored: number;
   readonly levelEnd: number;
   readonly wasCutByDepth: boolean;
-  readonly found: Found<number>;
+  readonly found: {
+    readonly breaches: readonly SavedViolation[];
+    readonly reached: readonly (readonly [string, number])[];
+  };
+}
+
+interface SavedViolation {
+  readonly property: string;
+  /** The id of the state. */
+  readonly place: number;
+  /** The violation message. */
+  readonly complaint: string;
+  readonly lastAction?: number;
 }
 
 export class Exploration extends StoredSearch {
   private readonly options: ExplorationOptions;
-  /** Depth-first: numbers and depths of the states of the frontier. */
+  /** Depth-first only: the ids and depths of the frontier states. */
   private readonly stackedStates: number[] = [];
   private readonly stackedDepths: number[] = [];
   private readonly isSymmetric: boolean;
   private explored = 0;
-  /** Breadth-first: number of the first state of the next level. */
+  /** Breadth-first only: the id of the first state of the next level. */
   private levelEnd = 0;
-  private depthOfNew = 1;
+  private successorDepth = 1;
 
-  /** `saved` by an exploration of the same system with the same options; its limits may have been others. */
+  /** `saved` must come from an exploration of the same system with the same options, though its limits may differ. */
   constructor(system: TransitionSystem, options: ExplorationOptions = STANDARD_EXPLORATION, saved?: ByteReader) {
     super(system, options, false);
     this.options = options;
@@ -68,8 +78,17 @@ export class Exploration extends StoredSearch {
   }
 
   override save(into: ByteWriter): void {
-    const { generated, depth, explored, levelEnd, wasCutByDepth, stackedStates, stackedDepths } = this;
-    const progress: Progress = { generated, depth, explored, levelEnd, wasCutByDepth, found: this.judge.found };
+    const { generated, depth, explored, levelEnd, stackedStates, stackedDepths } = this;
+    const breaches = this.checker.violations.map(
+      ({ property, location, message, ...rest }): SavedViolation => ({
+        property,
+        place: location,
+        complaint: message,
+        ...rest,
+      }),
+    );
+    const found = { breaches, reached: [...this.checker.reached] };
+    const progress: SavedProgress = { generated, depth, explored, levelEnd, wasCutByDepth: this.hitDepthLimit, found };
     into.json(progress);
     for (const part of [this.set, this.parents, this.actions, this.frontier]) part.save(into);
     for (const numbers of [stackedStates, stackedDepths]) {
@@ -79,27 +98,32 @@ export class Exploration extends StoredSearch {
   }
 
   private restore(from: ByteReader): void {
-    const progress = from.json() as Progress;
+    const progress = from.json() as SavedProgress;
     this.generated = progress.generated;
     this.depth = progress.depth;
     this.explored = progress.explored;
     this.levelEnd = progress.levelEnd;
-    this.wasCutByDepth = progress.wasCutByDepth;
-    this.judge.restore(progress.found);
+    this.hitDepthLimit = progress.wasCutByDepth;
+    const violations = progress.found.breaches.map(({ place, complaint, ...rest }) => ({
+      ...rest,
+      location: place,
+      message: complaint,
+    }));
+    this.checker.restore(violations, progress.found.reached);
     for (const part of [this.set, this.parents, this.actions, this.frontier]) part.restore(from);
     for (const numbers of [this.stackedStates, this.stackedDepths])
       for (let left = from.number(); left > 0; left--) numbers.push(from.number());
-    if (this.frontier.count > 0 && !this.leadsToNewest()) failForeign();
+    if (this.frontier.count > 0 && !this.canReplayNewestState()) failForeign();
   }
 
-  private leadsToNewest(): boolean {
+  private canReplayNewestState(): boolean {
     const { system, frontier, set, stackedStates, isSymmetric } = this;
     const actions = this.actionsTo(stackedStates.at(-1) ?? set.count - 1);
     try {
-      const words = takeKnownWay(system, set, actions, isSymmetric);
+      const words = replayVisitedPath(system, set, actions, isSymmetric);
       return words !== undefined && frontier.last.every((word, index) => word === words[index]);
     } catch {
-      // A system may trip over words that are not its own.
+      // A system may throw on states encoded by another version.
       return false;
     }
   }
@@ -107,7 +131,7 @@ export class Exploration extends StoredSearch {
   private begin(): void {
     const { system, successors } = this;
     system.initial(successors);
-    this.takeIn(NO_STATE, undefined, 0);
+    this.addSuccessors(NO_STATE, undefined, 0);
     this.depth = 1;
     this.levelEnd = this.set.count;
   }
@@ -124,7 +148,7 @@ export class Exploration extends StoredSearch {
       this.levelEnd = this.set.count;
     }
     frontier.takeFirst();
-    this.depthOfNew = this.depth + 1;
+    this.successorDepth = this.depth + 1;
     this.expand(this.explored++);
   }
 
@@ -133,7 +157,7 @@ export class Exploration extends StoredSearch {
     const depth = this.stackedDepths.pop() as number;
     this.frontier.takeLast();
     if (depth > this.depth) this.depth = depth;
-    this.depthOfNew = depth + 1;
+    this.successorDepth = depth + 1;
     this.explored += 1;
     this.expand(state);
   }
@@ -143,24 +167,24 @@ export class Exploration extends StoredSearch {
     const { words, at } = frontier;
     successors.clear();
     system.expand(words, at, successors);
-    if (successors.count === 0) this.judge.deadlock(words, at, state);
-    this.takeIn(state, words, at);
+    if (successors.count === 0) this.checker.checkDeadlock(words, at, state);
+    this.addSuccessors(state, words, at);
   }
 
-  /** Inserts the successors of a state, judges those that are new and puts them on the frontier. */
-  private takeIn(from: number, words: Int32Array | undefined, at: number): void {
-    const { system, successors, set, isSymmetric, judge } = this;
+  /** Inserts the successors of a state, checks the new states and adds them to the frontier. */
+  private addSuccessors(from: number, words: Int32Array | undefined, at: number): void {
+    const { system, successors, set, isSymmetric, checker: judge } = this;
     const { count, width } = successors;
-    const judgesSteps = words !== undefined && judge.judgesSteps;
-    const isCut = this.depthOfNew > this.options.depthMax;
+    const checksSteps = words !== undefined && judge.checksSteps;
+    const exceedsDepth = this.successorDepth > this.options.depthMax;
     this.generated += count;
     for (let index = 0; index < count; index++) {
       const next = index * width;
       if (system.isWithinBoundary !== undefined && !system.isWithinBoundary(successors.words, next)) continue;
       const action = successors.actions[index] as number;
-      if (judgesSteps) judge.step(words, at, action, successors.words, next, from);
-      if (isCut) {
-        this.wasCutByDepth = true;
+      if (checksSteps) judge.checkStep(words, at, action, successors.words, next, from);
+      if (exceedsDepth) {
+        this.hitDepthLimit = true;
         continue;
       }
       if (words !== undefined && successors.isCopyOf(words, at, next)) continue;
@@ -172,24 +196,22 @@ export class Exploration extends StoredSearch {
       this.frontier.push(successors.words, next);
       if (this.options.order === 'depth_first') {
         this.stackedStates.push(state);
-        this.stackedDepths.push(this.depthOfNew);
+        this.stackedDepths.push(this.successorDepth);
       }
-      judge.state(successors.words, next, state);
+      judge.checkState(successors.words, next, state);
     }
     if (this.isDone) this.end();
   }
 }
 
 /**
- * The words to which `actions` lead, from the number of an initial state on; undefined where they lead nowhere, or past
- * something unknown.
+ * Replays `actions`, starting with the index of an initial state, and returns the final state. Returns undefined if an
+ * action is disabled or a successor along the path is not in `set`.
  *
- * It tells whether what was saved is of the system that would go on with it. Words mean what the code makes of them,
- * and another version may make something else of them: another layout, or other steps. So the way to one state is taken
- * again. It must lead to the same words, and whatever else can happen on it must be known already. Cost: one expansion
- * for each step of the way; changes that show elsewhere only are not found.
+ * This validates a checkpoint against the current code, because another version may use a different state layout or
+ * different transitions. It costs one expansion per step, and misses changes that do not affect this path.
  */
-function takeKnownWay(
+function replayVisitedPath(
   system: TransitionSystem,
   set: StateSet,
   actions: readonly number[],

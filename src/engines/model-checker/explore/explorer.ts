@@ -1,58 +1,54 @@
 /**
- * What every way of exploring has in common: it goes on until it ends, or until its budget does, and tells what it
- * found.
+ * The base class of all search strategies: runs until the search terminates or the budget runs out, and reports
+ * findings.
  */
 import type { Budget } from '../../../kernel/budget.ts';
 import type { SearchRequest } from '../check-request.ts';
 import { Successors } from '../successors.ts';
 import type { TransitionSystem } from '../transition-system.ts';
-import { Judge } from './judge.ts';
+import { Judge } from './property-checker.ts';
 import type { ByteWriter } from './saved-bytes.ts';
 
 export type Ending =
   /** Every state within the bounds was explored. */
   | { readonly kind: 'exhausted' }
   | { readonly kind: 'violated' }
-  /** States may remain that were not explored; `reason` says which limit was reached. */
+  /** Unexplored states may remain; `reason` names the limit that was reached. */
   | { readonly kind: 'stopped'; readonly reason: string };
 
 export interface Measures {
   readonly unique: number;
-  /** The initial states and every successor of every state explored, as TLC counts. */
+  /** The initial states plus every successor of every explored state, as in TLC. */
   readonly generated: number;
-  /** States on the longest of the shortest paths; depth-first and random: on the longest path that was taken. */
+  /** Number of states on the longest shortest path; for depth-first and random searches, on the longest path taken. */
   readonly depth: number;
   /** States reached and not yet explored. */
   readonly frontier: number;
   readonly bytes: number;
-  /**
-   * Expected number of states lost because their fingerprint equals another's: n^2 / 2^65; 0 where words are compared.
-   */
+  /** Expected number of states missed because of fingerprint collisions: n^2 / 2^65, or 0 with exact states. */
   readonly expectedCollisions: number;
 }
 
 export interface Finding {
   readonly property: string;
-  readonly complaint: string;
-  /**
-   * The actions to the state that breaks it, or by the step that does; the first is the number of the initial state.
-   */
+  readonly message: string;
+  /** The actions that lead to the violating state or step. The first is the index of the initial state. */
   readonly actions: readonly number[];
-  /** Under symmetry the actions lead through representatives of orbits. */
+  /** Whether the path runs through orbit representatives (symmetry reduction) rather than concrete states. */
   readonly throughRepresentatives: boolean;
   /** The path is a shortest one. */
   readonly isShortest: boolean;
-  /** Of what never comes true: the actions repeated forever after these; none where nothing can happen any more. */
+  /** For a liveness violation: the cycle that repeats forever after `actions`. Empty if the path ends in a deadlock. */
   readonly loop?: readonly number[];
 }
 
-/** `Place` is how it finds the path to a state again. */
-export abstract class Explorer<Place = unknown> {
-  /** undefined while states remain and nothing stops it. */
+/** `Location` identifies a state so that the path to it can be reconstructed. */
+export abstract class Explorer<Location = unknown> {
+  /** Undefined until the search terminates. */
   ending: Ending | undefined;
   protected readonly system: TransitionSystem;
   protected readonly successors: Successors;
-  protected readonly judge: Judge<Place>;
+  protected readonly checker: Judge<Location>;
   protected generated = 0;
   protected depth = 0;
   private readonly goesOnAfterViolation: boolean;
@@ -60,38 +56,38 @@ export abstract class Explorer<Place = unknown> {
   constructor(system: TransitionSystem, options: Pick<SearchRequest, 'goesOnAfterViolation'>) {
     this.system = system;
     this.successors = new Successors(system.width);
-    this.judge = new Judge(system);
+    this.checker = new Judge(system);
     this.goesOnAfterViolation = options.goesOnAfterViolation;
   }
 
   abstract get measures(): Measures;
 
-  /** Writes down how far it is, where it can go on from that in another process. */
+  /** Writes a checkpoint, if the strategy supports resuming. */
   save?(into: ByteWriter): void;
 
-  /** Explores a little. */
+  /** Performs a small batch of work. */
   protected abstract advance(): void;
 
-  protected abstract actionsTo(place: Place): readonly number[];
+  protected abstract actionsTo(location: Location): readonly number[];
 
   protected get pathKind(): Pick<Finding, 'isShortest' | 'throughRepresentatives'> {
     return { isShortest: false, throughRepresentatives: false };
   }
 
-  /** The first breach of each property that is broken. */
+  /** The first violation of each violated property. */
   get findings(): readonly Finding[] {
-    return this.judge.breaches.map(({ property, complaint, place, lastAction }) => {
-      const actions = [...this.actionsTo(place), ...(lastAction === undefined ? [] : [lastAction])];
-      return { property, complaint, actions, ...this.pathKind };
+    return this.checker.violations.map(({ property, message, location, lastAction }) => {
+      const actions = [...this.actionsTo(location), ...(lastAction === undefined ? [] : [lastAction])];
+      return { property, complaint: message, actions, ...this.pathKind };
     });
   }
 
   /** Names of the `sometimes` properties that were reached. */
   get reached(): readonly string[] {
-    return [...this.judge.reached.keys()];
+    return [...this.checker.reached.keys()];
   }
 
-  /** Explores until it ends or the budget does; returns whether it ended. Each successor costs one step. */
+  /** Explores until the search terminates (true) or the budget runs out (false). Each successor costs one step. */
   run(budget: Budget, onProgress?: (measures: Measures) => void): boolean {
     while (this.ending === undefined) {
       const before = this.generated;
@@ -103,14 +99,14 @@ export abstract class Explorer<Place = unknown> {
   }
 
   protected get isDone(): boolean {
-    return this.judge.breaches.length > 0 && !this.goesOnAfterViolation;
+    return this.checker.violations.length > 0 && !this.goesOnAfterViolation;
   }
 
-  /** Nothing is left but what lies deeper than `cutAt`. */
-  protected end(cutAt?: number): void {
-    if (this.judge.breaches.length > 0) this.ending = { kind: 'violated' };
-    else if (cutAt === undefined) this.ending = { kind: 'exhausted' };
-    else this.stopAt(`depth ${cutAt}`);
+  /** Terminates the search. `depthLimit` is set if deeper states were left unexplored. */
+  protected end(depthLimit?: number): void {
+    if (this.checker.violations.length > 0) this.ending = { kind: 'violated' };
+    else if (depthLimit === undefined) this.ending = { kind: 'exhausted' };
+    else this.stopAt(`depth ${depthLimit}`);
   }
 
   protected stopAt(limit: string): void {

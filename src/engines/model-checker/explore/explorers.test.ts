@@ -1,6 +1,6 @@
 /**
- * Every way of exploring against a search in a few lines, on transition systems drawn at random: with and without
- * symmetry, with fingerprints and with whole states, breadth-first, depth-first and by iterative deepening.
+ * Compares every search strategy with a naive search on random transition systems: with and without symmetry, with
+ * fingerprints and exact states, breadth-first, depth-first and iterative deepening.
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -15,7 +15,7 @@ import { pathOf, successorsOf } from './path.ts';
 
 const GENERATED_MAX = 10_000_000;
 
-/** A graph whose states are numbers; edges by state, in the order of their codes. */
+/** A graph with integer states. `edges` lists each state's successors in action-code order. */
 interface Graph {
   readonly initial: readonly number[];
   readonly edges: readonly (readonly number[])[];
@@ -26,23 +26,23 @@ interface Graph {
   readonly goal: number;
 }
 
-const drawnGraph: fc.Arbitrary<Graph> = fc.integer({ min: 1, max: 30 }).chain((states) => {
+const arbitraryGraph: fc.Arbitrary<Graph> = fc.integer({ min: 1, max: 30 }).chain((states) => {
   const state = fc.nat({ max: states - 1 });
-  const some = (maxLength: number) => fc.array(state, { maxLength });
+  const stateList = (maxLength: number) => fc.array(state, { maxLength });
   return fc.record({
     initial: fc.uniqueArray(state, { minLength: 1, maxLength: 2 }),
-    edges: fc.array(some(3), { minLength: states, maxLength: states }),
-    outside: some(2),
-    bad: some(2),
+    edges: fc.array(stateList(3), { minLength: states, maxLength: states }),
+    outside: stateList(2),
+    bad: stateList(2),
     badStep: fc.tuple(state, state),
-    mayEnd: some(states),
+    mayEnd: stateList(states),
     goal: state,
   });
 });
 
 function systemOf({ initial, edges, outside, bad, badStep, mayEnd, goal }: Graph): TransitionSystem {
   const put = (words: Int32Array, at: number, state: number): void => words.set([state, 7 * state, -state], at);
-  const text = { statement: 'drawn' };
+  const text = { statement: 'generated' };
   const properties: readonly SystemProperty[] = [
     { ...text, kind: 'always', name: 'good', holds: (words, at) => !bad.includes(words[at]!) },
     {
@@ -51,7 +51,7 @@ function systemOf({ initial, edges, outside, bad, badStep, mayEnd, goal }: Graph
       name: 'good step',
       holds: (words, at, _, next, nextAt) => words[at] !== badStep[0] || next[nextAt] !== badStep[1],
     },
-    { ...text, kind: 'deadlock_free', name: 'goes on', mayEnd: (words, at) => mayEnd.includes(words[at]!) },
+    { ...text, kind: 'deadlock_free', name: 'no deadlock', mayEnd: (words, at) => mayEnd.includes(words[at]!) },
     { ...text, kind: 'sometimes', name: 'goal', reached: (words, at) => words[at] === goal },
   ];
   return {
@@ -81,34 +81,34 @@ interface Expected {
   readonly unique: number;
   readonly generated: number;
   readonly depth: number;
-  /** Steps to the first breach, by property. */
-  readonly broken: Readonly<Record<string, number>>;
+  /** Steps to the first violation, by property. */
+  readonly violations: Readonly<Record<string, number>>;
   readonly reached: readonly string[];
 }
 
 function searchGraph(graph: Graph): Expected {
   const { initial, edges, outside, bad, badStep, mayEnd, goal } = graph;
   const levels = new Map(initial.filter((state) => !outside.includes(state)).map((state) => [state, 0]));
-  const broken: Record<string, number> = {};
-  const breaks = (name: string, steps: number): void => {
-    broken[name] = Math.min(steps, broken[name] ?? steps);
+  const violations: Record<string, number> = {};
+  const recordViolation = (name: string, steps: number): void => {
+    violations[name] = Math.min(steps, violations[name] ?? steps);
   };
   let generated = initial.length;
   for (const [state, level] of levels) {
-    if (bad.includes(state)) breaks('good', level);
-    if (edges[state]!.length === 0 && !mayEnd.includes(state)) breaks('goes on', level);
+    if (bad.includes(state)) recordViolation('good', level);
+    if (edges[state]!.length === 0 && !mayEnd.includes(state)) recordViolation('no deadlock', level);
     generated += edges[state]!.length;
     for (const next of edges[state]!.filter((each) => !outside.includes(each))) {
-      if (state === badStep[0] && next === badStep[1]) breaks('good step', level + 1);
+      if (state === badStep[0] && next === badStep[1]) recordViolation('good step', level + 1);
       if (!levels.has(next)) levels.set(next, level + 1);
     }
   }
-  // Where no initial state is within the boundary the depth counts the first level all the same.
+  // The depth is 1 even if no initial state is within the boundary.
   const depth = Math.max(0, ...levels.values()) + 1;
-  return { unique: levels.size, generated, depth, broken, reached: levels.has(goal) ? ['goal'] : [] };
+  return { unique: levels.size, generated, depth, violations, reached: levels.has(goal) ? ['goal'] : [] };
 }
 
-function explored(system: TransitionSystem, options: Partial<ExplorationOptions> | 'deepening'): Explorer {
+function explore(system: TransitionSystem, options: Partial<ExplorationOptions> | 'deepening'): Explorer {
   const all = { ...STANDARD_EXPLORATION, goesOnAfterViolation: true };
   const explorer =
     options === 'deepening' ? new IterativeDeepening(system, all) : new Exploration(system, { ...all, ...options });
@@ -121,46 +121,46 @@ function stepsOf({ findings }: Explorer): Readonly<Record<string, number>> {
 }
 
 describe('breadth-first, depth-first and iterative deepening', () => {
-  it('count and judge as a search in a few lines does', () => {
+  it('match the counts and verdicts of a naive search', () => {
     fc.assert(
-      fc.property(drawnGraph, fc.boolean(), (graph, isExact) => {
-        const { unique, generated, depth, broken, reached } = searchGraph(graph);
-        const breadth = explored(systemOf(graph), { isExact });
+      fc.property(arbitraryGraph, fc.boolean(), (graph, isExact) => {
+        const { unique, generated, depth, violations, reached } = searchGraph(graph);
+        const breadth = explore(systemOf(graph), { isExact });
         expect(breadth.measures).toMatchObject({ unique, generated, depth, frontier: 0 });
-        expect(stepsOf(breadth)).toEqual(broken);
-        const deep = explored(systemOf(graph), { order: 'depth_first', isExact });
+        expect(stepsOf(breadth)).toEqual(violations);
+        const deep = explore(systemOf(graph), { order: 'depth_first', isExact });
         expect(deep.measures).toMatchObject({ unique, generated, frontier: 0 });
-        const deepening = explored(systemOf(graph), 'deepening');
+        const deepening = explore(systemOf(graph), 'deepening');
         expect(deepening.measures).toMatchObject({ unique, depth: unique === 0 ? 0 : depth });
-        expect(stepsOf(deepening)).toEqual(broken);
+        expect(stepsOf(deepening)).toEqual(violations);
         for (const explorer of [breadth, deep, deepening]) {
-          expect(Object.keys(stepsOf(explorer)).toSorted()).toEqual(Object.keys(broken).toSorted());
+          expect(Object.keys(stepsOf(explorer)).toSorted()).toEqual(Object.keys(violations).toSorted());
           expect(explorer.reached).toEqual(reached);
-          expect(explorer.ending?.kind).toBe(Object.keys(broken).length > 0 ? 'violated' : 'exhausted');
+          expect(explorer.ending?.kind).toBe(Object.keys(violations).length > 0 ? 'violated' : 'exhausted');
         }
       }),
       { seed: 42, numRuns: 500 },
     );
   });
 
-  it('tell paths that lead to the breach', () => {
+  it('report paths that lead to the violation', () => {
     fc.assert(
-      fc.property(drawnGraph, fc.constantFrom('breadth_first', 'depth_first', 'deepening'), (graph, order) => {
+      fc.property(arbitraryGraph, fc.constantFrom('breadth_first', 'depth_first', 'deepening'), (graph, order) => {
         const system = systemOf(graph);
-        const explorer = explored(system, order === 'deepening' ? order : { order });
+        const explorer = explore(system, order === 'deepening' ? order : { order });
         for (const { property, actions } of explorer.findings) {
           const states = pathOf(system, actions, false).map(({ words }) => words[0]!);
-          expect(brokenAtEnd(graph, property, states)).toBe(true);
+          expect(endsInViolation(graph, property, states)).toBe(true);
         }
       }),
       { seed: 42, numRuns: 300 },
     );
   });
 
-  it('stop at a breach, breadth-first and by deepening by a shortest path', () => {
+  it('stop at a violation, with a shortest path for breadth-first and iterative deepening', () => {
     fc.assert(
-      fc.property(drawnGraph, (graph) => {
-        const { broken } = searchGraph(graph);
+      fc.property(arbitraryGraph, (graph) => {
+        const { violations } = searchGraph(graph);
         const options = { ...STANDARD_EXPLORATION, goesOnAfterViolation: false };
         for (const explorer of [
           new Exploration(systemOf(graph), options),
@@ -169,8 +169,8 @@ describe('breadth-first, depth-first and iterative deepening', () => {
           explorer.run(stepBudget(GENERATED_MAX));
           const [finding] = explorer.findings;
           expect(explorer.ending?.kind).toBe(finding === undefined ? 'exhausted' : 'violated');
-          if (finding === undefined) expect(broken).toEqual({});
-          else expect(finding.actions.length - 1).toBe(broken[finding.property]);
+          if (finding === undefined) expect(violations).toEqual({});
+          else expect(finding.actions.length - 1).toBe(violations[finding.property]);
         }
       }),
       { seed: 42, numRuns: 300 },
@@ -178,7 +178,7 @@ describe('breadth-first, depth-first and iterative deepening', () => {
   });
 });
 
-function brokenAtEnd({ bad, badStep, edges, mayEnd }: Graph, property: string, states: readonly number[]): boolean {
+function endsInViolation({ bad, badStep, edges, mayEnd }: Graph, property: string, states: readonly number[]): boolean {
   const last = states.at(-1)!;
   if (property === 'good') return bad.includes(last);
   if (property === 'good step') return states.at(-2) === badStep[0] && last === badStep[1];
@@ -195,53 +195,59 @@ describe('reference models', () => {
     ['kafka_isr', { replicas: 2, log_size: 1 }],
   ];
 
-  it.each(MODELS)('are the same in every order, with fingerprints and without: %s %o', (name, settings) => {
-    const build = (): TransitionSystem => {
-      const model = modelNamed(name);
-      return model.build({ ...standardSettings(model.settings), ...settings });
-    };
-    const breadth = explored(build(), {});
-    const { unique, generated, depth } = breadth.measures;
-    for (const isExact of [false, true])
-      for (const order of ['breadth_first', 'depth_first'] as const) {
-        const other = explored(build(), { order, isExact });
-        expect(other.measures).toMatchObject({ unique, generated, frontier: 0 });
-        expect(Object.keys(stepsOf(other)).toSorted()).toEqual(Object.keys(stepsOf(breadth)).toSorted());
-        if (order === 'breadth_first') expect(stepsOf(other)).toEqual(stepsOf(breadth));
-      }
-    const deepening = explored(build(), 'deepening');
-    expect(deepening.measures).toMatchObject({ unique, depth });
-    expect(stepsOf(deepening)).toEqual(stepsOf(breadth));
-  });
+  it.each(MODELS)(
+    'give the same results in every search order, with fingerprints or exact states: %s %o',
+    (name, settings) => {
+      const build = (): TransitionSystem => {
+        const model = modelNamed(name);
+        return model.build({ ...standardSettings(model.settings), ...settings });
+      };
+      const breadth = explore(build(), {});
+      const { unique, generated, depth } = breadth.measures;
+      for (const isExact of [false, true])
+        for (const order of ['breadth_first', 'depth_first'] as const) {
+          const other = explore(build(), { order, isExact });
+          expect(other.measures).toMatchObject({ unique, generated, frontier: 0 });
+          expect(Object.keys(stepsOf(other)).toSorted()).toEqual(Object.keys(stepsOf(breadth)).toSorted());
+          if (order === 'breadth_first') expect(stepsOf(other)).toEqual(stepsOf(breadth));
+        }
+      const deepening = explore(build(), 'deepening');
+      expect(deepening.measures).toMatchObject({ unique, depth });
+      expect(stepsOf(deepening)).toEqual(stepsOf(breadth));
+    },
+  );
 });
 
-describe('bounds', () => {
+describe('limits', () => {
   const build = (): TransitionSystem => {
     const model = modelNamed('two_phase_commit');
     return model.build({ ...standardSettings(model.settings), rms: 6 });
   };
 
-  it.each(['breadth_first', 'depth_first'] as const)('end the search and say so, with what is left (%s)', (order) => {
-    const states = explored(build(), { order, statesMax: 2000 });
-    expect(states.ending).toEqual({ kind: 'stopped', reason: 'the limit of 2000 states was reached' });
-    expect(states.measures.frontier).toBeGreaterThan(0);
-    expect(states.measures.unique).toBeGreaterThanOrEqual(2000);
-    const bytes = explored(build(), { order, bytesMax: 500_000 });
-    expect(bytes.ending).toEqual({ kind: 'stopped', reason: 'the limit of 500000 bytes was reached' });
-    const depth = explored(build(), { order, depthMax: 5 });
-    expect(depth.ending).toEqual({ kind: 'stopped', reason: 'the limit of depth 5 was reached' });
-    expect(depth.measures.depth).toBe(5);
-  });
+  it.each(['stop the search and report the limit and the remaining frontier (%s)', 'depth_first'] as const)(
+    'end the search and say so, with what is left (%s)',
+    (order) => {
+      const states = explore(build(), { order, statesMax: 2000 });
+      expect(states.ending).toEqual({ kind: 'stopped', reason: 'the limit of 2000 states was reached' });
+      expect(states.measures.frontier).toBeGreaterThan(0);
+      expect(states.measures.unique).toBeGreaterThanOrEqual(2000);
+      const bytes = explore(build(), { order, bytesMax: 500_000 });
+      expect(bytes.ending).toEqual({ kind: 'stopped', reason: 'the limit of 500000 bytes was reached' });
+      const depth = explore(build(), { order, depthMax: 5 });
+      expect(depth.ending).toEqual({ kind: 'stopped', reason: 'the limit of depth 5 was reached' });
+      expect(depth.measures.depth).toBe(5);
+    },
+  );
 
-  it('of depth leave breadth-first what a full search has up to there', () => {
-    // The depth of 2PC with 6 managers is 20; no path of 20 states leads on.
-    const full = explored(build(), {});
+  it('a depth limit equal to the diameter keeps all states in breadth-first search', () => {
+    // 2PC with 6 resource managers has depth 20, so a limit of 20 excludes no state.
+    const full = explore(build(), {});
     const { depth } = full.measures;
-    expect(explored(build(), { depthMax: depth }).measures.unique).toBe(full.measures.unique);
-    expect(explored(build(), { depthMax: depth - 1 }).measures.unique).toBeLessThan(full.measures.unique);
+    expect(explore(build(), { depthMax: depth }).measures.unique).toBe(full.measures.unique);
+    expect(explore(build(), { depthMax: depth - 1 }).measures.unique).toBeLessThan(full.measures.unique);
   });
 
-  it('end iterative deepening too', () => {
+  it('also stop iterative deepening', () => {
     const system = build();
     const options = { ...STANDARD_EXPLORATION, statesMax: 500 };
     const states = new IterativeDeepening(system, options);
@@ -253,23 +259,23 @@ describe('bounds', () => {
     const depth = new IterativeDeepening(system, { ...STANDARD_EXPLORATION, depthMax: 5 });
     depth.run(stepBudget(GENERATED_MAX));
     expect(depth.ending).toEqual({ kind: 'stopped', reason: 'the limit of depth 5 was reached' });
-    expect(depth.measures.unique).toBe(explored(build(), { depthMax: 5 }).measures.unique);
+    expect(depth.measures.unique).toBe(explore(build(), { depthMax: 5 }).measures.unique);
   });
 
-  it('of the budget pause the search: run again, it ends as if it had not been', () => {
+  it('an exhausted budget pauses the search, and resuming gives the same result', () => {
     for (const make of [
       () => new Exploration(build(), STANDARD_EXPLORATION),
       () => new Exploration(build(), { ...STANDARD_EXPLORATION, order: 'depth_first' }),
       () => new IterativeDeepening(build(), { ...STANDARD_EXPLORATION, depthMax: 8 }),
     ]) {
       const paused = make();
-      const straight = make();
+      const uninterrupted = make();
       let runs = 1;
       while (!paused.run(stepBudget(5000))) runs += 1;
-      straight.run(stepBudget(GENERATED_MAX));
+      uninterrupted.run(stepBudget(GENERATED_MAX));
       expect(runs).toBeGreaterThan(2);
-      expect(paused.measures).toEqual(straight.measures);
-      expect(paused.ending).toEqual(straight.ending);
+      expect(paused.measures).toEqual(uninterrupted.measures);
+      expect(paused.ending).toEqual(uninterrupted.ending);
     }
   });
 });
@@ -278,17 +284,17 @@ const PROCESSES = 3;
 const LOCAL = 4;
 const GLOBAL = 3;
 
-/** By local state and shared state, what a process may make of them. */
+/** The transitions of a process, indexed by its local state and the shared state. */
 type Rules = readonly (readonly (readonly [local: number, shared: number])[])[];
 
-const drawnRules: fc.Arbitrary<Rules> = fc.array(
+const arbitraryRules: fc.Arbitrary<Rules> = fc.array(
   fc.array(fc.tuple(fc.nat({ max: LOCAL - 1 }), fc.nat({ max: GLOBAL - 1 })), { maxLength: 2 }),
   { minLength: LOCAL * GLOBAL, maxLength: LOCAL * GLOBAL },
 );
 
-/** Alike processes beside a shared state: states that differ in the order of processes are one orbit. */
-function alikeProcesses(rules: Rules): TransitionSystem {
-  const text = { statement: 'drawn' };
+/** Identical processes with a shared variable. States that differ only in process order form one orbit. */
+function symmetricProcesses(rules: Rules): TransitionSystem {
+  const text = { statement: 'generated' };
   const locals = (words: Int32Array, at: number): Int32Array => words.subarray(at, at + PROCESSES);
   return {
     width: PROCESSES + 1,
@@ -326,7 +332,7 @@ function alikeProcesses(rules: Rules): TransitionSystem {
           return words[at + process] !== 2 || next[nextAt + process] !== 0;
         },
       },
-      { ...text, kind: 'deadlock_free', name: 'goes on', mayEnd: (words, at) => words[at + PROCESSES] !== 1 },
+      { ...text, kind: 'deadlock_free', name: 'no deadlock', mayEnd: (words, at) => words[at + PROCESSES] !== 1 },
       {
         ...text,
         kind: 'sometimes',
@@ -340,16 +346,16 @@ function alikeProcesses(rules: Rules): TransitionSystem {
 }
 
 describe('symmetry', () => {
-  it('leaves verdicts and shortest lengths as they are, and the paths told are real', () => {
+  it('preserves verdicts and shortest lengths, and reports real paths', () => {
     let merged = 0;
     fc.assert(
-      fc.property(drawnRules, (rules) => {
-        const system = alikeProcesses(rules);
-        const all = explored(system, { usesSymmetry: false });
-        const orbits = explored(system, { usesSymmetry: true });
+      fc.property(arbitraryRules, (rules) => {
+        const system = symmetricProcesses(rules);
+        const all = explore(system, { usesSymmetry: false });
+        const orbits = explore(system, { usesSymmetry: true });
         expect(stepsOf(orbits)).toEqual(stepsOf(all));
         expect(orbits.reached).toEqual(all.reached);
-        expect(stepsOf(explored(system, 'deepening'))).toEqual(stepsOf(all));
+        expect(stepsOf(explore(system, 'deepening'))).toEqual(stepsOf(all));
         merged += all.measures.unique - orbits.measures.unique;
         for (const { property, actions } of orbits.findings) {
           const path = pathOf(system, actions, true);
@@ -358,7 +364,7 @@ describe('symmetry', () => {
             const index = successors.actions.subarray(0, successors.count).indexOf(action);
             expect([...successors.words.subarray(index * 4, (index + 1) * 4)]).toEqual([...words]);
           }
-          expect([property, isBrokenBy(system, property, path)]).toEqual([property, true]);
+          expect([property, isViolatedBy(system, property, path)]).toEqual([property, true]);
         }
       }),
       { seed: 42, numRuns: 300 },
@@ -367,7 +373,7 @@ describe('symmetry', () => {
   });
 });
 
-function isBrokenBy(system: TransitionSystem, name: string, path: ReturnType<typeof pathOf>): boolean {
+function isViolatedBy(system: TransitionSystem, name: string, path: ReturnType<typeof pathOf>): boolean {
   const property = system.properties.find((each) => each.name === name)!;
   const { action, words } = path.at(-1)!;
   if (property.kind === 'always') return !property.holds(words, 0);

@@ -6,33 +6,36 @@ import { GrowingWords } from './growing-words.ts';
 const WIDTH = 2;
 
 describe('the frontier', () => {
-  it.each(['first', 'last'] as const)('gives what came %s, as an array does, over many chunks', (end) => {
-    const frontier = new Frontier(WIDTH);
-    const rows: number[] = [];
-    let strangers = 0;
-    const draw = createPrng(42);
-    let next = 1;
-    let most = 0;
-    for (let phase = 0; phase < 30; phase++) {
-      const pushes = draw.nextInt(6000);
-      for (let push = 0; push < pushes; push++) {
-        frontier.push(new Int32Array([0, next, -next]), 1);
-        rows.push(next++);
+  it.each(['returns the %s row like an array, across many chunks', 'last'] as const)(
+    'gives what came %s, as an array does, over many chunks',
+    (end) => {
+      const frontier = new Frontier(WIDTH);
+      const rows: number[] = [];
+      let mismatches = 0;
+      const rng = createPrng(42);
+      let next = 1;
+      let peak = 0;
+      for (let phase = 0; phase < 30; phase++) {
+        const pushes = rng.nextInt(6000);
+        for (let push = 0; push < pushes; push++) {
+          frontier.push(new Int32Array([0, next, -next]), 1);
+          rows.push(next++);
+        }
+        peak = Math.max(peak, rows.length);
+        for (let takes = rng.nextInt(Math.min(4500, rows.length + 1)); takes > 0; takes--) {
+          const row = (end === 'first' ? rows.shift() : rows.pop()) as number;
+          if (end === 'first') frontier.takeFirst();
+          else frontier.takeLast();
+          const isExpected = frontier.words[frontier.at] === row && frontier.words[frontier.at + 1] === -row;
+          if (!isExpected || frontier.count !== rows.length) mismatches += 1;
+        }
       }
-      most = Math.max(most, rows.length);
-      for (let takes = draw.nextInt(Math.min(4500, rows.length + 1)); takes > 0; takes--) {
-        const row = (end === 'first' ? rows.shift() : rows.pop()) as number;
-        if (end === 'first') frontier.takeFirst();
-        else frontier.takeLast();
-        const isExpected = frontier.words[frontier.at] === row && frontier.words[frontier.at + 1] === -row;
-        if (!isExpected || frontier.count !== rows.length) strangers += 1;
-      }
-    }
-    expect(strangers).toBe(0);
-    expect(most).toBeGreaterThan(3 * 4096);
-  });
+      expect(mismatches).toBe(0);
+      expect(peak).toBeGreaterThan(3 * 4096);
+    },
+  );
 
-  it('keeps the row taken last while others are pushed in its place', () => {
+  it('keeps the popped row valid after a push reuses its slot', () => {
     const frontier = new Frontier(1);
     frontier.push(new Int32Array([1]), 0);
     frontier.takeLast();
@@ -40,7 +43,7 @@ describe('the frontier', () => {
     expect(frontier.words[frontier.at]).toBe(1);
   });
 
-  it('lets chunks go that were read', () => {
+  it('releases consumed chunks', () => {
     const frontier = new Frontier(1);
     for (let row = 0; row < 100_000; row++) frontier.push(new Int32Array([row]), 0);
     const full = frontier.bytes;
@@ -49,8 +52,8 @@ describe('the frontier', () => {
   });
 });
 
-describe('growing words', () => {
-  it('hold what was pushed, over many chunks', () => {
+describe('a chunked word array', () => {
+  it('stores pushed words across many chunks', () => {
     const words = new GrowingWords();
     const count = 200_000;
     for (let word = 0; word < count; word++) words.push(word * 3 - 7);

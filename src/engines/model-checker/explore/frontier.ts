@@ -1,20 +1,20 @@
 /**
- * States that were reached and are not yet explored, as rows in chunks: taken from the front (breadth-first; a chunk
- * that was read is let go) or from the back (depth-first; one chunk is kept for what comes next).
+ * The states that are discovered but not yet explored, stored as rows in chunks. Works as a queue (breadth-first;
+ * consumed chunks are released) or as a stack (depth-first; one spare chunk is kept).
  */
 import type { ByteReader, ByteWriter } from './saved-bytes.ts';
 
 const ROWS_PER_CHUNK = 1 << 12;
 
 export class Frontier {
-  /** Where the row that was taken last stands. */
+  /** The array and offset of the most recently taken row. */
   words: Int32Array = new Int32Array(0);
   at = 0;
   count = 0;
 
   private readonly width: number;
   private readonly copy: Int32Array;
-  /** From `first` on; what lies before was let go. */
+  /** Live chunks only; consumed chunks have been released. */
   private chunks: Int32Array[] = [];
   private firstRow = 0;
   private endRow = 0;
@@ -39,7 +39,7 @@ export class Frontier {
     this.count += 1;
   }
 
-  /** The row that came first; it stays valid until the next call. */
+  /** Dequeues the oldest row, which stays valid until the next call. */
   takeFirst(): void {
     if (this.firstRow === ROWS_PER_CHUNK) {
       this.chunks.shift();
@@ -52,7 +52,7 @@ export class Frontier {
     this.count -= 1;
   }
 
-  /** A copy of the row that came last. */
+  /** A copy of the newest row. */
   get last(): Int32Array {
     const row = this.endRow - 1;
     const from = (row % ROWS_PER_CHUNK) * this.width;
@@ -77,7 +77,7 @@ export class Frontier {
     }
   }
 
-  /** The row that came last; it is copied, because what is pushed next takes its place. */
+  /** Pops the newest row. The row is copied, because the next push overwrites its slot. */
   takeLast(): void {
     this.endRow -= 1;
     const chunkIndex = Math.floor(this.endRow / ROWS_PER_CHUNK);

@@ -1,5 +1,5 @@
 /**
- * Words that grow at one end without ever being copied: one number a state, for tens of millions of states.
+ * An append-only array of 32-bit words that grows in chunks, so it never copies. Sized for tens of millions of states.
  */
 import type { ByteReader, ByteWriter } from './saved-bytes.ts';
 
@@ -29,7 +29,7 @@ export class GrowingWords {
     return (this.chunks[index >>> CHUNK_BITS] as Int32Array)[index & (CHUNK - 1)] as number;
   }
 
-  /** By differences, which are small where neighbours are alike. */
+  /** Uses delta encoding, because neighboring words are often close. */
   save(into: ByteWriter): void {
     into.number(this.length);
     let before = 0;

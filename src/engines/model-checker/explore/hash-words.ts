@@ -1,7 +1,7 @@
 /**
- * Two 32-bit lanes over a row of words: multiply-xorshift steps with different odd constants (each step of a lane is a
- * bijection, so rows that differ in one word never meet in a lane before the end), then the finaliser of MurmurHash3
- * (A. Appleby, public domain) crossed between the lanes.
+ * Hashes a row of words into two 32-bit lanes. Each lane uses multiply-xorshift steps with its own odd constant; every
+ * step is a bijection, so rows that differ in one word cannot collide in a lane before finalization. The MurmurHash3
+ * finalizer (A. Appleby, public domain) then mixes the two lanes.
  */
 export function hashWords(words: Int32Array, at: number, width: number, lanes: Int32Array): void {
   let a = 0x2545f491 ^ width;

@@ -1,8 +1,8 @@
 /**
- * Depth-first with a limit that grows by one state at a time (R. Korf, "Depth-First Iterative-Deepening", Artificial
- * Intelligence 27, 1985): shortest paths as in breadth-first search, while only the states on the way are held besides
- * what is remembered. Within a round a state is explored again when it is reached by a shorter path. Every round counts
- * towards `generated`.
+ * Depth-first search with a depth limit that grows by one per round (R. Korf, "Depth-First Iterative-Deepening",
+ * Artificial Intelligence 27, 1985). Finds shortest paths like breadth-first search, but stores only the current path
+ * and a depth per fingerprint. Within a round, a state is explored again if it is reached by a shorter path. Every
+ * round counts toward `generated`.
  */
 import type { SearchRequest } from '../check-request.ts';
 import type { TransitionSystem } from '../transition-system.ts';
@@ -14,7 +14,7 @@ type DeepeningOptions = Pick<
   'usesSymmetry' | 'statesMax' | 'depthMax' | 'bytesMax' | 'goesOnAfterViolation'
 >;
 
-/** A state on the way, with the successors that were not yet taken. */
+/** A state on the current path, with its remaining successors. */
 interface Frame {
   readonly words: Int32Array;
   readonly rows: Int32Array;
@@ -22,9 +22,9 @@ interface Frame {
   next: number;
 }
 
-const FRAMES_PER_LOOK = 256;
+const FRAMES_PER_BATCH = 256;
 
-/** Places are the actions from the initial state on. */
+/** A location is the list of actions from the initial state. */
 export class IterativeDeepening extends Explorer<readonly number[]> {
   private readonly options: DeepeningOptions;
   private readonly lanes = new Int32Array(2);
@@ -34,10 +34,10 @@ export class IterativeDeepening extends Explorer<readonly number[]> {
   private depths = new Map<number, number>();
   private limit = 0;
   /**
-   * States whose shortest path so far has the length of the limit: not explored in this round. Before the first there
-   * are some.
+   * The number of states at the depth limit, which this round does not explore. Starts at 1 so that the first round
+   * runs.
    */
-  private cut = 1;
+  private statesAtLimit = 1;
   private unique = 0;
 
   constructor(system: TransitionSystem, options: DeepeningOptions) {
@@ -46,9 +46,9 @@ export class IterativeDeepening extends Explorer<readonly number[]> {
   }
 
   get measures(): Measures {
-    const { unique, generated, limit, stack, cut } = this;
+    const { unique, generated, limit, stack, statesAtLimit } = this;
     const bytes = this.depths.size * BYTES_PER_ENTRY + (this.system.tableBytes?.() ?? 0);
-    const frontier = stack.length + cut;
+    const frontier = stack.length + statesAtLimit;
     const depth = frontier === 0 ? limit - 1 : limit;
     return {
       unique,
@@ -70,11 +70,11 @@ export class IterativeDeepening extends Explorer<readonly number[]> {
 
   protected advance(): void {
     const { bytesMax } = this.options;
-    for (let some = 0; some < FRAMES_PER_LOOK && this.ending === undefined; some++) this.goOn();
+    for (let index = 0; index < FRAMES_PER_BATCH && this.ending === undefined; index++) this.step();
     if (this.ending === undefined && this.measures.bytes >= bytesMax) this.stopAt(`${bytesMax} bytes`);
   }
 
-  private goOn(): void {
+  private step(): void {
     const frame = this.stack.at(-1);
     if (frame === undefined) this.nextRound();
     else if (frame.next < frame.actions.length) this.descend(frame);
@@ -87,12 +87,12 @@ export class IterativeDeepening extends Explorer<readonly number[]> {
 
   private nextRound(): void {
     const { statesMax, depthMax } = this.options;
-    if (this.cut === 0) this.end();
+    if (this.statesAtLimit === 0) this.end();
     else if (this.limit >= depthMax) this.stopAt(`depth ${depthMax}`);
     else if (this.unique >= statesMax) this.stopAt(`${statesMax} states`);
     if (this.ending !== undefined) return;
     this.limit += 1;
-    this.cut = 0;
+    this.statesAtLimit = 0;
     this.depths = new Map();
     this.unique = 0;
     this.push(undefined);
@@ -104,28 +104,28 @@ export class IterativeDeepening extends Explorer<readonly number[]> {
     const words = frame.rows.slice(index * width, (index + 1) * width);
     const action = frame.actions[index] as number;
     if (this.system.isWithinBoundary?.(words, 0) === false) return;
-    if (this.judge.judgesSteps && frame.words.length > 0)
-      this.judge.step(frame.words, 0, action, words, 0, [...this.path]);
+    if (this.checker.checksSteps && frame.words.length > 0)
+      this.checker.checkStep(frame.words, 0, action, words, 0, [...this.path]);
     if (this.options.usesSymmetry) this.system.canonicalise?.(words, 0);
-    if (!this.isWorthwhile(words)) return;
+    if (!this.recordVisit(words)) return;
     this.path.push(action);
-    this.judge.state(words, 0, [...this.path]);
+    this.checker.checkState(words, 0, [...this.path]);
     if (this.stack.length < this.limit) this.push(words);
     else {
-      this.cut += 1;
+      this.statesAtLimit += 1;
       this.path.pop();
     }
   }
 
-  /** New in this round, or reached by a shorter path. */
-  private isWorthwhile(words: Int32Array): boolean {
+  /** Records a visit. Returns whether the state is new in this round or was reached by a shorter path. */
+  private recordVisit(words: Int32Array): boolean {
     hashWords(words, 0, words.length, this.lanes);
     const key = (this.lanes[0] as number) * 2 ** 21 + ((this.lanes[1] as number) >>> 11);
     const depth = this.stack.length;
-    const known = this.depths.get(key);
-    if (known !== undefined && known <= depth) return false;
-    if (known === undefined) this.unique += 1;
-    else if (known === this.limit) this.cut -= 1;
+    const previousDepth = this.depths.get(key);
+    if (previousDepth !== undefined && previousDepth <= depth) return false;
+    if (previousDepth === undefined) this.unique += 1;
+    else if (previousDepth === this.limit) this.statesAtLimit -= 1;
     this.depths.set(key, depth);
     return true;
   }
@@ -137,7 +137,7 @@ export class IterativeDeepening extends Explorer<readonly number[]> {
     else system.expand(words, 0, successors);
     const { count, width } = successors;
     this.generated += count;
-    if (count === 0 && words !== undefined) this.judge.deadlock(words, 0, [...this.path]);
+    if (count === 0 && words !== undefined) this.checker.checkDeadlock(words, 0, [...this.path]);
     this.stack.push({
       words: words ?? new Int32Array(0),
       rows: successors.words.slice(0, count * width),
@@ -147,7 +147,7 @@ export class IterativeDeepening extends Explorer<readonly number[]> {
   }
 }
 
-/** A number to a number in a Map of V8, roughly. */
+/** Approximate size of a number-to-number Map entry in V8. */
 const BYTES_PER_ENTRY = 40;
-/** The keys have 53 bits. */
+/** Map keys keep 53 of the 64 fingerprint bits. */
 const LOST_BITS = 11;

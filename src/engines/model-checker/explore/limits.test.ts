@@ -1,4 +1,4 @@
-/** Large searches: the memory that limits rely on is counted truthfully, and a checkpoint loses nothing. */
+/** Large searches: memory accounting is accurate, and checkpoints lose nothing. */
 import { describe, expect, test } from 'vitest';
 import { stepBudget } from '../../../kernel/budget.ts';
 import type { TransitionSystem } from '../transition-system.ts';
@@ -49,7 +49,7 @@ describe.each([
 ] as const)('%o', (kind) => {
   const options = { ...STANDARD_EXPLORATION, ...kind };
 
-  test('the reported memory is what the search has allocated, but for small scratch buffers', () => {
+  test('reports the allocated memory, except for small scratch buffers', () => {
     const search = new Exploration(tree(17), options);
     for (const steps of [1000, 100_000]) {
       search.run(stepBudget(steps));
@@ -72,7 +72,7 @@ describe.each([
     expect(search.measures).toMatchObject({ unique: 2 ** 15 - 1, generated: 2 ** 16 - 2, depth: 15, frontier: 0 });
   });
 
-  test.each([{ statesMax: 1000 }, { bytesMax: 1000 }, { depthMax: 5 }])('%o ends it as stopped', (limit) => {
+  test.each([{ statesMax: 1000 }, { bytesMax: 1000 }, { depthMax: 5 }])('%o stops the search', (limit) => {
     const search = new Exploration(tree(13), { ...options, ...limit });
     search.run(stepBudget(1e6));
     expect(search.ending?.kind).toBe('stopped');
@@ -86,7 +86,7 @@ test('iterative deepening reports the states at its depth limit as unexplored', 
   expect(search.measures).toMatchObject({ unique: 31, frontier: 16, depth: 5 });
 });
 
-test('an exact set finds each state under its number, also after it has grown', () => {
+test('an exact set finds the id of each state after resizing', () => {
   const set = new ExactSet(2);
   const states = Array.from({ length: 10_000 }, (_, index) => Int32Array.of(index % 100, Math.floor(index / 100)));
   for (const state of states) set.insert(state, 0);

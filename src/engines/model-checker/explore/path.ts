@@ -1,21 +1,20 @@
 /**
- * Paths rebuilt from actions. Under symmetry the explorer keeps one state of each orbit, and the recorded actions lead
- * through those: the path that is told is made concrete by choosing, in each concrete state, the action whose result
- * has the recorded representative. So every step told is one that the system can really take (unlike TLC's under
- * SYMMETRY, tlaplus issue 816).
+ * Reconstructs paths from actions. Under symmetry reduction, the recorded actions run through orbit representatives.
+ * The path is made concrete by choosing, in each concrete state, the action whose successor has the recorded
+ * representative. Every reported step is therefore a real transition (unlike in TLC with SYMMETRY, tlaplus issue 816).
  */
 import { InvariantError, invariant } from '../../../kernel/invariant.ts';
 import { Successors } from '../successors.ts';
 import type { ActionDescription, TransitionSystem } from '../transition-system.ts';
 
 export interface PathStep {
-  /** The code of the action; of the first step, the number of the initial state. */
+  /** The action code; for the first step, the index of the initial state. */
   readonly action: number;
-  /** The state that it leads to. */
+  /** The resulting state. */
   readonly words: Int32Array;
 }
 
-/** The states along recorded actions; the first action is the number of an initial state. */
+/** The states along the recorded actions. The first action is the index of an initial state. */
 export function pathOf(system: TransitionSystem, actions: readonly number[], usesSymmetry: boolean): PathStep[] {
   const canonical = canonicalPath(system, actions, usesSymmetry);
   if (!usesSymmetry || system.canonicalise === undefined) return canonical;
@@ -49,7 +48,7 @@ function concreteStep(system: TransitionSystem, before: PathStep | undefined, re
   throw new InvariantError('symmetry does not commute with the actions of the system');
 }
 
-/** Each step in the words of the system. */
+/** Describes each step of a path. */
 export function describedSteps(system: TransitionSystem, path: readonly PathStep[]): ActionDescription[] {
   return path.slice(1).map(({ action }, index) => {
     return system.describeAction(path[index]?.words as Int32Array, 0, action);

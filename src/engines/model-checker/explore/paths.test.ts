@@ -1,6 +1,4 @@
-/**
- * Paths of random walks and of depth-first searches, and what is left of them when they are shortened.
- */
+/** Counterexamples from random walks and depth-first searches, before and after shrinking. */
 import { describe, expect, it } from 'vitest';
 import { stepBudget } from '../../../kernel/budget.ts';
 import { type SettingValue, standardSettings } from '../../protocols/settings.ts';
@@ -19,9 +17,9 @@ function build(name: string, settings: Readonly<Record<string, SettingValue>>): 
   return model.build({ ...standardSettings(model.settings), ...settings });
 }
 
-function walked(system: TransitionSystem, options: Partial<RandomWalkOptions>): RandomWalk {
-  const standard = { seed: 1, walks: 200, depthMax: 100, bytesMax: 1e9, goesOnAfterViolation: false };
-  const walk = new RandomWalk(system, { ...standard, ...options });
+function runWalks(system: TransitionSystem, options: Partial<RandomWalkOptions>): RandomWalk {
+  const defaults = { seed: 1, walks: 200, depthMax: 100, bytesMax: 1e9, goesOnAfterViolation: false };
+  const walk = new RandomWalk(system, { ...defaults, ...options });
   expect(walk.run(stepBudget(STEPS_MAX))).toBe(true);
   return walk;
 }
@@ -31,75 +29,75 @@ function textsOf(system: TransitionSystem, { actions }: Finding): readonly strin
   return path.slice(1).map(({ action }, at) => system.describeAction(path[at]!.words, 0, action).text);
 }
 
-function isBrokenAtEnd(system: TransitionSystem, { property, actions }: Finding): boolean {
+function endsInViolation(system: TransitionSystem, { property, actions }: Finding): boolean {
   const last = pathOf(system, actions, false).at(-1)!;
-  const found = system.properties.find(({ name }) => name === property)!;
-  return found.kind === 'always' && !found.holds(last.words, 0);
+  const invariant = system.properties.find(({ name }) => name === property)!;
+  return invariant.kind === 'always' && !invariant.holds(last.words, 0);
 }
 
 describe('random walks', () => {
   const system = (): TransitionSystem => build('two_phase_commit', { rms: 3, mistake: 'commit_on_majority' });
 
-  it('go the same ways with the same seed, and others with another', () => {
+  it('are deterministic for a seed and differ between seeds', () => {
     const [one, same, other] = [7, 7, 8].map((seed) =>
-      walked(system(), { seed, walks: 20, goesOnAfterViolation: true }),
+      runWalks(system(), { seed, walks: 20, goesOnAfterViolation: true }),
     );
     expect(same!.measures).toEqual(one!.measures);
     expect(same!.findings).toEqual(one!.findings);
     expect(other!.measures).not.toEqual(one!.measures);
   });
 
-  it('find a breach by a path that the system can take', () => {
-    const walk = walked(system(), {});
+  it('find a violation along a real path', () => {
+    const walk = runWalks(system(), {});
     expect(walk.ending).toEqual({ kind: 'violated' });
     const [finding] = walk.findings;
     expect(finding).toMatchObject({ property: 'TCConsistent', isShortest: false });
-    expect(isBrokenAtEnd(system(), finding!)).toBe(true);
+    expect(endsInViolation(system(), finding!)).toBe(true);
   });
 
-  it('show nothing of the paths that they did not take, and say so', () => {
-    const walk = walked(build('two_phase_commit', { rms: 3 }), { walks: 50 });
+  it('report that unexplored paths remain', () => {
+    const walk = runWalks(build('two_phase_commit', { rms: 3 }), { walks: 50 });
     expect(walk.ending).toEqual({
       kind: 'stopped',
-      reason: '50 random walks were made; walks say nothing about paths they did not take',
+      reason: 'stopped after 50 random walks, which do not cover all paths',
     });
     expect(walk.findings).toEqual([]);
     expect(walk.measures.unique).toBeLessThanOrEqual(288);
   });
 
-  it('stay within their length', () => {
-    expect(walked(build('ping_pong', {}), { walks: 5, depthMax: 12 }).measures.depth).toBeLessThanOrEqual(12);
+  it('respect the depth limit', () => {
+    expect(runWalks(build('ping_pong', {}), { walks: 5, depthMax: 12 }).measures.depth).toBeLessThanOrEqual(12);
   });
 });
 
-describe('a path that is not a shortest one', () => {
+describe('a non-shortest counterexample', () => {
   const CASES = [
     { name: 'two_phase_commit', settings: { rms: 3, mistake: 'commit_on_majority' } },
     { name: 'static_raft', settings: { symmetry: 'none', max_term: 2, mistake: 'vote_without_log_check' } },
     { name: 'kafka_isr', settings: { variant: 'truncate_to_hw', replicas: 2 } },
   ] as const;
 
-  it.each(CASES)('is shortened until no step can be left out: $name', ({ name, settings }) => {
+  it.each(CASES)('shrinks until no step can be removed: $name', ({ name, settings }) => {
     const system = build(name, settings);
     const options = { ...STANDARD_EXPLORATION, order: 'depth_first', usesSymmetry: false } as const;
     const search = new Exploration(system, options);
     search.run(stepBudget(STEPS_MAX));
     const [long] = search.findings;
     const short = shortenPath(system, long!);
-    expect(isBrokenAtEnd(system, short)).toBe(true);
+    expect(endsInViolation(system, short)).toBe(true);
     expect(short.actions.length).toBeLessThanOrEqual(long!.actions.length);
     expect(shortenPath(system, short)).toEqual(short);
     const breadth = new Exploration(system, { ...STANDARD_EXPLORATION, usesSymmetry: false });
     breadth.run(stepBudget(STEPS_MAX));
     const shortest = breadth.findings[0]!;
     expect(short.actions.length).toBeGreaterThanOrEqual(shortest.actions.length);
-    // What is shortest stays as it is.
+    // A shortest path is returned unchanged.
     expect(shortenPath(system, shortest)).toBe(shortest);
   });
 
-  it('loses what did not matter', () => {
+  it('shrinks to the relevant steps', () => {
     const system = build('two_phase_commit', { rms: 3, mistake: 'commit_on_majority' });
-    const walk = walked(system, { seed: 3 });
+    const walk = runWalks(system, { seed: 3 });
     const texts = textsOf(system, shortenPath(system, walk.findings[0]!));
     expect(texts.map((text) => text.replace(/rm \d/, 'an rm')).toSorted()).toEqual([
       'an rm chooses to abort',

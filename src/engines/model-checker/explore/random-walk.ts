@@ -1,6 +1,7 @@
 /**
- * Seeded random walks: from an initial state, a successor drawn again and again until there is none or the path is long
- * enough, then anew. It finds what lies deep in a space that cannot be explored, and never shows that anything holds.
+ * Seeded random walks (like TLC's simulation mode): starts in an initial state and picks random successors until a
+ * deadlock or the depth limit, then restarts. Finds deep bugs in state spaces too large to exhaust, but never proves a
+ * property.
  */
 import { createPrng, type Prng } from '../../../kernel/prng.ts';
 import type { SearchRequest } from '../check-request.ts';
@@ -13,11 +14,11 @@ export type RandomWalkOptions = Pick<
   'seed' | 'walks' | 'depthMax' | 'bytesMax' | 'goesOnAfterViolation'
 >;
 
-/** Places are the actions from the initial state on. */
+/** A location is the list of actions from the initial state. */
 export class RandomWalk extends Explorer<readonly number[]> {
   private readonly options: RandomWalkOptions;
-  private readonly draw: Prng;
-  private readonly met: FingerprintSet;
+  private readonly rng: Prng;
+  private readonly visited: FingerprintSet;
   private readonly state: Int32Array;
   private path: number[] = [];
   private walksDone = 0;
@@ -25,21 +26,21 @@ export class RandomWalk extends Explorer<readonly number[]> {
   constructor(system: TransitionSystem, options: RandomWalkOptions) {
     super(system, options);
     this.options = options;
-    this.draw = createPrng(options.seed);
-    this.met = new FingerprintSet(system.width);
+    this.rng = createPrng(options.seed);
+    this.visited = new FingerprintSet(system.width);
     this.state = new Int32Array(system.width);
   }
 
   get measures(): Measures {
-    const { met, generated, depth } = this;
-    const bytes = met.bytes + (this.system.tableBytes?.() ?? 0);
+    const { visited, generated, depth } = this;
+    const bytes = visited.bytes + (this.system.tableBytes?.() ?? 0);
     return {
-      unique: met.count,
+      unique: visited.count,
       generated,
       depth,
       frontier: 0,
       bytes,
-      expectedCollisions: expectedCollisions(met.count),
+      expectedCollisions: expectedCollisions(visited.count),
     };
   }
 
@@ -56,46 +57,46 @@ export class RandomWalk extends Explorer<readonly number[]> {
     while (this.take() && this.path.length < options.depthMax && !this.isDone) {
       successors.clear();
       system.expand(this.state, 0, successors);
-      if (successors.count === 0) this.judge.deadlock(this.state, 0, this.path);
+      if (successors.count === 0) this.checker.checkDeadlock(this.state, 0, this.path);
     }
     this.walksDone += 1;
     const isLast = this.walksDone >= options.walks;
-    if (this.isDone || (isLast && this.judge.breaches.length > 0)) this.end();
+    if (this.isDone || (isLast && this.checker.violations.length > 0)) this.end();
     else if (isLast) this.stopAfter(`${options.walks} random walks`);
-    else if (this.measures.bytes >= options.bytesMax) this.stopAfter(`the limit of ${options.bytesMax} bytes`);
+    else if (this.measures.bytes >= options.bytesMax) this.stopAfter(`reaching the limit of ${options.bytesMax} bytes`);
   }
 
-  private stopAfter(what: string): void {
-    const reason = `${what} were made; walks say nothing about paths they did not take`;
+  private stopAfter(limit: string): void {
+    const reason = `stopped after ${limit}, which do not cover all paths`;
     this.ending = { kind: 'stopped', reason };
   }
 
-  /** Takes one of the successors at random; false where there is none within the boundary. */
+  /** Moves to a random successor. Returns false if none is found within the boundary. */
   private take(): boolean {
-    const { successors, state, judge, path } = this;
+    const { successors, state, checker: judge, path } = this;
     const { count, width, words } = successors;
     this.generated += count;
-    const from = count === 0 ? -1 : this.drawn();
+    const from = count === 0 ? -1 : this.sampleSuccessor();
     if (from === -1) return false;
     const at = from * width;
     const action = successors.actions[from] as number;
-    if (judge.judgesSteps && path.length > 0) judge.step(state, 0, action, words, at, [...path]);
+    if (judge.checksSteps && path.length > 0) judge.checkStep(state, 0, action, words, at, [...path]);
     state.set(words.subarray(at, at + width));
     path.push(action);
     if (path.length > this.depth) this.depth = path.length;
-    if (this.met.insert(state, 0) !== -1) judge.state(state, 0, [...path]);
+    if (this.visited.insert(state, 0) !== -1) judge.checkState(state, 0, [...path]);
     return true;
   }
 
-  /** A successor within the boundary, drawn; a few draws that fail end the walk. */
-  private drawn(): number {
+  /** Samples a successor within the boundary. Returns -1 after too many rejected samples. */
+  private sampleSuccessor(): number {
     const { successors, system } = this;
-    for (let attempt = 0; attempt < DRAWS_MAX; attempt++) {
-      const index = this.draw.nextInt(successors.count);
+    for (let attempt = 0; attempt < SAMPLES_MAX; attempt++) {
+      const index = this.rng.nextInt(successors.count);
       if (system.isWithinBoundary?.(successors.words, index * successors.width) !== false) return index;
     }
     return -1;
   }
 }
 
-const DRAWS_MAX = 20;
+const SAMPLES_MAX = 20;

@@ -1,17 +1,17 @@
 /**
- * The results of an exploration as bytes, from which it can be resumed: numbers of seven bits a byte, least first, and
- * lanes of fingerprints as they are. What is written is read back in the same order.
+ * The binary encoding of checkpoints: little-endian base-128 varints, and fixed 32-bit fingerprint lanes. Values must
+ * be read in the order in which they were written.
  */
 import { fail } from '../../../kernel/failure.ts';
 
-const FIRST_BYTES = 1 << 16;
+const INITIAL_CAPACITY = 1 << 16;
 const NUMBER_BYTES_MAX = 8;
-const GROUP = 128;
+const VARINT_BASE = 128;
 
 export class ByteWriter {
-  /** Set once there was more than may be written; what comes then is dropped. */
+  /** Set when the size limit is exceeded. Later writes are dropped. */
   isFull = false;
-  private bytes = new Uint8Array(FIRST_BYTES);
+  private bytes = new Uint8Array(INITIAL_CAPACITY);
   private length = 0;
   private readonly bytesMax: number;
 
@@ -19,26 +19,27 @@ export class ByteWriter {
     this.bytesMax = bytesMax;
   }
 
-  /** All that was written; valid until more is. */
+  /** The bytes written so far; valid until the next write. */
   get written(): Uint8Array {
     return this.bytes.subarray(0, this.length);
   }
 
-  /** A whole number from 0. */
+  /** Writes a non-negative integer as a varint. */
   number(value: number): void {
     if (!this.hasRoom(NUMBER_BYTES_MAX)) return;
     let rest = value;
-    // Bits are for 32-bit numbers only.
-    for (; rest >= GROUP; rest = Math.floor(rest / GROUP)) this.bytes[this.length++] = (rest % GROUP) + GROUP;
+    // Uses division, because bitwise operators truncate to 32 bits.
+    for (; rest >= VARINT_BASE; rest = Math.floor(rest / VARINT_BASE))
+      this.bytes[this.length++] = (rest % VARINT_BASE) + VARINT_BASE;
     this.bytes[this.length++] = rest;
   }
 
-  /** A word: small ones of either sign are short. */
+  /** Writes a signed 32-bit word with zigzag encoding, so that small magnitudes are short. */
   word(value: number): void {
     this.number(((value << 1) ^ (value >> 31)) >>> 0);
   }
 
-  /** 32 bits as they are. */
+  /** Writes a fixed-width 32-bit value. */
   lane(value: number): void {
     if (!this.hasRoom(4)) return;
     const { bytes, length } = this;
@@ -49,7 +50,7 @@ export class ByteWriter {
     this.length += 4;
   }
 
-  /** Plain data. */
+  /** Writes plain data as length-prefixed JSON. */
   json(value: unknown): void {
     const text = new TextEncoder().encode(JSON.stringify(value));
     this.number(text.length);
@@ -81,18 +82,18 @@ export class ByteReader {
 
   number(): number {
     let value = 0;
-    let place = 1;
+    let multiplier = 1;
     for (;;) {
       const byte = this.next();
-      value += (byte % GROUP) * place;
-      if (byte < GROUP) return value;
-      place *= GROUP;
+      value += (byte % VARINT_BASE) * multiplier;
+      if (byte < VARINT_BASE) return value;
+      multiplier *= VARINT_BASE;
     }
   }
 
   word(): number {
-    const folded = this.number();
-    return (folded >>> 1) ^ -(folded & 1);
+    const zigzag = this.number();
+    return (zigzag >>> 1) ^ -(zigzag & 1);
   }
 
   lane(): number {
@@ -115,11 +116,11 @@ export class ByteReader {
   }
 }
 
-/** What was saved does not fit what would be explored now. */
+/** Fails because the checkpoint does not match the current state space. */
 export function failForeign(): never {
   return fail('model/foreign_checkpoint', {
-    message: 'the checkpoint was made by another version, which explored differently',
+    message: 'the checkpoint was created by an incompatible version',
     path: 'continue',
-    nextStep: 'Start again: repeat the call that gave the checkpoint.',
+    nextStep: 'Start over: repeat the call that returned the checkpoint.',
   });
 }

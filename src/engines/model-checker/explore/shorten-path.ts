@@ -1,29 +1,29 @@
 /**
- * Shortens a path to a breach that no breadth-first search found: steps are left out one by one, from the last to the
- * first, as long as the others can still be taken and the property is still broken at the end, until none can be left
- * out. The result is minimal in that sense; a path by quite other steps may be shorter.
+ * Shrinks a counterexample that was not found breadth-first. Removes one step at a time, last to first, as long as the
+ * remaining steps are enabled and still violate the property. The result is 1-minimal; an unrelated path may be
+ * shorter.
  */
 import type { Successors } from '../successors.ts';
 import type { SystemProperty, TransitionSystem } from '../transition-system.ts';
 import type { Finding } from './explorer.ts';
 import { successorsOf } from './path.ts';
 
-/** Steps that can be tried to leave out before it is enough. */
-const TRIALS_MAX = 20_000;
+/** Maximum number of removal attempts. */
+const ATTEMPTS_MAX = 20_000;
 
 export function shortenPath(system: TransitionSystem, finding: Finding): Finding {
   const property = system.properties.find(({ name }) => name === finding.property);
   if (finding.isShortest || finding.loop !== undefined || property === undefined) return finding;
   let steps = stepsOf(system, finding.actions);
-  let trials = 0;
+  let attempts = 0;
   let isMinimal = false;
-  while (!isMinimal && trials < TRIALS_MAX) {
+  while (!isMinimal && attempts < ATTEMPTS_MAX) {
     isMinimal = true;
-    for (let at = steps.length - 1; at > 0 && trials < TRIALS_MAX; at--) {
-      trials += 1;
-      const fewer = retaken(system, property, steps.toSpliced(at, 1));
-      if (fewer === undefined) continue;
-      steps = fewer;
+    for (let at = steps.length - 1; at > 0 && attempts < ATTEMPTS_MAX; at--) {
+      attempts += 1;
+      const shorter = replaySteps(system, property, steps.toSpliced(at, 1));
+      if (shorter === undefined) continue;
+      steps = shorter;
       isMinimal = false;
       at = Math.min(at, steps.length);
     }
@@ -33,7 +33,7 @@ export function shortenPath(system: TransitionSystem, finding: Finding): Finding
 
 interface Step {
   readonly action: number;
-  /** By this a step is recognised on another path. */
+  /** Identifies the step on another path, where its action code may differ. */
   readonly text: string;
 }
 
@@ -46,8 +46,8 @@ function stepsOf(system: TransitionSystem, actions: readonly number[]): readonly
   });
 }
 
-/** The same steps taken anew; undefined where one cannot be taken, or nothing is broken at the end. */
-function retaken(
+/** Replays the steps. Returns undefined if a step is disabled or the path no longer ends in a violation. */
+function replaySteps(
   system: TransitionSystem,
   property: SystemProperty,
   steps: readonly Step[],
@@ -63,7 +63,7 @@ function retaken(
     words = resultOf(successors, code);
     taken.push({ action: code, text });
   }
-  return words !== undefined && isBroken(system, property, before, taken.at(-1)?.action ?? 0, words)
+  return words !== undefined && isViolated(system, property, before, taken.at(-1)?.action ?? 0, words)
     ? taken
     : undefined;
 }
@@ -81,7 +81,7 @@ function resultOf(successors: Successors, action: number): Int32Array {
   return successors.rowOf(successors.actions.subarray(0, successors.count).indexOf(action));
 }
 
-function isBroken(
+function isViolated(
   system: TransitionSystem,
   property: SystemProperty,
   before: Int32Array | undefined,

@@ -1,31 +1,31 @@
 /**
- * Depth-first search with sleep sets (P. Godefroid, "Partial-Order Methods for the Verification of Concurrent Systems",
- * LNCS 1032, 1996, chapter 5). Two steps on different nodes lead to the same state in either order; after one order was
- * taken, the first step of the other sleeps: it is not taken until a step comes that does not commute with it. Every
- * state is still reached, by fewer steps.
+ * Depth-first search with sleep sets, a partial-order reduction (P. Godefroid, "Partial-Order Methods for the
+ * Verification of Concurrent Systems", LNCS 1032, 1996, chapter 5). Two steps on different nodes commute, so after one
+ * order is explored, the first step of the other order is put to sleep until a dependent step is taken. Every state is
+ * still reached, with fewer transitions.
  *
- * A state may be reached again with fewer steps asleep than before. So each state keeps what slept in it, and those
- * steps that sleep no longer are then taken from it: it is expanded again, for these alone (figure 5.2 there).
+ * A state can be revisited with a smaller sleep set. Each state therefore stores its sleep set, and a revisit expands
+ * only the steps that are no longer asleep (figure 5.2 of that book).
  *
- * All states are met, and every state's steps are judged when it is expanded first, whether they sleep or not: verdicts
- * are those of the full search, but for the paths. What is saved is looking up the results of steps that sleep. Steps
- * commute as `nodeOf` says; where it says nothing, or where states are merged by symmetry, sleep sets mean nothing.
+ * All steps of a state, asleep or not, are checked on its first expansion, so verdicts match the full search; only the
+ * paths differ. The saving is the visited-set lookup for sleeping steps. Independence comes from `nodeOf`, so sleep
+ * sets need that function and cannot be combined with symmetry reduction.
  */
 import type { TransitionSystem } from '../transition-system.ts';
 import { NO_STATE, StoredSearch, type StoredSearchOptions } from './stored-search.ts';
 
-/** A system that says which steps commute. */
+/** A system that provides the independence relation through `nodeOf`. */
 export type NodewiseSystem = TransitionSystem & Required<Pick<TransitionSystem, 'nodeOf'>>;
 
-/** Actions by code. */
+/** Action codes. */
 type Actions = readonly number[];
 
-/** A state that is to be expanded. Its words stand on the frontier. */
+/** A pending expansion. The state's words are on the frontier. */
 interface Visit {
   readonly state: number;
   readonly depth: number;
   readonly asleep: Actions;
-  /** The steps to take; absent at the first visit, which takes all that do not sleep. */
+  /** The steps to take on a revisit. Absent on the first visit, which takes every step outside the sleep set. */
   readonly woken?: Actions;
 }
 
@@ -34,10 +34,10 @@ const NONE: Actions = [];
 export class SleepSetSearch extends StoredSearch {
   declare protected readonly system: NodewiseSystem;
   private readonly depthMax: number;
-  /** By state: what sleeps in it, of all visits. */
-  private readonly sleep: Actions[] = [];
+  /** The sleep set of each state, intersected over all visits. */
+  private readonly sleepSets: Actions[] = [];
   private readonly visits: Visit[] = [];
-  private sleepers = 0;
+  private sleepingCount = 0;
 
   constructor(system: NodewiseSystem, options: StoredSearchOptions) {
     super(system, options, true);
@@ -52,7 +52,7 @@ export class SleepSetSearch extends StoredSearch {
   }
 
   protected get otherBytes(): number {
-    return this.sleep.length * BYTES_PER_STATE + this.sleepers * BYTES_PER_SLEEPER;
+    return this.sleepSets.length * BYTES_PER_STATE + this.sleepingCount * BYTES_PER_SLEEPING_ACTION;
   }
 
   protected exploreNext(): void {
@@ -62,25 +62,25 @@ export class SleepSetSearch extends StoredSearch {
   }
 
   private expand(visit: Visit): void {
-    const { system, successors, frontier, judge } = this;
+    const { system, successors, frontier, checker: judge } = this;
     const { state, depth, asleep, woken } = visit;
     if (depth > this.depth) this.depth = depth;
     const { words, at } = frontier;
     successors.clear();
     system.expand(words, at, successors);
-    if (woken === undefined && successors.count === 0) judge.deadlock(words, at, state);
-    const isCut = depth >= this.depthMax;
+    if (woken === undefined && successors.count === 0) judge.checkDeadlock(words, at, state);
+    const isAtDepthLimit = depth >= this.depthMax;
     const sleeping = [...asleep];
     for (let index = 0; index < successors.count; index++) {
       const action = successors.actions[index] as number;
       const isTaken = woken === undefined ? !asleep.includes(action) : woken.includes(action);
       if (isTaken) this.generated += 1;
       if (!this.isWithin(index)) continue;
-      if (woken === undefined && judge.judgesSteps)
-        judge.step(words, at, action, successors.words, index * system.width, state);
+      if (woken === undefined && judge.checksSteps)
+        judge.checkStep(words, at, action, successors.words, index * system.width, state);
       if (!isTaken) continue;
-      if (isCut) this.wasCutByDepth = true;
-      // No shortest path takes a step that changes nothing: it need not wake what it does not commute with.
+      if (isAtDepthLimit) this.hitDepthLimit = true;
+      // Skip self-loops: no shortest path contains one, so they need not wake dependent steps.
       else if (!successors.isCopyOf(words, at, index * system.width))
         this.reach(index, state, depth + 1, this.stillAsleep(sleeping, words, at, action));
       sleeping.push(action);
@@ -92,7 +92,7 @@ export class SleepSetSearch extends StoredSearch {
     return system.isWithinBoundary === undefined || system.isWithinBoundary(successors.words, index * system.width);
   }
 
-  /** Of what sleeps in a state, what still sleeps after a step: all that commutes with it. */
+  /** The sleep set after a step: the sleeping actions that are independent of it. */
   private stillAsleep(sleeping: Actions, words: Int32Array, at: number, taken: number): Actions {
     const { system } = this;
     const node = system.nodeOf(words, at, taken);
@@ -105,7 +105,7 @@ export class SleepSetSearch extends StoredSearch {
     return still.length === 0 ? NONE : still;
   }
 
-  /** Meets the state of a successor, in which `asleep` need not be taken. */
+  /** Visits a successor with the sleep set `asleep`. */
   private reach(index: number, from: number, depth: number, asleep: Actions): void {
     const { successors, set } = this;
     const { words } = successors;
@@ -115,22 +115,22 @@ export class SleepSetSearch extends StoredSearch {
     else {
       this.parents.push(from);
       this.actions.push(successors.actions[index] as number);
-      this.sleep.push(asleep);
-      this.sleepers += asleep.length;
+      this.sleepSets.push(asleep);
+      this.sleepingCount += asleep.length;
       this.put(words, at, { state, depth, asleep });
-      this.judge.state(words, at, state);
+      this.checker.checkState(words, at, state);
     }
   }
 
-  /** Of what slept in a known state, what is not asleep now is to be taken. */
+  /** Revisits a state, scheduling the steps that were asleep before but are not in `asleep`. */
   private wake(state: number, words: Int32Array, at: number, depth: number, asleep: Actions): void {
-    const before = this.sleep[state] as Actions;
+    const before = this.sleepSets[state] as Actions;
     if (before.length === 0) return;
     const woken = before.filter((action) => !asleep.includes(action));
     if (woken.length === 0) return;
     const still = before.filter((action) => asleep.includes(action));
-    this.sleep[state] = still.length === 0 ? NONE : still;
-    this.sleepers -= woken.length;
+    this.sleepSets[state] = still.length === 0 ? NONE : still;
+    this.sleepingCount -= woken.length;
     this.put(words, at, { state, depth, asleep: still, woken });
   }
 
@@ -140,6 +140,6 @@ export class SleepSetSearch extends StoredSearch {
   }
 }
 
-/** A list in an array, and an entry of a list: in V8, roughly. */
+/** Approximate V8 sizes of one sleep set and of one of its entries. */
 const BYTES_PER_STATE = 24;
-const BYTES_PER_SLEEPER = 8;
+const BYTES_PER_SLEEPING_ACTION = 8;

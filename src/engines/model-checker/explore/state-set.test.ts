@@ -5,19 +5,19 @@ import { ExactSet, FingerprintSet } from './state-set.ts';
 
 const WIDTH = 3;
 
-/** Rows drawn from few values, so that many come again. */
-function drawnRows(count: number): Int32Array {
-  const draw = createPrng(42);
-  return Int32Array.from({ length: count * WIDTH }, () => draw.nextInt(40) - 20);
+/** Random rows over a small range, so that duplicates are common. */
+function randomRows(count: number): Int32Array {
+  const rng = createPrng(42);
+  return Int32Array.from({ length: count * WIDTH }, () => rng.nextInt(40) - 20);
 }
 
 describe.each([
   ['fingerprints', () => new FingerprintSet(WIDTH, true)],
-  ['whole states', () => new ExactSet(WIDTH)],
+  ['exact states', () => new ExactSet(WIDTH)],
 ] as const)('a set of %s', (_, make) => {
-  it('numbers states in the order in which they come, through many growths, and finds them again', () => {
+  it('numbers states in insertion order and finds them after resizing', () => {
     const set = make();
-    const rows = drawnRows(60_000);
+    const rows = randomRows(60_000);
     const numbers = new Map<string, number>();
     const inserted: number[] = [];
     const expected: number[] = [];
@@ -27,25 +27,25 @@ describe.each([
       inserted.push(set.insert(rows, at));
       if (!numbers.has(key)) numbers.set(key, numbers.size);
     }
-    let strangers = 0;
+    let mismatches = 0;
     for (let at = 0; at < rows.length; at += WIDTH)
-      if (set.find(rows, at) !== numbers.get(rows.subarray(at, at + WIDTH).join())) strangers += 1;
-    expect(strangers).toBe(0);
+      if (set.find(rows, at) !== numbers.get(rows.subarray(at, at + WIDTH).join())) mismatches += 1;
+    expect(mismatches).toBe(0);
     expect(inserted.findIndex((number, at) => number !== expected[at])).toBe(-1);
     expect(set.count).toBe(numbers.size);
     expect(set.count).toBeGreaterThan(30_000);
   });
 
-  it('says what memory it takes', () => {
+  it('reports its memory usage', () => {
     const set = make();
     const before = set.bytes;
-    const rows = drawnRows(20_000);
+    const rows = randomRows(20_000);
     for (let at = 0; at < rows.length; at += WIDTH) set.insert(rows, at);
     expect(set.bytes).toBeGreaterThan(before);
   });
 });
 
-/** The sets with a hash that gives zeros for every row while `collides.all` is set. */
+/** Loads the sets with a mock hash that returns zero for every row while `collides.all` is set. */
 async function setsThatCollide() {
   const collides = { all: true };
   const hash: typeof hashWords = (words, at, width, lanes) =>
@@ -58,8 +58,8 @@ async function setsThatCollide() {
   return { ...sets, collides };
 }
 
-describe('a fingerprint of zeros, which would mark a free slot', () => {
-  it('is kept as any other', async () => {
+describe('a zero fingerprint, which collides with the free-slot marker', () => {
+  it('is stored like any other fingerprint', async () => {
     const { FingerprintSet: Colliding, collides } = await setsThatCollide();
     const set = new Colliding(1, true);
     expect(set.insert(new Int32Array([1]), 0)).toBe(0);
@@ -72,7 +72,7 @@ describe('a fingerprint of zeros, which would mark a free slot', () => {
     expect(set.insert(new Int32Array([3]), 0)).toBe(-1);
   });
 
-  it('makes no two states one where words are compared', async () => {
+  it('does not merge distinct states in an exact set', async () => {
     const { ExactSet: Colliding } = await setsThatCollide();
     const set = new Colliding(1);
     expect([1, 2, 1, 3].map((word) => set.insert(new Int32Array([word]), 0))).toEqual([0, 1, -1, 2]);
@@ -83,13 +83,13 @@ describe('a fingerprint of zeros, which would mark a free slot', () => {
 describe('the hash', () => {
   const ROWS = 200;
 
-  it('changes each bit of both lanes with about every second bit that is flipped (avalanche)', () => {
-    const draw = createPrng(42);
+  it('flips each output bit for about half of the single-bit input changes (avalanche)', () => {
+    const rng = createPrng(42);
     const width = 4;
     const flips = new Float64Array(64);
     let trials = 0;
     for (let row = 0; row < ROWS; row++) {
-      const words = Int32Array.from({ length: width }, () => draw.nextInt(2 ** 31));
+      const words = Int32Array.from({ length: width }, () => rng.nextInt(2 ** 31));
       const before = lanesOf(words);
       for (let bit = 0; bit < 32 * width; bit++) {
         const flipped = words.slice();
@@ -108,18 +108,18 @@ describe('the hash', () => {
     }
   });
 
-  it('tells small rows apart that differ in one word, as states do, lane by lane', () => {
+  it('has few collisions in each lane on small, similar rows', () => {
     const seen = [new Set<number>(), new Set<number>()];
     const rows = 100_000;
     for (let row = 0; row < rows; row++) {
       const lanes = lanesOf(Int32Array.from([row % 64, (row >> 6) % 64, row >> 12, 0]));
       for (const [lane, values] of seen.entries()) values.add(lanes[lane]!);
     }
-    // Of 100,000 numbers of 32 bits drawn at random about one pair is equal.
+    // 100,000 random 32-bit values have about one collision.
     for (const values of seen) expect(rows - values.size).toBeLessThan(10);
   });
 
-  it('depends on the order of words and on how many there are', () => {
+  it('depends on the order and the number of words', () => {
     const of = (...words: number[]): string => lanesOf(Int32Array.from(words)).join();
     expect(new Set([of(1, 2), of(2, 1), of(1, 2, 0), of(0, 1, 2), of(0), of(0, 0)]).size).toBe(6);
   });

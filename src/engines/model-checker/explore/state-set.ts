@@ -1,11 +1,11 @@
 /**
- * The set of states that were reached, numbered from 0 in the order in which they came. Two forms with one interface:
+ * The visited set, which numbers states from 0 in insertion order. There are two implementations:
  *
- * - `FingerprintSet` keeps 64 bits a state, as TLC and Stateright do. Two states with the same fingerprint count as
- *   one; the expected number of such pairs among n states is n^2 / 2^65, and is reported.
- * - `ExactSet` keeps the words and compares them.
+ * - `FingerprintSet` stores 64 bits per state, like TLC and Stateright. States with the same fingerprint are merged;
+ * the expected number of collisions among n states, n^2 / 2^65, is reported.
+ * - `ExactSet` stores and compares full states.
  *
- * Both are open-addressing tables with linear probing, at most two thirds full.
+ * Both use open addressing with linear probing and a load factor of at most 2/3.
  */
 import { invariant } from '../../../kernel/invariant.ts';
 import { hashWords } from './hash-words.ts';
@@ -15,34 +15,34 @@ export interface StateSet {
   /** Number of states. */
   readonly count: number;
   readonly bytes: number;
-  /** The number of the state if it is new, else -1. */
+  /** Returns the id of the state if it is new, otherwise -1. */
   insert(words: Int32Array, at: number): number;
   save(into: ByteWriter): void;
-  /** Into an empty set of the same form, which need not find states again. */
+  /** Requires an empty set of the same class. A restored fingerprint set does not support `find`. */
   restore(from: ByteReader): void;
 }
 
-const FIRST_SLOTS = 1 << 12;
-const FULL_NUMERATOR = 2;
-const FULL_DENOMINATOR = 3;
+const INITIAL_SLOTS = 1 << 12;
+const LOAD_FACTOR_NUMERATOR = 2;
+const LOAD_FACTOR_DENOMINATOR = 3;
 
 export class FingerprintSet implements StateSet {
   count = 0;
   private readonly width: number;
   private readonly lanes = new Int32Array(2);
-  /** Two lanes a slot; both zero where it is free. */
-  private slots = new Int32Array(2 * FIRST_SLOTS);
-  private mask = FIRST_SLOTS - 1;
-  /** By slot, the number of the state that has it; only where states are to be found again. */
-  private numbers: Int32Array | undefined;
+  /** Two lanes per slot; both are zero in a free slot. */
+  private slots = new Int32Array(2 * INITIAL_SLOTS);
+  private mask = INITIAL_SLOTS - 1;
+  /** The state id in each slot. Only allocated if `find` is needed. */
+  private ids: Int32Array | undefined;
 
-  constructor(width: number, findsAgain = false) {
+  constructor(width: number, supportsFind = false) {
     this.width = width;
-    if (findsAgain) this.numbers = new Int32Array(FIRST_SLOTS);
+    if (supportsFind) this.ids = new Int32Array(INITIAL_SLOTS);
   }
 
   get bytes(): number {
-    return this.slots.byteLength + (this.numbers?.byteLength ?? 0);
+    return this.slots.byteLength + (this.ids?.byteLength ?? 0);
   }
 
   insert(words: Int32Array, at: number): number {
@@ -51,18 +51,21 @@ export class FingerprintSet implements StateSet {
     this.slots[2 * slot] = this.lanes[0] as number;
     this.slots[2 * slot + 1] = this.lanes[1] as number;
     const number = this.count++;
-    if (this.numbers !== undefined) this.numbers[slot] = number;
-    if (this.count * FULL_DENOMINATOR > (this.mask + 1) * FULL_NUMERATOR) this.grow();
+    if (this.ids !== undefined) this.ids[slot] = number;
+    if (this.count * LOAD_FACTOR_DENOMINATOR > (this.mask + 1) * LOAD_FACTOR_NUMERATOR) this.grow();
     return number;
   }
 
-  /** The number of a state that was inserted, in a set that finds again. */
+  /** The id of an inserted state. Requires `supportsFind`. */
   find(words: Int32Array, at: number): number {
-    invariant(this.numbers !== undefined, 'this set was made to find states again');
-    return this.numbers[~this.slotOf(words, at)] as number;
+    invariant(this.ids !== undefined, 'find requires a set that was created with supportsFind');
+    return this.ids[~this.slotOf(words, at)] as number;
   }
 
-  /** Where the fingerprint in `lanes` goes; the complement of where it is. */
+  /**
+   * Hashes the state into `lanes`. Returns its free slot, or the bitwise complement of its slot if it is already
+   * present.
+   */
   private slotOf(words: Int32Array, at: number): number {
     const { lanes, slots, mask } = this;
     hashWords(words, at, this.width, lanes);
@@ -72,10 +75,10 @@ export class FingerprintSet implements StateSet {
     const low = lanes[1] as number;
     let slot = high & mask;
     for (;;) {
-      const there = slots[2 * slot] as number;
-      const thereLow = slots[2 * slot + 1] as number;
-      if (there === high && thereLow === low) return ~slot;
-      if (there === 0 && thereLow === 0) return slot;
+      const storedHigh = slots[2 * slot] as number;
+      const storedLow = slots[2 * slot + 1] as number;
+      if (storedHigh === high && storedLow === low) return ~slot;
+      if (storedHigh === 0 && storedLow === 0) return slot;
       slot = (slot + 1) & mask;
     }
   }
@@ -90,10 +93,11 @@ export class FingerprintSet implements StateSet {
     }
   }
 
-  /** The table has its size from the start: in a smaller one, what comes in the order of its slots would pile up. */
+  /** Allocates the final size up front: entries arrive in slot order and would cluster in a smaller table. */
   restore(from: ByteReader): void {
     this.count = from.number();
-    while (this.count * FULL_DENOMINATOR > (this.mask + 1) * FULL_NUMERATOR) this.mask = this.mask * 2 + 1;
+    while (this.count * LOAD_FACTOR_DENOMINATOR > (this.mask + 1) * LOAD_FACTOR_NUMERATOR)
+      this.mask = this.mask * 2 + 1;
     const { mask } = this;
     const slots = new Int32Array(2 * (mask + 1));
     for (let left = this.count; left > 0; left--) {
@@ -108,10 +112,10 @@ export class FingerprintSet implements StateSet {
 
   private grow(): void {
     const old = this.slots;
-    const oldNumbers = this.numbers;
+    const oldIds = this.ids;
     const mask = this.mask * 2 + 1;
     const slots = new Int32Array(2 * (mask + 1));
-    const numbers = oldNumbers === undefined ? undefined : new Int32Array(mask + 1);
+    const ids = oldIds === undefined ? undefined : new Int32Array(mask + 1);
     for (let from = 0; from < old.length; from += 2) {
       const high = old[from] as number;
       const low = old[from + 1] as number;
@@ -120,10 +124,10 @@ export class FingerprintSet implements StateSet {
       while (slots[2 * slot] !== 0 || slots[2 * slot + 1] !== 0) slot = (slot + 1) & mask;
       slots[2 * slot] = high;
       slots[2 * slot + 1] = low;
-      if (numbers !== undefined) numbers[slot] = oldNumbers?.[from / 2] as number;
+      if (ids !== undefined) ids[slot] = oldIds?.[from / 2] as number;
     }
     this.slots = slots;
-    this.numbers = numbers;
+    this.ids = ids;
     this.mask = mask;
   }
 }
@@ -136,9 +140,9 @@ export class ExactSet implements StateSet {
   private readonly width: number;
   private readonly lanes = new Int32Array(2);
   private readonly chunks: Int32Array[] = [];
-  /** A lane of the fingerprint, and the state's number plus one; 0 where the slot is free. */
-  private slots = new Int32Array(2 * FIRST_SLOTS);
-  private mask = FIRST_SLOTS - 1;
+  /** Each slot holds one fingerprint lane and the state id plus one (0 if the slot is free). */
+  private slots = new Int32Array(2 * INITIAL_SLOTS);
+  private mask = INITIAL_SLOTS - 1;
 
   constructor(width: number) {
     this.width = width;
@@ -148,7 +152,7 @@ export class ExactSet implements StateSet {
     return this.slots.byteLength + this.chunks.length * ROWS_PER_CHUNK * this.width * 4;
   }
 
-  /** The chunk that holds a state's words, and where in it they begin. */
+  /** The chunk that holds a state's words; `offsetOf` gives their offset. */
   chunkOf(state: number): Int32Array {
     return this.chunks[state >>> ROWS_PER_CHUNK_BITS] as Int32Array;
   }
@@ -157,7 +161,7 @@ export class ExactSet implements StateSet {
     return (state & (ROWS_PER_CHUNK - 1)) * this.width;
   }
 
-  /** Writes the words of a state. */
+  /** Copies the words of a state into `into`. */
   load(state: number, into: Int32Array, at: number): void {
     const { width } = this;
     const chunk = this.chunkOf(state);
@@ -165,7 +169,7 @@ export class ExactSet implements StateSet {
     for (let word = 0; word < width; word++) into[at + word] = chunk[from + word] as number;
   }
 
-  /** The number of a state, or -1 where it was never inserted. */
+  /** The id of a state, or -1 if it was never inserted. */
   find(words: Int32Array, at: number): number {
     const slot = this.slotOf(words, at);
     return (this.slots[2 * slot + 1] as number) - 1;
@@ -175,11 +179,11 @@ export class ExactSet implements StateSet {
     const slot = this.slotOf(words, at);
     if (this.slots[2 * slot + 1] !== 0) return -1;
     const number = this.count++;
-    // Slots are found by the second lane: they go by the second lane when the table grows.
+    // Store the second lane, which selects the slot, so that resizing need not rehash.
     this.slots[2 * slot] = this.lanes[1] as number;
     this.slots[2 * slot + 1] = number + 1;
     this.append(number, words, at);
-    if (this.count * FULL_DENOMINATOR > (this.mask + 1) * FULL_NUMERATOR) this.grow();
+    if (this.count * LOAD_FACTOR_DENOMINATOR > (this.mask + 1) * LOAD_FACTOR_NUMERATOR) this.grow();
     return number;
   }
 

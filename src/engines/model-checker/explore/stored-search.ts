@@ -1,6 +1,6 @@
 /**
- * A search that keeps every state: of each a fingerprint or its words in a set, and beside it the number of the state
- * it came from and the action. Paths are rebuilt by taking the actions again (`path.ts`).
+ * A search that stores every visited state (as a fingerprint or in full), with its parent's id and the action that
+ * reached it. Paths are reconstructed by replaying the actions (`path.ts`).
  */
 import type { SearchRequest } from '../check-request.ts';
 import type { TransitionSystem } from '../transition-system.ts';
@@ -15,28 +15,28 @@ export type StoredSearchOptions = Pick<
 >;
 
 export const NO_STATE = -1;
-const STATES_PER_LOOK = 256;
+const STATES_PER_BATCH = 256;
 
-/** Places are numbers of states. */
+/** A location is a state id. */
 export abstract class StoredSearch extends Explorer<number> {
   protected readonly set: ExactSet | FingerprintSet;
   protected readonly parents = new GrowingWords();
   protected readonly actions = new GrowingWords();
   protected readonly frontier: Frontier;
-  protected wasCutByDepth = false;
+  protected hitDepthLimit = false;
   private readonly limits: StoredSearchOptions;
 
-  constructor(system: TransitionSystem, options: StoredSearchOptions, findsAgain: boolean) {
+  constructor(system: TransitionSystem, options: StoredSearchOptions, supportsFind: boolean) {
     super(system, options);
     this.limits = options;
-    this.set = options.isExact ? new ExactSet(system.width) : new FingerprintSet(system.width, findsAgain);
+    this.set = options.isExact ? new ExactSet(system.width) : new FingerprintSet(system.width, supportsFind);
     this.frontier = new Frontier(system.width);
   }
 
   /** Explores the next state, if there is one. */
   protected abstract exploreNext(): void;
 
-  /** Memory beside the states and their paths. */
+  /** Memory used in addition to the states and their paths. */
   protected abstract get otherBytes(): number;
 
   get measures(): Measures {
@@ -46,7 +46,7 @@ export abstract class StoredSearch extends Explorer<number> {
     return { unique: set.count, generated, depth, frontier: frontier.count, bytes, expectedCollisions: collisions };
   }
 
-  /** The actions that lead to a state, from the initial state on; the first is the number of the initial state. */
+  /** The actions that lead to a state. The first is the index of the initial state. */
   protected actionsTo(state: number): readonly number[] {
     const path: number[] = [];
     for (let each = state; each !== NO_STATE; each = this.parents.at(each)) path.push(this.actions.at(each));
@@ -55,8 +55,8 @@ export abstract class StoredSearch extends Explorer<number> {
 
   protected advance(): void {
     const { statesMax, bytesMax, depthMax } = this.limits;
-    for (let some = 0; some < STATES_PER_LOOK && this.ending === undefined; some++) {
-      if (this.frontier.count === 0) this.end(this.wasCutByDepth ? depthMax : undefined);
+    for (let index = 0; index < STATES_PER_BATCH && this.ending === undefined; index++) {
+      if (this.frontier.count === 0) this.end(this.hitDepthLimit ? depthMax : undefined);
       else this.exploreNext();
     }
     if (this.ending !== undefined || this.frontier.count === 0) return;

@@ -1,7 +1,6 @@
 /**
- * What can be said against an expression before any state is seen: names that nothing bears, names bound twice,
- * operands that are plainly of the wrong kind, too many names bound inside each other. It is said while the expression
- * is compiled. A kind that depends on the state is `any`: it is judged at evaluation.
+ * Static checks, run during compilation: undefined names, shadowed names, operands of the wrong type, and too many
+ * nested quantified variables. A type that depends on the state is `any` and is checked during evaluation.
  */
 import { closestName } from '../../../kernel/closest-name.ts';
 import type { Context } from './evaluation.ts';
@@ -12,7 +11,7 @@ import { BINARY_PRECEDENCE, COMPARISON_PRECEDENCE } from './precedence.ts';
 import { renderExpression } from './render-expression.ts';
 import { kindOf, type ValueKind } from './values.ts';
 
-/** Most names that quantifiers may have bound at one place: n elements each make n^6 combinations. */
+/** Maximum number of nested quantified variables. Lists of n elements give n^6 combinations. */
 export const QUANTIFIED_NAMES_MAX = 6;
 
 function staticKindOf(context: Context, expression: Expression): StaticKind {
@@ -20,7 +19,7 @@ function staticKindOf(context: Context, expression: Expression): StaticKind {
     case 'literal':
       return kindOf(expression.value);
     case 'name':
-      return context.known?.kinds[context.scope.indexOf(expression.name)] ?? 'any';
+      return context.staticInfo?.kinds[context.scope.indexOf(expression.name)] ?? 'any';
     case 'list':
     case 'slice':
       return 'list';
@@ -30,7 +29,7 @@ function staticKindOf(context: Context, expression: Expression): StaticKind {
       if (BINARY_PRECEDENCE[expression.operator] <= COMPARISON_PRECEDENCE) return 'boolean';
       return expression.operator === '..' ? 'list' : 'number';
     case 'call':
-      return FUNCTIONS[expression.function].gives;
+      return FUNCTIONS[expression.function].returns;
     case 'quantified':
       return QUANTIFIERS[expression.quantifier];
     case 'if': {
@@ -44,19 +43,19 @@ function staticKindOf(context: Context, expression: Expression): StaticKind {
   }
 }
 
-/** Fails where the kind is known and not among `kinds`; `why` is the rule that it breaks. */
-export function demandKind(context: Context, expression: Expression, kinds: readonly ValueKind[], why: string): void {
-  const kind = context.known === undefined ? 'any' : staticKindOf(context, expression);
+/** Fails if the static type is known and not in `kinds`. `rule` describes the typing rule for the error message. */
+export function demandKind(context: Context, expression: Expression, kinds: readonly ValueKind[], rule: string): void {
+  const kind = context.staticInfo === undefined ? 'any' : staticKindOf(context, expression);
   if (kind === 'any' || kinds.includes(kind)) return;
   failAt(context.source, expression.at, {
     problem: `${renderExpression(expression).slice(0, 40)} is a ${kind}`,
-    expected: `a ${kinds.join(' or ')}: ${why}`,
+    expected: `a ${kinds.join(' or ')}: ${rule}`,
   });
 }
 
-/** A number never equals a string; anything may be null. */
+/** Rejects a comparison between different static types. Any value can be compared with null. */
 export function refuseForeign(context: Context, { left, right, at }: Binary): void {
-  if (context.known === undefined) return;
+  if (context.staticInfo === undefined) return;
   const a = staticKindOf(context, left);
   const b = staticKindOf(context, right);
   if (a === b || [a, b].some((kind) => kind === 'any' || kind === 'null')) return;
@@ -66,36 +65,36 @@ export function refuseForeign(context: Context, { left, right, at }: Binary): vo
   });
 }
 
-export function demandVariable({ source, scope, known }: Context, { name, at }: Part<'name'>): void {
+export function demandVariable({ source, scope, staticInfo: known }: Context, { name, at }: Part<'name'>): void {
   if (known === undefined || known.names.includes(name)) return;
   const all = [...scope.toReversed(), ...known.names];
   const closest = closestName(name, all);
   failAt(source, at, {
-    problem: `nothing here is called ${JSON.stringify(name)}`,
+    problem: `unknown name ${JSON.stringify(name)}`,
     expected: `one of ${listNames(all)}`,
-    nextStep: closest === undefined ? `For a text, write it in quotes: "${name}".` : `Did you mean ${closest}?`,
+    nextStep: closest === undefined ? `If you meant a string, quote it: "${name}".` : `Did you mean ${closest}?`,
   });
 }
 
-/** The context in which `let` has bound its name. */
+/** The context for the body of a `let`. */
 export function bindValue(context: Context, { name, at, value }: Part<'let'>): Context {
   return bind(context, name, at, staticKindOf(context, value), 0);
 }
 
-/** The context in which a name is bound to the next slot; `quantified` is 1 where a quantifier binds it. */
+/** Returns a context with `name` bound to the next slot. `quantified` is 1 for a quantified variable. */
 export function bind(context: Context, name: string, at: number, kind: StaticKind, quantified: 0 | 1): Context {
-  const { source, known } = context;
+  const { source, staticInfo: known } = context;
   const scope = [...context.scope, name];
   if (known === undefined) return { ...context, scope };
   const taken = [...context.scope.toReversed(), ...known.names];
   if (taken.includes(name)) {
-    const problem = `the name ${JSON.stringify(name)} is taken`;
+    const problem = `the name ${JSON.stringify(name)} is already defined`;
     failAt(source, at, { problem, expected: `a name other than ${listNames(taken)}` });
   }
   const count = known.quantified + quantified;
   if (count > QUANTIFIED_NAMES_MAX) {
-    const limit = `at most ${QUANTIFIED_NAMES_MAX} names bound by quantifiers inside each other`;
-    failOnLimit(source, `${count} names`, limit, 'Split it into several properties.');
+    const limit = `at most ${QUANTIFIED_NAMES_MAX} nested quantified variables`;
+    failOnLimit(source, `${count} variables`, limit, 'Split it into several properties.');
   }
-  return { ...context, scope, known: { names: known.names, kinds: [...known.kinds, kind], quantified: count } };
+  return { ...context, scope, staticInfo: { names: known.names, kinds: [...known.kinds, kind], quantified: count } };
 }

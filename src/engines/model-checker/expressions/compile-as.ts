@@ -1,28 +1,28 @@
 import { demandKind } from './check-expression.ts';
 import { type Context, type Frame, failOn } from './evaluation.ts';
 import type { Expression } from './expression.ts';
-import { isRecord, kindOf, namedKinds, type ValueKind, type Values } from './values.ts';
+import { describeKinds, isRecord, kindOf, type ValueKind, type Values } from './values.ts';
 
 /**
- * An expression whose value is of one of these kinds: fails on any other. `why` is the rule that another breaks, and
- * `rule` the same where that is plain before any state is seen.
+ * Compiles an expression and checks that its value has one of the given types. `problem` is the message for a runtime
+ * type error, and `rule` is the message for a static one.
  */
 export function compileAs<Kind extends ValueKind>(
   context: Context,
   expression: Expression,
   kinds: readonly Kind[],
-  why: string,
-  rule: string = why,
+  problem: string,
+  rule: string = problem,
 ): (frame: Frame) => Values[Kind] {
   const evaluate = context.compile(context, expression);
   demandKind(context, expression, kinds, rule);
-  const [only] = kinds;
+  const [firstKind] = kinds;
   return (frame) => {
     const value = evaluate(frame);
-    // Most are conditions and numbers, whose kinds are called like their types.
-    if (typeof value === only || kinds.includes(kindOf(value) as Kind)) return value as Values[Kind];
-    const wantsList = only === 'list' && kinds.length === 1 && isRecord(value);
-    const hint = wantsList ? { nextStep: 'Write keys(…) or values(…) for what is in a record.' } : {};
-    return failOn(context, frame, expression, value, { problem: why, expected: namedKinds(kinds), ...hint });
+    // Fast path: most values are booleans or numbers, whose kind equals their `typeof`.
+    if (typeof value === firstKind || kinds.includes(kindOf(value) as Kind)) return value as Values[Kind];
+    const wantsList = firstKind === 'list' && kinds.length === 1 && isRecord(value);
+    const hint = wantsList ? { nextStep: 'Use keys(…) or values(…) to get a list from a record.' } : {};
+    return failOn(context, frame, expression, value, { problem, expected: describeKinds(kinds), ...hint });
   };
 }

@@ -1,8 +1,7 @@
 /**
- * Makes a closure of an expression, once, so that millions of states are judged without walking the tree: names are
- * resolved to slots beforehand, and the steps that an element of a quantifier costs are counted beforehand (the parts
- * of its body). No code is generated: every closure is one of those below. What can be said against the expression
- * before any state is seen is said on the way (`check-expression.ts`).
+ * Compiles an expression into closures, so that millions of states can be checked without walking the AST. Names are
+ * resolved to slots, and the step cost of each quantifier body is computed, at compile time. No source code is
+ * generated. The static checks (`check-expression.ts`) run in the same pass.
  */
 
 import { closestName } from '../../../kernel/closest-name.ts';
@@ -14,6 +13,7 @@ import { type Context, type Evaluate, type Frame, failOn, spend } from './evalua
 import type { Expression, Part } from './expression.ts';
 import { listNames } from './expression-source.ts';
 import {
+  describeKinds,
   isEqual,
   isList,
   isRecord,
@@ -21,7 +21,6 @@ import {
   memberNames,
   memberOf,
   memberReader,
-  namedKinds,
   type ValueKind,
   type Values,
 } from './values.ts';
@@ -39,7 +38,7 @@ export function compileExpression(context: Context, expression: Expression): Eva
       return (frame) => items.map((item) => item(frame));
     }
     case 'member':
-      return compileMember(context, expression);
+      return compileField(context, expression);
     case 'item':
       return compileItem(context, expression);
     case 'slice':
@@ -53,9 +52,9 @@ export function compileExpression(context: Context, expression: Expression): Eva
     case 'quantified':
       return compileQuantified(context, expression);
     case 'if': {
-      const rule = 'a condition is true or false';
-      const why = '"if" takes a condition';
-      const condition = compileAs(context, expression.condition, ['boolean'], why, rule);
+      const rule = 'a condition must be true or false';
+      const problem = '"if" takes a condition';
+      const condition = compileAs(context, expression.condition, ['boolean'], problem, rule);
       const then = compileExpression(context, expression.then);
       const otherwise = compileExpression(context, expression.else);
       return (frame) => (condition(frame) ? then(frame) : otherwise(frame));
@@ -94,96 +93,99 @@ function compileUnary(context: Context, { operator, operand }: Part<'unary'>): E
     return (frame) => !condition(frame);
   }
   const number = compileAs(context, operand, ['number'], '"-" takes a number');
-  // Zero has no sign here.
+  // Subtracting avoids negative zero.
   return (frame) => 0 - number(frame);
 }
 
-/**
- * Access to what is inside a value: members of records, items and slices of lists. Only what is there is found, never
- * what objects inherit.
- */
-function compileMember(context: Context, expression: Part<'member'>): Evaluate {
+/** Compiles a field access. Only own fields are visible, never inherited properties. */
+function compileField(context: Context, expression: Part<'member'>): Evaluate {
   const { of, name, isSafe } = expression;
   const evaluate = compileExpression(context, of);
-  demandKind(context, of, ['record'], `only a record has members, such as .${name}`);
+  demandKind(
+    context,
+    of,
+    ['only a record has fields, such as .${name}'],
+    `only a record has members, such as .${name}`,
+  );
   const read = memberReader(name);
   return (frame) => {
     const record = evaluate(frame);
     if (isRecord(record)) {
       const value = read(record);
       if (value !== undefined) return value;
-      return isSafe ? null : failOnMember(context, frame, expression, record);
+      return isSafe ? null : failOnField(context, frame, expression, record);
     }
     if (isSafe && (record === null || record === undefined)) return null;
     return failOn(context, frame, of, record, {
-      problem: `a ${kindOf(record)} has no members, so no .${name}`,
+      problem: `a ${kindOf(record)} has no field .${name}`,
       expected: 'a record',
       ...(isList(record)
-        ? { nextStep: `Name its items, as in all x in list: x.${name}, or one, as in list[0].${name}.` }
+        ? { nextStep: `Quantify over the list, as in all x in list: x.${name}, or index it, as in list[0].${name}.` }
         : {}),
     });
   };
 }
 
-function failOnMember(
+function failOnField(
   context: Context,
   frame: Frame,
   { of, name }: Part<'member'>,
   record: Readonly<Record<string, unknown>>,
 ): never {
-  const known = memberNames(record);
-  const closest = closestName(name, known);
+  const fields = memberNames(record);
+  const closest = closestName(name, fields);
   return failOn(context, frame, of, record, {
-    problem: `there is no member ${JSON.stringify(name)}`,
-    expected: `one of ${listNames(known)}`,
-    nextStep: closest === undefined ? `Write .${name}? for null where it is absent.` : `Did you mean .${closest}?`,
+    problem: `unknown field ${JSON.stringify(name)}`,
+    expected: `one of ${listNames(fields)}`,
+    nextStep:
+      closest === undefined ? `Write .${name}? to get null if the field is missing.` : `Did you mean .${closest}?`,
   });
 }
 
 function compileItem(context: Context, expression: Part<'item'>): Evaluate {
   const { of, index, isSafe } = expression;
   const evaluateList = compileExpression(context, of);
-  demandKind(context, of, ['list', 'record'], 'only a list or a record has items');
+  demandKind(context, of, ['list', 'record'], 'only a list or a record can be indexed');
   const evaluateIndex = compileExpression(context, index);
-  demandKind(context, index, ['number', 'string'], 'an index must be a number or the name of a member');
+  demandKind(context, index, ['number', 'string'], 'an index must be a number or a field name');
   return (frame) => {
     const list = evaluateList(frame);
-    const place = evaluateIndex(frame);
-    const value = itemAt(list, place);
+    const key = evaluateIndex(frame);
+    const value = itemAt(list, key);
     if (value !== undefined) return value;
-    const mayLack = isList(list)
-      ? typeof place === 'number'
+    const isValidKey = isList(list)
+      ? typeof key === 'number'
       : isRecord(list)
-        ? typeof place === 'string'
+        ? typeof key === 'string'
         : list === null;
-    return isSafe && mayLack ? null : failOnItem(context, frame, expression, list, place);
+    return isSafe && isValidKey ? null : failOnItem(context, frame, expression, list, key);
   };
 }
 
-function itemAt(list: unknown, place: unknown): unknown {
-  if (isList(list)) return typeof place === 'number' ? list[place] : undefined;
-  return isRecord(list) && typeof place === 'string' ? memberOf(list, place) : undefined;
+function itemAt(list: unknown, key: unknown): unknown {
+  if (isList(list)) return typeof key === 'number' ? list[key] : undefined;
+  return isRecord(list) && typeof key === 'string' ? memberOf(list, key) : undefined;
 }
 
-function failOnItem(context: Context, frame: Frame, { of, index }: Part<'item'>, list: unknown, place: unknown): never {
+function failOnItem(context: Context, frame: Frame, { of, index }: Part<'item'>, list: unknown, key: unknown): never {
   if (isList(list)) {
-    const expected = list.length === 0 ? 'nothing: the list is empty' : `0 to ${list.length - 1}`;
-    return failOn(context, frame, index, place, {
-      problem: 'the list has no item there',
+    const expected = list.length === 0 ? 'a non-empty list' : `0 to ${list.length - 1}`;
+    return failOn(context, frame, index, key, {
+      problem: 'list index out of range',
       expected,
-      nextStep: 'The first item has index 0; write [index]? for null where there is none.',
+      nextStep: 'Indexes start at 0. Write [index]? to get null if the item is missing.',
     });
   }
   if (isRecord(list)) {
     const expected = `one of ${listNames(memberNames(list))}`;
-    return failOn(context, frame, index, place, { problem: 'the record has no member of that name', expected });
+    return failOn(context, frame, index, key, { problem: 'the record has no field with that name', expected });
   }
-  return failOn(context, frame, of, list, { problem: 'this value has no items', expected: 'a list or a record' });
+  return failOn(context, frame, of, list, { problem: 'this value cannot be indexed', expected: 'a list or a record' });
 }
 
 function compileSlice(context: Context, { of, from, to }: Part<'slice'>): Evaluate {
   const list = compileAs(context, of, ['list'], 'only a list can be sliced');
-  const [begin, end] = [from, to].map((each) => (each === undefined ? undefined : compileEnd(context, each)));
+  const [begin, end] = [from, to].map((each) => (each === undefined ? undefined : compileSliceBound(context, each)));
   return (frame) => {
     const items = list(frame);
     const slice = items.slice(begin?.(frame) ?? 0, end?.(frame) ?? items.length);
@@ -192,54 +194,57 @@ function compileSlice(context: Context, { of, from, to }: Part<'slice'>): Evalua
   };
 }
 
-function compileEnd(context: Context, expression: Expression): (frame: Frame) => number {
-  const evaluate = compileAs(context, expression, ['number'], 'a slice lies between numbers');
+function compileSliceBound(context: Context, expression: Expression): (frame: Frame) => number {
+  const evaluate = compileAs(context, expression, ['number'], 'slice bounds must be numbers');
   return (frame) => {
     const value = evaluate(frame);
     if (Number.isInteger(value) && value >= 0) return value;
-    const problem = 'the end of a slice is not an index';
-    return failOn(context, frame, expression, value, { problem, expected: 'a whole number from 0' });
+    const problem = 'invalid slice bound';
+    return failOn(context, frame, expression, value, { problem, expected: 'a non-negative integer' });
   };
 }
 
-/** Calls of the language's functions: plain ones over lists, records and numbers. */
+/** Compiles a call to a built-in function. */
 function compileCall(context: Context, call: Part<'call'>): Evaluate {
   const { function: name, arguments: items } = call;
-  const only = items[0] as Expression;
-  const given = <Kind extends ValueKind>(...kinds: readonly Kind[]): ((frame: Frame) => Values[Kind]) =>
-    compileAs(context, only, kinds, `"${name}" takes ${namedKinds(kinds)}`);
+  const argument = items[0] as Expression;
+  const compileArgument = <Kind extends ValueKind>(...kinds: readonly Kind[]): ((frame: Frame) => Values[Kind]) =>
+    compileAs(context, argument, kinds, `"${name}" takes ${describeKinds(kinds)}`);
   switch (name) {
     case 'len': {
-      const value = given('list', 'record', 'string');
+      const value = compileArgument('list', 'record', 'string');
       return (frame) => {
-        const whole = value(frame);
-        return isRecord(whole) ? memberNames(whole).length : whole.length;
+        const collection = value(frame);
+        return isRecord(collection) ? memberNames(collection).length : collection.length;
       };
     }
     case 'last': {
-      const list = given('list');
+      const list = compileArgument('list');
       return (frame) => {
         const all = list(frame);
         if (all.length > 0) return all.at(-1);
-        return failOn(context, frame, only, all, { problem: '"last" of an empty list', expected: 'at least one item' });
+        return failOn(context, frame, argument, all, {
+          problem: '"last" of an empty list',
+          expected: 'at least one item',
+        });
       };
     }
     case 'distinct': {
-      const list = given('list');
+      const list = compileArgument('list');
       return (frame) => distinct(list(frame), () => spend(frame, 1, context));
     }
     case 'abs': {
-      const number = given('number');
+      const number = compileArgument('number');
       return (frame) => Math.abs(number(frame));
     }
     case 'keys':
     case 'values': {
-      const record = given('record');
+      const record = compileArgument('record');
       return (frame) => {
-        const whole = record(frame);
-        const names = memberNames(whole);
+        const collection = record(frame);
+        const names = memberNames(collection);
         spend(frame, names.length, context);
-        return name === 'keys' ? names : names.map((each) => whole[each]);
+        return name === 'keys' ? names : names.map((each) => collection[each]);
       };
     }
     default: {
@@ -249,14 +254,14 @@ function compileCall(context: Context, call: Part<'call'>): Evaluate {
   }
 }
 
-/** Each value once, in the order of first occurrence. */
-function distinct(list: readonly unknown[], pay: () => void): readonly unknown[] {
-  const found: unknown[] = [];
-  for (const item of list) if (!found.some((each) => isEqual(each, item, pay))) found.push(item);
-  return found;
+/** Removes duplicates, keeping the first occurrence of each value. */
+function distinct(list: readonly unknown[], onCompare: () => void): readonly unknown[] {
+  const unique: unknown[] = [];
+  for (const item of list) if (!unique.some((each) => isEqual(each, item, onCompare))) unique.push(item);
+  return unique;
 }
 
-/** One list of numbers, or the numbers one by one. */
+/** Compiles the arguments of sum, min or max: one list of numbers, or several numbers. */
 function compileNumbers(
   context: Context,
   { function: name, arguments: items }: Part<'call'>,
@@ -266,13 +271,13 @@ function compileNumbers(
     const numbers = items.map((item) => compileAs(context, item, ['number'], `"${name}" takes numbers`, rule));
     return (frame) => numbers.map((number) => number(frame));
   }
-  const only = items[0] as Expression;
-  const list = compileAs(context, only, ['list'], rule);
+  const argument = items[0] as Expression;
+  const list = compileAs(context, argument, ['list'], rule);
   return (frame) => {
     const all = list(frame);
     spend(frame, all.length, context);
     if (all.every((item) => typeof item === 'number')) return all;
-    const problem = `"${name}" takes a list of numbers, and this one holds others`;
-    return failOn(context, frame, only, all, { problem, expected: 'numbers alone' });
+    const problem = `"${name}" takes a list of numbers, but this list contains other values`;
+    return failOn(context, frame, argument, all, { problem, expected: 'only numbers' });
   };
 }

@@ -14,12 +14,12 @@ import { walk } from './testdata/tree-walk.ts';
 
 const options = { path: 'invariants[0]', names: Object.keys(EXAMPLE_STATE) };
 
-function judge(text: string, state: StateDescription = EXAMPLE_STATE): boolean {
+function evaluateOn(text: string, state: StateDescription = EXAMPLE_STATE): boolean {
   return compileInvariant(text, { ...options, names: Object.keys(state) }).evaluate(state);
 }
 
 function failureOf(text: string, state: StateDescription = EXAMPLE_STATE): Failure {
-  const result = attempt(() => judge(text, state));
+  const result = attempt(() => evaluateOn(text, state));
   if (result.ok) throw new Error(`${text} is ${result.value}`);
   return result.failure;
 }
@@ -31,13 +31,13 @@ describe('the documented operators', () => {
     for (const body of bodies) expect(body.evaluate(EXAMPLE_STATE)).toBe(true);
   });
 
-  it('each is named once and has a meaning', () => {
+  it('have unique names and a description', () => {
     expect(new Set(EXPRESSION_OPERATORS.map(({ name }) => name)).size).toBe(EXPRESSION_OPERATORS.length);
     for (const { meaning } of EXPRESSION_OPERATORS) expect(meaning).toMatch(/^.{3,90}$/);
   });
 });
 
-describe('judging states', () => {
+describe('evaluation', () => {
   const twoLeaders = {
     max_term: 3,
     nodes: [
@@ -58,7 +58,7 @@ describe('judging states', () => {
     ['all n in []: n.a', true],
     ['some n in []: n.a', false],
   ])('%s is %s', (text, expected) => {
-    expect(judge(text, twoLeaders)).toBe(expected);
+    expect(evaluateOn(text, twoLeaders)).toBe(expected);
   });
 
   it.each([
@@ -74,7 +74,7 @@ describe('judging states', () => {
       'n = n1: n.term is 3, max_term is 3, n = n2: n.term is 4, max_term is 3, n = n3: n.term is 3, max_term is 3',
     ],
     ['some n in [1, 2]: n > 2', 'n = 1, n = 2'],
-    ['some n in []: n > 2', 'there is nothing in []'],
+    ['some n in []: n > 2', '[] is empty'],
     ['max_term = 3 and not (max_term > 1 and max_term < 9)', 'max_term is 3'],
     ['let top = max(n in nodes: n.term) in top <= max_term', 'top is 4, max_term is 3'],
     ['if max_term = 3 then nodes[0].term = 1 else true', 'max_term is 3, nodes[0].term is 3'],
@@ -83,55 +83,55 @@ describe('judging states', () => {
       'n = n2: m = n1: m.term is 3, n.term is 4, m = n2: m.term is 4, n.term is 4, m = n3: m.term is 3, n.term is 4',
     ],
     ['max_term = 3 iff max_term = 4', 'max_term is 3'],
-    ['false', 'false has no simpler reason'],
+    ['false', 'no further explanation for false'],
   ])('%s is false because %s', (text, reason) => {
     const invariant = compileInvariant(text, options);
     expect(invariant.evaluate(twoLeaders)).toBe(false);
     expect(invariant.explainFalse(twoLeaders)).toBe(reason);
   });
 
-  it('tells a witness of what is true', () => {
+  it('reports a witness for a true expression', () => {
     expect(compileInvariant('some n in nodes: n.term > 3', options).explainTrue(twoLeaders)).toBe(
       'n = n2: n.term is 4',
     );
   });
 
-  it('sees only what is in the state, not what objects inherit', () => {
+  it('ignores inherited object properties', () => {
     expect(failureOf('nodes[0].constructor = 1').code).toBe('model/bad_value');
-    expect(judge('nodes[0].toString? = null and nodes[0]["__proto__"]? = null')).toBe(true);
+    expect(evaluateOn('nodes[0].toString? = null and nodes[0]["__proto__"]? = null')).toBe(true);
     expect(failureOf('toString = 1').code).toBe('model/bad_expression');
   });
 });
 
-describe('the simple evaluator agrees', () => {
-  it('on values, and on what has none', () => {
+describe('compared with the reference interpreter, the compiled expression', () => {
+  it('has the same value, or fails on the same inputs', () => {
     let withValue = 0;
     fc.assert(
       fc.property(expressions('boolean', [], 4), (expression) => {
         const text = renderExpression(expression);
-        const own = attempt(() =>
+        const actual = attempt(() =>
           compileExpression(
             { source: { text, path: 'x' }, scope: [], compile: compileExpression },
             expression,
           )(frameOf(EXAMPLE_STATE)),
         );
-        // A limit is no opinion.
-        if (!own.ok && own.failure.code === 'model/expression_limit') return;
-        let simple: unknown;
+        // The reference interpreter has no limits.
+        if (!actual.ok && actual.failure.code === 'model/expression_limit') return;
+        let expected: unknown;
         try {
-          simple = { value: walk(expression, EXAMPLE_STATE) };
+          expected = { value: walk(expression, EXAMPLE_STATE) };
         } catch {
-          simple = undefined;
+          expected = undefined;
         }
-        if (own.ok) withValue += 1;
-        expect(own.ok ? { value: own.value } : undefined, text).toEqual(simple);
+        if (actual.ok) withValue += 1;
+        expect(actual.ok ? { value: actual.value } : undefined, text).toEqual(expected);
       }),
       { seed: 42, numRuns: 2_000 },
     );
     expect(withValue).toBeGreaterThan(1_000);
   });
 
-  it('explains whatever has a value, the same each time', () => {
+  it('has a deterministic explanation whenever it has a value', () => {
     fc.assert(
       fc.property(expressions('boolean', [], 3), (expression) => {
         const compiled = attempt(() => compileInvariant(renderExpression(expression), options));
@@ -152,11 +152,7 @@ describe('limits', () => {
 
   it.each([
     ['characters', `${'x'.repeat(EXPRESSION_CHARACTERS_MAX)}=1`, `at most ${EXPRESSION_CHARACTERS_MAX} characters`],
-    [
-      'tokens',
-      `1${'+1'.repeat(EXPRESSION_TOKENS_MAX / 2)}>1`,
-      `at most ${EXPRESSION_TOKENS_MAX} names, numbers, signs and words`,
-    ],
+    ['tokens', `1${'+1'.repeat(EXPRESSION_TOKENS_MAX / 2)}>1`, `at most ${EXPRESSION_TOKENS_MAX} tokens`],
     ['parentheses', '('.repeat(EXPRESSION_DEPTH_MAX + 1), `at most ${EXPRESSION_DEPTH_MAX} levels of nesting`],
     ['prefixes', `${'not '.repeat(EXPRESSION_DEPTH_MAX + 1)}true`, `at most ${EXPRESSION_DEPTH_MAX} levels of nesting`],
     [
@@ -169,28 +165,16 @@ describe('limits', () => {
       Array.from({ length: EXPRESSION_DEPTH_MAX + 2 }, () => 'true').join(' implies '),
       `at most ${EXPRESSION_DEPTH_MAX} levels of nesting`,
     ],
-    [
-      'names',
-      'all a, b, c, d, e, f, g in list: true',
-      `at most ${QUANTIFIED_NAMES_MAX} names bound by quantifiers inside each other`,
-    ],
-    [
-      'steps',
-      'all a, b, c in list: a + b + c >= 0',
-      `at most ${EVALUATION_STEPS_MAX} steps of evaluation in one state`,
-    ],
-    [
-      'steps of comparing',
-      'len(distinct(list)) = 2000',
-      `at most ${EVALUATION_STEPS_MAX} steps of evaluation in one state`,
-    ],
+    ['names', 'all a, b, c, d, e, f, g in list: true', `at most ${QUANTIFIED_NAMES_MAX} nested quantified variables`],
+    ['steps', 'all a, b, c in list: a + b + c >= 0', `at most ${EVALUATION_STEPS_MAX} evaluation steps per state`],
+    ['comparison steps', 'len(distinct(list)) = 2000', `at most ${EVALUATION_STEPS_MAX} evaluation steps per state`],
     ['ranges', 'all i in 1..1000000000: i > 0', `lists of at most ${LIST_ITEMS_MAX} items`],
     ['mapped lists', 'len(map(a, b in list: 1)) > 0', `lists of at most ${LIST_ITEMS_MAX} items`],
   ])('%s', (_, text, expected) => {
     expect(failureOf(text, long)).toMatchObject({ code: 'model/expression_limit', expected });
   });
 
-  it('lists that share their parts cost what they look like', () => {
+  it('charges lists with shared sublists for their expanded size', () => {
     const doubled = (name: string): string =>
       Array.from({ length: 21 }, (_, index) => `, ${name}${index + 1} = [${name}${index}, ${name}${index}]`).join('');
     const text = `let x0 = [1]${doubled('x')}, y0 = [1]${doubled('y')} in`;
@@ -199,12 +183,12 @@ describe('limits', () => {
     expect(failureOf(`${text} x21[0] + 1 = 2`).received?.length).toBeLessThan(2_000);
   });
 
-  it('a long chain of as many tokens as are allowed is no trouble', () => {
-    expect(judge(`${'1+'.repeat(EXPRESSION_TOKENS_MAX / 2 - 2)}1>1`)).toBe(true);
+  it('evaluates an operator chain of the maximum length', () => {
+    expect(evaluateOn(`${'1+'.repeat(EXPRESSION_TOKENS_MAX / 2 - 2)}1>1`)).toBe(true);
   });
 });
 
-describe('mistakes', () => {
+describe('errors', () => {
   const texts = [
     '',
     '  ',
@@ -280,10 +264,10 @@ describe('mistakes', () => {
     `max_term = 1${' or max_term = 1'.repeat(20)} or max_trem = 1`,
   ];
 
-  it('are pointed at', async () => {
+  it('point to their source location', async () => {
     const header =
-      '# What the language says to mistakes: the text, then the failure. The state is EXAMPLE_STATE of expression-operators.ts.\n';
-    const shown = texts.map((text) => `${JSON.stringify(text)}\n${renderFailure(failureOf(text))}\n`);
-    await expect(`${header}\n${shown.join('\n')}`).toMatchFileSnapshot('testdata/mistakes.txt');
+      '# Error messages of the expression language: each expression, then its error. The state is EXAMPLE_STATE from expression-operators.ts.\n';
+    const entries = texts.map((text) => `${JSON.stringify(text)}\n${renderFailure(failureOf(text))}\n`);
+    await expect(`${header}\n${entries.join('\n')}`).toMatchFileSnapshot('testdata/errors.txt');
   });
 });

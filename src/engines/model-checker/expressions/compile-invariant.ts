@@ -1,6 +1,6 @@
 /**
- * Properties that users write: text in, a judge of states out. Everything that can be wrong with the text is said here,
- * before a state is explored; see `expression-operators.ts` for the language.
+ * Compiles user-written properties into state predicates. Syntax and static errors are reported here, before any state
+ * is explored. See `expression-operators.ts` for the language.
  */
 import { fail } from '../../../kernel/failure.ts';
 import type { StateDescription, SystemProperty, TransitionSystem } from '../transition-system.ts';
@@ -13,22 +13,20 @@ import { parseFormula } from './parse-expression.ts';
 import { renderExpression } from './render-expression.ts';
 
 export interface InvariantOptions {
-  /** Where the text stands in the input, for failures. */
+  /** The path of the expression in the tool input, for error messages. */
   readonly path: string;
   /** Variables that every state has. */
   readonly names: readonly string[];
 }
 
 export interface Invariant {
-  /** In the language's own spelling. */
+  /** The expression in canonical syntax. */
   readonly text: string;
-  /**
-   * Fails with `model/bad_value` where the expression has no value in this state, and with `model/expression_limit`.
-   */
+  /** Fails with `model/bad_value` on an evaluation error, or with `model/expression_limit`. */
   readonly evaluate: (state: StateDescription) => boolean;
-  /** Which element made it false, with values: `n = n2: n.role is "leader"`. For a state in which it is false. */
+  /** Explains why the expression is false in a state: `n = n2: n.role is "leader"`. */
   readonly explainFalse: (state: StateDescription) => string;
-  /** Which element made it true. For a state in which it is true. */
+  /** Explains why the expression is true in a state. */
   readonly explainTrue: (state: StateDescription) => string;
 }
 
@@ -36,20 +34,20 @@ export type CompiledProperty =
   | { readonly kind: 'always' | 'sometimes' | 'eventually'; readonly text: string; readonly body: Invariant }
   | { readonly kind: 'leads_to'; readonly text: string; readonly from: Invariant; readonly to: Invariant };
 
-/** An expression that is to be true in every state. */
+/** Compiles an expression that must be true in every state. */
 export function compileInvariant(text: string, options: InvariantOptions): Invariant {
   const formula = parseFormula(text, options.path);
   if (formula.kind === 'always') return compileBody(formula.body, text, options);
   return fail('model/bad_expression', {
-    message: 'this property is about whole runs, but only properties of single states are accepted here',
+    message: 'this is a temporal property, but only state invariants are accepted here',
     path: options.path,
     received: formula.kind === 'leads_to' ? '"leads to"' : `"${formula.kind}"`,
-    expected: 'an expression alone, or after "always"',
-    nextStep: 'Leave out the temporal form, or use it where temporal properties are accepted.',
+    expected: 'a plain expression, optionally preceded by "always"',
+    nextStep: 'Remove the temporal operator, or pass the property where temporal properties are accepted.',
   });
 }
 
-/** A property of any temporal form; a bare expression is `always`. */
+/** Compiles a property with any temporal operator. A bare expression means `always`. */
 export function compileProperty(text: string, options: InvariantOptions): CompiledProperty {
   const formula = parseFormula(text, options.path);
   if (formula.kind === 'leads_to') {
@@ -66,7 +64,12 @@ export function compileProperty(text: string, options: InvariantOptions): Compil
 function compileBody(expression: Expression, text: string, { path, names }: InvariantOptions): Invariant {
   const context: Context = { source: { text, path }, scope: [], compile: compileExpression };
   const known = { names, kinds: [], quantified: 0 };
-  const holds = compileAs({ ...context, known }, expression, ['boolean'], 'a property is true or false');
+  const holds = compileAs(
+    { ...context, staticInfo: known },
+    expression,
+    ['boolean'],
+    'a property must be true or false',
+  );
   const explain = (state: StateDescription): string => explainExpression(context, expression, state);
   return {
     text: renderExpression(expression),
@@ -77,8 +80,8 @@ function compileBody(expression: Expression, text: string, { path, names }: Inva
 }
 
 /**
- * A property that a user wrote, as one that an explorer judges: it sees states as they are described to people. Fails
- * where the text says nothing that can be judged in the states of this system.
+ * Compiles a user-written property into a system property that is evaluated on `describeState`. Fails if the expression
+ * is invalid for this system's state variables.
  */
 export function writtenProperty(
   system: TransitionSystem,
@@ -87,11 +90,11 @@ export function writtenProperty(
   names: readonly string[],
 ): SystemProperty {
   const compiled = compileProperty(text, { path, names });
-  const described = (words: Int32Array, at: number): ReturnType<TransitionSystem['describeState']> =>
+  const describe = (words: Int32Array, at: number): ReturnType<TransitionSystem['describeState']> =>
     system.describeState(words, at);
   const base = {
     name: compiled.text,
-    statement: `Written by you: ${text.trim()}`,
+    statement: `User-defined: ${text.trim()}`,
     looksAtEverything: /\bmessages\b/.test(text),
   };
   if (compiled.kind === 'leads_to') {
@@ -99,13 +102,13 @@ export function writtenProperty(
     return {
       ...base,
       kind: 'leads_to',
-      from: (words, at) => from.evaluate(described(words, at)),
-      to: (words, at) => to.evaluate(described(words, at)),
+      from: (words, at) => from.evaluate(describe(words, at)),
+      to: (words, at) => to.evaluate(describe(words, at)),
     };
   }
   const { kind, body } = compiled;
-  const isTrue = (words: Int32Array, at: number): boolean => body.evaluate(described(words, at));
+  const isTrue = (words: Int32Array, at: number): boolean => body.evaluate(describe(words, at));
   if (kind === 'sometimes') return { ...base, kind, reached: isTrue };
   if (kind === 'eventually') return { ...base, kind, holds: isTrue };
-  return { ...base, kind, holds: isTrue, complaint: (words, at) => body.explainFalse(described(words, at)) };
+  return { ...base, kind, holds: isTrue, describeViolation: (words, at) => body.explainFalse(describe(words, at)) };
 }

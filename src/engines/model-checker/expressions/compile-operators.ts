@@ -1,7 +1,4 @@
-/**
- * Operators between two expressions: logic that looks at its right side only where the left does not decide, equality
- * of JSON, order, arithmetic.
- */
+/** Compiles binary operators: short-circuit logic, structural equality, ordering and arithmetic. */
 import { demandKind, refuseForeign } from './check-expression.ts';
 import { compileAs } from './compile-as.ts';
 import { type Context, demandLength, type Evaluate, type Frame, failOn, spend } from './evaluation.ts';
@@ -40,11 +37,11 @@ export function compileBinary(context: Context, expression: Binary): Evaluate {
   }
 }
 
-/** The right side is not looked at where the left decides. */
+/** `and`, `or` and `implies` short-circuit. */
 function compileLogical(context: Context, { operator, left, right }: Binary): Evaluate {
-  const why = `"${operator}" takes two conditions`;
-  const a = compileAs(context, left, ['boolean'], why);
-  const b = compileAs(context, right, ['boolean'], why);
+  const problem = `"${operator}" takes two conditions`;
+  const a = compileAs(context, left, ['boolean'], problem);
+  const b = compileAs(context, right, ['boolean'], problem);
   switch (operator) {
     case 'and':
       return (frame) => a(frame) && b(frame);
@@ -71,7 +68,7 @@ function compileEquality(context: Context, expression: Binary): (frame: Frame) =
 
 function compileMembership(context: Context, { operator, left, right }: Binary): (frame: Frame) => boolean {
   const element = context.compile(context, left);
-  const list = compileAs(context, right, ['list'], `"${operator}" searches a list`);
+  const list = compileAs(context, right, ['list'], `"${operator}" takes a list on the right`);
   return (frame) => {
     const value = element(frame);
     return list(frame).some((item) => isEqual(item, value, () => spend(frame, 1, context)));
@@ -101,7 +98,7 @@ function compileOrder(context: Context, expression: Binary, isInOrder: (a: Order
     if (typeof x === 'number' && typeof y === 'number') return isInOrder(x, y);
     if (typeof x === 'string' && typeof y === 'string') return isInOrder(x, y);
     return typeof x === 'number' || typeof x === 'string'
-      ? failOn(context, frame, expression.right, y, { problem, expected: `a ${kindOf(x)}, as on the left` })
+      ? failOn(context, frame, expression.right, y, { problem, expected: `a ${kindOf(x)}, to match the left operand` })
       : failOn(context, frame, expression.left, x, { problem, expected: 'a number or a string' });
   };
 }
@@ -145,8 +142,8 @@ function compileRange(context: Context, expression: Binary): Evaluate {
     for (const [side, value] of [[expression.left, from] as const, [expression.right, to] as const])
       if (!Number.isInteger(value))
         failOn(context, frame, side, value, {
-          problem: 'a range lies between whole numbers',
-          expected: 'a whole number',
+          problem: 'range bounds must be integers',
+          expected: 'an integer',
         });
     const length = Math.max(0, to - from + 1);
     demandLength(length, context);

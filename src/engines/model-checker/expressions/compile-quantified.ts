@@ -1,6 +1,6 @@
 /**
- * Quantifiers: every combination of elements, in order, until the answer is known. Each combination costs as many steps
- * as its body has parts, so the step limit bounds the time whatever the lists are.
+ * Compiles quantifiers. Combinations of elements are visited in order until the result is known. Each combination costs
+ * one step per AST node of the body, so the step limit bounds the running time for any lists.
  */
 
 import { bind } from './check-expression.ts';
@@ -9,7 +9,7 @@ import { type Context, demandLength, type Evaluate, type Frame, failOn, spend } 
 import type { Expression, Quantified } from './expression.ts';
 import { failAt } from './expression-source.ts';
 
-/** Visits every combination until `visit` says false; false if it did. */
+/** Calls `visit` for each combination. Stops and returns false as soon as `visit` does. */
 export type Visit = (frame: Frame, visit: () => boolean) => boolean;
 
 export function compileQuantified(context: Context, expression: Quantified): Evaluate {
@@ -39,7 +39,7 @@ export function compileQuantified(context: Context, expression: Quantified): Eva
     }
     case 'filter': {
       const holds = condition();
-      demandOneName(context, expression);
+      requireOneVariable(context, expression);
       const slot = context.scope.length;
       return (frame) => collect(frame, each, context, () => (holds(frame) ? frame.slots[slot] : undefined));
     }
@@ -57,18 +57,21 @@ export function compileQuantified(context: Context, expression: Quantified): Eva
   }
 }
 
-function demandOneName({ source }: Context, { bindings, at }: Quantified): void {
+function requireOneVariable({ source }: Context, { bindings, at }: Quantified): void {
   if (bindings.length === 1 && bindings[0]?.names.length === 1) return;
-  failAt(source, at, { problem: '"filter" got several names', expected: 'one name, as in filter(n in nodes: …)' });
+  failAt(source, at, {
+    problem: '"filter" binds more than one variable',
+    expected: 'one variable, as in filter(n in nodes: …)',
+  });
 }
 
-/** The bound names as a context for the body, and the way through all their combinations. */
+/** Returns the context for the body, and an iterator over all combinations of the bound variables. */
 export function compileBindings(context: Context, { bindings, body }: Quantified): { inner: Context; each: Visit } {
-  const cost = partsOf(body) + 1;
+  const cost = countNodes(body) + 1;
   let inner = context;
   const levels: Level[] = [];
   for (const { names, at, domain } of bindings) {
-    const list = compileAs(inner, domain, ['list'], 'names range over a list');
+    const list = compileAs(inner, domain, ['list'], 'a quantifier ranges over a list');
     for (const [index, name] of names.entries()) {
       levels.push({ slot: inner.scope.length, list: index === 0 ? list : undefined });
       inner = bind(inner, name, at, 'any', 1);
@@ -79,7 +82,7 @@ export function compileBindings(context: Context, { bindings, body }: Quantified
 
 interface Level {
   readonly slot: number;
-  /** Undefined where the name shares the list of the one before. */
+  /** Undefined if the variable shares the previous variable's list. */
   readonly list: ((frame: Frame) => readonly unknown[]) | undefined;
 }
 
@@ -103,11 +106,11 @@ function walk(
   return true;
 }
 
-/** What `give` gives for each combination, without the undefined ones. */
-function collect(frame: Frame, each: Visit, context: Context, give: () => unknown): readonly unknown[] {
+/** Collects the defined results of `produce` over all combinations. */
+function collect(frame: Frame, each: Visit, context: Context, produce: () => unknown): readonly unknown[] {
   const items: unknown[] = [];
   each(frame, () => {
-    const item = give();
+    const item = produce();
     if (item !== undefined) items.push(item);
     demandLength(items.length, context);
     return true;
@@ -115,7 +118,7 @@ function collect(frame: Frame, each: Visit, context: Context, give: () => unknow
   return items;
 }
 
-/** The sum, the least or the greatest of them. */
+/** The sum, minimum or maximum of `numbers`. */
 export function reduceNumbers(
   context: Context,
   frame: Frame,
@@ -126,9 +129,9 @@ export function reduceNumbers(
   if (name === 'sum') return numbers.reduce((sum, number) => sum + number, 0);
   const [first, ...others] = numbers;
   if (first === undefined) {
-    const nextStep = 'Guard it: if len(list) = 0 then … else …, or give it one more number.';
+    const nextStep = 'Guard it with if len(list) = 0 then … else …, or add a default number.';
     return failOn(context, frame, part, null, {
-      problem: `"${name}" of nothing`,
+      problem: `"${name}" of an empty list`,
       expected: 'at least one number',
       nextStep,
     });
@@ -136,9 +139,9 @@ export function reduceNumbers(
   return others.reduce((best, number) => ((name === 'min') === number < best ? number : best), first);
 }
 
-/** How many parts an expression has: whatever has a kind is one. */
-function partsOf(value: unknown): number {
+/** Counts the AST nodes of an expression, which are the objects with a `kind`. */
+function countNodes(value: unknown): number {
   if (typeof value !== 'object' || value === null) return 0;
-  const inside = Object.values(value).reduce<number>((sum, member) => sum + partsOf(member), 0);
+  const inside = Object.values(value).reduce<number>((sum, child) => sum + countNodes(child), 0);
   return 'kind' in value ? inside + 1 : inside;
 }

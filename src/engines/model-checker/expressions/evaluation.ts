@@ -1,20 +1,17 @@
 /**
- * One evaluation of an expression in one state: the values that are bound, and the steps it may still take. Whatever
- * prevents a value becomes a failure that shows the place in the text, the value there and the names bound around it.
+ * The state of one evaluation: bound values and the remaining step budget. An evaluation error reports the source
+ * location, the offending value and the bound variables.
  */
 import type { StateDescription } from '../transition-system.ts';
 import type { Expression } from './expression.ts';
-import { failOnLimit, failOnValue, type Mistake, type Source } from './expression-source.ts';
+import { type ExpressionError, failOnLimit, failOnValue, type Source } from './expression-source.ts';
 import type { StaticKind } from './functions.ts';
 import { renderExpression } from './render-expression.ts';
 import { labelOf, renderValue } from './values.ts';
 
-/**
- * Most steps of one evaluation in one state: a step is one part of the expression evaluated once, or one value looked
- * at.
- */
+/** Step limit for one evaluation in one state. A step evaluates one AST node or inspects one value. */
 export const EVALUATION_STEPS_MAX = 1_000_000;
-/** Longest list that an expression may make. */
+/** Maximum length of a list that an expression creates. */
 export const LIST_ITEMS_MAX = 10_000;
 
 export interface Frame {
@@ -25,20 +22,20 @@ export interface Frame {
 }
 
 export interface Known {
-  /** Variables of the state. */
+  /** The state variables. */
   readonly names: readonly string[];
-  /** Of the bound names, by slot. */
+  /** The static types of the bound variables, by slot. */
   readonly kinds: readonly StaticKind[];
-  /** How many names quantifiers have bound so far. */
+  /** The number of enclosing quantified variables. */
   readonly quantified: number;
 }
 
-/** What a part of an expression sees: the text it is from, and the bound names, whose places are their slots. */
+/** The compilation context: the source, and the bound names in slot order. */
 export interface Context {
   readonly source: Source;
   readonly scope: readonly string[];
-  /** What is known before any state is seen; absent where a part that was checked is compiled again. */
-  readonly known?: Known;
+  /** Absent when an already checked subexpression is recompiled, which skips the static checks. */
+  readonly staticInfo?: Known;
   /** Compiles a subexpression. Passed in so that operators and quantifiers need not import the compiler. */
   readonly compile: (context: Context, expression: Expression) => Evaluate;
 }
@@ -55,8 +52,8 @@ export function spend(frame: Frame, steps: number, { source }: Context): void {
   failOnLimit(
     source,
     `more than ${EVALUATION_STEPS_MAX} steps in one state`,
-    `at most ${EVALUATION_STEPS_MAX} steps of evaluation in one state`,
-    'Let its quantifiers range over shorter lists, or over fewer lists at once.',
+    `at most ${EVALUATION_STEPS_MAX} evaluation steps per state`,
+    'Quantify over shorter lists, or over fewer lists at once.',
   );
 }
 
@@ -66,25 +63,31 @@ export function demandLength(length: number, { source }: Context): void {
     source,
     `a list of ${length} items`,
     `lists of at most ${LIST_ITEMS_MAX} items`,
-    'Let the range be as long as a list of the state, e.g. 0..len(n.log) - 1.',
+    'Bound the range by the length of a list in the state, e.g. 0..len(n.log) - 1.',
   );
 }
 
-/** `part` has `value`, with which nothing can be done. */
-export function failOn(context: Context, frame: Frame, part: Expression, value: unknown, mistake: Mistake): never {
+/** Reports an evaluation error: `part` evaluated to the unusable `value`. */
+export function failOn(
+  context: Context,
+  frame: Frame,
+  part: Expression,
+  value: unknown,
+  error: ExpressionError,
+): never {
   const bound = context.scope
     .slice(-BOUND_SHOWN_MAX)
     .map((name) => `${name} = ${labelOf(frame.slots[context.scope.indexOf(name)])}`);
   const where = bound.length === 0 ? '' : `, where ${bound.join(', ')}`;
   const text = renderExpression(part);
-  const shown = renderValue(value);
-  const equation = text === shown ? text : `${shortened(text)} is ${shown}`;
-  return failOnValue(context.source, part.at, `${equation}${where}`, mistake);
+  const renderedValue = renderValue(value);
+  const equation = text === renderedValue ? text : `${truncate(text)} is ${renderedValue}`;
+  return failOnValue(context.source, part.at, `${equation}${where}`, error);
 }
 
 const BOUND_SHOWN_MAX = 6;
 const PART_SHOWN_MAX = 60;
 
-function shortened(text: string): string {
+function truncate(text: string): string {
   return text.length <= PART_SHOWN_MAX ? text : `${text.slice(0, PART_SHOWN_MAX)}…`;
 }

@@ -1,10 +1,9 @@
 /**
- * Says why an expression is false (or true) in a state, with the values that make it so: `n = n2: n.role is "leader",
+ * Explains why an expression is false (or true) in a state by listing the relevant values: `n = n2: n.role is "leader",
  * n.term is 3`.
  *
- * Only what decides is told: of a conjunction that is false the first false part, of `all` the first element that
- * fails, of a comparison the values of its two sides. Parts are evaluated again as needed; a state is explained once,
- * when it is reported.
+ * Only the deciding parts are reported: the first false conjunct, the first failing element of `all`, both operands of
+ * a comparison. Subexpressions are re-evaluated as needed, which is cheap because only reported states are explained.
  */
 import { attempt } from '../../../kernel/failure.ts';
 import type { StateDescription } from '../transition-system.ts';
@@ -20,76 +19,76 @@ const PART_SHOWN_MAX = 80;
 
 export function explainExpression(context: Context, expression: Expression, state: StateDescription): string {
   const frame = frameOf(state);
-  const told = attempt(() => why(context, frame, expression, evaluated(context, frame, expression) === true));
-  const facts = told.ok ? distinct(told.value) : [];
-  return facts.length > 0 ? facts.join(', ') : `${shortened(renderExpression(expression))} has no simpler reason`;
+  const result = attempt(() => explain(context, frame, expression, evaluate(context, frame, expression) === true));
+  const facts = result.ok ? distinct(result.value) : [];
+  return facts.length > 0 ? facts.join(', ') : `no further explanation for ${truncate(renderExpression(expression))}`;
 }
 
-/** The facts that make `expression` as `truth` says it is. */
-function why(context: Context, frame: Frame, expression: Expression, truth: boolean): readonly string[] {
+/** The facts that give `expression` the value `truth`. */
+function explain(context: Context, frame: Frame, expression: Expression, truth: boolean): readonly string[] {
   switch (expression.kind) {
     case 'binary':
-      return whyBinary(context, frame, expression, truth);
+      return explainBinary(context, frame, expression, truth);
     case 'unary':
-      return why(context, frame, expression.operand, !truth);
+      return explain(context, frame, expression.operand, !truth);
     case 'quantified':
-      return whyQuantified(context, frame, expression, truth);
+      return explainQuantified(context, frame, expression, truth);
     case 'if': {
-      const isThen = evaluated(context, frame, expression.condition) === true;
+      const isThen = evaluate(context, frame, expression.condition) === true;
       const branch = isThen ? expression.then : expression.else;
-      return [...why(context, frame, expression.condition, isThen), ...why(context, frame, branch, truth)];
+      return [...explain(context, frame, expression.condition, isThen), ...explain(context, frame, branch, truth)];
     }
     case 'let': {
-      const value = evaluated(context, frame, expression.value);
+      const value = evaluate(context, frame, expression.value);
       frame.slots[context.scope.length] = value;
       const inner = { ...context, scope: [...context.scope, expression.name] };
-      return [`${expression.name} is ${shown(value)}`, ...why(inner, frame, expression.body, truth)];
+      return [`${expression.name} is ${formatValue(value)}`, ...explain(inner, frame, expression.body, truth)];
     }
     default:
       return factsOf(context, frame, expression);
   }
 }
 
-function whyBinary(context: Context, frame: Frame, expression: Binary, truth: boolean): readonly string[] {
+function explainBinary(context: Context, frame: Frame, expression: Binary, truth: boolean): readonly string[] {
   const { operator, left, right } = expression;
-  const of = (part: Expression, its: boolean): readonly string[] => why(context, frame, part, its);
-  const isTrue = (part: Expression): boolean => evaluated(context, frame, part) === true;
+  const explainPart = (part: Expression, partTruth: boolean): readonly string[] =>
+    explain(context, frame, part, partTruth);
+  const isTrue = (part: Expression): boolean => evaluate(context, frame, part) === true;
   switch (operator) {
     case 'and':
-      if (truth) return [...of(left, true), ...of(right, true)];
-      return isTrue(left) ? of(right, false) : of(left, false);
+      if (truth) return [...explainPart(left, true), ...explainPart(right, true)];
+      return isTrue(left) ? explainPart(right, false) : explainPart(left, false);
     case 'or':
-      if (!truth) return [...of(left, false), ...of(right, false)];
-      return isTrue(left) ? of(left, true) : of(right, true);
+      if (!truth) return [...explainPart(left, false), ...explainPart(right, false)];
+      return isTrue(left) ? explainPart(left, true) : explainPart(right, true);
     case 'implies':
-      if (!truth) return [...of(left, true), ...of(right, false)];
-      return isTrue(left) ? of(right, true) : of(left, false);
+      if (!truth) return [...explainPart(left, true), ...explainPart(right, false)];
+      return isTrue(left) ? explainPart(right, true) : explainPart(left, false);
     case 'iff':
-      return [...of(left, isTrue(left)), ...of(right, isTrue(right))];
+      return [...explainPart(left, isTrue(left)), ...explainPart(right, isTrue(right))];
     default:
       return [...factsOf(context, frame, left), ...factsOf(context, frame, right)];
   }
 }
 
-function whyQuantified(context: Context, frame: Frame, expression: Quantified, truth: boolean): readonly string[] {
+function explainQuantified(context: Context, frame: Frame, expression: Quantified, truth: boolean): readonly string[] {
   const { quantifier, body } = expression;
   if (quantifier !== 'all' && quantifier !== 'some') return factsOf(context, frame, expression);
-  // A witness of `some`, or a counterexample of `all`, is one combination; its opposite is a fact about all of them.
+  // A true `some` or a false `all` has a single witness. The other cases concern every combination.
   const hasWitness = truth === (quantifier === 'some');
   const { inner, each } = compileBindings(context, expression);
   const condition = compileExpression(inner, body);
-  const told: string[] = [];
+  const examples: string[] = [];
   let count = 0;
   each(frame, () => {
     count += 1;
     if (hasWitness && condition(frame) !== truth) return true;
-    if (told.length < EXAMPLES_MAX) told.push(instance(inner, context, frame, body, truth));
+    if (examples.length < EXAMPLES_MAX) examples.push(instance(inner, context, frame, body, truth));
     return !hasWitness;
   });
-  if (hasWitness) return told;
-  if (count === 0)
-    return [`there is nothing in ${expression.bindings.map(({ domain }) => renderExpression(domain)).join(', ')}`];
-  return count > told.length ? [...told, `and ${count - told.length} more alike`] : told;
+  if (hasWitness) return examples;
+  if (count === 0) return [`${expression.bindings.map(({ domain }) => renderExpression(domain)).join(', ')} is empty`];
+  return count > examples.length ? [...examples, `and ${count - examples.length} more`] : examples;
 }
 
 /** `a = n1, b = n2: a.term is 1, b.term is 2`. */
@@ -97,12 +96,14 @@ function instance(inner: Context, outer: Context, frame: Frame, body: Expression
   const bound = inner.scope.slice(outer.scope.length).map((name, index) => {
     return `${name} = ${labelOf(frame.slots[outer.scope.length + index])}`;
   });
-  // A deeper quantifier reuses no slot of these names, so what is bound stays.
-  const facts = distinct(why(inner, frame, body, truth)).filter((fact) => !bound.includes(fact.replace(' is ', ' = ')));
+  // Nested quantifiers use higher slots, so these bindings are not overwritten.
+  const facts = distinct(explain(inner, frame, body, truth)).filter(
+    (fact) => !bound.includes(fact.replace(' is ', ' = ')),
+  );
   return `${bound.join(', ')}${facts.length === 0 ? '' : `: ${facts.join(', ')}`}`;
 }
 
-/** `x is 3` for each part whose value depends on the state: paths, calls, counts. */
+/** Returns `x is 3` for each state-dependent subexpression: paths, calls and counts. */
 function factsOf(context: Context, frame: Frame, expression: Expression): readonly string[] {
   switch (expression.kind) {
     case 'literal':
@@ -114,16 +115,16 @@ function factsOf(context: Context, frame: Frame, expression: Expression): readon
     case 'binary':
       return [...factsOf(context, frame, expression.left), ...factsOf(context, frame, expression.right)];
     case 'quantified':
-      return [`${shortened(renderExpression(expression))} is ${countedValue(context, frame, expression)}`];
+      return [`${truncate(renderExpression(expression))} is ${countedValue(context, frame, expression)}`];
     default:
-      return [`${shortened(renderExpression(expression))} is ${shown(evaluated(context, frame, expression))}`];
+      return [`${truncate(renderExpression(expression))} is ${formatValue(evaluate(context, frame, expression))}`];
   }
 }
 
 /** `2 (n1, n3)` for a count. */
 function countedValue(context: Context, frame: Frame, expression: Quantified): string {
-  const value = evaluated(context, frame, expression);
-  if (expression.quantifier !== 'count') return shown(value);
+  const value = evaluate(context, frame, expression);
+  if (expression.quantifier !== 'count') return formatValue(value);
   const { inner, each } = compileBindings(context, expression);
   const condition = compileExpression(inner, expression.body);
   const counted: string[] = [];
@@ -132,23 +133,23 @@ function countedValue(context: Context, frame: Frame, expression: Quantified): s
       counted.push(frame.slots.slice(context.scope.length, inner.scope.length).map(labelOf).join(' with '));
     return counted.length <= EXAMPLES_MAX;
   });
-  if (counted.length === 0) return shown(value);
+  if (counted.length === 0) return formatValue(value);
   const names = counted.length > EXAMPLES_MAX ? [...counted.slice(0, EXAMPLES_MAX), '…'] : counted;
-  return `${shown(value)} (${names.join(', ')})`;
+  return `${formatValue(value)} (${names.join(', ')})`;
 }
 
-function evaluated(context: Context, frame: Frame, expression: Expression): unknown {
+function evaluate(context: Context, frame: Frame, expression: Expression): unknown {
   return compileExpression(context, expression)(frame);
 }
 
-function shown(value: unknown): string {
+function formatValue(value: unknown): string {
   if (isList(value) && value.length > 0 && value.every((item) => identityOf(item) !== undefined)) {
     return `[${value.slice(0, EXAMPLES_MAX).map(labelOf).join(', ')}${value.length > EXAMPLES_MAX ? ', …' : ''}]`;
   }
   return identityOf(value) ?? renderValue(value);
 }
 
-function shortened(text: string): string {
+function truncate(text: string): string {
   return text.length <= PART_SHOWN_MAX ? text : `${text.slice(0, PART_SHOWN_MAX)}…`;
 }
 

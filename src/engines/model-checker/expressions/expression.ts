@@ -1,7 +1,4 @@
-/**
- * What an expression over a state is made of. `at` is where in the text a part begins, for messages; it means nothing
- * else.
- */
+/** The AST of state expressions. `at` is a node's source offset, used only for error messages. */
 export type Expression = Part<keyof Parts>;
 
 export type Part<Kind extends keyof Parts> = {
@@ -10,13 +7,13 @@ export type Part<Kind extends keyof Parts> = {
 
 interface Parts {
   literal: { value: null | boolean | number | string };
-  /** A variable of the state, or a bound one. */
+  /** A state variable or a bound variable. */
   name: { name: string };
   list: { items: readonly Expression[] };
-  /** `a.b?`, which is safe: null where there is none. */
+  /** Field access. The safe form `a.b?` returns null if the field is missing. */
   member: { of: Expression; name: string; isSafe: boolean };
   item: { of: Expression; index: Expression; isSafe: boolean };
-  /** Items `from` (0 where absent) up to but without `to` (the length where absent). */
+  /** The items from `from` (inclusive, default 0) to `to` (exclusive, default the length). */
   slice: { of: Expression; from: Expression | undefined; to: Expression | undefined };
   unary: { operator: 'not' | '-'; operand: Expression };
   binary: { operator: BinaryOperator; left: Expression; right: Expression };
@@ -29,7 +26,7 @@ interface Parts {
 export type Binary = Part<'binary'>;
 export type Quantified = Part<'quantified'>;
 
-/** `a, b in nodes`: each name ranges over the whole domain. A domain may use the names of the bindings before it. */
+/** `a, b in nodes`: each variable ranges over the whole domain. A domain may refer to earlier bindings. */
 export interface Binding {
   readonly names: readonly string[];
   readonly at: number;
@@ -41,14 +38,12 @@ type LogicalOperator = 'iff' | 'implies' | 'or' | 'and';
 export type ArithmeticOperator = '+' | '-' | '*' | '/' | '%';
 export type BinaryOperator = LogicalOperator | ComparisonOperator | ArithmeticOperator | '..';
 
-/** `all` and `some` stand before their names; the others are written like functions: `count(n in nodes: …)`. */
+/** `all` and `some` are prefix forms. The other quantifiers use call syntax: `count(n in nodes: …)`. */
 export type Quantifier = 'all' | 'some' | 'count' | 'sum' | 'min' | 'max' | 'filter' | 'map';
 
 export type FunctionName = 'len' | 'last' | 'sum' | 'min' | 'max' | 'distinct' | 'keys' | 'values' | 'abs';
 
-/**
- * A property as a person writes it: temporal forms stand at the beginning only, and a bare expression means `always`.
- */
+/** A user-written property. Temporal operators appear only at the top level, and a bare expression means `always`. */
 export type Formula =
   | { readonly kind: 'always' | 'sometimes' | 'eventually'; readonly body: Expression }
   | { readonly kind: 'leads_to'; readonly from: Expression; readonly to: Expression };

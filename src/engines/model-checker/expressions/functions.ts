@@ -1,32 +1,32 @@
 /**
- * The functions of the expression language: how many arguments they take, and what they give. TLA+'s names of two are
- * understood.
+ * The built-in functions of the expression language, with their arity and return type. TLA+'s `Len` and `Cardinality`
+ * are aliases.
  */
 import type { FunctionName, Quantifier } from './expression.ts';
 import type { ValueKind } from './values.ts';
 
-/** Where it depends on the state, `any`. */
+/** `any` means that the type depends on the state. */
 export type StaticKind = ValueKind | 'any';
 
-interface FunctionShape {
-  readonly gives: StaticKind;
-  /** It takes one list, or the numbers one by one. */
-  readonly takesMany?: true;
+interface FunctionSignature {
+  readonly returns: StaticKind;
+  /** Accepts either one list or several numbers. */
+  readonly isVariadic?: true;
 }
 
-export const FUNCTIONS: Readonly<Record<FunctionName, FunctionShape>> = {
-  len: { gives: 'number' },
-  last: { gives: 'any' },
-  sum: { gives: 'number', takesMany: true },
-  min: { gives: 'number', takesMany: true },
-  max: { gives: 'number', takesMany: true },
-  distinct: { gives: 'list' },
-  keys: { gives: 'list' },
-  values: { gives: 'list' },
-  abs: { gives: 'number' },
+export const FUNCTIONS: Readonly<Record<FunctionName, FunctionSignature>> = {
+  len: { returns: 'number' },
+  last: { returns: 'any' },
+  sum: { returns: 'number', isVariadic: true },
+  min: { returns: 'number', isVariadic: true },
+  max: { returns: 'number', isVariadic: true },
+  distinct: { returns: 'list' },
+  keys: { returns: 'list' },
+  values: { returns: 'list' },
+  abs: { returns: 'number' },
 };
 
-/** What each quantifier gives. */
+/** The return type of each quantifier. */
 export const QUANTIFIERS: Readonly<Record<Quantifier, ValueKind>> = {
   all: 'boolean',
   some: 'boolean',

@@ -6,7 +6,7 @@ import { parseExpression, parseFormula } from './parse-expression.ts';
 import { renderExpression } from './render-expression.ts';
 import { anyExpressions } from './testdata/generated-expressions.ts';
 
-/** Every operation in parentheses: shows what was read. */
+/** Prints the parse tree with every operation in parentheses. */
 function bracketed(text: string): string {
   const show = (part: Expression): string => {
     switch (part.kind) {
@@ -29,8 +29,8 @@ function bracketed(text: string): string {
   return show(parseExpression(text, 'invariant'));
 }
 
-/** Without the places in the text. */
-function bare(expression: Expression): unknown {
+/** Strips the source offsets. */
+function withoutOffsets(expression: Expression): unknown {
   return JSON.parse(JSON.stringify(expression, (key, value: unknown) => (key === 'at' ? undefined : value)));
 }
 
@@ -70,7 +70,7 @@ describe('precedence', () => {
   });
 });
 
-describe('other spellings mean the same', () => {
+describe('alternative spellings parse to the canonical form', () => {
   it.each([
     ['\\A n \\in nodes : n.role # "leader" \\/ n.term =< 3', 'all n in nodes: n.role != "leader" or n.term <= 3'],
     ['\\E n \\in nodes : ~(n.a /\\ n.b)', 'some n in nodes: not (n.a and n.b)'],
@@ -94,7 +94,7 @@ describe('other spellings mean the same', () => {
   });
 });
 
-describe('temporal forms', () => {
+describe('temporal operators', () => {
   it.each([
     ['a', 'always'],
     ['always a', 'always'],
@@ -111,25 +111,25 @@ describe('temporal forms', () => {
     expect(parseFormula(text, 'property').kind).toBe(kind);
   });
 
-  it('an empty list at the beginning is no temporal form', () => {
+  it('parses a leading empty list as a list, not as the always operator', () => {
     expect(parseFormula('[] = a', 'property')).toMatchObject({ body: { kind: 'binary', left: { kind: 'list' } } });
   });
 });
 
 describe('printing', () => {
-  it('reads back as the same tree', () => {
+  it('round-trips through the parser', () => {
     fc.assert(
       fc.property(anyExpressions(), (expression) => {
         const text = renderExpression(expression);
-        const read = attempt(() => parseExpression(text, 'invariant'));
-        if (!read.ok && read.failure.code === 'model/expression_limit') return;
-        expect(read.ok ? bare(read.value) : read.failure, text).toEqual(bare(expression));
+        const result = attempt(() => parseExpression(text, 'invariant'));
+        if (!result.ok && result.failure.code === 'model/expression_limit') return;
+        expect(result.ok ? withoutOffsets(result.value) : result.failure, text).toEqual(withoutOffsets(expression));
       }),
       { seed: 42, numRuns: 1_500 },
     );
   });
 
-  it('answers any text with an expression or a failure', () => {
+  it('returns an expression or a located error for any input', () => {
     const pieces = [
       'a',
       'n.b',
@@ -164,8 +164,8 @@ describe('printing', () => {
     fc.assert(
       fc.property(fc.array(fc.constantFrom(...pieces), { maxLength: 12 }), (parts) => {
         const text = parts.join(' ');
-        const read = attempt(() => parseFormula(text, 'property'));
-        if (!read.ok) expect(read.failure.message).toMatch(/ at line \d+, column \d+$/);
+        const result = attempt(() => parseFormula(text, 'property'));
+        if (!result.ok) expect(result.failure.message).toMatch(/ at line \d+, column \d+$/);
       }),
       { seed: 42, numRuns: 2_000 },
     );

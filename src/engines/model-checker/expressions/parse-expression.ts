@@ -1,15 +1,15 @@
 /**
- * Reads expressions over a state: precedence climbing (Richards; Clarke 1986) over the tokens, one pass, with the
- * precedences of `precedence.ts`. The grammar of what stands between operators:
+ * A single-pass parser for state expressions, using precedence climbing (Richards; Clarke 1986) with the table in
+ * `precedence.ts`. The grammar of operands:
  *
- *     prefix     = ("not" | "-" | "!") operand | ("all" | "some") bindings ":" e | "if" e "then" e "else" e
+ *     prefix = ("not" | "-" | "!") operand | ("all" | "some") bindings ":" e | "if" e "then" e "else" e
  *                | "let" name "=" e {"," name "=" e} "in" e | postfix
- *     bindings   = names "in" domain {"," names "in" domain}           names = name {"," name}
- *     postfix    = atom { "." name ["?"] | "[" e "]" ["?"] | "[" [e] ":" [e] "]" }
- *     atom       = literal | name | function "(" e {"," e} ")" | quantifier "(" bindings [":" e] ")" | "(" e ")"
+ *     bindings = names "in" domain {"," names "in" domain} names = name {"," name}
+ *     postfix = atom { "." name ["?"] | "[" e "]" ["?"] | "[" [e] ":" [e] "]" }
+ *     atom = literal | name | function "(" e {"," e} ")" | quantifier "(" bindings [":" e] ")" | "(" e ")"
  *                | "[" [e {"," e}] "]" | "{" … "}"
  *
- * The nesting limit keeps it, and what walks the tree later, from overflowing the stack. Names are looked up in
+ * The nesting limit prevents stack overflows in the parser and in later traversals. Names are resolved in
  * `check-expression.ts`.
  */
 
@@ -50,34 +50,34 @@ import {
 } from './token-reader.ts';
 import type { Token } from './tokens.ts';
 
-const A_VALUE = 'a value: a name, a number, a string, "(", "all", "some", "not", "if" or "let"';
+const EXPECTED_VALUE = 'a value: a name, a number, a string, "(", "all", "some", "not", "if" or "let"';
 
-/** The expression that `text` is; `path` says where it stands in the input. */
+/** Parses `text`. `path` is its path in the tool input, for error messages. */
 export function parseExpression(text: string, path: string): Expression {
   const reader = readTokens({ text, path });
   const expression = parseBinary(reader, WEAKEST);
-  demandEnd(reader);
+  expectEnd(reader);
   return expression;
 }
 
-function demandEnd(reader: TokenReader): void {
+function expectEnd(reader: TokenReader): void {
   const { kind, is } = peek(reader);
   if (kind === 'end') return;
-  if (is === '<>') unexpected(reader, 'an operator', 'For "differs from" write "!=".');
+  if (is === '<>') unexpected(reader, 'an operator', 'For "not equal", write "!=".');
   if (is === '~>') unexpected(reader, 'an operator', '"E leads to F" is allowed only at the top level.');
-  unexpected(reader, 'an operator, such as "and", "=" or "+", or the end');
+  unexpected(reader, 'an operator, such as "and", "=" or "+", or the end of the expression');
 }
 
-/** Operators at least as strong as `weakest`, and their operands. */
-function parseBinary(reader: TokenReader, weakest: number): Expression {
-  let left = parsePrefix(reader, weakest);
+/** Parses an expression whose operators have at least `minPrecedence`. */
+function parseBinary(reader: TokenReader, minPrecedence: number): Expression {
+  let left = parsePrefix(reader, minPrecedence);
   for (;;) {
     const operator = binaryOperator(reader);
-    if (operator === undefined || BINARY_PRECEDENCE[operator] < weakest) return left;
+    if (operator === undefined || BINARY_PRECEDENCE[operator] < minPrecedence) return left;
     const { at } = takeOperator(reader, operator);
     const right = nested(reader, () => parseBinary(reader, operandPrecedence(operator, 'right')));
     left = { kind: 'binary', at, operator, left, right };
-    if (!chains(operator)) refuseChain(reader, operator);
+    if (!chains(operator)) rejectChain(reader, operator);
   }
 }
 
@@ -87,8 +87,8 @@ function binaryOperator(reader: TokenReader): BinaryOperator | undefined {
   return is === undefined || !isBinaryOperator(is) || (is === 'in' && reader.stopsAtIn) ? undefined : is;
 }
 
-function isBinaryOperator(meaning: string): meaning is BinaryOperator {
-  return Object.hasOwn(BINARY_PRECEDENCE, meaning);
+function isBinaryOperator(symbol: string): symbol is BinaryOperator {
+  return Object.hasOwn(BINARY_PRECEDENCE, symbol);
 }
 
 function takeOperator(reader: TokenReader, operator: BinaryOperator): Token {
@@ -97,23 +97,28 @@ function takeOperator(reader: TokenReader, operator: BinaryOperator): Token {
   return token;
 }
 
-function refuseChain(reader: TokenReader, operator: BinaryOperator): void {
+function rejectChain(reader: TokenReader, operator: BinaryOperator): void {
   const next = binaryOperator(reader);
   if (next === undefined || BINARY_PRECEDENCE[next] !== BINARY_PRECEDENCE[operator]) return;
-  const problem = `${JSON.stringify(operator)} and ${JSON.stringify(next)} do not chain`;
+  const problem = `${JSON.stringify(operator)} and ${JSON.stringify(next)} cannot be chained`;
   const expected = '"and" between two comparisons, e.g. a <= b and b <= c, or parentheses';
   failAt(reader.source, peek(reader).at, { problem, expected });
 }
 
-function parsePrefix(reader: TokenReader, weakest: number): Expression {
+function parsePrefix(reader: TokenReader, minPrecedence: number): Expression {
   const { is, at } = peek(reader);
   switch (is) {
     case 'not':
       take(reader);
-      return { kind: 'unary', at, operator: 'not', operand: deeper(reader, Math.max(NOT_PRECEDENCE, weakest)) };
+      return {
+        kind: 'unary',
+        at,
+        operator: 'not',
+        operand: parseNested(reader, Math.max(NOT_PRECEDENCE, minPrecedence)),
+      };
     case '-':
       take(reader);
-      return { kind: 'unary', at, operator: '-', operand: deeper(reader, NEGATION_PRECEDENCE) };
+      return { kind: 'unary', at, operator: '-', operand: parseNested(reader, NEGATION_PRECEDENCE) };
     case '!':
       return parseBang(reader);
     case 'all':
@@ -127,31 +132,35 @@ function parsePrefix(reader: TokenReader, weakest: number): Expression {
     case 'sometimes':
     case 'eventually':
     case '<>':
-      return unexpected(reader, A_VALUE, '"always", "sometimes" and "eventually" are allowed only at the beginning.');
+      return unexpected(
+        reader,
+        EXPECTED_VALUE,
+        '"always", "sometimes" and "eventually" are allowed only at the beginning.',
+      );
     default:
       return parsePostfix(reader);
   }
 }
 
-/** A part that may hold any operator, one level deeper. */
-function parseWhole(reader: TokenReader): Expression {
-  return deeper(reader, WEAKEST);
+/** Parses a full expression at the next nesting level. */
+function parseSubexpression(reader: TokenReader): Expression {
+  return parseNested(reader, WEAKEST);
 }
 
-function deeper(reader: TokenReader, weakest: number): Expression {
-  return nested(reader, () => parseBinary(reader, weakest));
+function parseNested(reader: TokenReader, minPrecedence: number): Expression {
+  return nested(reader, () => parseBinary(reader, minPrecedence));
 }
 
-/** `!` binds tightly in C and loosely as TLA+'s `~`: where that matters it is refused. */
+/** `!` has high precedence in C, but TLA+'s `~` has low precedence. Expressions where this matters are rejected. */
 function parseBang(reader: TokenReader): Expression {
   const { at } = take(reader);
   const operand = nested(reader, () => (peek(reader).is === '!' ? parseBang(reader) : parsePostfix(reader)));
   const next = binaryOperator(reader);
   if (next !== undefined && BINARY_PRECEDENCE[next] >= COMPARISON_PRECEDENCE) {
     failAt(reader.source, at, {
-      problem: `"!" before an operand of ${JSON.stringify(next)} can be read in two ways`,
+      problem: `"!" before an operand of ${JSON.stringify(next)} is ambiguous`,
       expected: 'parentheses: !(a = b), or (!a) = b',
-      nextStep: 'Write "not a = b" for not (a = b), or set parentheses.',
+      nextStep: 'Write "not a = b" for not (a = b), or add parentheses.',
     });
   }
   return { kind: 'unary', at, operator: 'not', operand };
@@ -160,8 +169,8 @@ function parseBang(reader: TokenReader): Expression {
 function parseQuantified(reader: TokenReader, quantifier: 'all' | 'some'): Expression {
   const { at } = take(reader);
   const bindings = parseBindings(reader);
-  demand(reader, ':', `and what holds, as in ${quantifier} n in nodes: n.term <= 3`);
-  return { kind: 'quantified', at, quantifier, bindings, body: parseWhole(reader) };
+  demand(reader, ':', `and a condition, as in ${quantifier} n in nodes: n.term <= 3`);
+  return { kind: 'quantified', at, quantifier, bindings, body: parseSubexpression(reader) };
 }
 
 function parseBindings(reader: TokenReader): Binding[] {
@@ -171,7 +180,7 @@ function parseBindings(reader: TokenReader): Binding[] {
     const names = [first.text];
     while (takeIf(reader, ',')) names.push(demandName(reader, 'another name to bind').text);
     demand(reader, 'in', 'and a list, as in all n in nodes: …');
-    const domain = enclosed(reader, () => deeper(reader, RANGE_PRECEDENCE));
+    const domain = enclosed(reader, () => parseNested(reader, RANGE_PRECEDENCE));
     bindings.push({ names, at: first.at, domain });
   } while (takeIf(reader, ','));
   return bindings;
@@ -179,42 +188,41 @@ function parseBindings(reader: TokenReader): Binding[] {
 
 function parseIf(reader: TokenReader): Expression {
   const { at } = take(reader);
-  const condition = parseWhole(reader);
+  const condition = parseSubexpression(reader);
   demand(reader, 'then', 'after the condition of "if"');
-  const then = parseWhole(reader);
+  const then = parseSubexpression(reader);
   demand(reader, 'else', 'after "if … then …"');
-  return { kind: 'if', at, condition, then, else: parseWhole(reader) };
+  return { kind: 'if', at, condition, then, else: parseSubexpression(reader) };
 }
 
 function parseLet(reader: TokenReader): Expression {
   const { at } = take(reader);
   const name = demandName(reader, 'a name, as in let top = max(n in nodes: n.term) in …').text;
   demand(reader, '=', 'and a value, as in let top = 3 in …');
-  const value = enclosed(reader, () => parseWhole(reader), true);
+  const value = enclosed(reader, () => parseSubexpression(reader), true);
   if (takeIf(reader, ',')) {
     reader.position -= 1;
     return { kind: 'let', at, name, value, body: nested(reader, () => parseLet(reader)) };
   }
-  demand(reader, 'in', 'and what the name is for, as in let top = 3 in top > 2');
-  return { kind: 'let', at, name, value, body: parseWhole(reader) };
+  demand(reader, 'in', 'and a body, as in let top = 3 in top > 2');
+  return { kind: 'let', at, name, value, body: parseSubexpression(reader) };
 }
 
-/** Whether a token can begin a value: tells `[] E` from an empty list. */
+/** Whether a token can start a value. Distinguishes `[] E` from an empty list. */
 function beginsValue({ kind, is }: Token): boolean {
   if (kind === 'end') return false;
   if (is === undefined) return true;
   return ['(', '[', '{', '!', 'not', 'all', 'some', 'if', 'let', 'true', 'false', 'null'].includes(is);
 }
 
-/** What operators stand between: values with their members and items, lists, calls. */
+/** Parses an atom followed by field accesses, indexes and slices. */
 function parsePostfix(reader: TokenReader): Expression {
   let of = parseAtom(reader);
   for (;;) {
     const { at } = peek(reader);
     if (takeIf(reader, '.')) {
       const token = peek(reader);
-      if (token.kind !== 'word' || token.text.startsWith('\\'))
-        unexpected(reader, 'the name of a member, as in n.term');
+      if (token.kind !== 'word' || token.text.startsWith('\\')) unexpected(reader, 'a field name, as in n.term');
       take(reader);
       of = { kind: 'member', at, of, name: token.text, isSafe: takeIf(reader, '?') };
     } else if (takeIf(reader, '[')) {
@@ -249,12 +257,12 @@ function parseAtom(reader: TokenReader): Expression {
   }
   if (is === '(') {
     take(reader);
-    const inner = enclosed(reader, () => parseWhole(reader));
+    const inner = enclosed(reader, () => parseSubexpression(reader));
     demand(reader, ')', 'to close "("');
     return inner;
   }
   if (is === '[' || is === '{') return parseList(reader, is === '[' ? ']' : '}');
-  if (kind !== 'word' || is !== undefined) return unexpected(reader, A_VALUE);
+  if (kind !== 'word' || is !== undefined) return unexpected(reader, EXPECTED_VALUE);
   if (peek(reader, 1).is === '(') return parseCall(reader);
   take(reader);
   return { kind: 'name', at, name: text };
@@ -269,8 +277,8 @@ function parseList(reader: TokenReader, close: string): Expression {
 
 function parseItems(reader: TokenReader): Expression[] {
   return enclosed(reader, () => {
-    const items = [parseWhole(reader)];
-    while (takeIf(reader, ',')) items.push(parseWhole(reader));
+    const items = [parseSubexpression(reader)];
+    while (takeIf(reader, ',')) items.push(parseSubexpression(reader));
     return items;
   });
 }
@@ -280,7 +288,7 @@ function parseCall(reader: TokenReader): Expression {
   take(reader);
   const name = canonicalFunction(text);
   const isBinder = isQuantifier(name) && !isPrefixed(name);
-  if (isBinder && (!isFunction(name) || looksLikeBindings(reader))) return parseCounted(reader, name, at);
+  if (isBinder && (!isFunction(name) || looksLikeBindings(reader))) return parseAggregate(reader, name, at);
   if (!isFunction(name)) {
     return failOnFunction(reader, text, at);
   }
@@ -288,16 +296,16 @@ function parseCall(reader: TokenReader): Expression {
 }
 
 function failOnFunction({ source }: TokenReader, text: string, at: number): never {
-  const known = [...Object.keys(FUNCTIONS), ...Object.keys(FUNCTIONS_OF_EACH)];
-  const closest = closestName(text, known);
+  const names = [...Object.keys(FUNCTIONS), ...Object.keys(AGGREGATE_EXAMPLES)];
+  const closest = closestName(text, names);
   return failAt(source, at, {
-    problem: `there is no function ${JSON.stringify(text)}`,
-    expected: `one of ${[...new Set(known)].join(', ')}`,
+    problem: `unknown function ${JSON.stringify(text)}`,
+    expected: `one of ${[...new Set(names)].join(', ')}`,
     ...(closest === undefined ? {} : { nextStep: `Did you mean ${closest}?` }),
   });
 }
 
-/** `name {, name} in`: then it is `sum(n in nodes: …)`, else `sum(list)`. */
+/** Looks ahead for `name {, name} in`, which distinguishes `sum(n in nodes: …)` from `sum(list)`. */
 function looksLikeBindings(reader: TokenReader): boolean {
   for (let ahead = 0; ; ahead += 2) {
     const { kind, is } = peek(reader, ahead);
@@ -307,18 +315,18 @@ function looksLikeBindings(reader: TokenReader): boolean {
   }
 }
 
-/** The rest of `count(n in nodes: …)`. */
-function parseCounted(reader: TokenReader, quantifier: Exclude<Quantifier, 'all' | 'some'>, at: number): Quantified {
+/** Parses the rest of a call-style quantifier such as `count(n in nodes: …)`. */
+function parseAggregate(reader: TokenReader, quantifier: Exclude<Quantifier, 'all' | 'some'>, at: number): Quantified {
   return enclosed(reader, () => {
     const bindings = parseBindings(reader);
-    demand(reader, ':', `and a value for each, as in ${FUNCTIONS_OF_EACH[quantifier]}`);
-    const body = parseWhole(reader);
+    demand(reader, ':', `and an expression, as in ${AGGREGATE_EXAMPLES[quantifier]}`);
+    const body = parseSubexpression(reader);
     demand(reader, ')', `to close "${quantifier}("`);
     return { kind: 'quantified', at, quantifier, bindings, body };
   });
 }
 
-const FUNCTIONS_OF_EACH: Readonly<Record<Exclude<Quantifier, 'all' | 'some'>, string>> = {
+const AGGREGATE_EXAMPLES: Readonly<Record<Exclude<Quantifier, 'all' | 'some'>, string>> = {
   count: 'count(n in nodes: n.role = "leader")',
   sum: 'sum(n in nodes: len(n.log))',
   min: 'min(n in nodes: n.term)',
@@ -330,24 +338,25 @@ const FUNCTIONS_OF_EACH: Readonly<Record<Exclude<Quantifier, 'all' | 'some'>, st
 function parseArguments(reader: TokenReader, name: FunctionName, at: number): Expression {
   const items = peek(reader).is === ')' ? [] : parseItems(reader);
   demand(reader, ')', `to close "${name}(", or ","`);
-  const { takesMany } = FUNCTIONS[name];
-  if (items.length === 0 || (items.length > 1 && takesMany !== true)) {
-    const expected = takesMany === true ? 'at least 1' : '1';
+  const { isVariadic } = FUNCTIONS[name];
+  if (items.length === 0 || (items.length > 1 && isVariadic !== true)) {
+    const expected = isVariadic === true ? 'at least 1' : '1';
     failAt(reader.source, at, { problem: `"${name}" got ${items.length} arguments`, expected });
   }
   return { kind: 'call', at, function: name, arguments: items };
 }
 
 /**
- * Reads a property: `always E`, `sometimes E`, `eventually E`, `E leads to F`, or a bare E, which is `always E`. TLA+
- * writes `[] E`, `<> E` and `E ~> F`. Temporal forms do not nest: the checker decides these and no others.
+ * Parses a property: `always E`, `sometimes E`, `eventually E`, `E leads to F`, or a bare E, which means `always E`.
+ * The TLA+ spellings are `[] E`, `<> E` and `E ~> F`. Temporal operators cannot be nested, because the checker supports
+ * only these forms.
  */
 export function parseFormula(text: string, path: string): Formula {
   const reader = readTokens({ text, path });
   const kind = takeTemporal(reader);
   const body = parseBinary(reader, WEAKEST);
   const target = takeLeadsTo(reader, kind);
-  demandEnd(reader);
+  expectEnd(reader);
   if (target !== undefined) return { kind: 'leads_to', from: body, to: target };
   return { kind: kind ?? 'always', body };
 }
@@ -364,11 +373,11 @@ function takeTemporal(reader: TokenReader): 'always' | 'sometimes' | 'eventually
   return 'always';
 }
 
-/** The formula after `leads to`, if that comes next. */
+/** Parses the expression after `leads to`, if that operator comes next. */
 function takeLeadsTo(reader: TokenReader, kind: string | undefined): Expression | undefined {
   const isSymbol = peek(reader).is === '~>';
   if (!isSymbol && peek(reader).text !== 'leads') return undefined;
-  if (kind !== undefined) unexpected(reader, 'the end', `Write "E leads to F" without "${kind}".`);
+  if (kind !== undefined) unexpected(reader, 'the end of the expression', `Write "E leads to F" without "${kind}".`);
   take(reader);
   if (!isSymbol && take(reader).text !== 'to') {
     reader.position -= 1;

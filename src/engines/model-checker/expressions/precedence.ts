@@ -1,9 +1,9 @@
 /**
- * How strongly operators bind. From weak to strong:
+ * Operator precedence, from lowest to highest:
  *
- *     iff < implies (to the right) < or < and < not < comparisons (do not chain) < .. < + - < * / % < unary - < . [ ]
+ *     iff < implies (right-associative) < or < and < not < comparisons < .. < + - < * / % < unary - < . [ ]
  *
- * `all`, `some`, `if` and `let` reach as far to the right as they can, so as an operand they bind weakest of all.
+ * `all`, `some`, `if` and `let` extend as far right as possible, so they have the lowest precedence as operands.
  */
 import type { BinaryOperator, Expression } from './expression.ts';
 
@@ -36,8 +36,8 @@ export const BINARY_PRECEDENCE: Readonly<Record<BinaryOperator, number>> = {
 };
 
 /**
- * The least precedence that an operand may have without parentheses: on the right of `a - b` it is one more than on the
- * left.
+ * The minimum precedence of an operand that needs no parentheses. For `a - b`, it is one higher on the right than on
+ * the left.
  */
 export function operandPrecedence(operator: BinaryOperator, side: 'left' | 'right'): number {
   const own = BINARY_PRECEDENCE[operator];
@@ -45,7 +45,7 @@ export function operandPrecedence(operator: BinaryOperator, side: 'left' | 'righ
   return side === (operator === 'implies' ? 'right' : 'left') ? own : own + 1;
 }
 
-/** `a < b < c` and `1..2..3` mean nothing here. */
+/** Comparisons and ranges are non-associative: `a < b < c` and `1..2..3` are errors. */
 export function chains(operator: BinaryOperator): boolean {
   const own = BINARY_PRECEDENCE[operator];
   return own !== COMPARISON_PRECEDENCE && own !== RANGE_PRECEDENCE;

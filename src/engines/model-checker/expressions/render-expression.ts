@@ -1,7 +1,4 @@
-/**
- * Writes an expression in the language's own spelling, with the parentheses that precedence demands and no others.
- * Reading it back gives the same expression.
- */
+/** Prints an expression in canonical syntax with minimal parentheses. Parsing the output gives the same AST. */
 import type { Expression } from './expression.ts';
 import {
   isPrefixed,
@@ -23,38 +20,40 @@ export function renderExpression(expression: Expression): string {
     case 'list':
       return `[${renderAll(expression.items)}]`;
     case 'member':
-      return `${within(expression.of, POSTFIX_PRECEDENCE)}.${expression.name}${expression.isSafe ? '?' : ''}`;
+      return `${renderOperand(expression.of, POSTFIX_PRECEDENCE)}.${expression.name}${expression.isSafe ? '?' : ''}`;
     case 'item': {
       const index = renderExpression(expression.index);
-      return `${within(expression.of, POSTFIX_PRECEDENCE)}[${index}]${expression.isSafe ? '?' : ''}`;
+      return `${renderOperand(expression.of, POSTFIX_PRECEDENCE)}[${index}]${expression.isSafe ? '?' : ''}`;
     }
     case 'slice': {
       const [from, to] = [expression.from, expression.to].map((each) =>
         each === undefined ? '' : renderExpression(each),
       );
-      return `${within(expression.of, POSTFIX_PRECEDENCE)}[${from}:${to}]`;
+      return `${renderOperand(expression.of, POSTFIX_PRECEDENCE)}[${from}:${to}]`;
     }
     case 'unary':
       return expression.operator === 'not'
-        ? `not ${within(expression.operand, NOT_PRECEDENCE)}`
-        : `-${within(expression.operand, NEGATION_PRECEDENCE)}`;
+        ? `not ${renderOperand(expression.operand, NOT_PRECEDENCE)}`
+        : `-${renderOperand(expression.operand, NEGATION_PRECEDENCE)}`;
     case 'binary': {
       const { operator, left, right } = expression;
       const space = operator === '..' ? '' : ' ';
-      return `${within(left, operandPrecedence(operator, 'left'))}${space}${operator}${space}${within(right, operandPrecedence(operator, 'right'))}`;
+      return `${renderOperand(left, operandPrecedence(operator, 'left'))}${space}${operator}${space}${renderOperand(right, operandPrecedence(operator, 'right'))}`;
     }
     case 'call':
       return `${expression.function}(${renderAll(expression.arguments)})`;
     case 'quantified': {
       const { quantifier, bindings, body } = expression;
-      const names = bindings.map((each) => `${each.names.join(', ')} in ${within(each.domain, RANGE_PRECEDENCE)}`);
+      const names = bindings.map(
+        (each) => `${each.names.join(', ')} in ${renderOperand(each.domain, RANGE_PRECEDENCE)}`,
+      );
       const inner = `${names.join(', ')}: ${renderExpression(body)}`;
       return isPrefixed(quantifier) ? `${quantifier} ${inner}` : `${quantifier}(${inner})`;
     }
     case 'if':
       return `if ${renderExpression(expression.condition)} then ${renderExpression(expression.then)} else ${renderExpression(expression.else)}`;
     case 'let':
-      return `let ${expression.name} = ${within(expression.value, RANGE_PRECEDENCE)} in ${renderExpression(expression.body)}`;
+      return `let ${expression.name} = ${renderOperand(expression.value, RANGE_PRECEDENCE)} in ${renderExpression(expression.body)}`;
   }
 }
 
@@ -62,8 +61,8 @@ function renderAll(expressions: readonly Expression[]): string {
   return expressions.map(renderExpression).join(', ');
 }
 
-/** In parentheses where it binds more weakly than `weakest`. */
-function within(expression: Expression, weakest: number): string {
+/** Adds parentheses if the expression's precedence is below `minPrecedence`. */
+function renderOperand(expression: Expression, minPrecedence: number): string {
   const text = renderExpression(expression);
-  return weakest > WEAKEST && precedenceOf(expression) < weakest ? `(${text})` : text;
+  return minPrecedence > WEAKEST && precedenceOf(expression) < minPrecedence ? `(${text})` : text;
 }

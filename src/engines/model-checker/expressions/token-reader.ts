@@ -1,6 +1,4 @@
-/**
- * A cursor over the tokens of an expression, and what it says about a token that does not fit.
- */
+/** A cursor over the tokens of an expression, with error reporting for unexpected tokens. */
 import {
   EXPRESSION_CHARACTERS_MAX,
   EXPRESSION_DEPTH_MAX,
@@ -16,7 +14,7 @@ export interface TokenReader {
   readonly tokens: readonly Token[];
   position: number;
   depth: number;
-  /** While the value of a `let` is read, `in` ends it. */
+  /** True while parsing the value of a `let`, which `in` terminates. */
   stopsAtIn: boolean;
 }
 
@@ -27,15 +25,15 @@ export function readTokens(source: Source): TokenReader {
       source,
       `${length} characters`,
       `at most ${EXPRESSION_CHARACTERS_MAX} characters`,
-      'Split it at its "and"s into several properties.',
+      'Split the conjuncts into separate properties.',
     );
   }
   const tokens = tokenize(source);
-  // The end is no token of the text.
+  // Exclude the end-of-input token.
   const count = tokens.length - 1;
   if (count > EXPRESSION_TOKENS_MAX) {
-    const limit = `at most ${EXPRESSION_TOKENS_MAX} names, numbers, signs and words`;
-    failOnLimit(source, `${count} of them`, limit, 'Split it at its "and"s into several properties.');
+    const limit = `at most ${EXPRESSION_TOKENS_MAX} tokens`;
+    failOnLimit(source, `${count} tokens`, limit, 'Split the conjuncts into separate properties.');
   }
   return { source, tokens, position: 0, depth: 0, stopsAtIn: false };
 }
@@ -51,19 +49,19 @@ export function take(reader: TokenReader): Token {
   return token;
 }
 
-/** Whether the next token stands for `meaning`; if so it is taken. */
-export function takeIf(reader: TokenReader, meaning: string): boolean {
-  if (peek(reader).is !== meaning) return false;
+/** Consumes the next token if it matches `symbol`, and returns whether it did. */
+export function takeIf(reader: TokenReader, symbol: string): boolean {
+  if (peek(reader).is !== symbol) return false;
   reader.position += 1;
   return true;
 }
 
-export function demand(reader: TokenReader, meaning: string, purpose: string): Token {
-  if (peek(reader).is !== meaning) unexpected(reader, `${JSON.stringify(meaning)} ${purpose}`);
+export function demand(reader: TokenReader, symbol: string, purpose: string): Token {
+  if (peek(reader).is !== symbol) unexpected(reader, `${JSON.stringify(symbol)} ${purpose}`);
   return take(reader);
 }
 
-/** A name that is no keyword. */
+/** Consumes an identifier that is not a keyword. */
 export function demandName(reader: TokenReader, purpose: string): Token {
   const token = peek(reader);
   if (token.kind !== 'word' || token.is !== undefined) unexpected(reader, purpose);
@@ -76,7 +74,7 @@ export function unexpected(reader: TokenReader, expected: string, nextStep?: str
   const problem = isEmpty
     ? 'the expression is empty'
     : kind === 'end'
-      ? 'unexpected end'
+      ? 'unexpected end of expression'
       : `unexpected ${quoted(text)}`;
   return failAt(reader.source, at, { problem, expected, ...(nextStep === undefined ? {} : { nextStep }) });
 }
@@ -89,7 +87,7 @@ export function nested<T>(reader: TokenReader, read: () => T): T {
       reader.source,
       `more than ${EXPRESSION_DEPTH_MAX} levels`,
       `at most ${EXPRESSION_DEPTH_MAX} levels of nesting`,
-      'Name parts of it with "let x = … in …", or split it into several properties.',
+      'Name subexpressions with "let x = … in …", or split the expression into several properties.',
     );
   }
   const result = read();
@@ -97,7 +95,7 @@ export function nested<T>(reader: TokenReader, read: () => T): T {
   return result;
 }
 
-/** Runs `read` inside brackets, where an `in` belongs to what stands inside. */
+/** Runs `read` inside brackets, where `in` does not terminate an enclosing `let` value. */
 export function enclosed<T>(reader: TokenReader, read: () => T, stopsAtIn = false): T {
   const before = reader.stopsAtIn;
   reader.stopsAtIn = stopsAtIn;

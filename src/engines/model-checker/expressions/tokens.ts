@@ -1,20 +1,19 @@
 /**
- * Cuts the text of an expression into tokens. Spellings of TLA+, C and of mathematics become the one word that the
- * parser knows.
+ * The lexer for state expressions. Normalizes TLA+, C and mathematical spellings to one canonical form per operator.
  */
 import { failAt, type Source } from './expression-source.ts';
 
 export interface Token {
   readonly kind: 'number' | 'string' | 'word' | 'symbol' | 'end';
   readonly text: string;
-  /** The keyword or symbol that it stands for; undefined for names, numbers and strings. */
+  /** The canonical keyword or symbol; undefined for names, numbers and strings. */
   readonly is: string | undefined;
   readonly at: number;
-  /** Of numbers and strings. */
+  /** The value of a number or string literal. */
   readonly value?: number | string;
 }
 
-/** Words that cannot be names. In capitals they mean the same. */
+/** Reserved words. The uppercase forms are equivalent. */
 export const KEYWORDS: readonly string[] = [
   'all',
   'some',
@@ -36,7 +35,7 @@ export const KEYWORDS: readonly string[] = [
   'eventually',
 ];
 
-/** Other spellings, by the word or symbol they stand for. */
+/** Alternative spellings of each canonical keyword or symbol. */
 export const ALIASES: Readonly<Record<string, readonly string[]>> = {
   all: ['forall', '\\A', '∀'],
   some: ['exists', '\\E', '∃'],
@@ -62,10 +61,10 @@ const SYMBOLS = ['(', ')', '[', ']', '{', '}', ',', ':', '.', '..', '?', '=', '!
   )
   .sort((a, b) => b.length - a.length);
 
-const MEANINGS: ReadonlyMap<string, string> = new Map([
+const CANONICAL_FORMS: ReadonlyMap<string, string> = new Map([
   ...SYMBOLS.map((symbol) => [symbol, symbol] as const),
   ...KEYWORDS.flatMap((word) => [[word, word] as const, [word.toUpperCase(), word] as const]),
-  ...Object.entries(ALIASES).flatMap(([meaning, spellings]) => spellings.map((each) => [each, meaning] as const)),
+  ...Object.entries(ALIASES).flatMap(([canonical, spellings]) => spellings.map((each) => [each, canonical] as const)),
 ]);
 
 const SPACE = /\s*/y;
@@ -94,22 +93,22 @@ function readToken(source: Source, at: number): Token {
   if (digits !== undefined) return readNumber(source, at, digits);
   const quoted = matchAt(STRING, text, at);
   if (quoted !== undefined) {
-    return { kind: 'string', text: quoted, is: undefined, at, value: unescaped(source, at, quoted) };
+    return { kind: 'string', text: quoted, is: undefined, at, value: unescapeString(source, at, quoted) };
   }
   const word = matchAt(WORD, text, at);
-  if (word !== undefined && (MEANINGS.has(word) || !word.startsWith('\\'))) {
-    return { kind: 'word', text: word, is: MEANINGS.get(word), at };
+  if (word !== undefined && (CANONICAL_FORMS.has(word) || !word.startsWith('\\'))) {
+    return { kind: 'word', text: word, is: CANONICAL_FORMS.get(word), at };
   }
   const symbol = SYMBOLS.find((each) => text.startsWith(each, at));
-  if (symbol !== undefined) return { kind: 'symbol', text: symbol, is: MEANINGS.get(symbol), at };
+  if (symbol !== undefined) return { kind: 'symbol', text: symbol, is: CANONICAL_FORMS.get(symbol), at };
   return failOnCharacter(source, at);
 }
 
 function readNumber(source: Source, at: number, digits: string): Token {
   const value = Number(digits);
-  const glued = matchAt(WORD, source.text, at + digits.length);
-  if (glued !== undefined) {
-    failAt(source, at, { problem: 'a number runs into a name', expected: 'a number, e.g. 3 or 2.5' });
+  const suffix = matchAt(WORD, source.text, at + digits.length);
+  if (suffix !== undefined) {
+    failAt(source, at, { problem: 'a number is directly followed by a name', expected: 'a number, e.g. 3 or 2.5' });
   }
   if (value > Number.MAX_SAFE_INTEGER) {
     failAt(source, at, { problem: 'the number is too large', expected: `at most ${Number.MAX_SAFE_INTEGER}` });
@@ -117,14 +116,14 @@ function readNumber(source: Source, at: number, digits: string): Token {
   return { kind: 'number', text: digits, is: undefined, at, value };
 }
 
-function unescaped(source: Source, at: number, quoted: string): string {
+function unescapeString(source: Source, at: number, quoted: string): string {
   return quoted.slice(1, -1).replace(ESCAPE, (_, escaped: string, offset: number) => {
     if (escaped.length > 1) return String.fromCharCode(Number.parseInt(escaped.slice(1), 16));
     if (escaped === 'n') return '\n';
     if (escaped === 't') return '\t';
     if (`"'\\/`.includes(escaped)) return escaped;
     return failAt(source, at + 1 + offset, {
-      problem: 'a string has an unknown escape',
+      problem: 'unknown escape sequence in a string',
       expected: '\\" \\\' \\\\ \\n \\t or \\u and four hexadecimal digits',
     });
   });
@@ -139,7 +138,7 @@ function failOnCharacter(source: Source, at: number): never {
   const character = String.fromCodePoint(source.text.codePointAt(at) ?? 0);
   if (character === '"' || character === "'") {
     return failAt(source, at, {
-      problem: 'a string does not end',
+      problem: 'unterminated string',
       expected: `a closing ${character} on the same line`,
     });
   }
@@ -151,9 +150,9 @@ function failOnCharacter(source: Source, at: number): never {
 }
 
 const HINTS: Readonly<Record<string, string>> = {
-  '&': '"and" (or "&&") for both, "or" (or "||") for either',
-  '|': '"or" (or "||") for either; len(list) for a length',
-  '^': 'an operator; powers are not provided',
+  '&': '"and" (or "&&") for conjunction, "or" (or "||") for disjunction',
+  '|': '"or" (or "||") for disjunction; len(list) for a length',
+  '^': 'an operator; exponentiation is not supported',
   '\\': 'one of \\A \\E \\in \\notin /\\ \\/ \\land \\lor \\lnot \\leq \\geq',
   ';': 'one expression; join several with "and"',
   $: 'a name without "$"',

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { renderValue } from './values.ts';
 
-test('a rendered value is its full text, cut after 100 characters with an ellipsis', () => {
+test('renderValue truncates after 100 characters and adds an ellipsis', () => {
   for (let length = 80; length < 110; length++) {
     const padding = 'x'.repeat(length);
     const texts = [`["${padding}", 1, [true]]`, `{a: ["${padding}"], b: null}`, `"${padding}"`];

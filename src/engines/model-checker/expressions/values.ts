@@ -1,6 +1,4 @@
-/**
- * Values of expressions: plain JSON. What kind they are, whether two are equal, and how they are shown.
- */
+/** Expression values, which are plain JSON: their types, equality and formatting. */
 import { listed } from '../../../kernel/format.ts';
 export interface Values {
   null: null;
@@ -14,7 +12,7 @@ export interface Values {
 export type ValueKind = keyof Values;
 
 /** `a list, a record or a string`. */
-export function namedKinds(kinds: readonly ValueKind[]): string {
+export function describeKinds(kinds: readonly ValueKind[]): string {
   if (kinds[0] === 'boolean') return 'true or false';
   return listed(
     kinds.map((kind) => `a ${kind}`),
@@ -43,23 +41,26 @@ export function isRecord(value: unknown): value is Readonly<Record<string, unkno
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** The member of that name; undefined where there is none. What objects inherit is no member. */
+/** The value of an own field, or undefined. Inherited properties are not fields. */
 export function memberOf(record: Readonly<Record<string, unknown>>, name: string): unknown {
   return Object.hasOwn(record, name) ? record[name] : undefined;
 }
 
-/** The same for one name, faster: most names are inherited from nobody, and JSON inherits from nothing else. */
+/**
+ * A faster `fieldOf` for a fixed name. JSON inherits only from `Object.prototype`, so other names need no ownership
+ * check.
+ */
 export function memberReader(name: string): (record: Readonly<Record<string, unknown>>) => unknown {
   if (name in Object.prototype) return (record) => memberOf(record, name);
   return (record) => record[name];
 }
 
-/** Names of the members that are there. */
+/** The names of the defined fields. */
 export function memberNames(record: Readonly<Record<string, unknown>>): string[] {
   return Object.keys(record).filter((name) => record[name] !== undefined);
 }
 
-/** Equality of JSON; the order of members means nothing. `spend` is called for each pair that is compared. */
+/** Structural equality, ignoring field order. Calls `spend` for each pair of values compared. */
 export function isEqual(a: unknown, b: unknown, spend: () => void): boolean {
   spend();
   if (a === b) return true;
@@ -72,25 +73,25 @@ export function isEqual(a: unknown, b: unknown, spend: () => void): boolean {
   );
 }
 
-const SHOWN_CHARACTERS_MAX = 100;
+const RENDERED_CHARACTERS_MAX = 100;
 
-/** JSON, cut where it becomes long, so that showing a value never costs more than reading it does. */
+/** Formats a value like JSON. Long values are truncated early, which bounds the cost. */
 export function renderValue(value: unknown): string {
-  const text = rendered(value, SHOWN_CHARACTERS_MAX);
-  return text.length <= SHOWN_CHARACTERS_MAX ? text : `${text.slice(0, SHOWN_CHARACTERS_MAX)}…`;
+  const text = renderPrefix(value, RENDERED_CHARACTERS_MAX);
+  return text.length <= RENDERED_CHARACTERS_MAX ? text : `${text.slice(0, RENDERED_CHARACTERS_MAX)}…`;
 }
 
-/** At least `room` characters, or all. */
-function rendered(value: unknown, room: number): string {
+/** Renders the whole value, or a prefix of at least `room` characters. */
+function renderPrefix(value: unknown, room: number): string {
   if (typeof value === 'string') return JSON.stringify(value.slice(0, room + 1));
-  if (isList(value)) return enclosed('[', value, (item, left) => rendered(item, left), ']', room);
+  if (isList(value)) return renderCollection('[', value, (item, left) => renderPrefix(item, left), ']', room);
   if (typeof value === 'number' || typeof value === 'boolean') return String(value);
   if (!isRecord(value)) return 'null';
-  const member = (name: string, left: number): string => `${name}: ${rendered(value[name], left)}`;
-  return enclosed('{', memberNames(value), member, '}', room);
+  const field = (name: string, left: number): string => `${name}: ${renderPrefix(value[name], left)}`;
+  return renderCollection('{', memberNames(value), field, '}', room);
 }
 
-function enclosed<T>(
+function renderCollection<T>(
   open: string,
   parts: readonly T[],
   show: (part: T, room: number) => string,
@@ -105,17 +106,17 @@ function enclosed<T>(
   return `${text}${close}`;
 }
 
-/** Members by which a record may say who it is, in order of preference. */
-const IDENTITIES = ['name', 'self', 'id'];
+/** Fields that identify a record, in order of preference. */
+const IDENTITY_FIELDS = ['name', 'self', 'id'];
 
-/** `n2` for the record of node n2; undefined for what does not say who it is. */
+/** Returns `n2` for the record of node n2, or undefined if the value has no identifying field. */
 export function identityOf(value: unknown): string | undefined {
   if (!isRecord(value)) return undefined;
-  const found = IDENTITIES.map((name) => memberOf(value, name)).find((each) => typeof each === 'string');
-  return typeof found === 'string' ? found : undefined;
+  const identity = IDENTITY_FIELDS.map((name) => memberOf(value, name)).find((each) => typeof each === 'string');
+  return typeof identity === 'string' ? identity : undefined;
 }
 
-/** How a person would name it: by its identity, else by its value. */
+/** A display label: the value's identity if it has one, otherwise the value. */
 export function labelOf(value: unknown): string {
   return identityOf(value) ?? renderValue(value);
 }

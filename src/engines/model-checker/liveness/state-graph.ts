@@ -1,7 +1,6 @@
 /**
- * The whole reachable graph: states by number, and of each its edges. What must come true is judged on it, so it is
- * built without symmetry (whose orbits would mix up who owes what) and held in memory: 4 bytes a word of each state, 8
- * bytes an edge.
+ * The full reachable state graph, for liveness checking. It is built without symmetry reduction, which would confuse
+ * the fairness obligations of different processes. Memory: 4 bytes per state word and 8 bytes per edge.
  */
 import type { Budget } from '../../../kernel/budget.ts';
 import { GrowingWords } from '../explore/growing-words.ts';
@@ -13,11 +12,10 @@ import { type Edges, OUTSIDE } from './components.ts';
 export interface StateGraph extends Edges {
   readonly states: ExactSet;
   readonly initialStates: number;
-  /** The edges of state s are numbers `firstEdge(s)` to `firstEdge(s + 1)`, the latter excluded. */
+  /** The edges of state s are `firstEdge(s)` up to, but excluding, `firstEdge(s + 1)`. */
   firstEdge(state: number): number;
   /**
-   * {@link OUTSIDE} where the successor lies outside the boundary: the action is enabled, and what comes of it is not
-   * known.
+   * {@link OUTSIDE} if the successor is outside the boundary: the action is enabled, but its target is not explored.
    */
   target(edge: number): number;
   action(edge: number): number;
@@ -28,7 +26,7 @@ export interface GraphLimits {
   readonly bytesMax: number;
 }
 
-/** undefined where a limit or the budget ended it. */
+/** Returns undefined if a limit is reached or the budget runs out. */
 export function buildStateGraph(system: TransitionSystem, limits: GraphLimits, budget: Budget): StateGraph | undefined {
   const states = new ExactSet(system.width);
   const firstEdges = new GrowingWords();
@@ -72,7 +70,7 @@ function addEdges(
       targets.push(OUTSIDE);
       continue;
     }
-    const known = states.find(words, at);
-    targets.push(known === -1 ? states.insert(words, at) : known);
+    const existing = states.find(words, at);
+    targets.push(existing === -1 ? states.insert(words, at) : existing);
   }
 }

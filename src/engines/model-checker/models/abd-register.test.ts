@@ -7,13 +7,14 @@ import { exploreFully } from './testdata/explore-fully.ts';
 
 describe('the ABD register', () => {
   it.each<[RegisterScope, { unique: number; generated: number; depth: number }]>([
-    // Stateright v0.31.0, examples/linearizable-register.rs, asserts 544 states; 875 and 25 are from an independent
-    // restatement.
+    // Stateright v0.31.0, examples/linearizable-register.rs, asserts 544 states; 875 and 25 come from an independent
+    // reimplementation.
     [
       { clients: 2, servers: 2, network: 'unordered_non_duplicating' },
       { unique: 544, generated: 875, depth: 25 },
     ],
-    // 1,449 and 3,728 are Stateright's, met by an independent restatement; 17 is ours.
+    // 1,449 and 3,728 are Stateright's counts, confirmed by an independent reimplementation; 17 comes from this
+    // checker.
     [
       { clients: 1, servers: 3, network: 'unordered_non_duplicating' },
       { unique: 1449, generated: 3728, depth: 17 },
@@ -23,12 +24,12 @@ describe('the ABD register', () => {
       { clients: 1, servers: 3, network: 'ordered' },
       { unique: 559, generated: 1486, depth: 21 },
     ],
-    // 620 is told of Stateright, without a place to look it up; 883 and 25 are ours.
+    // 620 is attributed to Stateright, but we have no source for it; 883 and 25 come from this checker.
     [
       { clients: 2, servers: 2, network: 'ordered' },
       { unique: 620, generated: 883, depth: 25 },
     ],
-  ])('has the states of Stateright for %j, and is linearizable', (setup, expected) => {
+  ])("matches Stateright's state counts for %j, and is linearizable", (setup, expected) => {
     expect(searchActorsPlainly(abdRegister(setup))).toEqual({
       ...expected,
       properties: [
@@ -39,14 +40,14 @@ describe('the ABD register', () => {
     expect(exploreFully(actorSystem(abdRegister(setup)))).toMatchObject({ ...expected, violations: {} });
   });
 
-  it('agrees with the plain search on a duplicating network', () => {
+  it('agrees with the reference search on a duplicating network', () => {
     const model = abdRegister({ clients: 1, servers: 2, network: 'unordered_duplicating' });
     const { unique, generated, depth } = searchActorsPlainly(model);
     expect(exploreFully(actorSystem(model))).toMatchObject({ unique, generated, depth, violations: {} });
   });
 
-  it('stamps a put above the highest stamp of a majority', () => {
-    const step = afterAnswers('C');
+  it('gives a put a higher timestamp than any in the quorum', () => {
+    const step = afterQueryReply('C');
     expect(step?.sends).toEqual(
       [1, 2].map((to) => ({
         to,
@@ -55,8 +56,8 @@ describe('the ABD register', () => {
     );
   });
 
-  it('records for a get what it found under the stamp that it has, before it answers', () => {
-    const step = afterAnswers(null);
+  it('writes back the value of a get with its original timestamp before responding', () => {
+    const step = afterQueryReply(null);
     expect(step?.sends).toEqual(
       [1, 2].map((to) => ({
         to,
@@ -65,21 +66,21 @@ describe('the ABD register', () => {
     );
   });
 
-  it('keeps the copy with the higher stamp', () => {
-    const held: AbdServerState = { copy: { stamp: { clock: 2, server: 1 }, value: 'B' }, phase: null };
+  it('keeps the value with the higher timestamp', () => {
+    const current: AbdServerState = { copy: { stamp: { clock: 2, server: 1 }, value: 'B' }, phase: null };
     const older: AbdMessage = { kind: 'record', request: 3, copy: { stamp: { clock: 2, server: 0 }, value: 'A' } };
     const newer: AbdMessage = { kind: 'record', request: 3, copy: { stamp: { clock: 2, server: 2 }, value: 'C' } };
-    expect(receive(held, older)?.state).toEqual(serverOf(held));
-    expect(receive(held, newer)?.state).toMatchObject({ server: { copy: { value: 'C' } } });
+    expect(receive(current, older)?.state).toEqual(serverOf(current));
+    expect(receive(current, newer)?.state).toMatchObject({ server: { copy: { value: 'C' } } });
   });
 });
 
-/** Server 0 in its first phase, with a copy at clock 3, hears from server 1 of a copy at clock 4. */
-function afterAnswers(write: string | null) {
+/** Server 0, in its query phase with a value at clock 3, receives a value at clock 4 from server 1. */
+function afterQueryReply(write: string | null) {
   const copy = { stamp: { clock: 3, server: 0 }, value: 'A' };
   const phase = { kind: 'query', request: 3, client: 3, write, answers: [copy, null, null] } as const;
-  const heard = { stamp: { clock: 4, server: 1 }, value: 'B' };
-  return receive({ copy, phase }, { kind: 'ack_query', request: 3, copy: heard });
+  const reply = { stamp: { clock: 4, server: 1 }, value: 'B' };
+  return receive({ copy, phase }, { kind: 'ack_query', request: 3, copy: reply });
 }
 
 function receive(state: AbdServerState, message: AbdMessage) {

@@ -1,14 +1,14 @@
 /**
- * ABD: a linearizable register without consensus (H. Attiya, A. Bar-Noy, D. Dolev, JACM 42(1), 1995; many writers: N.
- * Lynch, A. Shvartsman, FTCS 1997), as Stateright models it (`examples/linearizable-register.rs`): the state counts are
- * the same.
+ * ABD, a linearizable register without consensus (H. Attiya, A. Bar-Noy, D. Dolev, JACM 42(1), 1995; multi-writer
+ * version: N. Lynch, A. Shvartsman, FTCS 1997). Follows Stateright's model (`examples/linearizable-register.rs`) and
+ * has the same state counts.
  *
- * Both a put and a get take two phases at the server that was asked: it learns the highest stamp of a majority (Query,
- * AckQuery), then records its value, under a higher stamp for a put and unchanged for a get, at a majority (Record,
- * AckRecord). A server that is in a phase ignores further requests. Messages to oneself are part of the step.
+ * The server that receives a put or a get runs two phases. It reads the highest timestamp from a majority (Query,
+ * AckQuery), then writes the value to a majority (Record, AckRecord), with a higher timestamp for a put and the same
+ * timestamp for a get. A busy server ignores further requests. Messages to itself are handled within the step.
  *
- * Not modelled: retries, restarts, and that a server knows a put that it has carried out: on a duplicating network a
- * put delivered again is carried out again, which is not linearizable.
+ * Not modeled: retries, restarts and request deduplication. On a duplicating network a redelivered put is executed
+ * again, which violates linearizability.
  */
 import type { ActorIndex } from '../actors/actor-model.ts';
 import { actorSystem } from '../actors/actor-system.ts';
@@ -21,26 +21,26 @@ export const abdRegisterModel = defineModel({
   name: 'abd_register',
   title: 'ABD register',
   description:
-    'A linearizable register by two majority phases without consensus (Attiya, Bar-Noy, Dolev, JACM 1995; Stateright, examples/linearizable-register.rs).',
+    'A linearizable register that uses two majority quorum phases and no consensus (Attiya, Bar-Noy, Dolev, JACM 1995; Stateright, examples/linearizable-register.rs).',
   settings: { clients: clientsSetting(2), servers: serversSetting(2, 2), network: networkSetting },
   build: (settings) => actorSystem(abdRegister(settings)),
 });
 
-/** Who wrote, after how many writes: totally ordered, and distinct for distinct writes. */
-export interface Stamp {
+/** A logical timestamp. Timestamps are totally ordered and unique per write. */
+export interface Timestamp {
   readonly clock: number;
   readonly server: ActorIndex;
 }
 
-export interface Stamped {
-  readonly stamp: Stamp;
+export interface VersionedValue {
+  readonly stamp: Timestamp;
   readonly value: string | null;
 }
 
 export type AbdMessage =
   | { readonly kind: 'query'; readonly request: number }
-  | { readonly kind: 'ack_query'; readonly request: number; readonly copy: Stamped }
-  | { readonly kind: 'record'; readonly request: number; readonly copy: Stamped }
+  | { readonly kind: 'ack_query'; readonly request: number; readonly copy: VersionedValue }
+  | { readonly kind: 'record'; readonly request: number; readonly copy: VersionedValue }
   | { readonly kind: 'ack_record'; readonly request: number };
 
 export type AbdPhase =
@@ -48,27 +48,27 @@ export type AbdPhase =
       readonly kind: 'query';
       readonly request: number;
       readonly client: ActorIndex;
-      /** What a put writes; null for a get. */
+      /** The value of a put; null for a get. */
       readonly write: string | null;
-      /** Each server's copy, null until it has answered. */
-      readonly answers: readonly (Stamped | null)[];
+      /** Each server's reply, or null until it arrives. */
+      readonly answers: readonly (VersionedValue | null)[];
     }
   | {
       readonly kind: 'record';
       readonly request: number;
       readonly client: ActorIndex;
       readonly isPut: boolean;
-      /** What a get will be answered; null for a put. */
+      /** The result of a get; null for a put. */
       readonly read: string | null;
       readonly acks: readonly boolean[];
     };
 
 export interface AbdServerState {
-  readonly copy: Stamped;
+  readonly copy: VersionedValue;
   readonly phase: AbdPhase | null;
 }
 
-type Of<Kind extends AbdMessage['kind']> = AbdMessage & { readonly kind: Kind };
+type MessageOf<Kind extends AbdMessage['kind']> = AbdMessage & { readonly kind: Kind };
 type QueryPhase = AbdPhase & { readonly kind: 'query' };
 type Step = ServerStep<AbdServerState, AbdMessage>;
 
@@ -80,10 +80,11 @@ function abdServer({ servers, clients }: RegisterScope): RegisterServer<AbdServe
   return {
     initial: (self) => ({ copy: { stamp: { clock: 0, server: self }, value: null }, phase: null }),
     receive: (self, state, from, message) => receive(servers, self, state, from, message),
-    // Each put adds one, so only puts that were delivered again go beyond: without this, without end.
+    // Each put adds one to the clock, so only redelivered puts exceed this bound. Without it the state space is
+    // infinite.
     isWithinBoundary: ({ copy }) => copy.stamp.clock <= clients,
     describe: (state) => state,
-    message: messageText,
+    message: describeMessage,
   };
 }
 
@@ -134,18 +135,18 @@ function onAckQuery(
   self: ActorIndex,
   state: AbdServerState,
   from: ActorIndex,
-  message: Of<'ack_query'>,
+  message: MessageOf<'ack_query'>,
 ): Step | undefined {
   const { copy, phase } = state;
   if (phase?.kind !== 'query' || phase.request !== message.request) return undefined;
   const answers = phase.answers.with(from, message.copy);
-  const given = answers.filter((answer) => answer !== null);
-  if (!isMajority(given.length, answers.length)) return { state: { copy, phase: { ...phase, answers } }, sends: [] };
-  return beginRecord(self, copy, phase, given.reduce(newer));
+  const replies = answers.filter((response) => response !== null);
+  if (!isMajority(replies.length, answers.length)) return { state: { copy, phase: { ...phase, answers } }, sends: [] };
+  return beginRecord(self, copy, phase, replies.reduce(newer));
 }
 
-/** A get records too: else a later get could find the value before it. */
-function beginRecord(self: ActorIndex, copy: Stamped, phase: QueryPhase, highest: Stamped): Step {
+/** A get also writes back; otherwise a later get could return an older value. */
+function beginRecord(self: ActorIndex, copy: VersionedValue, phase: QueryPhase, highest: VersionedValue): Step {
   const { request, client, write, answers } = phase;
   const recorded = write === null ? highest : { stamp: { clock: highest.stamp.clock + 1, server: self }, value: write };
   return {
@@ -167,39 +168,39 @@ function beginRecord(self: ActorIndex, copy: Stamped, phase: QueryPhase, highest
 function onAckRecord(
   { copy, phase }: AbdServerState,
   from: ActorIndex,
-  { request }: Of<'ack_record'>,
+  { request }: MessageOf<'ack_record'>,
 ): Step | undefined {
   if (phase?.kind !== 'record' || phase.request !== request || phase.acks[from] === true) return undefined;
   const acks = phase.acks.with(from, true);
   if (!isMajority(acks.filter(Boolean).length, acks.length))
     return { state: { copy, phase: { ...phase, acks } }, sends: [] };
-  const answer: RegisterMessage = phase.isPut
+  const response: RegisterMessage = phase.isPut
     ? { kind: 'put_ok', request }
     : { kind: 'get_ok', request, value: phase.read };
-  return { state: { copy, phase: null }, sends: [{ to: phase.client, message: answer }] };
+  return { state: { copy, phase: null }, sends: [{ to: phase.client, message: response }] };
 }
 
-/** The one with the higher stamp; the first where they are equal. */
-function newer(a: Stamped, b: Stamped): Stamped {
+/** The value with the higher timestamp, or `a` on a tie. */
+function newer(a: VersionedValue, b: VersionedValue): VersionedValue {
   const isNewer = (b.stamp.clock - a.stamp.clock || b.stamp.server - a.stamp.server) > 0;
   return isNewer ? b : a;
 }
 
-function messageText(message: AbdMessage): string {
+function describeMessage(message: AbdMessage): string {
   const request = `(request ${message.request})`;
   switch (message.kind) {
     case 'query':
       return `Query ${request}`;
     case 'ack_query':
-      return `AckQuery ${copyText(message.copy)} ${request}`;
+      return `AckQuery ${describeValue(message.copy)} ${request}`;
     case 'record':
-      return `Record ${copyText(message.copy)} ${request}`;
+      return `Record ${describeValue(message.copy)} ${request}`;
     case 'ack_record':
       return `AckRecord ${request}`;
   }
 }
 
 /** `B at 1.s2`: value, clock and server. */
-function copyText({ stamp, value }: Stamped): string {
+function describeValue({ stamp, value }: VersionedValue): string {
   return `${value} at ${stamp.clock}.s${stamp.server + 1}`;
 }

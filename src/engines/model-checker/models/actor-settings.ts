@@ -8,12 +8,10 @@ export const networkSetting = choice<NetworkKind>('network', [
   'unordered_non_duplicating',
   'unordered_duplicating',
   'ordered',
-])(
-  'is how messages travel: in any order, each at most once; in any order, again and again; or in order between two actors, each once',
-);
+])('is the delivery semantics: unordered and at most once, unordered with redelivery, or FIFO per pair of actors');
 
-export const clientsSetting = (standard: number) =>
-  integer('clients', standard, [1, 4])('is the number of clients; each puts its own value and then gets');
+export const clientsSetting = (defaultValue: number) =>
+  integer('clients', defaultValue, [1, 4])('is the number of clients; each puts its own value and then gets');
 
-export const serversSetting = (standard: number, min: number) =>
-  integer('servers', standard, [min, 5])('is the number of servers');
+export const serversSetting = (defaultValue: number, min: number) =>
+  integer('servers', defaultValue, [min, 5])('is the number of servers');

@@ -9,12 +9,12 @@ import type { ModelDefinition } from './model-definition.ts';
 
 const STEPS = 60;
 
-/** A model as it stands, and with each of its choices changed: symmetry, mistakes, networks. */
+/** Each model with its defaults, and with each alternative option: symmetry, seeded bugs, networks. */
 const VARIANTS = MODELS.flatMap((model) =>
-  [{}, ...choicesOf(model)].map((changed: SettingValues) => ({
-    name: [model.name, ...Object.entries(changed).flat()].join(' '),
+  [{}, ...choicesOf(model)].map((overrides: SettingValues) => ({
+    name: [model.name, ...Object.entries(overrides).flat()].join(' '),
     model,
-    changed,
+    changed: overrides,
   })),
 );
 
@@ -27,56 +27,56 @@ function choicesOf({ settings }: ModelDefinition): readonly SettingValues[] {
 }
 
 describe('the reference models', () => {
-  it('are found by name, and otherwise all are named', () => {
+  it('are found by name, and an unknown name lists the valid names', () => {
     for (const model of MODELS) expect(modelNamed(model.name)).toBe(model);
     expect(new Set(MODELS.map(({ name }) => name)).size).toBe(MODELS.length);
     const unknown = attempt(() => modelNamed('two-phase'));
     expect(unknown.ok ? '' : unknown.failure.expected).toContain('two_phase_commit');
   });
 
-  it.each(VARIANTS)('keep the rules of a transition system: $name', ({ model, changed }) => {
-    const system = model.build({ ...standardSettings(model.settings), ...changed });
+  it.each(VARIANTS)('satisfy the transition system contract: $name', ({ model, changed: overrides }) => {
+    const system = model.build({ ...standardSettings(model.settings), ...overrides });
     const names = system.properties.map(({ name }) => name);
     expect(new Set(names).size).toBe(names.length);
     walk(system, (words, into) => {
       expectCodesAndTexts(system, words, into);
-      expectSameElsewhere(system, words, into);
+      expectOffsetIndependence(system, words, into);
       expectOneRepresentative(system, words);
     });
   });
 });
 
-/** No two successors of a state have one code; states and actions can be told. */
+/** Action codes are unique per state, and states and actions have valid descriptions. */
 function expectCodesAndTexts(system: TransitionSystem, words: Int32Array, into: Successors): void {
   const codes = [...into.actions.subarray(0, into.count)];
   expect(new Set(codes).size).toBe(codes.length);
-  const untold = codes.filter((code) => !/^\S.*\S$/.test(system.describeAction(words, 0, code).text));
-  expect(untold).toEqual([]);
-  const told = system.describeState(words, 0);
-  expect(JSON.parse(JSON.stringify(told))).toEqual(told);
+  const undescribed = codes.filter((code) => !/^\S.*\S$/.test(system.describeAction(words, 0, code).text));
+  expect(undescribed).toEqual([]);
+  const description = system.describeState(words, 0);
+  expect(JSON.parse(JSON.stringify(description))).toEqual(description);
 }
 
-/** Successors depend on the state alone: not on where it stands in a row, nor on whether there was room for them. */
-function expectSameElsewhere(system: TransitionSystem, words: Int32Array, into: Successors): void {
+/** Successors depend only on the state, not on its offset in the array or on the buffer's capacity. */
+function expectOffsetIndependence(system: TransitionSystem, words: Int32Array, into: Successors): void {
   const padded = new Int32Array(system.width + 3).fill(-1);
   padded.set(words, 3);
-  const again = withRoomFor(1000, system.width);
+  const again = withCapacity(1000, system.width);
   system.expand(padded, 3, again);
   expect(rowsOf(again)).toEqual(rowsOf(into));
   expect(padded.subarray(3)).toEqual(words);
 }
 
-function withRoomFor(count: number, width: number): Successors {
-  const roomy = new Successors(width);
+function withCapacity(count: number, width: number): Successors {
+  const successors = new Successors(width);
   for (let index = 0; index < count; index++) {
-    roomy.copy(new Int32Array(width), 0);
-    roomy.keep(0);
+    successors.copy(new Int32Array(width), 0);
+    successors.keep(0);
   }
-  roomy.clear();
-  return roomy;
+  successors.clear();
+  return successors;
 }
 
-/** A representative represents itself, and its successors are those of the state but for the order. */
+/** Canonicalization is idempotent, and a state and its representative have the same successor orbits. */
 function expectOneRepresentative(system: TransitionSystem, words: Int32Array): void {
   if (system.canonicalise === undefined) return;
   const once = words.slice();
@@ -97,9 +97,9 @@ function representativesAfter(system: TransitionSystem, words: Int32Array): read
   return rows.toSorted();
 }
 
-/** A random walk, from the start again where it ends or leaves the boundary. */
+/** A random walk that restarts on a deadlock or when it leaves the boundary. */
 function walk(system: TransitionSystem, visit: (words: Int32Array, into: Successors) => void): void {
-  const prng = createPrng(42);
+  const rng = createPrng(42);
   let words: Int32Array | undefined;
   for (let step = 0; step < STEPS; step++) {
     const into = new Successors(system.width);
@@ -108,7 +108,7 @@ function walk(system: TransitionSystem, visit: (words: Int32Array, into: Success
       system.expand(words, 0, into);
       visit(words, into);
     }
-    const row: Int32Array | undefined = into.count === 0 ? undefined : rowsOf(into)[prng.nextInt(into.count)]?.words;
+    const row: Int32Array | undefined = into.count === 0 ? undefined : rowsOf(into)[rng.nextInt(into.count)]?.words;
     words = row !== undefined && system.isWithinBoundary?.(row, 0) === false ? undefined : row;
   }
 }

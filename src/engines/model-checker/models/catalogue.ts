@@ -1,6 +1,4 @@
-/**
- * All reference models that can be explored.
- */
+/** The catalog of reference models. */
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import { abdRegisterModel } from './abd-register.ts';
 import { dieHardModel } from './die-hard.ts';

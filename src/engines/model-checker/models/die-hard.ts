@@ -1,9 +1,10 @@
 /**
- * The puzzle of the film Die Hard 3, as L. Lamport specifies it (DieHard and DieHarder of tlaplus/Examples): measure a
- * number of gallons with jugs that have no marks. A step fills a jug, empties one, or pours one into another until
- * either is empty or full. A path that breaks `not solved` is a solution, breadth-first a shortest one.
+ * The water jug puzzle from Die Hard 3, as specified by L. Lamport (DieHard and DieHarder in tlaplus/Examples): measure
+ * a number of gallons with unmarked jugs. A step fills a jug, empties a jug, or pours one jug into another until the
+ * first is empty or the second is full. A counterexample to `not solved` is a solution, and breadth-first search finds
+ * a shortest one.
  *
- * A state has one word a jug: the gallons in it.
+ * A state has one word per jug: its contents in gallons.
  */
 
 import { fail, renderReceived } from '../../../kernel/failure.ts';
@@ -20,17 +21,17 @@ const SETTINGS = {
     name: 'jugs',
     kind: 'text',
     standard: '3,5',
-    form: `the gallons that each jug holds, up to ${JUGS_MAX} numbers with commas between them: 3,5`,
-    description: 'is how many gallons each jug holds',
+    form: `up to ${JUGS_MAX} comma-separated jug capacities in gallons: 3,5`,
+    description: 'is the capacity of each jug in gallons',
   },
-  goal: integer('goal', 4, [0, GALLONS_MAX])('is how many gallons one of the jugs must contain in the end'),
+  goal: integer('goal', 4, [0, GALLONS_MAX])('is the number of gallons that some jug must contain at the end'),
 } as const;
 
 export const dieHardModel = defineModel({
   name: 'die_hard',
   title: 'The water jugs of Die Hard',
   description:
-    'A puzzle: measure the goal with jugs that have no marks (Lamport, DieHard.tla); the counterexample solves it.',
+    'A puzzle: measure a target amount with unmarked jugs (Lamport, DieHard.tla); the counterexample solves it.',
   settings: SETTINGS,
   build,
 });
@@ -38,8 +39,8 @@ export const dieHardModel = defineModel({
 const FILL = 0;
 const EMPTY = 1;
 /**
- * From here on, the jug poured from. The code of an action is this times the jugs, plus the jug filled, emptied or
- * poured into.
+ * The kind of a pour is POUR plus the source jug. An action code is its kind times the number of jugs, plus the target
+ * jug.
  */
 const POUR = 2;
 
@@ -59,14 +60,14 @@ function build({ jugs, goal }: DeclaredValues<typeof SETTINGS>): TransitionSyste
 
 function sizesOf(text: string): readonly number[] {
   const sizes = text.split(',').map((each) => (each.trim() === '' ? Number.NaN : Number(each)));
-  const areFine = sizes.every((size) => Number.isInteger(size) && size >= 1 && size <= GALLONS_MAX);
-  if (areFine && sizes.length <= JUGS_MAX) return sizes;
+  const areValid = sizes.every((size) => Number.isInteger(size) && size >= 1 && size <= GALLONS_MAX);
+  if (areValid && sizes.length <= JUGS_MAX) return sizes;
   return fail('input/invalid', {
-    message: 'the jugs are not given by their sizes',
+    message: 'invalid jug sizes',
     path: 'settings.jugs',
     received: renderReceived(text),
-    expected: `1 to ${JUGS_MAX} integers from 1 to ${GALLONS_MAX}, with commas between them`,
-    nextStep: 'Give e.g. {"settings":{"jugs":"3,5"}}.',
+    expected: `1 to ${JUGS_MAX} comma-separated integers from 1 to ${GALLONS_MAX}`,
+    nextStep: 'Pass e.g. {"settings":{"jugs":"3,5"}}.',
   });
 }
 
@@ -93,10 +94,10 @@ function propertiesOf(sizes: readonly number[], goal: number): readonly SystemPr
     {
       kind: 'always',
       name: 'not solved',
-      statement: `No jug contains ${goal} gallons; a path that breaks this is a solution of the puzzle.`,
+      statement: `No jug contains ${goal} gallons; a counterexample is a solution to the puzzle.`,
       source: 'NotSolved of DieHarder.tla',
       holds: (words, at) => solvedIn(words, at) === -1,
-      complaint: (words, at) => {
+      describeViolation: (words, at) => {
         const jug = solvedIn(words, at);
         return `${nameOf(sizes[jug] as number, jug)} contains ${goal} gallons: solved`;
       },
@@ -114,7 +115,7 @@ function describeAction(sizes: readonly number[], action: number): ActionDescrip
   return { text: `pour ${name(kind - POUR)} into ${process}`, process: name(kind - POUR) };
 }
 
-/** The number tells jugs of one size apart. */
+/** The index distinguishes jugs of the same size. */
 function nameOf(size: number, jug: number): string {
   return `jug ${jug + 1} of ${size}`;
 }

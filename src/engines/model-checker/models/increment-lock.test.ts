@@ -10,15 +10,15 @@ function build(settings: Record<string, SettingValue>): TransitionSystem {
 }
 
 describe('increments of a shared counter', () => {
-  it('has the 17 states under a lock that Stateright finds, and keeps its properties', () => {
+  it("matches Stateright's 17 states with a lock, and satisfies its properties", () => {
     // Stateright 0.31.0, examples/increment_lock.rs with 2 threads: 17 unique, 17 generated.
     const findings = { unique: 17, generated: 17, violations: {} };
     expect(searchPlainly(build({}))).toMatchObject(findings);
     expect(exploreFully(build({}))).toMatchObject(findings);
   });
 
-  it('has the 13 states and 8 orbits without a lock that Stateright documents', () => {
-    // The essay of examples/increment.rs lists them all.
+  it('matches the 13 states and 8 orbits that Stateright documents without a lock', () => {
+    // The documentation in examples/increment.rs lists them all.
     expect(searchPlainly(build({ lock: false })).unique).toBe(13);
     expect(searchPlainly(build({ lock: false, symmetry: 'orbits' })).unique).toBe(8);
   });
@@ -33,7 +33,9 @@ describe('increments of a shared counter', () => {
       'thread 1 writes the counter',
     ]);
     const [fin] = system.properties;
-    expect(fin?.kind === 'always' && fin.complaint?.(words, 0)).toBe('2 threads have written and the counter is 1');
+    expect(fin?.kind === 'always' && fin.describeViolation?.(words, 0)).toBe(
+      '2 threads have written and the counter is 1',
+    );
   });
 
   it('has one representative for all states that differ in the order of threads', () => {

@@ -1,5 +1,6 @@
 /**
- * What the specification demands of in-sync replicas: of the true ones, and of those that a leader believes in.
+ * The specification's invariants on the in-sync replicas (ISR): StrongIsr for the true ISR, and WeakIsr for each
+ * leader's local view of it.
  */
 import { alwaysFree, type SystemProperty } from '../transition-system.ts';
 import { type KafkaView, logOf, presumesLeadership, replicaStateOf } from './kafka-isr-rules.ts';
@@ -7,22 +8,23 @@ import { endOffsetOf, hwOf, isrOf, quorumIndex, recordAt, replicaName } from './
 
 type ViewOf = (words: Int32Array, at: number) => KafkaView;
 
-export function kafkaProperties(viewOf: ViewOf, demandsWeakIsr: boolean): readonly SystemProperty[] {
+export function kafkaProperties(viewOf: ViewOf, checksWeakIsr: boolean): readonly SystemProperty[] {
   const trueIsr = (view: KafkaView): number => isrOf(view.words[view.at + quorumIndex(view)] as number);
   const ownIsr = (view: KafkaView, leader: number): number => isrOf(replicaStateOf(view, leader));
   const weakIsr: SystemProperty = {
     name: 'WeakIsr',
     statement:
-      'What is below the high watermark of a replica that presumes to lead, all its own in-sync replicas have.',
-    ...always(viewOf, ownIsr),
+      'If a replica considers itself leader, every replica in its local ISR has all records below its high watermark.',
+    ...isrInvariant(viewOf, ownIsr),
   };
   return [
     {
       name: 'StrongIsr',
-      statement: 'What is below the high watermark of a replica that presumes to lead, all true in-sync replicas have.',
-      ...always(viewOf, trueIsr),
+      statement:
+        'If a replica considers itself leader, every replica in the true ISR has all records below its high watermark.',
+      ...isrInvariant(viewOf, trueIsr),
     },
-    ...(demandsWeakIsr ? [weakIsr] : []),
+    ...(checksWeakIsr ? [weakIsr] : []),
     {
       kind: 'sometimes',
       name: 'a record is committed',
@@ -37,8 +39,8 @@ export function kafkaProperties(viewOf: ViewOf, demandsWeakIsr: boolean): readon
   ];
 }
 
-function always(viewOf: ViewOf, isrFor: (view: KafkaView, leader: number) => number) {
-  const free = alwaysFree((words, at) => {
+function isrInvariant(viewOf: ViewOf, isrFor: (view: KafkaView, leader: number) => number) {
+  const fields = alwaysFree((words, at) => {
     const view = viewOf(words, at);
     for (let leader = 0; leader < view.replicas; leader++) {
       if (!presumesLeadership(view, leader)) continue;
@@ -47,7 +49,7 @@ function always(viewOf: ViewOf, isrFor: (view: KafkaView, leader: number) => num
     }
     return undefined;
   });
-  return { source: 'KafkaReplication.tla', ...free };
+  return { source: 'KafkaReplication.tla', ...fields };
 }
 
 function missingRecord(view: KafkaView, leader: number, isr: number): string | undefined {
@@ -57,9 +59,9 @@ function missingRecord(view: KafkaView, leader: number, isr: number): string | u
     if ((isr & (1 << replica)) === 0) continue;
     const other = logOf(view, replica);
     for (let offset = 0; offset < hw; offset++) {
-      const isThere = offset < endOffsetOf(log) && offset < endOffsetOf(other);
-      if (isThere && recordAt(log, offset) === recordAt(other, offset)) continue;
-      return `${replicaName(leader)} has the high watermark ${hw}, but ${replicaName(replica)}, in sync, lacks its record at offset ${offset}`;
+      const isPresent = offset < endOffsetOf(log) && offset < endOffsetOf(other);
+      if (isPresent && recordAt(log, offset) === recordAt(other, offset)) continue;
+      return `${replicaName(leader)} has high watermark ${hw}, but in-sync replica ${replicaName(replica)} lacks its record at offset ${offset}`;
     }
   }
   return undefined;

@@ -1,13 +1,12 @@
 /**
- * The five designs of Kafka's replication, as the rules in which they differ (hachikuji/kafka-specification, one module
- * each):
+ * The rules that distinguish five designs of Kafka replication (one module each in hachikuji/kafka-specification):
  *
- * - `truncate_to_hw`: who becomes a follower truncates its log to its own high watermark (before KIP-101).
- * - `kip101`: it truncates to where the leader's records of a later epoch than its own last one begin.
- * - `kip279`: it truncates to after the last record that the leader has too.
- * - `kip320_first_try`: no truncation on following; a fetch tells the epoch of the last record, and where the leader's
- *   differs the follower truncates.
- * - `kip320`: as in `kip279`, but replica and leader must be in the same epoch for whatever passes between them.
+ * - `truncate_to_hw`: a new follower truncates its log to its own high watermark (before KIP-101).
+ * - `kip101`: it truncates to the leader's first record from a later epoch than its own last record.
+ * - `kip279`: it truncates after the last record that it shares with the leader.
+ * - `kip320_first_try`: a new follower does not truncate. Each fetch carries the epoch of the follower's last record,
+ * and the follower truncates if the leader's epoch differs.
+ * - `kip320`: like `kip279`, but every interaction requires the follower and the leader to be in the same epoch.
  */
 import {
   endOffsetOf,
@@ -33,24 +32,18 @@ export interface KafkaView extends KafkaBounds {
 export interface Rules {
   /** Whether the follower may be sent the leader's next record. */
   mayFetch(view: KafkaView, leader: number, follower: number): boolean;
-  /** Whether the leader may raise its high watermark, as far as it alone is concerned. */
+  /** The leader's own precondition for advancing its high watermark. */
   mayAdvance(view: KafkaView, leader: number): boolean;
-  /** Whether it may as far as a member of its in-sync replicas is concerned. */
+  /** Whether an ISR member allows the high watermark to advance. */
   hasAcknowledged(view: KafkaView, leader: number, follower: number): boolean;
-  /**
-   * How many reasons there are to take a follower out of the in-sync replicas: each is a step of its own in the
-   * specification.
-   */
+  /** The number of reasons to remove a follower from the ISR. Each is a separate step in the specification. */
   reasonsToShrink(view: KafkaView, leader: number, follower: number): number;
   mayExpand(view: KafkaView, leader: number, follower: number): boolean;
-  /**
-   * To which end offsets a replica may truncate its log when it begins to follow; those beyond its end count for
-   * nothing.
-   */
+  /** The end offsets to which a new follower may truncate its log. Offsets beyond the log end are ignored. */
   truncations(view: KafkaView, leader: number, replica: number): readonly number[];
-  /** Whether a replica may begin to follow only a leader that has taken up the epoch itself. */
+  /** Whether a replica may follow only a leader that has already entered the epoch. */
   readonly followsKnownLeader: boolean;
-  /** Whether a replica that follows may truncate its log later. */
+  /** Whether an established follower may truncate its log. */
   readonly truncatesLater: boolean;
 }
 
@@ -74,13 +67,13 @@ function hasOffset(view: KafkaView, replica: number, offset: number): boolean {
   return offset < endOffsetOf(logOf(view, replica));
 }
 
-/** IsFollowerCaughtUp: it follows, and both have the record before `endOffset`, whatever it is. */
+/** IsFollowerCaughtUp: the replica follows the leader, and both have some record just before `endOffset`. */
 function isCaughtUp(view: KafkaView, leader: number, follower: number, endOffset: number): boolean {
   if (!isFollowing(view, leader, follower)) return false;
   return endOffset === 0 || (hasOffset(view, leader, endOffset - 1) && hasOffset(view, follower, endOffset - 1));
 }
 
-/** IsFollowerCaughtUpToLeaderEpoch: the records before `endOffset` have the same epoch, too. */
+/** IsFollowerCaughtUpToLeaderEpoch: in addition, both records just before `endOffset` have the same epoch. */
 function isCaughtUpToEpoch(view: KafkaView, leader: number, follower: number, endOffset: number): boolean {
   if (!presumesLeadership(view, leader) || !isCaughtUp(view, leader, follower, endOffset)) return false;
   if (endOffset === 0) return true;
@@ -88,13 +81,13 @@ function isCaughtUpToEpoch(view: KafkaView, leader: number, follower: number, en
   return recordEpoch(own) === recordEpoch(recordAt(logOf(view, leader), endOffset - 1));
 }
 
-/** IsFollowingLeaderEpoch: both know each other's part in the same epoch. */
+/** IsFollowingLeaderEpoch: the leader and the follower agree on their roles and on the epoch. */
 function isFollowingEpoch(view: KafkaView, leader: number, follower: number): boolean {
   const isSameEpoch = epochOf(replicaStateOf(view, follower)) === epochOf(replicaStateOf(view, leader));
   return presumesLeadership(view, leader) && isFollowing(view, leader, follower) && isSameEpoch;
 }
 
-/** HasHighWatermarkReachedCurrentEpoch: all below it is known to be what earlier leaders committed. */
+/** HasHighWatermarkReachedCurrentEpoch: the high watermark covers everything that earlier leaders committed. */
 function hasReachedEpoch(view: KafkaView, leader: number): boolean {
   const state = replicaStateOf(view, leader);
   const hw = hwOf(state);
@@ -121,8 +114,8 @@ export function firstNonMatching(view: KafkaView, leader: number, follower: numb
 }
 
 /**
- * LookupOffsetForEpoch of KIP-101: where the leader's records of later epochs begin; the high watermark where the
- * leader cannot tell.
+ * LookupOffsetForEpoch (KIP-101): the offset of the leader's first record from a later epoch. Falls back to the
+ * follower's high watermark.
  */
 function offsetForEpoch(view: KafkaView, leader: number, follower: number): number {
   const epoch = recordEpoch(lastRecordOf(logOf(view, follower)));
@@ -135,7 +128,8 @@ function offsetForEpoch(view: KafkaView, leader: number, follower: number): numb
 }
 
 /**
- * FollowerNeedsTruncation: its log is longer, or its last record is of another epoch than the leader's at that offset.
+ * FollowerNeedsTruncation: the follower's log is longer, or its last record has a different epoch than the leader's
+ * record at that offset.
  */
 export function needsTruncation(view: KafkaView, leader: number, follower: number): boolean {
   const own = logOf(view, follower);
@@ -164,7 +158,7 @@ export const RULES: Readonly<Record<Variant, Rules>> = {
   },
   kip279: {
     ...UNFENCED,
-    // The specification has a case for an empty log beside the general one, which says the same there.
+    // For an empty log, the specification's special case and its general case both apply, with the same result.
     truncations: (view, leader, replica) =>
       endAt(view, replica) === 0 ? [0, 0] : [firstNonMatching(view, leader, replica)],
   },

@@ -1,15 +1,13 @@
 /**
- * How a state of Kafka's replication stands in words: two a replica, one of the quorum, and the LeaderAndIsr requests,
- * four a word.
+ * The state encoding of the Kafka replication model: two words per replica, one for the quorum, and the LeaderAndIsr
+ * requests, four per word.
  *
- * - Log of a replica, from the lowest bit: 3 bits of end offset, then 6 bits a record: its number plus one, and its
- *   epoch.
- * - State of a replica: 3 bits of high watermark, 3 of leader epoch plus one, 3 of leader plus one, and the in-sync
- *   replicas as a set of bits.
- * - Quorum: the same, with the number of the next record for the high watermark. The controller numbers its epochs from
- *   0 without gaps, so the next epoch is the current one plus one.
- * - Each epoch has exactly one request, which is never taken back: those of all epochs so far, 8 bits each, leader plus
- *   one and in-sync replicas.
+ * - Replica log, from the lowest bit: 3 bits of end offset, then 6 bits per record (its id plus one, and its epoch).
+ * - Replica state: 3 bits of high watermark, 3 of leader epoch plus one, 3 of leader plus one, and the ISR as a bit
+ * set.
+ * - Quorum: the same layout, with the next record id in place of the high watermark. The controller numbers epochs from
+ * 0 without gaps, so the next epoch is the current epoch plus one.
+ * - Requests: exactly one per epoch, never removed. Each takes 8 bits: the leader plus one, and the ISR.
  */
 import type { StateDescription } from '../transition-system.ts';
 import { namesOf } from './server-sets.ts';
@@ -41,7 +39,7 @@ export function widthOf({ replicas, maxLeaderEpoch }: KafkaBounds): number {
   return 2 * replicas + 1 + Math.ceil((maxLeaderEpoch + 1) / REQUESTS_PER_WORD);
 }
 
-/** Where the words of a replica and of the quorum stand. */
+/** Word offsets within a state. */
 export function logIndex(replica: number): number {
   return 2 * replica;
 }
@@ -58,7 +56,7 @@ export function endOffsetOf(log: number): number {
   return log & LOW;
 }
 
-/** 0 beyond the end. */
+/** Returns 0 beyond the end of the log. */
 export function recordAt(log: number, offset: number): number {
   return (log >>> (3 + offset * RECORD_BITS)) & RECORD_MASK;
 }
@@ -97,7 +95,7 @@ export function withHw(state: number, hw: number): number {
   return (state & ~LOW) | hw;
 }
 
-/** -1 where none was seen yet. */
+/** Returns -1 if the replica has not seen an epoch yet. */
 export function epochOf(state: number): number {
   return ((state >>> EPOCH_SHIFT) & LOW) - 1;
 }
@@ -114,7 +112,7 @@ export function withIsr(state: number, isr: number): number {
   return (state & ~(ISR_MASK << ISR_SHIFT)) | (isr << ISR_SHIFT);
 }
 
-/** The quorum holds it in the place of the high watermark. */
+/** The quorum word stores the next record id in the high watermark bits. */
 export function nextRecordOf(quorum: number): number {
   return hwOf(quorum);
 }
@@ -132,7 +130,7 @@ export function requestedIsr(bounds: KafkaBounds, words: Int32Array, at: number,
   return requestAt(bounds, words, at, epoch) >>> REQUEST_ISR_SHIFT;
 }
 
-/** Adds the request of an epoch that had none. */
+/** Stores the request for a new epoch. */
 export function putRequest(
   bounds: KafkaBounds,
   words: Int32Array,
@@ -146,7 +144,7 @@ export function putRequest(
   words[index] = (words[index] as number) | (request << ((epoch % REQUESTS_PER_WORD) * REQUEST_BITS));
 }
 
-/** With the names of KafkaReplication.tla. */
+/** Uses the variable names of KafkaReplication.tla. */
 export function describeKafka(bounds: KafkaBounds, words: Int32Array, at: number): StateDescription {
   const quorum = words[at + quorumIndex(bounds)] as number;
   return {

@@ -9,26 +9,24 @@ function build(settings: Record<string, SettingValue>): TransitionSystem {
   return kafkaIsrModel.build({ ...standardSettings(kafkaIsrModel.settings), ...settings });
 }
 
-// All figures: TLC on the modules of hachikuji/kafka-specification with LogSize, MaxRecords and MaxLeaderEpoch 2, as
-// these settings have them. KIP-320 with three replicas (737,794 states, no violation) is left to the benchmark.
+// All expected values come from TLC on the modules of hachikuji/kafka-specification, with LogSize, MaxRecords and
+// MaxLeaderEpoch set to 2 (the defaults here). The benchmark covers KIP-320 with three replicas (737,794 states, no
+// violation).
 describe('Kafka in-sync replicas', () => {
   it.each([
     { variant: 'kip279', unique: 9027, generated: 23_425, depth: 18 },
     { variant: 'kip320_first_try', unique: 8429 },
     { variant: 'kip320', unique: 5973, generated: 11_839, depth: 18 },
-  ])(
-    'has with two replicas the states that TLC finds, and keeps its records with $variant',
-    ({ variant, ...counts }) => {
-      expect(exploreFully(build({ variant, replicas: 2, weak_isr: true }))).toMatchObject({
-        ...counts,
-        violations: {},
-        reached: new Set(['a record is committed']),
-      });
-    },
-  );
+  ])("matches TLC's state counts with two replicas and loses no records with $variant", ({ variant, ...counts }) => {
+    expect(exploreFully(build({ variant, replicas: 2, weak_isr: true }))).toMatchObject({
+      ...counts,
+      violations: {},
+      reached: new Set(['a record is committed']),
+    });
+  });
 
   it.each(['truncate_to_hw', 'kip101', 'kip279', 'kip320_first_try', 'kip320'])(
-    'is explored the same by the plain search (%s)',
+    'matches the reference search (%s)',
     (variant) => {
       const settings = { variant, replicas: 2, log_size: 1, max_records: 2 };
       const plain = searchPlainly(build(settings));
@@ -47,7 +45,7 @@ describe('Kafka in-sync replicas', () => {
     expect(exploreToViolation(build(settings)).violations).toEqual({ StrongIsr: steps });
   });
 
-  it('tells how a leader of an old epoch misleads a follower (KIP-279)', () => {
+  it('reproduces a stale leader epoch misleading a follower (KIP-279)', () => {
     const system = build({ variant: 'kip279' });
     const words = stateAfter(system, [
       'controller elects b1 in epoch 0',
@@ -55,7 +53,7 @@ describe('Kafka in-sync replicas', () => {
       'controller elects b1 in epoch 2',
       'b1 becomes leader of epoch 2',
       'b1 writes record 0 in epoch 2',
-      'b1 takes b2 out of the in-sync replicas',
+      'b1 removes b2 from the ISR',
       'b3 follows b1 in epoch 0',
       'b3 fetches offset 0 from b1',
       'b1 raises its high watermark to 1',
@@ -70,8 +68,8 @@ describe('Kafka in-sync replicas', () => {
       ],
     });
     const [strongIsr] = system.properties;
-    expect(strongIsr?.kind === 'always' && strongIsr.complaint?.(words, 0)).toBe(
-      'b1 has the high watermark 1, but b3, in sync, lacks its record at offset 0',
+    expect(strongIsr?.kind === 'always' && strongIsr.describeViolation?.(words, 0)).toBe(
+      'b1 has high watermark 1, but in-sync replica b3 lacks its record at offset 0',
     );
   });
 });

@@ -1,11 +1,11 @@
 /**
- * Replication of one Kafka partition with in-sync replicas (ISR), as J. Gustafson specifies it
- * (hachikuji/kafka-specification, KafkaReplication.tla): a controller elects leaders and tells replicas by LeaderAndIsr
- * requests, which each replica takes up when it will; leaders take writes, followers fetch them, and what all in-sync
- * replicas have is committed, as the leader's high watermark tells. The same model runs the five designs of
- * `kafka-isr-rules.ts`: each but the last loses committed records, and some only with three replicas.
+ * Replication of one Kafka partition with in-sync replicas (ISR), as specified by J. Gustafson
+ * (hachikuji/kafka-specification, KafkaReplication.tla). A controller elects leaders and sends LeaderAndIsr requests,
+ * which replicas process at any time. Leaders accept writes and followers fetch them. A record is committed once the
+ * whole ISR has it, which the leader tracks with its high watermark. The model covers the five designs in
+ * `kafka-isr-rules.ts`; all but the last lose committed records, some only with three replicas.
  *
- * Every choice of the specification is a step: where two of its cases lead to one state, both count.
+ * Every disjunct of the specification is a step, so two disjuncts that lead to the same state both count.
  */
 import { choice, type DeclaredValues, flag, integer } from '../../protocols/settings.ts';
 import type { Successors } from '../successors.ts';
@@ -55,19 +55,19 @@ const SETTINGS = {
     'variant',
     VARIANTS,
     'kip320',
-  )('is the design: what a follower truncates, and which epochs a leader and its followers compare'),
+  )('is the design: how followers truncate, and which epochs leaders and followers compare'),
   replicas: integer('replicas', 3, [1, 5])('is the number of replicas'),
-  logSize: integer('log_size', 2, [1, 4])('is the most records a log holds'),
-  maxRecords: integer('max_records', 2, [1, 7])('is the most records written'),
+  logSize: integer('log_size', 2, [1, 4])('is the maximum number of records per log'),
+  maxRecords: integer('max_records', 2, [1, 7])('is the maximum number of records written'),
   maxLeaderEpoch: integer(
     'max_leader_epoch',
     2,
     [0, 5],
-  )('is the last epoch; the first is 0, and each decision of the controller begins one'),
+  )('is the highest leader epoch; epochs start at 0, and each controller decision starts a new one'),
   weakIsr: flag(
     'weak_isr',
     false,
-  )('demands WeakIsr beside StrongIsr: of the replicas that a leader takes for in sync, not of those that are'),
+  )("also checks WeakIsr, which uses each leader's local view of the ISR instead of the true ISR"),
 };
 
 export const kafkaIsrModel = defineModel({
@@ -76,7 +76,7 @@ export const kafkaIsrModel = defineModel({
   description:
     'Replication of a Kafka partition in five designs, from truncation to the high watermark to KIP-320 (Gustafson, kafka-specification).',
   settings: SETTINGS,
-  mistakes: (
+  seededBugs: (
     [
       ['truncate_to_hw', '2', 9],
       ['truncate_to_hw', '3', 8],
@@ -108,8 +108,8 @@ const FETCHES = 8;
 const TRUNCATES = 9;
 
 /**
- * The code of an action: its kind, then three numbers below 8: mostly who acts, whom it concerns, and the case or
- * epoch.
+ * An action code is a kind followed by three 3-bit fields: usually the acting replica, the other replica, and the case
+ * or epoch.
  */
 const KIND_SHIFT = 9;
 
@@ -119,7 +119,7 @@ function codeOf(kind: number, first: number, second: number, third: number): num
 
 function build({ variant, weakIsr, ...bounds }: DeclaredValues<typeof SETTINGS>): TransitionSystem {
   const rules = RULES[variant];
-  // One view, set anew for every state, because each is asked about a few times and gone.
+  // Reuse one view object, because each state is queried only a few times.
   const view: KafkaBounds & { words: Int32Array; at: number } = { ...bounds, words: new Int32Array(0), at: 0 };
   const viewOf = (words: Int32Array, at: number): KafkaView => {
     view.words = words;
@@ -136,7 +136,7 @@ function build({ variant, weakIsr, ...bounds }: DeclaredValues<typeof SETTINGS>)
   };
 }
 
-/** All replicas are in sync, none leads, and nobody has heard of an epoch. */
+/** Initially, all replicas are in sync, and there is no leader and no epoch. */
 function initial(bounds: KafkaBounds, into: Successors): void {
   const words = new Int32Array(widthOf(bounds));
   for (let replica = 0; replica < bounds.replicas; replica++) words[stateIndex(replica)] = stateOf(0, NONE, NONE, 0);
@@ -147,7 +147,7 @@ function initial(bounds: KafkaBounds, into: Successors): void {
 function expand(rules: Rules, view: KafkaView, into: Successors): void {
   expandController(view, into);
   for (let replica = 0; replica < view.replicas; replica++) {
-    takeUpRequests(rules, view, into, replica);
+    processRequests(rules, view, into, replica);
     write(view, into, replica);
     changeIsr(rules, view, into, replica);
     advance(rules, view, into, replica);
@@ -182,20 +182,17 @@ function decide(view: KafkaView, into: Successors, leader: number, isr: number, 
   into.keep(code);
 }
 
-/**
- * BecomeLeader and BecomeFollower: of all requests of later epochs than its own, a replica may take up any that names a
- * leader.
- */
-function takeUpRequests(rules: Rules, view: KafkaView, into: Successors, replica: number): void {
+/** BecomeLeader and BecomeFollower: a replica may process any request from a later epoch that names a leader. */
+function processRequests(rules: Rules, view: KafkaView, into: Successors, replica: number): void {
   const { words, at } = view;
   const state = replicaStateOf(view, replica);
   for (let epoch = epochOf(state) + 1; epoch <= epochOf(quorumOf(view)); epoch++) {
     const leader = requestedLeader(view, words, at, epoch);
     const isr = requestedIsr(view, words, at, epoch);
     if (leader === NONE) continue;
-    const leading = stateOf(hwOf(state), epoch, leader, isr);
+    const leaderState = stateOf(hwOf(state), epoch, leader, isr);
     if (leader === replica)
-      into.keepWith(words, at, stateIndex(replica), leading, codeOf(BECOMES_LEADER, replica, 0, epoch));
+      into.keepWith(words, at, stateIndex(replica), leaderState, codeOf(BECOMES_LEADER, replica, 0, epoch));
     else follow(rules, view, into, replica, epoch);
   }
 }
@@ -229,7 +226,7 @@ function write(view: KafkaView, into: Successors, replica: number): void {
   into.keep(codeOf(WRITES, replica, 0, 0));
 }
 
-/** Only the leader that the quorum knows, in its epoch, may change the in-sync replicas. */
+/** Only the quorum's current leader, in the current epoch, may change the ISR. */
 function changeIsr(rules: Rules, view: KafkaView, into: Successors, leader: number): void {
   const quorum = quorumOf(view);
   const state = replicaStateOf(view, leader);
@@ -297,7 +294,7 @@ function describeAction(rules: Rules, view: KafkaView, action: number): ActionDe
     case CONTROLLER_ELECTS:
       return { text: `controller elects ${process} in epoch ${epochOf(quorumOf(view)) + 1}`, process: 'controller' };
     case CONTROLLER_SHRINKS: {
-      const text = `controller takes ${process} for failed in epoch ${epochOf(quorumOf(view)) + 1}`;
+      const text = `controller marks ${process} as failed in epoch ${epochOf(quorumOf(view)) + 1}`;
       return { text, process: 'controller' };
     }
     case BECOMES_LEADER:
@@ -305,13 +302,13 @@ function describeAction(rules: Rules, view: KafkaView, action: number): ActionDe
     case WRITES:
       return { text: `${process} writes record ${nextRecordOf(quorumOf(view))} in epoch ${epochOf(own)}`, process };
     case SHRINKS:
-      return { text: `${process} takes ${replicaName(other)} out of the in-sync replicas`, process };
+      return { text: `${process} removes ${replicaName(other)} from the ISR`, process };
     case EXPANDS:
-      return { text: `${process} takes ${replicaName(other)} into the in-sync replicas`, process };
+      return { text: `${process} adds ${replicaName(other)} to the ISR`, process };
     case ADVANCES:
       return { text: `${process} raises its high watermark to ${hwOf(own) + 1}`, process };
     case FOLLOWS:
-      return { text: followText(rules, view, replica, other, third), process };
+      return { text: describeFollow(rules, view, replica, other, third), process };
     case FETCHES: {
       const offset = endOffsetOf(logOf(view, replica));
       return {
@@ -322,12 +319,12 @@ function describeAction(rules: Rules, view: KafkaView, action: number): ActionDe
     }
     default: {
       const endOffset = firstNonMatching(view, other, replica);
-      return { text: `${process} truncates its log to ${endOffset} as ${replicaName(other)} has it`, process };
+      return { text: `${process} truncates its log to ${endOffset} to match ${replicaName(other)}`, process };
     }
   }
 }
 
-function followText(rules: Rules, view: KafkaView, replica: number, number: number, epoch: number): string {
+function describeFollow(rules: Rules, view: KafkaView, replica: number, number: number, epoch: number): string {
   const leader = requestedLeader(view, view.words, view.at, epoch);
   const endOffset = rules.truncations(view, leader, replica)[number] ?? 0;
   const text = `${replicaName(replica)} follows ${replicaName(leader)} in epoch ${epoch}`;

@@ -1,6 +1,6 @@
 /**
- * Two counters of eight bits that wrap around, looking for a solution of ax + by = c modulo 256: the model by which
- * Stateright tests its own checkers (src/checker/bfs.rs and dfs.rs). It has 256 x 256 states, whatever the equation.
+ * Two wrapping 8-bit counters that search for a solution of ax + by = c modulo 256. Stateright uses this model to test
+ * its checkers (src/checker/bfs.rs and dfs.rs). It has 256 x 256 states for any equation.
  */
 import { type DeclaredValues, integer } from '../../protocols/settings.ts';
 import type { TransitionSystem } from '../transition-system.ts';
@@ -10,15 +10,15 @@ const MODULUS = 256;
 const LARGEST = MODULUS - 1;
 
 const SETTINGS = {
-  a: integer('a', 2, [0, LARGEST])('is the factor of x'),
-  b: integer('b', 4, [0, LARGEST])('is the factor of y'),
-  c: integer('c', 7, [0, LARGEST])('is what ax + by shall be'),
+  a: integer('a', 2, [0, LARGEST])('is the coefficient of x'),
+  b: integer('b', 4, [0, LARGEST])('is the coefficient of y'),
+  c: integer('c', 7, [0, LARGEST])('is the target value of ax + by'),
 };
 
 export const linearEquationModel = defineModel({
   name: 'linear_equation',
   title: 'A linear equation modulo 256',
-  description: 'Two counters that look for a solution of ax + by = c modulo 256 (Stateright, tests of its checkers).',
+  description: 'Two counters that search for a solution of ax + by = c modulo 256 (Stateright, tests of its checkers).',
   settings: SETTINGS,
   build,
 });

@@ -10,7 +10,7 @@ function build(settings: Record<string, SettingValue>): TransitionSystem {
 }
 
 describe('logless reconfiguration of Raft', () => {
-  it('has one primary a term, and is explored the same by the plain search', () => {
+  it('has at most one primary per term, and matches the reference search', () => {
     const settings = { max_term: 2, max_config_version: 2 };
     const plain = searchPlainly(build(settings));
     expect(plain.violations).toEqual({});
@@ -30,9 +30,9 @@ describe('logless reconfiguration of Raft', () => {
   });
 
   // Published TLC log of 2021-08-20 in will62794/logless-reconfig, 4 servers, MaxTerm 4, MaxConfigVersion 4: 6,174,538
-  // distinct states, 78,480,423 generated, depth 25. With joint checks this model has exactly these; a minute of
-  // exploring is left to the benchmark.
-  it('has fewer states where one quorum must pass both checks', () => {
+  // distinct states, 78,480,423 generated, depth 25. This model matches those counts with joint checks; the search
+  // takes a minute, so the benchmark covers it.
+  it('has fewer states if a single quorum must pass both checks', () => {
     const settings = { max_term: 2, max_config_version: 2 };
     const joint = exploreFully(build({ ...settings, quorum_checks: 'joint' }));
     expect(joint.violations).toEqual({});
@@ -49,14 +49,14 @@ describe('logless reconfiguration of Raft', () => {
       expect(exploreToViolation(build({ servers, mistake })).violations).toEqual({ OnePrimaryPerTerm: steps });
   });
 
-  it('tells how a quorum that the old configuration does not meet elects a second primary', () => {
+  it('reproduces a second primary elected by a quorum disjoint from the old configuration', () => {
     const system = build({ symmetry: 'none', mistake: 'no_quorum_overlap' });
     const words = stateAfter(
       system,
       [
         'n1 becomes primary of term 1 with the votes of n1',
-        'n1 makes the configuration n1, n2, n3 of version 2',
-        'n2 takes over the configuration n1, n2, n3 from n1',
+        'n1 reconfigures to n1, n2, n3 (version 2)',
+        'n2 adopts the configuration n1, n2, n3 from n1',
         'n2 becomes primary of term 1 with the votes of n2, n3',
       ],
       ({ servers }) => JSON.stringify((servers as { config: string[] }[])[0]?.config) === '["n1"]',
@@ -69,7 +69,7 @@ describe('logless reconfiguration of Raft', () => {
       ],
     });
     const [onePrimary] = system.properties;
-    expect(onePrimary?.kind === 'always' && onePrimary.complaint?.(words, 0)).toBe(
+    expect(onePrimary?.kind === 'always' && onePrimary.describeViolation?.(words, 0)).toBe(
       'n1 and n2 are both primary in term 1',
     );
   });
@@ -90,7 +90,7 @@ const RENAMINGS = ['n1 n2 n3', 'n1 n3 n2', 'n2 n1 n3', 'n2 n3 n1', 'n3 n1 n2', '
   names.split(' '),
 );
 
-/** Of the state under all names that its three servers could have, the one that comes first as text. */
+/** The lexicographically smallest JSON of the state over all renamings of its three servers. */
 function leastRenaming({ servers }: StateDescription): string | undefined {
   const renamings = RENAMINGS.map((names) => {
     const renamed = JSON.stringify(servers).replaceAll(/n[123]/g, (name) => names[Number(name[1]) - 1] ?? name);

@@ -1,21 +1,20 @@
 /**
  * MongoDB's logless reconfiguration of Raft (W. Schultz, S. Zhou, I. Dardik, S. Tripakis: "Design and Analysis of a
- * Logless Dynamic Reconfiguration Protocol", OPODIS 2021; MongoLoglessDynamicRaft of will62794/logless-reconfig). There
- * are no logs: a configuration is a set of servers with a version and the term of the primary that made it, newer ones
- * replace older ones, and a primary may make a new one only when a quorum of the present one has that very
- * configuration, a quorum is in the primary's term, and all quorums of old and new overlap. Each of the three
- * conditions can be dropped, which gives two primaries in one term.
+ * Logless Dynamic Reconfiguration Protocol", OPODIS 2021; MongoLoglessDynamicRaft in will62794/logless-reconfig). A
+ * configuration is a set of servers with a version and the term of the primary that created it, and newer
+ * configurations replace older ones. A primary may reconfigure only if a quorum has the current configuration, a quorum
+ * is in the primary's term, and all old and new quorums overlap. Dropping any of the three conditions allows two
+ * primaries in one term.
  *
- * A state has one word a server, from its lowest bit: the servers of its configuration, 4 bits of configuration
- * version, 4 of configuration term, whether it is primary, 4 of term. Configurations name servers, so sorting is not
- * enough for symmetry: of all orders of servers that sort what does not depend on names, the one with the least words
- * represents the orbit.
+ * A state has one word per server. From the lowest bit: the configuration's members, 4 bits of configuration version, 4
+ * bits of configuration term, the primary flag, and 4 bits of term. Configurations contain server ids, so sorting is
+ * not enough for symmetry reduction; see `canonicalizerOf`.
  */
 import { choice, type DeclaredValues, integer } from '../../protocols/settings.ts';
 import type { Successors } from '../successors.ts';
 import type { ActionDescription, SystemProperty, TransitionSystem } from '../transition-system.ts';
 import { defineModel, symmetrySetting } from './model-definition.ts';
-import { codeOf, onePrimaryPerTerm, partsOfCode, serverName } from './raft-servers.ts';
+import { codeOf, decodeAction, onePrimaryPerTerm, serverName } from './raft-servers.ts';
 import { canonicaliserOf, has, majoritiesOf, namesOf } from './server-sets.ts';
 
 const QUORUM_CHECKS = ['separate', 'joint'] as const;
@@ -29,13 +28,13 @@ const SETTINGS = {
     'max_config_version',
     3,
     [1, 14],
-  )('is the highest version of a configuration that is explored; the first is 1'),
+  )('is the highest configuration version explored; versions start at 1'),
   quorumChecks: choice(
     'quorum_checks',
     QUORUM_CHECKS,
     'separate',
   )(
-    'lets the quorum that has the configuration and the one that is in the term differ, as the specification does now, or be one, as it did in 2021',
+    'selects whether the configuration check and the term check may use separate quorums (the current specification) or need one joint quorum (the 2021 version)',
   ),
   symmetry: symmetrySetting('orbits', 'names of the servers'),
   mistake: choice(
@@ -43,16 +42,16 @@ const SETTINGS = {
     MISTAKES,
     'none',
   )(
-    'drops one of the conditions of a reconfiguration: that a quorum has the configuration, that a quorum is in the term, that old and new quorums overlap',
+    'seeds a bug by dropping one reconfiguration condition: a quorum has the configuration, a quorum is in the term, or old and new quorums overlap',
   ),
 };
 
 export const loglessReconfigModel = defineModel({
   name: 'logless_reconfig',
   title: 'Logless reconfiguration of Raft',
-  description: 'Reconfiguration without a log, as in MongoDB (Schultz and others 2021; MongoLoglessDynamicRaft.tla).',
+  description: 'Reconfiguration without a log, as in MongoDB (Schultz et al. 2021; MongoLoglessDynamicRaft.tla).',
   settings: SETTINGS,
-  mistakes: [
+  seededBugs: [
     {
       config: { servers: '4', max_term: '2', max_config_version: '2' },
       wrong: { mistake: 'no_quorum_overlap' },
@@ -63,7 +62,7 @@ export const loglessReconfigModel = defineModel({
   ].map((each) => ({
     ...each,
     breaks: 'OnePrimaryPerTerm',
-    published: 'TLC on MongoLoglessDynamicRaft of will62794/logless-reconfig, with the rule taken out',
+    published: 'TLC on MongoLoglessDynamicRaft of will62794/logless-reconfig, with the rule removed',
   })),
   build,
 });
@@ -72,7 +71,7 @@ const CONFIG_MASK = 0b11111;
 const VERSION_SHIFT = 5;
 const CONFIG_TERM_SHIFT = 9;
 const NUMBER_MASK = 0b1111;
-/** Term and version of a configuration, which compare as one number: the term first. */
+/** The configuration's term and version, compared as one number with the term in the high bits. */
 const CONFIG_AGE_MASK = 0b11111111;
 const PRIMARY = 1 << 13;
 const TERM_SHIFT = 14;
@@ -105,7 +104,7 @@ function serverOf(term: number, role: number, configTerm: number, version: numbe
   return (term << TERM_SHIFT) | role | (configTerm << CONFIG_TERM_SHIFT) | (version << VERSION_SHIFT) | config;
 }
 
-/** As a secondary of this term, with the configuration it has. */
+/** The server as a secondary in `term`, with its configuration unchanged. */
 function asSecondary(server: number, term: number): number {
   return (term << TERM_SHIFT) | (server & (PRIMARY - 1));
 }
@@ -121,7 +120,7 @@ interface Model {
   readonly maxVersion: number;
   readonly areChecksJoint: boolean;
   readonly mistake: Mistake;
-  /** By set of servers: its majorities. */
+  /** The majorities of each server set. */
   readonly quorums: readonly (readonly number[])[];
 }
 
@@ -157,7 +156,7 @@ function build(settings: DeclaredValues<typeof SETTINGS>): TransitionSystem {
   return { ...system, canonicalise: canonicaliserOf(servers, CONFIG_MASK) };
 }
 
-/** All servers begin with the same configuration, which may be any. */
+/** All servers start with the same configuration, which can be any non-empty set. */
 function initial({ servers }: Model, into: Successors): void {
   for (let config = 1; config < 1 << servers; config++)
     into.keepState(new Int32Array(servers).fill(serverOf(0, 0, 0, 1, config)), config - 1);
@@ -175,26 +174,28 @@ function expand(model: Model, words: Int32Array, at: number, into: Successors): 
   for (let i = 0; i < model.servers; i++) {
     reconfigure(model, words, at, into, i);
     becomeLeader(model, words, at, into, i);
-    for (let j = 0; j < model.servers; j++) inform(words, at, into, i, j);
+    for (let j = 0; j < model.servers; j++) propagate(words, at, into, i, j);
   }
 }
 
 function reconfigure(model: Model, words: Int32Array, at: number, into: Successors, i: number): void {
   const server = words[at + i] as number;
   if (!isPrimary(server)) return;
-  const ways = waysToBeAllowed(model, words, at, i);
+  const quorumChoices = countQuorumChoices(model, words, at, i);
   for (let config = 1; config < 1 << model.servers; config++) {
-    if (!has(config, i) || !mayFollow(model, configOf(server), config)) continue;
+    if (!has(config, i) || !quorumsOverlap(model, configOf(server), config)) continue;
     const reconfigured = serverOf(termOf(server), PRIMARY, termOf(server), versionOf(server) + 1, config);
-    for (let way = 0; way < ways; way++) into.keepWith(words, at, i, reconfigured, codeOf(RECONFIG, i, config, way));
+    for (let choice = 0; choice < quorumChoices; choice++)
+      into.keepWith(words, at, i, reconfigured, codeOf(RECONFIG, i, config, choice));
   }
 }
 
 /**
- * In how many ways a reconfiguration is allowed. With separate checks each pair of a quorum that has the configuration
- * and a quorum that is in the term is a step of its own in the specification, with joint ones each quorum that is both.
+ * The number of quorum choices that enable a reconfiguration; each is a separate step in the specification. Separate
+ * checks choose a pair of quorums, one with the configuration and one in the term. Joint checks choose one quorum that
+ * satisfies both.
  */
-function waysToBeAllowed(model: Model, words: Int32Array, at: number, i: number): number {
+function countQuorumChoices(model: Model, words: Int32Array, at: number, i: number): number {
   const { servers, mistake, areChecksJoint } = model;
   const server = words[at + i] as number;
   const all = (1 << servers) - 1;
@@ -208,23 +209,23 @@ function waysToBeAllowed(model: Model, words: Int32Array, at: number, i: number)
   if (mistake === 'no_config_quorum_check') withConfig = all;
   if (mistake === 'no_term_quorum_check') inTerm = all;
   if (areChecksJoint) {
-    const isOfTerm = configTermOf(server) === termOf(server);
-    return isOfTerm ? quorumsWithin(model, server, withConfig & inTerm) : 0;
+    const isConfigFromTerm = configTermOf(server) === termOf(server);
+    return isConfigFromTerm ? quorumsWithin(model, server, withConfig & inTerm) : 0;
   }
-  const ofConfig = mistake === 'no_config_quorum_check' ? 1 : quorumsWithin(model, server, withConfig);
-  const ofTerm = mistake === 'no_term_quorum_check' ? 1 : quorumsWithin(model, server, inTerm);
-  return ofConfig * ofTerm;
+  const configQuorums = mistake === 'no_config_quorum_check' ? 1 : quorumsWithin(model, server, withConfig);
+  const termQuorums = mistake === 'no_term_quorum_check' ? 1 : quorumsWithin(model, server, inTerm);
+  return configQuorums * termQuorums;
 }
 
-/** How many majorities of a server's configuration lie within a set. */
+/** The number of majorities of the server's configuration that are subsets of `set`. */
 function quorumsWithin({ quorums }: Model, server: number, set: number): number {
   let count = 0;
   for (const quorum of quorums[configOf(server)] as readonly number[]) if ((quorum & ~set) === 0) count += 1;
   return count;
 }
 
-/** QuorumsOverlap: every majority of one meets every majority of the other. */
-function mayFollow({ mistake, quorums }: Model, config: number, next: number): boolean {
+/** QuorumsOverlap: every majority of `config` intersects every majority of `next`. */
+function quorumsOverlap({ mistake, quorums }: Model, config: number, next: number): boolean {
   if (mistake === 'no_quorum_overlap') return true;
   for (const quorum of quorums[config] as readonly number[])
     for (const other of quorums[next] as readonly number[]) if ((quorum & other) === 0) return false;
@@ -251,7 +252,7 @@ function becomeLeader({ servers, quorums }: Model, words: Int32Array, at: number
 }
 
 /** SendConfig to a secondary, and UpdateTerms. */
-function inform(words: Int32Array, at: number, into: Successors, i: number, j: number): void {
+function propagate(words: Int32Array, at: number, into: Successors, i: number, j: number): void {
   const server = words[at + i] as number;
   const other = words[at + j] as number;
   if (!isPrimary(other) && configAgeOf(server) > configAgeOf(other))
@@ -266,7 +267,7 @@ function propertiesOf({ servers }: Model): readonly SystemProperty[] {
     {
       kind: 'sometimes',
       name: 'a reconfiguration reaches another server',
-      statement: 'Two servers have a later configuration than the first.',
+      statement: 'Two servers have a newer configuration than the initial one.',
       reached: (words, at) => {
         const later = words.subarray(at, at + servers).filter((server) => versionOf(server) > 1);
         return later.length > 1;
@@ -276,15 +277,15 @@ function propertiesOf({ servers }: Model): readonly SystemProperty[] {
 }
 
 function describeAction(words: Int32Array, at: number, action: number): ActionDescription {
-  const { kind, server: i, other } = partsOfCode(action);
+  const { kind, server: i, other } = decodeAction(action);
   const server = words[at + i] as number;
   const process = serverName(i);
   const set = namesOf(other, serverName).join(', ');
   switch (kind) {
     case RECONFIG:
-      return { text: `${process} makes the configuration ${set} of version ${versionOf(server) + 1}`, process };
+      return { text: `${process} reconfigures to ${set} (version ${versionOf(server) + 1})`, process };
     case SEND_CONFIG: {
-      const text = `${serverName(other)} takes over the configuration ${namesOf(configOf(server), serverName).join(', ')} from ${process}`;
+      const text = `${serverName(other)} adopts the configuration ${namesOf(configOf(server), serverName).join(', ')} from ${process}`;
       return { text, process: serverName(other), from: process };
     }
     case BECOME_LEADER:

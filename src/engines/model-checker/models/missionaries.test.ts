@@ -10,7 +10,7 @@ function build(settings: Record<string, SettingValue>): TransitionSystem {
 }
 
 describe('missionaries and cannibals', () => {
-  it('has the states that TLC finds, and the solution of 11 crossings', () => {
+  it("matches TLC's state counts and finds the 11-crossing solution", () => {
     // TLC on MissionariesAndCannibals.tla (tlaplus/Examples 32a32c7) without the invariant Solution: 64 distinct, 283
     // generated, depth 13.
     const findings = { unique: 64, generated: 283, depth: 13, violations: { 'not solved': 11 } };
@@ -18,13 +18,13 @@ describe('missionaries and cannibals', () => {
     expect(exploreFully(build({}))).toMatchObject(findings);
   });
 
-  it('has no solution for four of each in a boat for two, but one for three in the boat', () => {
+  it('is unsolvable for four of each with two seats, but solvable with three seats', () => {
     // Known since Alcuin: two seats serve up to three couples, three seats up to five.
     expect(exploreFully(build({ missionaries: 4, cannibals: 4 })).violations).toEqual({});
     expect(exploreFully(build({ missionaries: 4, cannibals: 4, boat: 3 })).violations).toEqual({ 'not solved': 9 });
   });
 
-  it('says who crosses and where everybody is', () => {
+  it('describes each crossing and the people on each bank', () => {
     const system = build({ missionaries: 1, cannibals: 1 });
     const words = stateAfter(system, [
       'the boat takes m1 and c1 to the west bank',

@@ -1,10 +1,10 @@
 /**
- * Missionaries and cannibals, as L. Lamport specifies it (MissionariesAndCannibals of tlaplus/Examples): all must cross
- * a river in a small boat, and on no bank may missionaries be outnumbered. A step moves a set of people, so people are
- * distinguished. A path that breaks `not solved` is a solution.
+ * The missionaries and cannibals puzzle, as specified by L. Lamport (MissionariesAndCannibals in tlaplus/Examples):
+ * everyone must cross a river in a small boat, and missionaries must never be outnumbered on either bank. People are
+ * distinct, and a step moves a set of them. A counterexample to `not solved` is a solution.
  *
- * A state is one word: who is on the east bank, a bit for each person with missionaries first, and above them whether
- * the boat is there.
+ * A state is one word: a bit per person on the east bank (missionaries first), then a bit that is set if the boat is
+ * there.
  */
 import { type DeclaredValues, integer } from '../../protocols/settings.ts';
 import type { Successors } from '../successors.ts';
@@ -15,14 +15,14 @@ import { sizeOf } from './server-sets.ts';
 const SETTINGS = {
   missionaries: integer('missionaries', 3, [1, 6])('is the number of missionaries'),
   cannibals: integer('cannibals', 3, [1, 6])('is the number of cannibals'),
-  boat: integer('boat', 2, [1, 6])('is how many people the boat carries'),
+  boat: integer('boat', 2, [1, 6])('is the capacity of the boat'),
 };
 
 export const missionariesModel = defineModel({
   name: 'missionaries',
   title: 'Missionaries and cannibals',
   description:
-    'A puzzle: bring all across the river (Lamport, MissionariesAndCannibals.tla); the counterexample solves it.',
+    'A puzzle: get everyone across the river (Lamport, MissionariesAndCannibals.tla); the counterexample solves it.',
   settings: SETTINGS,
   build,
 });
@@ -39,10 +39,10 @@ function build(party: Party): TransitionSystem {
       {
         kind: 'always',
         name: 'not solved',
-        statement: 'Somebody is on the east bank; a path that breaks this is a solution of the puzzle.',
+        statement: 'Someone is on the east bank; a counterexample is a solution to the puzzle.',
         source: 'Solution of MissionariesAndCannibals.tla',
         holds: (words, at) => ((words[at] as number) & all) !== 0,
-        complaint: () => 'everybody is on the west bank: solved',
+        describeViolation: () => 'everybody is on the west bank: solved',
       },
     ],
     describeState: (words, at) => {
@@ -67,23 +67,23 @@ function expand(party: Party, words: Int32Array, at: number, into: Successors): 
   const all = allOf(party);
   const isEast = (word & boatBit(party)) !== 0;
   const here = isEast ? word & all : all & ~word;
-  // All subsets of those on the bank of the boat, in descending order.
+  // Enumerates the subsets of the people on the boat's bank, in descending order.
   for (let movers = here; movers !== 0; movers = (movers - 1) & here) {
     if (sizeOf(movers) > party.boat) continue;
     const east = (word & all) ^ movers;
-    const cases = waysToBeSafe(party, east) * waysToBeSafe(party, all & ~east);
+    const cases = countSafeCases(party, east) * countSafeCases(party, all & ~east);
     for (let number = 0; number < cases; number++)
       into.keepWith(words, at, 0, isEast ? east : east | boatBit(party), movers + number * boatBit(party));
   }
 }
 
 /**
- * A bank is safe with cannibals alone, or where they do not outnumber the missionaries. Both are true of an empty bank,
- * which makes two steps of one crossing as TLC counts.
+ * A bank is safe if it has no missionaries, or if they are not outnumbered. An empty bank satisfies both disjuncts, so
+ * TLC counts that crossing twice.
  */
-function waysToBeSafe({ missionaries }: Party, bank: number): number {
-  const faithful = sizeOf(bank & ((1 << missionaries) - 1));
-  return (faithful === 0 ? 1 : 0) + (sizeOf(bank >>> missionaries) <= faithful ? 1 : 0);
+function countSafeCases({ missionaries }: Party, bank: number): number {
+  const missionaryCount = sizeOf(bank & ((1 << missionaries) - 1));
+  return (missionaryCount === 0 ? 1 : 0) + (sizeOf(bank >>> missionaries) <= missionaryCount ? 1 : 0);
 }
 
 function allOf({ missionaries, cannibals }: Party): number {

@@ -1,6 +1,4 @@
-/**
- * How a reference model presents itself: settings, the transition system that they give, and its known mistakes.
- */
+/** A reference model: its settings, a builder for its transition system, and its seeded bugs. */
 import type { Texts } from '../../protocols/kit/mistake.ts';
 import {
   choice,
@@ -16,15 +14,15 @@ export interface ModelDefinition {
   /** snake_case: `two_phase_commit`. */
   readonly name: string;
   readonly title: string;
-  /** One sentence: what it models, and from which paper or specification. */
+  /** One sentence: the modeled system and its source paper or specification. */
   readonly description: string;
   readonly settings: readonly Setting[];
-  readonly mistakes?: readonly ModelMistake[];
-  /** Builds the system, or fails where the settings cannot go together. */
+  readonly seededBugs?: readonly ModelMistake[];
+  /** Builds the system. Fails if the settings conflict. */
   build(settings: SettingValues): TransitionSystem;
 }
 
-/** The settings by the names that `build` knows them by. */
+/** A model definition whose settings are keyed by the names that `build` uses. */
 interface ModelParts<Declared extends DeclaredSettings> extends Omit<ModelDefinition, 'settings' | 'build'> {
   readonly settings: Declared;
   build(this: void, values: DeclaredValues<Declared>): TransitionSystem;
@@ -38,25 +36,25 @@ export function defineModel<const Declared extends DeclaredSettings>({
   return { ...text, settings: Object.values(settings), build: (values) => build(valuesOf(settings, values)) };
 }
 
-/** Which of the states that differ only in the order, or the names, of interchangeable processes are explored. */
-export const symmetrySetting = (standard: 'none' | 'orbits', difference: string) =>
+/** The symmetry reduction setting, for models with interchangeable processes. */
+export const symmetrySetting = (defaultValue: 'none' | 'orbits', difference: string) =>
   choice(
     'symmetry',
     ['none', 'orbits'],
-    standard,
-  )(`with orbits, explores one of all states that differ only in the ${difference}`);
+    defaultValue,
+  )(`with orbits, enables symmetry reduction: states that differ only in the ${difference} are explored once`);
 
-/** A mistake that the model has under some settings, and how far it is to a breach. */
+/** A bug that the model has under certain settings, with the length of its shortest counterexample. */
 export interface ModelMistake {
-  /** Of both forms. */
+  /** Settings shared by the buggy and the correct version. */
   readonly config?: Texts;
   readonly wrong: Texts;
   readonly right?: Texts;
   readonly breaks: string;
-  /** Length of a shortest path, in steps. */
+  /** Length of the shortest counterexample, in steps. */
   readonly steps: number;
-  /** The search that was published with the same length. */
+  /** The published search that found the same length. */
   readonly published: string;
-  /** The right form has so many states that tests leave it to `npm run bench known-bug-checks`. */
+  /** The correct version has too many states for the tests; `npm run bench known-bug-checks` covers it. */
   readonly isLarge?: boolean;
 }

@@ -11,7 +11,7 @@ const setup = (clients: number, network: 'unordered_non_duplicating' | 'unordere
   paxos({ clients, servers: 3, network });
 
 describe('single-decree Paxos', () => {
-  it('has the states of Stateright for one client at three servers', () => {
+  it("matches Stateright's state counts for one client and three servers", () => {
     // Measured with Stateright v0.31.0, examples/paxos.rs.
     const expected = { unique: 265, generated: 482, depth: 14 };
     const model = setup(1, 'unordered_non_duplicating');
@@ -25,7 +25,7 @@ describe('single-decree Paxos', () => {
     expect(exploreFully(actorSystem(model))).toMatchObject({ ...expected, violations: {} });
   });
 
-  it('has the states of Stateright for two clients', () => {
+  it("matches Stateright's state counts for two clients", () => {
     // Stateright v0.31.0, examples/paxos.rs asserts 16,668; 32,971 and 21 were measured with it.
     const explored = exploreFully(actorSystem(setup(2, 'unordered_non_duplicating')));
     expect(explored).toMatchObject({ unique: 16_668, generated: 32_971, depth: 21, violations: {} });
@@ -33,9 +33,9 @@ describe('single-decree Paxos', () => {
   });
 
   it(
-    'has the states of Stateright for three clients',
+    "matches Stateright's state counts for three clients",
     () => {
-      // 1,194,428 was measured with Stateright v0.31.0; 2,420,477 and 28 are ours.
+      // 1,194,428 was measured with Stateright v0.31.0; 2,420,477 and 28 come from this checker.
       expect(exploreFully(actorSystem(setup(3, 'unordered_non_duplicating')))).toMatchObject({
         unique: 1_194_428,
         generated: 2_420_477,
@@ -46,7 +46,7 @@ describe('single-decree Paxos', () => {
     MINUTES_5,
   );
 
-  it('agrees with the plain search on the other networks', () => {
+  it('agrees with the reference search on the other networks', () => {
     for (const network of ['unordered_duplicating', 'ordered'] as const) {
       const model = setup(1, network);
       const { unique, generated, depth, properties } = searchActorsPlainly(model);
@@ -55,7 +55,7 @@ describe('single-decree Paxos', () => {
     }
   });
 
-  it('proposes what the highest ballot among the promises had accepted, not its own put', () => {
+  it('proposes the highest-ballot accepted value among the promises instead of its own', () => {
     const older = { ballot: { round: 1, server: 1 }, proposal: { request: 3, client: 3, value: 'A' } };
     const newer = { ballot: { round: 2, server: 0 }, proposal: { request: 4, client: 4, value: 'B' } };
     const ballot = { round: 3, server: 2 };
@@ -67,7 +67,7 @@ describe('single-decree Paxos', () => {
     );
   });
 
-  it('proposes its own put where nobody in the majority had accepted any', () => {
+  it('proposes its own value if no acceptor in the majority has accepted one', () => {
     const ballot = { round: 3, server: 2 };
     const own = { request: 5, client: 5, value: 'C' };
     const state = proposerOf({ ballot, proposal: own, promises: [null, null, { accepted: null }] });
@@ -75,7 +75,7 @@ describe('single-decree Paxos', () => {
     expect(step?.sends).toEqual([0, 1].map((to) => ({ to, message: { kind: 'accept', ballot, proposal: own } })));
   });
 
-  it('promises nothing to a ballot that is not higher, and accepts none that is lower', () => {
+  it('ignores Prepare without a higher ballot, and Accept with a lower ballot', () => {
     const state = proposerOf({ ballot: { round: 2, server: 1 } });
     const lower = { round: 2, server: 0 };
     const proposal = { request: 3, client: 3, value: 'A' };
@@ -84,7 +84,7 @@ describe('single-decree Paxos', () => {
     expect(receive(2, state, 1, { kind: 'accept', ballot: { round: 2, server: 1 }, proposal })).toBeDefined();
   });
 
-  it('answers a get only where the decision is known', () => {
+  it('responds to a get only after the value is decided', () => {
     expect(receive(2, proposerOf({}), 3, { kind: 'get', request: 6 })).toBeUndefined();
     const accepted = { ballot: { round: 1, server: 0 }, proposal: { request: 3, client: 3, value: 'A' } };
     const step = receive(2, proposerOf({ accepted, isDecided: true }), 3, { kind: 'get', request: 6 });
@@ -92,8 +92,8 @@ describe('single-decree Paxos', () => {
   });
 });
 
-function proposerOf(given: Partial<PaxosServerState>): RegisterActorState<PaxosServerState> {
-  const nothing: PaxosServerState = {
+function proposerOf(overrides: Partial<PaxosServerState>): RegisterActorState<PaxosServerState> {
+  const initial: PaxosServerState = {
     ballot: { round: 0, server: 0 },
     proposal: null,
     promises: [null, null, null],
@@ -101,7 +101,7 @@ function proposerOf(given: Partial<PaxosServerState>): RegisterActorState<PaxosS
     accepted: null,
     isDecided: false,
   };
-  return { role: 'server', server: { ...nothing, ...given } };
+  return { role: 'server', server: { ...initial, ...overrides } };
 }
 
 function receive(

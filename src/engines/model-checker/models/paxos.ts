@@ -1,14 +1,14 @@
 /**
- * Single-decree Paxos under a register (L. Lamport, Paxos Made Simple, 2001, section 2), as Stateright models it
- * (`examples/paxos.rs`): the state counts are the same.
+ * A register implemented with single-decree Paxos (L. Lamport, Paxos Made Simple, 2001, section 2). Follows
+ * Stateright's model (`examples/paxos.rs`) and has the same state counts.
  *
- * A put makes its server a proposer: it takes a round above the one it knows and asks for promises (Prepare, Prepared).
- * With a majority it proposes what the highest accepted ballot among them carries, else its own put (Accept, Accepted).
- * With a majority again the value is decided; all are told, and the client whose put it was is answered. A get is
- * answered by a server that knows the decision, else ignored, and so is a put at a server that already proposes.
- * Messages to oneself are part of the step.
+ * A server that receives a put becomes a proposer: it picks a higher round and requests promises (Prepare, Prepared).
+ * With a majority, it proposes the value of the highest accepted ballot, or its own value if there is none (Accept,
+ * Accepted). With a second majority the value is decided; the proposer notifies all servers and responds to the client
+ * that put the value. A server ignores gets until the value is decided, and puts while it is proposing. Messages to
+ * itself are handled within the step.
  *
- * Not modelled: retries, learners that ask, restarts. A put that loses is never answered, which is safe.
+ * Not modeled: retries, learner queries and restarts. A losing put never gets a response, which is safe.
  */
 import { invariant } from '../../../kernel/invariant.ts';
 import type { ActorIndex } from '../actors/actor-model.ts';
@@ -22,7 +22,7 @@ export const paxosModel = defineModel({
   name: 'paxos',
   title: 'Single-decree Paxos',
   description:
-    'Servers that agree on the value of one put and give it to every get (Lamport, Paxos Made Simple, 2001; Stateright, examples/paxos.rs).',
+    'Servers that agree on the value of one put and return it for every get (Lamport, Paxos Made Simple, 2001; Stateright, examples/paxos.rs).',
   settings: { clients: clientsSetting(2), servers: serversSetting(3, 2), network: networkSetting },
   build: (settings) => actorSystem(paxos(settings)),
 });
@@ -52,21 +52,21 @@ export type PaxosMessage =
 
 export interface PaxosServerState {
   readonly ballot: Ballot;
-  /** As proposer: what it proposes, each server's promise, each server's acceptance. */
+  /** Proposer state: the proposal, and each server's promise and acceptance. */
   readonly proposal: Proposal | null;
-  readonly promises: readonly (PromiseGiven | null)[];
+  readonly promises: readonly (AcceptorPromise | null)[];
   readonly accepts: readonly boolean[];
-  /** As acceptor. */
+  /** Acceptor state. */
   readonly accepted: Accepted | null;
   readonly isDecided: boolean;
 }
 
-/** What a server had accepted when it promised. */
-interface PromiseGiven {
+/** A promise, with the proposal that the acceptor had accepted at that time. */
+interface AcceptorPromise {
   readonly accepted: Accepted | null;
 }
 
-type Of<Kind extends PaxosMessage['kind']> = PaxosMessage & { readonly kind: Kind };
+type MessageOf<Kind extends PaxosMessage['kind']> = PaxosMessage & { readonly kind: Kind };
 type Step = ServerStep<PaxosServerState, PaxosMessage>;
 
 export function paxos(setup: RegisterScope): RegisterActors<PaxosServerState, PaxosMessage> {
@@ -85,7 +85,7 @@ function paxosServer(servers: number): RegisterServer<PaxosServerState, PaxosMes
     }),
     receive,
     describe: (state) => state,
-    message: messageText,
+    message: describeMessage,
   };
 }
 
@@ -95,7 +95,7 @@ function receive(
   from: ActorIndex,
   message: RegisterMessage | PaxosMessage,
 ): Step | undefined {
-  if (state.isDecided) return message.kind === 'get' ? answerGet(state, from, message.request) : undefined;
+  if (state.isDecided) return message.kind === 'get' ? onGet(state, from, message.request) : undefined;
   switch (message.kind) {
     case 'put':
       return onPut(self, state, { request: message.request, client: from, value: message.value });
@@ -114,8 +114,8 @@ function receive(
   }
 }
 
-function answerGet(state: PaxosServerState, from: ActorIndex, request: number): Step {
-  invariant(state.accepted !== null, 'who knows the decision has accepted it');
+function onGet(state: PaxosServerState, from: ActorIndex, request: number): Step {
+  invariant(state.accepted !== null, 'a decided server must have an accepted proposal');
   const { value } = state.accepted.proposal;
   return { state, sends: [{ to: from, message: { kind: 'get_ok', request, value } }] };
 }
@@ -131,7 +131,7 @@ function onPut(self: ActorIndex, state: PaxosServerState, proposal: Proposal): S
   };
 }
 
-function onPrepare(state: PaxosServerState, from: ActorIndex, { ballot }: Of<'prepare'>): Step | undefined {
+function onPrepare(state: PaxosServerState, from: ActorIndex, { ballot }: MessageOf<'prepare'>): Step | undefined {
   if (compareBallots(ballot, state.ballot) <= 0) return undefined;
   return {
     state: { ...state, ballot },
@@ -143,14 +143,14 @@ function onPrepared(
   self: ActorIndex,
   state: PaxosServerState,
   from: ActorIndex,
-  { ballot, accepted }: Of<'prepared'>,
+  { ballot, accepted }: MessageOf<'prepared'>,
 ): Step | undefined {
   if (compareBallots(ballot, state.ballot) !== 0) return undefined;
   const promises = state.promises.with(from, { accepted });
-  const given = promises.filter((promise) => promise !== null);
-  // Exactly a majority: a later promise changes nothing that has been proposed.
-  if (!isMajority(given.length, promises.length)) return { state: { ...state, promises }, sends: [] };
-  const proposal = highestAccepted(given)?.proposal ?? state.proposal;
+  const received = promises.filter((promise) => promise !== null);
+  // Propose on exactly a majority, so that later promises cannot change the proposal.
+  if (!isMajority(received.length, promises.length)) return { state: { ...state, promises }, sends: [] };
+  const proposal = highestAccepted(received)?.proposal ?? state.proposal;
   invariant(proposal !== null, 'a proposer has a proposal');
   return {
     state: { ...state, proposal, promises, accepts: state.accepts.with(self, true), accepted: { ballot, proposal } },
@@ -158,10 +158,8 @@ function onPrepared(
   };
 }
 
-/**
- * Any earlier decision is among what a majority has accepted, and the highest ballot carries it: the heart of Paxos.
- */
-function highestAccepted(promises: readonly PromiseGiven[]): Accepted | null {
+/** The core of Paxos: if a value is already chosen, the highest accepted ballot in any majority carries it. */
+function highestAccepted(promises: readonly AcceptorPromise[]): Accepted | null {
   return promises.reduce<Accepted | null>(
     (highest, { accepted }) =>
       accepted !== null && (highest === null || compareBallots(accepted.ballot, highest.ballot) > 0)
@@ -171,7 +169,7 @@ function highestAccepted(promises: readonly PromiseGiven[]): Accepted | null {
   );
 }
 
-function onAccept(state: PaxosServerState, from: ActorIndex, message: Of<'accept'>): Step | undefined {
+function onAccept(state: PaxosServerState, from: ActorIndex, message: MessageOf<'accept'>): Step | undefined {
   const { ballot } = message;
   if (compareBallots(ballot, state.ballot) < 0) return undefined;
   return {
@@ -184,7 +182,7 @@ function onAccepted(
   self: ActorIndex,
   state: PaxosServerState,
   from: ActorIndex,
-  { ballot }: Of<'accepted'>,
+  { ballot }: MessageOf<'accepted'>,
 ): Step | undefined {
   if (compareBallots(ballot, state.ballot) !== 0) return undefined;
   const accepts = state.accepts.with(from, true);
@@ -200,8 +198,8 @@ function onAccepted(
   };
 }
 
-/** One order of members, so that equal states print alike. */
-function acceptedOf({ ballot, proposal }: Of<'accept' | 'decided'>): Accepted {
+/** Fixes the field order, so that equal states serialize identically. */
+function acceptedOf({ ballot, proposal }: MessageOf<'accept' | 'decided'>): Accepted {
   return { ballot, proposal };
 }
 
@@ -209,7 +207,7 @@ function compareBallots(a: Ballot, b: Ballot): number {
   return a.round - b.round || a.server - b.server;
 }
 
-function messageText(message: PaxosMessage): string {
+function describeMessage(message: PaxosMessage): string {
   const { ballot } = message;
   const head = `${title(message.kind)} ${ballotText(ballot)}`;
   if (message.kind === 'accept' || message.kind === 'decided') return `${head} ${message.proposal.value}`;

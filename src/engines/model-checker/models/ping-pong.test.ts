@@ -21,14 +21,14 @@ describe('ping-pong', () => {
     [worst, 4094],
     [perfect, 11],
     [{ ...perfect, network: 'unordered_duplicating' }, 11],
-  ])('has the states of Stateright for %j', (setup, unique) => {
-    const plain = searchActorsPlainly(pingPong(setup));
-    expect(plain.unique).toBe(unique);
+  ])("matches Stateright's state count for %j", (setup, unique) => {
+    const reference = searchActorsPlainly(pingPong(setup));
+    expect(reference.unique).toBe(unique);
     const explored = exploreFully(actorSystem(pingPong(setup)));
-    expect(explored).toMatchObject({ unique, generated: plain.generated, depth: plain.depth, violations: {} });
+    expect(explored).toMatchObject({ unique, generated: reference.generated, depth: reference.depth, violations: {} });
   });
 
-  it('keeps the counts within one of each other, however bad the network', () => {
+  it('keeps the counts within one of each other on a lossy, duplicating network', () => {
     expect(verdictOf(onWorst, 'delta within 1')).toEqual({
       name: 'delta within 1',
       holds: true,
@@ -40,12 +40,12 @@ describe('ping-pong', () => {
     expect(exploreFully(actorSystem(pingPong(perfect))).reached.has('can reach max')).toBe(true);
   });
 
-  it('must reach the maximum where nothing is lost', () => {
+  it('must reach the maximum on a lossless network', () => {
     for (const network of ['unordered_non_duplicating', 'unordered_duplicating', 'ordered'] as const)
       expect(verdictOf(searchActorsPlainly(pingPong({ ...perfect, network })), 'must reach max')?.holds).toBe(true);
   });
 
-  it('may stop for good when the first message is lost', () => {
+  it('can stop forever if the first message is lost', () => {
     expect(verdictOf(onWorst, 'must reach max')).toMatchObject({
       holds: false,
       states: 2,

@@ -1,10 +1,10 @@
 /**
- * Two actors that count together: one sends Ping(n), the other, at n, answers Pong(n), and each adds one (Stateright
- * `src/actor/actor_test_util.rs`). Small enough to write down all states by hand, and enough to tell networks apart: a
- * lost message stops them for good, a repeated one is ignored.
+ * Two actors that count together: one sends Ping(n), the other replies Pong(n) if its count is n, and each increments
+ * its count (Stateright `src/actor/actor_test_util.rs`). The model is small enough to enumerate by hand, yet it
+ * distinguishes the network types: a lost message stops the actors forever, and a duplicate is ignored.
  *
- * States in which somebody has counted beyond `max_nat` are outside the boundary. On a duplicating network the last
- * delivered message is part of the state, as in Stateright.
+ * States with a count above `max_nat` are outside the boundary. As in Stateright, the last delivered message is part of
+ * the state on a duplicating network.
  */
 import { choice, integer } from '../../protocols/settings.ts';
 import type { ActorIndex, ActorModel, ActorView, NetworkKind } from '../actors/actor-model.ts';
@@ -17,9 +17,9 @@ const LOSSES = ['lossless', 'lossy'] as const;
 export const pingPongModel = defineModel({
   name: 'ping_pong',
   title: 'Ping-pong counters',
-  description: 'Two actors that count by answering each other (Stateright, src/actor/actor_test_util.rs).',
+  description: 'Two actors that count by replying to each other (Stateright, src/actor/actor_test_util.rs).',
   settings: {
-    max: integer('max_nat', 5, [1, 12])('is how far they count; states beyond are not explored'),
+    max: integer('max_nat', 5, [1, 12])('is the highest count explored'),
     loss: choice('loss', LOSSES, 'lossless')('is whether the network may lose messages'),
     network: networkSetting,
   },
@@ -66,12 +66,12 @@ export function pingPong({ max, isLossy, network }: PingPongSetup): PingPongActo
     }),
     receive: (actor, count, from, message) => {
       if (message.count !== count) return undefined;
-      const answer: PingPongMessage =
+      const reply: PingPongMessage =
         message.kind === 'ping' ? { kind: 'pong', count } : { kind: 'ping', count: count + 1 };
       const delivery = { from, to: actor, message };
       return {
         state: count + 1,
-        sends: [{ to: from, message: answer }],
+        sends: [{ to: from, message: reply }],
         observations: network === 'unordered_duplicating' ? [delivery] : [],
       };
     },
@@ -102,19 +102,19 @@ function pingPongProperties(max: number): PingPongActors['properties'] {
     {
       kind: 'sometimes',
       name: 'can reach max',
-      statement: `Somebody counts to ${max}.`,
+      statement: `Some actor counts to ${max}.`,
       reached: anyCounts(max),
     },
     {
       kind: 'eventually',
       name: 'must reach max',
-      statement: `On every path somebody counts to ${max}.`,
+      statement: `On every path, some actor counts to ${max}.`,
       holds: anyCounts(max),
     },
     {
       kind: 'eventually',
       name: 'must exceed max',
-      statement: `On every path somebody counts to ${max + 1}. Never true, because the boundary ends every path before.`,
+      statement: `On every path, some actor counts to ${max + 1}. Never satisfied, because every path reaches the boundary first.`,
       holds: anyCounts(max + 1),
     },
   ];

@@ -1,7 +1,4 @@
-/**
- * What the two models of Raft at MongoDB have in common: the names of servers, the codes of actions, and that a term
- * has one primary.
- */
+/** Code shared by the two MongoDB Raft models: server names, action codes and the OnePrimaryPerTerm invariant. */
 import { alwaysFree, type SystemProperty } from '../transition-system.ts';
 
 export function serverName(server: number): string {
@@ -13,16 +10,18 @@ const SERVER_SHIFT = 8;
 const NIBBLE = 0b1111;
 const OTHER_MASK = 0xff;
 
-/** The code of an action: in which of several ways, its kind, the server that acts, and another server or a set. */
-export function codeOf(kind: number, server: number, other: number, way = 0): number {
-  return (way << (KIND_SHIFT + 4)) | (kind << KIND_SHIFT) | (server << SERVER_SHIFT) | other;
+/**
+ * Encodes an action: its kind, the acting server, another server or a server set, and an index among equivalent steps.
+ */
+export function codeOf(kind: number, server: number, other: number, choice = 0): number {
+  return (choice << (KIND_SHIFT + 4)) | (kind << KIND_SHIFT) | (server << SERVER_SHIFT) | other;
 }
 
-export function partsOfCode(code: number): { readonly kind: number; readonly server: number; readonly other: number } {
+export function decodeAction(code: number): { readonly kind: number; readonly server: number; readonly other: number } {
   return { kind: (code >>> KIND_SHIFT) & NIBBLE, server: (code >>> SERVER_SHIFT) & NIBBLE, other: code & OTHER_MASK };
 }
 
-/** For states that have the words of the servers first. */
+/** Requires a state layout that starts with one word per server. */
 export function onePrimaryPerTerm(
   servers: number,
   isPrimary: (server: number) => boolean,

@@ -1,11 +1,10 @@
 /**
- * Clients that put their values into a register and then get it, beside servers of any kind: what the register models
- * have in common. It is the test harness of Stateright (`src/actor/register.rs`, v0.31.0), stated so that the states
- * are the same.
+ * The client harness shared by the register models: each client puts its values and then gets the register. It follows
+ * Stateright's harness (`src/actor/register.rs`, v0.31.0), so the state counts match.
  *
- * Servers come first, then clients. Client `i` sends its k-th request to server (i + k) mod n and waits for the answer:
- * first its puts, then one get. The history of operations is part of the state, and must be linearizable. On a
- * duplicating network so is the last delivered message, as in Stateright: redeliveries are steps of their own there.
+ * Servers come first, then clients. Client `i` sends its k-th request to server (i + k) mod n and waits for the
+ * response. The operation history is part of the state and must be linearizable. As in Stateright, the last delivered
+ * message is also part of the state on a duplicating network, so redeliveries count as steps.
  */
 import type { ActorIndex, ActorModel, ActorStep, ActorView, Envelope, NetworkKind } from '../actors/actor-model.ts';
 import {
@@ -22,19 +21,19 @@ export type RegisterMessage =
   | { readonly kind: 'put_ok'; readonly request: number }
   | { readonly kind: 'get_ok'; readonly request: number; readonly value: string | null };
 
-/** One server. `Internal` is what servers say to each other. */
+/** A register server. `Internal` is the type of server-to-server messages. */
 export interface RegisterServer<State, Internal> {
   initial(self: ActorIndex): State;
-  /** undefined: the server ignores it. */
+  /** Returns undefined if the server ignores the message. */
   receive(
     self: ActorIndex,
     state: State,
     from: ActorIndex,
     message: RegisterMessage | Internal,
   ): ServerStep<State, Internal> | undefined;
-  /** States outside are not explored; all are inside where absent. */
+  /** The state constraint. Unbounded by default. */
   isWithinBoundary?(state: State): boolean;
-  /** What a server holds, as people see it. */
+  /** The server state as shown in traces. */
   describe(state: State): unknown;
   message(message: Internal): string;
 }
@@ -52,11 +51,11 @@ export interface RegisterScope {
 
 export interface RegisterSetup<State, Internal> extends RegisterScope {
   readonly server: RegisterServer<State, Internal>;
-  /** Puts of each client before its get, at least one. */
+  /** The number of puts that each client performs before its get; at least 1. */
   readonly putCount: number;
 }
 
-/** A client counts the requests it has sent, and after its get the answer too. */
+/** A client's `operations` counts its requests, plus one once its get has returned. */
 export type RegisterActorState<State> =
   | { readonly role: 'server'; readonly server: State }
   | { readonly role: 'client'; readonly awaiting: number | null; readonly operations: number };
@@ -119,7 +118,7 @@ export function registerActors<State, Internal extends { readonly kind: string }
       {
         kind: 'always',
         name: 'linearizable',
-        statement: 'Some order of the operations, each between its invocation and its return, explains all answers.',
+        statement: 'Every client operation appears to take effect atomically between its invocation and its return.',
         source: 'Herlihy, Wing, TOPLAS 12(3), 1990',
         looksAt: 'environment',
         holds: ({ environment }) => linearizabilityComplaint(environment.history, (client) => `client ${client + 1}`),
@@ -127,7 +126,7 @@ export function registerActors<State, Internal extends { readonly kind: string }
       {
         kind: 'sometimes',
         name: 'value chosen',
-        statement: 'A get is answered with a value that was put.',
+        statement: 'A get returns a value that was put.',
         looksAt: 'network',
         reached: isValueRead,
       },
@@ -138,7 +137,7 @@ export function registerActors<State, Internal extends { readonly kind: string }
           ? server.describe(state.server)
           : { awaiting: state.awaiting, operations: state.operations },
       environment: ({ history, lastDelivery }) => (duplicates ? { history, lastDelivery } : { history }),
-      message: (message) => (isRegisterMessage(message) ? registerMessageText(message) : server.message(message)),
+      message: (message) => (isRegisterMessage(message) ? describeRegisterMessage(message) : server.message(message)),
     },
   };
 }
@@ -172,27 +171,27 @@ function receive<State, Internal extends { readonly kind: string }>(
   from: ActorIndex,
   message: RegisterMessage | Internal,
 ): Step<State, Internal> | undefined {
-  if (state.role === 'client') return isRegisterMessage(message) ? onAnswer(setup, self, state, message) : undefined;
+  if (state.role === 'client') return isRegisterMessage(message) ? onResponse(setup, self, state, message) : undefined;
   const step = setup.server.receive(self, state.server, from, message);
   return step && { state: { role: 'server', server: step.state }, sends: step.sends };
 }
 
-function onAnswer<State, Internal>(
+function onResponse<State, Internal>(
   { servers, putCount }: RegisterSetup<State, Internal>,
   self: ActorIndex,
   { awaiting, operations }: RegisterActorState<State> & { readonly role: 'client' },
-  answer: RegisterMessage,
+  response: RegisterMessage,
 ): Step<State, Internal> | undefined {
-  if (answer.kind === 'put' || answer.kind === 'get' || answer.request !== awaiting) return undefined;
+  if (response.kind === 'put' || response.kind === 'get' || response.request !== awaiting) return undefined;
   const client = self - servers;
-  if (answer.kind === 'get_ok')
+  if (response.kind === 'get_ok')
     return {
       state: { role: 'client', awaiting: null, operations: operations + 1 },
       sends: [],
-      observations: [{ kind: 'return', client, result: answer.value }],
+      observations: [{ kind: 'return', client, result: response.value }],
     };
-  // Stateright's numbers, though two clients may have the same: they never ask the same server under it with up to four
-  // clients.
+  // Stateright's request ids. Two clients can share an id, but with up to four clients they never send it to the same
+  // server.
   const request = (operations + 1) * self;
   const value = letter('Z', -client);
   const puts = operations < putCount;
@@ -211,7 +210,7 @@ function onAnswer<State, Internal>(
   };
 }
 
-/** First puts write A, B, C by client, later ones Z, Y, X. */
+/** Clients write A, B, C in their first put, and Z, Y, X in later puts. */
 function letter(first: 'A' | 'Z', offset: number): string {
   return String.fromCharCode(first.charCodeAt(0) + offset);
 }
@@ -234,7 +233,7 @@ function isRegisterMessage(message: { readonly kind: string }): message is Regis
   return REGISTER_KINDS.includes(message.kind);
 }
 
-function registerMessageText(message: RegisterMessage): string {
+function describeRegisterMessage(message: RegisterMessage): string {
   switch (message.kind) {
     case 'put':
       return `Put ${message.value} (request ${message.request})`;
@@ -252,7 +251,7 @@ export function toPeers<Message>(self: ActorIndex, servers: number, message: Mes
   return Array.from({ length: servers }, (_, to) => ({ to, message })).filter(({ to }) => to !== self);
 }
 
-/** Exactly a majority: true once, when the last of them arrives. */
+/** Whether `count` is exactly a majority, so that the quorum triggers only once. */
 export function isMajority(count: number, servers: number): boolean {
   return count === Math.floor(servers / 2) + 1;
 }

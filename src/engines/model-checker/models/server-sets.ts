@@ -1,18 +1,13 @@
-/**
- * Sets of a few servers as the bits of a number.
- */
+/** Small sets of servers as bit sets. */
 
-/**
- * How many are in the set: pairs of bits are added side by side, then fours, then bytes, which a multiplication adds
- * up.
- */
+/** Population count: sums bit pairs in parallel, then nibbles, then adds the bytes with one multiplication. */
 export function sizeOf(set: number): number {
   let sums = set - ((set >>> 1) & 0x55555555);
   sums = (sums & 0x33333333) + ((sums >>> 2) & 0x33333333);
   return Math.imul((sums + (sums >>> 4)) & 0x0f0f0f0f, 0x01010101) >>> 24;
 }
 
-/** The least server of a set that is not empty. */
+/** The lowest server in a non-empty set. */
 export function firstOf(set: number): number {
   return 31 - Math.clz32(set & -set);
 }
@@ -29,42 +24,40 @@ export function majoritiesOf(members: number): readonly number[] {
   return majorities;
 }
 
-/** `n1, n3` for the names that a server of each number has. */
+/** The names of the servers in a set: `n1, n3`. */
 export function namesOf(set: number, nameOf: (server: number) => string): readonly string[] {
   const names: string[] = [];
   for (let rest = set; rest !== 0; rest &= rest - 1) names.push(nameOf(firstOf(rest)));
   return names;
 }
 
-/** An order of the servers. */
-interface Order {
-  /** Which server comes to each place. */
+/** A permutation of the servers. */
+interface Permutation {
+  /** The old server at each new index. */
   readonly from: readonly number[];
-  /** Sets of servers, renamed. */
+  /** The image of each server set under the permutation. */
   readonly renamed: readonly number[];
 }
 
 /**
- * Symmetry of servers whose states name servers, each in one set: one representative for all states that differ only in
- * the names. Of all orders of the servers, those count that sort what does not depend on names; the order that gives
- * the least row of words is taken. Mostly one or two orders are left to compare, of n!.
- *
- * For words of one server each, whose lowest bits, those of `setMask`, are a set of servers.
+ * Symmetry reduction for states with one word per server, whose low bits (`setMask`) hold a set of servers. Considers
+ * only the permutations that sort the servers by a name-independent key, and picks the smallest resulting row. Usually
+ * only one or two of the n! permutations remain.
  */
 export function canonicaliserOf(servers: number, setMask: number): (words: Int32Array, at: number) => void {
-  const orders = ordersOf(servers);
+  const permutations = serverPermutations(servers);
   const keys = new Int32Array(servers);
   const best = new Int32Array(servers);
 
-  /** Writes the row in this order over the best one, if it is less or none is known yet. */
-  function offer({ from, renamed }: Order, words: Int32Array, at: number, isFirst: boolean): void {
+  /** Overwrites `best` with the permuted row if that row is smaller or is the first candidate. */
+  function updateBest({ from, renamed }: Permutation, words: Int32Array, at: number, isFirst: boolean): void {
     let isLess = isFirst;
-    for (let place = 0; place < servers; place++) {
-      const old = words[at + (from[place] as number)] as number;
+    for (let index = 0; index < servers; index++) {
+      const old = words[at + (from[index] as number)] as number;
       const word = (old & ~setMask) | (renamed[old & setMask] as number);
-      if (!isLess && word > (best[place] as number)) return;
-      isLess ||= word < (best[place] as number);
-      if (isLess) best[place] = word;
+      if (!isLess && word > (best[index] as number)) return;
+      isLess ||= word < (best[index] as number);
+      if (isLess) best[index] = word;
     }
   }
 
@@ -72,28 +65,30 @@ export function canonicaliserOf(servers: number, setMask: number): (words: Int32
     for (let server = 0; server < servers; server++)
       keys[server] = keyOf(words[at + server] as number, server, setMask);
     let isFirst = true;
-    for (const order of orders) {
-      if (!sorts(order.from, keys)) continue;
-      offer(order, words, at, isFirst);
+    for (const permutation of permutations) {
+      if (!isSortedBy(permutation.from, keys)) continue;
+      updateBest(permutation, words, at, isFirst);
       isFirst = false;
     }
     for (let server = 0; server < servers; server++) words[at + server] = best[server] as number;
   };
 }
 
-/** What is true of a server whatever the names: its other bits, how many are in its set, and whether it is. */
+/**
+ * A name-independent sort key: the server's other bits, the size of its set, and whether the set contains the server.
+ */
 function keyOf(word: number, server: number, setMask: number): number {
   const set = word & setMask;
   return (word & ~setMask) + 2 * sizeOf(set) + (has(set, server) ? 1 : 0);
 }
 
-function sorts(from: readonly number[], keys: Int32Array): boolean {
-  for (let place = 1; place < from.length; place++)
-    if ((keys[from[place - 1] as number] as number) > (keys[from[place] as number] as number)) return false;
+function isSortedBy(from: readonly number[], keys: Int32Array): boolean {
+  for (let index = 1; index < from.length; index++)
+    if ((keys[from[index - 1] as number] as number) > (keys[from[index] as number] as number)) return false;
   return true;
 }
 
-function ordersOf(servers: number): readonly Order[] {
+function serverPermutations(servers: number): readonly Permutation[] {
   return permutationsOf(Array.from({ length: servers }, (_, server) => server)).map((from) => ({
     from,
     renamed: Array.from({ length: 1 << servers }, (_, set) => renamedSet(from, set)),
@@ -101,7 +96,7 @@ function ordersOf(servers: number): readonly Order[] {
 }
 
 function renamedSet(from: readonly number[], set: number): number {
-  return from.reduce((renamed, old, place) => (has(set, old) ? renamed | (1 << place) : renamed), 0);
+  return from.reduce((renamed, old, index) => (has(set, old) ? renamed | (1 << index) : renamed), 0);
 }
 
 function permutationsOf(items: readonly number[]): readonly (readonly number[])[] {

@@ -11,21 +11,21 @@ const setup = (clients: number, servers: number, more: Partial<SingleCopySetup> 
   singleCopyRegister({ clients, servers, network: 'unordered_non_duplicating', putCount: 1, ...more });
 
 describe('the single-copy register', () => {
-  it('has the states of Stateright for two clients at one server, and is linearizable', () => {
+  it("matches Stateright's state counts for two clients and one server, and is linearizable", () => {
     // Stateright v0.31.0, examples/single-copy-register.rs asserts 93; 121 and 9 were measured with it.
     const expected = { unique: 93, generated: 121, depth: 9 };
-    const holding = [
+    const verdicts = [
       { name: 'linearizable', holds: true },
       { name: 'value chosen', holds: true, states: 4 },
     ];
-    expect(searchActorsPlainly(setup(2, 1))).toEqual({ ...expected, properties: holding });
+    expect(searchActorsPlainly(setup(2, 1))).toEqual({ ...expected, properties: verdicts });
     expect(exploreFully(actorSystem(setup(2, 1)))).toMatchObject({ ...expected, violations: {} });
   });
 
   it(
-    'has the states of Stateright for three and four clients',
+    "matches Stateright's state counts for three and four clients",
     () => {
-      // Measured with Stateright v0.31.0, for four clients with depth.
+      // Measured with Stateright v0.31.0, including the depth for four clients.
       expect(exploreFully(actorSystem(setup(3, 1)))).toMatchObject({ unique: 4243, generated: 6778, violations: {} });
       expect(exploreFully(actorSystem(setup(4, 1)))).toMatchObject({
         unique: 400_233,
@@ -37,8 +37,8 @@ describe('the single-copy register', () => {
     MINUTES_5,
   );
 
-  it('is not linearizable with two servers: four deliveries show it', () => {
-    // Stateright's counterexample: Put, PutOk, Get, GetOk of nothing. It stops there; 62 states are all that there are.
+  it('violates linearizability in four deliveries with two servers', () => {
+    // Stateright's counterexample: Put, PutOk, Get, GetOk(null). Stateright stops there; the full space has 62 states.
     const { unique, properties } = searchActorsPlainly(setup(2, 2));
     expect(unique).toBe(62);
     expect(properties).toEqual([
@@ -55,7 +55,7 @@ describe('the single-copy register', () => {
     expect(exploreFully(actorSystem(model))).toMatchObject({ unique, violations: { linearizable: 9 } });
   });
 
-  it('agrees with the plain search on every network and number of puts', () => {
+  it('agrees with the reference search on each network and number of puts', () => {
     for (const network of ['unordered_non_duplicating', 'ordered'] as const)
       for (const putCount of [1, 2]) {
         const model = setup(2, 1, { network, putCount });
@@ -66,11 +66,11 @@ describe('the single-copy register', () => {
       }
   });
 
-  it('tells who wrote and read what when it is not linearizable', () => {
+  it("lists each client's operations in the violation message", () => {
     const linearizable = setup(2, 2).properties[0];
-    const complaint = linearizable?.kind === 'always' && linearizable.holds(viewOfStaleRead());
-    expect(complaint).toBe(
-      'no order explains what was seen of key 0: client 1 may have written A; client 2 wrote B, read null',
+    const message = linearizable?.kind === 'always' && linearizable.holds(viewOfStaleRead());
+    expect(message).toBe(
+      'the history of key 0 is not linearizable: client 1 may have written A; client 2 wrote B, read null',
     );
   });
 });

@@ -1,6 +1,6 @@
 /**
- * Servers that each keep a copy of the register of their own, and never talk to each other (Stateright
- * `examples/single-copy-register.rs`). With one server that is linearizable; with two it is not: who puts at one and
+ * Servers that each keep an independent copy of the register and never communicate (Stateright
+ * `examples/single-copy-register.rs`). One server is linearizable. Two are not: a client that puts to one server and
  * gets from the other reads null.
  */
 import { integer } from '../../protocols/settings.ts';
@@ -14,12 +14,12 @@ export const singleCopyRegisterModel = defineModel({
   name: 'single_copy_register',
   title: 'Single-copy register',
   description:
-    'Servers with a copy each and no replication, linearizable with one server and not with two (Stateright, examples/single-copy-register.rs).',
+    'A register without replication, linearizable with one server but not with two (Stateright, examples/single-copy-register.rs).',
   settings: {
     clients: clientsSetting(2),
     servers: serversSetting(1, 1),
     network: networkSetting,
-    putCount: integer('put_count', 1, [1, 3])('is how many values each client puts before it gets'),
+    putCount: integer('put_count', 1, [1, 3])('is the number of puts that each client performs before its get'),
   },
   build: (settings) => actorSystem(singleCopyRegister(settings)),
 });

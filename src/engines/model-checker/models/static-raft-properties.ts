@@ -1,6 +1,6 @@
 /**
- * What Raft promises, with the names of the specification, which are those of Figure 3 of the Raft paper but for the
- * first.
+ * Raft's safety properties, named as in the specification. All but the first also appear under these names in Figure 3
+ * of the Raft paper.
  */
 import { alwaysFree, type SystemProperty } from '../transition-system.ts';
 import { onePrimaryPerTerm, serverName } from './raft-servers.ts';
@@ -23,7 +23,7 @@ export function staticRaftProperties(config: StaticRaftConfig): readonly SystemP
     onePrimaryPerTerm(config.servers, isPrimary, termOf, SOURCE),
     {
       name: 'LogMatching',
-      statement: 'Logs that have an entry of the same index and term are the same up to it.',
+      statement: 'If two logs have an entry with the same index and term, they are identical up to that entry.',
       source: SOURCE,
       ...alwaysFree((words, at) => mismatch(config, words, at)),
     },
@@ -62,7 +62,7 @@ function mismatch({ servers }: StaticRaftConfig, words: Int32Array, at: number):
       const other = words[at + j] as number;
       for (let index = Math.min(lengthOf(one), lengthOf(other)); index > 0; index--)
         if (entryAt(one, index) === entryAt(other, index) && !isPrefix(upTo(one, index), other))
-          return `${serverName(i)} and ${serverName(j)} have the same entry ${index} but not the same entries before it`;
+          return `${serverName(i)} and ${serverName(j)} have the same entry ${index} but differ in an earlier entry`;
     }
   }
   return undefined;

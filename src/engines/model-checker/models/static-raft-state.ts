@@ -1,13 +1,13 @@
 /**
- * How a state of Raft in large steps stands in words: one a server, then one an index of the log.
+ * The state encoding of the abstract Raft model: one word per server, then one word per log index.
  *
- * The word of a server, from its lowest bit: 4 bits of term, whether it is primary, whether it is in the configuration,
- * 3 bits of log length, and 3 bits an entry, its term. So an explored state may have terms up to 7 and logs up to 5,
- * and a successor outside the bounds still fits. The word of an index has 3 bits a term: in which term the entry with
- * this index and term was committed, or 0; the first of them has a bit more, for whether the one server that may
- * restart did.
+ * A server word holds, from the lowest bit: 4 bits of term, the primary flag, the configuration membership flag, 3 bits
+ * of log length, and 3 bits per entry (its term). This allows terms up to 7 and logs up to 5 entries, with room for
+ * successors just outside the bounds. An index word holds 3 bits per term: the term in which the entry with that index
+ * and term was committed, or 0. The first index word has one more bit, which records that the single allowed restart
+ * has happened.
  *
- * No server's word names another server, so sorting these words makes one representative of each orbit.
+ * Server words contain no server ids, so sorting them gives the orbit's representative.
  */
 import type { StateDescription } from '../transition-system.ts';
 import { serverName } from './raft-servers.ts';
@@ -16,11 +16,11 @@ export interface StaticRaftConfig {
   readonly servers: number;
   readonly maxTerm: number;
   readonly maxLog: number;
-  /** One server may restart, once. */
+  /** Whether a single restart of one server is allowed. */
   readonly mayRestart: boolean;
 }
 
-export interface Committed {
+export interface CommittedEntry {
   readonly index: number;
   readonly term: number;
   /** The term of the leader that committed it. */
@@ -50,7 +50,7 @@ export function lengthOf(server: number): number {
   return (server >>> LENGTH_SHIFT) & LENGTH_MASK;
 }
 
-/** The term of the entry at an index from 1 on; 0 where there is none. */
+/** The term of the entry at a 1-based index, or 0 if there is no entry. */
 export function entryAt(server: number, index: number): number {
   return index === 0 ? 0 : (server >>> (ENTRIES_SHIFT + (index - 1) * ENTRY_BITS)) & ENTRY_MASK;
 }
@@ -63,13 +63,13 @@ export function withEntry(server: number, term: number): number {
   return (server + (1 << LENGTH_SHIFT)) | (term << (ENTRIES_SHIFT + lengthOf(server) * ENTRY_BITS));
 }
 
-/** The server with only the first entries of its log. */
+/** The server with its log truncated to `length` entries. */
 export function upTo(server: number, length: number): number {
   const kept = (1 << (ENTRIES_SHIFT + length * ENTRY_BITS)) - 1;
   return (server & kept & ~(LENGTH_MASK << LENGTH_SHIFT)) | (length << LENGTH_SHIFT);
 }
 
-/** As after it learnt of a higher term, or voted. */
+/** The server after it steps down to secondary in `term`, on a vote or on seeing a higher term. */
 export function asSecondary(server: number, term: number): number {
   return (server & ~(TERM_MASK | PRIMARY)) | term;
 }
@@ -82,7 +82,7 @@ export function isPrefix(server: number, other: number): boolean {
   return (((server ^ other) >>> ENTRIES_SHIFT) & entries) === 0;
 }
 
-/** The term in which the entry of this index and term was committed; 0 where it was not. */
+/** The term in which the entry with this index and term was committed, or 0 if it is uncommitted. */
 export function committedIn(word: number, term: number): number {
   return (word >>> ((term - 1) * ENTRY_BITS)) & ENTRY_MASK;
 }
@@ -95,13 +95,13 @@ export function hasRestarted({ servers }: StaticRaftConfig, words: Int32Array, a
   return ((words[at + servers] as number) & RESTARTED) !== 0;
 }
 
-export function noteRestart({ servers }: StaticRaftConfig, words: Int32Array, at: number): void {
+export function markRestarted({ servers }: StaticRaftConfig, words: Int32Array, at: number): void {
   words[at + servers] = (words[at + servers] as number) | RESTARTED;
 }
 
-export function committedEntries(config: StaticRaftConfig, words: Int32Array, at: number): readonly Committed[] {
+export function committedEntries(config: StaticRaftConfig, words: Int32Array, at: number): readonly CommittedEntry[] {
   const { servers, maxTerm, maxLog } = config;
-  const entries: Committed[] = [];
+  const entries: CommittedEntry[] = [];
   for (let index = 1; index <= maxLog; index++) {
     const word = words[at + servers + index - 1] as number;
     for (let term = 1; term <= maxTerm && word !== 0; term++) {
@@ -112,7 +112,7 @@ export function committedEntries(config: StaticRaftConfig, words: Int32Array, at
   return entries;
 }
 
-/** Sorts the words of the servers, few and nearly in order, where they stand. */
+/** Sorts the server words in place. Uses insertion sort, because they are few and nearly sorted. */
 export function sortServers({ servers }: StaticRaftConfig, words: Int32Array, at: number): void {
   for (let from = at + 1; from < at + servers; from++) {
     const word = words[from] as number;

@@ -9,10 +9,10 @@ function build(settings: Record<string, SettingValue>): TransitionSystem {
   return staticRaftModel.build({ ...standardSettings(staticRaftModel.settings), ...settings });
 }
 
-describe('Raft in large steps', () => {
+describe('abstract Raft', () => {
   // TLC on MongoStaticRaft.tla (will62794/logless-reconfig 05178a7) with symmetric servers, currentTerm <= 4, Len(log)
   // <= 2.
-  it('has the orbits that TLC finds', () => {
+  it("matches TLC's orbit counts", () => {
     expect(exploreFully(build({}))).toEqual({
       unique: 16_140,
       generated: 118_786,
@@ -20,14 +20,14 @@ describe('Raft in large steps', () => {
       violations: {},
       reached: new Set(['an entry is committed']),
     });
-    // The other count that was measured with TLC is that of terms up to 3.
+    // Also measured with TLC, for terms up to 3.
     expect(exploreFully(build({ max_term: 3 })).unique).toBe(5509);
   });
 
-  it('is explored the same by the plain search', () => {
+  it('matches the reference search', () => {
     const settings = { max_term: 2, max_log: 2 };
-    const plain = searchPlainly(build(settings));
-    expect(exploreFully(build(settings))).toEqual(plain);
+    const reference = searchPlainly(build(settings));
+    expect(exploreFully(build(settings))).toEqual(reference);
   });
 
   it('has one representative for all states that differ in the order of servers', () => {
@@ -41,7 +41,7 @@ describe('Raft in large steps', () => {
       ],
     });
     const { unique, generated, depth } = searchPlainly(build(settings));
-    // With symmetry, TLC and we count the initial states before they are merged; so does the search by sorted keys.
+    // Like TLC, both searches count the initial states before symmetry merges them.
     expect({ unique, generated, depth }).toEqual({
       unique: sorted.unique,
       generated: sorted.generated,
@@ -50,27 +50,27 @@ describe('Raft in large steps', () => {
   });
 
   it('loses a committed entry in 9 steps when entries of earlier terms are committed by counting (Figure 8)', () => {
-    // TLC on the specification with this mutation: LeaderCompleteness is broken in 9 steps, after 10,287 orbits; how
-    // many are seen until then depends on the order within a level.
+    // TLC on the specification with this mutation violates LeaderCompleteness in 9 steps, after 10,287 orbits. That
+    // count depends on the order within a level.
     const { violations } = exploreToViolation(build({ mistake: 'commit_earlier_terms' }));
     expect(violations).toEqual({ LeaderCompleteness: 9 });
   });
 
-  // Our own lengths, found by two searches; in the specification any set of servers may be the configuration, also one
-  // server alone.
+  // These lengths are not published; two independent searches confirm them. The specification allows any set of servers
+  // as the configuration, including a single server.
   it.each([
     { mistake: 'vote_without_log_check', property: 'LeaderCompleteness', steps: 5 },
     { mistake: 'copy_without_log_check', property: 'LogMatching', steps: 7 },
     { mistake: 'vote_not_durable', property: 'OnePrimaryPerTerm', steps: 3 },
     { mistake: 'log_not_durable', property: 'LeaderCompleteness', steps: 5 },
-  ])('breaks $property in $steps steps with the mistake $mistake', ({ mistake, property, steps }) => {
+  ])('violates $property in $steps steps with the seeded bug $mistake', ({ mistake, property, steps }) => {
     const settings = { max_term: 2, mistake };
     const { violations } = searchPlainly(build(settings), { stopsAtViolation: true });
     expect(violations).toEqual({ [property]: steps });
     expect(exploreFully(build(settings)).violations).toMatchObject(violations);
   });
 
-  it('tells Figure 8 of the Raft paper', () => {
+  it('reproduces Figure 8 of the Raft paper', () => {
     const system = build({ mistake: 'commit_earlier_terms', symmetry: 'none' });
     const figure8 = [
       'n1 becomes primary of term 1 with the votes of n1, n3',
@@ -94,7 +94,7 @@ describe('Raft in large steps', () => {
       committed: [{ index: 1, term: 1, committedIn: 3 }],
     });
     const completeness = system.properties.find(({ name }) => name === 'LeaderCompleteness');
-    expect(completeness?.kind === 'always' && completeness.complaint?.(words, 0)).toBe(
+    expect(completeness?.kind === 'always' && completeness.describeViolation?.(words, 0)).toBe(
       'n3 is primary of term 4 without entry 1 of term 1, committed in term 3',
     );
   });

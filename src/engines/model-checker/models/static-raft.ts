@@ -1,19 +1,18 @@
 /**
- * Raft in large steps, without reconfiguration, as W. Schultz, S. Zhou, I. Dardik and S. Tripakis specify it for
- * MongoDB ("Design and Analysis of a Logless Dynamic Reconfiguration Protocol", OPODIS 2021; MongoStaticRaft of
- * will62794/logless-reconfig). An election with all its votes is one step, logs are pulled an entry at a time, and no
- * message is ever on its way. What can go wrong between messages is not seen here; what is wrong in the rules of voting
- * and committing shows in few steps.
+ * Abstract Raft without reconfiguration, as specified for MongoDB by W. Schultz, S. Zhou, I. Dardik and S. Tripakis
+ * ("Design and Analysis of a Logless Dynamic Reconfiguration Protocol", OPODIS 2021; MongoStaticRaft in
+ * will62794/logless-reconfig). An election is one atomic step, logs are pulled one entry at a time, and there are no
+ * in-flight messages. The model cannot find message races, but it exposes bugs in the voting and commit rules in few
+ * steps.
  *
- * The configuration is any set of servers, the same for all and forever; those outside only copy. The specification
- * counts an election by each quorum as a step of its own, and so a commit by each quorum, though the quorums of one
- * commit lead to the same state.
+ * The configuration is any fixed set of servers; non-members only replicate. The specification counts an election or a
+ * commit once per quorum, even though all quorums of a commit lead to the same state.
  */
 import { choice, type DeclaredValues, integer } from '../../protocols/settings.ts';
 import type { Successors } from '../successors.ts';
 import type { ActionDescription, TransitionSystem } from '../transition-system.ts';
 import { defineModel, symmetrySetting } from './model-definition.ts';
-import { codeOf, partsOfCode, serverName } from './raft-servers.ts';
+import { codeOf, decodeAction, serverName } from './raft-servers.ts';
 import { has, majoritiesOf, namesOf } from './server-sets.ts';
 import { staticRaftProperties } from './static-raft-properties.ts';
 import {
@@ -27,7 +26,7 @@ import {
   lastTermOf,
   lengthOf,
   MEMBER,
-  noteRestart,
+  markRestarted,
   PRIMARY,
   type StaticRaftConfig,
   sortServers,
@@ -49,30 +48,30 @@ type Mistake = (typeof MISTAKES)[number];
 
 const SETTINGS = {
   servers: integer('servers', 3, [1, 5])('is the number of servers'),
-  maxTerm: integer('max_term', 4, [1, 7])('is the highest term that is explored'),
-  maxLog: integer('max_log', 2, [1, 5])('is the longest log that is explored'),
+  maxTerm: integer('max_term', 4, [1, 7])('is the highest term explored'),
+  maxLog: integer('max_log', 2, [1, 5])('is the maximum log length explored'),
   symmetry: symmetrySetting('orbits', 'order of the servers'),
   mistake: choice(
     'mistake',
     MISTAKES,
     'none',
   )(
-    'breaks a rule: entries of earlier terms are committed by counting (Figure 8 of the Raft paper), votes or copies are given without a look at the log, or one restart loses the term and vote, or the log',
+    'seeds a bug: entries from earlier terms are committed by counting replicas (Figure 8 of the Raft paper), voting or replication skips the log check, or a restart loses the term and vote or the log',
   ),
 };
 
 export const staticRaftModel = defineModel({
   name: 'static_raft',
-  title: 'Raft in large steps',
+  title: 'Abstract Raft',
   description:
-    'Raft with atomic elections and pulled logs, no reconfiguration (Schultz and others 2021; MongoStaticRaft.tla).',
+    'Raft with atomic elections and pulled logs, no reconfiguration (Schultz et al. 2021; MongoStaticRaft.tla).',
   settings: SETTINGS,
-  mistakes: [
+  seededBugs: [
     {
       wrong: { mistake: 'commit_earlier_terms' },
       breaks: 'LeaderCompleteness',
       steps: 9,
-      published: 'TLC on MongoStaticRaft of will62794/logless-reconfig, with the rule taken out',
+      published: 'TLC on MongoStaticRaft of will62794/logless-reconfig, with the rule removed',
     },
   ],
   build,
@@ -88,7 +87,7 @@ const RESTART = 6;
 
 interface Model extends StaticRaftConfig {
   readonly mistake: Mistake;
-  /** By configuration as a set of bits: its majorities. */
+  /** The majorities of each configuration, indexed by its bit set. */
   readonly quorums: readonly (readonly number[])[];
 }
 
@@ -109,7 +108,7 @@ function build({ servers, maxTerm, maxLog, mistake, symmetry }: DeclaredValues<t
   return { ...system, canonicalise: (words, at) => sortServers(model, words, at) };
 }
 
-/** One for each set of servers that may be the configuration. */
+/** One initial state per possible configuration. */
 function initial({ servers, maxLog }: Model, into: Successors): void {
   const empty = new Int32Array(servers + maxLog);
   for (let members = 1; members < 1 << servers; members++) {
@@ -142,20 +141,20 @@ function expand(model: Model, words: Int32Array, at: number, into: Successors): 
   }
 }
 
-/** A server forgets what it should have kept on disk: its term, and with it that it voted, or its log. */
+/** A restart loses state that should be durable: either the term (and with it the vote) or the log. */
 function restart(model: Model, words: Int32Array, at: number, into: Successors, i: number): void {
   if (hasRestarted(model, words, at)) return;
   const server = words[at + i] as number;
   const next = into.copy(words, at);
   into.words[next + i] =
     model.mistake === 'log_not_durable' ? asSecondary(upTo(server, 0), termOf(server)) : asSecondary(server, 0);
-  noteRestart(model, into.words, next);
+  markRestarted(model, into.words, next);
   into.keep(codeOf(RESTART, i, 0));
 }
 
 /**
- * GetEntries and RollbackEntries: a secondary takes the next entry of another, or removes one that the other cannot
- * have.
+ * GetEntries and RollbackEntries: a secondary copies the next entry from another server, or removes its last entry if
+ * its log has diverged.
  */
 function copyEntries({ servers, mistake }: Model, words: Int32Array, at: number, into: Successors, i: number): void {
   const server = words[at + i] as number;
@@ -196,13 +195,13 @@ function becomeLeader(
   }
 }
 
-/** Section 5.4.1 of the Raft paper: a later last term, or the same and at least as many entries. */
+/** Section 5.4.1 of the Raft paper: a higher last term, or the same last term and at least as many entries. */
 function isUpToDate(candidate: number, voter: number): boolean {
   const difference = lastTermOf(candidate) - lastTermOf(voter);
   return difference > 0 || (difference === 0 && lengthOf(candidate) >= lengthOf(voter));
 }
 
-/** A primary commits its last entry, which it has written itself, when a quorum has it and is in the primary's term. */
+/** A primary commits its last entry if that entry is from its own term and a quorum in that term has it. */
 function commitEntry(
   { servers, mistake }: Model,
   quorums: readonly number[],
@@ -245,7 +244,7 @@ function membersOf({ servers }: Model, words: Int32Array, at: number): number {
 }
 
 function describeAction(model: Model, words: Int32Array, at: number, action: number): ActionDescription {
-  const { kind, server: i, other } = partsOfCode(action);
+  const { kind, server: i, other } = decodeAction(action);
   const server = words[at + i] as number;
   const process = serverName(i);
   const set = namesOf(other, serverName).join(', ');

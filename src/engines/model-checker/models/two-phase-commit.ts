@@ -1,20 +1,19 @@
 /**
- * Two-phase commit as J. Gray and L. Lamport specify it ("Consensus on Transaction Commit", TODS 2006, appendix; the
- * module TwoPhase of tlaplus/Examples): a transaction manager (TM), resource managers (RMs), and a network that is the
- * set of all messages ever sent. Nothing is taken off the network, so a message may arrive again and again, which
- * changes nothing but counts as a step.
+ * Two-phase commit as specified by J. Gray and L. Lamport ("Consensus on Transaction Commit", TODS 2006, appendix;
+ * module TwoPhase in tlaplus/Examples): a transaction manager (TM), resource managers (RMs), and a network that is the
+ * set of all messages ever sent. Messages are never removed, so a redelivery changes nothing but counts as a step.
  *
- * A state is four sets of RMs, each a plane of bits, one bit an RM:
+ * A state consists of four bit sets of RMs:
  *
- *     voted      has sent Prepared           counted    the TM has received its Prepared
- *     ended      committed or aborted        committed  of those, the ones that committed
+ *     voted has sent Prepared counted the TM has received its Prepared
+ *     ended committed or aborted committed committed
  *
- * Up to 15 RMs two planes share a word, which makes two words a state, else each has its own. The two highest bits are
- * the TM's state in the first word and, in the last, which decisions stand on the network. With sets as planes the
- * invariant is one comparison, and all RMs that may take an action come from a few and-nots.
+ * With up to 15 RMs, two sets share a word and a state takes two words; otherwise each set has its own word. The top
+ * two bits of the first word hold the TM's state, and those of the last word hold the decisions sent. With bit sets,
+ * the invariant is one comparison and the enabled RMs follow from a few mask operations.
  *
- * RMs are interchangeable. The representative of an orbit has them sorted by what is true of each: count the RMs of
- * each of the nine kinds, then write runs of ones. That costs the same for any number of RMs.
+ * RMs are interchangeable. The representative of an orbit is computed by a counting sort: count the RMs in each of the
+ * nine local states, then write runs of ones. This takes constant time for any number of RMs.
  */
 import { choice, type DeclaredValues, integer } from '../../protocols/settings.ts';
 import type { Successors } from '../successors.ts';
@@ -30,14 +29,14 @@ const SETTINGS = {
     'rms',
     3,
     [1, 30],
-  )('is the number of resource managers; without symmetry the states grow sixfold with each'),
+  )('is the number of resource managers; without symmetry, each one multiplies the state count by about 6'),
   symmetry: symmetrySetting('none', 'order of the resource managers'),
   mistake: choice(
     'mistake',
     MISTAKES,
     'none',
   )(
-    'breaks a rule: the manager commits on the votes of most, a resource manager aborts after its vote, or the manager restarts without its decision',
+    'seeds a bug: the transaction manager commits on a majority of votes, a resource manager aborts after voting, or the transaction manager loses its decision on restart',
   ),
 };
 
@@ -75,13 +74,13 @@ const TOP = 30;
 const BELOW_TOP = (1 << TOP) - 1;
 const RMS_THAT_SHARE_WORDS_MAX = 15;
 
-/** Where the planes stand in a state. */
+/** The positions of the bit sets within a state. */
 interface Layout {
   readonly rms: number;
-  /** All RMs, as a plane. */
+  /** The bit set of all RMs. */
   readonly all: number;
   readonly width: number;
-  /** `counted` lies this many words and bits behind `voted`, and `committed` behind `ended`. */
+  /** The word and bit offset of `counted` relative to `voted`, and of `committed` relative to `ended`. */
   readonly secondWord: number;
   readonly secondShift: number;
   readonly endedWord: number;
@@ -115,7 +114,7 @@ function tmStateIn(words: Int32Array, at: number): number {
   return (words[at] as number) >>> TOP;
 }
 
-/** Which decisions stand on the network. */
+/** The decisions that have been sent. */
 function sentIn({ lastWord }: Layout, words: Int32Array, at: number): number {
   return (words[at + lastWord] as number) >>> TOP;
 }
@@ -130,7 +129,7 @@ function build({ rms, mistake, symmetry }: DeclaredValues<typeof SETTINGS>): Tra
       expandResourceManagers(layout, mistake, words, at, into);
     },
     properties: propertiesOf(layout),
-    nodeOf: (_words, _at, action) => (isOfManager(action) ? layout.rms : action % RMS_PER_KIND),
+    nodeOf: (_words, _at, action) => (isTmAction(action) ? layout.rms : action % RMS_PER_KIND),
     describeState: (words, at) => describeState(layout, words, at),
     describeAction: (_words, _at, action) => describeAction(action),
   };
@@ -145,24 +144,24 @@ function expandManager(layout: Layout, mistake: Mistake, words: Int32Array, at: 
     const counted = countedIn(layout, words, at);
     if (mistake === 'commit_on_majority' ? 2 * sizeOf(counted) > rms : counted === all) {
       const next = into.copy(words, at);
-      putIn(into.words, next, TM_COMMITTED << TOP);
-      putIn(into.words, next + lastWord, COMMIT_SENT << TOP);
+      setBits(into.words, next, TM_COMMITTED << TOP);
+      setBits(into.words, next + lastWord, COMMIT_SENT << TOP);
       into.keep(TM_COMMITS * RMS_PER_KIND);
     }
     const next = into.copy(words, at);
-    putIn(into.words, next, TM_ABORTED << TOP);
-    putIn(into.words, next + lastWord, ABORT_SENT << TOP);
+    setBits(into.words, next, TM_ABORTED << TOP);
+    setBits(into.words, next + lastWord, ABORT_SENT << TOP);
     into.keep(TM_ABORTS * RMS_PER_KIND);
     for (let rest = votedIn(layout, words, at); rest !== 0; rest &= rest - 1) {
       const rm = firstOf(rest);
       const next = into.copy(words, at);
-      putIn(into.words, next + secondWord, 1 << (rm + secondShift));
+      setBits(into.words, next + secondWord, 1 << (rm + secondShift));
       into.keep(TM_RECEIVES_PREPARED * RMS_PER_KIND + rm);
     }
   } else if (mistake === 'decision_not_logged' && state === TM_COMMITTED) {
     const next = into.copy(words, at);
-    takeOut(into.words, next, ~BELOW_TOP);
-    takeOut(into.words, next + secondWord, all << secondShift);
+    clearBits(into.words, next, ~BELOW_TOP);
+    clearBits(into.words, next + secondWord, all << secondShift);
     into.keep(TM_RESTARTS * RMS_PER_KIND);
   }
 }
@@ -190,23 +189,20 @@ function expandResourceManagers(
   for (let rest = (sent & COMMIT_SENT) === 0 ? 0 : all; rest !== 0; rest &= rest - 1) {
     const rm = firstOf(rest);
     const next = into.copy(words, at) + endedWord;
-    putIn(into.words, next, 1 << rm);
-    putIn(into.words, next + secondWord, 1 << (rm + secondShift));
+    setBits(into.words, next, 1 << rm);
+    setBits(into.words, next + secondWord, 1 << (rm + secondShift));
     into.keep(RM_RECEIVES_COMMIT * RMS_PER_KIND + rm);
   }
   for (let rest = (sent & ABORT_SENT) === 0 ? 0 : all; rest !== 0; rest &= rest - 1) {
     const rm = firstOf(rest);
     const next = into.copy(words, at) + endedWord;
-    putIn(into.words, next, 1 << rm);
-    takeOut(into.words, next + secondWord, 1 << (rm + secondShift));
+    setBits(into.words, next, 1 << rm);
+    clearBits(into.words, next + secondWord, 1 << (rm + secondShift));
     into.keep(RM_RECEIVES_ABORT * RMS_PER_KIND + rm);
   }
 }
 
-/**
- * Those that never voted first, then those whose vote is on its way, then those counted; within each the active, the
- * aborted, the committed.
- */
+/** Sorts the RMs by vote (not voted, vote in flight, vote counted), then by outcome (active, aborted, committed). */
 function canonicalise(layout: Layout, words: Int32Array, at: number): void {
   const { all, width, secondWord, secondShift, endedWord } = layout;
   const voted = votedIn(layout, words, at);
@@ -217,16 +213,16 @@ function canonicalise(layout: Layout, words: Int32Array, at: number): void {
   let sortedCommitted = 0;
   let end = 0;
   for (let vote = 0; vote < 3; vote++) {
-    const alike = vote === 0 ? all & ~voted : vote === 1 ? voted & ~counted : counted;
-    end += sizeOf(alike);
-    sortedEnded |= runOf(end - sizeOf(alike & ended), end);
-    sortedCommitted |= runOf(end - sizeOf(alike & committed), end);
+    const group = vote === 0 ? all & ~voted : vote === 1 ? voted & ~counted : counted;
+    end += sizeOf(group);
+    sortedEnded |= runOf(end - sizeOf(group & ended), end);
+    sortedCommitted |= runOf(end - sizeOf(group & committed), end);
   }
-  for (let word = at; word < at + width; word++) takeOut(words, word, BELOW_TOP);
-  putIn(words, at, runOf(layout.rms - sizeOf(voted), layout.rms));
-  putIn(words, at + secondWord, runOf(layout.rms - sizeOf(counted), layout.rms) << secondShift);
-  putIn(words, at + endedWord, sortedEnded);
-  putIn(words, at + endedWord + secondWord, sortedCommitted << secondShift);
+  for (let word = at; word < at + width; word++) clearBits(words, word, BELOW_TOP);
+  setBits(words, at, runOf(layout.rms - sizeOf(voted), layout.rms));
+  setBits(words, at + secondWord, runOf(layout.rms - sizeOf(counted), layout.rms) << secondShift);
+  setBits(words, at + endedWord, sortedEnded);
+  setBits(words, at + endedWord + secondWord, sortedCommitted << secondShift);
 }
 
 function propertiesOf(layout: Layout): readonly SystemProperty[] {
@@ -241,7 +237,7 @@ function propertiesOf(layout: Layout): readonly SystemProperty[] {
         const committed = committedIn(layout, words, at);
         return committed === 0 || committed === endedIn(layout, words, at);
       },
-      complaint: (words, at) => {
+      describeViolation: (words, at) => {
         const committed = committedIn(layout, words, at);
         const aborted = endedIn(layout, words, at) & ~committed;
         return `${nameOf(firstOf(committed))} has committed and ${nameOf(firstOf(aborted))} has aborted`;
@@ -262,7 +258,7 @@ function propertiesOf(layout: Layout): readonly SystemProperty[] {
   ];
 }
 
-/** With the names of TwoPhase.tla. */
+/** Uses the variable names of TwoPhase.tla. */
 function describeState(layout: Layout, words: Int32Array, at: number): StateDescription {
   const voted = votedIn(layout, words, at);
   const counted = countedIn(layout, words, at);
@@ -307,7 +303,7 @@ function describeAction(action: number): ActionDescription {
   }
 }
 
-function isOfManager(action: number): boolean {
+function isTmAction(action: number): boolean {
   return action < RM_PREPARES * RMS_PER_KIND;
 }
 
@@ -315,15 +311,15 @@ function nameOf(rm: number): string {
   return `rm ${rm + 1}`;
 }
 
-function putIn(words: Int32Array, index: number, bits: number): void {
+function setBits(words: Int32Array, index: number, bits: number): void {
   words[index] = (words[index] as number) | bits;
 }
 
-function takeOut(words: Int32Array, index: number, bits: number): void {
+function clearBits(words: Int32Array, index: number, bits: number): void {
   words[index] = (words[index] as number) & ~bits;
 }
 
-/** Bits from `start` to before `end`. */
+/** A mask of the bits from `start` (inclusive) to `end` (exclusive). */
 function runOf(start: number, end: number): number {
   return (1 << end) - (1 << start);
 }

@@ -1,7 +1,6 @@
 /**
- * The searches of the checker for known mistakes: for each that a protocol or a reference model lists, a request under
- * which it is found by a shortest path, and the same request for the form without the mistake, which is explored to the
- * end of its bounds.
+ * A model-checking case for each seeded bug of a protocol or reference model: a request that finds the bug by a
+ * shortest path, and the same request for the correct version, which is explored exhaustively.
  */
 import { PROTOCOLS } from '../../protocols/catalogue.ts';
 import type { AnyDefinition } from '../../protocols/definition.ts';
@@ -15,22 +14,22 @@ import type { ModelDefinition, ModelMistake } from '../models/model-definition.t
 export interface MistakeCheck {
   /** `raft/forgets-vote`, `static_raft/commit_earlier_terms` */
   readonly name: string;
-  /** With the mistake. */
+  /** The request with the bug. */
   readonly request: CheckRequest;
-  /** The same without it. */
+  /** The same request without the bug. */
   readonly fixed: CheckRequest;
-  /** The property that is broken first. */
+  /** The first property that is violated. */
   readonly breaks: string;
-  /** Length of a shortest path, in steps. */
+  /** Length of the shortest counterexample, in steps. */
   readonly steps: number;
-  /** Where that length was published for this model. */
+  /** The publication that reports this length for this model. */
   readonly published?: string;
-  /** The right form has so many states that tests leave it to `npm run bench known-bug-checks`. */
+  /** The correct version has too many states for the tests; `npm run bench known-bug-checks` covers it. */
   readonly isLarge?: boolean;
 }
 
 export const MISTAKE_CHECKS: readonly MistakeCheck[] = [
-  ...MODELS.flatMap((model) => (model.mistakes ?? []).map((mistake) => checkOfModel(model, mistake))),
+  ...MODELS.flatMap((model) => (model.seededBugs ?? []).map((bug) => checkOfModel(model, bug))),
   ...PROTOCOLS.flatMap((definition) =>
     definition.variants.flatMap(({ name, breaks, check }) =>
       typeof check === 'object' ? [checkOf(definition, name, check, breaks)] : [],
@@ -38,7 +37,7 @@ export const MISTAKE_CHECKS: readonly MistakeCheck[] = [
   ),
 ];
 
-/** Mistakes that this checker does not judge, and why. */
+/** The seeded bugs that the model checker does not cover, with the reason. */
 export const NOT_CHECKED: readonly { readonly name: string; readonly reason: string }[] = PROTOCOLS.flatMap(
   ({ name: protocol, variants }) =>
     variants.flatMap(({ name, check }) =>
@@ -46,9 +45,9 @@ export const NOT_CHECKED: readonly { readonly name: string; readonly reason: str
     ),
 );
 
-function checkOfModel({ name: model }: ModelDefinition, mistake: ModelMistake): MistakeCheck {
-  const { config = {}, wrong, right = {}, ...rest } = mistake;
-  const subject = (own: Texts): Subject => ({ kind: 'model', model, config: { ...config, ...own } });
+function checkOfModel({ name: model }: ModelDefinition, bug: ModelMistake): MistakeCheck {
+  const { config = {}, wrong, right = {}, ...rest } = bug;
+  const subject = (overrides: Texts): Subject => ({ kind: 'model', model, config: { ...config, ...overrides } });
   const name = `${model}/${Object.values(wrong).join('-')}`;
   return { name, request: requestOf(subject(wrong)), fixed: requestOf(subject(right)), ...rest };
 }
@@ -65,7 +64,7 @@ function checkOf(definition: AnyDefinition, variant: string, check: PathSearch, 
     operations: check.operations ?? [],
     judgesHistory: check.judgesHistory ?? false,
   } as const;
-  const read = (given: Texts) => readSettings(protocol, definition.settings, given);
+  const read = (values: Texts) => readSettings(protocol, definition.settings, values);
   return {
     name: `${protocol}/${variant}`,
     request: requestOf({ kind: 'protocol', cluster: { ...base, variant, settings: read(settings) } }, firstSteps),

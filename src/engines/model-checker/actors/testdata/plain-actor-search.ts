@@ -1,27 +1,26 @@
 /**
- * A breadth-first search over a model of actors that is as plain as can be: whole states, printed as JSON, in a Map. It
- * is slow, and tests hold the explorer and `actorSystem` against it. It shares no code with them, and follows
- * `actor-model.ts` to the letter.
+ * A naive breadth-first search over an actor model that stores whole states as JSON in a Map. It is the test oracle for
+ * the explorer and `actorSystem`, so it shares no code with them and follows `actor-model.ts` literally.
  *
- * States outside the boundary are counted as generated, but neither kept, judged nor explored. An `eventually` property
- * breaks on a path that ends, by itself or at the boundary, before it was true; cycles are not looked for, so it
- * decides models whose states form no cycle.
+ * States outside the boundary count as generated, but are not stored, checked or explored. An `eventually` property is
+ * violated by a path that terminates or reaches the boundary before the property is true. Cycles are not detected, so
+ * that verdict is only valid for acyclic models.
  */
 import type { ActorIndex, ActorModel, ActorProperty, ActorStep, ActorView, NetworkKind } from '../actor-model.ts';
 
 export interface PlainSearch {
   readonly unique: number;
   readonly generated: number;
-  /** States on the longest of the shortest paths. */
+  /** Number of states on the longest shortest path. */
   readonly depth: number;
   readonly properties: readonly PlainVerdict[];
 }
 
 export interface PlainVerdict {
   readonly name: string;
-  /** Whether nothing speaks against it: for `sometimes`, whether it was reached. */
+  /** Whether no violation was found; for `sometimes`, whether the property was reached. */
   readonly holds: boolean;
-  /** States on the shortest path that decides: to a counterexample, or to an example for `sometimes`. */
+  /** Number of states on the shortest counterexample, or on the shortest example for `sometimes`. */
   readonly states?: number;
 }
 
@@ -34,11 +33,11 @@ interface Message {
 interface State {
   readonly states: readonly unknown[];
   readonly environment: unknown;
-  /** In order of sending on an ordered network, else by print. */
+  /** In send order on an ordered network, otherwise sorted by JSON. */
   readonly network: readonly Message[];
 }
 
-/** The state after a step, and whose step it was: undefined for a loss. */
+/** The state after a step, and the actor that took it (undefined for a message loss). */
 interface Successor {
   readonly state: State;
   readonly actor?: ActorIndex;
@@ -55,19 +54,19 @@ interface Visit {
 export function searchActorsPlainly<S, M, E, O, A>(typed: ActorModel<S, M, E, O, A>): PlainSearch {
   const model = typed as unknown as Model;
   const initial = initialState(model);
-  const seen = new Map<string, Visit>([[printOf(model, initial), { state: initial, states: 1 }]]);
+  const seen = new Map<string, Visit>([[stateKey(model, initial), { state: initial, states: 1 }]]);
   const decided = new Map<string, number>();
   let generated = 1;
   let depth = 1;
-  // A Map is visited in order of insertion, entries added on the way included: it is the queue too.
+  // Map iteration follows insertion order and includes new entries, so the map doubles as the queue.
   for (const { state, states } of seen.values()) {
     depth = states;
-    judgeState(model, state, states, decided);
+    checkState(model, state, states, decided);
     for (const next of successorsOf(model, state)) {
       generated += 1;
       if (!isWithin(model, next.state)) continue;
-      judgeStep(model, state, next, states + 1, decided);
-      const key = printOf(model, next.state);
+      checkStep(model, state, next, states + 1, decided);
+      const key = stateKey(model, next.state);
       if (!seen.has(key)) seen.set(key, { state: next.state, states: states + 1 });
     }
   }
@@ -75,7 +74,7 @@ export function searchActorsPlainly<S, M, E, O, A>(typed: ActorModel<S, M, E, O,
   return { unique: seen.size, generated, depth, properties };
 }
 
-function judgeState(model: Model, state: State, states: number, decided: Map<string, number>): void {
+function checkState(model: Model, state: State, states: number, decided: Map<string, number>): void {
   for (const property of model.properties) {
     if (decided.has(property.name)) continue;
     if (property.kind === 'always' && property.holds(viewOf(state)) !== undefined) decided.set(property.name, states);
@@ -83,7 +82,7 @@ function judgeState(model: Model, state: State, states: number, decided: Map<str
   }
 }
 
-function judgeStep(
+function checkStep(
   { properties }: Model,
   before: State,
   { state, actor }: Successor,
@@ -111,19 +110,19 @@ function verdictOf(
   return states === undefined ? { name, holds } : { name, holds, states };
 }
 
-/** States on the shortest path that ends without ever being in a state where `holds`. */
+/** Number of states on the shortest terminating path on which `holds` is never true. */
 function shortestEndWithout(
   model: Model,
   holds: (view: ActorView<unknown, unknown, unknown>) => boolean,
   initial: State,
 ): number | undefined {
   const seen = new Map<string, Visit>();
-  if (!holds(viewOf(initial))) seen.set(printOf(model, initial), { state: initial, states: 1 });
+  if (!holds(viewOf(initial))) seen.set(stateKey(model, initial), { state: initial, states: 1 });
   for (const { state, states } of seen.values()) {
     const next = successorsOf(model, state).filter((each) => isWithin(model, each.state));
     if (next.length === 0) return states;
     for (const { state: after } of next) {
-      const key = printOf(model, after);
+      const key = stateKey(model, after);
       if (!holds(viewOf(after)) && !seen.has(key)) seen.set(key, { state: after, states: states + 1 });
     }
   }
@@ -148,7 +147,7 @@ function successorsOf(model: Model, state: State): readonly Successor[] {
   return model.isLossy ? [...steps, ...deliverable.flatMap((message) => lossOf(model, state, message))] : steps;
 }
 
-/** Each distinct message once; on an ordered network the first of each link. */
+/** The distinct in-flight messages; on an ordered network, only the first message of each link. */
 function deliverableOf({ network }: Model, state: State): readonly Message[] {
   const sameLink = (a: Message, b: Message): boolean => a.from === b.from && a.to === b.to;
   return state.network.filter((message, at) =>
@@ -204,7 +203,7 @@ function withMessage(model: Model, network: readonly Message[], message: Message
   return inOrder(model.network, [...network, message]);
 }
 
-/** Equal networks must print alike. */
+/** Sorts messages so that equal networks serialize identically. */
 function inOrder(kind: NetworkKind, messages: readonly Message[]): readonly Message[] {
   const keyOf =
     kind === 'ordered' ? ({ from, to }: Message) => `${from} ${to}` : (message: Message) => JSON.stringify(message);
@@ -219,9 +218,9 @@ function withoutMessage(state: State, message: Message): State {
   return { ...state, network: state.network.toSpliced(at, 1) };
 }
 
-/** Two states that print alike are one. */
-function printOf(model: Model, { states, environment, network }: State): string {
-  return JSON.stringify([states.map((state) => model.textOf?.(state) ?? state), environment, network]);
+/** States with the same key are equal. */
+function stateKey(model: Model, { states, environment, network }: State): string {
+  return JSON.stringify([states.map((state) => model.serializeState?.(state) ?? state), environment, network]);
 }
 
 function isSame(a: Message, b: Message): boolean {

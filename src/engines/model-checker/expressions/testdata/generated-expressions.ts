@@ -1,6 +1,6 @@
 /**
- * Random expressions over the example state. Most are of the kind that is asked for, so that they have a value; some parts are of
- * another kind, so that failures are met too.
+ * Random expressions over the example state. Most are well typed, so that they have a value; some subexpressions have
+ * the wrong type, to exercise errors.
  */
 import fc from 'fast-check';
 import type { BinaryOperator, Binding, Expression, Quantifier } from '../expression.ts';
@@ -8,16 +8,16 @@ import type { BinaryOperator, Binding, Expression, Quantifier } from '../express
 type Kind = 'boolean' | 'number' | 'string' | 'list' | 'node';
 const at = 0;
 
-/** Of any shape, sense or none: for printing and reading. */
+/** Arbitrary expressions, not necessarily well typed, for round-trip tests. */
 export function anyExpressions(): fc.Arbitrary<Expression> {
   return expressions('boolean', [], 4);
 }
 
 export function expressions(kind: Kind, scope: readonly string[], depth: number): fc.Arbitrary<Expression> {
-  const right = depth <= 0 ? leaves(kind, scope) : fc.oneof(leaves(kind, scope), fc.nat(1_000).chain((drawn) => lazily(deeper(kind, scope, depth - 1), drawn)));
-  if (depth <= 0) return right;
+  const wellTyped = depth <= 0 ? leaves(kind, scope) : fc.oneof(leaves(kind, scope), fc.nat(1_000).chain((index) => lazily(compoundExpressions(kind, scope, depth - 1), index)));
+  if (depth <= 0) return wellTyped;
   const kinds: readonly Kind[] = ['boolean', 'number', 'string', 'list', 'node'];
-  return fc.oneof({ weight: 60, arbitrary: right }, { weight: 1, arbitrary: fc.constantFrom(...kinds).chain((wrong) => expressions(wrong, scope, depth - 1)) });
+  return fc.oneof({ weight: 60, arbitrary: wellTyped }, { weight: 1, arbitrary: fc.constantFrom(...kinds).chain((wrong) => expressions(wrong, scope, depth - 1)) });
 }
 
 function leaves(kind: Kind, scope: readonly string[]): fc.Arbitrary<Expression> {
@@ -41,17 +41,17 @@ function name(text: string): Expression {
   return { kind: 'name', at, name: text };
 }
 
-/** Built only when drawn: all of them together would be a forest. */
+/** Arbitraries are built lazily, because building all of them would take exponential space. */
 type Lazy = () => fc.Arbitrary<Expression>;
 
-function lazily(choices: readonly Lazy[], drawn: number): fc.Arbitrary<Expression> {
-  return choices[drawn % choices.length]!();
+function lazily(choices: readonly Lazy[], index: number): fc.Arbitrary<Expression> {
+  return choices[index % choices.length]!();
 }
 
-function deeper(kind: Kind, scope: readonly string[], depth: number): Lazy[] {
+function compoundExpressions(kind: Kind, scope: readonly string[], depth: number): Lazy[] {
   const of = (other: Kind, names: readonly string[] = scope): fc.Arbitrary<Expression> => expressions(other, names, depth);
-  const binary = (operators: readonly BinaryOperator[], operand: Kind, right: Kind = operand): fc.Arbitrary<Expression> =>
-    fc.tuple(fc.constantFrom(...operators), of(operand), of(right)).map(([operator, left, other]) => ({ kind: 'binary', at, operator, left, right: other }));
+  const binary = (operators: readonly BinaryOperator[], operand: Kind, wellTyped: Kind = operand): fc.Arbitrary<Expression> =>
+    fc.tuple(fc.constantFrom(...operators), of(operand), of(wellTyped)).map(([operator, left, other]) => ({ kind: 'binary', at, operator, left, right: other }));
   const call = (functions: readonly ('len' | 'last' | 'sum' | 'min' | 'max' | 'distinct' | 'keys' | 'values' | 'abs')[], operand: Kind): fc.Arbitrary<Expression> =>
     fc.tuple(fc.constantFrom(...functions), of(operand)).map(([called, item]) => ({ kind: 'call', at, function: called, arguments: [item] }));
   const quantified = (quantifiers: readonly Quantifier[], body: Kind): fc.Arbitrary<Expression> =>

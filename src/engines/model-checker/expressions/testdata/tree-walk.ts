@@ -1,13 +1,13 @@
 /**
- * A deliberately simple evaluator to compare with: walks the tree with a map of bound names, knows no slots, no budgets
- * and no static check, and throws on whatever has no value.
+ * A deliberately simple reference interpreter. It walks the AST with a map of bound names, has no slots, limits or
+ * static checks, and throws on any evaluation error.
  */
 import type { Binary, Expression, Quantified } from '../expression.ts';
 
-type Bound = Readonly<Record<string, unknown>>;
+type Bindings = Readonly<Record<string, unknown>>;
 type Json = Readonly<Record<string, unknown>>;
 
-export function walk(expression: Expression, bound: Bound): unknown {
+export function walk(expression: Expression, bound: Bindings): unknown {
   const value = (part: Expression): unknown => walk(part, bound);
   switch (expression.kind) {
     case 'literal':
@@ -26,8 +26,8 @@ export function walk(expression: Expression, bound: Bound): unknown {
       const list = value(expression.of);
       const index = value(expression.index);
       if (expression.isSafe && list === null) return null;
-      const isPlace = Array.isArray(list) ? typeof index === 'number' : typeof index === 'string';
-      if (!isPlace) throw new Error('no index');
+      const isValidKey = Array.isArray(list) ? typeof index === 'number' : typeof index === 'string';
+      if (!isValidKey) throw new Error('invalid index');
       const found = Array.isArray(list) ? (list as unknown[])[index as number] : asRecord(list)[index as string];
       return expression.isSafe ? (found ?? null) : present(found);
     }
@@ -67,7 +67,8 @@ function binary({ operator }: Binary, left: () => unknown, right: () => unknown)
     case '>': { const [a, b] = comparable(left(), right()); return a > b; }
     case '>=': { const [a, b] = comparable(left(), right()); return a >= b; }
     default: {
-      const [a, b] = [asNumber(left()), asNumber(right())];
+      const a = asNumber(left());
+      const b = asNumber(right());
       if (operator === '..') {
         if (!Number.isInteger(a) || !Number.isInteger(b)) throw new Error('range');
         const list: number[] = [];
@@ -97,23 +98,23 @@ function call(name: string, values: readonly unknown[]): unknown {
   }
 }
 
-function quantified({ quantifier, bindings, body }: Quantified, bound: Bound): unknown {
+function quantified({ quantifier, bindings, body }: Quantified, bound: Bindings): unknown {
   const names = bindings.flatMap(({ names: these, domain }) => these.map((name, index) => ({ name, domain, isFirst: index === 0 })));
-  const give = (values: Bound): unknown => walk(body, values);
-  /** In order, one combination after the other; `stop` ends it. */
-  const combinations = function* (at: number, values: Bound): Generator<Bound> {
+  const evaluateBody = (values: Bindings): unknown => walk(body, values);
+  /** Yields the combinations lazily, in order. */
+  const combinations = function* (at: number, values: Bindings): Generator<Bindings> {
     const next = names[at];
     if (next === undefined) return yield values;
     const outside = next.isFirst ? values : Object.fromEntries(Object.entries(values).filter(([key]) => key !== names[at - 1]!.name));
     for (const item of asList(walk(next.domain, outside))) yield* combinations(at + 1, { ...values, [next.name]: item });
   };
   switch (quantifier) {
-    case 'all': { for (const values of combinations(0, bound)) if (!asBoolean(give(values))) return false; return true; }
-    case 'some': { for (const values of combinations(0, bound)) if (asBoolean(give(values))) return true; return false; }
-    case 'count': return [...combinations(0, bound)].filter((values) => asBoolean(give(values))).length;
-    case 'filter': return [...combinations(0, bound)].filter((values) => asBoolean(give(values))).map((values) => values[names[0]!.name]);
-    case 'map': return [...combinations(0, bound)].map(give);
-    default: return call(quantifier, [[...combinations(0, bound)].map((values) => asNumber(give(values)))]);
+    case 'all': { for (const values of combinations(0, bound)) if (!asBoolean(evaluateBody(values))) return false; return true; }
+    case 'some': { for (const values of combinations(0, bound)) if (asBoolean(evaluateBody(values))) return true; return false; }
+    case 'count': return [...combinations(0, bound)].filter((values) => asBoolean(evaluateBody(values))).length;
+    case 'filter': return [...combinations(0, bound)].filter((values) => asBoolean(evaluateBody(values))).map((values) => values[names[0]!.name]);
+    case 'map': return [...combinations(0, bound)].map(evaluateBody);
+    default: return call(quantifier, [[...combinations(0, bound)].map((values) => asNumber(evaluateBody(values)))]);
   }
 }
 
@@ -125,13 +126,13 @@ function sorted(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(sorted);
   if (typeof value === 'number') return value + 0;
   if (typeof value !== 'object' || value === null) return value;
-  return Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)).map(([key, member]) => [key, sorted(member), '']);
+  return Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)).map(([key, field]) => [key, sorted(field), '']);
 }
 
 function comparable(a: unknown, b: unknown): [number, number] | [string, string] {
   if (typeof a === 'number' && typeof b === 'number') return [a, b];
   if (typeof a === 'string' && typeof b === 'string') return [a, b];
-  throw new Error('no order');
+  throw new Error('not comparable');
 }
 
 function present(value: unknown): unknown {
@@ -140,22 +141,22 @@ function present(value: unknown): unknown {
 }
 
 function asBoolean(value: unknown): boolean {
-  if (typeof value !== 'boolean') throw new Error('no boolean');
+  if (typeof value !== 'boolean') throw new Error('not a boolean');
   return value;
 }
 
 function asNumber(value: unknown): number {
-  if (typeof value !== 'number') throw new Error('no number');
+  if (typeof value !== 'number') throw new Error('not a number');
   return value;
 }
 
 function asList(value: unknown): readonly unknown[] {
-  if (!Array.isArray(value)) throw new Error('no list');
+  if (!Array.isArray(value)) throw new Error('not a list');
   return value;
 }
 
 function asRecord(value: unknown): Json {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) throw new Error('no record');
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) throw new Error('not a record');
   return value as Json;
 }
 

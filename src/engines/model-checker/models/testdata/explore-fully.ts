@@ -1,6 +1,6 @@
 /**
- * The real explorer, to the end of the space, with the findings that the plain search has: for tests on spaces too
- * large for that.
+ * Runs the real explorer and returns results in the format of the reference search, for state spaces too large for that
+ * search.
  */
 import { stepBudget } from '../../../../kernel/budget.ts';
 import { invariant } from '../../../../kernel/invariant.ts';
@@ -14,14 +14,14 @@ export function exploreFully(system: TransitionSystem): PlainFindings {
   return explore(system, true);
 }
 
-/** To the first property that is broken, if any is. */
+/** Stops at the first violation, if there is one. */
 export function exploreToViolation(system: TransitionSystem): PlainFindings {
   return explore(system, false);
 }
 
 function explore(system: TransitionSystem, goesOnAfterViolation: boolean): PlainFindings {
   const exploration = new Exploration(system, { ...STANDARD_EXPLORATION, goesOnAfterViolation });
-  invariant(exploration.run(stepBudget(GENERATED_MAX)), 'a test explores a small space');
+  invariant(exploration.run(stepBudget(GENERATED_MAX)), 'the state space must fit the test budget');
   const { unique, generated, depth } = exploration.measures;
   const violations = exploration.findings.map(({ property, actions }) => [property, actions.length - 1]);
   return {

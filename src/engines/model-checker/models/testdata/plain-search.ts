@@ -1,7 +1,6 @@
 /**
- * The simplest explorer there is, for tests to compare with: a breadth-first search in which a state is the JSON that
- * describes it. It knows nothing of words, hashes or codes of actions beyond what a system tells people. A description
- * that leaves out part of the state therefore shows as a count that is too low.
+ * A naive breadth-first search that serves as the test oracle. It identifies a state by its JSON description and
+ * ignores encodings, hashes and action codes, so an incomplete description shows up as a low state count.
  */
 import { invariant } from '../../../../kernel/invariant.ts';
 import { Successors } from '../../successors.ts';
@@ -10,15 +9,15 @@ import type { StateDescription, SystemProperty, TransitionSystem } from '../../t
 export interface PlainFindings {
   readonly unique: number;
   readonly generated: number;
-  /** States on the longest of the shortest paths; the initial state counts. */
+  /** Number of states on the longest shortest path, including the initial state. */
   readonly depth: number;
-  /** Of each `always` property that is broken, the steps of a shortest path that breaks it. */
+  /** The shortest counterexample length, in steps, of each violated `always` property. */
   readonly violations: Readonly<Record<string, number>>;
   readonly reached: ReadonlySet<string>;
 }
 
 export interface PlainOptions {
-  /** What stands for a state: two states with the same key are one. Standard is the description as it is. */
+  /** States with the same key are merged. Defaults to the full description. */
   readonly keyOf?: (state: StateDescription) => unknown;
   readonly stopsAtViolation?: boolean;
 }
@@ -33,26 +32,28 @@ export function searchPlainly(system: TransitionSystem, options: PlainOptions = 
   let level = rowsOf(system, undefined);
   while (level.length > 0 && !(stopsAtViolation && Object.keys(violations).length > 0)) {
     generated += level.length;
-    const news: Int32Array[] = [];
+    const newStates: Int32Array[] = [];
     for (const words of level) {
       if (system.isWithinBoundary?.(words, 0) === false) continue;
       system.canonicalise?.(words, 0);
       const key = JSON.stringify(keyOf(system.describeState(words, 0)));
       if (seen.has(key)) continue;
       seen.add(key);
-      news.push(words);
+      newStates.push(words);
       for (const property of system.properties) {
         if (property.kind === 'sometimes' && property.reached(words, 0)) reached.add(property.name);
-        if (isBroken(property, words)) violations[property.name] ??= depth;
+        if (isViolated(property, words)) violations[property.name] ??= depth;
       }
     }
-    if (news.length > 0) depth += 1;
-    level = news.flatMap((words) => rowsOf(system, words));
+    if (newStates.length > 0) depth += 1;
+    level = newStates.flatMap((words) => rowsOf(system, words));
   }
   return { unique: seen.size, generated, depth, violations, reached };
 }
 
-/** The state after actions that are told by their texts, from the first initial state of which `startsIn` is true. */
+/**
+ * The state after the steps with these descriptions, starting from the first initial state that satisfies `startsIn`.
+ */
 export function stateAfter(
   system: TransitionSystem,
   texts: readonly string[],
@@ -60,10 +61,10 @@ export function stateAfter(
 ): Int32Array {
   let words = rowsOf(system, undefined).find((row) => startsIn(system.describeState(row, 0)));
   for (const text of texts) {
-    invariant(words !== undefined, 'there is a state to act in');
+    invariant(words !== undefined, 'an initial state must match');
     words = successorBy(system, words, text);
   }
-  invariant(words !== undefined, 'there is such an initial state');
+  invariant(words !== undefined, 'an initial state must match');
   return words;
 }
 
@@ -71,13 +72,13 @@ function successorBy(system: TransitionSystem, words: Int32Array, text: string):
   const into = new Successors(system.width);
   system.expand(words, 0, into);
   const actions = [...into.actions.subarray(0, into.count)];
-  const told = actions.map((action) => system.describeAction(words, 0, action).text);
-  const row = told.indexOf(text);
-  invariant(row !== -1, `${text} is one of: ${told.join('; ')}`);
+  const enabled = actions.map((action) => system.describeAction(words, 0, action).text);
+  const row = enabled.indexOf(text);
+  invariant(row !== -1, `${text} must be one of: ${enabled.join('; ')}`);
   return into.words.slice(row * system.width, (row + 1) * system.width);
 }
 
-function isBroken(property: SystemProperty, words: Int32Array): boolean {
+function isViolated(property: SystemProperty, words: Int32Array): boolean {
   return property.kind === 'always' && !property.holds(words, 0);
 }
 

@@ -1,9 +1,9 @@
 /**
- * Whether what must come true does, on every fair path within the bounds: `eventually` and `leads to`.
+ * Checks the liveness properties `eventually` and `leads to` on every fair path within the bounds.
  *
- * A breach is a lasso: a stem to a state from which the awaited thing is not true, and a loop through such states that
- * a fair run can repeat forever; or a stem to a state where nothing can happen any more. Where there is no lasso, but
- * a path leaves the bounds while the thing is still awaited, nobody knows what comes true beyond: then it is unknown.
+ * A counterexample is a lasso: a stem, then a fair cycle of states in which the goal is false. A stem that ends in a
+ * deadlock also counts. If there is no lasso but some path leaves the bounds before reaching the goal, the result is
+ * unknown.
  */
 import type { Budget } from '../../../kernel/budget.ts';
 import type { Fairness } from '../check-request.ts';
@@ -15,16 +15,16 @@ import { buildStateGraph, type GraphLimits, type StateGraph } from './state-grap
 export type LivenessProperty = PropertyOf<'eventually'> | PropertyOf<'leads_to'>;
 
 export interface Lasso {
-  /** Actions from the initial state on; the first is the number of the initial state. */
+  /** The actions from the initial state. The first is the index of that state. */
   readonly stem: readonly number[];
-  /** Actions repeated forever; none where nothing can happen any more. */
+  /** The actions that repeat forever; empty if the stem ends in a deadlock. */
   readonly loop: readonly number[];
 }
 
 export type LivenessResult =
   | { readonly property: string; readonly status: 'holds' }
   | { readonly property: string; readonly status: 'violated'; readonly lasso: Lasso }
-  | { readonly property: string; readonly status: 'unknown'; readonly because: 'too_large' | 'leaves_bounds' };
+  | { readonly property: string; readonly status: 'unknown'; readonly reason: 'too_large' | 'leaves_bounds' };
 
 export function judgeLiveness(
   system: TransitionSystem,
@@ -36,35 +36,35 @@ export function judgeLiveness(
   const graph = properties.length === 0 ? undefined : buildStateGraph(system, limits, budget);
   return properties.map((property): LivenessResult => {
     const { name } = property;
-    if (graph === undefined) return { property: name, status: 'unknown', because: 'too_large' };
-    return { property: name, ...judgeOne(system, graph, property, fairness) };
+    if (graph === undefined) return { property: name, status: 'unknown', reason: 'too_large' };
+    return { property: name, ...checkProperty(system, graph, property, fairness) };
   });
 }
 
-type Judgement =
+type LivenessVerdict =
   | { readonly status: 'holds' }
   | { readonly status: 'violated'; readonly lasso: Lasso }
-  | { readonly status: 'unknown'; readonly because: 'leaves_bounds' };
+  | { readonly status: 'unknown'; readonly reason: 'leaves_bounds' };
 
-function judgeOne(
+function checkProperty(
   system: TransitionSystem,
   graph: StateGraph,
   property: LivenessProperty,
   fairness: Fairness,
-): Judgement {
-  const awaited = property.kind === 'eventually' ? property.holds : property.to;
-  const isOpen = statesWhere(graph, (words, at) => !awaited(words, at));
-  const starts = startsOf(graph, property, isOpen);
-  const isInside = (state: number): boolean => isOpen[state] === 1;
+): LivenessVerdict {
+  const goal = property.kind === 'eventually' ? property.holds : property.to;
+  const isPending = statesWhere(graph, (words, at) => !goal(words, at));
+  const starts = startsOf(graph, property, isPending);
+  const isInside = (state: number): boolean => isPending[state] === 1;
   const components = componentsOf(graph, starts, isInside);
   const traps = trapsIn(system, graph, components, fairness);
   if (traps.length > 0)
     return { status: 'violated', lasso: shortestLasso(system, graph, property, traps, isInside, fairness) };
   const leaves = components.some((component) => component.some((state) => leavesBounds(graph, state)));
-  return leaves ? { status: 'unknown', because: 'leaves_bounds' } : { status: 'holds' };
+  return leaves ? { status: 'unknown', reason: 'leaves_bounds' } : { status: 'holds' };
 }
 
-/** A set of states that a fair run never leaves; or one state where nothing can happen. */
+/** A set of states in which a fair run can stay forever, or a single deadlocked state. */
 type Trap = readonly number[];
 
 function trapsIn(
@@ -75,7 +75,7 @@ function trapsIn(
 ): readonly Trap[] {
   return components.flatMap((component): Trap[] => {
     const [only] = component;
-    if (component.length === 1 && only !== undefined && isEnd(graph, only)) return [component];
+    if (component.length === 1 && only !== undefined && isDeadlock(graph, only)) return [component];
     const fair = fairPartOf(system, graph, component, fairness);
     return fair === undefined ? [] : [fair];
   });
@@ -96,15 +96,17 @@ function shortestLasso(
       : startOf(graph, property, isInside);
   const stem = shortestStem(graph, isStart, isInside, (state) => trapOf.has(state));
   const end = stem.state;
-  if (isEnd(graph, end)) return { stem: stem.actions, loop: [] };
+  if (isDeadlock(graph, end)) return { stem: stem.actions, loop: [] };
   const trap = new Set(trapOf.get(end));
-  const demands = fairness === 'none' ? [] : demandsOf(system, graph, trap, fairness);
-  const loop = loopThrough(graph, (state) => trap.has(state), end, demands);
+  const obligations = fairness === 'none' ? [] : obligationsOf(system, graph, trap, fairness);
+  const loop = loopThrough(graph, (state) => trap.has(state), end, obligations);
   return { stem: stem.actions, loop: loop.map(({ edge }) => graph.action(edge)) };
 }
 
-/** Every class of actions that fairness speaks of must be taken or, for weak fairness, be disabled somewhere. */
-function demandsOf(
+/**
+ * The cycle must take every enabled fairness class or, under weak fairness, visit a state where the class is disabled.
+ */
+function obligationsOf(
   system: TransitionSystem,
   graph: StateGraph,
   trap: ReadonlySet<number>,
@@ -125,7 +127,7 @@ function demandsOf(
   );
 }
 
-/** Whether a state is one from which something is awaited. */
+/** Returns a predicate for the states in which the trigger is true and the goal is false. */
 function startOf(
   graph: StateGraph,
   property: PropertyOf<'leads_to'>,
@@ -134,21 +136,21 @@ function startOf(
   return (state) => isInside(state) && property.from(graph.states.chunkOf(state), graph.states.offsetOf(state));
 }
 
-function startsOf(graph: StateGraph, property: LivenessProperty, isOpen: Uint8Array): readonly number[] {
+function startsOf(graph: StateGraph, property: LivenessProperty, isPending: Uint8Array): readonly number[] {
   if (property.kind === 'eventually') return Array.from({ length: graph.initialStates }, (_, state) => state);
-  const isStart = startOf(graph, property, (state) => isOpen[state] === 1);
+  const isStart = startOf(graph, property, (state) => isPending[state] === 1);
   return Array.from({ length: graph.states.count }, (_, state) => state).filter(isStart);
 }
 
 function statesWhere(graph: StateGraph, isTrue: (words: Int32Array, at: number) => boolean): Uint8Array {
-  const found = new Uint8Array(graph.states.count);
-  for (let state = 0; state < found.length; state++)
-    if (isTrue(graph.states.chunkOf(state), graph.states.offsetOf(state))) found[state] = 1;
-  return found;
+  const flags = new Uint8Array(graph.states.count);
+  for (let state = 0; state < flags.length; state++)
+    if (isTrue(graph.states.chunkOf(state), graph.states.offsetOf(state))) flags[state] = 1;
+  return flags;
 }
 
-/** Nothing can happen any more, not even beyond the bounds. */
-function isEnd(graph: StateGraph, state: number): boolean {
+/** Whether no action is enabled, including actions that leave the bounds. */
+function isDeadlock(graph: StateGraph, state: number): boolean {
   return graph.firstEdge(state) === graph.firstEdge(state + 1);
 }
 
@@ -159,15 +161,12 @@ function leavesBounds(graph: StateGraph, state: number): boolean {
 }
 
 /**
- * The part of a component that can repeat forever under fairness.
+ * Returns a subset of the component whose states a fair run can visit infinitely often, or undefined if there is none.
  *
- * Weak fairness: no class of actions stays enabled forever without being taken. A component fails it if some class is
- * enabled in all its states and none of its actions stays inside; then so does every part of it. Strong fairness: no
- * class is enabled again and again without being taken. A class that is enabled somewhere inside and never stays inside
- * spoils just the states where it is enabled: without them the rest falls into smaller components, which are judged
- * anew (E. Emerson, C.-L. Lei, "Modalities for Model Checking", 1987).
- *
- * A set of states that a fair run can stay in forever, all of them again and again; undefined where there is none.
+ * Weak fairness: a component is unfair if some class is enabled in all its states and has no edge inside it; every
+ * subset is then unfair too. Strong fairness: a class that is enabled somewhere and has no edge inside the component
+ * rules out only the states where it is enabled. The remaining states split into smaller components, which are checked
+ * recursively (E. Emerson, C.-L. Lei, "Modalities for Model Checking", 1987).
  */
 function fairPartOf(
   system: TransitionSystem,
@@ -179,12 +178,12 @@ function fairPartOf(
   if (!hasInnerEdge(graph, component, members)) return undefined;
   if (fairness === 'none' || system.fairnessClass === undefined) return component;
   const classes = classesOf(system, graph, component, members);
-  const owed = [...classes.values()].filter(({ taken }) => !taken);
+  const untaken = [...classes.values()].filter(({ taken }) => !taken);
   if (fairness === 'weak')
-    return owed.some(({ enabledIn }) => enabledIn.size === component.length) ? undefined : component;
-  const [spoiling] = owed;
-  if (spoiling === undefined) return component;
-  const isInside = (state: number): boolean => members.has(state) && !spoiling.enabledIn.has(state);
+    return untaken.some(({ enabledIn }) => enabledIn.size === component.length) ? undefined : component;
+  const [starved] = untaken;
+  if (starved === undefined) return component;
+  const isInside = (state: number): boolean => members.has(state) && !starved.enabledIn.has(state);
   for (const part of componentsOf(graph, component.filter(isInside), isInside)) {
     const fair = fairPartOf(system, graph, part, fairness);
     if (fair !== undefined) return fair;
@@ -194,7 +193,7 @@ function fairPartOf(
 
 interface ActionClass {
   readonly enabledIn: Set<number>;
-  /** One of its actions stays inside the component. */
+  /** Whether the class has an edge inside the component. */
   taken: boolean;
 }
 
@@ -211,10 +210,10 @@ function classesOf(
     for (let edge = graph.firstEdge(state); edge < graph.firstEdge(state + 1); edge++) {
       const number = system.fairnessClass?.(words, at, graph.action(edge)) ?? -1;
       if (number < 0) continue;
-      const known = classes.get(number) ?? { enabledIn: new Set(), taken: false };
-      known.enabledIn.add(state);
-      known.taken ||= members.has(graph.target(edge));
-      classes.set(number, known);
+      const actionClass = classes.get(number) ?? { enabledIn: new Set(), taken: false };
+      actionClass.enabledIn.add(state);
+      actionClass.taken ||= members.has(graph.target(edge));
+      classes.set(number, actionClass);
     }
   }
   return classes;

@@ -3,16 +3,16 @@ import { describe, expect, test } from 'vitest';
 import { stepBudget } from '../../../kernel/budget.ts';
 import type { Fairness } from '../check-request.ts';
 import type { TransitionSystem } from '../transition-system.ts';
-import { judgeLiveness, type LivenessProperty, type LivenessResult } from './judge-liveness.ts';
+import { judgeLiveness, type LivenessProperty, type LivenessResult } from './check-liveness.ts';
 
 interface Edge {
   readonly from: number;
   readonly to: number;
-  /** Class for fairness; -1 owes nothing. */
+  /** The fairness class, or -1 for no fairness condition. */
   readonly by: number;
 }
 
-/** A graph as a transition system: state 0 is the initial one, the code of an action is its place among the edges. */
+/** A graph as a transition system. State 0 is initial, and an action's code is the index of its edge. */
 function graphSystem(edges: readonly Edge[]): TransitionSystem {
   return {
     width: 1,
@@ -44,36 +44,36 @@ function eventually(...states: number[]): LivenessProperty {
   return { kind: 'eventually', name: 'p', statement: 'p', holds: isIn(...states) };
 }
 
-function judge(edges: readonly Edge[], property: LivenessProperty, fairness: Fairness): LivenessResult {
+function check(edges: readonly Edge[], property: LivenessProperty, fairness: Fairness): LivenessResult {
   return judgeLiveness(graphSystem(edges), [property], fairness, LIMITS, stepBudget(1e6))[0] as LivenessResult;
 }
 
 const edge = (from: number, to: number, by = 0): Edge => ({ from, to, by });
 
 describe('eventually', () => {
-  test('a state in which nothing can happen is a breach', () => {
-    const result = judge([edge(0, 1), edge(0, 2)], eventually(2), 'strong');
+  test('a deadlock is a violation', () => {
+    const result = check([edge(0, 1), edge(0, 2)], eventually(2), 'strong');
     expect(result).toMatchObject({ status: 'violated', lasso: { stem: [0, 0], loop: [] } });
   });
 
-  test('a loop is a breach without fairness, and none under weak fairness where the way out stays open', () => {
+  test('a self-loop is a violation without fairness, but not under weak fairness if the exit stays enabled', () => {
     const edges = [edge(0, 0, 0), edge(0, 1, 1)];
-    expect(judge(edges, eventually(1), 'none')).toMatchObject({ status: 'violated', lasso: { stem: [0], loop: [0] } });
-    expect(judge(edges, eventually(1), 'weak').status).toBe('holds');
+    expect(check(edges, eventually(1), 'none')).toMatchObject({ status: 'violated', lasso: { stem: [0], loop: [0] } });
+    expect(check(edges, eventually(1), 'weak').status).toBe('holds');
   });
 
-  test('weak fairness does not take a way out that opens and closes, strong fairness does', () => {
+  test('an intermittently enabled exit must be taken under strong fairness, but not under weak fairness', () => {
     const edges = [edge(0, 1, 0), edge(1, 0, 0), edge(1, 2, 1)];
-    expect(judge(edges, eventually(2), 'weak')).toMatchObject({ status: 'violated', lasso: { loop: [0, 1] } });
-    expect(judge(edges, eventually(2), 'strong').status).toBe('holds');
+    expect(check(edges, eventually(2), 'weak')).toMatchObject({ status: 'violated', lasso: { loop: [0, 1] } });
+    expect(check(edges, eventually(2), 'strong').status).toBe('holds');
   });
 
-  test('what fairness does not speak of need not happen', () => {
-    expect(judge([edge(0, 0, 0), edge(0, 1, -1)], eventually(1), 'strong').status).toBe('violated');
+  test('an action without a fairness condition need not be taken', () => {
+    expect(check([edge(0, 0, 0), edge(0, 1, -1)], eventually(1), 'strong').status).toBe('violated');
   });
 
-  test('what was true at the beginning has come true', () => {
-    expect(judge([edge(0, 1), edge(1, 1)], eventually(0), 'none').status).toBe('holds');
+  test('holds if the condition is true in the initial state', () => {
+    expect(check([edge(0, 1), edge(1, 1)], eventually(0), 'none').status).toBe('holds');
   });
 });
 
@@ -82,21 +82,21 @@ describe('bounds', () => {
     ...graphSystem(edges),
     isWithinBoundary: (words, at) => (words[at] as number) <= limit,
   });
-  const judgeWithin = (edges: readonly Edge[], limit: number, fairness: Fairness): LivenessResult =>
+  const checkWithin = (edges: readonly Edge[], limit: number, fairness: Fairness): LivenessResult =>
     judgeLiveness(within(edges, limit), [eventually(9)], fairness, LIMITS, stepBudget(1e6))[0] as LivenessResult;
 
-  test('what may come true beyond them is unknown, not true', () => {
-    expect(judgeWithin([edge(0, 1), edge(1, 9)], 1, 'weak')).toMatchObject({
+  test('reports unknown if the goal may be reached outside the bounds', () => {
+    expect(checkWithin([edge(0, 1), edge(1, 9)], 1, 'weak')).toMatchObject({
       status: 'unknown',
       because: 'leaves_bounds',
     });
-    expect(judgeWithin([edge(0, 1), edge(1, 9)], 9, 'weak').status).toBe('holds');
+    expect(checkWithin([edge(0, 1), edge(1, 9)], 9, 'weak').status).toBe('holds');
   });
 
-  test('a loop is no fair one where fairness would have left it by a way out of the bounds', () => {
+  test('a loop is unfair if fairness forces an exit that leaves the bounds', () => {
     const edges = [edge(0, 0, 0), edge(0, 5, 1)];
-    expect(judgeWithin(edges, 1, 'weak')).toMatchObject({ status: 'unknown', because: 'leaves_bounds' });
-    expect(judgeWithin(edges, 1, 'none').status).toBe('violated');
+    expect(checkWithin(edges, 1, 'weak')).toMatchObject({ status: 'unknown', because: 'leaves_bounds' });
+    expect(checkWithin(edges, 1, 'none').status).toBe('violated');
   });
 });
 
@@ -109,20 +109,17 @@ describe('leads to', () => {
     to: isIn(to),
   });
 
-  test('it is awaited only after its cause', () => {
+  test('requires the response only after the trigger', () => {
     const edges = [edge(0, 0), edge(0, 1, 1), edge(1, 2, 1), edge(2, 2, 1)];
-    expect(judge(edges, leadsTo(1, 2), 'weak').status).toBe('holds');
-    expect(judge([...edges, edge(1, 1, -1)], leadsTo(1, 2), 'none')).toMatchObject({
+    expect(check(edges, leadsTo(1, 2), 'weak').status).toBe('holds');
+    expect(check([...edges, edge(1, 1, -1)], leadsTo(1, 2), 'none')).toMatchObject({
       status: 'violated',
       lasso: { stem: [0, 1], loop: [4] },
     });
   });
 });
 
-/**
- * A lasso is one: its stem leads from state 0, its loop back to where it began, and all of it but the stem of a `leads
- * to` awaits.
- */
+/** Follows `actions` from a state, asserting that each edge starts where the previous edge ended. */
 function walkAlong(edges: readonly Edge[], actions: readonly number[], from: number): readonly number[] {
   const states = [from];
   for (const action of actions) {
@@ -134,10 +131,10 @@ function walkAlong(edges: readonly Edge[], actions: readonly number[], from: num
 }
 
 /**
- * By definition: some set of states outside the goal, strongly connected by paths, from 0 on without the goal, is fair.
- * Tries all sets.
+ * A brute-force oracle: tries every set of states for a fair, strongly connected set that is reachable from state 0
+ * without visiting the goal.
  */
-function breaksByDefinition(edges: readonly Edge[], goal: number, fairness: Fairness, count: number): boolean {
+function isViolatedByDefinition(edges: readonly Edge[], goal: number, fairness: Fairness, count: number): boolean {
   const open = Array.from({ length: count }, (_, state) => state).filter((state) => state !== goal);
   const inside = edges.filter(({ from, to }) => from !== goal && to !== goal);
   const reached = reach(inside, 0);
@@ -162,26 +159,26 @@ function isFair(edges: readonly Edge[], within: readonly Edge[], set: readonly n
   const classes = new Set(edges.map(({ by }) => by).filter((by) => by >= 0));
   return [...classes].every((by) => {
     const enabled = set.filter((state) => edges.some((each) => each.from === state && each.by === by));
-    const owes = fairness === 'weak' ? enabled.length === set.length : enabled.length > 0;
-    return !owes || within.some((each) => each.by === by);
+    const isRequired = fairness === 'weak' ? enabled.length === set.length : enabled.length > 0;
+    return !isRequired || within.some((each) => each.by === by);
   });
 }
 
 function reach(edges: readonly Edge[], start: number): Set<number> {
-  const found = new Set([start]);
-  for (const state of found) for (const { from, to } of edges) if (from === state) found.add(to);
-  return found;
+  const reachable = new Set([start]);
+  for (const state of reachable) for (const { from, to } of edges) if (from === state) reachable.add(to);
+  return reachable;
 }
 
-test('agrees with the definition on small graphs, and every lasso is one', () => {
+test('agrees with the brute-force oracle on small graphs and reports valid lassos', () => {
   const count = 5;
   const state = fc.integer({ min: 0, max: count - 1 });
   const edges = fc.array(fc.record({ from: state, to: state, by: fc.integer({ min: -1, max: 2 }) }), { maxLength: 9 });
   const fairness = fc.constantFrom<Fairness>('none', 'weak', 'strong');
   fc.assert(
     fc.property(edges, state, fairness, (graph, goal, fair) => {
-      const result = judge(graph, eventually(goal), fair);
-      expect(result.status).toBe(breaksByDefinition(graph, goal, fair, count) ? 'violated' : 'holds');
+      const result = check(graph, eventually(goal), fair);
+      expect(result.status).toBe(isViolatedByDefinition(graph, goal, fair, count) ? 'violated' : 'holds');
       if (result.status !== 'violated') return;
       const stem = walkAlong(graph, result.lasso.stem.slice(1), 0);
       const loop = walkAlong(graph, result.lasso.loop, stem.at(-1) as number);

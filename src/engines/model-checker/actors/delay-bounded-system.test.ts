@@ -8,9 +8,9 @@ import { successorsOf } from '../explore/path.ts';
 import { prepareSubject } from '../subject.ts';
 import type { TransitionSystem } from '../transition-system.ts';
 
-const ELECTION = 'the timer election of n1 fires';
+const ELECTION = 'election timer fires on n1';
 
-/** Two nodes of Raft and a write: some ten thousand states in every order. */
+/** Two Raft nodes and one write: about ten thousand states over all interleavings. */
 function systemOf(lateStepsMax: number | undefined, firstSteps: readonly string[] = []): TransitionSystem {
   const cluster: ClusterRequest = {
     protocol: 'raft',
@@ -32,20 +32,20 @@ function systemOf(lateStepsMax: number | undefined, firstSteps: readonly string[
   return prepareSubject(request).system;
 }
 
-/** All that nodes and clients come to, by a search of a few lines. */
+/** All reachable combinations of node and client states, found by a minimal breadth-first search. */
 function reachedIn(system: TransitionSystem, from?: Int32Array): ReadonlySet<string> {
   const rows = new Set<string>();
-  const looks = new Set<string>();
+  const views = new Set<string>();
   let level = from === undefined ? rowsAfter(system, undefined) : [from];
   while (level.length > 0) {
     const fresh = level.filter((row) => rows.size < rows.add(row.join()).size);
     for (const row of fresh) {
       const { nodes, environment } = system.describeState(row, 0);
-      looks.add(JSON.stringify([nodes, environment]));
+      views.add(JSON.stringify([nodes, environment]));
     }
     level = fresh.flatMap((row) => rowsAfter(system, row));
   }
-  return looks;
+  return views;
 }
 
 function rowsAfter(system: TransitionSystem, row: Int32Array | undefined): Int32Array[] {
@@ -55,39 +55,39 @@ function rowsAfter(system: TransitionSystem, row: Int32Array | undefined): Int32
   );
 }
 
-describe('prompt messages', () => {
-  const whole = reachedIn(systemOf(undefined));
+describe('delay bounding', () => {
+  const unbounded = reachedIn(systemOf(undefined));
   const byLimit = [0, 1, 2, 30].map((limit) => reachedIn(systemOf(limit)));
 
-  test('lead to nothing that the whole system does not come to', () => {
-    for (const reached of byLimit) expect([...reached].filter((look) => !whole.has(look))).toEqual([]);
+  test('reaches only states of the unbounded system', () => {
+    for (const reached of byLimit) expect([...reached].filter((view) => !unbounded.has(view))).toEqual([]);
   });
 
-  test('lead to more with each step whose messages may be late, and to everything when all may', () => {
+  test('reaches more states as the bound grows, and all states with a large bound', () => {
     const sizes = byLimit.map(({ size }) => size);
     expect(sizes).toEqual(sizes.toSorted((a, b) => a - b));
-    expect(sizes[0]).toBeLessThan(whole.size / 2);
-    expect(sizes.at(-1)).toBe(whole.size);
+    expect(sizes[0]).toBeLessThan(unbounded.size / 2);
+    expect(sizes.at(-1)).toBe(unbounded.size);
   });
 });
 
 describe('first steps', () => {
-  test('leave what can be reached behind them', () => {
+  test('restrict the search to the states reachable after them', () => {
     const free = systemOf(undefined);
     const [start] = rowsAfter(free, undefined);
     const { actions, words, width, count } = successorsOf(free, start);
     const texts = Array.from(actions.subarray(0, count), (action) => free.describeAction(start!, 0, action).text);
     const index = texts.indexOf(ELECTION);
-    const behind = reachedIn(free, words.slice(index * width, (index + 1) * width));
+    const downstream = reachedIn(free, words.slice(index * width, (index + 1) * width));
     const all = reachedIn(systemOf(undefined, [ELECTION]));
-    const before = [...all].filter((look) => !behind.has(look));
+    const before = [...all].filter((view) => !downstream.has(view));
     expect(before).toHaveLength(1);
-    expect(all.size).toBe(behind.size + 1);
+    expect(all.size).toBe(downstream.size + 1);
   });
 
-  test('need not name what arrives promptly', () => {
-    const asked = 'client 0 asks n1: {"kind":"write","key":0,"value":1}';
-    expect(reachedIn(systemOf(0, [ELECTION, asked])).size).toBeGreaterThan(5);
+  test('may omit immediate deliveries', () => {
+    const requestStep = 'client 0 sends a request to n1: {"kind":"write","key":0,"value":1}';
+    expect(reachedIn(systemOf(0, [ELECTION, requestStep])).size).toBeGreaterThan(5);
     expect(attempt(() => systemOf(undefined, [ELECTION, 'n1 receives AppendEntries']))).toMatchObject({
       ok: false,
       failure: { code: 'input/invalid', path: 'first_steps[1]' },

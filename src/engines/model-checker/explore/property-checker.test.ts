@@ -4,7 +4,7 @@ import type { SystemProperty, TransitionSystem } from '../transition-system.ts';
 import { Exploration, STANDARD_EXPLORATION } from './exploration.ts';
 import { IterativeDeepening } from './iterative-deepening.ts';
 
-/** One step from 0 to 1. The state 1 is settled. */
+/** One step from 0 to 1. State 1 is reported as already checked. */
 function systemWith(properties: readonly SystemProperty[]): TransitionSystem {
   return {
     width: 1,
@@ -19,10 +19,10 @@ function systemWith(properties: readonly SystemProperty[]): TransitionSystem {
 
 const named = (name: string, looksAtEverything: boolean) => ({ name, statement: name, looksAtEverything });
 
-test('in a settled state, only the properties that look at everything are evaluated', () => {
-  const properties = [true, false].flatMap((looks): SystemProperty[] => [
-    { ...named(`always ${looks}`, looks), kind: 'always', holds: (words, at) => words[at] === 0 },
-    { ...named(`sometimes ${looks}`, looks), kind: 'sometimes', reached: (words, at) => words[at] === 1 },
+test('evaluates only the full-state properties in an already checked state', () => {
+  const properties = [true, false].flatMap((readsAll): SystemProperty[] => [
+    { ...named(`always ${readsAll}`, readsAll), kind: 'always', holds: (words, at) => words[at] === 0 },
+    { ...named(`sometimes ${readsAll}`, readsAll), kind: 'sometimes', reached: (words, at) => words[at] === 1 },
   ]);
   const search = new Exploration(systemWith(properties), { ...STANDARD_EXPLORATION, goesOnAfterViolation: true });
   search.run(stepBudget(100));
@@ -32,7 +32,7 @@ test('in a settled state, only the properties that look at everything are evalua
   ]);
 });
 
-test('only searches by increasing depth claim a shortest path', () => {
+test('only breadth-first search and iterative deepening report a shortest path', () => {
   const system = systemWith([{ ...named('zero', true), kind: 'always', holds: (words, at) => words[at] === 0 }]);
   const searches = [
     new Exploration(system),
