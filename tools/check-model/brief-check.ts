@@ -1,7 +1,7 @@
 /**
- * The brief form of a check: what became of each property, how much was explored within which bounds, and the path to
- * the first breach. What each step changes, the diagram and the token that replays the path are long, and in the
- * concise answer.
+ * The brief result of a check: each property's status, the state count and bounds, and a summary of the first
+ * counterexample. Per-step changes, the diagram and the replay token are long, so they appear only in the concise
+ * result.
  */
 import type { BriefAnswer } from '../../src/kernel/brief-answer.ts';
 import type { ModelCheckAnswer } from './schema.ts';
@@ -9,23 +9,23 @@ import type { ModelCheckAnswer } from './schema.ts';
 type Counterexample = NonNullable<ModelCheckAnswer['counterexample']>;
 type Sweep = NonNullable<ModelCheckAnswer['sweep']>;
 
-export function briefCheck(answer: ModelCheckAnswer): BriefAnswer<ModelCheckAnswer> {
-  const { states, properties, counterexample, reductions = [], assumptions = [] } = answer;
+export function briefCheck(result: ModelCheckAnswer): BriefAnswer<ModelCheckAnswer> {
+  const { states, properties, counterexample, reductions = [], assumptions = [] } = result;
   return {
-    names: answer.names,
+    names: result.names,
     properties: properties?.map(({ name, status }) => ({ name, status })),
     counterexample: counterexample && briefCounterexample(counterexample),
     states: states && { unique: states.unique, depth: states.depth },
-    exhaustive: answer.exhaustive,
-    stopped_by: answer.stopped_by,
-    // A path to a breach is one whatever the bounds.
-    bounds: counterexample === undefined ? answer.bounds : undefined,
-    sweep: answer.sweep && briefSweep(answer.sweep),
-    checkpoint: answer.checkpoint,
-    page_html: answer.page_html,
+    exhaustive: result.exhaustive,
+    stopped_by: result.stopped_by,
+    // A counterexample is valid regardless of the bounds.
+    bounds: counterexample === undefined ? result.bounds : undefined,
+    sweep: result.sweep && briefSweep(result.sweep),
+    checkpoint: result.checkpoint,
+    page_html: result.page_html,
     assumptions: assumptions.filter((text) => !reductions.includes(text)),
     references: [],
-    next_steps: answer.exhaustive === false && counterexample === undefined ? answer.next_steps : [],
+    next_steps: result.exhaustive === false && counterexample === undefined ? result.next_steps : [],
   };
 }
 

@@ -1,12 +1,12 @@
 /**
- * Checkpoints of other versions. `testdata/checkpoints-0.1.0.json` holds two that version 0.1.0 wrote, in base64, each
- * with the call that gave it and what 0.1.0 came to when it went on from there.
+ * Checkpoint compatibility. `testdata/checkpoints-0.1.0.json` holds two base64 checkpoints written by version 0.1.0,
+ * each with its call and the result that 0.1.0 reached after resuming.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { stepBudget } from '../../src/kernel/budget.ts';
 import { createMemoryCheckpointStore } from '../../src/runtime/runs/checkpoint-store.ts';
-import { answerCheck } from './handler.ts';
+import { handleCheckModel } from './handler.ts';
 import { type ModelCheckReport, modelCheckRequestSchema } from './schema.ts';
 
 interface StoredCheckpoint {
@@ -22,47 +22,47 @@ const STORED = JSON.parse(
 const checkpoints = createMemoryCheckpointStore();
 
 function check(input: object): Promise<ModelCheckReport> {
-  return answerCheck(
+  return handleCheckModel(
     modelCheckRequestSchema.parse(input),
     {
       budget: stepBudget(1e9),
       progress: () => {},
       elapsedMs: () => 0,
       checkpoints,
-      inParts: () => Promise.reject(new Error('one part only')),
+      inParts: () => Promise.reject(new Error('sweeps are not used in this test')),
     },
     (value) => modelCheckRequestSchema.safeParse(value).data,
   );
 }
 
-/** The checkpoint with another text of the same length in its header. */
-async function changed({ bytes }: StoredCheckpoint, before: string, after: string): Promise<string> {
+/** Stores the checkpoint with a same-length substitution in its header. */
+async function storePatched({ bytes }: StoredCheckpoint, before: string, after: string): Promise<string> {
   const text = Buffer.from(bytes, 'base64').toString('latin1');
   expect(text).toContain(before);
   return checkpoints.save(Buffer.from(text.replace(before, after), 'latin1'));
 }
 
-const STARTED_AGAIN = /stored states differently: the exploration started again/;
+const RESTARTED = /different state encoding, so the exploration started again/;
 
-describe('a checkpoint of 0.1.0', () => {
-  test.each(STORED)('is gone on with: $call', async ({ bytes, continued }) => {
+describe('a 0.1.0 checkpoint', () => {
+  test.each(STORED)('can be resumed: $call', async ({ bytes, continued }) => {
     const id = await checkpoints.save(Buffer.from(bytes, 'base64'));
     const report = await check({ continue: id, max_states: 200_000 });
     expect(report).toMatchObject(continued);
-    expect(report.next_steps.join()).not.toMatch(STARTED_AGAIN);
+    expect(report.next_steps.join()).not.toMatch(RESTARTED);
   });
 
-  test('begins anew, and says so, where states have got another form', async () => {
-    // Five resource managers take other words than the four whose states are stored.
-    const id = await changed(STORED[0]!, '"rms":4', '"rms":5');
+  test('restarts with a note if the state encoding has changed', async () => {
+    // The stored states have four resource managers, so they do not match a model with five.
+    const id = await storePatched(STORED[0]!, '"rms":4', '"rms":5');
     const report = await check({ continue: id, max_states: 200_000 });
     expect(report).toMatchObject({ verdict: 'holds', states: { unique: 8832 } });
-    expect(report.next_steps[0]).toMatch(STARTED_AGAIN);
+    expect(report.next_steps[0]).toMatch(RESTARTED);
   });
 });
 
-test('a checkpoint of a newer format is refused', async () => {
-  const id = await changed(STORED[0]!, '"check 1"', '"check 2"');
+test('rejects a checkpoint with a newer format', async () => {
+  const id = await storePatched(STORED[0]!, '"check 1"', '"check 2"');
   await expect(check({ continue: id })).rejects.toMatchObject({
     failure: {
       code: 'model/foreign_checkpoint',

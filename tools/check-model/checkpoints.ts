@@ -1,6 +1,6 @@
 /**
- * Checkpoints of long searches: a header with the call that began it, then how far it is. The tools that search share
- * how they are kept, found again and refused.
+ * Checkpoints of long searches: a header with the original call, followed by the search state. Saving, loading and
+ * validation are shared by all tools that search.
  */
 
 import { ByteReader, ByteWriter } from '../../src/engines/model-checker/explore/saved-bytes.ts';
@@ -10,19 +10,19 @@ import { isNewer, newerFormat } from '../../src/kernel/newer-format.ts';
 
 export interface Saved {
   readonly checkpoint?: string;
-  /** Why there is none, where one would be expected. */
+  /** The reason why an expected checkpoint is missing. */
   readonly note?: string;
 }
 
-/** What the checkpoints of a tool begin with, e.g. "check 1". */
+/** Identifies a tool's checkpoints by their prefix, e.g. "check 1". */
 export interface CheckpointKind {
   readonly tool: string;
   readonly name: string;
-  /** Changes when what is written changes. */
+  /** Increment when the encoding changes. */
   readonly format: number;
 }
 
-/** `header` is plain data; `save` writes what follows it. */
+/** `header` is plain data; `save` writes the search state after it. */
 export async function storeCheckpoint(
   store: CheckpointStore,
   { name, format }: CheckpointKind,
@@ -44,48 +44,48 @@ export async function storeCheckpoint(
   }
 }
 
-/** The header as it was given, and the bytes after it. */
+/** Returns the stored header, and a reader positioned after it. */
 export async function loadCheckpoint(
   store: CheckpointStore,
   { tool, name, format }: CheckpointKind,
   id: string,
 ): Promise<{ readonly header: unknown; readonly from: ByteReader }> {
   const from = new ByteReader((await store.load(id)) ?? failUnknown(id));
-  const whole = from.json();
-  const [title, header]: readonly unknown[] = Array.isArray(whole) ? whole : [];
-  const found = String(title).startsWith(`${name} `) ? Number(String(title).slice(name.length + 1)) : undefined;
-  if (isNewer(found, format)) {
-    fail('model/foreign_checkpoint', newerFormat('the checkpoint', 'continue', found, format));
+  const prefix = from.json();
+  const [title, header]: readonly unknown[] = Array.isArray(prefix) ? prefix : [];
+  const storedFormat = String(title).startsWith(`${name} `) ? Number(String(title).slice(name.length + 1)) : undefined;
+  if (isNewer(storedFormat, format)) {
+    fail('model/foreign_checkpoint', newerFormat('the checkpoint', 'continue', storedFormat, format));
   }
-  if (found === format) return { header, from };
+  if (storedFormat === format) return { header, from };
   return fail('model/foreign_checkpoint', {
-    message: `the checkpoint is not one of ${tool}, or of another version`,
+    message: `the checkpoint belongs to a tool other than ${tool}, or to another version`,
     path: 'continue',
     received: renderReceived(id),
-    expected: `the checkpoint of a recent answer of ${tool}`,
-    nextStep: 'Continue with the tool that gave it, or start again.',
+    expected: `the checkpoint from a recent ${tool} result`,
+    nextStep: 'Continue with the tool that created the checkpoint, or start over.',
   });
 }
 
-/** A check from where the checkpoint is, unless another version wrote it that stores states differently. */
+/** Resumes a check from a checkpoint, or restarts it if the checkpoint uses an incompatible state encoding. */
 export function restored<Check>(
-  begin: (from?: ByteReader) => Check,
+  create: (from?: ByteReader) => Check,
   from: ByteReader | undefined,
-  what: 'check' | 'exploration',
+  noun: 'check' | 'exploration',
 ): { readonly check: Check; readonly note?: string } {
-  const begun = attempt(() => begin(from));
-  if (begun.ok) return { check: begun.value };
-  if (begun.failure.code !== 'model/foreign_checkpoint') throw new FailureError(begun.failure);
-  const reason = 'The checkpoint was made by another version, which stored states differently';
-  return { check: begin(), note: `${reason}: the ${what} started again.` };
+  const resumed = attempt(() => create(from));
+  if (resumed.ok) return { check: resumed.value };
+  if (resumed.failure.code !== 'model/foreign_checkpoint') throw new FailureError(resumed.failure);
+  const reason = 'The checkpoint comes from a version with a different state encoding';
+  return { check: create(), note: `${reason}, so the ${noun} started again.` };
 }
 
 function failUnknown(id: string): never {
   return fail('model/unknown_checkpoint', {
-    message: 'no checkpoint with that id: it never existed, has expired, or is damaged',
+    message: 'no checkpoint with that id: it never existed, has expired, or is corrupted',
     path: 'continue',
     received: renderReceived(id),
-    expected: 'the checkpoint of a recent answer',
-    nextStep: 'Start again: repeat the call that gave the checkpoint.',
+    expected: 'the checkpoint from a recent result',
+    nextStep: 'Start over: repeat the call that returned the checkpoint.',
   });
 }

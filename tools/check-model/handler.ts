@@ -1,7 +1,4 @@
-/**
- * Answers `check_model`: a check from its beginning, one that goes on from a checkpoint, or several configurations side
- * by side.
- */
+/** Handles `check_model`: starts a new check, resumes one from a checkpoint, or runs a sweep of configurations. */
 
 import { Check } from '../../src/engines/model-checker/check.ts';
 import type { Measures } from '../../src/engines/model-checker/explore/explorer.ts';
@@ -13,14 +10,14 @@ import { fail, renderReceived } from '../../src/kernel/failure.ts';
 import { withNotes } from '../../src/kernel/verdict.ts';
 import { renderStepsPage } from '../../src/render/diagrams/steps-page.ts';
 import { type CheckpointKind, loadCheckpoint, restored, type Saved, storeCheckpoint } from './checkpoints.ts';
-import { drawnSteps } from './drawn-steps.ts';
+import { counterexampleLanes } from './counterexample-lanes.ts';
 import { reportOf } from './report.ts';
-import { checkRequestFrom, withFirstBounds } from './request.ts';
+import { checkRequestFrom, withQuickBounds } from './request.ts';
 import type { ModelCheckReport, ModelCheckToolRequest } from './schema.ts';
 import { reportOnSweep } from './sweep.ts';
 import { withVariantDefaults } from './variant-defaults.ts';
 
-/** Of the time limit; storing what was explored takes a seventh of the time that it took to find. */
+/** The share of the time limit spent exploring. Saving a checkpoint takes about a seventh of the exploration time. */
 const EXPLORING_SHARE = 0.9;
 
 export interface CheckContext {
@@ -32,20 +29,21 @@ export interface CheckContext {
   readonly showPage?: ((html: string) => void) | undefined;
 }
 
-export async function answerCheck(
+export async function handleCheckModel(
   input: ModelCheckToolRequest,
   context: CheckContext,
   readRequest: ReadRequest,
 ): Promise<ModelCheckReport> {
-  if (input.continue !== undefined) return goOn(await continueCheck(input, context.checkpoints, readRequest), context);
+  if (input.continue !== undefined)
+    return runCheck(await continueCheck(input, context.checkpoints, readRequest), context);
   if (input.sweep !== undefined && input.sweep.length > 0) return reportOnSweep(input, context);
   // The checkpoint stores the completed input, so that it resumes within the same bounds if the defaults change.
-  const completed = withVariantDefaults(withFirstBounds(input));
+  const completed = withVariantDefaults(withQuickBounds(input));
   const check = new Check(checkRequestFrom(completed.input));
-  return withNotes(await goOn({ check, input: completed.input }, context), [completed.note]);
+  return withNotes(await runCheck({ check, input: completed.input }, context), [completed.note]);
 }
 
-async function goOn({ check, input, note }: Continued, context: CheckContext): Promise<ModelCheckReport> {
+async function runCheck({ check, input, note }: PreparedCheck, context: CheckContext): Promise<ModelCheckReport> {
   const budget = reservingTime(context.budget, EXPLORING_SHARE);
   check.run(budget, progressOf(check, context));
   const saved = await saveCheck(check, input, context.checkpoints);
@@ -57,7 +55,7 @@ async function goOn({ check, input, note }: Continued, context: CheckContext): P
 }
 
 function counterexamplePage(check: Check): string | undefined {
-  return check.finding && renderStepsPage(drawnSteps(check, check.finding));
+  return check.finding && renderStepsPage(counterexampleLanes(check, check.finding));
 }
 
 function progressOf({ request, measures }: Check, { progress, elapsedMs }: CheckContext): (measures: Measures) => void {
@@ -73,60 +71,60 @@ function progressOf({ request, measures }: Check, { progress, elapsedMs }: Check
 
 const KIND: CheckpointKind = { tool: 'check_model', name: 'check', format: 1 };
 
-/** Call this before the findings of the check are reported: telling asks its system further questions. */
+/** Call this before reporting findings, because describing them adds entries to the system's interning tables. */
 async function saveCheck(check: Check, input: ModelCheckToolRequest, store: CheckpointStore): Promise<Saved> {
-  if (!check.canGoOn) return noteOn(check);
+  if (!check.canGoOn) return explainMissingCheckpoint(check);
   return storeCheckpoint(store, KIND, { ...input, continue: undefined, sweep: undefined, include: undefined }, (into) =>
     check.save(into),
   );
 }
 
-interface Continued {
+interface PreparedCheck {
   readonly check: Check;
-  /** That of the call that began it, with the limits of this one. */
+  /** The input of the original call, with the limits of the current call. */
   readonly input: ModelCheckToolRequest;
-  /** What happened to the checkpoint, if the check does not continue from it. */
+  /** Explains why the check did not resume from the checkpoint. */
   readonly note?: string;
 }
 
-/** A call as the tool reads it: with every default; undefined where it is none. */
+/** Parses a tool input and applies its defaults. Returns undefined if the input is invalid. */
 type ReadRequest = (value: unknown) => ModelCheckToolRequest | undefined;
 
-/** The call that goes on gives the checkpoint alone, which has the whole request; only its limits may be others. */
+/** The checkpoint holds the whole request, so the resuming call may change only the limits. */
 async function continueCheck(
-  given: ModelCheckToolRequest,
+  resumeInput: ModelCheckToolRequest,
   store: CheckpointStore,
   readRequest: ReadRequest,
-): Promise<Continued> {
-  refuseOthers(given, readRequest);
-  const { header, from } = await loadCheckpoint(store, KIND, given.continue ?? '');
-  const { time_limit_ms, response_format, max_states, include } = given;
+): Promise<PreparedCheck> {
+  rejectOtherArguments(resumeInput, readRequest);
+  const { header, from } = await loadCheckpoint(store, KIND, resumeInput.continue ?? '');
+  const { time_limit_ms, response_format, max_states, include } = resumeInput;
   const limits = defined({ time_limit_ms, response_format, max_states, include });
   const input = { ...(readRequest(header) ?? failForeign()), ...limits };
   const request = checkRequestFrom(input);
   return { ...restored((saved) => new Check(request, saved), from, 'exploration'), input };
 }
 
-const MAY_BE_GIVEN = new Set(['continue', 'time_limit_ms', 'max_states', 'response_format', 'include']);
+const ALLOWED_WITH_CONTINUE = new Set(['continue', 'time_limit_ms', 'max_states', 'response_format', 'include']);
 
-function refuseOthers(given: ModelCheckToolRequest, readRequest: ReadRequest): void {
-  const standard: Readonly<Record<string, unknown>> = { ...readRequest({}) };
-  for (const [member, value] of Object.entries(given)) {
-    if (MAY_BE_GIVEN.has(member) || JSON.stringify(value) === JSON.stringify(standard[member])) continue;
+function rejectOtherArguments(resumeInput: ModelCheckToolRequest, readRequest: ReadRequest): void {
+  const defaults: Readonly<Record<string, unknown>> = { ...readRequest({}) };
+  for (const [field, value] of Object.entries(resumeInput)) {
+    if (ALLOWED_WITH_CONTINUE.has(field) || JSON.stringify(value) === JSON.stringify(defaults[field])) continue;
     fail('input/conflict', {
-      message: 'a checkpoint already holds the whole call',
-      path: member,
+      message: 'the checkpoint already contains the original arguments',
+      path: field,
       received: renderReceived(value),
-      expected: 'continue, with at most time_limit_ms and max_states besides',
-      nextStep: `Call check_model {"continue":${JSON.stringify(given.continue)}}.`,
+      expected: 'continue, optionally with time_limit_ms and max_states',
+      nextStep: `Call check_model {"continue":${JSON.stringify(resumeInput.continue)}}.`,
     });
   }
 }
 
-function noteOn({ ending, lackedTime, request }: Check): Saved {
+function explainMissingCheckpoint({ ending, lackedTime, request }: Check): Saved {
   const { order, usesSleepSets } = request.search;
   if (lackedTime)
-    return { note: 'Checking what must come true takes longer than one call here: give smaller bounds or more time.' };
+    return { note: 'Liveness checking did not finish within one call: reduce the bounds or raise time_limit_ms.' };
   if (ending !== undefined) return {};
   return {
     note: `There is no checkpoint: search ${order}${usesSleepSets ? ' with sleep_sets' : ''} cannot be continued.`,

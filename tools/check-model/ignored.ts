@@ -1,6 +1,4 @@
-/**
- * The arguments of `check_model` that a given subject or search leaves without effect.
- */
+/** Finds the `check_model` arguments that have no effect for the chosen subject or search. */
 
 import { prepareSubject } from '../../src/engines/model-checker/subject.ts';
 import { type IgnoredArgument, type IsGiven, ignoredIf } from '../../src/kernel/ignored-arguments.ts';
@@ -15,11 +13,11 @@ const CLUSTER_ARGUMENTS = [
 ];
 
 export function ignoredByCheck(input: ModelCheckToolRequest, isGiven: IsGiven): IgnoredArgument[] {
-  // A continued check refuses other arguments, and a list of names checks nothing.
+  // A resumed check rejects other arguments, and listing names runs no check.
   if (input.continue !== undefined || [input.protocol, input.model, input.variant].includes('list')) return [];
   return [
     ...ignoredIf(input.model !== undefined, CLUSTER_ARGUMENTS, 'a reference model is bounded by its config'),
-    ...ignoredIf((input.sweep?.length ?? 0) > 0, ['include'], 'a sweep draws no page'),
+    ...ignoredIf((input.sweep?.length ?? 0) > 0, ['include'], 'a sweep renders no page'),
     ...ignoredIf(input.search !== 'random_walk', ['walks'], 'only search=random_walk is random'),
     ...(['bounds.max_term', 'fairness', 'symmetry'].some(isGiven) ? ignoredBySubject(input) : []),
   ];

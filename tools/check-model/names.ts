@@ -1,6 +1,4 @@
-/**
- * What a check can be told by name: `check_model {"protocol":"raft","variant":"list"}`.
- */
+/** Lists the valid names for a check: `check_model {"protocol":"raft","variant":"list"}`. */
 
 import { MODELS, modelNamed } from '../../src/engines/model-checker/models/catalogue.ts';
 import { prepareSubject } from '../../src/engines/model-checker/subject.ts';
@@ -9,7 +7,7 @@ import { LIST, protocolNames, settingNames, variantNames } from '../../src/engin
 import { checkRequestFrom } from './request.ts';
 import type { ModelCheckNames, ModelCheckToolRequest } from './schema.ts';
 
-/** undefined where a check is asked for. */
+/** Returns undefined unless the input requests a listing. */
 export function modelCheckNames(input: ModelCheckToolRequest): ModelCheckNames | undefined {
   const { protocol, model, variant, ...rest } = input;
   if (![protocol, model, variant].includes(LIST)) return undefined;
@@ -17,7 +15,7 @@ export function modelCheckNames(input: ModelCheckToolRequest): ModelCheckNames |
   if (named === undefined)
     return {
       summary:
-        'Nothing was checked. These protocols and reference models exist; "variant":"list" with one of them adds its own names.',
+        'Nothing was checked. These are the available protocols and reference models; pass one with "variant":"list" for its options.',
       names: { protocols: protocolNames(), models: MODELS.map(({ name }) => name) },
     };
   const subject = protocol === named ? { protocol } : { model: named };
@@ -27,7 +25,7 @@ export function modelCheckNames(input: ModelCheckToolRequest): ModelCheckNames |
       ? { variants: variantNames(protocolNamed(named)), settings: settingNames(protocolNamed(named)) }
       : { config: settingNames(modelNamed(named)) };
   return {
-    summary: `Nothing was checked. These names work with ${title}; settings are shown with their defaults.`,
+    summary: `Nothing was checked. These are the options for ${title}; settings are shown with their defaults.`,
     names: { ...own, properties: [...ownProperties] },
   };
 }

@@ -12,7 +12,7 @@ import { summarizeRun } from '../../src/engines/simulator/summary.ts';
 import { stepBudget } from '../../src/kernel/budget.ts';
 import { createPrng } from '../../src/kernel/prng.ts';
 import { replayOf } from './replay.ts';
-import { replayedPath } from './replayed.ts';
+import { replayedPath } from './replayed-path.ts';
 import { checkRequestFrom } from './request.ts';
 import { modelCheckRequestSchema } from './schema.ts';
 
@@ -33,10 +33,10 @@ function rerun(request: SimulationRequest) {
 const write = (key: number, value: number) => ({ kind: 'write', key, value });
 const proposals = [[{ kind: 'propose', value: 1 }], [{ kind: 'propose', value: 2 }]];
 
-describe('a counterexample breaks the same property in the simulator', () => {
+describe('a counterexample violates the same property in the simulator', () => {
   test.each<[string, object, string]>([
     [
-      'Raft: a vote that is forgotten',
+      'Raft: a forgotten vote',
       { protocol: 'raft', nodes: 3, variant: 'forgets-vote', bounds: { max_term: 1 }, faults: { crashes: 1 } },
       'election safety',
     ],
@@ -46,17 +46,17 @@ describe('a counterexample breaks the same property in the simulator', () => {
       'election safety',
     ],
     [
-      'Raft: an answer before a majority has the entry',
+      'Raft: a response before a majority has the entry',
       { protocol: 'raft', variant: 'acknowledges-alone' },
       'leader completeness',
     ],
     [
-      'Paxos: quorums that do not meet',
+      'Paxos: disjoint quorums',
       { protocol: 'paxos', nodes: 3, variant: 'disjoint-quorums', operations: proposals },
       'at most one value chosen',
     ],
     [
-      'Multi-Paxos: quorums that do not meet',
+      'Multi-Paxos: disjoint quorums',
       { protocol: 'multi-paxos', variant: 'disjoint-quorums', operations: [[write(0, 1)], [write(0, 2)]] },
       'at most one value chosen per slot',
     ],
@@ -66,7 +66,7 @@ describe('a counterexample breaks the same property in the simulator', () => {
       'AC1 agreement',
     ],
     [
-      'two-phase commit: silence means yes',
+      'two-phase commit: a missing vote counts as yes',
       { protocol: 'two-phase-commit', variant: '2pc-silence-means-yes' },
       'AC1 agreement',
     ],
@@ -75,14 +75,10 @@ describe('a counterexample breaks the same property in the simulator', () => {
       { protocol: 'primary-backup', settings: { mode: 'asynchronous' }, faults: { crashes: 1 } },
       'no acknowledged write is lost',
     ],
+    ['ABD: disjoint quorums', { protocol: 'abd-register', variant: 'quorums-do-not-meet' }, 'stored by a quorum'],
+    ['in-sync replicas with a disk loss', { protocol: 'isr-log', faults: { disk_losses: 1 } }, 'strong ISR'],
     [
-      'ABD: quorums that do not meet',
-      { protocol: 'abd-register', variant: 'quorums-do-not-meet' },
-      'stored by a quorum',
-    ],
-    ['an in-sync replica list that loses a disk', { protocol: 'isr-log', faults: { disk_losses: 1 } }, 'strong ISR'],
-    [
-      'a counter that counts what comes twice',
+      'a counter that counts duplicates',
       { protocol: 'crdt-gossip', variant: 'crdt-op-counter-duplicate', network: 'unordered_duplicating' },
       'strong eventual consistency',
     ],
@@ -92,7 +88,7 @@ describe('a counterexample breaks the same property in the simulator', () => {
       'strong eventual consistency',
     ],
     [
-      'Multi-Paxos: what clients see of quorums that do not meet',
+      'Multi-Paxos: client-visible effects of disjoint quorums',
       {
         protocol: 'multi-paxos',
         variant: 'disjoint-quorums',
@@ -102,16 +98,16 @@ describe('a counterexample breaks the same property in the simulator', () => {
       'linearizability',
     ],
     [
-      'Raft: Figure 8, with prompt messages but for one step',
+      'Raft: Figure 8, with one delayed step',
       {
         protocol: 'raft',
         variant: 'commits-earlier-terms',
         bounds: { max_term: 4, timeouts: 5, late_steps: 1 },
         operations: [[write(0, 1)], [write(0, 2)]],
         first_steps: [
-          'the timer election of n1 fires',
-          'n1 receives vote term 1 from n2; what it sends is late',
-          'client 0 asks n1: {"kind":"write","key":0,"value":1}',
+          'election timer fires on n1',
+          'n1 receives vote term 1 from n2; its messages are delayed',
+          'client 0 sends a request to n1: {"kind":"write","key":0,"value":1}',
         ],
       },
       'no acknowledged write is lost',
@@ -124,12 +120,12 @@ describe('a counterexample breaks the same property in the simulator', () => {
         bounds: { max_term: 1, messages_per_link: 3, timeouts: 1, late_steps: 3 },
         faults: { crashes: 2 },
         operations: [[write(0, 1)]],
-        first_steps: ['the timer view_change of n2 fires; what it sends is late', 'n2 crashes', 'n2 restarts'],
+        first_steps: ['view_change timer fires on n2; its messages are delayed', 'n2 crashes', 'n2 restarts'],
       },
       'committed operations survive',
     ],
     [
-      'Zab: a database that is retained across an election',
+      'Zab: a database retained across an election, with 0.1.0 step descriptions',
       {
         protocol: 'zab',
         nodes: 2,
@@ -153,58 +149,58 @@ describe('a counterexample breaks the same property in the simulator', () => {
     const check = checkOf(input);
     check.run(stepBudget(3_000_000));
     const finding = check.finding;
-    if (finding === undefined) throw new Error('the checker finds it');
+    if (finding === undefined) throw new Error('expected a counterexample');
     expect(finding.property).toBe(property);
     const request = readReplayToken(replayToken(replayOf(check, finding) as SimulationRequest));
     const { summary, result } = rerun(request);
-    const breach = summary.broken.find((each) => each.property === property);
-    expect(breach?.atMs).toBeLessThanOrEqual(finding.actions.length - 1);
+    const violation = summary.broken.find((each) => each.property === property);
+    expect(violation?.atMs).toBeLessThanOrEqual(finding.actions.length - 1);
     expect(result.events).toBe(finding.actions.length - 1);
   });
 });
 
-describe('what is shown of it', () => {
-  const found = (input: object) => {
+describe('the replayed counterexample', () => {
+  const replay = (input: object) => {
     const check = checkOf(input);
     check.run(stepBudget(3_000_000));
     const { finding } = check;
     return finding === undefined ? undefined : replayedPath(check, finding);
   };
 
-  test('comes from the trace of the simulator', () => {
-    const path = found({ protocol: 'raft', nodes: 4, variant: 'election-below-majority', bounds: { max_term: 1 } });
+  test("is explained from the simulator's trace", () => {
+    const path = replay({ protocol: 'raft', nodes: 4, variant: 'election-below-majority', bounds: { max_term: 1 } });
     expect(path?.decisive).toEqual([
       '1. n1 becomes candidate in term 1 (election timer)',
-      '1. 2 messages from n1 do not reach n2 (still under way at the end): RequestVote and AppendEntries',
-      '1. n1 leads: leader in term 1 (its own write is durable)',
+      '1. 2 messages from n1 do not reach n2 (still in flight at the end): RequestVote and AppendEntries',
+      '1. n1 becomes leader in term 1 (its own write is durable)',
       '2. n2 becomes candidate in term 1 (election timer)',
-      '2. n2 leads: leader in term 1 (its own write is durable)',
+      '2. n2 becomes leader in term 1 (its own write is durable)',
     ]);
     expect(path?.values).toBe('n1 and n2 both lead term 1');
     expect(path?.diagram).toContain('VIOLATION: election safety: n1 and n2 both lead term 1');
   });
 
-  test('ends in the breach of a property that the simulator does not know', () => {
-    const path = found({ protocol: 'raft', nodes: 3, properties: ['all a in nodes: a.role = "follower"'] });
+  test('ends with the violation if the simulator has no monitor for the property', () => {
+    const path = replay({ protocol: 'raft', nodes: 3, properties: ['all a in nodes: a.role = "follower"'] });
     expect(path?.decisive).toBeUndefined();
     expect(path?.trace.events.at(-1)).toMatchObject({ kind: 'violation', atUs: 1000 });
   });
 
-  test('is nothing where the subject is a reference model', () => {
-    expect(found({ model: 'die_hard' })).toBeUndefined();
+  test('is undefined for a reference model', () => {
+    expect(replay({ model: 'die_hard' })).toBeUndefined();
   });
 });
 
-describe('whatever path the model takes, the simulator comes to the same states', () => {
+describe('the simulator reaches the same states as the model on any path', () => {
   const walk = (check: Check, seed: number, length: number): number[] => {
-    const prng = createPrng(seed);
+    const rng = createPrng(seed);
     const { system } = check.subject;
     const actions = [0];
     let words = successorsOf(system, undefined).words.slice(0, system.width);
     for (let step = 0; step < length; step++) {
       const successors = successorsOf(system, words);
       if (successors.count === 0) break;
-      const index = prng.nextInt(successors.count);
+      const index = rng.nextInt(successors.count);
       actions.push(successors.actions[index] as number);
       words = successors.words.slice(index * system.width, (index + 1) * system.width);
     }
@@ -219,11 +215,11 @@ describe('whatever path the model takes, the simulator comes to the same states'
       const index = successors.actions.subarray(0, successors.count).indexOf(action);
       words = successors.words.slice(index * system.width, (index + 1) * system.width);
     }
-    return (system.describeState(words as Int32Array, 0).nodes as object[]).map(plain);
+    return (system.describeState(words as Int32Array, 0).nodes as object[]).map(protocolState);
   };
 
-  /** Without what the model adds to tell a node. */
-  const plain = (node: object): unknown => {
+  /** Strips the fields that the model adds to a node's description. */
+  const protocolState = (node: object): unknown => {
     const {
       name: _name,
       role: _role,
@@ -259,7 +255,7 @@ describe('whatever path the model takes, the simulator comes to the same states'
           });
           const { states, result } = rerun(readReplayToken(replayToken(request as SimulationRequest)));
           expect(result.events).toBe(actions.length - 1);
-          expect(states.map(plain)).toEqual(statesAfter(check, actions));
+          expect(states.map(protocolState)).toEqual(statesAfter(check, actions));
         },
       ),
       { seed: 42, numRuns: 4 },

@@ -1,7 +1,7 @@
 /**
- * A path of the model checker as a run of the simulator. The path is followed in the model, to know which message of a
- * link each step delivers; the simulator then does exactly these steps, and judges, draws and explains them as it does
- * any run.
+ * Converts a model checker path into a simulator run. The path is first traced through the model to find which message
+ * of a link each step delivers. The simulator then executes exactly these steps, and checks, renders and explains them
+ * like any other run.
  */
 
 import type { ActorStep } from '../../src/engines/model-checker/actors/actor-model.ts';
@@ -20,12 +20,10 @@ import type { ScheduledStep } from '../../src/engines/simulator/scheduled-step.t
 import { invariant } from '../../src/kernel/invariant.ts';
 import type { NodeIndex } from '../../src/kernel/units.ts';
 
-/** Anything longer makes a token that nobody would pass on. */
+/** Longer paths would produce impractically large tokens. */
 const STEPS_MAX = 1000;
 
-/**
- * undefined where the subject is no protocol, which the simulator could run, and of paths that are too long to be told.
- */
+/** Returns undefined if the subject is not a protocol or the path is too long. */
 export function replayOf(
   { request, subject }: Pick<Check, 'request' | 'subject'>,
   finding: Finding,
@@ -34,12 +32,12 @@ export function replayOf(
   const actions = [...finding.actions, ...(finding.loop ?? [])];
   if (request.subject.kind !== 'protocol' || definition === undefined || actions.length > STEPS_MAX) return undefined;
   const path = pathOf(system, actions, finding.throughRepresentatives);
-  const follower = new Follower(definition, config, request.subject.cluster);
-  const schedule = describedSteps(system, path).map(({ event }) => follower.follow(event as ClusterEvent));
+  const builder = new ScheduleBuilder(definition, config, request.subject.cluster);
+  const schedule = describedSteps(system, path).map(({ event }) => builder.follow(event as ClusterEvent));
   return requestOf(definition, request.subject.cluster, schedule);
 }
 
-/** What the cluster's system says of each action. */
+/** The `event` of a cluster action's description. */
 type ClusterEvent =
   | {
       readonly kind: 'message' | 'loss';
@@ -75,29 +73,29 @@ function requestOf(
   };
 }
 
-/** Those that are not standard, as text: a token is short. */
+/** The non-default settings as strings, which keeps the token short. */
 function changedSettings(definition: AnyDefinition, settings: SettingValues): Readonly<Record<string, string>> {
-  const standard = standardSettings(definition.settings);
-  const changed = Object.entries(settings).filter(([name, value]) => value !== standard[name]);
+  const defaults = standardSettings(definition.settings);
+  const changed = Object.entries(settings).filter(([name, value]) => value !== defaults[name]);
   return Object.fromEntries(changed.map(([name, value]) => [name, String(value)]));
 }
 
 type CellStep = ActorStep<NodeCell, unknown, unknown>;
 
-/** A message on its way, by its place among all that were ever sent on its link. */
-interface Waiting {
+/** An in-flight message. `nth` is its index among all messages sent on its link. */
+interface InFlightMessage {
   readonly nth: number;
   readonly text: string;
 }
 
-class Follower {
+class ScheduleBuilder {
   private readonly model: ReturnType<typeof protocolCluster>;
   private readonly request: ClusterRequest;
   private readonly cells: NodeCell[] = [];
   /** By link. */
   private readonly sent = new Map<string, number>();
-  private readonly waiting = new Map<string, readonly Waiting[]>();
-  private cutOff: readonly NodeIndex[] = [];
+  private readonly inFlight = new Map<string, readonly InFlightMessage[]>();
+  private partitioned: readonly NodeIndex[] = [];
 
   constructor(definition: AnyDefinition, config: unknown, request: ClusterRequest) {
     this.request = request;
@@ -108,8 +106,8 @@ class Follower {
   follow(event: ClusterEvent): ScheduledStep {
     if (event.kind === 'action') return this.act(event);
     const { actor: to, from, message } = event;
-    const staysThere = event.kind === 'message' && this.request.network === 'unordered_duplicating';
-    const nth = this.find(from, to, message, staysThere);
+    const staysInFlight = event.kind === 'message' && this.request.network === 'unordered_duplicating';
+    const nth = this.find(from, to, message, staysInFlight);
     if (event.kind === 'loss') return { kind: 'lose', from, to, nth };
     const step = this.model.receive(to, this.cells[to] as NodeCell, from, message);
     if (step !== undefined) this.take(to, step);
@@ -119,8 +117,8 @@ class Follower {
   private act({ actor: node, action, choices }: ClusterEvent & { readonly kind: 'action' }): ScheduledStep {
     const steps = this.model.act?.(node, this.cells[node] as NodeCell, action) ?? [];
     const step = steps.find((each) => String(each.choices) === String(choices));
-    invariant(step !== undefined, 'the model does again what it did');
-    if (action.kind === 'cut') this.cutOff = action.nodes;
+    invariant(step !== undefined, 'the model must be deterministic');
+    if (action.kind === 'cut') this.partitioned = action.nodes;
     this.take(node, step);
     return scheduledStep(this.request, node, action, choices === undefined ? {} : { choices });
   }
@@ -130,28 +128,28 @@ class Follower {
     for (const { to, message } of sends) this.send(node, to, message);
   }
 
-  /** Messages that the model loses, because the link is cut or full, still count as sent. */
+  /** Messages dropped on a partitioned or full link still count as sent. */
   private send(from: NodeIndex, to: NodeIndex, message: unknown): void {
     const link = linkOf(from, to);
     const nth = this.sent.get(link) ?? 0;
     this.sent.set(link, nth + 1);
-    const waiting = this.waiting.get(link) ?? [];
+    const inFlight = this.inFlight.get(link) ?? [];
     const text = JSON.stringify(message);
-    const isSame = this.request.network === 'unordered_duplicating' && waiting.some((each) => each.text === text);
-    const isFull = waiting.length >= (this.request.bounds.messagesPerLinkMax ?? Number.POSITIVE_INFINITY);
-    const isCut = this.cutOff.includes(from) !== this.cutOff.includes(to);
-    if (!isSame && !isFull && !isCut) this.waiting.set(link, [...waiting, { nth, text }]);
+    const isSame = this.request.network === 'unordered_duplicating' && inFlight.some((each) => each.text === text);
+    const isFull = inFlight.length >= (this.request.bounds.messagesPerLinkMax ?? Number.POSITIVE_INFINITY);
+    const isPartitioned = this.partitioned.includes(from) !== this.partitioned.includes(to);
+    if (!isSame && !isFull && !isPartitioned) this.inFlight.set(link, [...inFlight, { nth, text }]);
   }
 
-  private find(from: NodeIndex, to: NodeIndex, message: unknown, staysThere: boolean): number {
+  private find(from: NodeIndex, to: NodeIndex, message: unknown, staysInFlight: boolean): number {
     const link = linkOf(from, to);
-    const waiting = this.waiting.get(link) ?? [];
+    const inFlight = this.inFlight.get(link) ?? [];
     const text = JSON.stringify(message);
-    const found = waiting.find((each) => each.text === text);
-    invariant(found !== undefined, 'what is delivered is on its way');
-    const left = waiting.filter((each) => staysThere || each !== found);
-    this.waiting.set(link, left);
-    return found.nth;
+    const match = inFlight.find((each) => each.text === text);
+    invariant(match !== undefined, 'a delivered message must be in flight');
+    const left = inFlight.filter((each) => staysInFlight || each !== match);
+    this.inFlight.set(link, left);
+    return match.nth;
   }
 }
 

@@ -1,6 +1,4 @@
-/**
- * What came of a check: of each property, how much was explored, and the path to the first breach.
- */
+/** Builds the report of a check: property statuses, search statistics and the first counterexample. */
 
 import type { Check, PropertyResult } from '../../src/engines/model-checker/check.ts';
 import type { Measures } from '../../src/engines/model-checker/explore/explorer.ts';
@@ -9,17 +7,17 @@ import { defined } from '../../src/kernel/defined.ts';
 import type { Saved } from './checkpoints.ts';
 import { counterexampleFields } from './counterexample.ts';
 import type { ModelCheckReport } from './schema.ts';
-import { stopReasonOf, verdictOf } from './verdict.ts';
 import {
-  boundsInWords,
   checkAssumptions,
   checkEvidence,
   checkNextSteps,
   checkReferences,
-  reductionsInWords,
-} from './wording.ts';
+  describeBounds,
+  describeReductions,
+} from './summary.ts';
+import { stopReasonOf, verdictOf } from './verdict.ts';
 
-/** Of a check that ended, or whose budget did. */
+/** Requires a check that has terminated or run out of budget. */
 export function reportOf(check: Check, budget: Budget, { checkpoint, note }: Saved): ModelCheckReport {
   const { finding, measures } = check;
   const counterexample = finding === undefined ? undefined : counterexampleFields(check, finding);
@@ -29,20 +27,30 @@ export function reportOf(check: Check, budget: Budget, { checkpoint, note }: Sav
     subject: check.subject.title,
     states: statesOf(measures),
     exhaustive: check.isExhaustive,
-    bounds: [...boundsInWords(check)],
-    reductions: [...reductionsInWords(check)],
+    bounds: [...describeBounds(check)],
+    reductions: [...describeReductions(check)],
     expected_collisions: measures.expectedCollisions,
-    properties: [...check.properties.map((each) => told(each, counterexample)), ...notJudged(check)],
+    properties: [
+      ...check.properties.map((each) => propertyFields(each, counterexample)),
+      ...uncheckedProperties(check),
+    ],
     ...defined({ stopped_by: stoppedBy, checkpoint, counterexample }),
     evidence: [...checkEvidence(check)],
     assumptions: [...checkAssumptions(check)],
     references: [...checkReferences(check)],
-    next_steps: [...stepsOn(checkpoint), ...(note === undefined ? [] : [note]), ...checkNextSteps(check, stoppedBy)],
+    next_steps: [
+      ...resumeSteps(checkpoint),
+      ...(note === undefined ? [] : [note]),
+      ...checkNextSteps(check, stoppedBy),
+    ],
   };
 }
 
-/** Under symmetry the explored state may name other nodes than the path to it: the path counts. */
-function told(
+/**
+ * Under symmetry reduction, the explored state may use different node names than the concrete path, so the
+ * counterexample's message takes precedence.
+ */
+function propertyFields(
   property: PropertyResult,
   counterexample: ModelCheckReport['counterexample'],
 ): ModelCheckReport['properties'][number] {
@@ -50,8 +58,7 @@ function told(
   return defined({ ...property, ...(isShown && { text: counterexample?.values }) });
 }
 
-/** The most useful step comes first. */
-function stepsOn(checkpoint: string | undefined): readonly string[] {
+function resumeSteps(checkpoint: string | undefined): readonly string[] {
   return checkpoint === undefined ? [] : [`Continue from here: check_model {"continue":"${checkpoint}"}.`];
 }
 
@@ -59,12 +66,12 @@ export function statesOf({ unique, generated, depth, frontier, bytes }: Measures
   return { unique, generated, depth, frontier, bytes };
 }
 
-function notJudged({ subject }: Check): ModelCheckReport['properties'] {
+function uncheckedProperties({ subject }: Check): ModelCheckReport['properties'] {
   return subject.uncheckable.map((name) => ({
     name,
     kind: 'always',
-    statement: 'It is judged by the simulator.',
+    statement: 'Checked only by the simulator.',
     status: 'not_judged',
-    text: 'single states and steps cannot show it: it depends on a whole run',
+    text: 'depends on the history of a run, so single states and steps cannot express it',
   }));
 }

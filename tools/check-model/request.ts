@@ -1,5 +1,6 @@
 /**
- * From the arguments of `check_model` to a request of the checker: defaults, names of nodes, what cannot go together.
+ * Converts the `check_model` arguments into a check request: applies defaults, resolves node names and rejects
+ * conflicts.
  */
 
 import type { CheckRequest, SearchRequest, Subject } from '../../src/engines/model-checker/check-request.ts';
@@ -13,7 +14,7 @@ import { defined } from '../../src/kernel/defined.ts';
 import { fail, renderReceived } from '../../src/kernel/failure.ts';
 import type { ModelCheckToolRequest } from './schema.ts';
 
-/** Memory that a search may take: a server answers several calls at once. */
+/** The memory limit per search. A server handles several calls concurrently. */
 const BYTES_MAX = 3 * 1024 ** 3;
 const STATES_MAX_BY_DEFAULT = 20_000_000;
 const NODES_BY_DEFAULT = 3;
@@ -31,14 +32,14 @@ export function checkRequestFrom(input: ModelCheckToolRequest): CheckRequest {
 }
 
 /**
- * A call that says no more than which protocol gets bounds within which it is decided in seconds. Whoever says what may
- * happen (a variant, faults, operations, …) also says how far: there a narrow default could hide the very breach that
- * is looked for.
+ * A call that names only a protocol gets small bounds, so that it finishes in seconds. A call that also sets a variant,
+ * faults, operations or similar does not, because narrow bounds could hide the violation that the caller is looking
+ * for.
  */
-export function withFirstBounds(input: ModelCheckToolRequest): ModelCheckToolRequest {
+export function withQuickBounds(input: ModelCheckToolRequest): ModelCheckToolRequest {
   const { protocol, bounds, faults, variant, settings, operations, first_steps: firstSteps } = input;
-  const saysMore = [bounds, faults, variant, settings, operations, firstSteps].some((each) => each !== undefined);
-  if (protocol === undefined || saysMore || input.properties.length > 0 || input.search !== 'breadth_first')
+  const isCustomized = [bounds, faults, variant, settings, operations, firstSteps].some((each) => each !== undefined);
+  if (protocol === undefined || isCustomized || input.properties.length > 0 || input.search !== 'breadth_first')
     return input;
   const { firstBounds } = protocolNamed(protocol);
   if (firstBounds === undefined) return input;
@@ -65,16 +66,16 @@ function subjectFrom(input: ModelCheckToolRequest): Subject {
   const { protocol, model } = input;
   if (protocol !== undefined && model !== undefined)
     return fail('input/conflict', {
-      message: 'a protocol and a reference model are both given',
+      message: 'protocol and model are mutually exclusive',
       path: 'model',
       received: renderReceived(model),
       expected: 'one of the two',
-      nextStep: `Call e.g. check_model {"model":"${model}"}, or leave model out.`,
+      nextStep: `Call e.g. check_model {"model":"${model}"}, or omit model.`,
     });
   if (model !== undefined) return modelSubject(input, model);
   if (protocol !== undefined) return protocolSubject(input, protocol);
   return fail('input/missing', {
-    message: 'neither a protocol nor a reference model is given',
+    message: 'either protocol or model is required',
     path: 'protocol',
     expected: 'the name of a protocol, or of a model',
     nextStep: 'Call e.g. check_model {"protocol":"raft","nodes":3} or check_model {"model":"two_phase_commit"}.',
@@ -82,8 +83,8 @@ function subjectFrom(input: ModelCheckToolRequest): Subject {
 }
 
 function modelSubject(input: ModelCheckToolRequest, model: string): Subject {
-  for (const member of ['nodes', 'variant', 'settings', 'faults', 'operations'] as const)
-    if (input[member] !== undefined) failNotOfModel(model, member, input[member]);
+  for (const field of ['nodes', 'variant', 'settings', 'faults', 'operations'] as const)
+    if (input[field] !== undefined) failProtocolOnly(model, field, input[field]);
   return { kind: 'model', model, config: settingTexts(input.config ?? {}) };
 }
 
@@ -117,33 +118,33 @@ function protocolSubject(input: ModelCheckToolRequest, protocol: string): Subjec
   };
 }
 
-function boundsFrom(given: ModelCheckToolRequest['bounds']): ClusterBounds {
+function boundsFrom(input: ModelCheckToolRequest['bounds']): ClusterBounds {
   return defined({
-    termMax: given?.max_term ?? DEFAULT_BOUNDS.max_term,
-    messagesPerLinkMax: given?.messages_per_link ?? DEFAULT_BOUNDS.messages_per_link,
-    timeoutsMax: given?.timeouts,
-    lateStepsMax: given?.late_steps,
-    attemptsMax: given?.attempts ?? DEFAULT_BOUNDS.attempts,
+    termMax: input?.max_term ?? DEFAULT_BOUNDS.max_term,
+    messagesPerLinkMax: input?.messages_per_link ?? DEFAULT_BOUNDS.messages_per_link,
+    timeoutsMax: input?.timeouts,
+    lateStepsMax: input?.late_steps,
+    attemptsMax: input?.attempts ?? DEFAULT_BOUNDS.attempts,
   });
 }
 
-function faultsFrom(given: ModelCheckToolRequest['faults']): FaultBudget {
+function faultsFrom(input: ModelCheckToolRequest['faults']): FaultBudget {
   return {
-    crashes: given?.crashes ?? 0,
-    diskLosses: given?.disk_losses ?? 0,
-    losses: given?.losses ?? 0,
-    partitions: given?.partitions ?? 0,
+    crashes: input?.crashes ?? 0,
+    diskLosses: input?.disk_losses ?? 0,
+    losses: input?.losses ?? 0,
+    partitions: input?.partitions ?? 0,
   };
 }
 
 function operationsFrom(
   definition: AnyDefinition,
   config: unknown,
-  given: ModelCheckToolRequest['operations'],
+  input: ModelCheckToolRequest['operations'],
 ): readonly (readonly Command[])[] {
-  if (given === undefined) return [[standardWrite(definition, config)]];
+  if (input === undefined) return [[defaultWrite(definition, config)]];
   const names = definition.nodeNames(config);
-  return given.map((commands, client) =>
+  return input.map((commands, client) =>
     commands.map(({ nodes, ...command }, at) => {
       const indices = nodes?.map((name) => indexOfNode(names, name, `operations[${client}][${at}].nodes`));
       return defined({ ...command, nodes: indices });
@@ -151,10 +152,10 @@ function operationsFrom(
   );
 }
 
-/** The first operation of the protocol's own workload that is no read, on key 0. */
-function standardWrite({ workload }: AnyDefinition, config: unknown): Command {
-  const draw = { nextInt: (bound: number) => bound - 1, nextFloat: () => 0.5, key: () => 0 };
-  return workload.command(draw, 1, { keys: 1, readFraction: 0, zipf: 0 }, config);
+/** The first non-read operation of the protocol's workload, on key 0. */
+function defaultWrite({ workload }: AnyDefinition, config: unknown): Command {
+  const rng = { nextInt: (bound: number) => bound - 1, nextFloat: () => 0.5, key: () => 0 };
+  return workload.command(rng, 1, { keys: 1, readFraction: 0, zipf: 0 }, config);
 }
 
 function indexOfNode(names: readonly string[], name: string, path: string): number {
@@ -165,17 +166,17 @@ function indexOfNode(names: readonly string[], name: string, path: string): numb
     path,
     received: renderReceived(name),
     expected: `one of ${names.join(', ')}`,
-    nextStep: `Give e.g. ["${names[0]}"].`,
+    nextStep: `Pass e.g. ["${names[0]}"].`,
   });
 }
 
-function failNotOfModel(model: string, member: string, received: unknown): never {
+function failProtocolOnly(model: string, field: string, received: unknown): never {
   const settings = modelNamed(model).settings.map(({ name }) => name);
   return fail('input/conflict', {
-    message: `${member} is for protocols; a reference model uses config`,
-    path: member,
+    message: `${field} is for protocols; a reference model uses config`,
+    path: field,
     received: renderReceived(received),
-    expected: settings.length === 0 ? 'nothing' : `config with ${settings.join(', ')}`,
-    nextStep: `Call check_model {"model":"${model}"} without ${member}.`,
+    expected: settings.length === 0 ? 'no such argument' : `config with ${settings.join(', ')}`,
+    nextStep: `Call check_model {"model":"${model}"} without ${field}.`,
   });
 }

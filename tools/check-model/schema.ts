@@ -1,6 +1,4 @@
-/**
- * What `check_model` takes and gives.
- */
+/** The input and output schemas of `check_model`. */
 import * as z from 'zod';
 import type { WithVerdict } from '../../src/kernel/verdict.ts';
 import {
@@ -31,31 +29,36 @@ const FIRST_STEPS_MAX = 100;
 const STEP_LENGTH_MAX = 1000;
 
 const text = z.string().max(NAME_LENGTH_MAX);
-const whole = (min: number, max: number, what: string) => z.int().min(min).max(max).optional().describe(what);
-const flag = (standard: boolean, what: string) => z.boolean().default(standard).describe(what);
-const budgetOf = (what: string) => whole(0, 10, `${what} in total, default 0, e.g. 1.`);
+const optionalInt = (min: number, max: number, description: string) =>
+  z.int().min(min).max(max).optional().describe(description);
+const flag = (defaultValue: boolean, description: string) => z.boolean().default(defaultValue).describe(description);
+const budgetOf = (description: string) => optionalInt(0, 10, `${description} in total, default 0, e.g. 1.`);
 
 const commandSchema = z.strictObject({
   kind: text.describe('Kind of operation, e.g. "write" or "read".'),
-  key: whole(0, 1000, 'Key, e.g. 0.'),
-  value: whole(0, 1_000_000, 'Value, e.g. 1.'),
-  expected: z.int().min(0).max(1_000_000).nullable().optional().describe('cas: the value it expects to find, e.g. 1.'),
-  nodes: z.array(text).max(NODES_MAX).optional().describe('Administrative commands: the nodes they name, e.g. ["n2"].'),
+  key: optionalInt(0, 1000, 'Key, e.g. 0.'),
+  value: optionalInt(0, 1_000_000, 'Value, e.g. 1.'),
+  expected: z.int().min(0).max(1_000_000).nullable().optional().describe('cas: the expected value, e.g. 1.'),
+  nodes: z.array(text).max(NODES_MAX).optional().describe('Administrative commands: the target nodes, e.g. ["n2"].'),
 });
 
 const boundsSchema = z.strictObject({
-  max_term: whole(0, 20, 'Highest term, view, ballot or epoch, default 2.'),
+  max_term: optionalInt(0, 20, 'Highest term, view, ballot or epoch, default 2.'),
   messages_per_link: unlisted(
-    whole(1, MESSAGES_PER_LINK_MAX, 'Messages in flight from one node to another, default 1; any more are lost.'),
+    optionalInt(
+      1,
+      MESSAGES_PER_LINK_MAX,
+      'Maximum in-flight messages from one node to another, default 1; further messages are dropped.',
+    ),
   ),
-  timeouts: whole(0, 100, 'Timers that fire in total, default unbounded, e.g. 2.'),
-  late_steps: whole(
+  timeouts: optionalInt(0, 100, 'Total timer firings, default unbounded, e.g. 2.'),
+  late_steps: optionalInt(
     0,
     100,
-    'Steps whose messages may be late, e.g. 1. All others arrive at once, so deep paths stay affordable. Default: any message may be late.',
+    'Delay bound: steps whose messages may be delayed, e.g. 1. All others arrive immediately, which keeps deep searches feasible. Default: unbounded.',
   ),
-  attempts: unlisted(whole(1, 5, 'How often a client sends a request, default 1 (no retry).')),
-  max_depth: unlisted(whole(1, 10_000, 'Longest path, in states, default unbounded, e.g. 30.')),
+  attempts: unlisted(optionalInt(1, 5, 'Maximum attempts per client request, default 1 (no retry).')),
+  max_depth: unlisted(optionalInt(1, 10_000, 'Maximum path length in states, default unbounded, e.g. 30.')),
 });
 
 const faultsSchema = z.strictObject({
@@ -66,16 +69,16 @@ const faultsSchema = z.strictObject({
 });
 
 const variation = {
-  nodes: whole(1, NODES_MAX, 'Replicas.'),
-  variant: text.optional().describe('Known mistake; "list" shows all names.'),
-  settings: settingsSchema.optional().describe('Of a protocol.'),
-  config: settingsSchema.optional().describe('Of a model.'),
-  bounds: boundsSchema.optional().describe('Numbers.'),
-  faults: faultsSchema.optional().describe('Numbers.'),
+  nodes: optionalInt(1, NODES_MAX, 'Replicas.'),
+  variant: text.optional().describe('Seeded bug; "list" shows all names.'),
+  settings: settingsSchema.optional().describe('Protocol settings.'),
+  config: settingsSchema.optional().describe('Model settings.'),
+  bounds: boundsSchema.optional().describe('Limits.'),
+  faults: faultsSchema.optional().describe('Budgets.'),
 };
 
-/** Members that the list shows once, in the call itself. */
-const listedAbove = <Shape extends z.ZodRawShape>(shape: Shape): Shape =>
+/** Hides fields from the tool list because it already shows them at the top level. */
+const unlistedFields = <Shape extends z.ZodRawShape>(shape: Shape): Shape =>
   Object.fromEntries(
     Object.entries(shape).map(([name, schema]) => [name, unlisted(schema as z.ZodType)]),
   ) as unknown as Shape;
@@ -98,7 +101,11 @@ export const modelCheckFields = {
     .default([])
     .describe('E.g. all n in nodes: n.term < 3.'),
   first_steps: unlisted(
-    z.array(z.string().max(STEP_LENGTH_MAX)).max(FIRST_STEPS_MAX).optional().describe('How every path begins.'),
+    z
+      .array(z.string().max(STEP_LENGTH_MAX))
+      .max(FIRST_STEPS_MAX)
+      .optional()
+      .describe('Steps that every path must start with.'),
   ),
   only: unlisted(z.array(text).max(PROPERTIES_MAX).optional().describe('Properties to check.')),
   fairness: listedAs('string', z.enum(['none', 'weak', 'strong']))
@@ -107,16 +114,18 @@ export const modelCheckFields = {
   search: listedAs('string', z.enum(['breadth_first', 'depth_first', 'iterative_deepening', 'random_walk']))
     .default('breadth_first')
     .describe('Default breadth_first; or random_walk.'),
-  max_states: whole(1, CHECKED_STATES_MAX, 'Limit.'),
-  exact: unlisted(flag(false, 'Stores whole states instead of fingerprints.')),
-  symmetry: unlisted(flag(true, 'Explores one of several states that differ only in node names; default true.')),
+  max_states: optionalInt(1, CHECKED_STATES_MAX, 'Limit.'),
+  exact: unlisted(flag(false, 'Stores full states instead of fingerprints.')),
+  symmetry: unlisted(flag(true, 'Symmetry reduction: merges states that differ only in node names; default true.')),
   skip_idle_deliveries: unlisted(flag(true, 'Skips deliveries that change nothing; default true.')),
-  sleep_sets: unlisted(flag(false, 'For depth_first: skips orders of independent steps that lead to the same state.')),
-  full_space: unlisted(flag(false, 'Continue after a breach.')),
-  walks: unlisted(z.int().min(1).max(WALKS_MAX).default(1000).describe('For random_walk: how many, default 1000.')),
+  sleep_sets: unlisted(flag(false, 'For depth_first: partial-order reduction that skips equivalent interleavings.')),
+  full_space: unlisted(flag(false, 'Continue after a violation.')),
+  walks: unlisted(
+    z.int().min(1).max(WALKS_MAX).default(1000).describe('For random_walk: the number of walks, default 1000.'),
+  ),
   seed: seedField,
   sweep: z
-    .array(z.strictObject(listedAbove(variation)))
+    .array(z.strictObject(unlistedFields(variation)))
     .max(SWEEP_MAX)
     .optional()
     .describe('More configurations to compare, e.g. [{nodes: 5}].'),
@@ -126,7 +135,7 @@ export const modelCheckFields = {
       .array(z.enum(['page_html']))
       .max(1)
       .optional()
-      .describe('Adds a page that draws the counterexample.'),
+      .describe('Adds an HTML page that shows the counterexample.'),
   ),
   time_limit_ms: timeLimitField,
   response_format: responseFormatField,
@@ -138,41 +147,45 @@ const count = z.int().min(0).max(Number.MAX_SAFE_INTEGER);
 
 export const statesSchema = z.object({
   unique: count.describe('Distinct states; orbits under symmetry.'),
-  generated: count.describe('Initial states and all successors, as TLC counts.'),
-  depth: count.describe('States on the longest of the shortest paths (depth-first and walks: of the longest taken).'),
-  frontier: count.describe('Reached but not explored.'),
-  bytes: count.describe('Memory of the search.'),
+  generated: count.describe('Initial states plus all successors, counted as in TLC.'),
+  depth: count.describe(
+    'States on the longest shortest path; for depth-first search and random walks, on the longest path taken.',
+  ),
+  frontier: count.describe('States discovered but not explored.'),
+  bytes: count.describe('Memory used by the search.'),
 });
 
 const stepSchema = z.object({
-  text: z.string().describe('What happens.'),
-  changes: z.array(z.string()).describe('What it changes in the state: path: before → after.'),
+  text: z.string().describe('Description of the step.'),
+  changes: z.array(z.string()).describe('State changes, each as path: before → after.'),
 });
 
 export const modelCheckReportSchema = z.object({
   summary: summaryField,
   verdict: verdictSchema.describe(
-    'holds: in every schedule within these bounds, and no more; unknown: the search was cut short, or its bounds exercised too little. The worst of all configurations.',
+    'holds: under every schedule within the bounds only; unknown: the search was incomplete, or its bounds made it vacuous. For a sweep, the worst verdict.',
   ),
   ...basisFields,
-  subject: z.string().describe('What was explored.'),
-  states: statesSchema.describe('How much was explored.'),
+  subject: z.string().describe('The protocol or model that was checked.'),
+  states: statesSchema.describe('Search statistics.'),
   exhaustive: z.boolean().describe('Whether every state within the bounds was explored.'),
-  stopped_by: z.string().optional().describe('Which limit ended the search.'),
-  bounds: z.array(z.string()).describe('The bounds, in words.'),
-  reductions: z.array(z.string()).describe('What made the space smaller, and what it may hide.'),
-  expected_collisions: z.number().describe('Expected states lost to equal fingerprints; 0 in exact mode.'),
+  stopped_by: z.string().optional().describe('The limit that ended the search.'),
+  bounds: z.array(z.string()).describe('Descriptions of the bounds.'),
+  reductions: z.array(z.string()).describe('State-space reductions and abstractions that were applied.'),
+  expected_collisions: z
+    .number()
+    .describe('Expected number of states missed because of fingerprint collisions; 0 in exact mode.'),
   properties: z
     .array(
       z.object({
-        name: z.string().describe('Property, by its paper’s name or as written.'),
+        name: z.string().describe("The property's name from its paper, or the user's expression."),
         kind: z.string().describe('always, always_step, sometimes, eventually, leads_to or deadlock_free.'),
-        statement: z.string().describe('What it requires.'),
+        statement: z.string().describe('Statement of the property.'),
         status: z
           .enum(['holds', 'violated', 'reached', 'never_reached', 'unknown', 'not_judged'])
-          .describe('Of sometimes: reached or never_reached.'),
-        text: z.string().optional().describe('The values that broke it, or why it was not judged.'),
-        steps: count.optional().describe('Steps to the breach.'),
+          .describe('A sometimes property is reached or never_reached.'),
+        text: z.string().optional().describe('The violation message, or why the property was not checked.'),
+        steps: count.optional().describe('Counterexample length in steps.'),
       }),
     )
     .describe('Every property.'),
@@ -180,41 +193,38 @@ export const modelCheckReportSchema = z.object({
     .object({
       property: z.string().describe('The violated property.'),
       values: z.string().describe('The values that violate it.'),
-      shortest: z.boolean().describe('Whether no shorter path breaks it.'),
-      length: count.describe('Steps.'),
-      steps: z.array(stepSchema).describe('All steps, with what each changes.'),
-      decisive: z.array(z.string()).describe('The few steps that matter most.'),
-      loop: z
-        .array(z.string())
-        .optional()
-        .describe('If something never comes true: the steps that then repeat forever.'),
-      state: z.string().optional().describe('The state of a model that breaks it, as JSON.'),
+      shortest: z.boolean().describe('Whether no shorter counterexample exists.'),
+      length: count.describe('Number of steps.'),
+      steps: z.array(stepSchema).describe('All steps, with their state changes.'),
+      decisive: z.array(z.string()).describe('The key steps.'),
+      loop: z.array(z.string()).optional().describe('For a liveness violation: the cycle that repeats forever.'),
+      state: z.string().optional().describe('For a reference model: the violating state as JSON.'),
       diagram: z.string().describe('Mermaid sequence diagram.'),
       replay: z.string().optional().describe('Token that run_simulation replays: run_simulation {"replay": …}.'),
     })
     .optional()
-    .describe('A path to the first breach.'),
+    .describe('A path to the first violation.'),
   sweep: z
     .array(
       z.object({
-        configuration: z.string().describe('What was varied.'),
-        verdict: verdictSchema.describe('Its verdict.'),
+        configuration: z.string().describe('The overrides of this configuration.'),
+        verdict: verdictSchema.describe('Verdict of this configuration.'),
         reason: z.string().optional().describe('Why the verdict is unknown.'),
-        states: statesSchema.describe('How much was explored.'),
+        states: statesSchema.describe('Search statistics.'),
         exhaustive: z.boolean().describe('Whether every state was explored.'),
-        violated: z.array(z.string()).describe('Broken properties, with the values.'),
+        violated: z.array(z.string()).describe('Violated properties with their messages.'),
       }),
     )
     .optional()
-    .describe('The further configurations.'),
-  checkpoint: z.string().optional().describe('Continues from here: check_model {"continue": …}.'),
-  page_html: z.string().optional().describe('The counterexample as a page.'),
+    .describe('Results of the additional configurations.'),
+  checkpoint: z.string().optional().describe('Resumes the search: check_model {"continue": …}.'),
+  page_html: z.string().optional().describe('The counterexample as an HTML page.'),
   ...closingFields,
 });
 
-const names = (what: string) => z.array(z.string()).optional().describe(what);
+const names = (description: string) => z.array(z.string()).optional().describe(description);
 
-/** A report, or the names that a caller asked for. */
+/** Either a report or a listing of names. */
 export const modelCheckAnswerSchema = z.object({
   ...modelCheckReportSchema.partial().shape,
   summary: summaryField,
@@ -222,13 +232,13 @@ export const modelCheckAnswerSchema = z.object({
     .object({
       protocols: names('Protocols.'),
       models: names('Reference models.'),
-      variants: names('Known mistakes of the protocol.'),
+      variants: names('Seeded bugs of the protocol.'),
       settings: names('Settings of the protocol with their defaults.'),
       config: names('Configuration of the reference model with its defaults.'),
       properties: names('Built-in properties.'),
     })
     .optional()
-    .describe('Names to choose from, for "variant":"list"; nothing else is answered then.'),
+    .describe('Valid names, returned instead of a report for "variant":"list".'),
   reproduce: reproduceField,
 });
 

@@ -1,6 +1,6 @@
 /**
- * Several configurations in one call, each laid over the base: checked side by side in parts, which share time and
- * memory evenly. Of the base the whole report is given, of the others what came of them.
+ * Checks several configurations in one call, each merged over the base. They run in parallel and share time and memory
+ * evenly. The base gets a full report, and each other configuration a summary row.
  */
 
 import { Check } from '../../src/engines/model-checker/check.ts';
@@ -18,7 +18,7 @@ import {
   withNotes,
 } from '../../src/kernel/verdict.ts';
 import { reportOf, statesOf } from './report.ts';
-import { checkRequestFrom, withFirstBounds } from './request.ts';
+import { checkRequestFrom, withQuickBounds } from './request.ts';
 import type { ModelCheckReport, ModelCheckToolRequest } from './schema.ts';
 import { withVariantDefaults } from './variant-defaults.ts';
 import { verdictOf } from './verdict.ts';
@@ -28,9 +28,9 @@ type Variation = NonNullable<ModelCheckToolRequest['sweep']>[number];
 
 interface SweepPart {
   readonly input: ModelCheckToolRequest;
-  /** Of the memory that one call may take. */
+  /** This part's fraction of the call's memory limit. */
   readonly share: number;
-  /** undefined for the base. */
+  /** Undefined for the base configuration. */
   readonly configuration?: string;
 }
 
@@ -44,25 +44,27 @@ export async function reportOnSweep(
   { progress, inParts }: SweepContext,
 ): Promise<ModelCheckReport> {
   const share = 1 / (sweep.length + 1);
-  const completed = [base, ...sweep.map((variation) => laidOver(base, variation))].map((input) =>
-    withVariantDefaults(withFirstBounds(input)),
+  const completed = [base, ...sweep.map((variation) => mergeVariation(base, variation))].map((input) =>
+    withVariantDefaults(withQuickBounds(input)),
   );
   const parts = completed.map(
     ({ input }, index): SweepPart =>
       index === 0 ? { input, share } : { input, share, configuration: JSON.stringify(sweep[index - 1]) },
   );
-  for (const [index, { input }] of parts.entries()) refuseEarly(input, index - 1);
-  const told = (done: number): void => progress(done, parts.length, `${done} of ${parts.length} configurations`);
-  const answers = (await inParts(parts, told, 'evenly')) as readonly Result<ModelCheckReport | SweepRow>[];
-  const [report, ...rows] = answers.map((answer) =>
-    answer.ok ? answer.value : fail(answer.failure.code, answer.failure),
+  for (const [index, { input }] of parts.entries()) validateConfiguration(input, index - 1);
+  const reportProgress = (done: number): void =>
+    progress(done, parts.length, `${done} of ${parts.length} configurations`);
+  const results = (await inParts(parts, reportProgress, 'evenly')) as readonly Result<ModelCheckReport | SweepRow>[];
+  const [report, ...rows] = results.map((result) =>
+    result.ok ? result.value : fail(result.failure.code, result.failure),
   );
   const combined = withRows(report as ModelCheckReport, rows as SweepRow[]);
   return withNotes(combined, [...new Set(completed.map(({ note }) => note))]);
 }
 
 /**
- * One configuration, in any thread. A failure comes back as a value: exceptions lose their kind between threads.
+ * Checks one configuration, possibly in a worker thread. Failures are returned as values, because exceptions lose their
+ * type between threads.
  */
 export function checkPart(part: unknown, budget: Budget): Result<ModelCheckReport | SweepRow> {
   const { input, share, configuration } = part as SweepPart;
@@ -78,7 +80,9 @@ export function checkPart(part: unknown, budget: Budget): Result<ModelCheckRepor
   });
 }
 
-const NO_CHECKPOINT = { note: 'A sweep gives no checkpoints: check a configuration on its own to continue it later.' };
+const NO_CHECKPOINT = {
+  note: 'A sweep creates no checkpoints: check a configuration on its own to continue it later.',
+};
 
 function rowOf(check: Check, budget: Budget, configuration: string): SweepRow {
   const { verdict, summary } = verdictOf(check, budget);
@@ -94,8 +98,8 @@ function rowOf(check: Check, budget: Budget, configuration: string): SweepRow {
   };
 }
 
-/** Of members that are objects, what the variation gives replaces what the base gives. */
-function laidOver(base: ModelCheckToolRequest, variation: Variation): ModelCheckToolRequest {
+/** Merges a variation over the base. Object fields are merged key by key. */
+function mergeVariation(base: ModelCheckToolRequest, variation: Variation): ModelCheckToolRequest {
   const { bounds, faults, settings, config, ...rest } = variation;
   return {
     ...base,
@@ -107,8 +111,8 @@ function laidOver(base: ModelCheckToolRequest, variation: Variation): ModelCheck
   };
 }
 
-/** A configuration that cannot be is said before any is checked. */
-function refuseEarly(input: ModelCheckToolRequest, index: number): void {
+/** Rejects an invalid configuration before any check starts. */
+function validateConfiguration(input: ModelCheckToolRequest, index: number): void {
   const prepared = attempt(() => prepareSubject(checkRequestFrom(input)));
   if (prepared.ok) return;
   const { code, ...details } = prepared.failure;
@@ -125,23 +129,24 @@ function withRows(report: ModelCheckReport, rows: readonly SweepRow[]): ModelChe
     return count === 0 ? [] : [`${count} ${status}`];
   });
   const verdict = withNotes(worstVerdict(report, rows), [
-    `Of ${plural(rows.length, 'further configuration')}: ${tally.join(', ')}.`,
+    `Of ${plural(rows.length, 'additional configuration')}: ${tally.join(', ')}.`,
   ]);
   return { ...report, ...verdict, sweep: [...rows] };
 }
 
-/** The call holds only if every configuration does, and its summary leads with the worst of them. */
+/** The verdict is `holds` only if every configuration holds. The summary starts with the worst one. */
 function worstVerdict(base: ModelCheckReport, rows: readonly SweepRow[]): Verdict {
   const states = rows.reduce((sum, row) => sum + row.states.unique, base.states.unique);
   const exercised = { ...base.exercised, states, configurations: rows.length + 1 };
   const evidence = { summary: base.summary, basis: base.basis, exercised };
-  const ledBy = (lead: string): typeof evidence => ({
+  const prefixed = (lead: string): typeof evidence => ({
     ...evidence,
     summary: `${lead} Base configuration: ${base.summary}`,
   });
   if (base.verdict === 'violated') return violated(evidence);
   const failed = rows.find(({ verdict }) => verdict === 'violated');
-  if (failed !== undefined) return violated(ledBy(`${failed.configuration} violates ${failed.violated.join('; ')}.`));
+  if (failed !== undefined)
+    return violated(prefixed(`${failed.configuration} violates ${failed.violated.join('; ')}.`));
   if (base.verdict === 'unknown') return unknown(evidence);
   const undecided = rows.find(({ verdict }) => verdict === 'unknown');
   const requirement = {

@@ -7,8 +7,8 @@ import { createFileCheckpointStore, createMemoryCheckpointStore } from '../../sr
 import { askTool } from '../testdata/ask-tool.ts';
 import type { ModelCheckReport } from './schema.ts';
 
-/** A clock that goes on whenever it is looked at, so that every run ends at the same place. */
-function caller(checkpoints: CheckpointStore = createMemoryCheckpointStore()) {
+/** Uses a clock that advances on every read, so that time limits expire deterministically. */
+function createCaller(checkpoints: CheckpointStore = createMemoryCheckpointStore()) {
   let now = 0;
   return askTool<ModelCheckReport>('check_model', { checkpoints, nowMs: () => ++now });
 }
@@ -17,10 +17,10 @@ const TWO_PHASE = { model: 'two_phase_commit', config: { rms: 5 } };
 const SHORT = { time_limit_ms: 15 };
 
 describe('a check that runs out of time', () => {
-  test('goes on in later calls, from the directory of the runs, to what one call gives', async () => {
+  test('resumes from a file checkpoint and reaches the same result as a single call', async () => {
     const directory = await mkdtemp(join(tmpdir(), 'quorate-check-'));
-    const { answerTo: check } = caller(createFileCheckpointStore({ directory, nowMs: Date.now }));
-    const whole = await check(TWO_PHASE);
+    const { answerTo: check } = createCaller(createFileCheckpointStore({ directory, nowMs: Date.now }));
+    const uninterrupted = await check(TWO_PHASE);
     let part = await check({ ...TWO_PHASE, ...SHORT });
     let calls = 1;
     while (part.checkpoint !== undefined) {
@@ -30,16 +30,16 @@ describe('a check that runs out of time', () => {
       calls += 1;
     }
     expect(calls).toBeGreaterThan(2);
-    const ofCounts = ({ states, verdict, exhaustive, properties }: ModelCheckReport) => {
+    const comparable = ({ states, verdict, exhaustive, properties }: ModelCheckReport) => {
       const { bytes: _, ...counts } = states;
       return { counts, verdict, exhaustive, properties };
     };
-    expect(ofCounts(part)).toEqual(ofCounts(whole));
+    expect(comparable(part)).toEqual(comparable(uninterrupted));
     await rm(directory, { recursive: true });
   });
 
-  test('may be given more states than the call that began it', async () => {
-    const { answerTo: check } = caller();
+  test('can resume with a higher state limit', async () => {
+    const { answerTo: check } = createCaller();
     const { checkpoint, stopped_by } = await check({ ...TWO_PHASE, max_states: 1000 });
     expect(stopped_by).toBe('the limit of 1000 states was reached');
     expect(await check({ continue: checkpoint, max_states: 100_000 })).toMatchObject({
@@ -48,29 +48,29 @@ describe('a check that runs out of time', () => {
     });
   });
 
-  test('gives the same again when it is asked again', async () => {
-    const { answerTo: check } = caller();
+  test('gives the same result when resumed twice from one checkpoint', async () => {
+    const { answerTo: check } = createCaller();
     const { checkpoint } = await check({ ...TWO_PHASE, ...SHORT });
     const first = await check({ continue: checkpoint });
     const second = await check({ continue: checkpoint });
     expect(second).toEqual(first);
   });
 
-  test('says why there is no checkpoint', async () => {
-    const small = await caller(createMemoryCheckpointStore(1000)).answerTo({ ...TWO_PHASE, ...SHORT });
+  test('explains why there is no checkpoint', async () => {
+    const small = await createCaller(createMemoryCheckpointStore(1000)).answerTo({ ...TWO_PHASE, ...SHORT });
     expect(small.checkpoint).toBeUndefined();
     expect(small.next_steps[0]).toMatch(/^There is no checkpoint: it would exceed the limit of \d+ MB\.$/);
     const unwritable = createFileCheckpointStore({ directory: '/proc/none', nowMs: Date.now });
-    expect((await caller(unwritable).answerTo({ ...TWO_PHASE, ...SHORT })).next_steps[0]).toMatch(
+    expect((await createCaller(unwritable).answerTo({ ...TWO_PHASE, ...SHORT })).next_steps[0]).toMatch(
       /^There is no checkpoint: the run store cannot be used: E/,
     );
-    const walks = await caller().answerTo({ ...TWO_PHASE, search: 'random_walk', walks: 1_000_000, ...SHORT });
+    const walks = await createCaller().answerTo({ ...TWO_PHASE, search: 'random_walk', walks: 1_000_000, ...SHORT });
     expect(walks.next_steps[0]).toBe('There is no checkpoint: search random_walk cannot be continued.');
   });
 
-  test('is refused where it cannot go on', async () => {
+  test('rejects an unknown or invalid checkpoint, and conflicting arguments', async () => {
     const store = createMemoryCheckpointStore();
-    const { answerTo: check, refusalOf } = caller(store);
+    const { answerTo: check, refusalOf } = createCaller(store);
     expect(await refusalOf({ continue: '0'.repeat(32) })).toMatchObject({
       code: 'model/unknown_checkpoint',
       path: 'continue',
@@ -86,30 +86,30 @@ describe('a check that runs out of time', () => {
   });
 });
 
-test('progress tells how fast states are found, how deep they are, and what they take', async () => {
+test('progress reports the state rate, depth and memory', async () => {
   const messages: string[] = [];
-  await caller().outcomeOf(TWO_PHASE, { progress: (_done, _total, message) => messages.push(message) });
+  await createCaller().outcomeOf(TWO_PHASE, { progress: (_done, _total, message) => messages.push(message) });
   expect(messages.at(-1)).toMatch(/^\d+ states, \d+ states\/s, depth \d+, \d+ to explore, \d+ MB$/);
 });
 
 describe('a sweep', () => {
-  test('checks the base and each configuration laid over it', async () => {
-    const { answerTo: check } = caller();
+  test('checks the base and each merged configuration', async () => {
+    const { answerTo: check } = createCaller();
     const report = await check({
       ...TWO_PHASE,
       config: { rms: 3 },
       sweep: [{ config: { rms: 4 } }, { config: { symmetry: 'orbits' } }],
     });
     expect(report).toMatchObject({ verdict: 'holds', states: { unique: 288 } });
-    expect(report.summary).toMatch(/Of 2 further configurations: 2 holds\.$/);
+    expect(report.summary).toMatch(/Of 2 additional configurations: 2 holds\.$/);
     expect(report.sweep).toMatchObject([
       { configuration: '{"config":{"rms":4}}', verdict: 'holds', states: { unique: 1568 }, exhaustive: true },
       { configuration: '{"config":{"symmetry":"orbits"}}', verdict: 'holds', states: { unique: 80 }, violated: [] },
     ]);
   });
 
-  test('lays bounds and faults over those of the base, member by member', async () => {
-    const { answerTo: check } = caller();
+  test('merges bounds and faults with the base field by field', async () => {
+    const { answerTo: check } = createCaller();
     const base = { protocol: 'raft', bounds: { max_term: 1, timeouts: 1 } };
     const { sweep, states } = await check({
       ...base,
@@ -121,17 +121,17 @@ describe('a sweep', () => {
     expect(sweep?.[1]?.violated[0]).toMatch(/^election safety: n\d and n\d both lead term 1$/);
   });
 
-  test('shares its time, and says so where that was not enough', async () => {
-    const { answerTo: check } = caller();
+  test('shares the time limit and reports incomplete configurations', async () => {
+    const { answerTo: check } = createCaller();
     const { sweep, checkpoint, next_steps } = await check({ ...TWO_PHASE, sweep: [{ config: { rms: 6 } }], ...SHORT });
     expect(checkpoint).toBeUndefined();
-    expect(next_steps[0]).toMatch(/^A sweep gives no checkpoints/);
+    expect(next_steps[0]).toMatch(/^A sweep creates no checkpoints/);
     expect(sweep).toMatchObject([{ verdict: 'unknown', exhaustive: false }]);
     expect(sweep?.[0]?.states.unique).toBeGreaterThan(100);
   });
 
-  test('fails at once where a configuration cannot be', async () => {
-    const { refusalOf } = caller();
+  test('fails immediately on an invalid configuration', async () => {
+    const { refusalOf } = createCaller();
     expect(await refusalOf({ ...TWO_PHASE, sweep: [{}, { config: { rms: 'many' } }] })).toMatchObject({
       path: expect.stringMatching(/^sweep\[1\]/),
     });

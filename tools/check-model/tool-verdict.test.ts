@@ -12,7 +12,7 @@ const { answerTo } = askTool<ModelCheckReport>('check_model');
 const FORGETS_VOTE = { protocol: 'raft', variant: 'forgets-vote', bounds: { max_term: 1, timeouts: 2 } };
 const ONE_TERM = { protocol: 'raft', bounds: { max_term: 1, timeouts: 1 } };
 
-describe('a search that exercised too little is unknown', () => {
+describe('a vacuous search is unknown', () => {
   test.each([
     [{ ...FORGETS_VOTE, faults: { crashes: 0 } }, /^The bug forgets-vote needs a crash, .*: set faults.crashes=1\./],
     [
@@ -38,8 +38,8 @@ describe('a search that exercised too little is unknown', () => {
   });
 });
 
-describe('a search that exercised enough holds', () => {
-  test('with its basis and counts, and says that no node could crash', async () => {
+describe('a non-vacuous search holds', () => {
+  test('with its basis and counts, and notes that crashes were excluded', async () => {
     const { verdict, basis, exercised, states, summary } = await answerTo(ONE_TERM);
     expect({ verdict, basis }).toEqual({ verdict: 'holds', basis: 'exhaustive' });
     expect(exercised.states).toBe(states.unique);
@@ -50,7 +50,7 @@ describe('a search that exercised enough holds', () => {
     expect((await answerTo({ ...ONE_TERM, operations: [[{ kind: 'read' }]] })).verdict).toBe('holds');
   });
 
-  test('for a property that survives a bug which did manifest', async () => {
+  test('for a property that survives a bug that did manifest', async () => {
     const report = await answerTo({ ...FORGETS_VOTE, only: ['commit index is monotonic'] });
     expect(report.verdict).toBe('holds');
   });
@@ -61,8 +61,8 @@ describe('a search that exercised enough holds', () => {
   });
 });
 
-describe('a bug variant brings what it needs', () => {
-  test('the faults, within the bounds of the caller', async () => {
+describe('a bug variant adds its required settings', () => {
+  test("adds faults and keeps the caller's bounds", async () => {
     const { verdict, summary, bounds } = await answerTo({ ...FORGETS_VOTE, bounds: { max_term: 1 } });
     expect(verdict).toBe('violated');
     expect(summary).toMatch(/Added for forgets-vote: faults.crashes=1\.$/);
@@ -72,12 +72,12 @@ describe('a bug variant brings what it needs', () => {
   const recorded = PROTOCOLS.flatMap(({ name: protocol, variants }) =>
     variants.flatMap(({ name, check }) => (typeof check === 'object' && !check.isLarge ? [[protocol, name]] : [])),
   );
-  test.each(recorded)('%s %s is found by its name alone', async (protocol, variant) => {
+  test.each(recorded)('%s %s is found without further arguments', async (protocol, variant) => {
     expect((await answerTo({ protocol, variant })).verdict).toBe('violated');
   });
 });
 
-describe('the verdict of several configurations is the worst', () => {
+describe('a sweep reports the worst verdict', () => {
   test.each([
     [{ nodes: 2 }, 'holds', /^Raft: explored/],
     [{ variant: 'election-below-majority', bounds: { timeouts: 2 } }, 'violated', /^\{.*\} violates election safety/],
@@ -93,7 +93,7 @@ test.each([
   [{ ...ONE_TERM, walks: 10 }, 'walks had no effect'],
   [{ ...ONE_TERM, fairness: 'strong' }, 'fairness had no effect'],
   [{ protocol: 'saga', bounds: { max_term: 1, timeouts: 0 } }, 'bounds.max_term had no effect'],
-])('the summary of %j names what had no effect', async (input, note) => {
+])('the summary of %j lists the ignored arguments', async (input, note) => {
   expect((await answerTo(input)).summary).toContain(note);
 });
 
@@ -101,7 +101,7 @@ describe.each([
   ['holds', 0, ['raft', '--max-term', '1', 'bounds.timeouts=1']],
   ['violated', 1, ['raft', '--variant', 'forgets-vote', '--max-term', '1']],
   ['unknown', 3, ['raft', '--variant', 'forgets-vote', '--max-term', '1', '--crashes', '0']],
-])('every output says %s', (verdict, exitCode, args) => {
+])('every output format reports %s', (verdict, exitCode, args) => {
   test.each(['brief', 'concise', 'detailed'])('%s', async (format) => {
     const json = await runQuorate(['check-model', ...args, `response_format=${format}`, '--json']);
     expect({ exitCode: json.exitCode, ...JSON.parse(json.out) }).toMatchObject({
@@ -111,7 +111,7 @@ describe.each([
     });
   });
 
-  test('the text, and a page only for a violation', async () => {
+  test('text output, with an HTML page only for a violation', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'quorate-page-'));
     const path = join(folder, 'check.html');
     const text = await runQuorate(['check-model', ...args, '--html', path], '', 1000);
@@ -122,7 +122,7 @@ describe.each([
 });
 
 test.each([
-  ['variant=forgets-vote', ['page.html'], /is broken/],
+  ['variant=forgets-vote', ['page.html'], /is violated/],
   ['bounds.timeouts=1', [], /Nothing was written to/],
 ])('call --out with %s writes %j', async (argument, files, summary) => {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-out-'));

@@ -1,6 +1,6 @@
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
 import { briefCheck } from './brief-check.ts';
-import { answerCheck } from './handler.ts';
+import { handleCheckModel } from './handler.ts';
 import { ignoredByCheck } from './ignored.ts';
 import { modelCheckNames } from './names.ts';
 import { modelCheckAnswerSchema, modelCheckRequestSchema } from './schema.ts';
@@ -8,9 +8,9 @@ import { checkPart } from './sweep.ts';
 
 export const checkModel = defineTool({
   name: 'check_model',
-  title: 'Check every schedule',
+  title: 'Model-check a protocol',
   description:
-    'Explores every schedule of a protocol or reference model within bounds; gives a shortest path to a breach.',
+    'Model-checks a protocol or reference model over every schedule within bounds; gives a shortest counterexample.',
   useWhen: 'a claim must hold in every schedule',
   notFor: 'latency or availability (run_simulation)',
   input: modelCheckRequestSchema,
@@ -19,15 +19,15 @@ export const checkModel = defineTool({
   showsPage: true,
   examples: [
     {
-      title: 'Two-phase commit with five resource managers, to the end',
+      title: 'Exhaustive check of two-phase commit with five resource managers',
       input: { model: 'two_phase_commit', config: { rms: 5 } },
     },
     {
-      title: 'Raft that forgets its vote at a restart elects two leaders in one term',
+      title: 'Raft that forgets its vote on restart elects two leaders in one term',
       input: { protocol: 'raft', nodes: 3, variant: 'forgets-vote', bounds: { max_term: 1 }, faults: { crashes: 1 } },
     },
     {
-      title: 'A property of your own',
+      title: 'A user-defined property',
       input: {
         model: 'paxos',
         config: { clients: 1 },
@@ -35,22 +35,23 @@ export const checkModel = defineTool({
       },
     },
     {
-      title: 'Several configurations side by side',
+      title: 'A sweep over several configurations',
       input: { model: 'two_phase_commit', config: { rms: 3 }, sweep: [{ config: { rms: 4 } }] },
     },
     {
-      title: 'A checkpoint that is gone',
+      title: 'An expired checkpoint',
       input: { continue: '0'.repeat(32) },
       fails: 'model/unknown_checkpoint',
     },
     {
-      title: 'A property that does not parse',
+      title: 'A property with a syntax error',
       input: { model: 'die_hard', properties: ['contents[0] <= '] },
       fails: 'model/bad_expression',
     },
   ],
   run: (request, context) =>
-    modelCheckNames(request) ?? answerCheck(request, context, (value) => modelCheckRequestSchema.safeParse(value).data),
+    modelCheckNames(request) ??
+    handleCheckModel(request, context, (value) => modelCheckRequestSchema.safeParse(value).data),
   part: (part, { budget }) => checkPart(part, budget),
   ignored: ignoredByCheck,
   brief: briefCheck,

@@ -1,8 +1,9 @@
 /**
- * A bug variant only manifests under certain conditions: `forgets-vote` needs a crash. Each variant records a search that
- * finds it (`Mistake.check`), and a call inherits from that search whatever the caller left unset.
+ * A bug variant manifests only under certain conditions: `forgets-vote` needs a crash. Each variant records a search
+ * that finds it (its `check`), and a call inherits every unset argument from that search.
  */
 
+import { upgradeStepText } from '../../src/engines/model-checker/legacy-step-text.ts';
 import { protocolNamed } from '../../src/engines/protocols/catalogue.ts';
 import type { AnyDefinition } from '../../src/engines/protocols/definition.ts';
 import type { Mistake, PathSearch } from '../../src/engines/protocols/kit/mistake.ts';
@@ -16,15 +17,16 @@ type Arguments = Partial<
   Pick<Input, 'nodes' | 'settings' | 'network' | 'bounds' | 'faults' | 'operations' | 'first_steps'>
 >;
 
-export interface Completed {
+export interface CompletedInput {
   readonly input: Input;
-  /** A sentence that names what was added; empty if nothing was. */
+  /** A sentence that lists the added arguments; empty if there are none. */
   readonly note: string;
 }
 
-export function withVariantDefaults(input: Input): Completed {
-  const known = knownSearch(input);
-  const needed = known === undefined ? simulatedFaults(input) : isUnconstrained(input, known) ? known : widening(known);
+export function withVariantDefaults(input: Input): CompletedInput {
+  const recorded = recordedSearch(input);
+  const needed =
+    recorded === undefined ? simulatedFaults(input) : isUnconstrained(input, recorded) ? recorded : widening(recorded);
   const added = unsetIn(input, needed);
   const completed = { ...input, ...added };
   for (const group of ['settings', 'bounds', 'faults'] as const)
@@ -34,19 +36,22 @@ export function withVariantDefaults(input: Input): Completed {
 }
 
 /** The arguments of the recorded search for the variant of `input`; undefined if it has none. */
-export function knownSearch(subject: Subject): Arguments | undefined {
-  const check = mistakeOf(subject)?.check;
+export function recordedSearch(subject: Subject): Arguments | undefined {
+  const check = seededBugOf(subject)?.check;
   return typeof check === 'object' ? argumentsOf(protocolNamed(subject.protocol ?? ''), check) : undefined;
 }
 
-function mistakeOf({ protocol, variant }: Subject): Mistake<unknown> | undefined {
+function seededBugOf({ protocol, variant }: Subject): Mistake<unknown> | undefined {
   if (protocol === undefined || variant === undefined) return undefined;
   return protocolNamed(protocol).variants.find(({ name }) => name === variant);
 }
 
-/** For a variant that only the simulator is known to find. Its network faults need no budget: any message may be late. */
+/**
+ * The faults for a variant that only the simulator is known to find. Network faults need no budget, because any message
+ * may be delayed.
+ */
 function simulatedFaults(subject: Subject): Arguments {
-  const crashes = (mistakeOf(subject)?.search.faults ?? []).filter((fault) => fault.kind === 'crash');
+  const crashes = (seededBugOf(subject)?.search.faults ?? []).filter((fault) => fault.kind === 'crash');
   if (crashes.length === 0) return {};
   return { faults: crashes.some(({ losesDisk }) => losesDisk) ? { disk_losses: 1 } : { crashes: 1 } };
 }
@@ -72,14 +77,14 @@ function argumentsOf(definition: AnyDefinition, check: PathSearch): Arguments {
     }),
     // No recorded search has an administrative command, whose nodes would have to be named.
     operations: check.operations?.map((commands) => commands.map((command) => ({ ...command, nodes: undefined }))),
-    first_steps: check.firstSteps && [...check.firstSteps],
+    first_steps: check.firstSteps && check.firstSteps.map(upgradeStepText),
   });
 }
 
-/** Whether the caller said nothing that the narrow bounds of the recorded search could contradict. */
-function isUnconstrained(input: Input, known: Arguments): boolean {
+/** Whether the caller set nothing that could conflict with the narrow bounds of the recorded search. */
+function isUnconstrained(input: Input, recorded: Arguments): boolean {
   const own = [input.bounds, input.operations, input.settings, input.first_steps, input.only];
-  const nodes = known.nodes ?? defaultNodes(protocolNamed(input.protocol ?? ''));
+  const nodes = recorded.nodes ?? defaultNodes(protocolNamed(input.protocol ?? ''));
   return own.every((each) => each === undefined) && input.properties.length === 0 && (input.nodes ?? nodes) === nodes;
 }
 
@@ -100,19 +105,19 @@ function widening({ settings, network, bounds = {}, faults, operations }: Argume
   });
 }
 
-function unsetIn(input: Input, known: Arguments): Arguments {
-  const unsetOf = <Group extends object>(given: Group | undefined, needed: Group | undefined): Group | undefined => {
-    const unset = Object.entries(needed ?? {}).filter(([name]) => given?.[name as keyof Group] === undefined);
+function unsetIn(input: Input, recorded: Arguments): Arguments {
+  const unsetOf = <Group extends object>(current: Group | undefined, needed: Group | undefined): Group | undefined => {
+    const unset = Object.entries(needed ?? {}).filter(([name]) => current?.[name as keyof Group] === undefined);
     return unset.length === 0 ? undefined : (Object.fromEntries(unset) as Group);
   };
   return defined({
-    nodes: input.nodes === undefined ? known.nodes : undefined,
-    settings: unsetOf(input.settings, known.settings),
-    network: input.network === DEFAULT_NETWORK ? known.network : undefined,
-    bounds: unsetOf(input.bounds, withoutDefaults(known.bounds)),
-    faults: unsetOf(input.faults, known.faults),
-    operations: input.operations === undefined ? known.operations : undefined,
-    first_steps: input.first_steps === undefined ? known.first_steps : undefined,
+    nodes: input.nodes === undefined ? recorded.nodes : undefined,
+    settings: unsetOf(input.settings, recorded.settings),
+    network: input.network === DEFAULT_NETWORK ? recorded.network : undefined,
+    bounds: unsetOf(input.bounds, withoutDefaults(recorded.bounds)),
+    faults: unsetOf(input.faults, recorded.faults),
+    operations: input.operations === undefined ? recorded.operations : undefined,
+    first_steps: input.first_steps === undefined ? recorded.first_steps : undefined,
   });
 }
 
@@ -121,7 +126,9 @@ function withoutDefaults(bounds: Arguments['bounds'] = {}): Arguments['bounds'] 
   return Object.fromEntries(Object.entries(bounds).filter(([name, value]) => value !== defaults[name]));
 }
 
-/** `faults.crashes=1`; lists are only named, since the answer's `bounds` spell them out. */
+/**
+ * Formats the added arguments as `faults.crashes=1`. Lists are only named, because the result's `bounds` shows them.
+ */
 function assignmentsOf(added: Arguments): string[] {
   return Object.entries(added).flatMap(([name, value]: [string, unknown]) => {
     if (Array.isArray(value)) return [name];

@@ -5,15 +5,15 @@ import { checkRequestFrom } from './request.ts';
 import { modelCheckRequestSchema } from './schema.ts';
 import { verdictOf } from './verdict.ts';
 
-function checked(input: object) {
+function runCheck(input: object) {
   const budget = stepBudget(1e6);
   const check = new Check(checkRequestFrom(modelCheckRequestSchema.parse(input)));
   check.run(budget);
   return { ...verdictOf(check, budget), finding: check.finding };
 }
 
-test('a cluster that makes no progress is told which bounds to raise', () => {
-  expect(checked({ protocol: 'raft', bounds: { timeouts: 0 } })).toMatchObject({
+test('suggests which bounds to raise if the cluster makes no progress', () => {
+  expect(runCheck({ protocol: 'raft', bounds: { timeouts: 0 } })).toMatchObject({
     verdict: 'unknown',
     summary: expect.stringContaining('raise bounds.max_term'),
   });
@@ -25,7 +25,7 @@ test('a liveness violation is a lasso, which is not claimed to be shortest', () 
     bounds: { max_term: 1, timeouts: 1 },
     properties: ['eventually some n in nodes: n.term = 7'],
   };
-  expect(checked({ ...input, operations: [] })).toMatchObject({
+  expect(runCheck({ ...input, operations: [] })).toMatchObject({
     verdict: 'violated',
     finding: { isShortest: false, loop: expect.any(Array) },
   });

@@ -1,6 +1,4 @@
-/**
- * The verdict of a model check. An exhaustive search without a violation holds only if its bounds let something happen.
- */
+/** The verdict of a model check. An exhaustive search without a violation holds only if it was not vacuous. */
 
 import { Check } from '../../src/engines/model-checker/check.ts';
 import { CLIENT_GUARD } from '../../src/engines/model-checker/cluster/client-guard.ts';
@@ -16,19 +14,21 @@ import {
   violated,
   withNotes,
 } from '../../src/kernel/verdict.ts';
-import { knownSearch } from './variant-defaults.ts';
-import { checkSummary } from './wording.ts';
+import { checkSummary } from './summary.ts';
+import { recordedSearch } from './variant-defaults.ts';
 
 export function verdictOf(check: Check, budget: Budget): Verdict {
   const { measures, properties, request } = check;
-  const judged = properties.filter(({ status }) => status === 'holds' || status === 'reached' || status === 'violated');
+  const decided = properties.filter(
+    ({ status }) => status === 'holds' || status === 'reached' || status === 'violated',
+  );
   const evidence = {
     summary: checkSummary(check, stopReasonOf(check, budget)),
     basis: request.search.order === 'random_walk' ? 'sampled' : 'exhaustive',
-    exercised: { states: measures.unique, properties: judged.length },
+    exercised: { states: measures.unique, properties: decided.length },
   } as const;
   if (check.finding !== undefined) return violated(evidence);
-  // Properties that were not requested are named in the answer, but do not affect the verdict.
+  // Properties that were not requested are listed in the result, but do not affect the verdict.
   if (!check.isExhaustive || properties.some(({ status }) => status === 'unknown')) {
     const bug = seededBugOf(check);
     return withNotes(unknown(evidence), bug === undefined ? [] : [`${bug.missing}: ${bug.remedy}.`]);
@@ -37,9 +37,9 @@ export function verdictOf(check: Check, budget: Budget): Verdict {
     ...evidence,
     requires: [
       {
-        isMet: judged.length > 0 || properties.some(({ status }) => status === 'never_reached'),
+        isMet: decided.length > 0 || properties.some(({ status }) => status === 'never_reached'),
         missing: 'No property was checked',
-        remedy: 'give properties, or name built-in ones in only',
+        remedy: 'pass properties, or name built-in properties in only',
       },
       ...bugManifested(check, budget),
       progressWasMade(check),
@@ -55,7 +55,7 @@ export function stopReasonOf({ ending, lackedTime }: Check, budget: Budget): str
   return ending.kind === 'stopped' ? ending.reason : undefined;
 }
 
-/** The search found no violation, so a seeded bug counts as exercised only if a property left out by `only` fails. */
+/** The search found no violation, so a seeded bug counts as exercised only if a property excluded by `only` fails. */
 function bugManifested(check: Check, budget: Budget): Requirement[] {
   const { subject, only, ...request } = check.request;
   const bug = seededBugOf(check);
@@ -69,7 +69,7 @@ function bugManifested(check: Check, budget: Budget): Requirement[] {
 
 type Shortfall = Omit<Requirement, 'isMet'>;
 
-/** The advice for a search that did not find the bug it was given; undefined for a subject without one. */
+/** Advice for a search that missed its seeded bug. Undefined if the subject has no seeded bug. */
 function seededBugOf(check: Check): Shortfall | undefined {
   const { subject } = check.request;
   return subject.kind === 'protocol' ? variantOf(subject.cluster, check) : modelBugOf(subject.model, subject.config);
@@ -85,20 +85,23 @@ const FAULT_NAMES = [
 function variantOf({ protocol, variant, faults }: ClusterRequest, { subject }: Check): Shortfall | undefined {
   if (variant === undefined) return undefined;
   const call = JSON.stringify({ protocol, variant });
-  const known = knownSearch({ protocol, variant });
+  const recorded = recordedSearch({ protocol, variant });
   const missing = `The bug ${variant} did not manifest in ${subject.title}`;
-  if (known === undefined) return { missing, remedy: `the simulator finds it, with run_simulation ${call}` };
-  const lacking = FAULT_NAMES.find(([kind, argument]) => faults[kind] === 0 && (known.faults?.[argument] ?? 0) > 0);
+  if (recorded === undefined) return { missing, remedy: `the simulator finds it, with run_simulation ${call}` };
+  const lacking = FAULT_NAMES.find(([kind, argument]) => faults[kind] === 0 && (recorded.faults?.[argument] ?? 0) > 0);
   if (lacking === undefined)
-    return { missing, remedy: `widen the bounds, or use those that reach it, with check_model ${call}` };
+    return { missing, remedy: `widen the bounds, or use bounds known to trigger it with check_model ${call}` };
   const [, argument, fault] = lacking;
   return {
     missing: `The bug ${variant} needs ${fault}, and the bounds allow none`,
-    remedy: `set faults.${argument}=${known.faults?.[argument]}`,
+    remedy: `set faults.${argument}=${recorded.faults?.[argument]}`,
   };
 }
 
-/** A reference model selects its bug by the setting `mistake`, or by the one in which a recorded pair of configurations differs. */
+/**
+ * A reference model selects its bug with the setting `mistake`, or with the setting that distinguishes a recorded buggy
+ * configuration from the correct one.
+ */
 function modelBugOf(model: string, config: Readonly<Record<string, string>>): Shortfall | undefined {
   for (const { config: shared, wrong, right = {} } of modelNamed(model).seededBugs ?? []) {
     const selecting = Object.entries(wrong).filter(([name, value]) => right[name] !== value);
@@ -106,21 +109,21 @@ function modelBugOf(model: string, config: Readonly<Record<string, string>>): Sh
     const call = JSON.stringify({ model, config: { ...shared, ...wrong } });
     return {
       missing: `The bug ${selecting.map(([, value]) => value).join(', ')} did not manifest in this configuration`,
-      remedy: `use one that reaches it, with check_model ${call}`,
+      remedy: `use a configuration that triggers it, with check_model ${call}`,
     };
   }
   if ((config.mistake ?? 'none') === 'none') return undefined;
   return {
     missing: `The bug ${config.mistake} did not manifest in this configuration`,
-    remedy: 'choose a larger one',
+    remedy: 'choose a larger configuration',
   };
 }
 
-/** Safety is trivial where no client gets an answer, or, without clients, where no `sometimes` property is reached. */
+/** Safety holds vacuously if no client gets a response or, without clients, if no `sometimes` property is reached. */
 function progressWasMade({ subject, explorer, request }: Check): Requirement {
   const remedy =
     request.subject.kind === 'protocol'
-      ? 'raise bounds.max_term, bounds.timeouts or bounds.late_steps, and check the kinds of the operations'
+      ? 'raise bounds.max_term, bounds.timeouts or bounds.late_steps, and check the operation kinds'
       : 'choose a larger configuration';
   const guards = subject.system.properties
     .filter(({ kind, name }) => kind === 'sometimes' && subject.ownProperties.includes(name))
@@ -156,7 +159,7 @@ function networkFaultsPossible({ request, subject }: Check): Requirement[] {
   return [
     {
       isMet: losses + partitions === 0 || (subject.definition?.nodeNames(subject.config).length ?? 0) > 1,
-      missing: 'A single node sends no messages that a loss or a partition could affect',
+      missing: 'A single node sends no messages, so losses and partitions have no effect',
       remedy: 'use at least 2 nodes',
     },
   ];

@@ -1,47 +1,48 @@
 /**
- * The brief form of a simulation: what became of each property, the figures, and how the first breach came about. The
- * drawings, the timeline and the token that replays the breach are long, and in the concise answer.
+ * The brief result of a simulation: each property's verdict, the metrics, and the explanation of the first violation.
+ * Diagrams, the timeline and the replay token are long, so they appear only in the concise result.
  */
 import type { BriefAnswer } from '../../src/kernel/brief-answer.ts';
 import type { SimulationAnswer, SimulationReport, SimulationToolRequest } from './schema.ts';
 
-/** Of the steps that led to a breach; the breach itself is the last. */
+/** Maximum number of explanation steps, counted back from the violation. */
 const STEPS_MAX = 8;
 
 export function briefSimulation(
-  answer: SimulationAnswer,
+  result: SimulationAnswer,
   { given_states: given = [] }: SimulationToolRequest,
 ): BriefAnswer<SimulationAnswer> {
-  const { verdict, invariants = [], metrics, counterexample, assumptions = [] } = answer;
-  // Where the question is what follows from given states, the run beside it matters only if it breaks something.
-  const isAboutRuns = answer.given === undefined || verdict === 'violated';
+  const { verdict, invariants = [], metrics, counterexample, assumptions = [] } = result;
+  // With given states, the analysis of those states is the main result, and the runs matter only if they violate a
+  // property.
+  const isAboutRuns = result.given === undefined || verdict === 'violated';
   return {
-    names: answer.names,
-    given: answer.given && briefGiven(answer.given, given),
+    names: result.names,
+    given: result.given && briefGiven(result.given, given),
     ...(isAboutRuns && {
-      invariants: invariants.map(({ name, verdict: own }) => ({ name, verdict: own })),
+      invariants: invariants.map(({ name, verdict: propertyVerdict }) => ({ name, verdict: propertyVerdict })),
       metrics: metrics && briefMetrics(metrics),
     }),
     counterexample: counterexample && briefCounterexample(counterexample),
-    space_time_svg: answer.space_time_svg,
-    page_html: answer.page_html,
-    shiviz: answer.shiviz,
-    events: answer.events,
+    space_time_svg: result.space_time_svg,
+    page_html: result.page_html,
+    shiviz: result.shiviz,
+    events: result.events,
     assumptions: isAboutRuns ? assumptions : [],
     references: [],
     next_steps: [],
   };
 }
 
-type Given = NonNullable<SimulationReport['given']>;
+type GivenStatesAnalysis = NonNullable<SimulationReport['given']>;
 
-/** A cluster without a leader raises the question who can be elected; what is committed is asked of a leader. */
+/** Without a leader, only electability matters. The commit status of entries is reported only if there is a leader. */
 function briefGiven(
-  { electable, entries, chosen, proposals }: Given,
+  { electable, entries, chosen, proposals }: GivenStatesAnalysis,
   states: NonNullable<SimulationToolRequest['given_states']>,
-): BriefAnswer<Given> {
-  const isLed = states.some((state) => 'role' in state && state.role === 'leader');
-  return { electable, entries: isLed ? entries : undefined, chosen, proposals };
+): BriefAnswer<GivenStatesAnalysis> {
+  const hasLeader = states.some((state) => 'role' in state && state.role === 'leader');
+  return { electable, entries: hasLeader ? entries : undefined, chosen, proposals };
 }
 
 function briefMetrics(metrics: SimulationReport['metrics']): BriefAnswer<SimulationReport['metrics']> {

@@ -1,6 +1,4 @@
-/**
- * The reduced breach as the answer gives it.
- */
+/** Formats the shrunk counterexample for the result. */
 
 import type { Counterexample } from '../../src/engines/simulator/counterexample.ts';
 import { explainViolation } from '../../src/engines/simulator/explanation.ts';
@@ -26,7 +24,7 @@ export function counterexampleFields(
     reduced:
       request.schedule === undefined
         ? `from ${sizes(before)} to ${sizes(after)}`
-        : `not at all: a schedule of ${plural(request.schedule.length, 'step')}`,
+        : `not shrunk: a schedule of ${plural(request.schedule.length, 'step')}`,
     minimal: isMinimal,
     replay: replayToken(request),
   };

@@ -28,12 +28,12 @@ const firstStates = (input: Record<string, unknown>) =>
     .optionsOf(1, stepBudget(1))
     .given?.map(({ state }) => state);
 
-test('each node of Raft starts from its state, and what follows is said', () => {
+test('starts each Raft node from its state and reports the analysis', () => {
   const input = { protocol: 'raft', nodes: 3, given_states: RAFT_STATES };
   expect(firstStates(input)).toMatchObject([
     { role: 'leader', term: 2, commitIndex: 2, matchIndex: [3, 0, 0] },
     { role: 'follower', term: 2, votedFor: 0, leader: 0 },
-    // Somebody led its term, so its vote is taken to be given.
+    // The term had a leader, so the node is assumed to have voted for it.
     { role: 'follower', term: 2, votedFor: 0 },
   ]);
   const given = findings(input);
@@ -42,7 +42,7 @@ test('each node of Raft starts from its state, and what follows is said', () => 
   expect(given?.repair?.at(-1)).toContain('it knows 3 of 3 to be committed');
 });
 
-test('each acceptor of Paxos starts from its state, and what follows is said', () => {
+test('starts each Paxos acceptor from its state and reports the analysis', () => {
   const input = { protocol: 'paxos', given_states: PAXOS_STATES };
   expect(firstStates(input)).toMatchObject([
     { self: 0, promised: 32, acceptedBallot: 32, accepted: 7, phase: 'idle', learned: null },
@@ -58,49 +58,59 @@ test('each acceptor of Paxos starts from its state, and what follows is said', (
   });
 });
 
-test('without given states there is nothing to say', () => {
+test('reports no analysis without given states', () => {
   expect(findings({ protocol: 'raft' })).toBeUndefined();
 });
 
-test('a known mistake with given states is looked for in these', () => {
+test('a seeded bug uses the given states instead of its recorded search', () => {
   const input = { protocol: 'raft', variant: 'commits-earlier-terms', given_states: RAFT_STATES };
   expect(preparedFrom(input).request).toMatchObject({ nodes: 3, given: [{ term: 2 }, { votedFor: 0 }, {}] });
 });
 
-const with3 = (...states: object[]) => ({ protocol: 'paxos', given_states: states });
+const paxosInput = (...states: object[]) => ({ protocol: 'paxos', given_states: states });
 
-describe('refused are', () => {
+describe('rejects', () => {
   test.each<[string, object, string, string]>([
-    ['states of another protocol', { protocol: 'multi-paxos' }, 'input/conflict', 'protocol'],
-    ['states of Raft for Paxos', { protocol: 'paxos' }, 'input/conflict', 'given_states[0]'],
-    ['states of Paxos for Raft', { given_states: PAXOS_STATES }, 'input/conflict', 'given_states[0]'],
-    ['another number of nodes', { nodes: 5 }, 'input/conflict', 'given_states'],
-    ['the same of Paxos', { nodes: 5, ...with3(...PAXOS_STATES) }, 'input/conflict', 'given_states'],
+    ['states for an unsupported protocol', { protocol: 'multi-paxos' }, 'input/conflict', 'protocol'],
+    ['Raft states for Paxos', { protocol: 'paxos' }, 'input/conflict', 'given_states[0]'],
+    ['Paxos states for Raft', { given_states: PAXOS_STATES }, 'input/conflict', 'given_states[0]'],
+    ['a mismatched node count', { nodes: 5 }, 'input/conflict', 'given_states'],
+    [
+      'a mismatched node count for Paxos',
+      { nodes: 5, ...paxosInput(...PAXOS_STATES) },
+      'input/conflict',
+      'given_states',
+    ],
     ['no nodes', { given_states: [] }, 'input/conflict', 'given_states'],
     [
-      'a vote for a stranger',
+      'a vote for an unknown node',
       { given_states: [{ term: 1, log: [], voted_for: 'x' }] },
       'input/invalid',
       'given_states[0].voted_for',
     ],
-    ['a ballot of a stranger', with3({ promised: '1.n4' }, {}, {}), 'input/invalid', 'given_states[0].promised'],
-    ['a ballot of round 0', with3({ promised: '0.n1' }), 'input/invalid', 'given_states[0].promised'],
-    ['a ballot that is none', with3({ promised: 'n1', accepted: 1 }), 'input/invalid', 'given_states[0].promised'],
+    [
+      'a ballot of an unknown node',
+      paxosInput({ promised: '1.n4' }, {}, {}),
+      'input/invalid',
+      'given_states[0].promised',
+    ],
+    ['a ballot of round 0', paxosInput({ promised: '0.n1' }), 'input/invalid', 'given_states[0].promised'],
+    ['a malformed ballot', paxosInput({ promised: 'n1', accepted: 1 }), 'input/invalid', 'given_states[0].promised'],
     [
       'a value without its ballot',
-      with3({ promised: '1.n1', accepted: 7 }, { promised: 'none' }, { promised: '1.n1' }),
+      paxosInput({ promised: '1.n1', accepted: 7 }, { promised: 'none' }, { promised: '1.n1' }),
       'input/conflict',
       'given_states[0].accepted_in',
     ],
     [
       'a ballot without its value',
-      with3({ promised: 'none' }, { promised: '1.n1', accepted_in: '1.n1' }, { promised: '1.n1' }),
+      paxosInput({ promised: 'none' }, { promised: '1.n1', accepted_in: '1.n1' }, { promised: '1.n1' }),
       'input/conflict',
       'given_states[1].accepted',
     ],
     [
-      'what no run leads to',
-      with3({ promised: '1.n1', accepted_in: '1.n1', accepted: 7 }, { promised: 'none' }, { promised: 'none' }),
+      'unreachable states',
+      paxosInput({ promised: '1.n1', accepted_in: '1.n1', accepted: 7 }, { promised: 'none' }, { promised: 'none' }),
       'input/conflict',
       'given_states',
     ],

@@ -1,6 +1,4 @@
-/**
- * What follows from the state of a real cluster: the states as the simulator has them, and what can be said of them.
- */
+/** Converts the `given_states` of a real cluster into simulator states, and analyzes them. */
 
 import { readBallot } from '../../src/engines/protocols/paxos/ballot.ts';
 import type { GivenAcceptor } from '../../src/engines/protocols/paxos/given-state.ts';
@@ -18,20 +16,18 @@ type ToolState = NonNullable<SimulationToolRequest['given_states']>[number];
 type ToolNode = Extract<ToolState, { readonly term: number }>;
 type ToolAcceptor = Extract<ToolState, { readonly promised: string }>;
 
-/** `names` are those of all nodes. */
+/** `names` lists all nodes of the cluster. */
 export function givenStatesFrom(states: readonly ToolState[], names: readonly string[]): readonly GivenNodeState[] {
-  const given = states.map((each, at) =>
-    'term' in each ? givenNode(each, at, names) : givenAcceptor(each, at, names),
-  );
-  const logs = given.flatMap((each) => ('log' in each ? [each.log] : []));
-  return given.map((each) =>
+  const name = states.map((each, at) => ('term' in each ? givenNode(each, at, names) : givenAcceptor(each, at, names)));
+  const logs = name.flatMap((each) => ('log' in each ? [each.log] : []));
+  return name.map((each) =>
     'log' in each && each.votedFor === null ? { ...each, votedFor: leaderOf(each.term, logs) } : each,
   );
 }
 
 /**
- * Whoever has entries of a term was led in it, and has no vote left there. The longest log with such an entry stands for
- * the leader; null where the term has no entry.
+ * Infers the leader of a term: an entry from that term implies an election, so the node is assumed to have voted.
+ * Returns the node whose log extends furthest in that term, or null if the term has no entries.
  */
 function leaderOf(term: number, logs: readonly (readonly number[])[]): number | null {
   const lengths = logs.map((log) => log.lastIndexOf(term));
@@ -39,7 +35,7 @@ function leaderOf(term: number, logs: readonly (readonly number[])[]): number | 
   return longest === -1 ? null : lengths.indexOf(longest);
 }
 
-/** Of a request that could be prepared: its states are in order. */
+/** Requires a prepared request, whose states are already validated. */
 export function describeGivenStates({ request, config }: Prepared): Findings | undefined {
   if (request.given === undefined) return undefined;
   const cluster = givenCluster(request.protocol, config, request.given);
@@ -51,18 +47,18 @@ export function describeGivenStates({ request, config }: Prepared): Findings | u
   return { electable: [...electable], entries: [...entries], repair: [...repair] };
 }
 
-/** More of them are in the list. */
+/** With more entries than this, the summary omits them; they remain in `given.entries`. */
 const ENTRIES_SHOWN_MAX = 3;
 
-/** The conclusion in a sentence: what is chosen, or who can be elected. */
-export function summariseGivenStates({ request, config }: Prepared): string | undefined {
+/** A one-sentence conclusion: the chosen value, or the electable nodes. */
+export function summarizeGivenStates({ request, config }: Prepared): string | undefined {
   if (request.given === undefined) return undefined;
   const cluster = givenCluster(request.protocol, config, request.given);
   if (cluster.protocol === 'paxos') return describeGivenAcceptors(cluster.config, cluster.given).chosen.join(' ');
   const nodes = electableNodes(cluster.config, cluster.given);
   const { entries } = analyseGivenStates(cluster.config, cluster.given);
-  const shown = entries.length <= ENTRIES_SHOWN_MAX ? ` ${entries.join(' ')}` : '';
-  return `${nodes.length === 0 ? 'No node' : nodes.join(', ')} can be elected.${shown}`;
+  const entryText = entries.length <= ENTRIES_SHOWN_MAX ? ` ${entries.join(' ')}` : '';
+  return `${nodes.length === 0 ? 'No node' : nodes.join(', ')} can be elected.${entryText}`;
 }
 
 function givenNode(each: ToolNode, at: number, names: readonly string[]): GivenNode {
@@ -84,26 +80,26 @@ function givenAcceptor(each: ToolAcceptor, at: number, names: readonly string[])
   };
 }
 
-function nodeNamed(given: string, names: readonly string[], at: number): number {
-  const node = names.indexOf(given);
+function nodeNamed(name: string, names: readonly string[], at: number): number {
+  const node = names.indexOf(name);
   if (node !== -1) return node;
   return fail('input/invalid', {
     message: 'the vote is for a node that does not exist',
     path: `given_states[${at}].voted_for`,
-    received: renderReceived(given),
+    received: renderReceived(name),
     expected: `one of ${names.join(', ')}`,
     nextStep: 'Write e.g. "voted_for":"n1".',
   });
 }
 
-function ballotNamed(given: string, names: readonly string[], path: string): number {
+function ballotNamed(name: string, names: readonly string[], path: string): number {
   return (
-    readBallot(given, names.length) ??
+    readBallot(name, names.length) ??
     fail('input/invalid', {
       message: 'not a ballot',
       path,
-      received: renderReceived(given),
-      expected: `none, or a round from 1 and its proposer, one of ${names.join(', ')}`,
+      received: renderReceived(name),
+      expected: `none, or a round (1 or higher) and its proposer, one of ${names.join(', ')}`,
       nextStep: `Write e.g. "${path.split('.').at(-1)}":"2.n1" for round 2 of n1.`,
     })
   );

@@ -1,18 +1,16 @@
-/**
- * The arguments of `run_simulation` that other arguments, or the protocol, leave without effect.
- */
+/** Finds the `run_simulation` arguments that have no effect because of other arguments or the protocol. */
 
 import { LIST } from '../../src/engines/protocols/names.ts';
 import { type Prepared, prepare } from '../../src/engines/simulator/prepare.ts';
 import { type IgnoredArgument, ignoredIf } from '../../src/kernel/ignored-arguments.ts';
-import { knownSearch, simulationRequestFrom } from './request.ts';
+import { recordedSearch, simulationRequestFrom } from './request.ts';
 import type { SimulationToolRequest } from './schema.ts';
 
-type GivenFault = NonNullable<SimulationToolRequest['faults']>[number];
+type FaultInput = NonNullable<SimulationToolRequest['faults']>[number];
 
 const USED_WITH_REPLAY = ['replay', 'include', 'time_limit_ms', 'response_format'];
 
-const FAULT_FIELDS: Readonly<Record<GivenFault['kind'], readonly (keyof GivenFault)[]>> = {
+const FAULT_FIELDS: Readonly<Record<FaultInput['kind'], readonly (keyof FaultInput)[]>> = {
   partition: ['until_ms', 'nodes', 'from', 'direction', 'flap_period_ms'],
   crash: ['until_ms', 'nodes', 'loses_disk', 'torn_write'],
   pause: ['until_ms', 'nodes'],
@@ -31,7 +29,7 @@ export function ignoredBySimulation(input: SimulationToolRequest): IgnoredArgume
   }
   const request = simulationRequestFrom(input);
   const timing = ['duration_ms', 'settle_ms', 'disk_write_min_ms', 'disk_write_max_ms'];
-  const isKnownSearch = knownSearch(input) !== undefined;
+  const isKnownSearch = recordedSearch(input) !== undefined;
   return [
     ...ignoredIf(isKnownSearch, timing, 'a variant given alone runs under the conditions that are known to trigger it'),
     ...ignoredIf(request.runs > input.runs, ['runs'], `this variant needs up to ${request.runs} runs to manifest`),
@@ -40,13 +38,13 @@ export function ignoredBySimulation(input: SimulationToolRequest): IgnoredArgume
       ['scenario'],
       'faults or down replace random faults',
     ),
-    ...(input.faults ?? []).flatMap(ignoredOfFault),
-    ...ignoredOfNetwork(input.network),
-    ...(input.workload === undefined ? [] : ignoredOfWorkload(prepare(request))),
+    ...(input.faults ?? []).flatMap(ignoredInFault),
+    ...ignoredInNetwork(input.network),
+    ...(input.workload === undefined ? [] : ignoredInWorkload(prepare(request))),
   ];
 }
 
-function ignoredOfFault(fault: GivenFault, index: number): IgnoredArgument[] {
+function ignoredInFault(fault: FaultInput, index: number): IgnoredArgument[] {
   const used: readonly string[] = ['kind', 'at_ms', ...FAULT_FIELDS[fault.kind]];
   const pathOf = (name: string): string => `faults[${index}].${name}`;
   const unused = Object.keys(fault).filter((name) => !used.includes(name));
@@ -57,7 +55,7 @@ function ignoredOfFault(fault: GivenFault, index: number): IgnoredArgument[] {
   ];
 }
 
-function ignoredOfNetwork(network: SimulationToolRequest['network']): IgnoredArgument[] {
+function ignoredInNetwork(network: SimulationToolRequest['network']): IgnoredArgument[] {
   if (network === undefined) return [];
   const hasRegions = network.regions.length > 0;
   const delaysNothing = network.reordering_probability + network.duplication_probability === 0;
@@ -70,16 +68,16 @@ function ignoredOfNetwork(network: SimulationToolRequest['network']): IgnoredArg
   ].map(({ path, reason }) => ({ path: `network.${path}`, reason }));
 }
 
-/** Asks the protocol's workload for commands, to see which options it reads. */
-function ignoredOfWorkload({ definition, config, request }: Prepared): IgnoredArgument[] {
+/** Probes the protocol's workload generator to find out which options it reads. */
+function ignoredInWorkload({ definition, config, request }: Prepared): IgnoredArgument[] {
   let usesKeys = false;
   const key = (): number => {
     usesKeys = true;
     return 0;
   };
   const commandAt = (readFraction: number): string => {
-    const draw = { nextInt: (bound: number) => bound - 1, nextFloat: () => 0.5, key };
-    return JSON.stringify(definition.workload.command(draw, 1, { keys: 1, readFraction, zipf: 0 }, config));
+    const rng = { nextInt: (bound: number) => bound - 1, nextFloat: () => 0.5, key };
+    return JSON.stringify(definition.workload.command(rng, 1, { keys: 1, readFraction, zipf: 0 }, config));
   };
   const hasReads = commandAt(0) !== commandAt(1);
   return [

@@ -1,6 +1,4 @@
-/**
- * Every property of a protocol judged over all runs.
- */
+/** Aggregates the verdict of each property over all runs. */
 import type { Property } from '../../src/engines/protocols/property.ts';
 import type { NodeState } from '../../src/engines/protocols/protocol.ts';
 import type { Prepared } from '../../src/engines/simulator/prepare.ts';
@@ -12,44 +10,43 @@ import {
   type RunSummary,
 } from '../../src/engines/simulator/summary.ts';
 
-export interface JudgedProperty {
+export interface PropertyVerdict {
   readonly name: string;
   readonly kind: 'always' | 'sometimes' | 'eventually' | 'history';
   readonly statement: string;
   readonly verdict: 'holds' | 'violated' | 'unknown';
-  /** Runs that broke it; for `sometimes`, runs that did not reach it. */
+  /** The number of runs that violated the property; for `sometimes`, the number that did not reach it. */
   readonly broken_in: number;
   readonly first: string | undefined;
 }
 
-export function judgeProperties(
+export function evaluateProperties(
   { definition, config, request }: Prepared,
   runs: readonly RunSummary[],
-): JudgedProperty[] {
-  const own = definition.protocol.properties(config).map((property) => judge(property, runs));
-  const history = definition.history(config) === 'linearizable' ? [judgeHistory(runs)] : [];
-  const settles = request.settleMs > 0 && runs.some(({ mustRecover }) => mustRecover) ? [judgeLiveness(runs)] : [];
-  const judged = [...own, ...history, ...settles];
-  return isCutShort(request, runs) ? judged.map(undecided) : judged;
+): PropertyVerdict[] {
+  const own = definition.protocol.properties(config).map((property) => evaluateProperty(property, runs));
+  const history = definition.history(config) === 'linearizable' ? [evaluateHistory(runs)] : [];
+  const liveness = request.settleMs > 0 && runs.some(({ mustRecover }) => mustRecover) ? [evaluateLiveness(runs)] : [];
+  const result = [...own, ...history, ...liveness];
+  return isIncomplete(request, runs) ? result.map(markUndecided) : result;
 }
 
-/** Whether the budget ended the runs before all of them were over. */
-export function isCutShort(request: SimulationRequest, runs: readonly RunSummary[]): boolean {
+/** Whether the budget ran out before all runs finished. */
+export function isIncomplete(request: SimulationRequest, runs: readonly RunSummary[]): boolean {
   return runs.length < request.runs || runs.some(({ exhausted }) => exhausted !== undefined);
 }
 
-/** Runs that came to their end. */
 export function countFinished(runs: readonly RunSummary[]): number {
   return runs.filter(({ exhausted }) => exhausted === undefined).length;
 }
 
-/** A property that was not fully explored does not count as holding; an example that was found stays one. */
-function undecided(judged: JudgedProperty): JudgedProperty {
-  if (judged.verdict !== 'holds' || judged.kind === 'sometimes') return judged;
-  return { ...judged, verdict: 'unknown', first: 'not violated in what was run, which was cut short' };
+/** After incomplete runs, `holds` becomes `unknown`. A reached `sometimes` property stays reached. */
+function markUndecided(result: PropertyVerdict): PropertyVerdict {
+  if (result.verdict !== 'holds' || result.kind === 'sometimes') return result;
+  return { ...result, verdict: 'unknown', first: 'not violated so far, but the runs were incomplete' };
 }
 
-function judge(property: Property<NodeState<unknown>>, runs: readonly RunSummary[]): JudgedProperty {
+function evaluateProperty(property: Property<NodeState<unknown>>, runs: readonly RunSummary[]): PropertyVerdict {
   const { name, kind, statement } = property;
   if (kind === 'sometimes') {
     const without = runs.filter(({ reached }) => !reached.includes(name));
@@ -57,47 +54,48 @@ function judge(property: Property<NodeState<unknown>>, runs: readonly RunSummary
     const first = without[0] === undefined ? undefined : `not reached with seed ${without[0].seed}`;
     return { name, kind, statement, verdict, broken_in: without.length, first };
   }
-  return { name, kind, statement, ...breachesOf(name, runs) };
+  return { name, kind, statement, ...summarizeViolations(name, runs) };
 }
 
-function judgeHistory(runs: readonly RunSummary[]): JudgedProperty {
-  const breaches = breachesOf(LINEARIZABILITY, runs);
-  const open = runs.find(({ undecided }) => undecided !== undefined);
+function evaluateHistory(runs: readonly RunSummary[]): PropertyVerdict {
+  const violations = summarizeViolations(LINEARIZABILITY, runs);
+  const open = runs.find(({ undecided: markUndecided }) => markUndecided !== undefined);
   return {
     name: LINEARIZABILITY,
     kind: 'history',
-    statement: 'Every operation takes effect at one moment between its invocation and its answer.',
-    ...breaches,
-    ...(breaches.broken_in === 0 && open !== undefined
+    statement: 'Every operation appears to take effect atomically between its invocation and its response.',
+    ...violations,
+    ...(violations.broken_in === 0 && open !== undefined
       ? { verdict: 'unknown' as const, first: `undecided with seed ${open.seed}: ${open.undecided}` }
       : {}),
   };
 }
 
-function judgeLiveness(runs: readonly RunSummary[]): JudgedProperty {
+function evaluateLiveness(runs: readonly RunSummary[]): PropertyVerdict {
   return {
     name: LIVENESS,
     kind: 'eventually',
-    statement: 'Once the faults are over and every node is up, writes succeed again.',
-    ...breachesOf(LIVENESS, runs),
+    statement: 'After the faults end and all nodes are up, writes succeed again.',
+    ...summarizeViolations(LIVENESS, runs),
   };
 }
 
-function breachesOf(
+function summarizeViolations(
   name: string,
   runs: readonly RunSummary[],
-): Pick<JudgedProperty, 'verdict' | 'broken_in' | 'first'> {
-  const broken = runs.flatMap(({ seed, broken: all }) =>
-    all.filter(({ property }) => property === name).map((breach) => ({ seed, breach })),
+): Pick<PropertyVerdict, 'verdict' | 'broken_in' | 'first'> {
+  const violations = runs.flatMap((run) =>
+    run.broken.filter(({ property }) => property === name).map((violation) => ({ seed: run.seed, violation })),
   );
-  const [first] = broken;
+  const [first] = violations;
   return {
     verdict: first === undefined ? (runs.length > 0 ? 'holds' : 'unknown') : 'violated',
-    broken_in: new Set(broken.map(({ seed }) => seed)).size,
-    first: first === undefined ? undefined : `seed ${first.seed}${when(first.breach)}: ${first.breach.text}`,
+    broken_in: new Set(violations.map(({ seed }) => seed)).size,
+    first:
+      first === undefined ? undefined : `seed ${first.seed}${formatTime(first.violation)}: ${first.violation.text}`,
   };
 }
 
-function when({ atMs }: BrokenProperty): string {
+function formatTime({ atMs }: BrokenProperty): string {
   return atMs === undefined ? '' : ` at ${Number(atMs.toFixed(3))} ms`;
 }

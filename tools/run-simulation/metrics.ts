@@ -1,14 +1,12 @@
-/**
- * The measures as the answer gives them: three significant digits, which is more than a simulation knows.
- */
+/** Formats the metrics for the result, rounded to four significant digits, which exceeds the simulation's accuracy. */
 
 import type { Distribution } from '../../src/engines/simulator/histogram.ts';
-import type { Measures } from '../../src/engines/simulator/measures.ts';
+import type { Metrics } from '../../src/engines/simulator/metrics.ts';
 import { defined } from '../../src/kernel/defined.ts';
+import type { DisplayedRun } from './displayed-run.ts';
 import type { SimulationReport } from './schema.ts';
-import type { ShownRun } from './shown-run.ts';
 
-export function metricsFields(measures: Measures, shown: ShownRun): SimulationReport['metrics'] {
+export function metricsFields(measures: Metrics, displayed: DisplayedRun): SimulationReport['metrics'] {
   const { availability, messagesPerOperation } = measures;
   return {
     ...defined({
@@ -19,7 +17,7 @@ export function metricsFields(measures: Measures, shown: ShownRun): SimulationRe
         availability === undefined ? undefined : { mean: digits(availability.mean), min: digits(availability.min) },
       lost_writes: measures.lostWrites,
       messages_per_op: messagesPerOperation === undefined ? undefined : digits(messagesPerOperation),
-      bytes_per_op: shown.bytesPerOperation === undefined ? undefined : digits(shown.bytesPerOperation),
+      bytes_per_op: displayed.bytesPerOperation === undefined ? undefined : digits(displayed.bytesPerOperation),
     }),
     throughput: digits(measures.throughputPerSecond),
     leaderless_fraction: digits(measures.leaderlessFraction),

@@ -1,5 +1,5 @@
 /**
- * A request about a product, its sites and what is down, as one about a protocol, its nodes and their faults.
+ * Translates a request about a product, its sites and outages into a request about a protocol, its nodes and faults.
  */
 
 import { settingsOf, systemNamed, systemsWith } from '../../src/catalog/products/catalogue.ts';
@@ -11,19 +11,19 @@ import type { SimulationRequest } from '../../src/engines/simulator/request.ts';
 import { fail, renderReceived } from '../../src/kernel/failure.ts';
 import type { SimulationToolRequest } from './schema.ts';
 
-export function asProtocol(given: SimulationToolRequest): SimulationToolRequest {
-  const input = { ...given, nodes: nodesAtSites(given.sites, given.nodes, 'nodes') };
-  return atSites(input.system === undefined ? input : runAs(systemNamed(input.system, 'replication'), input));
+export function asProtocol(original: SimulationToolRequest): SimulationToolRequest {
+  const input = { ...original, nodes: nodesAtSites(original.sites, original.nodes, 'nodes') };
+  return expandSites(input.system === undefined ? input : runAs(systemNamed(input.system, 'replication'), input));
 }
 
-/** Settings may be given by the product's names or by those of the protocol. */
+/** Settings may use either the product's names or the protocol's names. */
 function runAs(system: Known<'replication'>, input: SimulationToolRequest): SimulationToolRequest {
   const nodes = input.nodes ?? input.given_states?.length;
   const own = system.settings.map(({ name }) => name);
   const isOwn = ([name]: readonly [string, SettingValue]): boolean => own.includes(name);
-  const given = Object.entries(input.settings);
-  const settings = settingsOf(system, Object.fromEntries(given.filter(isOwn)));
-  const definition = system.simulation?.(settings, nodes ?? NODES_ASSUMED);
+  const entries = Object.entries(input.settings);
+  const settings = settingsOf(system, Object.fromEntries(entries.filter(isOwn)));
+  const definition = system.simulation?.(settings, nodes ?? DEFAULT_NODES);
   if (definition === undefined) return failNotSimulated(system);
   const { protocol } = definition;
   if (input.protocol !== undefined && protocolNamed(input.protocol).name !== protocol) {
@@ -32,30 +32,30 @@ function runAs(system: Known<'replication'>, input: SimulationToolRequest): Simu
       path: 'protocol',
       received: renderReceived(input.protocol),
       expected: protocol,
-      nextStep: 'Leave protocol out.',
+      nextStep: 'Omit protocol.',
     });
   }
   return {
     ...input,
     protocol,
     nodes,
-    settings: { ...definition.settings, ...Object.fromEntries(given.filter((each) => !isOwn(each))) },
+    settings: { ...definition.settings, ...Object.fromEntries(entries.filter((each) => !isOwn(each))) },
   };
 }
 
-const NODES_ASSUMED = 3;
+const DEFAULT_NODES = 3;
 
 function failNotSimulated({ title }: Known<'replication'>): never {
   return fail('input/invalid', {
-    message: `no simulated protocol behaves as ${title} does`,
+    message: `no simulated protocol models ${title}`,
     path: 'system',
     expected: 'another system, or protocol',
     nextStep: 'Call run_simulation {"protocol":"list"} for all protocols.',
   });
 }
 
-/** Sites become the names of their nodes, in order: `{paris: 2, rome: 1}` is n1 and n2, then n3. */
-function atSites(input: SimulationToolRequest): SimulationToolRequest {
+/** Expands sites into node names, in order: `{paris: 2, rome: 1}` gives n1 and n2, then n3. */
+function expandSites(input: SimulationToolRequest): SimulationToolRequest {
   const { sites = {}, down = [] } = input;
   let next = 1;
   const members = Object.entries(sites).map(([site, count]) => {
@@ -77,7 +77,7 @@ function atSites(input: SimulationToolRequest): SimulationToolRequest {
   };
 }
 
-/** Down from the start, and for good. */
+/** A permanent crash at time 0. */
 const DOWN = {
   kind: 'crash',
   at_ms: 0,
@@ -92,25 +92,32 @@ const DOWN = {
   reordering_probability: 0,
 } as const satisfies NonNullable<SimulationToolRequest['faults']>[number];
 
-/** A protocol that products run with other settings than these, e.g. Raft without pre-vote. */
-export function settingsOfProducts({ protocol, nodes, settings, variant, given }: SimulationRequest): string {
-  if (variant !== undefined || given !== undefined) return '';
-  const standard = protocolNamed(protocol).settings;
+/** A hint if some product runs this protocol with different settings, e.g. Raft with pre-vote. */
+export function productSettingsHint({
+  protocol,
+  nodes,
+  settings,
+  variant,
+  given: original,
+}: SimulationRequest): string {
+  if (variant !== undefined || original !== undefined) return '';
+  const defaults = protocolNamed(protocol).settings;
   const chosen = Object.keys(settings);
   for (const system of systemsWith('replication')) {
     const simulated = system.simulation?.(settingsOf(system), nodes);
     if (simulated?.protocol !== protocol) continue;
-    const differing = differences(simulated.settings, standard, chosen);
-    if (differing !== '') return `${system.title} runs it with ${differing}: give system=${system.id} for that.`;
+    const differing = differences(simulated.settings, defaults, chosen);
+    if (differing !== '${system.title} uses ${differing}: set system=${system.id} to match.')
+      return `${system.title} runs it with ${differing}: give system=${system.id} for that.`;
   }
   return '';
 }
 
-/** What the caller chose is meant. */
-function differences(settings: SettingValues, standard: readonly Setting[], chosen: readonly string[]): string {
+/** Skips the settings that the caller chose explicitly. */
+function differences(settings: SettingValues, defaults: readonly Setting[], chosen: readonly string[]): string {
   return Object.entries(settings)
     .filter(([name]) => !chosen.includes(name))
-    .filter(([name, value]) => standard.find((setting) => setting.name === name)?.standard !== value)
+    .filter(([name, value]) => defaults.find((setting) => setting.name === name)?.standard !== value)
     .map(([name, value]) => `${name}=${String(value)}`)
     .join(', ');
 }

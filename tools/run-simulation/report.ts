@@ -1,11 +1,11 @@
 /**
- * Answers `run_simulation`: runs the request, judges every property over all runs, reduces the first breach, and draws
- * the run that shows most.
+ * Handles `run_simulation`: executes the runs, evaluates every property over them, shrinks the first violation, and
+ * renders the most informative run.
  */
 
 import { remarkOn, systemNamed } from '../../src/catalog/products/catalogue.ts';
 import { reduceRun } from '../../src/engines/simulator/counterexample.ts';
-import { measure } from '../../src/engines/simulator/measures.ts';
+import { aggregateMetrics } from '../../src/engines/simulator/metrics.ts';
 import { type Prepared, prepare } from '../../src/engines/simulator/prepare.ts';
 import type { SimulationRequest } from '../../src/engines/simulator/request.ts';
 import { simulate, simulateRequest } from '../../src/engines/simulator/simulate.ts';
@@ -14,17 +14,17 @@ import type { Budget, Progress } from '../../src/kernel/budget.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { withNotes } from '../../src/kernel/verdict.ts';
 import { counterexampleFields } from './counterexample.ts';
-import { drawRun } from './drawing.ts';
+import { displayedRun } from './displayed-run.ts';
 import { gatherSimulationEvidence } from './evidence.ts';
 import type { Findings } from './findings.ts';
 import { describeGivenStates } from './given-states.ts';
-import { countFinished, isCutShort, judgeProperties } from './invariants.ts';
+import { countFinished, evaluateProperties, isIncomplete } from './invariants.ts';
 import { metricsFields } from './metrics.ts';
+import { renderRun } from './render-run.ts';
 import { simulationRequestFrom, withVariantFaults } from './request.ts';
 import type { SimulationReport, SimulationToolRequest } from './schema.ts';
-import { shownRun } from './shown-run.ts';
+import { simulationAssumptions, simulationNextSteps, simulationReferences, simulationSummary } from './summary.ts';
 import { simulationVerdict } from './verdict.ts';
-import { simulationAssumptions, simulationNextSteps, simulationReferences, simulationSummary } from './wording.ts';
 
 export interface SimulationContext {
   readonly budget: Budget;
@@ -32,7 +32,7 @@ export interface SimulationContext {
   readonly inParts: (parts: readonly unknown[], onDone?: (done: number) => void) => Promise<readonly unknown[]>;
 }
 
-/** Less virtual time than this is simulated sooner than a thread starts. */
+/** Simulating less virtual time than this is faster than starting a thread. */
 const VIRTUAL_MS_PER_PART = 400_000;
 const PARTS_MAX = 64;
 
@@ -42,11 +42,14 @@ export async function reportOnSimulation(
 ): Promise<SimulationReport> {
   const { prepared, runs, note } = await search(input, context);
   const { request } = prepared;
-  const invariants = judgeProperties(prepared, runs);
-  const worst = firstBreach(runs);
-  const example = worst === undefined ? undefined : reduceRun(request, worst.seed, worst.property, context.budget);
-  const shown = shownRun(prepared, runs, example);
-  const measures = measure(runs);
+  const invariants = evaluateProperties(prepared, runs);
+  const firstFailure = firstViolation(runs);
+  const example =
+    firstFailure === undefined
+      ? undefined
+      : reduceRun(request, firstFailure.seed, firstFailure.property, context.budget);
+  const displayed = displayedRun(prepared, runs, example);
+  const measures = aggregateMetrics(runs);
   const product = input.system === undefined ? undefined : systemNamed(input.system, 'replication');
   const findings: Findings = { prepared, runs, measures, invariants, example, product };
   const summary = [simulationSummary(findings), remarkOn(input.system, input.settings, request.nodes)].join(' ').trim();
@@ -58,8 +61,8 @@ export async function reportOnSimulation(
     runs_done: countFinished(runs),
     runs_broken: runs.filter(({ broken }) => broken.length > 0).length,
     invariants: invariants.map((each) => ({ ...defined({ ...each }) })),
-    metrics: metricsFields(measures, shown),
-    ...drawRun(shown, prepared, verdict, input),
+    metrics: metricsFields(measures, displayed),
+    ...renderRun(displayed, prepared, verdict, input),
     ...defined({
       counterexample: example === undefined ? undefined : counterexampleFields(example, prepared),
       given: describeGivenStates(prepared),
@@ -79,17 +82,20 @@ interface Search {
   readonly note: string;
 }
 
-/** Runs the request as given, and again with the faults that its variant needs if the bug has not manifested. */
+/**
+ * Runs the request as given. If the variant's bug does not manifest, retries with the faults that are known to trigger
+ * it.
+ */
 async function search(input: SimulationToolRequest, context: SimulationContext): Promise<Search> {
-  const asked = prepare(simulationRequestFrom(input));
-  const first = { prepared: asked, runs: await runAll(asked, context), note: '' };
-  if (firstBreach(first.runs) !== undefined || isCutShort(asked.request, first.runs)) return first;
-  const request = withVariantFaults(input, asked.request);
+  const original = prepare(simulationRequestFrom(input));
+  const first = { prepared: original, runs: await runAll(original, context), note: '' };
+  if (firstViolation(first.runs) !== undefined || isIncomplete(original.request, first.runs)) return first;
+  const request = withVariantFaults(input, original.request);
   if (request === undefined) return first;
   const prepared = prepare(request);
   const runs = await runAll(prepared, context);
-  const note = `Random faults did not trigger ${request.variant}, so these runs used the faults and timing that are known to.`;
-  return firstBreach(runs) === undefined ? first : { prepared, runs, note };
+  const note = `Random faults did not trigger ${request.variant}, so these runs used the faults and timing known to trigger it.`;
+  return firstViolation(runs) === undefined ? first : { prepared, runs, note };
 }
 
 interface RunsPart {
@@ -98,7 +104,7 @@ interface RunsPart {
   readonly count: number;
 }
 
-/** A share of the runs, in any thread. */
+/** Executes a share of the runs, possibly in a worker thread. */
 export function simulatePart(part: unknown, budget: Budget): readonly RunSummary[] {
   const { request, first, count } = part as RunsPart;
   return simulateRequest(request, budget, { first, count });
@@ -122,7 +128,7 @@ async function runAll(
   return (await inParts(shares, report)).flat() as RunSummary[];
 }
 
-function firstBreach(runs: readonly RunSummary[]): { readonly seed: number; readonly property: string } | undefined {
+function firstViolation(runs: readonly RunSummary[]): { readonly seed: number; readonly property: string } | undefined {
   const run = runs.find(({ broken }) => broken.length > 0);
   const property = run?.broken[0]?.property;
   return run === undefined || property === undefined ? undefined : { seed: run.seed, property };
@@ -133,7 +139,7 @@ function messagesExpected({ definition, config }: Prepared): string | undefined 
   return form === undefined ? undefined : `${form.formula} = ${form.count} per operation without faults`;
 }
 
-/** One run's own hash; of many, the sum of their lanes, for which their order does not matter and each counts. */
+/** A single run's own hash, or an order-independent sum over the hashes of several runs. */
 function combinedHash(runs: readonly RunSummary[]): string {
   const [only] = runs;
   if (only !== undefined && runs.length === 1) return only.hash;

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { simulationRequestFrom } from './request.ts';
 import { simulationRequestSchema } from './schema.ts';
 
-test('an empty network and workload are those that nobody described', () => {
-  const asked = { protocol: 'raft', nodes: 3 };
-  const described = simulationRequestSchema.parse({ ...asked, network: {}, workload: {} });
-  expect(simulationRequestFrom(described)).toEqual(simulationRequestFrom(simulationRequestSchema.parse(asked)));
+test('an empty network and workload equal the defaults', () => {
+  const input = { protocol: 'raft', nodes: 3 };
+  const explicit = simulationRequestSchema.parse({ ...input, network: {}, workload: {} });
+  expect(simulationRequestFrom(explicit)).toEqual(simulationRequestFrom(simulationRequestSchema.parse(input)));
 });

@@ -1,6 +1,6 @@
 /**
- * From the arguments of `run_simulation` to a request of the simulator: defaults, names of nodes, what cannot go
- * together.
+ * Converts the `run_simulation` arguments into a simulation request: applies defaults, resolves node names and rejects
+ * conflicts.
  */
 
 import { protocolNamed } from '../../src/engines/protocols/catalogue.ts';
@@ -24,13 +24,13 @@ import { givenStatesFrom } from './given-states.ts';
 import { asProtocol } from './product.ts';
 import type { SimulationToolRequest } from './schema.ts';
 
-export function simulationRequestFrom(given: SimulationToolRequest): SimulationRequest {
-  if (given.replay !== undefined) return readReplayToken(given.replay);
-  const input = asProtocol(given);
+export function simulationRequestFrom(raw: SimulationToolRequest): SimulationRequest {
+  if (raw.replay !== undefined) return readReplayToken(raw.replay);
+  const input = asProtocol(raw);
   const definition = protocolNamed(input.protocol ?? failNoProtocol());
   const nodes = input.nodes ?? input.given_states?.length ?? definition.nodes.standard;
   checkDisk(input);
-  const search = knownSearch(input);
+  const search = recordedSearch(input);
   if (search !== undefined) return { ...search, seed: input.seed, runs: Math.max(input.runs, search.runs) };
   return {
     protocol: definition.name,
@@ -57,40 +57,40 @@ export function simulationRequestFrom(given: SimulationToolRequest): SimulationR
 }
 
 /**
- * A known mistake asked for by its name alone is looked for where it shows: with the nodes, network and faults under
- * which a search of a few hundred short runs finds it.
+ * For a seeded bug requested by name only, returns its recorded search: the nodes, network and faults under which a few
+ * hundred short runs find it.
  */
-export function knownSearch(input: SimulationToolRequest): SimulationRequest | undefined {
+export function recordedSearch(input: SimulationToolRequest): SimulationRequest | undefined {
   const { protocol, variant, nodes, settings, scenario } = input;
   const more = [input.faults, input.network, input.workload, input.given_states];
-  const saysMore = scenario !== 'swarm' || more.some((each) => each !== undefined);
-  if (variant === undefined || saysMore || Object.keys(settings).length > 0) return undefined;
-  const found = searchFor(protocol, variant);
-  return found === undefined || (nodes !== undefined && nodes !== found.nodes) ? undefined : found;
+  const isCustomized = scenario !== 'swarm' || more.some((each) => each !== undefined);
+  if (variant === undefined || isCustomized || Object.keys(settings).length > 0) return undefined;
+  const recorded = searchFor(protocol, variant);
+  return recorded === undefined || (nodes !== undefined && nodes !== recorded.nodes) ? undefined : recorded;
 }
 
 /**
- * The second attempt for a variant that random faults did not trigger: the faults of its known search, on the caller's
- * cluster. Undefined if the caller chose the faults, or if those of the search do not fit this cluster.
+ * The second attempt for a variant that random faults did not trigger: the faults of its recorded search, on the
+ * caller's cluster. Undefined if the caller chose the faults, or if the recorded faults do not fit this cluster.
  */
 export function withVariantFaults(
   input: SimulationToolRequest,
-  asked: SimulationRequest,
+  original: SimulationRequest,
 ): SimulationRequest | undefined {
-  const known = searchFor(asked.protocol, asked.variant);
-  const isFixed = input.replay !== undefined || knownSearch(input) !== undefined;
-  if (known === undefined || isFixed || asked.scenario !== 'swarm') return undefined;
+  const recorded = searchFor(original.protocol, original.variant);
+  const isFixed = input.replay !== undefined || recordedSearch(input) !== undefined;
+  if (recorded === undefined || isFixed || original.scenario !== 'swarm') return undefined;
   const request = {
-    ...asked,
-    scenario: known.scenario,
-    faults: known.faults,
-    runs: Math.max(asked.runs, known.runs),
-    durationMs: known.durationMs,
-    settleMs: known.settleMs,
-    diskWriteMaxMs: Math.max(asked.diskWriteMaxMs, known.diskWriteMaxMs),
-    settings: { ...known.settings, ...asked.settings },
-    network: input.network === undefined ? known.network : asked.network,
-    workload: input.workload === undefined ? known.workload : asked.workload,
+    ...original,
+    scenario: recorded.scenario,
+    faults: recorded.faults,
+    runs: Math.max(original.runs, recorded.runs),
+    durationMs: recorded.durationMs,
+    settleMs: recorded.settleMs,
+    diskWriteMaxMs: Math.max(original.diskWriteMaxMs, recorded.diskWriteMaxMs),
+    settings: { ...recorded.settings, ...original.settings },
+    network: input.network === undefined ? recorded.network : original.network,
+    workload: input.workload === undefined ? recorded.workload : original.workload,
   };
   return attempt(() => prepare(request)).ok ? request : undefined;
 }
@@ -107,27 +107,27 @@ function nodeNames(
   return definition.nodeNames(configFrom(definition, { nodes, settings: settingTexts(settings), variant }));
 }
 
-function workloadFrom(given: SimulationToolRequest['workload']): WorkloadRequest {
-  if (given === undefined) return STANDARD_WORKLOAD;
-  const { timeout_ms: timeoutMs, attempts, ...workload } = given;
+function workloadFrom(raw: SimulationToolRequest['workload']): WorkloadRequest {
+  if (raw === undefined) return STANDARD_WORKLOAD;
+  const { timeout_ms: timeoutMs, attempts, ...workload } = raw;
   return { ...camelCased(workload), retry: { ...STANDARD_RETRY, timeoutMs, attempts } };
 }
 
-/** Only the most may be left out: then it is the least. */
-function checkDisk({ disk_write_min_ms: least, disk_write_max_ms: most }: SimulationToolRequest): void {
-  if (most === 0 || least <= most) return;
+/** The maximum may be omitted, in which case it equals the minimum. */
+function checkDisk({ disk_write_min_ms: min, disk_write_max_ms: max }: SimulationToolRequest): void {
+  if (max === 0 || min <= max) return;
   fail('input/conflict', {
-    message: 'the fastest disk write is slower than the slowest',
+    message: 'the minimum disk write time exceeds the maximum',
     path: 'disk_write_min_ms',
-    received: renderReceived(least),
-    expected: `at most disk_write_max_ms, which is ${most}`,
-    nextStep: `Set e.g. "disk_write_max_ms":${least}.`,
+    received: renderReceived(min),
+    expected: `at most disk_write_max_ms, which is ${max}`,
+    nextStep: `Set e.g. "disk_write_max_ms":${min}.`,
   });
 }
 
 function failNoProtocol(): never {
   return fail('input/missing', {
-    message: 'neither a protocol nor a replay token is given',
+    message: 'either protocol or replay is required',
     path: 'protocol',
     expected: 'the name of a protocol',
     nextStep: 'Call e.g. run_simulation {"protocol":"raft","nodes":5}.',

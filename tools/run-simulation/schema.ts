@@ -1,6 +1,4 @@
-/**
- * What `run_simulation` takes and gives.
- */
+/** The input and output schemas of `run_simulation`. */
 import * as z from 'zod';
 import type { WithVerdict } from '../../src/kernel/verdict.ts';
 import {
@@ -33,33 +31,33 @@ export const settingsSchema = listedAs(
 );
 
 const milliseconds = (max: number) => z.number().min(0).max(max);
-const probability = (what: string) =>
-  z.number().min(0).max(1).default(0).describe(`${what}, 0 to 1, default 0, e.g. 0.05.`);
+const probability = (description: string) =>
+  z.number().min(0).max(1).default(0).describe(`${description}, 0 to 1, default 0, e.g. 0.05.`);
 const nodeNames = z.array(z.string().max(SETTINGS_LENGTH_MAX)).max(SIMULATED_NODES_MAX);
 
 const faultSchema = z.strictObject({
   kind: z
     .enum(['partition', 'crash', 'pause', 'slow', 'slow-disk', 'clock', 'link', 'command'])
-    .describe('What fails. link: loss, duplication and reordering on all links; command: an administrative command.'),
+    .describe('Fault kind. link: loss, duplication and reordering on all links; command: an administrative command.'),
   at_ms: milliseconds(DURATION_MS_MAX).describe('Start, in ms of virtual time, e.g. 2000.'),
   until_ms: milliseconds(DURATION_MS_MAX).optional().describe('End, e.g. 3000; a crash without one is permanent.'),
   nodes: nodeNames
     .optional()
-    .describe('Nodes it affects: names such as "n1", or leader, follower, minority (with the leader), other-minority.'),
-  from: unlisted(nodeNames.optional().describe('partition: the nodes it separates them from; default all others.')),
+    .describe('Affected nodes: names such as "n1", or leader, follower, minority (with the leader), other-minority.'),
+  from: unlisted(nodeNames.optional().describe('partition: the nodes on the other side; default all others.')),
   direction: unlisted(z.enum(['both', 'inbound', 'outbound']).default('both').describe('partition: default both.')),
   flap_period_ms: unlisted(
-    milliseconds(DURATION_MS_MAX).optional().describe('partition: period of a link that comes and goes, e.g. 200.'),
+    milliseconds(DURATION_MS_MAX).optional().describe('partition: period of a flapping link, e.g. 200.'),
   ),
   loses_disk: z.boolean().default(false).describe('crash: the node restarts with an empty disk.'),
   torn_write: unlisted(
-    z.boolean().default(false).describe('crash: the write in progress reaches the disk only in part.'),
+    z.boolean().default(false).describe('crash: the write in progress is only partially persisted.'),
   ),
   delay_ms: milliseconds(DELAY_MS_MAX)
     .default(0)
-    .describe('slow, slow-disk: added delay in ms, e.g. 200; link: most for a reordered message.'),
+    .describe('slow, slow-disk: added delay in ms, e.g. 200; link: maximum delay of a reordered message.'),
   clock_rate: unlisted(
-    z.number().min(0.01).max(100).default(1).describe('clock: speed of the clock, where 1 is correct, e.g. 0.5.'),
+    z.number().min(0.01).max(100).default(1).describe('clock: clock speed, where 1 is normal, e.g. 0.5.'),
   ),
   jump_ms: unlisted(
     z.number().min(-DURATION_MS_MAX).max(DURATION_MS_MAX).default(0).describe('clock: jump in ms, e.g. 500.'),
@@ -67,8 +65,10 @@ const faultSchema = z.strictObject({
   loss_probability: probability('link: loss'),
   duplication_probability: unlisted(probability('link: duplication')),
   reordering_probability: unlisted(probability('link: extra delay of up to delay_ms')),
-  command: unlisted(z.string().max(SETTINGS_LENGTH_MAX).optional().describe('command: its kind, e.g. "transfer".')),
-  command_nodes: unlisted(nodeNames.optional().describe('command: the nodes it names, e.g. ["n2"].')),
+  command: unlisted(
+    z.string().max(SETTINGS_LENGTH_MAX).optional().describe('command: the command kind, e.g. "transfer".'),
+  ),
+  command_nodes: unlisted(nodeNames.optional().describe('command: the target nodes, e.g. ["n2"].')),
 });
 
 const workloadSchema = z.strictObject({
@@ -79,7 +79,7 @@ const workloadSchema = z.strictObject({
     .default(3)
     .describe('Clients, each with one operation in progress, default 3.'),
   think_ms: unlisted(
-    milliseconds(DELAY_MS_MAX).default(20).describe('Closed loop: mean pause between operations, default 20.'),
+    milliseconds(DELAY_MS_MAX).default(20).describe('Closed loop: mean think time between operations, default 20.'),
   ),
   rate_per_second: unlisted(
     z
@@ -87,12 +87,12 @@ const workloadSchema = z.strictObject({
       .min(0.01)
       .max(100_000)
       .optional()
-      .describe('Open loop instead: operations per second over all clients, e.g. 100.'),
+      .describe('Open loop: operations per second over all clients, e.g. 100.'),
   ),
   read_fraction: z.number().min(0).max(1).default(0.5).describe('Fraction of operations that read, default 0.5.'),
   keys: unlisted(z.int().min(1).max(1000).default(3).describe('Number of keys, default 3.')),
   zipf: unlisted(z.number().min(0).max(5).default(0).describe('Zipf exponent of the keys; 0 (default) is uniform.')),
-  operations_max: unlisted(z.int().min(0).max(1_000_000).optional().describe('Limit on the operations of one run.')),
+  operations_max: unlisted(z.int().min(0).max(1_000_000).optional().describe('Maximum operations per run.')),
   timeout_ms: unlisted(
     z.number().min(1).max(DELAY_MS_MAX).default(1000).describe('Timeout of one attempt, default 1000.'),
   ),
@@ -133,16 +133,16 @@ const networkSchema = z.strictObject({
       .array(z.string().max(SETTINGS_LENGTH_MAX))
       .max(CLIENTS_MAX)
       .default([])
-      .describe('Regions that the clients are spread over in turn, e.g. ["us-east-1"]; default: beside the nodes.'),
+      .describe('Client regions, assigned round-robin, e.g. ["us-east-1"]; default: the node regions.'),
   ),
   dataset: unlisted(
     z.enum(['aws-2020', 'aws-2021', 'gcp-2020']).default('aws-2020').describe('Source of the measured round trips.'),
   ),
-  loss_probability: probability('Loss of a message'),
-  duplication_probability: unlisted(probability('Duplication of a message')),
-  reordering_probability: unlisted(probability('Extra delay of a message')),
+  loss_probability: probability('Message loss probability'),
+  duplication_probability: unlisted(probability('Message duplication probability')),
+  reordering_probability: unlisted(probability('Message reordering probability')),
   reordering_ms: unlisted(
-    milliseconds(DELAY_MS_MAX).default(0).describe('Longest extra delay of a reordered message in ms.'),
+    milliseconds(DELAY_MS_MAX).default(0).describe('Maximum extra delay of a reordered message in ms.'),
   ),
   fifo: unlisted(z.boolean().default(false).describe('Each link delivers messages in order, default false.')),
   bandwidth_bytes_per_ms: unlisted(
@@ -153,30 +153,30 @@ const networkSchema = z.strictObject({
 
 const givenNodeSchema = z.strictObject({
   term: z.int().min(0).max(1_000_000_000).describe('Current term.'),
-  voted_for: z.string().max(SETTINGS_LENGTH_MAX).optional().describe('Node it voted for in this term, e.g. "n2".'),
+  voted_for: z.string().max(SETTINGS_LENGTH_MAX).optional().describe('Vote in the current term, e.g. "n2".'),
   log: z
     .array(z.int().min(0).max(1_000_000_000))
     .max(1000)
-    .describe('Terms of its log entries in order, e.g. [1,1,2].'),
-  commit_index: z.int().min(0).max(1000).default(0).describe('Its commit index, 0 for none.'),
-  role: z.enum(['leader', 'follower', 'candidate']).default('follower').describe('Its role, default follower.'),
-  reachable: z.boolean().default(true).describe('Whether the others can reach it.'),
+    .describe('Terms of the log entries in order, e.g. [1,1,2].'),
+  commit_index: z.int().min(0).max(1000).default(0).describe('Commit index, 0 for none.'),
+  role: z.enum(['leader', 'follower', 'candidate']).default('follower').describe('Role, default follower.'),
+  reachable: z.boolean().default(true).describe('Whether the other nodes can reach this node.'),
 });
 
-const ballot = (what: string) =>
-  z.string().max(SETTINGS_LENGTH_MAX).describe(`${what}: round and proposer, e.g. "2.n1", or none.`);
+const ballot = (description: string) =>
+  z.string().max(SETTINGS_LENGTH_MAX).describe(`${description}: round and proposer, e.g. "2.n1", or none.`);
 
 const givenAcceptorSchema = z.strictObject({
-  promised: ballot('Highest ballot it has promised'),
-  accepted_in: ballot('Ballot of the last value it accepted').default('none'),
-  accepted: z.int().min(0).max(1_000_000_000).optional().describe('Last value it accepted, e.g. 7.'),
+  promised: ballot('Highest promised ballot'),
+  accepted_in: ballot('Ballot of the last accepted value').default('none'),
+  accepted: z.int().min(0).max(1_000_000_000).optional().describe('Last accepted value, e.g. 7.'),
 });
 
 export const simulationFields = {
   protocol: z.string().max(SETTINGS_LENGTH_MAX).optional().describe('E.g. raft, pbft, dynamo.'),
   system: systemField,
   nodes: z.int().min(1).max(SIMULATED_NODES_MAX).optional().describe('Replicas.'),
-  variant: z.string().max(100).optional().describe('Known mistake; "list" shows all names.'),
+  variant: z.string().max(100).optional().describe('Seeded bug; "list" shows all names.'),
   settings: settingsSchema.default({}).describe('E.g. pre_vote=false.'),
   sites: sitesField,
   down: downField,
@@ -190,15 +190,15 @@ export const simulationFields = {
     ),
   workload: workloadSchema.optional().describe('Clients.'),
   network: networkSchema.optional().describe('Links.'),
-  disk_write_min_ms: unlisted(milliseconds(DELAY_MS_MAX).default(0).describe('Fastest write to disk, e.g. 1.')),
-  disk_write_max_ms: unlisted(milliseconds(DELAY_MS_MAX).default(0).describe('Slowest write to disk, e.g. 10.')),
+  disk_write_min_ms: unlisted(milliseconds(DELAY_MS_MAX).default(0).describe('Minimum disk write time, e.g. 1.')),
+  disk_write_max_ms: unlisted(milliseconds(DELAY_MS_MAX).default(0).describe('Maximum disk write time, e.g. 10.')),
   duration_ms: z.number().min(1).max(DURATION_MS_MAX).default(10_000).describe('Virtual time, default 10000.'),
   settle_ms: unlisted(
-    milliseconds(600_000).default(5000).describe('Virtual time to recover in after the faults, default 5000.'),
+    milliseconds(600_000).default(5000).describe('Virtual recovery time after the faults, default 5000.'),
   ),
   runs: z.int().min(1).max(SIMULATION_RUNS_MAX).default(20).describe('Default 20, each with its own faults.'),
   seed: seedField,
-  replay: z.string().max(TOKEN_LENGTH_MAX).optional().describe('Token of a counterexample.'),
+  replay: z.string().max(TOKEN_LENGTH_MAX).optional().describe('Counterexample token.'),
   given_states: z
     .array(listedAs('object', givenNodeSchema, givenAcceptorSchema))
     .max(12)
@@ -208,7 +208,7 @@ export const simulationFields = {
     .array(z.enum(['space_time_svg', 'page_html', 'shiviz', 'events']))
     .max(4)
     .default([])
-    .describe('Adds drawings or events.'),
+    .describe('Adds diagrams or events.'),
   time_limit_ms: timeLimitField,
   response_format: responseFormatField,
 };
@@ -220,141 +220,142 @@ const count = z.int().min(0).max(Number.MAX_SAFE_INTEGER);
 const distributionSchema = z.object({
   count: count.describe('Samples.'),
   mean: z.number().describe('Mean.'),
-  min: z.number().describe('Least.'),
+  min: z.number().describe('Minimum.'),
   p50: z.number().describe('Median.'),
   p90: z.number().describe('90th percentile.'),
   p99: z.number().describe('99th percentile.'),
-  max: z.number().describe('Most.'),
+  max: z.number().describe('Maximum.'),
 });
 
 const metricsSchema = z.object({
-  latency_ms: distributionSchema.optional().describe('Of operations that succeeded, in ms of virtual time.'),
-  write_latency_ms: distributionSchema.optional().describe('Of writes that succeeded.'),
-  throughput: z.number().describe('Operations per second that succeeded.'),
+  latency_ms: distributionSchema.optional().describe('Latency of successful operations, in ms of virtual time.'),
+  write_latency_ms: distributionSchema.optional().describe('Latency of successful writes.'),
+  throughput: z.number().describe('Successful operations per second.'),
   availability: z
     .object({
       mean: z.number().describe('Mean over the runs.'),
       min: z.number().describe('The worst run.'),
     })
     .optional()
-    .describe('Fraction of the time with faults in which writes succeeded, where clients tried to write.'),
-  failover_ms: distributionSchema.optional().describe('From the loss of a leader to a fault until another node led.'),
-  leaderless_fraction: z
-    .number()
-    .describe('Fraction of the time in which no node led; 1 where the protocol has no leader.'),
-  elections_per_run: z.number().describe('How often a node began to lead, per run.'),
+    .describe('Fraction of the fault phase in which attempted writes succeeded.'),
+  failover_ms: distributionSchema.optional().describe("Time from a leader's failure until a new leader is elected."),
+  leaderless_fraction: z.number().describe('Fraction of time without a leader; 1 for a leaderless protocol.'),
+  elections_per_run: z.number().describe('Leader elections per run.'),
   operations: z
     .object({
       ok: count.describe('Succeeded.'),
-      failed: count.describe('Certainly without effect.'),
-      open: count.describe('Never answered: may have taken effect.'),
-      shed: count.describe('Open loop: found no free client.'),
+      failed: count.describe('Definitely had no effect.'),
+      open: count.describe('No response: may have taken effect.'),
+      shed: count.describe('Open loop: dropped because no client was idle.'),
     })
     .describe('Client operations over all runs.'),
   lost_writes: z
     .object({
-      count: count.describe('Over all runs.'),
-      runs: count.describe('Runs that lost some.'),
+      count: count.describe('Total over all runs.'),
+      runs: count.describe('Runs that lost at least one write.'),
     })
     .optional()
-    .describe('Acknowledged writes that were gone when a run ended, where the protocol has a property about them.'),
+    .describe('Acknowledged writes missing at the end of a run, if the protocol has a durability property.'),
   messages_per_op: z
     .number()
     .optional()
     .describe('Messages between nodes per operation, heartbeats and retries included.'),
-  bytes_per_op: z.number().optional().describe('Bytes between nodes per operation, in the shown run.'),
+  bytes_per_op: z.number().optional().describe('Bytes between nodes per operation, in the displayed run.'),
   messages_sent: count.describe('Messages between nodes over all runs.'),
-  messages_lost: count.describe('Of those, lost or cut off.'),
+  messages_lost: count.describe('Messages that were lost or dropped by a partition.'),
   events: count.describe('Simulated events over all runs.'),
 });
 
 export const simulationReportSchema = z.object({
   summary: summaryField,
   verdict: verdictSchema.describe(
-    'Whether every property held in every run; unknown if runs were cut short, no write was acknowledged, or a requested fault or bug had no effect.',
+    'Whether every property held in every run; unknown if runs were incomplete, no write was acknowledged, or a requested fault or bug had no effect.',
   ),
   ...basisFields,
-  protocol: z.string().describe('What was run.'),
+  protocol: z.string().describe('The simulated protocol.'),
   nodes: z.array(z.string()).describe('Names of all nodes.'),
   runs_done: count.describe('Finished runs.'),
   runs_broken: count.describe('Runs that violated a property.'),
   invariants: z
     .array(
       z.object({
-        name: z.string().describe('Property, by the name its paper gives it.'),
+        name: z.string().describe("The property's name from its paper."),
         kind: z
           .enum(['always', 'sometimes', 'eventually', 'history'])
           .describe(
-            'always, sometimes (guards against empty runs), eventually (after the faults), history (over all client operations).',
+            'always, sometimes (guards against vacuous runs), eventually (after the faults), history (over all client operations).',
           ),
-        statement: z.string().describe('What it requires.'),
-        verdict: verdictSchema.describe('Over all runs.'),
-        broken_in: count.describe('Runs that broke it; for a sometimes property, runs that never reached it.'),
-        first: z.string().optional().describe('The first breach: seed, time, values.'),
+        statement: z.string().describe('Statement of the property.'),
+        verdict: verdictSchema.describe('Verdict over all runs.'),
+        broken_in: count.describe(
+          'Runs that violated the property; for a sometimes property, runs that never reached it.',
+        ),
+        first: z.string().optional().describe('The first violation: seed, time, values.'),
       }),
     )
-    .describe('Every property that was judged.'),
-  metrics: metricsSchema.describe('Measures over all runs.'),
-  faults: z.array(z.string()).describe('Faults of the shown run, in words.'),
-  timeline: z.array(z.string()).describe('Decisive events of the shown run.'),
-  diagram: z.string().describe('Mermaid sequence diagram of the shown run, around the breach.'),
+    .describe('Every property that was checked.'),
+  metrics: metricsSchema.describe('Metrics over all runs.'),
+  faults: z.array(z.string()).describe('Faults of the displayed run.'),
+  timeline: z.array(z.string()).describe('Key events of the displayed run.'),
+  diagram: z.string().describe('Mermaid sequence diagram of the displayed run, around the violation.'),
   counterexample: z
     .object({
       property: z.string().describe('The violated property.'),
-      seed: count.describe('Seed of the run it was found in.'),
+      seed: count.describe('Seed of the failing run.'),
       values: z.string().describe('The values that violate it.'),
-      explanation: z.array(z.string()).describe('The decisive steps.'),
-      faults: z.array(z.string()).describe('The remaining faults, in words.'),
-      reduced: z.string().describe('From how many faults and operations to how many.'),
+      explanation: z.array(z.string()).describe('The key steps.'),
+      faults: z.array(z.string()).describe('The faults that remain after shrinking.'),
+      reduced: z.string().describe('The number of faults and operations before and after shrinking.'),
       minimal: z
         .boolean()
-        .describe(
-          'Whether every remaining fault and operation is needed; false when the time limit ended that search.',
-        ),
+        .describe('Whether every remaining fault and operation is needed; false if the time limit ended shrinking.'),
       replay: z.string().describe('Token that replays exactly this run: run_simulation {"replay": …}.'),
     })
     .optional()
     .describe('The smallest run found that violates the first property.'),
   given: z
     .object({
-      electable: z.array(z.string()).optional().describe('Raft: who can be elected, and by whose votes.'),
+      electable: z.array(z.string()).optional().describe('Raft: the electable nodes and their voters.'),
       entries: z
         .array(z.string())
         .optional()
-        .describe('Raft: each log entry: committed, can still commit, or can be lost, and why.'),
-      repair: z.array(z.string()).optional().describe('Raft: what log repair does next.'),
+        .describe('Raft: whether each log entry is committed, can still commit, or can be lost, and why.'),
+      repair: z.array(z.string()).optional().describe('Raft: the next log repair steps.'),
       chosen: z
         .array(z.string())
         .optional()
         .describe('Paxos: each value that is, may be, or can still be chosen in an old ballot, and why.'),
-      proposals: z.array(z.string()).optional().describe('Paxos: what a new proposer must propose, by who answers it.'),
+      proposals: z
+        .array(z.string())
+        .optional()
+        .describe('Paxos: the value that a new proposer must propose, per quorum.'),
     })
     .optional()
-    .describe('What follows from the given states.'),
+    .describe('Analysis of the given states.'),
   messages_expected: z.string().optional().describe('Closed form of the messages per operation without faults.'),
-  hash: z.string().describe('Hash of everything that happened in all runs: the same call gives the same hash.'),
+  hash: z.string().describe('Hash of all events in all runs; the same call gives the same hash.'),
   space_time_svg: z.string().optional().describe('Space-time diagram as SVG.'),
-  page_html: z.string().optional().describe('The diagram as a page of its own.'),
+  page_html: z.string().optional().describe('The diagram as a standalone HTML page.'),
   shiviz: z.string().optional().describe('Log for ShiViz, with vector clocks.'),
-  events: z.array(z.string()).optional().describe('Every event of the shown run.'),
+  events: z.array(z.string()).optional().describe('Every event of the displayed run.'),
   ...closingFields,
 });
 
-const names = (what: string) => z.array(z.string()).optional().describe(what);
+const names = (description: string) => z.array(z.string()).optional().describe(description);
 
-/** A report, or the names that a caller asked for. */
+/** Either a report or a listing of names. */
 export const simulationAnswerSchema = z.object({
   ...simulationReportSchema.partial().shape,
   summary: summaryField,
   names: z
     .object({
       protocols: names('Protocols.'),
-      variants: names('Known mistakes of the protocol.'),
+      variants: names('Seeded bugs of the protocol.'),
       settings: names('Settings of the protocol with their defaults.'),
       scenarios: names('Fault scenarios.'),
     })
     .optional()
-    .describe('Names to choose from, for "variant":"list"; nothing else is answered then.'),
+    .describe('Valid names, returned instead of a report for "variant":"list".'),
   reproduce: reproduceField,
 });
 

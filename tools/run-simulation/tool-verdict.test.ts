@@ -12,11 +12,11 @@ const { answerTo } = askTool<SimulationReport>('run_simulation');
 const RAFT = { protocol: 'raft', nodes: 3, runs: 2, duration_ms: 2000, settle_ms: 1000 };
 const during = (fault: object) => ({ ...RAFT, faults: [{ at_ms: 1000, until_ms: 1500, ...fault }] });
 
-describe('runs that exercised too little are unknown', () => {
+describe('vacuous runs are unknown', () => {
   test.each([
-    [{ ...RAFT, workload: { clients: 0 } }, /^No write was acknowledged.*: give the workload clients/],
+    [{ ...RAFT, workload: { clients: 0 } }, /^No write was acknowledged.*: add clients that write/],
     [{ ...RAFT, workload: { read_fraction: 1 } }, /^No write was acknowledged/],
-    [{ ...RAFT, down: ['n1', 'n2'] }, /^No write was acknowledged.*: leave a quorum reachable.* Writes failed/],
+    [{ ...RAFT, down: ['n1', 'n2'] }, /^No write was acknowledged.*: leave a quorum reachable.* Writes were available/],
     [{ ...RAFT, variant: 'forgets-vote', scenario: 'none' }, /^The bug forgets-vote did not manifest: /],
     [{ ...RAFT, nodes: 1, scenario: 'split-brain' }, /^No partition fault took effect/],
     [during({ kind: 'partition', nodes: ['n1', 'n2', 'n3'] }), /^No partition fault took effect/],
@@ -30,7 +30,7 @@ describe('runs that exercised too little are unknown', () => {
   });
 });
 
-describe('runs that exercised enough hold', () => {
+describe('non-vacuous runs hold', () => {
   test.each([
     { kind: 'partition', nodes: ['leader'] },
     { kind: 'crash', nodes: ['leader'] },
@@ -56,7 +56,7 @@ describe('runs that exercised enough hold', () => {
   });
 });
 
-test('a variant brings its faults to a cluster on which random faults miss it', async () => {
+test('a variant adds its recorded faults if random faults miss the bug', async () => {
   const { verdict, summary } = await answerTo({ ...RAFT, variant: 'forgets-vote', workload: { clients: 1 } });
   expect(verdict).toBe('violated');
   expect(summary).toContain('Random faults did not trigger forgets-vote');
@@ -71,7 +71,7 @@ test.each([
   [{ ...RAFT, workload: { rate_per_second: 20, think_ms: 5 } }, 'workload.think_ms had no effect'],
   [{ ...RAFT, protocol: 'saga', workload: { read_fraction: 0.9 } }, 'workload.read_fraction had no effect'],
   [{ protocol: 'raft', variant: 'acknowledges-alone', duration_ms: 50 }, 'duration_ms had no effect'],
-])('the summary of %j names what had no effect', async (input, note) => {
+])('the summary of %j lists the ignored arguments', async (input, note) => {
   expect((await answerTo(input)).summary).toContain(note);
 });
 
@@ -85,13 +85,13 @@ describe.each([
   ['holds', 0, ['raft', '--runs', '1', '--duration-ms', '1000']],
   ['violated', 1, ['raft', '--variant', 'acknowledges-alone']],
   ['unknown', 3, ['raft', '--runs', '1', '--duration-ms', '1000', 'workload.clients=0']],
-])('every output says %s', (verdict, exitCode, args) => {
+])('every output format reports %s', (verdict, exitCode, args) => {
   test.each(['brief', 'concise', 'detailed'])('%s', async (format) => {
     const json = await runQuorate(['simulate', ...args, `response_format=${format}`, '--json']);
     expect({ exitCode: json.exitCode, ...JSON.parse(json.out) }).toMatchObject({ exitCode, verdict, basis: 'sampled' });
   });
 
-  test('the text and the page', async () => {
+  test('text output and the HTML page', async () => {
     const path = join(mkdtempSync(join(tmpdir(), 'quorate-page-')), 'run.html');
     const text = await runQuorate(['simulate', ...args, '--html', path]);
     expect(text).toMatchObject({ exitCode, out: expect.stringMatching(new RegExp(`^verdict +${verdict}$`, 'm')) });

@@ -8,31 +8,31 @@ const ABD = { protocol: 'abd-register', nodes: 3, runs: 3, duration_ms: 2000, se
 
 const { answerTo, refusalOf, outcomeOf } = askTool<SimulationReport & ToolAnswer>('run_simulation');
 
-test('a run without faults costs the messages of the closed form, and nothing is broken', async () => {
-  const answer = await answerTo({ ...ABD, scenario: 'none' });
-  expect(answer.verdict).toBe('holds');
-  expect(answer.metrics.availability).toEqual({ mean: 1, min: 1 });
-  expect(answer.metrics.messages_per_op).toBeCloseTo(12, 0);
-  expect(answer.messages_expected).toContain('= 12');
+test('a fault-free run matches the closed-form message count and has no violations', async () => {
+  const result = await answerTo({ ...ABD, scenario: 'none' });
+  expect(result.verdict).toBe('holds');
+  expect(result.metrics.availability).toEqual({ mean: 1, min: 1 });
+  expect(result.metrics.messages_per_op).toBeCloseTo(12, 0);
+  expect(result.messages_expected).toContain('= 12');
 });
 
-test('the same call gives the same answer, another seed another', async () => {
+test('results are deterministic for a seed and differ between seeds', async () => {
   const first = await answerTo({ ...ABD, seed: 5 });
   const second = await answerTo({ ...ABD, seed: 5 });
   expect(first).toEqual(second);
   expect((await answerTo({ ...ABD, seed: 50 })).hash).not.toBe(first.hash);
 });
 
-test('a breach comes with its smallest run, whose token shows it again', async () => {
-  const found = await answerTo({ ...ABD, nodes: 2, variant: 'quorums-do-not-meet', duration_ms: 500 });
-  expect([found.verdict, found.counterexample?.property]).toEqual(['violated', 'stored by a quorum']);
-  const replayed = await answerTo({ replay: found.counterexample?.replay });
+test('a violation includes a shrunk run whose token reproduces it', async () => {
+  const original = await answerTo({ ...ABD, nodes: 2, variant: 'quorums-do-not-meet', duration_ms: 500 });
+  expect([original.verdict, original.counterexample?.property]).toEqual(['violated', 'stored by a quorum']);
+  const replayed = await answerTo({ replay: original.counterexample?.replay });
   expect(replayed.verdict).toBe('violated');
-  expect(replayed.counterexample?.values).toBe(found.counterexample?.values);
-  expect(replayed.counterexample?.replay).toBe(found.counterexample?.replay);
+  expect(replayed.counterexample?.values).toBe(original.counterexample?.values);
+  expect(replayed.counterexample?.replay).toBe(original.counterexample?.replay);
 });
 
-describe('given states of Paxos', () => {
+describe('given Paxos states', () => {
   const CHOSEN_8 = {
     protocol: 'paxos',
     nodes: 3,
@@ -46,45 +46,45 @@ describe('given states of Paxos', () => {
     ],
   };
 
-  test('are analysed, and the cluster goes on from them', async () => {
-    const answer = await answerTo(CHOSEN_8);
-    expect(answer.given?.chosen).toEqual(['8 is chosen in ballot 2.n2: n2 and n3 accepted it.']);
-    expect(answer.given?.proposals).toEqual([
+  test('are analyzed, and the cluster starts from them', async () => {
+    const result = await answerTo(CHOSEN_8);
+    expect(result.given?.chosen).toEqual(['8 is chosen in ballot 2.n2: n2 and n3 accepted it.']);
+    expect(result.given?.proposals).toEqual([
       'A new proposer with promises from {n1, n2} or {n1, n3} or {n2, n3} must propose 8.',
     ]);
-    expect(answer.summary).toMatch(/^8 is chosen in ballot 2.n2: n2 and n3 accepted it. Single-decree Paxos/);
-    expect([answer.verdict, answer.runs_broken]).toEqual(['holds', 0]);
-    expect(answer.timeline.join()).toContain('Learn 8');
-    expect(answer.assumptions).toContain('The cluster starts in the given states, with no message in flight.');
+    expect(result.summary).toMatch(/^8 is chosen in ballot 2.n2: n2 and n3 accepted it. Single-decree Paxos/);
+    expect([result.verdict, result.runs_broken]).toEqual(['holds', 0]);
+    expect(result.timeline.join()).toContain('Learn 8');
+    expect(result.assumptions).toContain('The cluster starts in the given states, with no message in flight.');
   });
 
-  test('lead a proposer with a known mistake to another value, and the token brings them along', async () => {
-    const found = await answerTo({ ...CHOSEN_8, variant: 'paxos-any-reported-value' });
-    expect([found.verdict, found.counterexample?.property]).toEqual(['violated', 'at most one value chosen']);
-    const replayed = await answerTo({ replay: found.counterexample?.replay });
-    expect(replayed.counterexample?.values).toBe(found.counterexample?.values);
-    expect(replayed.given).toEqual(found.given);
+  test('lead a buggy proposer to a second value, and are included in the replay token', async () => {
+    const original = await answerTo({ ...CHOSEN_8, variant: 'paxos-any-reported-value' });
+    expect([original.verdict, original.counterexample?.property]).toEqual(['violated', 'at most one value chosen']);
+    const replayed = await answerTo({ replay: original.counterexample?.replay });
+    expect(replayed.counterexample?.values).toBe(original.counterexample?.values);
+    expect(replayed.given).toEqual(original.given);
   });
 
   test.each<[string, unknown, string, string, string]>([
-    ['a member of the wrong type', { promised: 2 }, 'given_states[0].promised', '2', 'a string'],
-    ['a member misspelt', { promised: '1.n1', acepted: 7 }, 'given_states[0]', '', 'did you mean "accepted"'],
+    ['a field of the wrong type', { promised: 2 }, 'given_states[0].promised', '2', 'a string'],
+    ['a misspelled field', { promised: '1.n1', acepted: 7 }, 'given_states[0]', '', 'did you mean "accepted"'],
     [
-      'a ballot that is none',
+      'a malformed ballot',
       { promised: 'two' },
       'given_states[0].promised',
       '"two"',
-      'a round from 1 and its proposer',
+      'a round (1 or higher) and its proposer',
     ],
-    ['a node of Raft', { term: 1, log: [1] }, 'given_states[0]', 'a node of Raft', 'promised, accepted_in, accepted'],
+    ['a Raft state', { term: 1, log: [1] }, 'given_states[0]', 'a Raft node', 'promised, accepted_in, accepted'],
     [
-      'what no run leads to',
+      'unreachable states',
       { promised: '2.n2', accepted_in: '2.n2', accepted: 7 },
       'given_states',
       'n1 and n2 hold different values of ballot 2.n2',
       'states of one run',
     ],
-  ])('are refused: %s', async (_what, first, path, received, expected) => {
+  ])('are rejected: %s', async (_name, first, path, received, expected) => {
     const failure = await refusalOf({ ...CHOSEN_8, given_states: [first, ...CHOSEN_8.given_states.slice(1)] });
     expect(failure).toMatchObject({ path, received: expect.stringContaining(received) });
     expect(failure.expected).toContain(expected);
@@ -94,11 +94,11 @@ describe('given states of Paxos', () => {
 
 const crash = { kind: 'crash', at_ms: 100, until_ms: 200, nodes: ['n1'] };
 
-describe('what cannot be is refused, at its place and with what would do', () => {
+describe('rejects invalid input with its path and a next step', () => {
   test.each<[string, object, string, string]>([
     ['no node', { nodes: 0 }, 'nodes', 'input/invalid'],
     ['1,000 nodes', { nodes: 1000 }, 'nodes', 'input/invalid'],
-    ['more nodes than the protocol runs on', { nodes: 40 }, 'nodes', 'input/invalid'],
+    ['more nodes than the protocol supports', { nodes: 40 }, 'nodes', 'input/invalid'],
     ['a protocol that does not exist', { protocol: 'no-such-protocol' }, 'protocol', 'input/invalid'],
     [
       'a quorum larger than n',
@@ -110,8 +110,8 @@ describe('what cannot be is refused, at its place and with what would do', () =>
     ['an unknown variant', { variant: 'hasty' }, 'variant', 'input/invalid'],
     ['an unknown scenario', { scenario: 'flood' }, 'scenario', 'input/invalid'],
     ['an unknown kind of fault', { faults: [{ ...crash, kind: 'meteor' }] }, 'faults[0].kind', 'input/invalid'],
-    ['a node that is not there', { faults: [{ ...crash, nodes: ['n9'] }] }, 'faults[0].nodes[0]', 'input/invalid'],
-    ['a fault of nobody', { faults: [{ kind: 'pause', at_ms: 1 }] }, 'faults[0].nodes', 'input/'],
+    ['an unknown node', { faults: [{ ...crash, nodes: ['n9'] }] }, 'faults[0].nodes[0]', 'input/invalid'],
+    ['a fault without nodes', { faults: [{ kind: 'pause', at_ms: 1 }] }, 'faults[0].nodes', 'input/'],
     [
       'a fault after the end',
       { faults: [{ ...crash, at_ms: 5000, until_ms: 6000 }] },
@@ -125,9 +125,9 @@ describe('what cannot be is refused, at its place and with what would do', () =>
       'input/invalid',
     ],
     ['a probability above 1', { network: { loss_probability: 1.5 } }, 'network.loss_probability', 'input/invalid'],
-    ['one below 0', { workload: { read_fraction: -0.1 } }, 'workload.read_fraction', 'input/invalid'],
+    ['a probability below 0', { workload: { read_fraction: -0.1 } }, 'workload.read_fraction', 'input/invalid'],
     [
-      'one in a fault',
+      'a fault probability above 1',
       { faults: [{ kind: 'link', at_ms: 1, duplication_probability: 2 }] },
       'faults[0].duplication_probability',
       'input/invalid',
@@ -138,19 +138,19 @@ describe('what cannot be is refused, at its place and with what would do', () =>
       'network.regions',
       'input/conflict',
     ],
-    ['a region that nobody measured', { network: { regions: ['atlantis'] } }, 'network.regions', 'input/invalid'],
+    ['an unknown region', { network: { regions: ['atlantis'] } }, 'network.regions', 'input/invalid'],
     [
-      'a disk quicker than its least',
+      'a minimum disk write time above the maximum',
       { disk_write_min_ms: 9, disk_write_max_ms: 2 },
       'disk_write_min_ms',
       'input/conflict',
     ],
-    ['a day and more', { duration_ms: 1e9 }, 'duration_ms', 'input/invalid'],
-    ['no run', { runs: 0 }, 'runs', 'input/invalid'],
+    ['a duration over one day', { duration_ms: 1e9 }, 'duration_ms', 'input/invalid'],
+    ['zero runs', { runs: 0 }, 'runs', 'input/invalid'],
     ['PBFT with three nodes', { protocol: 'pbft', nodes: 3 }, '', 'input/'],
-    ['a foreign token', { protocol: undefined, replay: 'q1.00000000.e30' }, 'replay', 'simulation/foreign_token'],
+    ['an invalid token', { protocol: undefined, replay: 'q1.00000000.e30' }, 'replay', 'simulation/foreign_token'],
     ['neither a protocol nor a token', { protocol: undefined, nodes: undefined }, 'protocol', 'input/missing'],
-  ])('%s', async (_what, change, path, code) => {
+  ])('%s', async (_name, change, path, code) => {
     const failure = await refusalOf({ ...ABD, ...change });
     expect(failure.code).toContain(code);
     if (path !== '') expect(failure.path).toBe(path);
@@ -158,9 +158,9 @@ describe('what cannot be is refused, at its place and with what would do', () =>
   });
 });
 
-describe('a run of a day', () => {
-  /** A clock that moves a second whenever somebody looks. */
-  const hurriedClock = () => {
+describe('a run of one virtual day', () => {
+  /** A clock that advances one second on every read. */
+  const fastClock = () => {
     let now = 0;
     return (): number => {
       now += 1000;
@@ -168,33 +168,33 @@ describe('a run of a day', () => {
     };
   };
 
-  test('is ended by the time limit, says how far it got and keeps what it measured', async () => {
+  test('stops at the time limit, reports its progress and keeps its metrics', async () => {
     const input = { ...ABD, runs: 2, scenario: 'none', duration_ms: 86_400_000, time_limit_ms: 20_000 };
-    const outcome = await askTool('run_simulation', { nowMs: hurriedClock() }).outcomeOf(input);
-    const answer = (outcome.ok ? outcome.value : {}) as unknown as SimulationReport;
-    expect(answer.verdict).toBe('unknown');
-    expect(answer.summary).toMatch(
+    const outcome = await askTool('run_simulation', { nowMs: fastClock() }).outcomeOf(input);
+    const result = (outcome.ok ? outcome.value : {}) as unknown as SimulationReport;
+    expect(result.verdict).toBe('unknown');
+    expect(result.summary).toMatch(
       /time limit of 20000 ms reached after 0 of 2 runs, and \d+ of 86401000 ms of another/,
     );
-    expect(answer.runs_done).toBe(0);
-    expect(answer.metrics.operations.ok).toBeGreaterThan(100);
-    expect(answer.invariants.filter(({ verdict, kind }) => verdict === 'holds' && kind !== 'sometimes')).toEqual([]);
-    expect(answer.timeline.length).toBeGreaterThan(0);
+    expect(result.runs_done).toBe(0);
+    expect(result.metrics.operations.ok).toBeGreaterThan(100);
+    expect(result.invariants.filter(({ verdict, kind }) => verdict === 'holds' && kind !== 'sometimes')).toEqual([]);
+    expect(result.timeline.length).toBeGreaterThan(0);
   });
 
-  test('is not what a breach that was found before waits for', async () => {
+  test('stops early at a violation', async () => {
     const input = { ...ABD, runs: 2, variant: 'quorums-do-not-meet', duration_ms: 86_400_000, time_limit_ms: 2000 };
-    const outcome = await askTool('run_simulation', { nowMs: hurriedClock() }).outcomeOf(input);
-    const answer = (outcome.ok ? outcome.value : {}) as unknown as SimulationReport;
-    expect(answer.verdict).toBe('violated');
-    expect(answer.counterexample?.values).toContain('was told of key');
+    const outcome = await askTool('run_simulation', { nowMs: fastClock() }).outcomeOf(input);
+    const result = (outcome.ok ? outcome.value : {}) as unknown as SimulationReport;
+    expect(result.verdict).toBe('violated');
+    expect(result.counterexample?.values).toContain('was told of key');
   });
 });
 
-test('progress is told while it runs, and a call that is cancelled ends as such', async () => {
-  const told: string[] = [];
-  await outcomeOf(ABD, { progress: (done: number, total: number) => told.push(`${done}/${total}`) });
-  expect(told.at(-1)).toBe('3/3');
+test('reports progress, and a canceled call fails with call/cancelled', async () => {
+  const reports: string[] = [];
+  await outcomeOf(ABD, { progress: (done: number, total: number) => reports.push(`${done}/${total}`) });
+  expect(reports.at(-1)).toBe('3/3');
   const controller = new AbortController();
   let runs = 0;
   const outcome = await outcomeOf(
@@ -211,7 +211,7 @@ test('progress is told while it runs, and a call that is cancelled ends as such'
   expect(runs).toBeLessThan(10);
 });
 
-test('whatever is asked, it is answered by its schema or refused in words', async () => {
+test('any input gives a schema-valid result or a descriptive error', async () => {
   const probability = fc.constantFrom(0, 0, 0.1, 1);
   const nodes = fc.array(fc.constantFrom('n1', 'n2', 'leader', 'minority', 'other-minority', 'follower'), {
     minLength: 1,
@@ -273,23 +273,23 @@ test('whatever is asked, it is answered by its schema or refused in words', asyn
     },
     { requiredKeys: ['protocol', 'duration_ms', 'settle_ms', 'runs', 'time_limit_ms'] },
   );
-  let answered = 0;
+  let successes = 0;
   await fc.assert(
     fc.asyncProperty(input, async (each) => {
       const outcome = await askTool('run_simulation', { nowMs: () => performance.now() }).outcomeOf(each);
       if (!outcome.ok) expect(outcome.failure.code).toMatch(/^(?:input|simulation)\//);
       else {
-        answered += 1;
+        successes += 1;
         expect(simulationReportSchema.safeParse(outcome.value).error?.issues ?? []).toEqual([]);
         expect(JSON.stringify(outcome.value)).not.toMatch(/NaN|Infinity|undefined/);
       }
     }),
     { seed: 42, numRuns: 60 },
   );
-  expect(answered).toBeGreaterThan(25);
+  expect(successes).toBeGreaterThan(25);
 }, 60_000);
 
-test('a known mistake asked for by its name alone is looked for where it shows, found and reduced', async () => {
+test('finds and shrinks a seeded bug that is requested by name only', async () => {
   const { verdict, counterexample } = await answerTo({ protocol: 'raft', variant: 'commits-earlier-terms' });
   expect([verdict, counterexample?.property]).toEqual(['violated', 'leader completeness']);
   const again = await answerTo({ replay: counterexample?.replay });
@@ -299,19 +299,19 @@ test('a known mistake asked for by its name alone is looked for where it shows, 
 test.each([
   ['raft', '017621baac576257'],
   ['dynamo', '41cc158e0fe70af7'],
-])('what happens in ten runs of %s is pinned, for any process, thread and version of Node', async (protocol, hash) => {
+])('the hash of ten %s runs is pinned across processes, threads and Node versions', async (protocol, hash) => {
   expect((await answerTo({ protocol, runs: 10, duration_ms: 4000 })).hash).toBe(hash);
 });
 
-test('asynchronous failover loses acknowledged writes, synchronous none, and both say how many', async () => {
-  const answerIn = (mode: string) =>
+test('asynchronous failover loses acknowledged writes and synchronous failover does not; both report the count', async () => {
+  const runWithMode = (mode: string) =>
     answerTo({ protocol: 'primary-backup', settings: { mode }, runs: 10, duration_ms: 2000 });
-  const lossy = await answerIn('asynchronous');
+  const lossy = await runWithMode('asynchronous');
   const { count = 0, runs = 0 } = lossy.metrics.lost_writes ?? {};
   expect([count >= runs, runs]).toEqual([true, lossy.invariants.find(({ name }) => name.includes('lost'))?.broken_in]);
   expect(runs).toBeGreaterThan(0);
   expect(lossy.summary).toContain(`${count} acknowledged writes were lost, in ${runs} of 10 runs.`);
-  const safe = await answerIn('synchronous');
+  const safe = await runWithMode('synchronous');
   expect(safe.metrics.lost_writes).toEqual({ count: 0, runs: 0 });
   expect(safe.summary).toContain('0 acknowledged writes were lost.');
 });

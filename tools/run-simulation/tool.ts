@@ -10,7 +10,7 @@ export const runSimulation = defineTool({
   name: 'run_simulation',
   title: 'Simulate a protocol under faults',
   description:
-    'Runs a protocol in virtual time under faults: broken properties with the smallest run that shows them, latency, ' +
+    'Simulates a protocol in virtual time under faults: violated properties with a minimal run, latency, ' +
     'availability, failover.',
   useWhen: 'asking how a protocol behaves under partitions, crashes or clock skew',
   notFor: 'proof over all schedules (check_model)',
@@ -21,11 +21,11 @@ export const runSimulation = defineTool({
   drawn: DRAWN_PAGE,
   examples: [
     {
-      title: 'Raft with five nodes under drawn faults',
+      title: 'Raft with five nodes under random faults',
       input: { protocol: 'raft', nodes: 5, runs: 3, duration_ms: 3000 },
     },
     {
-      title: 'The leader of three is cut off for a second',
+      title: 'The leader of three nodes is partitioned for one second',
       input: {
         protocol: 'raft',
         nodes: 3,
@@ -39,7 +39,7 @@ export const runSimulation = defineTool({
       input: { protocol: 'primary-backup', settings: { mode: 'asynchronous' }, runs: 3, duration_ms: 2000 },
     },
     {
-      title: 'What follows from the state of a real Raft cluster',
+      title: 'Analysis of the state of a real Raft cluster',
       input: {
         protocol: 'raft',
         nodes: 3,
@@ -54,7 +54,7 @@ export const runSimulation = defineTool({
       },
     },
     {
-      title: 'What a new proposer of Paxos must propose, from what the acceptors hold',
+      title: 'The value that a new Paxos proposer must propose, given the acceptor states',
       input: {
         protocol: 'paxos',
         runs: 1,
@@ -67,8 +67,12 @@ export const runSimulation = defineTool({
         ],
       },
     },
-    { title: 'PBFT needs four nodes to survive a liar', input: { protocol: 'pbft', nodes: 3 }, fails: 'input/invalid' },
-    { title: 'A token of somebody else', input: { replay: 'q1.00000000.e30' }, fails: 'simulation/foreign_token' },
+    {
+      title: 'PBFT needs four nodes to tolerate one Byzantine node',
+      input: { protocol: 'pbft', nodes: 3 },
+      fails: 'input/invalid',
+    },
+    { title: 'An invalid replay token', input: { replay: 'q1.00000000.e30' }, fails: 'simulation/foreign_token' },
   ],
   part: (part, { budget }) => simulatePart(part, budget),
   run: (request, context) => simulationNames(request) ?? reportOnSimulation(request, context),

@@ -1,5 +1,6 @@
 /**
- * The verdict of a simulation. Runs without a violation hold only if they wrote something and their faults took effect.
+ * The verdict of a simulation. Runs without a violation hold only if a write was acknowledged and the faults took
+ * effect.
  */
 
 import type { Fault } from '../../src/engines/protocols/kit/fault.ts';
@@ -14,7 +15,7 @@ import {
   withNotes,
 } from '../../src/kernel/verdict.ts';
 import type { Findings } from './findings.ts';
-import { countFinished, isCutShort } from './invariants.ts';
+import { countFinished, isIncomplete } from './invariants.ts';
 
 export function simulationVerdict(findings: Findings, summary: string): Verdict {
   const { prepared, runs, invariants } = findings;
@@ -26,7 +27,7 @@ export function simulationVerdict(findings: Findings, summary: string): Verdict 
   };
   const evidence = { summary, basis: 'sampled', exercised } as const;
   if (runs.some(({ broken }) => broken.length > 0)) return violated(evidence);
-  if (isCutShort(request, runs)) return unknown(evidence);
+  if (isIncomplete(request, runs)) return unknown(evidence);
   const undecided = invariants.find(({ verdict, kind }) => verdict === 'unknown' && kind !== 'sometimes');
   if (undecided !== undefined)
     return unknown({ ...evidence, summary: `${undecided.name} is ${undecided.first}. ${summary}` });
@@ -38,13 +39,13 @@ export function simulationVerdict(findings: Findings, summary: string): Verdict 
       ...faultsTookEffect(findings),
     ],
   });
-  // The measurements answer questions of their own, such as how the cluster fares without a quorum.
+  // Keep the metrics in the summary: they are useful on their own, e.g. for a cluster without a quorum.
   if (verdict.verdict === 'unknown') return withNotes(verdict, [summary]);
-  const drewNoFault = request.scenario === 'swarm' && exercised.fault_kinds === 0;
-  return withNotes(verdict, drewNoFault ? ['No random fault took effect: raise runs or duration_ms.'] : []);
+  const hadNoRandomFault = request.scenario === 'swarm' && exercised.fault_kinds === 0;
+  return withNotes(verdict, hadNoRandomFault ? ['No random fault took effect: raise runs or duration_ms.'] : []);
 }
 
-/** Only asked when no property was violated, so a seeded bug has not manifested. */
+/** Called only if no property was violated, so a seeded bug has not manifested. */
 function bugManifested({ prepared }: Findings): Requirement {
   const { protocol, variant } = prepared.request;
   return {
@@ -62,22 +63,22 @@ function writeAcknowledged({ prepared }: Findings, writes: number): Requirement 
     missing: 'No write was acknowledged, so safety was not tested',
     remedy: hasWriters
       ? 'leave a quorum reachable for part of the run, or raise duration_ms'
-      : 'give the workload clients that write',
+      : 'add clients that write to the workload',
   };
 }
 
 const FAULT_REMEDIES: Readonly<Record<Fault['kind'], string>> = {
-  partition: 'separate nodes that exchange messages, or make it last longer',
+  partition: 'separate nodes that exchange messages, or lengthen the partition',
   crash: 'name a node that is up at that time',
   pause: 'name a node of the cluster',
   slow: 'set delay_ms above 0, for a node that sends messages at that time',
   'slow-disk': 'set delay_ms above 0, for a node that writes to its disk at that time',
   clock: 'set clock_rate or jump_ms',
-  link: 'set loss_probability, duplication_probability or reordering_probability, or make it last longer',
-  command: 'send a command that the protocol has to a node that accepts it, such as the leader',
+  link: 'set loss_probability, duplication_probability or reordering_probability, or lengthen the fault',
+  command: 'send a supported command to a node that accepts it, such as the leader',
 };
 
-/** Faults that are drawn at random were not requested by kind. */
+/** Random faults are exempt, because the caller did not request a specific kind. */
 function faultsTookEffect({ prepared, runs }: Findings): Requirement[] {
   const { scenario, faults, seed } = prepared.request;
   const requested = scenario === 'swarm' ? faults : faultsOfRun(prepared, seed);

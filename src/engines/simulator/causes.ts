@@ -1,21 +1,21 @@
 /**
- * What led to what in a trace (L. Lamport's "happened before", CACM 21(7), 1978): a state change follows from the state
- * of its node before, and from the message that it names, hence from the state in which the sender sent it.
+ * The happened-before relation of a trace (L. Lamport, CACM 21(7), 1978). A state change depends on its node's previous
+ * state and on the message that caused it, and through that message on the sender's state.
  */
 import type { NodeIndex } from '../../kernel/units.ts';
-import { type MessageEvent, nodeName, type StateEvent } from './event-words.ts';
+import { type MessageEvent, nodeName, type StateEvent } from './format-event.ts';
 import type { Trace } from './trace.ts';
 
-/** A state change with its place in the trace. */
-export interface PlacedState {
+/** A state change with its index in the trace. */
+export interface IndexedState {
   readonly event: StateEvent;
   readonly index: number;
 }
 
-/** A state change that led to another, in how many steps. */
-export interface CausalState extends PlacedState {
+/** A causal ancestor of a state change, `depth` steps back. */
+export interface CausalState extends IndexedState {
   readonly depth: number;
-  /** The message through which it led there; absent when that was a later state of its own node. */
+  /** The message that links this state to its descendant; absent if the descendant is on the same node. */
   readonly through?: MessageEvent;
 }
 
@@ -23,26 +23,26 @@ const VISITED_MAX = 3000;
 
 export class Causes {
   private readonly trace: Trace;
-  private readonly states: readonly PlacedState[][];
-  /** Messages by what a state change says of them. */
+  private readonly states: readonly IndexedState[][];
+  /** Delivered messages, keyed by receiver and by the `cause` text of the state change that they trigger. */
   private readonly messages = new Map<string, { readonly event: MessageEvent; readonly index: number }[]>();
 
   constructor(trace: Trace) {
     this.trace = trace;
-    const states: PlacedState[][] = trace.names.map(() => []);
+    const states: IndexedState[][] = trace.names.map(() => []);
     for (const [index, event] of trace.events.entries()) {
       if (event.kind === 'state') states[event.node]?.push({ event, index });
       if (event.kind !== 'message' || event.deliveredUs === undefined) continue;
       const key = `${event.to}/receives ${event.text} from ${nodeName(event.from, trace.names)}`;
-      const known = this.messages.get(key);
-      if (known === undefined) this.messages.set(key, [{ event, index }]);
-      else known.push({ event, index });
+      const existing = this.messages.get(key);
+      if (existing === undefined) this.messages.set(key, [{ event, index }]);
+      else existing.push({ event, index });
     }
     this.states = states;
   }
 
-  /** The last state change of a node before a place in the trace. */
-  stateBefore(node: NodeIndex, index: number): PlacedState | undefined {
+  /** The last state change of a node before a trace index. */
+  stateBefore(node: NodeIndex, index: number): IndexedState | undefined {
     const states = this.states[node] ?? [];
     let low = 0;
     let high = states.length;
@@ -54,18 +54,18 @@ export class Causes {
     return states[low - 1];
   }
 
-  /** The message that the state change names, of several alike the one that arrived last. */
-  messageOf({ event, index }: PlacedState): { readonly event: MessageEvent; readonly index: number } | undefined {
-    const alike = this.messages.get(`${event.node}/${event.cause}`) ?? [];
-    const arrived = alike.filter((each) => each.index < index && (each.event.deliveredUs ?? 0) <= event.atUs);
+  /** The message that caused a state change. Among identical messages, picks the latest arrival. */
+  messageOf({ event, index }: IndexedState): { readonly event: MessageEvent; readonly index: number } | undefined {
+    const candidates = this.messages.get(`${event.node}/${event.cause}`) ?? [];
+    const arrived = candidates.filter((each) => each.index < index && (each.event.deliveredUs ?? 0) <= event.atUs);
     return arrived.reduce<(typeof arrived)[number] | undefined>(
       (last, each) => ((last?.event.deliveredUs ?? -1) > (each.event.deliveredUs ?? 0) ? last : each),
       undefined,
     );
   }
 
-  /** Everything that led to the given states, nearest first, each once. */
-  cone(origins: readonly CausalState[]): CausalState[] {
+  /** The causal past of the given states, nearest first, without duplicates. */
+  causalPast(origins: readonly CausalState[]): CausalState[] {
     const visited = new Map<number, CausalState>();
     const queue = [...origins];
     for (let at = 0; at < queue.length && visited.size < VISITED_MAX; at++) {

@@ -20,12 +20,12 @@ const read = (process: number, value: number | null, times: Times, key = 0): Ope
   value,
 });
 
-/** A run lists its operations as they were invoked. */
+/** A run lists its operations in invocation order. */
 const check = (operations: readonly Operation[], steps = 1e6) =>
   checkHistory({ operations: operations.toSorted((a, b) => a.invokedUs - b.invokedUs) }, stepBudget(steps));
 
-describe('what clients saw', () => {
-  it('names the clients and the time when a read is stale', () => {
+describe('the client history check', () => {
+  it('reports the clients and the time of a stale read', () => {
     expect(check([write(1, 7, [0, 1000]), write(1, 8, [2000, 3000]), read(2, 7, [4000, 5500])])).toEqual({
       broken: [
         {
@@ -38,7 +38,7 @@ describe('what clients saw', () => {
     });
   });
 
-  it('tells the key that was violated first, and how many reads are stale', () => {
+  it('reports the first violated key and the number of stale reads', () => {
     const inKeyZero = [write(1, 1, [0, 1]), read(1, null, [4, 5])];
     const inKeyOne = [write(2, 1, [0, 1], 1), read(2, null, [2, 3], 1)];
     const { broken, staleReads } = check([...inKeyZero, ...inKeyOne]);
@@ -46,33 +46,33 @@ describe('what clients saw', () => {
     expect(staleReads).toBe(2);
   });
 
-  it('takes operations that touch in time as overlapping', () => {
+  it('treats operations that share an endpoint as concurrent', () => {
     expect(check([write(1, 1, [0, 5]), read(2, null, [5, 6])]).broken).toEqual([]);
     expect(check([write(1, 1, [0, 4]), read(2, null, [5, 6])]).broken).toHaveLength(1);
   });
 
-  it('is undecided, not fine, when the budget ends', () => {
-    // Values that are written again and again leave it to a search, and this one is longer than its first turn.
+  it('is undecided when the budget runs out', () => {
+    // Repeated values force a full search, and this search outlasts its first time slice.
     const repeated = Array.from({ length: 3000 }, (_, at) => write(1, at % 2, [2 * at, 2 * at + 1]));
-    const found = check(repeated, 5);
-    expect(found).toMatchObject({ broken: [], undecided: expect.stringContaining('step limit of 5 reached') });
+    const result = check(repeated, 5);
+    expect(result).toMatchObject({ broken: [], undecided: expect.stringContaining('step limit of 5 reached') });
   });
 });
 
-/** All orders, one after the other: an order fits when it respects time and every read and compare-and-set. */
+/** A brute-force oracle: tries every order that respects real time, and checks each read and compare-and-set. */
 function hasOrder(history: readonly Operation[]): boolean {
-  const place = (left: readonly Operation[], extra: readonly Operation[], value: number | null): boolean => {
+  const search = (left: readonly Operation[], extra: readonly Operation[], value: number | null): boolean => {
     if (left.length === 0) return true;
     return [...left, ...extra].some((next) => {
       const { kind, expected = null, value: written = null } = next.command;
       const isFirst = left.every((each) => each === next || (each.completedUs ?? Infinity) >= next.invokedUs);
       if (!isFirst || (kind !== 'write' && (kind === 'read' ? next.value : expected) !== value)) return false;
       const without = (list: readonly Operation[]) => list.filter((each) => each !== next);
-      return place(without(left), without(extra), kind === 'read' ? value : written);
+      return search(without(left), without(extra), kind === 'read' ? value : written);
     });
   };
   const certain = history.filter(({ outcome }) => outcome === 'ok');
-  return place(
+  return search(
     certain,
     history.filter(({ outcome, isWrite }) => outcome === 'open' && isWrite),
     null,
@@ -80,12 +80,12 @@ function hasOrder(history: readonly Operation[]): boolean {
 }
 
 /**
- * By the words of the definition: some write of another value lies wholly between the writes of what was read, and the
- * read.
+ * Counts stale reads by definition: some write of another value lies entirely between the writes of the value read and
+ * the read.
  */
 function staleReadsOf(history: readonly Operation[]): number {
   const writes = history.filter(({ isWrite }) => isWrite);
-  const overBy = (write: Operation, timeUs: number): boolean => {
+  const tookEffectBefore = (write: Operation, timeUs: number): boolean => {
     const isUnique = writes.filter(({ command }) => command.value === write.command.value).length === 1;
     const seen = history.some(
       ({ isWrite, outcome, value, completedUs = Infinity }) =>
@@ -99,12 +99,13 @@ function staleReadsOf(history: readonly Operation[]): number {
     if (value !== null && written.length === 0) return false;
     return writes.some(
       (other) =>
-        overBy(other, invokedUs) && written.every(({ completedUs = Infinity }) => completedUs < other.invokedUs),
+        tookEffectBefore(other, invokedUs) &&
+        written.every(({ completedUs = Infinity }) => completedUs < other.invokedUs),
     );
   }).length;
 }
 
-describe('against trying all orders', () => {
+describe('compared with the brute-force oracle', () => {
   const times = fc
     .tuple(fc.nat(12), fc.nat(5), fc.nat(3))
     .map(([from, length, open]): Times => (open === 0 ? [from] : [from, from + length]));
@@ -116,7 +117,7 @@ describe('against trying all orders', () => {
     fc.tuple(seen, value, times).map(([expected, written, at]) => cas(3, expected, written, at)),
   );
 
-  it('verdicts and stale reads are the same', () => {
+  it('gives the same verdicts and stale read counts', () => {
     let violated = 0;
     let stale = 0;
     fc.assert(

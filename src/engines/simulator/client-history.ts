@@ -1,6 +1,6 @@
 /**
- * The clients' history of a run against linearizability, each key as one register; see `histories/linearizability`. Of
- * several violated keys, the one violated first is reported.
+ * Checks a run's client history for linearizability, with one register per key (see `histories/linearizability`). If
+ * several keys are violated, reports the earliest violation.
  */
 
 import type { Budget } from '../../kernel/budget.ts';
@@ -13,11 +13,11 @@ import { US_PER_MS } from './run/schedule.ts';
 import { countStaleReads } from './stale-reads.ts';
 
 export interface HistoryFindings {
-  /** What is wrong, in words; empty when nothing is. */
+  /** The violation, or an empty list if there is none. */
   readonly broken: readonly { readonly text: string; readonly atUs: number }[];
-  /** Reads of values that had certainly been replaced. */
+  /** The number of reads that returned a definitely overwritten value. */
   readonly staleReads: number;
-  /** Why the check did not come to an end. */
+  /** The reason why the check was inconclusive. */
   readonly undecided: string | undefined;
 }
 
@@ -27,14 +27,14 @@ export function checkHistory({ operations }: Pick<RunResult, 'operations'>, budg
   let first: { readonly text: string; readonly atUs: number } | undefined;
   let staleReads = 0;
   let undecided: string | undefined;
-  for (const [key, ofKey] of byKey(operations)) {
-    const naming = namingOf(ofKey);
-    const { violation, unknown } = checkLinearizability(historyOf(key, ofKey), MODEL, { naming }, budget);
+  for (const [key, keyOperations] of byKey(operations)) {
+    const naming = namingOf(keyOperations);
+    const { violation, unknown } = checkLinearizability(historyOf(key, keyOperations), MODEL, { naming }, budget);
     undecided ??= unknown?.sentence;
     if (violation === undefined) continue;
-    // A stale read is by itself a violation, so keys that hold have none.
-    staleReads += countStaleReads(ofKey);
-    const atUs = endUs(ofKey[violation.culprit.id]);
+    // A stale read is itself a violation, so only violated keys can have any.
+    staleReads += countStaleReads(keyOperations);
+    const atUs = endUs(keyOperations[violation.culprit.id]);
     if (first === undefined || atUs < first.atUs) first = { text: violation.sentence, atUs };
   }
   if (first === undefined) return { broken: [], staleReads, undecided };
@@ -49,12 +49,12 @@ function namingOf(operations: readonly Operation[]): Naming {
   };
 }
 
-/** When the client knew; of what stayed open, when it asked. */
+/** The completion time, or the invocation time if the operation is still pending. */
 function endUs(operation: Operation | undefined): number {
   return operation?.completedUs ?? operation?.invokedUs ?? 0;
 }
 
-/** Commands of other kinds (membership changes and the like) are no part of a register's history. */
+/** Groups register operations by key, ignoring other commands such as membership changes. */
 function byKey(operations: readonly Operation[]): ReadonlyMap<number, readonly Operation[]> {
   const groups = new Map<number, Operation[]>();
   for (const operation of operations) {
@@ -92,8 +92,8 @@ function historyOf(key: number, operations: readonly Operation[]): History {
 }
 
 /**
- * At one time invocations come before completions, so that operations which touch overlap. Operations are in the order
- * of invocation.
+ * Numbers the invocation and completion events. At equal times invocations come first, so operations that share an
+ * endpoint are concurrent. `operations` must be in invocation order.
  */
 function numberEvents(operations: readonly Operation[]): { readonly invoked: number[]; readonly completed: number[] } {
   const completions = operations

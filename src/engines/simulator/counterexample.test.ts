@@ -10,7 +10,7 @@ import { type BrokenProperty, LINEARIZABILITY, type RunSummary } from './summary
 
 const budget = () => stepBudget(1e8);
 
-/** Quorums that need not meet: broken in almost every run. */
+/** Non-intersecting quorums, which cause a violation in almost every run. */
 const REQUEST: SimulationRequest = {
   ...STANDARD_REQUEST,
   protocol: 'abd-register',
@@ -21,26 +21,26 @@ const REQUEST: SimulationRequest = {
   stopAtViolation: true,
 };
 
-function firstBroken(request: SimulationRequest): RunSummary & { readonly breach: BrokenProperty } {
-  const found = simulateRequest(request, budget()).find(({ broken }) => broken.length > 0);
-  const [breach] = found?.broken ?? [];
-  if (found === undefined || breach === undefined) throw new Error('no run broke a property');
-  return { ...found, breach };
+function firstFailingRun(request: SimulationRequest): RunSummary & { readonly breach: BrokenProperty } {
+  const failing = simulateRequest(request, budget()).find(({ broken }) => broken.length > 0);
+  const [breach] = failing?.broken ?? [];
+  if (failing === undefined || breach === undefined) throw new Error('no run violated a property');
+  return { ...failing, breach };
 }
 
-const found = firstBroken(REQUEST);
-const reduced = reduceRun(REQUEST, found.seed, found.breach.property, budget());
+const failing = firstFailingRun(REQUEST);
+const reduced = reduceRun(REQUEST, failing.seed, failing.breach.property, budget());
 
 const breachOf = (request: SimulationRequest): BrokenProperty | undefined =>
-  simulateRequest(request, budget())[0]?.broken.find(({ property }) => property === found.breach.property);
+  simulateRequest(request, budget())[0]?.broken.find(({ property }) => property === failing.breach.property);
 
-test('one run alone, its faults spelled out, does what it did among the others', () => {
-  const alone = single(REQUEST, found.seed);
+test('a single run with an explicit fault list reproduces the original run', () => {
+  const alone = single(REQUEST, failing.seed);
   expect([alone.scenario, alone.runs]).toEqual(['none', 1]);
-  expect(simulateRequest(alone, budget())[0]?.hash).toBe(found.hash);
+  expect(simulateRequest(alone, budget())[0]?.hash).toBe(failing.hash);
 });
 
-test('a breach becomes smaller and stays one', () => {
+test('shrinking reduces the run and preserves the violation', () => {
   const { before, after } = reduced;
   expect(after.faults).toBeLessThanOrEqual(before.faults);
   expect(after.operations).toBeLessThan(before.operations);
@@ -48,21 +48,21 @@ test('a breach becomes smaller and stays one', () => {
   expect(breachOf(reduced.request)).toEqual(reduced.broken);
 });
 
-test('leaving out any one fault or operation mends it', () => {
+test('removing any remaining fault or operation removes the violation', () => {
   const { request } = reduced;
   const { faults, workload } = request;
   const script = workload.script ?? [];
   expect(script.length).toBeGreaterThan(0);
-  for (const left of faults) {
-    expect(breachOf({ ...request, faults: faults.filter((each) => each !== left) })).toBeUndefined();
+  for (const removed of faults) {
+    expect(breachOf({ ...request, faults: faults.filter((each) => each !== removed) })).toBeUndefined();
   }
-  for (const left of script) {
-    const without = script.filter((each) => each !== left);
+  for (const removed of script) {
+    const without = script.filter((each) => each !== removed);
     expect(breachOf({ ...request, workload: { ...workload, script: without } })).toBeUndefined();
   }
 });
 
-test('it replays from its token to the same text, and reduces no further', () => {
+test('the shrunk run replays from its token with the same message, and shrinks no further', () => {
   const replayed = readReplayToken(replayToken(reduced.request));
   expect(breachOf(replayed)).toEqual(reduced.broken);
   const again = reduceRun(replayed, replayed.seed, reduced.broken.property, budget());
@@ -70,36 +70,36 @@ test('it replays from its token to the same text, and reduces no further', () =>
   expect(again.after).toEqual(reduced.after);
 });
 
-test('its trace holds the whole story, to the breach', () => {
+test('the trace is complete up to the violation', () => {
   const { trace, broken } = reduced;
   expect(trace.omitted).toBe(0);
   expect(trace.events.filter(({ kind }) => kind === 'invoke').length).toBeGreaterThan(0);
   expect(trace.endUs).toBeGreaterThanOrEqual((broken.atMs ?? 0) * 1000);
 });
 
-test('the same breach is reduced to the same bytes', () => {
-  expect(reduceRun(REQUEST, found.seed, found.breach.property, budget())).toEqual(reduced);
+test('shrinking is deterministic', () => {
+  expect(reduceRun(REQUEST, failing.seed, failing.breach.property, budget())).toEqual(reduced);
 });
 
-describe('when the budget ends', () => {
-  test('what is left is a breach all the same, and not called the smallest', () => {
-    const hurried = reduceRun(REQUEST, found.seed, found.breach.property, stepBudget(found.events * 3));
-    expect(hurried.isMinimal).toBe(false);
-    expect(breachOf(hurried.request)).toEqual(hurried.broken);
+describe('when the budget runs out', () => {
+  test('during shrinking, the result is still a violation but is not marked minimal', () => {
+    const partial = reduceRun(REQUEST, failing.seed, failing.breach.property, stepBudget(failing.events * 3));
+    expect(partial.isMinimal).toBe(false);
+    expect(breachOf(partial.request)).toEqual(partial.broken);
   });
 
-  test('before it began, the run is shown as it was', () => {
+  test('before shrinking starts, the original run is reported', () => {
     const spent = stepBudget(0);
     spent.spend();
-    const shown = reduceRun(REQUEST, found.seed, found.breach.property, spent);
-    expect([shown.isMinimal, shown.broken.text]).toEqual([false, found.breach.text]);
-    expect(shown.trace.events.length).toBeGreaterThan(10);
+    const result = reduceRun(REQUEST, failing.seed, failing.breach.property, spent);
+    expect([result.isMinimal, result.broken.text]).toEqual([false, failing.breach.text]);
+    expect(result.trace.events.length).toBeGreaterThan(10);
   });
 });
 
-test('a history that is not linearizable is reduced, too', () => {
+test('shrinks a linearizability violation', () => {
   const request = { ...REQUEST, variant: 'quorum-no-read-repair', seed: 31, runs: 1, durationMs: 10_000 };
-  const { seed, breach } = firstBroken(request);
+  const { seed, breach } = firstFailingRun(request);
   expect(breach.property).toBe(LINEARIZABILITY);
   const example = reduceRun(request, seed, LINEARIZABILITY, budget());
   expect(example.after.operations).toBeLessThan(example.before.operations / 10);

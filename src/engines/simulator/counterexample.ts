@@ -1,17 +1,17 @@
 /**
- * The smallest replayable run that still breaks a property: first the faults are thinned out, then the network is made
- * plain, then operations are left out, then the times of the faults are rounded. Every step re-runs the whole
- * simulation; streams per purpose keep what is left the same.
+ * Shrinks a failing run to a minimal replayable counterexample: removes faults, simplifies the network, removes
+ * operations, then rounds the fault times. Each candidate is a full re-run; independent random streams keep the
+ * remaining behavior unchanged.
  *
- * A. Zeller, R. Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", IEEE TSE 28(2), 2002, for the
- * thinning.
+ * Removal uses delta debugging (A. Zeller, R. Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", IEEE TSE
+ * 28(2), 2002).
  */
 
 import { type Budget, stepBudget } from '../../kernel/budget.ts';
 import type { Seed } from '../../kernel/units.ts';
 import type { NetworkRequest, ScriptedOperation } from '../protocols/kit/conditions.ts';
 import type { Fault } from '../protocols/kit/fault.ts';
-import { minimise, roundFaultTimes } from './minimise.ts';
+import { minimize, roundFaultTimes } from './minimize.ts';
 import { faultsOfRun, prepare } from './prepare.ts';
 import type { SimulationRequest } from './request.ts';
 import { run } from './run/run.ts';
@@ -20,34 +20,34 @@ import { type BrokenProperty, LIVENESS, summarizeRun } from './summary.ts';
 import type { Trace } from './trace.ts';
 
 export interface Counterexample {
-  /** One run, its faults spelled out: running it breaks the property again. */
+  /** A single run with an explicit fault list that reproduces the violation. */
   readonly request: SimulationRequest;
   readonly broken: BrokenProperty;
   readonly trace: Trace;
   readonly before: { readonly faults: number; readonly operations: number };
   readonly after: { readonly faults: number; readonly operations: number };
-  /** Whether the reduction came to its end; else the budget ended it. */
+  /** Whether shrinking finished before the budget ran out. */
   readonly isMinimal: boolean;
   readonly runs: number;
 }
 
 const TRACE_EVENTS_MAX = 100_000;
-/** About a second. */
+/** Event limit for the displayed run; about one second of CPU time. */
 export const SHOWN_EVENTS_MAX = 300_000;
 
-/** Reduces the run of `seed`, which breaks `property`. */
+/** Shrinks the run with this `seed`, which violates `property`. */
 export function reduceRun(original: SimulationRequest, seed: Seed, property: string, budget: Budget): Counterexample {
-  const reducer = new Reducer(single(original, seed), property, budget);
-  return reducer.reduce();
+  const shrinker = new Shrinker(single(original, seed), property, budget);
+  return shrinker.shrink();
 }
 
-/** The request of one run alone, with its faults as a list. */
+/** The request for a single run, with its faults as an explicit list. */
 export function single(request: SimulationRequest, seed: Seed): SimulationRequest {
   const faults = faultsOfRun(prepare(request), seed);
   return { ...request, seed, runs: 1, scenario: 'none', faults, stopAtViolation: true };
 }
 
-class Reducer {
+class Shrinker {
   private request: SimulationRequest;
   private readonly property: string;
   private readonly budget: Budget;
@@ -60,19 +60,19 @@ class Reducer {
     this.budget = budget;
   }
 
-  reduce(): Counterexample {
+  shrink(): Counterexample {
     const before = this.size();
-    // Each step of a schedule rests on those before it.
-    if (this.request.schedule === undefined) this.leaveOutAll();
+    // A schedule cannot be shrunk, because each step depends on the earlier steps.
+    if (this.request.schedule === undefined) this.runAllPasses();
     else this.isMinimal = false;
     const prepared = prepare(this.request);
-    // Whatever was found is shown, even when the budget ended the reduction.
+    // Use a fresh budget, so that the counterexample is reported even if shrinking ran out.
     const options = prepared.optionsOf(this.request.seed, stepBudget(SHOWN_EVENTS_MAX), TRACE_EVENTS_MAX);
     const result = run(options);
     const broken = summarizeRun(options, result).broken.find(({ property }) => property === this.property);
     return {
       request: this.request,
-      broken: broken ?? { property: this.property, text: 'not reached again: the run is too long to show' },
+      broken: broken ?? { property: this.property, text: 'not reproduced: the run is too long to record' },
       trace: result.trace ?? { names: prepared.names, events: [], endUs: 0, omitted: 0 },
       before,
       after: this.size(),
@@ -81,32 +81,30 @@ class Reducer {
     };
   }
 
-  private leaveOutAll(): void {
+  private runAllPasses(): void {
     this.shortenTime();
-    this.leaveOutFaults();
-    this.plainNetwork();
-    this.leaveOutOperations();
+    this.removeFaults();
+    this.simplifyNetwork();
+    this.removeOperations();
     this.roundFaults();
-    this.leaveOutTheRest();
+    this.shrinkToFixpoint();
     this.shortenTime();
   }
 
   private attempt(change: Partial<SimulationRequest>): boolean {
     const candidate = { ...this.request, ...change };
-    const isBroken = this.breaks(candidate);
-    if (isBroken) this.request = candidate;
-    return isBroken;
+    const stillFails = this.violates(candidate);
+    if (stillFails) this.request = candidate;
+    return stillFails;
   }
 
-  private breaks(candidate: SimulationRequest): boolean {
+  private violates(candidate: SimulationRequest): boolean {
     this.runs += 1;
     const options = prepare(candidate).optionsOf(candidate.seed, this.budget);
     return summarizeRun(options, run(options)).broken.some(({ property }) => property === this.property);
   }
 
-  /**
-   * What happens after the breach is no part of it; nor is the time to settle, unless the property is about that time.
-   */
+  /** Truncates the run after the violation and drops the settling phase, unless the property is about that phase. */
   private shortenTime(): void {
     const options = prepare(this.request).optionsOf(this.request.seed, this.budget);
     const broken = summarizeRun(options, run(options)).broken.find(({ property }) => property === this.property);
@@ -117,34 +115,37 @@ class Reducer {
     this.attempt({ durationMs, settleMs: 0, faults });
   }
 
-  /** What one kind of reduction leaves may be too much after another; at the end no single fault or operation is. */
-  private leaveOutTheRest(): void {
+  /**
+   * Alternates the two passes until no single fault or operation can be removed, because each pass can enable the
+   * other.
+   */
+  private shrinkToFixpoint(): void {
     let before = Number.POSITIVE_INFINITY;
-    let after = this.weight();
+    let after = this.itemCount();
     while (after < before && this.budget.exhausted === undefined) {
-      this.leaveOutFaults();
-      this.leaveOutOperations();
+      this.removeFaults();
+      this.removeOperations();
       before = after;
-      after = this.weight();
+      after = this.itemCount();
     }
   }
 
-  private weight(): number {
+  private itemCount(): number {
     return this.request.faults.length + (this.request.workload.script?.length ?? 0);
   }
 
-  private leaveOutFaults(): void {
-    const { items, isComplete } = minimise(
+  private removeFaults(): void {
+    const { items, isComplete } = minimize(
       this.request.faults,
-      (faults) => this.breaks({ ...this.request, faults }),
+      (faults) => this.violates({ ...this.request, faults }),
       this.budget,
     );
     this.request = { ...this.request, faults: items };
     this.isMinimal &&= isComplete;
   }
 
-  private plainNetwork(): void {
-    const plain: readonly Partial<NetworkRequest>[] = [
+  private simplifyNetwork(): void {
+    const simplifications: readonly Partial<NetworkRequest>[] = [
       { lossProbability: 0 },
       { duplicationProbability: 0 },
       { reorderingProbability: 0 },
@@ -154,22 +155,22 @@ class Reducer {
         spreadMs: 0,
       },
     ];
-    for (const each of plain) this.attempt({ network: { ...this.request.network, ...each } });
+    for (const each of simplifications) this.attempt({ network: { ...this.request.network, ...each } });
   }
 
-  /** The operations become a script first, each at its time, so that leaving one out moves no other. */
-  private leaveOutOperations(): void {
+  /** First converts the operations to a timed script, so that removing one does not shift the others. */
+  private removeOperations(): void {
     const script = this.scriptOf();
     const withOnly = (kept: readonly ScriptedOperation[]): SimulationRequest => ({
       ...this.request,
       workload: { ...this.request.workload, script: kept },
     });
     if (script.length === 0) return;
-    if (!this.breaks(withOnly(script))) {
+    if (!this.violates(withOnly(script))) {
       this.isMinimal = false;
       return;
     }
-    const { items, isComplete } = minimise(script, (kept) => this.breaks(withOnly(kept)), this.budget);
+    const { items, isComplete } = minimize(script, (kept) => this.violates(withOnly(kept)), this.budget);
     this.request = withOnly(items);
     this.isMinimal &&= isComplete;
   }
@@ -177,7 +178,7 @@ class Reducer {
   private roundFaults(): void {
     const faults = roundFaultTimes(
       this.request.faults,
-      (each: readonly Fault[]) => this.breaks({ ...this.request, faults: each }),
+      (each: readonly Fault[]) => this.violates({ ...this.request, faults: each }),
       this.budget,
     );
     this.request = { ...this.request, faults };

@@ -1,11 +1,10 @@
-/**
- * The steps that may explain a violation, in words, each with how much it weighs.
- */
+/** Candidate steps for explaining a violation, each with a relevance weight. */
 import { listed } from '../../kernel/format.ts';
 import type { NodeIndex } from '../../kernel/units.ts';
 import type { CausalState, Causes } from './causes.ts';
 import {
   counted,
+  describeLeadershipChange,
   differenceWords,
   type FaultEvent,
   faultWords,
@@ -13,7 +12,7 @@ import {
   nodeName,
   roleWords,
   shortened,
-} from './event-words.ts';
+} from './format-event.ts';
 import type { Trace } from './trace.ts';
 
 export interface WeightedStep {
@@ -21,9 +20,9 @@ export interface WeightedStep {
   readonly node?: NodeIndex;
   readonly text: string;
   readonly weight: number;
-  /** Place in the trace. */
+  /** Index in the trace. */
   readonly index: number;
-  readonly isBreaking: boolean;
+  readonly isViolating: boolean;
 }
 
 const WEIGHTS = {
@@ -32,36 +31,37 @@ const WEIGHTS = {
   fault: 6.5,
   role: 6,
   term: 6,
-  silence: 5.5,
+  missedMessages: 5.5,
   delay: 4.5,
   change: 3.5,
 } as const;
-/** Faults that only make things late. */
+/** Faults that only add delay. */
 const DELAYS: ReadonlySet<string> = new Set(['slow', 'slow-disk', 'pause']);
-/** What one more step back takes away. */
-const PER_STEP_BACK = 0.6;
-const PER_FAULT_BACK = 0.5;
+/** Weight penalty per step of causal distance, and per later fault. */
+const PENALTY_PER_DEPTH = 0.6;
+const PENALTY_PER_LATER_FAULT = 0.5;
 
-const LOSS_WORDS = {
+const LOSS_REASONS = {
   loss: 'lost on the network',
-  partition: 'the link is cut',
-  down: 'it is down',
-  unfinished: 'still under way at the end',
+  partition: 'dropped by a partition',
+  down: 'the receiver is down',
+  unfinished: 'still in flight at the end',
 } as const;
 
 /**
- * Steps of the cone, faults that met its nodes, and silences before its timers; `index` is the place of the violation.
+ * The state changes in the causal past, the faults on its nodes, and the messages missed before its timeouts. `index`
+ * is the trace index of the violation.
  */
 export function candidateSteps(
   trace: Trace,
   causes: Causes,
-  cone: readonly CausalState[],
+  causalPast: readonly CausalState[],
   index: number,
 ): WeightedStep[] {
-  const states = cone.flatMap((state) => stateSteps(state, causes));
-  const silences = cone.flatMap((state) => silenceSteps(state, trace, causes));
-  const involved = new Set(cone.map(({ event }) => event.node));
-  return [...states, ...silences, ...faultSteps(trace, involved, index)];
+  const states = causalPast.flatMap((state) => stateSteps(state, causes));
+  const missed = causalPast.flatMap((state) => missedMessageSteps(state, trace, causes));
+  const involved = new Set(causalPast.map(({ event }) => event.node));
+  return [...states, ...missed, ...faultSteps(trace, involved, index)];
 }
 
 function stateSteps(state: CausalState, causes: Causes): WeightedStep[] {
@@ -70,27 +70,29 @@ function stateSteps(state: CausalState, causes: Causes): WeightedStep[] {
   const name = nodeName(event.node, causes.names);
   const { role, leads, term, atUs, node } = event;
   const step = (weight: number, text: string): WeightedStep[] => [
-    { atUs, node, text, weight: weight - depth * PER_STEP_BACK, index, isBreaking: depth === 0 },
+    { atUs, node, text, weight: weight - depth * PENALTY_PER_DEPTH, index, isViolating: depth === 0 },
   ];
   // The first start of a node explains nothing.
   if (previous === undefined) return [];
-  if (event.before === undefined) return step(WEIGHTS.restart, `${name} starts again: ${shortened(event.state)}`);
+  if (event.before === undefined) return step(WEIGHTS.restart, `${name} restarts: ${shortened(event.state)}`);
   const cause = shortened(event.cause, 80);
   if (previous.leads !== leads) {
-    const leading = leads ? 'leads' : 'no longer leads';
-    return step(WEIGHTS.leadership, `${name} ${leading}: ${roleWords(event)} (${cause})`);
+    return step(WEIGHTS.leadership, describeLeadershipChange(name, event));
   }
   if (previous.role !== role) return step(WEIGHTS.role, `${name} becomes ${roleWords(event)} (${cause})`);
   const difference = differenceWords(event);
   if (difference === undefined && depth > 0) return [];
   return step(
     previous.term === term ? WEIGHTS.change : WEIGHTS.term,
-    `${name}: ${cause}, then ${difference ?? 'breaks it'}`,
+    `${name}: ${cause}, then ${difference ?? 'violates the property'}`,
   );
 }
 
-/** Messages to a node that were lost since it last heard or did anything, when then a timer fired: told as one step. */
-function silenceSteps(state: CausalState, { events, names }: Trace, causes: Causes): WeightedStep[] {
+/**
+ * For a state change caused by a timer: one step that summarizes the messages to that node lost since its previous
+ * change.
+ */
+function missedMessageSteps(state: CausalState, { events, names }: Trace, causes: Causes): WeightedStep[] {
   const { event, index, depth } = state;
   const previous = causes.stateBefore(event.node, index);
   if (!event.cause.endsWith(' timer') || previous === undefined) return [];
@@ -103,12 +105,12 @@ function silenceSteps(state: CausalState, { events, names }: Trace, causes: Caus
   const first = lost[0];
   if (first === undefined) return [];
   const senders = [...new Set(lost.map(({ from }) => from))].sort((a, b) => a - b);
-  const whys = [...new Set(lost.map(({ lostBecause }) => LOSS_WORDS[lostBecause ?? 'loss']))];
+  const reasons = [...new Set(lost.map(({ lostBecause }) => LOSS_REASONS[lostBecause ?? 'loss']))];
   const verb = lost.length === 1 ? 'does' : 'do';
   const from = listed(senders.map((sender) => nodeName(sender, names)));
-  const text = `${counted(lost.length, 'message')} from ${from} ${verb} not reach ${nodeName(event.node, names)} (${listed(whys)}): ${kindsOf(lost)}`;
-  const weight = WEIGHTS.silence - depth * PER_STEP_BACK;
-  return [{ atUs: first.atUs, node: event.node, text, weight, index: events.indexOf(first), isBreaking: false }];
+  const text = `${counted(lost.length, 'message')} from ${from} ${verb} not reach ${nodeName(event.node, names)} (${listed(reasons)}): ${kindsOf(lost)}`;
+  const weight = WEIGHTS.missedMessages - depth * PENALTY_PER_DEPTH;
+  return [{ atUs: first.atUs, node: event.node, text, weight, index: events.indexOf(first), isViolating: false }];
 }
 
 function kindsOf(messages: readonly MessageEvent[]): string {
@@ -116,7 +118,7 @@ function kindsOf(messages: readonly MessageEvent[]): string {
   return kinds.length <= 3 ? listed(kinds) : `${kinds.slice(0, 3).join(', ')} and others`;
 }
 
-/** Faults of the whole network and of nodes that are involved, before the violation; the latest weigh most. */
+/** Network-wide faults and faults on the involved nodes before the violation. Later faults weigh more. */
 function faultSteps({ events, names }: Trace, involved: ReadonlySet<NodeIndex>, index: number): WeightedStep[] {
   const faults = events.slice(0, index).flatMap((event, at): { event: FaultEvent; at: number }[] => {
     if (event.kind !== 'fault') return [];
@@ -126,7 +128,7 @@ function faultSteps({ events, names }: Trace, involved: ReadonlySet<NodeIndex>, 
     atUs: event.atUs,
     ...(event.nodes.length === 1 && event.nodes[0] !== undefined ? { node: event.nodes[0] } : {}),
     text: faultWords(event, names),
-    weight: (DELAYS.has(event.fault) ? WEIGHTS.delay : WEIGHTS.fault) - back * PER_FAULT_BACK,
+    weight: (DELAYS.has(event.fault) ? WEIGHTS.delay : WEIGHTS.fault) - back * PENALTY_PER_LATER_FAULT,
     index: at,
     isBreaking: false,
   }));

@@ -5,7 +5,7 @@ import { explainViolation, explanationText } from './explanation.ts';
 import { VOTE_AMNESIA } from './testdata/vote-amnesia-trace.ts';
 import type { Trace, TraceEvent } from './trace.ts';
 
-test('the explanation of a violation is the one in testdata', async () => {
+test('the explanation matches the snapshot', async () => {
   const explanation = explainViolation(VOTE_AMNESIA);
   if (explanation === undefined) throw new Error('the trace holds a violation');
   await expect(`${explanationText(explanation)}\n`).toMatchFileSnapshot('testdata/vote-amnesia.explanation.txt');
@@ -15,22 +15,22 @@ test('a trace without a violation has nothing to explain', () => {
   expect(explainViolation({ ...VOTE_AMNESIA, events: VOTE_AMNESIA.events.slice(0, 20) })).toBeUndefined();
 });
 
-describe('a violation that was found when the run was over', () => {
-  test('is explained by what happened until then', () => {
+describe('a violation detected after the run', () => {
+  test('is explained by the events up to its time', () => {
     const explanation = explainViolation(VOTE_AMNESIA, { property: 'one leader', text: 'n1 leads', atUs: 100_000 });
     expect(explanation?.steps.every(({ atUs }) => atUs <= 100_000)).toBe(true);
     expect(explanation?.steps.map(({ text }) => text)).toContain(
-      'n1 leads: leader in term 1 (receives Vote term 1 from n2)',
+      'n1 becomes leader in term 1 (receives Vote term 1 from n2)',
     );
   });
 
-  test('ends with the answer when that was the last thing its node did', () => {
+  test("ends with the response if that was the node's last action", () => {
     const explanation = explainViolation(VOTE_AMNESIA, { property: 'reads', text: '1', atUs: 103_000, node: 0 });
-    expect(explanation?.steps.at(-1)?.text).toBe('n1 answers client 1: ok');
+    expect(explanation?.steps.at(-1)?.text).toBe('n1 responds to client 1: ok');
   });
 });
 
-test('names are taken as whole words: n1 is not n10', () => {
+test('matches node names as whole words: n1 is not n10', () => {
   const names = Array.from({ length: 11 }, (_, node) => `n${node + 1}`);
   const leads = (node: number): TraceEvent[] => [
     { kind: 'state', atUs: 0, node, role: 'follower', leads: false, state: 'a', cause: 'starts' },
@@ -100,14 +100,14 @@ describe('in a long run of heartbeats', () => {
     omitted: 0,
   };
 
-  test('who came to lead is told however many beats ago that was', () => {
+  test('includes the leader election, however many heartbeats ago it was', () => {
     const steps = explainViolation(trace)?.steps ?? [];
-    expect(steps[0]?.text).toBe('n1 leads: leader in term 1 (election timer)');
+    expect(steps[0]?.text).toBe('n1 becomes leader in term 1 (election timer)');
     expect(steps.at(-1)?.text).toBe('n2: receives Heartbeat from n1, then heard 200 (was heard 199)');
     expect(steps.length).toBeLessThanOrEqual(10);
   });
 
-  test('wherever it was violated, there are few steps, in order, none after it', () => {
+  test('has at most 10 ordered steps, none after the violation', () => {
     fc.assert(
       fc.property(fc.nat(201_000), fc.option(fc.nat(1), { nil: undefined }), (atUs, node) => {
         const at = node === undefined ? {} : { node };
@@ -121,7 +121,7 @@ describe('in a long run of heartbeats', () => {
   });
 });
 
-test('whatever the trace, a violation is explained in few steps, all before it, the same twice', () => {
+test('explains any violation deterministically in at most 10 preceding steps', () => {
   fc.assert(
     fc.property(randomTrace(), (trace) => {
       const explanation = explainViolation(trace);

@@ -1,28 +1,27 @@
 /**
- * Why a property was violated: the values that broke it, and the few steps that led there.
+ * Explains a violation: the offending values and the few steps that led to it.
  *
- * It walks back from the state change that broke the property, and from the latest change of role of the other nodes
- * that the complaint names, along the causes. Of what it meets it keeps the steps that weigh most: changes of
- * leadership, restarts, changes of role, of term and of other state through messages, each the less the further back;
- * faults that met the nodes involved; and messages whose absence let a timer fire. It shows what happened before, not
- * that any of it alone was needed: that is what the reduction of the run is for.
+ * Walks back along happened-before edges from the violating state change, and from the latest role change of each other
+ * node that the message names. Keeps the highest-weighted steps: leadership changes, restarts, role, term and other
+ * state changes (discounted by distance), faults on the involved nodes, and lost messages that let a timer fire. These
+ * steps preceded the violation; only shrinking shows which were necessary.
  */
 import { timeText } from '../../kernel/time-text.ts';
 import type { NodeIndex } from '../../kernel/units.ts';
-import { type CausalState, Causes, type PlacedState } from './causes.ts';
-import { nodeName, shortened } from './event-words.ts';
+import { type CausalState, Causes, type IndexedState } from './causes.ts';
 import { candidateSteps, type WeightedStep } from './explanation-steps.ts';
+import { nodeName, shortened } from './format-event.ts';
 import type { Trace, TraceEvent } from './trace.ts';
 
 export interface Explanation {
   readonly property: string;
-  /** The values that broke it. */
+  /** The violation message. */
   readonly values: string;
   readonly atUs: number;
   readonly node?: NodeIndex;
   /** One sentence. */
   readonly summary: string;
-  /** Oldest first; the last is the one that broke the property. */
+  /** Oldest first; the last step violates the property. */
   readonly steps: readonly ExplanationStep[];
 }
 
@@ -32,7 +31,7 @@ export interface ExplanationStep {
   readonly text: string;
 }
 
-/** A violation as the trace tells it, or one that was found only when the run was over. */
+/** A violation from the trace, or one detected after the run. */
 export interface Violation {
   readonly property: string;
   readonly text: string;
@@ -43,17 +42,17 @@ export interface Violation {
 const STEPS_MAX = 10;
 const SUMMARY_LENGTH_MAX = 300;
 
-/** Explains `violation`, by default the first of the trace; undefined when there is none. */
+/** Explains `violation`, which defaults to the first one in the trace. Returns undefined if there is none. */
 export function explainViolation(trace: Trace, violation?: Violation): Explanation | undefined {
-  const found = violation ?? trace.events.find((event) => event.kind === 'violation');
-  if (found === undefined) return undefined;
-  const { property, text, atUs, node } = found;
-  const index = placeOf(trace, found);
+  const target = violation ?? trace.events.find((event) => event.kind === 'violation');
+  if (target === undefined) return undefined;
+  const { property, text, atUs, node } = target;
+  const index = traceIndexOf(trace, target);
   const causes = new Causes(trace);
-  const origins = originsOf(causes, found, index);
-  const cone = causes.cone(origins);
-  const candidates = candidateSteps(trace, causes, cone, index);
-  const steps = [...heaviest(candidates, STEPS_MAX - 1), lastStep(trace, candidates, found, index)].flatMap((step) =>
+  const origins = originsOf(causes, target, index);
+  const causalPast = causes.causalPast(origins);
+  const candidates = candidateSteps(trace, causes, causalPast, index);
+  const steps = [...heaviest(candidates, STEPS_MAX - 1), lastStep(trace, candidates, target, index)].flatMap((step) =>
     step === undefined ? [] : [step],
   );
   const by = node === undefined ? '' : ` by a step of ${nodeName(node, trace.names)}`;
@@ -63,50 +62,50 @@ export function explainViolation(trace: Trace, violation?: Violation): Explanati
     atUs,
     ...(node === undefined ? {} : { node }),
     summary: shortened(`${property} is violated at ${timeText(atUs)}${by}: ${text}`, SUMMARY_LENGTH_MAX),
-    steps: inOrder(steps).map(({ atUs: stepUs, node: stepNode, text: words }) => ({
+    steps: inOrder(steps).map(({ atUs: stepUs, node: stepNode, text: stepText }) => ({
       atUs: stepUs,
       ...(stepNode === undefined ? {} : { node: stepNode }),
-      text: words,
+      text: stepText,
     })),
   };
 }
 
-/** The summary and the steps, numbered, a line each. */
+/** Formats the summary and the numbered steps, one per line. */
 export function explanationText({ summary, steps }: Explanation): string {
   return [summary, ...steps.map(({ atUs, text }, index) => `${index + 1}. ${timeText(atUs)}: ${text}`)].join('\n');
 }
 
-/** Where it stands in the trace; one that the trace does not hold stands after all that happened until then. */
-function placeOf({ events }: Trace, violation: Violation): number {
+/** The trace index of a violation. If the trace does not contain it, the index after all events up to its time. */
+function traceIndexOf({ events }: Trace, violation: Violation): number {
   const at = events.findIndex((event) => Object.is(event, violation));
   if (at !== -1) return at;
   const later = events.findIndex(({ atUs }) => atUs > violation.atUs);
   return later === -1 ? events.length : later;
 }
 
-/** The state that broke the property, and those in which the other nodes of the complaint came to be what they are. */
+/** The violating state, and the latest role change of each other node that the message names. */
 function originsOf(causes: Causes, { node, text }: Violation, index: number): CausalState[] {
   const nodes = causes.names.map((_, each) => each);
   const named = nodes.filter((each) => each !== node && isNamed(causes.names[each] ?? '', text));
   const others = named.length === 0 && node === undefined ? nodes : named;
-  const breaking = node === undefined ? undefined : causes.stateBefore(node, index);
-  const became = others.flatMap((each) => lastChangeOfRole(causes, each, index) ?? []);
+  const violating = node === undefined ? undefined : causes.stateBefore(node, index);
+  const roleChanges = others.flatMap((each) => lastChangeOfRole(causes, each, index) ?? []);
   return [
-    ...(breaking === undefined ? [] : [{ ...breaking, depth: 0 }]),
-    ...became.map((state) => ({ ...state, depth: 1 })),
+    ...(violating === undefined ? [] : [{ ...violating, depth: 0 }]),
+    ...roleChanges.map((state) => ({ ...state, depth: 1 })),
   ];
 }
 
 function isNamed(name: string, text: string): boolean {
   const at = text.indexOf(name);
   if (name === '' || at === -1) return false;
-  const isWord = (sign: string | undefined): boolean => sign !== undefined && /[\w-]/.test(sign);
+  const isWord = (character: string | undefined): boolean => character !== undefined && /[\w-]/.test(character);
   if (!isWord(text[at - 1]) && !isWord(text[at + name.length])) return true;
   return isNamed(name, text.slice(at + name.length));
 }
 
-/** The state in which the node took its present role. */
-function lastChangeOfRole(causes: Causes, node: NodeIndex, index: number): PlacedState | undefined {
+/** The state change in which the node entered its current role. */
+function lastChangeOfRole(causes: Causes, node: NodeIndex, index: number): IndexedState | undefined {
   let state = causes.stateBefore(node, index);
   for (let before = state; before !== undefined && state !== undefined; ) {
     before = causes.stateBefore(node, state.index);
@@ -117,34 +116,34 @@ function lastChangeOfRole(causes: Causes, node: NodeIndex, index: number): Place
   return state;
 }
 
-/** The heaviest ones except the one that broke the property, which always comes last. */
+/** The highest-weighted steps, excluding the violating step, which always comes last. */
 function heaviest(candidates: readonly WeightedStep[], count: number): WeightedStep[] {
   return candidates
-    .filter(({ isBreaking }) => !isBreaking)
+    .filter(({ isViolating: isBreaking }) => !isBreaking)
     .sort((a, b) => b.weight - a.weight || b.atUs - a.atUs || b.index - a.index)
     .slice(0, count);
 }
 
-/** An answer to a client, where that is what broke the property; else the state change. */
+/** The client response that violated the property, if any; otherwise the violating state change. */
 function lastStep(
   { events, names }: Trace,
   candidates: readonly WeightedStep[],
   violation: Violation,
   index: number,
 ): WeightedStep | undefined {
-  const breaking = candidates.find(({ isBreaking }) => isBreaking);
-  const answer = events.findLast(
+  const violating = candidates.find(({ isViolating: isBreaking }) => isBreaking);
+  const completion = events.findLast(
     (event, at): event is TraceEvent & { readonly kind: 'complete' } =>
-      at < index && at > (breaking?.index ?? -1) && isAnswerOf(event, violation),
+      at < index && at > (violating?.index ?? -1) && isResponseAt(event, violation),
   );
-  if (answer?.kind !== 'complete') return breaking;
-  const { atUs, node, client, response } = answer;
+  if (completion?.kind !== 'complete') return violating;
+  const { atUs, node, client, response } = completion;
   const value = response.status === 'ok' && response.value !== undefined ? ` ${JSON.stringify(response.value)}` : '';
-  const text = `${nodeName(node, names)} answers client ${client}: ${response.status}${value}`;
-  return { atUs, node, text, weight: Number.POSITIVE_INFINITY, index, isBreaking: true };
+  const text = `${nodeName(node, names)} responds to client ${client}: ${response.status}${value}`;
+  return { atUs, node, text, weight: Number.POSITIVE_INFINITY, index, isViolating: true };
 }
 
-function isAnswerOf(event: TraceEvent, { atUs, node }: Violation): boolean {
+function isResponseAt(event: TraceEvent, { atUs, node }: Violation): boolean {
   return event.kind === 'complete' && event.atUs === atUs && event.node === node;
 }
 

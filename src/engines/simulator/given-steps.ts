@@ -1,6 +1,4 @@
-/**
- * What the nodes of a cluster start with when their states are given: only some protocols can be started so.
- */
+/** Starts a cluster from user-supplied node states (`given_states`). Only Raft and Paxos support this. */
 import { fail, renderReceived } from '../../kernel/failure.ts';
 import type { GivenAcceptor } from '../protocols/paxos/given-state.ts';
 import { givenPaxosSteps } from '../protocols/paxos/given-steps.ts';
@@ -10,12 +8,12 @@ import { type GivenNode, givenRaftSteps } from '../protocols/raft/given-state.ts
 import type { RaftConfig } from '../protocols/raft/raft-state.ts';
 import type { GivenNodeState } from './request.ts';
 
-/** The states with the config that they are of. */
+/** The supplied states, with the matching protocol config. */
 export type GivenCluster =
   | { readonly protocol: 'raft'; readonly config: RaftConfig; readonly given: readonly GivenNode[] }
   | { readonly protocol: 'paxos'; readonly config: PaxosConfig; readonly given: readonly GivenAcceptor[] };
 
-/** One step per node: what a run starts it with. `config` is what the protocol's definition made of the request. */
+/** The initial step of each node. `config` is the result of the protocol's `configure`. */
 export function givenSteps(
   protocol: string,
   config: unknown,
@@ -27,46 +25,46 @@ export function givenSteps(
     : givenPaxosSteps(cluster.config, cluster.given);
 }
 
-/** Fails where the protocol cannot be started so, or a state is of another. */
+/** Fails if the protocol does not support supplied states, or if a state belongs to another protocol. */
 export function givenCluster(protocol: string, config: unknown, given: readonly GivenNodeState[]): GivenCluster {
-  // The catalogue gives the config of a protocol without its type; the name says which it is.
+  // The catalog erases the config's type, so the protocol name determines it.
   switch (protocol) {
     case 'raft':
-      return { protocol, config: config as RaftConfig, given: given.map((each, at) => ofRaft(each, at)) };
+      return { protocol, config: config as RaftConfig, given: given.map((each, at) => asRaftState(each, at)) };
     case 'paxos':
-      return { protocol, config: config as PaxosConfig, given: given.map((each, at) => ofPaxos(each, at)) };
+      return { protocol, config: config as PaxosConfig, given: given.map((each, at) => asPaxosState(each, at)) };
     default:
       return fail('input/conflict', {
         message: 'this protocol does not accept given_states',
         path: 'protocol',
         received: renderReceived(protocol),
         expected: '"raft" or "paxos" with given_states',
-        nextStep: 'Set "protocol":"raft" or "protocol":"paxos", or leave given_states out.',
+        nextStep: 'Set "protocol":"raft" or "protocol":"paxos", or omit given_states.',
       });
   }
 }
 
-function ofRaft(given: GivenNodeState, at: number): GivenNode {
-  return 'term' in given ? given : failForeign(at, 'an acceptor of Paxos', 'term, log, …', '{"term":1,"log":[1]}');
+function asRaftState(given: GivenNodeState, at: number): GivenNode {
+  return 'term' in given ? given : failWrongProtocol(at, 'a Paxos acceptor', 'term, log, …', '{"term":1,"log":[1]}');
 }
 
-function ofPaxos(given: GivenNodeState, at: number): GivenAcceptor {
+function asPaxosState(given: GivenNodeState, at: number): GivenAcceptor {
   return 'promised' in given
     ? given
-    : failForeign(
+    : failWrongProtocol(
         at,
-        'a node of Raft',
+        'a Raft node',
         'promised, accepted_in, accepted',
         '{"promised":"2.n1","accepted_in":"1.n2","accepted":7}',
       );
 }
 
-function failForeign(at: number, received: string, expected: string, example: string): never {
+function failWrongProtocol(at: number, received: string, expected: string, example: string): never {
   return fail('input/conflict', {
     message: 'this state belongs to another protocol',
     path: `given_states[${at}]`,
     received,
-    expected: `an object of ${expected}`,
+    expected: `an object with ${expected}`,
     nextStep: `Write e.g. ${example} for each node.`,
   });
 }

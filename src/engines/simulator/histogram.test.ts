@@ -2,10 +2,10 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { addHistograms, distributionOf, histogramOf } from './histogram.ts';
 
-/** Sorts and indexes. */
-function naivePercentile(samples: readonly number[], part: number): number | undefined {
+/** The nearest-rank percentile, by sorting. */
+function naivePercentile(samples: readonly number[], quantile: number): number | undefined {
   const rounded = samples.map((each) => Number(each.toPrecision(3))).sort((a, b) => a - b);
-  return rounded[Math.max(1, Math.ceil(part * rounded.length)) - 1];
+  return rounded[Math.max(1, Math.ceil(quantile * rounded.length)) - 1];
 }
 
 const samples = fc.array(
@@ -13,7 +13,7 @@ const samples = fc.array(
   { maxLength: 200 },
 );
 
-test('percentiles are those of the sorted samples, to three digits; mean and extremes are exact', () => {
+test('percentiles match the sorted samples to three digits; the mean and extremes are exact', () => {
   fc.assert(
     fc.property(samples, (values) => {
       const distribution = distributionOf(histogramOf(values));
@@ -30,7 +30,7 @@ test('percentiles are those of the sorted samples, to three digits; mean and ext
   );
 });
 
-test('histograms of parts add up to the histogram of the whole', () => {
+test('merged histograms equal the histogram of all samples', () => {
   fc.assert(
     fc.property(fc.array(samples, { maxLength: 5 }), (parts) => {
       const added = distributionOf(addHistograms(parts.map(histogramOf)));

@@ -1,6 +1,6 @@
 /**
- * Many measurements in little room: values to three significant digits with their counts, and the exact sum and
- * extremes. Histograms of runs add up to the histogram of all, in any order.
+ * A compact histogram: counts of values rounded to three significant digits, plus the exact sum and extremes.
+ * Histograms can be merged in any order.
  */
 
 export interface Histogram {
@@ -45,12 +45,12 @@ export function addHistograms(histograms: readonly Histogram[]): Histogram {
   };
 }
 
-/** Percentiles by the nearest rank; undefined without samples. */
+/** Nearest-rank percentiles; undefined if there are no samples. */
 export function distributionOf({ values, counts, sum, min, max }: Histogram): Distribution | undefined {
   const total = counts.reduce((all, each) => all + each, 0);
   if (total === 0) return undefined;
-  const rank = (part: number): number => {
-    let left = Math.max(1, Math.ceil(part * total));
+  const rank = (quantile: number): number => {
+    let left = Math.max(1, Math.ceil(quantile * total));
     const index = counts.findIndex((each) => {
       left -= each;
       return left <= 0;

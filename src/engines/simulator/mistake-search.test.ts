@@ -7,54 +7,54 @@ import type { SimulationRequest } from './request.ts';
 import { simulate } from './simulate.ts';
 import type { RunSummary } from './summary.ts';
 
-/** Events: a search and its reduction; none of the rows comes near. */
+/** Event budgets for a search and for shrinking. No case comes close to the search budget. */
 const BUDGET = 10_000_000;
-const REDUCTION_BUDGET = 300_000;
+const SHRINK_BUDGET = 300_000;
 const SURVIVED_RUNS = 40;
 
-interface Found {
+interface SearchResult {
   readonly name: string;
   readonly seed: number;
   readonly reduced: Counterexample;
 }
 
-const found: Found[] = [];
+const results: SearchResult[] = [];
 
-describe.each(MISTAKE_SEARCHES)('$name', (known) => {
-  test(`breaks ${known.breaks} in a search of some hundred runs, and still does when reduced`, () => {
-    const seed = searchFor(known);
+describe.each(MISTAKE_SEARCHES)('$name', (search) => {
+  test(`violates ${search.breaks} within a few hundred runs, and still does after shrinking`, () => {
+    const seed = searchFor(search);
     expect(seed).toBeDefined();
     if (seed === undefined) return;
-    const reduced = reduceRun(known.request, seed, known.breaks, stepBudget(REDUCTION_BUDGET));
-    found.push({ name: known.name, seed, reduced });
+    const reduced = reduceRun(search.request, seed, search.breaks, stepBudget(SHRINK_BUDGET));
+    results.push({ name: search.name, seed, reduced });
     expect(reduced.after.faults).toBeLessThanOrEqual(reduced.before.faults);
     expect(reduced.after.operations).toBeLessThanOrEqual(reduced.before.operations);
-    expect(repeated(reduced.request).broken).toContainEqual(reduced.broken);
+    expect(replay(reduced.request).broken).toContainEqual(reduced.broken);
   });
 
-  test(`is not in the right form, which survives ${SURVIVED_RUNS} runs of the same search`, () => {
-    const runs = simulate(prepare(known.fixed), stepBudget(BUDGET), { count: SURVIVED_RUNS });
+  test(`the correct version survives ${SURVIVED_RUNS} runs of the same search`, () => {
+    const runs = simulate(prepare(search.fixed), stepBudget(BUDGET), { count: SURVIVED_RUNS });
     expect(runs).toHaveLength(SURVIVED_RUNS);
     expect(runs.flatMap(({ seed, broken }) => broken.map((each) => ({ seed, ...each })))).toEqual([]);
   });
 });
 
-test('what the searches found and what was left of it, as a table', async () => {
+test('the search and shrinking results match the snapshot', async () => {
   const header = [
-    '# Every known mistake: the first seed of its search that breaks the property, what is left of the run after reduction, and the values.',
-    '# Faults and operations are counted before and after.',
+    '# Every seeded bug: the first seed that violates the property, the size of the run after shrinking, and the violation message.',
+    '# Faults and operations are counted before and after shrinking.',
     '',
   ];
-  const rows = found.flatMap(({ name, seed, reduced: { request, before, after, broken } }) => [
+  const rows = results.flatMap(({ name, seed, reduced: { request, before, after, broken } }) => [
     `${name}: ${request.nodes} nodes`,
     `  seed ${seed}; faults ${before.faults} -> ${after.faults}, operations ${before.operations} -> ${after.operations}, ${request.durationMs} ms`,
     `  ${broken.property}: ${broken.text}`,
     '',
   ]);
-  await expect([...header, ...rows].join('\n')).toMatchFileSnapshot('testdata/known-mistakes.txt');
+  await expect([...header, ...rows].join('\n')).toMatchFileSnapshot('testdata/seeded-bugs.txt');
 });
 
-test('a search names a property of its protocol or of all', () => {
+test('each search targets a property of its protocol, or linearizability', () => {
   for (const { name, request, breaks } of MISTAKE_SEARCHES) {
     const { definition, config } = prepare(request);
     const own = definition.protocol.properties(config).map((property) => property.name);
@@ -62,10 +62,10 @@ test('a search names a property of its protocol or of all', () => {
   }
 });
 
-test('a failover loses what was acknowledged asynchronously, and says how much; synchronously it loses nothing', () => {
-  const known = MISTAKE_SEARCHES.find(({ name }) => name === 'primary-backup/async-failover-loss');
-  if (known === undefined) throw new Error('the search is gone');
-  const [asynchronous, synchronous] = [known.request, known.fixed].map((request) =>
+test('a failover loses and counts acknowledged writes with asynchronous replication, and none with synchronous', () => {
+  const search = MISTAKE_SEARCHES.find(({ name }) => name === 'primary-backup/async-failover-loss');
+  if (search === undefined) throw new Error('the search for async-failover-loss is missing');
+  const [asynchronous, synchronous] = [search.request, search.fixed].map((request) =>
     simulate(prepare({ ...request, stopAtViolation: false }), stepBudget(BUDGET), { count: 50 }),
   );
   const losses = asynchronous?.map(lostWrites) ?? [];
@@ -83,14 +83,14 @@ function searchFor({ request, breaks }: MistakeSearch): number | undefined {
   return undefined;
 }
 
-function repeated(request: SimulationRequest): RunSummary {
+function replay(request: SimulationRequest): RunSummary {
   const [summary] = simulate(prepare(request), stepBudget(BUDGET));
   if (summary === undefined) throw new Error('nothing was run');
   return summary;
 }
 
-/** From `n2, primary of epoch 2, lacks 3 acknowledged writes: …`. */
-function lostWrites({ broken }: RunSummary): number {
-  const texts = broken.filter(({ property }) => property === 'no acknowledged write is lost').map(({ text }) => text);
-  return texts.reduce((sum, text) => sum + Number(/lacks (\d+) acknowledged/.exec(text)?.[1]), 0);
+/** Parses the count from the violation message, e.g. `3 acknowledged writes`. */
+function lostWrites(summary: RunSummary): number {
+  const violations = summary.broken.filter(({ property }) => property === 'no acknowledged write is lost');
+  return violations.reduce((sum, { text }) => sum + Number(/(\d+) acknowledged/.exec(text)?.[1]), 0);
 }

@@ -1,6 +1,6 @@
 /**
- * The seeded searches for known mistakes: for each that a protocol lists, a request under which seeds find it, and the
- * same request for the protocol without it, which survives. `counterexample.ts` reduces what a search finds.
+ * A random search for each seeded bug: a request whose seeds trigger the bug, and the same request for the correct
+ * protocol, which must pass. `counterexample.ts` shrinks the failing runs.
  */
 import { PROTOCOLS } from '../protocols/catalogue.ts';
 import type { AnyDefinition } from '../protocols/definition.ts';
@@ -10,19 +10,19 @@ import { type SimulationRequest, STANDARD_NETWORK, STANDARD_REQUEST, STANDARD_WO
 export interface MistakeSearch {
   /** `raft/forgets-vote` */
   readonly name: string;
-  /** What the search looks at: the first run has seed 1. */
+  /** The request with the bug. Its first run has seed 1. */
   readonly request: SimulationRequest;
-  /** The same without the mistake. */
+  /** The same request without the bug. */
   readonly fixed: SimulationRequest;
-  /** The property that the search is to find broken. */
+  /** The property that the bug violates. */
   readonly breaks: string;
 }
 
-/** Runs that a search is given where it says nothing. */
+/** The default number of runs per search. */
 const RUNS_MAX = 300;
 
 export const MISTAKE_SEARCHES: readonly MistakeSearch[] = PROTOCOLS.flatMap((definition) =>
-  definition.variants.map((mistake) => searchOf(definition, mistake)),
+  definition.variants.map((bug) => searchOf(definition, bug)),
 );
 
 function searchOf(

@@ -1,5 +1,5 @@
 /**
- * The delays that a request asks for: one distribution for every link, or half the round-trip times between regions.
+ * Builds the delay model of a request: one distribution for all links, or half the round-trip times between regions.
  */
 
 import { fail, renderReceived } from '../../kernel/failure.ts';
@@ -15,11 +15,11 @@ import {
 } from './latency/delay-model.ts';
 import { regionRttMs } from './latency/region-rtt.ts';
 
-/** Between nodes. */
+/** Delays between nodes. */
 export function delayOf(network: NetworkRequest, nodeCount: number): DelayModel {
   const { distribution, oneWayMs, spreadMs } = network;
   if (network.regions.length > 0)
-    return matrixDelay(pairs(regionsOf(network, nodeCount), regionsOf(network, nodeCount), network));
+    return matrixDelay(delayMatrix(regionsOf(network, nodeCount), regionsOf(network, nodeCount), network));
   switch (distribution) {
     case 'constant':
       return constantDelay(oneWayMs);
@@ -30,22 +30,28 @@ export function delayOf(network: NetworkRequest, nodeCount: number): DelayModel 
     case 'normal':
       return normalDelay(oneWayMs, spreadMs);
     case 'lognormal':
-      // Of a narrow lognormal, sigma is the deviation over the median.
+      // For a narrow lognormal distribution, sigma is about the standard deviation divided by the median.
       return lognormalDelay(oneWayMs, oneWayMs === 0 ? 0 : spreadMs / oneWayMs);
   }
 }
 
-/** Between clients and nodes, by client and node. Without regions of their own clients are with the nodes, in turn. */
+/**
+ * Delays between clients and nodes, indexed by client and node. By default, clients are assigned round-robin to the
+ * node regions.
+ */
 export function clientDelayOf(network: NetworkRequest, nodeCount: number, clients: number): DelayModel {
   const { regions, clientRegions } = network;
   if (regions.length === 0) return constantDelay(network.clientOneWayMs);
   const nodes = regionsOf(network, nodeCount);
-  const homes = clientRegions.length > 0 ? clientRegions : regions;
-  const clientHomes = Array.from({ length: clients }, (_, client) => homes[client % homes.length] ?? '');
-  return matrixDelay(pairs(clientHomes, nodes, network));
+  const availableRegions = clientRegions.length > 0 ? clientRegions : regions;
+  const assignedRegions = Array.from(
+    { length: clients },
+    (_, client) => availableRegions[client % availableRegions.length] ?? '',
+  );
+  return matrixDelay(delayMatrix(assignedRegions, nodes, network));
 }
 
-/** Nodes beyond the replicas, such as coordinators, are with the first. */
+/** Nodes without a region, such as coordinators, are placed in the first region. */
 function regionsOf({ regions }: NetworkRequest, nodeCount: number): string[] {
   if (regions.length > nodeCount) {
     fail('input/conflict', {
@@ -53,14 +59,14 @@ function regionsOf({ regions }: NetworkRequest, nodeCount: number): string[] {
       path: 'network.regions',
       received: renderReceived(regions.length),
       expected: `at most ${nodeCount}, one for each node`,
-      nextStep: 'Give one region for each node, in order; a region may appear more than once.',
+      nextStep: 'List one region per node, in order; a region may appear more than once.',
     });
   }
   return Array.from({ length: nodeCount }, (_, node) => regions[node] ?? regions[0] ?? '');
 }
 
-/** What is in the same region is as near as `clientOneWayMs`, or the measured time if that is less. */
-function pairs(
+/** The one-way delay matrix. Within a region, the delay is the smaller of `clientOneWayMs` and the measured value. */
+function delayMatrix(
   from: readonly string[],
   to: readonly string[],
   { dataset, clientOneWayMs }: NetworkRequest,

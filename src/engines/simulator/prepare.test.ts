@@ -6,7 +6,7 @@ import { type SimulationRequest, STANDARD_NETWORK, STANDARD_REQUEST, STANDARD_WO
 
 const REQUEST: SimulationRequest = { ...STANDARD_REQUEST, protocol: 'abd-register', nodes: 3 };
 
-describe('what does not exist or cannot be is refused, with what there is', () => {
+describe('rejects invalid input and lists the valid values', () => {
   const crash = { kind: 'crash', nodes: [0], losesDisk: false, tornWrite: false } as const;
   test.each<[string, Partial<SimulationRequest>, string, string]>([
     ['a protocol', { protocol: 'no-such-protocol' }, 'protocol', 'abd-register'],
@@ -18,7 +18,7 @@ describe('what does not exist or cannot be is refused, with what there is', () =
     ['a region', { network: { ...STANDARD_NETWORK, regions: ['atlantis'] } }, 'network.regions', 'us-east-1'],
     ['a node in a fault', { faults: [{ ...crash, atMs: 1, nodes: [99] }] }, 'faults[0].nodes[0]', 'an index from 0'],
     ['a fault after the end', { faults: [{ ...crash, atMs: 10_000 }] }, 'faults[0].at_ms', 'below duration_ms, 10000'],
-  ])('%s', (_what, change, path, expected) => {
+  ])('%s', (_name, change, path, expected) => {
     const result = attempt(() => prepare({ ...REQUEST, ...change }));
     expect(result).toMatchObject({ ok: false, failure: { code: 'input/invalid', path } });
     expect(result.ok ? '' : result.failure.expected).toContain(expected);
@@ -26,7 +26,7 @@ describe('what does not exist or cannot be is refused, with what there is', () =
   });
 });
 
-test('a run has the faults that were listed, those of the scenario and those drawn from its seed', () => {
+test("a run has the listed faults plus the scenario's faults or random faults from its seed", () => {
   const listed = { kind: 'pause', nodes: [0], atMs: 10, untilMs: 20 } as const;
   const budget = stepBudget(1);
   const faultsOf = (change: Partial<SimulationRequest>, seed = 1) => {
@@ -37,18 +37,18 @@ test('a run has the faults that were listed, those of the scenario and those dra
   };
   expect(faultsOf({ scenario: 'none' })).toEqual([listed]);
   expect(faultsOf({ scenario: 'leader-down' })).toMatchObject([listed, { kind: 'crash', nodes: ['leader'] }]);
-  const drawn = [1, 1, 2, 3].map((seed) => JSON.stringify(faultsOf({ scenario: 'swarm' }, seed)));
-  expect(drawn[0]).toBe(drawn[1]);
-  expect(new Set(drawn).size).toBeGreaterThan(1);
+  const sampled = [1, 1, 2, 3].map((seed) => JSON.stringify(faultsOf({ scenario: 'swarm' }, seed)));
+  expect(sampled[0]).toBe(sampled[1]);
+  expect(new Set(sampled).size).toBeGreaterThan(1);
 });
 
-test('nodes beside the replicas have names, and faults by role do not mean them', () => {
+test('non-replica nodes have names but are excluded from role selectors', () => {
   const prepared = prepare(REQUEST);
   expect(prepared.names).toEqual(['n1', 'n2', 'n3', 'g1', 'g2']);
   expect(prepared.optionsOf(1, stepBudget(1)).replicaCount).toBe(3);
 });
 
-test('what is asked of the clients, the disk and the network reaches the run', () => {
+test('passes the client, disk and timing options to the run', () => {
   const workload = { ...STANDARD_WORKLOAD, clients: 7, ratePerSecond: 50 };
   const prepared = prepare({ ...REQUEST, workload, diskWriteMinMs: 1, diskWriteMaxMs: 2, settleMs: 9, seed: 40 });
   expect(prepared.optionsOf(41, stepBudget(1), 5)).toMatchObject({

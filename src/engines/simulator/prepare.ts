@@ -1,5 +1,6 @@
 /**
- * From a request, plain data, to what a run needs: the protocol from the catalogue, its config, delays, faults.
+ * Resolves a plain-data request into what a run needs: the protocol from the catalog, its config, delay models and
+ * faults.
  */
 import type { Budget } from '../../kernel/budget.ts';
 import type { Prng } from '../../kernel/prng.ts';
@@ -22,14 +23,14 @@ export interface Prepared {
   readonly definition: AnyDefinition;
   readonly config: unknown;
   readonly names: readonly string[];
-  /** How long this protocol takes to notice and repair a failure: faults and waiting are measured by it. */
+  /** The protocol's failure detection and recovery time, which scales fault durations and gaps. */
   readonly timeScaleMs: Milliseconds;
   optionsOf(seed: Seed, budget: Budget, traceEventsMax?: number): RunOptions;
 }
 
 const TIME_SCALE_MS = 300;
 
-/** Fails where the request names what does not exist or cannot be. */
+/** Fails if the request has unknown names or invalid values. */
 export function prepare(request: SimulationRequest): Prepared {
   const definition = protocolNamed(request.protocol);
   const settings = readSettings(request.protocol, definition.settings, request.settings);
@@ -67,7 +68,7 @@ export function prepare(request: SimulationRequest): Prepared {
   };
 }
 
-/** The faults of one run as a list, however the request names them. */
+/** The explicit fault list of one run, including scenario and random faults. */
 export function faultsOfRun({ request, timeScaleMs }: Prepared, seed: Seed): readonly Fault[] {
   return [...request.faults, ...scenarioOf(request, timeScaleMs), ...swarmOf(request, seed, timeScaleMs)];
 }
@@ -83,8 +84,8 @@ function scenarioOf(request: SimulationRequest, timeScaleMs: Milliseconds): read
 
 function swarmOf(request: SimulationRequest, seed: Seed, timeScaleMs: Milliseconds): readonly Fault[] {
   if (request.scenario !== 'swarm') return [];
-  const draw: Prng = streamOf(seed, 'faults', -1);
-  return swarmFaults(draw, { nodeCount: request.nodes, durationMs: request.durationMs, timeScaleMs });
+  const rng: Prng = streamOf(seed, 'faults', -1);
+  return swarmFaults(rng, { nodeCount: request.nodes, durationMs: request.durationMs, timeScaleMs });
 }
 
 /** The longest timeout among the settings. */

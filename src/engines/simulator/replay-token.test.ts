@@ -13,7 +13,7 @@ import { simulateRequest } from './simulate.ts';
 
 const REQUEST: SimulationRequest = { ...STANDARD_REQUEST, protocol: 'abd-register', nodes: 3 };
 
-/** Of `REQUEST`, as the first version wrote it. */
+/** The token that the first version wrote for `REQUEST`. */
 const OLD_TOKEN = [
   'q1.f669963c.eyJkaXNrV3JpdGVNYXhNcyI6MCwiZGlza1dyaXRlTWluTXMiOjAsImR1cmF0aW9uTXMiOjEwMDAwLCJmYXVsdHMi',
   'OltdLCJuZXR3b3JrIjp7ImNsaWVudE9uZVdheU1zIjoxLCJjbGllbnRSZWdpb25zIjpbXSwiZGF0YXNldCI6ImF3cy0yMDIwIiwi',
@@ -33,17 +33,17 @@ const COMMAND: Fault = {
   command: { kind: 'transfer', expected: null, nodes: [1] },
 };
 
-/** A token as anybody could make it: the fingerprint fits whatever is inside. */
+/** A hand-built token with a valid fingerprint for arbitrary content. */
 function forged(value: unknown): string {
   const text = typeof value === 'string' ? value : canonicalJson(value);
   const body = btoa(text).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
   return `q1.${fingerprint(text).slice(0, 8)}.${body}`;
 }
 
-const refusal = (token: string) => attempt(() => readReplayToken(token));
+const tryRead = (token: string) => attempt(() => readReplayToken(token));
 
 test.each(SCENARIOS.map(({ name, faults }) => [name, faults] as const))(
-  'a request with the faults of %s comes back as it was',
+  'round-trips a request with the faults of %s',
   (_name, faultsOf) => {
     const faults = faultsOf({ nodeCount: 5, durationMs: 10_000, timeScaleMs: 300 });
     const request = { ...REQUEST, variant: 'x', settings: { a: 'ü → b'.slice(0, 1) }, faults };
@@ -51,7 +51,7 @@ test.each(SCENARIOS.map(({ name, faults }) => [name, faults] as const))(
   },
 );
 
-test('so does one with a script and with an administrative command', () => {
+test('round-trips a request with a script and an administrative command', () => {
   const script = [{ atMs: 1.5, client: 0, contact: 2, command: { kind: 'cas', key: 0, value: 3, expected: null } }];
   const request = { ...REQUEST, workload: { ...STANDARD_WORKLOAD, ratePerSecond: 2, script }, faults: [COMMAND] };
   expect(readReplayToken(replayToken(request))).toEqual(request);
@@ -62,7 +62,7 @@ const ACCEPTORS = [
   { promised: 33, acceptedBallot: 0, accepted: null },
 ];
 
-/** Nine logs of a thousand entries of high terms. */
+/** Nine logs of a thousand entries with large terms. */
 const LOGS = Array.from({ length: 9 }, () => ({
   term: 2_000_000,
   votedFor: null,
@@ -74,103 +74,112 @@ const LOGS = Array.from({ length: 9 }, () => ({
 
 test.each([
   ['acceptors', 'paxos', ACCEPTORS],
-  ['logs as long as may be given', 'raft', LOGS],
-])('so does one with given states: %s', (_what, protocol, given) => {
-  const request: SimulationRequest = { ...REQUEST, protocol, nodes: given.length, given };
-  const back = readReplayToken(replayToken(request));
-  expect(back).toEqual(request);
-  expect(prepare(back).optionsOf(1, stepBudget(1)).given).toHaveLength(given.length);
+  ['logs of the maximum length', 'raft', LOGS],
+])('round-trips a request with given states: %s', (_name, protocol, invalid) => {
+  const request: SimulationRequest = { ...REQUEST, protocol, nodes: invalid.length, given: invalid };
+  const decoded = readReplayToken(replayToken(request));
+  expect(decoded).toEqual(request);
+  expect(prepare(decoded).optionsOf(1, stepBudget(1)).given).toHaveLength(invalid.length);
 });
 
-test('a token from before states could be given is read as it was', () => {
+test('reads a token that predates given states', () => {
   expect(readReplayToken(OLD_TOKEN)).toEqual(REQUEST);
 });
 
-test('a token of 0.1.0 gives the run that it gave then', () => {
+test('a 0.1.0 token reproduces its original run', () => {
   const token = readFileSync(new URL('testdata/replay-token-0.1.0.txt', import.meta.url), 'utf8').trim();
   const [summary] = simulateRequest(readReplayToken(token), stepBudget(1e8));
-  expect(summary).toMatchObject({
-    seed: 6,
-    broken: [
-      { property: 'leader completeness', atMs: expect.closeTo(902.891, 3) },
-      { property: 'no acknowledged write is lost' },
-    ],
-  });
+  expect(summary?.seed).toBe(6);
+  expect(summary?.broken).toMatchObject([
+    { property: 'leader completeness', atMs: expect.closeTo(902.891, 3) },
+    { property: 'no acknowledged write is lost' },
+  ]);
 });
 
-test('a token of a newer version is refused as such', () => {
-  expect(refusal(OLD_TOKEN.replace('q1', 'q2'))).toMatchObject({
+test('rejects a token from a newer version and suggests an update', () => {
+  expect(tryRead(OLD_TOKEN.replace('q1', 'q2'))).toMatchObject({
     ok: false,
     failure: { code: 'simulation/foreign_token', received: 'format 2', nextStep: expect.stringMatching(/^Update/) },
   });
 });
 
-test('a token is one word, the same for the same request', () => {
+test('a token is deterministic and contains no whitespace', () => {
   expect(replayToken(REQUEST)).toMatch(/^q1\.[0-9a-f]{8}\.[\w-]+$/);
   expect(replayToken(structuredClone(REQUEST))).toBe(replayToken(REQUEST));
 });
 
-describe('a token that is none of ours is refused as such', () => {
+describe('rejects an invalid token', () => {
   const token = replayToken(REQUEST);
   test.each([
     ['empty', ''],
     ['another version', token.replace('q1', 'q9')],
-    ['cut', token.slice(0, -5)],
+    ['truncated', token.slice(0, -5)],
     ['one letter changed', `${token.slice(0, 40)}${token[40] === 'A' ? 'B' : 'A'}${token.slice(41)}`],
-    ['more parts', `${token}.x`],
+    ['an extra segment', `${token}.x`],
     ['not base64', 'q1.00000000.###'],
-    ['somebody else’s', 'q1.00000000.e30'],
+    ['a wrong fingerprint', 'q1.00000000.e30'],
     ['too long', `q1.00000000.${'A'.repeat(300_000)}`],
-    ['no JSON', forged('{')],
+    ['not JSON', forged('{')],
     ['not an object', forged([1])],
     ['null', forged(null)],
-    ['empty inside', forged({})],
-  ])('%s', (_how, given) => {
-    expect(refusal(given)).toMatchObject({ ok: false, failure: { code: 'simulation/foreign_token', path: 'replay' } });
+    ['an empty object', forged({})],
+  ])('%s', (_name, invalid) => {
+    expect(tryRead(invalid)).toMatchObject({
+      ok: false,
+      failure: { code: 'simulation/foreign_token', path: 'replay' },
+    });
   });
 });
 
-describe('what a right fingerprint covers is looked at all the same', () => {
+describe('validates the content of a token with a correct fingerprint', () => {
   const { clients: _, ...withoutClients } = STANDARD_WORKLOAD;
   test.each<[string, object, string]>([
-    ['a number that is a text', { nodes: '3' }, 'request.nodes'],
-    ['a number that is none', { durationMs: null }, 'request.durationMs'],
+    ['a string instead of a number', { nodes: '3' }, 'request.nodes'],
+    ['null instead of a number', { durationMs: null }, 'request.durationMs'],
     ['too many clients', { workload: { ...STANDARD_WORKLOAD, clients: 1e9 } }, 'request.workload.clients'],
     ['too many keys', { workload: { ...STANDARD_WORKLOAD, keys: 1e12 } }, 'request.workload.keys'],
-    ['a member too few', { workload: withoutClients }, 'request.workload.clients'],
-    ['a member too many', { more: 1 }, 'request.more'],
-    ['a fault of no kind', { faults: [{ kind: 'flood', atMs: 1 }] }, 'request.faults[0].kind'],
-    ['a fault of an inherited kind', { faults: [{ kind: 'constructor', atMs: 1 }] }, 'request.faults[0].kind'],
+    ['a missing field', { workload: withoutClients }, 'request.workload.clients'],
+    ['an extra field', { more: 1 }, 'request.more'],
+    ['an unknown fault kind', { faults: [{ kind: 'flood', atMs: 1 }] }, 'request.faults[0].kind'],
+    [
+      'a fault kind that is an inherited property name',
+      { faults: [{ kind: 'constructor', atMs: 1 }] },
+      'request.faults[0].kind',
+    ],
     ['a fault without nodes', { faults: [{ kind: 'pause', atMs: 1 }] }, 'request.faults[0].nodes'],
-    ['a role that is none', { faults: [{ kind: 'pause', atMs: 1, nodes: ['boss'] }] }, 'request.faults[0].nodes'],
-    ['given states that are no list', { given: {} }, 'request.given'],
+    ['an unknown role', { faults: [{ kind: 'pause', atMs: 1, nodes: ['boss'] }] }, 'request.faults[0].nodes'],
+    ['given states that are not a list', { given: {} }, 'request.given'],
     ['a given node without a log', { given: [{ ...LOGS[0], log: null }] }, 'request.given[0].log'],
-    ['a given acceptor that has promised words', { given: [{ ...ACCEPTORS[0], promised: 'x' }] }, 'request.given[0]'],
+    [
+      'a given acceptor with a non-numeric promise',
+      { given: [{ ...ACCEPTORS[0], promised: 'x' }] },
+      'request.given[0]',
+    ],
     ['a given state of neither kind', { given: [ACCEPTORS[0], {}] }, 'request.given[1]'],
     ['settings that are a list', { settings: [] }, 'request.settings'],
     ['a setting that is an object', { settings: { a: {} } }, 'request.settings.a'],
     [
-      'a clock that stands',
+      'a zero clock rate',
       { faults: [{ kind: 'clock', atMs: 1, nodes: [0], rate: 0, jumpMs: 0 }] },
       'request.faults[0]',
     ],
-  ])('%s', (_how, change, at) => {
-    const result = refusal(forged({ ...REQUEST, ...change }));
+  ])('%s', (_name, change, at) => {
+    const result = tryRead(forged({ ...REQUEST, ...change }));
     expect(result).toMatchObject({ ok: false, failure: { code: 'simulation/foreign_token' } });
     expect(result.ok ? '' : result.failure.message).toContain(`version: ${at}`);
   });
 
-  test('names that do not exist are found when the run is prepared', () => {
+  test('rejects unknown names when the run is prepared', () => {
     const request = readReplayToken(forged({ ...REQUEST, protocol: 'constructor' }));
     expect(attempt(() => prepare(request))).toMatchObject({ ok: false, failure: { path: 'protocol' } });
   });
 
-  test('whatever is put into a request, it is refused in words or can be prepared', () => {
-    const members = Object.keys(REQUEST) as (keyof SimulationRequest)[];
+  test('any request content is either rejected with an error or prepared successfully', () => {
+    const fields = Object.keys(REQUEST) as (keyof SimulationRequest)[];
     const anything = fc.oneof(fc.jsonValue({ maxDepth: 3 }), fc.constantFrom(0, -1, 1e308, '', [], {}, null, true));
     fc.assert(
       fc.property(
-        fc.constantFrom(...members, 'faults', 'given', 'network.', 'workload.'),
+        fc.constantFrom(...fields, 'faults', 'given', 'network.', 'workload.'),
         fc.string(),
         anything,
         (name, inner, each) => {

@@ -1,17 +1,15 @@
-/**
- * Replay tokens: a whole request as one word, with a fingerprint that tells a damaged or foreign one.
- */
+/** Replay tokens: a whole request encoded as one URL-safe string, with a fingerprint that detects corruption. */
 import { canonicalJson, fingerprint } from '../../kernel/canonical-json.ts';
 import { fail, renderReceived } from '../../kernel/failure.ts';
 import { isNewer, newerFormat } from '../../kernel/newer-format.ts';
 import type { SimulationRequest } from './request.ts';
-import { hasRequestShape, misshapenAt } from './request-shape.ts';
+import { findInvalidPath, hasRequestShape } from './request-shape.ts';
 
-/** Changes when the same request would no longer give the same run; not when requests can say more. */
+/** Increment when the same request would produce a different run, but not when requests gain fields. */
 const FORMAT = 1;
 const VERSION = `q${FORMAT}`;
 const FINGERPRINT_LENGTH = 8;
-/** Holds nine logs of a thousand entries. */
+/** Large enough for nine logs of a thousand entries. */
 const TOKEN_LENGTH_MAX = 256_000;
 
 export function replayToken(request: SimulationRequest): string {
@@ -20,22 +18,22 @@ export function replayToken(request: SimulationRequest): string {
   return `${VERSION}.${fingerprint(text).slice(0, FINGERPRINT_LENGTH)}.${body}`;
 }
 
-/** Reads a token; fails on one that is foreign, damaged or of another version. */
+/** Decodes a token. Fails if it is malformed, corrupted or from another version. */
 export function readReplayToken(token: string): SimulationRequest {
-  const [version = '', print, body, ...rest] = token.split('.');
+  const [version = '', checksum, body, ...rest] = token.split('.');
   const format = /^q\d{1,4}$/.test(version) ? Number(version.slice(1)) : undefined;
   if (isNewer(format, FORMAT)) {
     fail('simulation/foreign_token', newerFormat('the replay token', 'replay', format, FORMAT));
   }
   if (token.length > TOKEN_LENGTH_MAX || version !== VERSION || body === undefined || rest.length > 0) failToken(token);
   const text = decode(body) ?? failToken(token);
-  if (fingerprint(text).slice(0, FINGERPRINT_LENGTH) !== print) failToken(token);
-  const request = parsed(text);
-  // Anybody can compute a fingerprint: what is inside is looked at like any other input.
-  return hasRequestShape(request) ? request : failToken(token, misshapenAt(request));
+  if (fingerprint(text).slice(0, FINGERPRINT_LENGTH) !== checksum) failToken(token);
+  const request = parseJson(text);
+  // The fingerprint is not a signature, so the content is validated like any other input.
+  return hasRequestShape(request) ? request : failToken(token, findInvalidPath(request));
 }
 
-function parsed(text: string): unknown {
+function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
@@ -54,10 +52,10 @@ function decode(body: string): string | undefined {
 
 function failToken(token: string, at = 'the token'): never {
   return fail('simulation/foreign_token', {
-    message: `the replay token is damaged, or was made by another version: ${at} is invalid`,
+    message: `the replay token is corrupted or from another version: ${at} is invalid`,
     path: 'replay',
     received: renderReceived(token),
-    expected: `a token that starts with ${VERSION}., as an answer gave it in counterexample.replay`,
-    nextStep: 'Copy the whole token from the answer, or run the simulation again with its seed.',
+    expected: `a token that starts with ${VERSION}., as returned in counterexample.replay`,
+    nextStep: 'Copy the whole token from the result, or run the simulation again with its seed.',
   });
 }

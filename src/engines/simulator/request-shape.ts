@@ -1,8 +1,8 @@
 /**
- * The shape of a simulation request that came from outside. It says nothing about what the names in it mean: that a
- * protocol or region exists, and that a fault lies within the run, is found out when the request is prepared.
+ * Validates the structure of an untrusted simulation request. Semantic checks, such as whether a protocol or region
+ * exists and whether a fault lies within the run, happen in `prepare`.
  *
- * Bounds are those beyond which a run could not even be set up.
+ * The bounds only exclude values for which a run could not be set up.
  */
 import * as z from 'zod';
 import type { SimulationRequest } from './request.ts';
@@ -11,8 +11,8 @@ export function hasRequestShape(value: unknown): value is SimulationRequest {
   return REQUEST.safeParse(value).success;
 }
 
-/** The path at which the shape is wrong; undefined when it is right. */
-export function misshapenAt(value: unknown): string | undefined {
+/** The path of the first invalid field, or undefined if the request is valid. */
+export function findInvalidPath(value: unknown): string | undefined {
   const issue = REQUEST.safeParse(value).error?.issues[0];
   return issue === undefined ? undefined : `request${pathOf(issue)}`;
 }
@@ -21,14 +21,14 @@ function pathOf(issue: z.core.$ZodIssue): string {
   const path = issue.path.map((part) => (typeof part === 'number' ? `[${part}]` : `.${String(part)}`)).join('');
   if (issue.code === 'unrecognized_keys') return `${path}.${issue.keys[0]}`;
   if (issue.code !== 'invalid_union') return path;
-  // Of several forms the one is meant that has the fewest faults.
+  // For a union, report the alternative with the fewest errors.
   const [nearest] = [...issue.errors].sort((a, b) => a.length - b.length);
   return nearest?.[0] === undefined ? path : path + pathOf(nearest[0]);
 }
 
 const NODES_MAX = 1000;
 const CLIENTS_MAX = 1000;
-/** A virtual year: sums of times stay whole microseconds. */
+/** About one virtual year, so that sums of times stay exact in integer microseconds. */
 const TIME_MS_MAX = 3.2e10;
 
 const text = z.string().max(200);
@@ -51,22 +51,22 @@ const command = z.strictObject({
 
 const selectors = z.array(z.union([node, z.enum(['leader', 'follower', 'minority', 'other-minority'])])).max(NODES_MAX);
 const span = { atMs: time, untilMs: time.optional() };
-const met = { ...span, nodes: selectors };
+const targeted = { ...span, nodes: selectors };
 
 const fault = z.discriminatedUnion('kind', [
   z.strictObject({
     kind: z.literal('partition'),
-    ...met,
+    ...targeted,
     direction: z.enum(['both', 'inbound', 'outbound']),
     from: selectors.optional(),
     flapPeriodMs: time.optional(),
   }),
-  z.strictObject({ kind: z.literal('crash'), ...met, losesDisk: z.boolean(), tornWrite: z.boolean() }),
-  z.strictObject({ kind: z.literal('pause'), ...met }),
-  z.strictObject({ kind: z.literal(['slow', 'slow-disk']), ...met, delayMs: time }),
+  z.strictObject({ kind: z.literal('crash'), ...targeted, losesDisk: z.boolean(), tornWrite: z.boolean() }),
+  z.strictObject({ kind: z.literal('pause'), ...targeted }),
+  z.strictObject({ kind: z.literal(['slow', 'slow-disk']), ...targeted, delayMs: time }),
   z.strictObject({
     kind: z.literal('clock'),
-    ...met,
+    ...targeted,
     rate: z.number().min(1e-6).max(1e6),
     jumpMs: z.number().min(-TIME_MS_MAX).max(TIME_MS_MAX),
   }),
@@ -78,7 +78,7 @@ const fault = z.discriminatedUnion('kind', [
     reorderingProbability: probability,
     delayMs: time,
   }),
-  z.strictObject({ kind: z.literal('command'), ...met, command }),
+  z.strictObject({ kind: z.literal('command'), ...targeted, command }),
 ]);
 
 const network = z.strictObject({

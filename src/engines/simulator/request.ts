@@ -1,6 +1,4 @@
-/**
- * A simulation as plain data: what tools send, what travels to worker threads, and what a replay token holds.
- */
+/** A simulation request as plain data, so that it can be sent to worker threads and encoded in a replay token. */
 import type { Milliseconds, Seed } from '../../kernel/units.ts';
 import type { NetworkRequest, RetryOptions, WorkloadRequest } from '../protocols/kit/conditions.ts';
 import type { Fault } from '../protocols/kit/fault.ts';
@@ -9,10 +7,10 @@ import type { GivenNode } from '../protocols/raft/given-state.ts';
 import type { ScheduledStep } from './scheduled-step.ts';
 
 export interface SimulationRequest {
-  /** Name in the catalogue of protocols. */
+  /** Name in the protocol catalog. */
   readonly protocol: string;
   readonly nodes: number;
-  /** A known-bad variant; absent for the correct protocol. */
+  /** A variant with a seeded bug; absent for the correct protocol. */
   readonly variant?: string;
   readonly settings: Readonly<Record<string, string>>;
   /** Seed of the first run; run i has seed + i. */
@@ -25,28 +23,21 @@ export interface SimulationRequest {
   readonly diskWriteMaxMs: Milliseconds;
   readonly workload: WorkloadRequest;
   /**
-   * `swarm`: each run draws its faults from its seed. Else the name of a scenario; `none` has no faults but those of
-   * the list.
+   * `swarm` generates random faults from each run's seed. Any other value names a scenario; `none` uses only `faults`.
    */
   readonly scenario: string;
   readonly faults: readonly Fault[];
   readonly stopAtViolation: boolean;
-  /**
-   * The state of a real cluster to begin with, one per node, as its protocol has it; absent: nodes start for the first
-   * time.
-   */
+  /** The initial state of each node, taken from a real cluster. By default, nodes start empty. */
   readonly given?: readonly GivenNodeState[];
-  /**
-   * Exactly these steps happen, one each millisecond, whatever is said of network, workload and faults: a path of the
-   * model checker.
-   */
+  /** A model checker path to replay, one step per millisecond. Overrides the network, workload and faults. */
   readonly schedule?: readonly ScheduledStep[];
 }
 
-/** Of Raft, or an acceptor of Paxos. */
+/** The state of a Raft node or a Paxos acceptor. */
 export type GivenNodeState = GivenNode | GivenAcceptor;
 
-/** What a request has where nothing is said: three clients, a local network, ten seconds. */
+/** The default network is a LAN. */
 export const STANDARD_NETWORK: NetworkRequest = {
   distribution: 'uniform',
   oneWayMs: 1,
@@ -63,7 +54,7 @@ export const STANDARD_NETWORK: NetworkRequest = {
   payloadBytes: 256,
 };
 
-/** Five attempts, 50 ms to 5 s, doubling, with a fifth of jitter. */
+/** Five attempts with exponential backoff from 50 ms to 5 s and 20% jitter. */
 export const STANDARD_RETRY: RetryOptions = {
   timeoutMs: 1000,
   attempts: 5,

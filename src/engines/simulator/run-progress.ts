@@ -1,13 +1,13 @@
 /**
- * How far a run has come, told while it goes on: a run looks at its budget every thousand events, and so does whoever
- * wants to know.
+ * Progress reporting within a run. A run checks its budget about every thousand events, so the reports hook into that
+ * check.
  */
 import type { Milliseconds } from '../../kernel/units.ts';
 import type { RunOptions } from './run/options.ts';
 import { US_PER_MS } from './run/schedule.ts';
 
-/** The same run, which tells the virtual time that it has come to, never past its end. */
-export function tellingTime(options: RunOptions, tell: (atMs: Milliseconds) => void): RunOptions {
+/** Wraps run options so that the run reports its current virtual time. */
+export function withTimeProgress(options: RunOptions, onProgress: (atMs: Milliseconds) => void): RunOptions {
   const { budget, watch } = options;
   let atUs = 0;
   return {
@@ -18,7 +18,7 @@ export function tellingTime(options: RunOptions, tell: (atMs: Milliseconds) => v
     },
     budget: {
       spend: (steps) => {
-        tell(atUs / US_PER_MS);
+        onProgress(atUs / US_PER_MS);
         return budget.spend(steps);
       },
       get exhausted() {

@@ -1,32 +1,32 @@
 /**
- * A schedule as plain data: what a run does that is neither drawn from a seed nor driven by time. Describes a path of
- * the model checker.
+ * One step of an explicit schedule, as plain data. A schedule describes a model checker path and depends on neither a
+ * seed nor timing.
  */
 import type { NodeIndex } from '../../kernel/units.ts';
 import type { Command } from '../protocols/protocol.ts';
 
 export type ScheduledStep =
   /**
-   * `nth` counts, from 0, the messages that `from` ever sent to `to`. One that was delivered may be delivered again.
+   * `nth` is the zero-based index among all messages from `from` to `to`. A delivered message may be delivered again.
    */
   | { readonly kind: 'deliver' | 'lose'; readonly from: NodeIndex; readonly to: NodeIndex; readonly nth: number }
-  | ({ readonly kind: 'fire'; readonly node: NodeIndex; readonly timer: string } & Chosen)
+  | ({ readonly kind: 'fire'; readonly node: NodeIndex; readonly timer: string } & WithChoices)
   | ({
       readonly kind: 'ask';
       readonly node: NodeIndex;
       readonly client: number;
       readonly number: number;
       readonly command: Command;
-    } & Chosen)
+    } & WithChoices)
   | { readonly kind: 'crash'; readonly node: NodeIndex; readonly losesDisk: boolean }
-  | ({ readonly kind: 'restart'; readonly node: NodeIndex } & Chosen)
+  | ({ readonly kind: 'restart'; readonly node: NodeIndex } & WithChoices)
   /**
-   * Cuts these nodes off from the others: what is sent across is lost, what is on its way waits. None: the network is
-   * whole.
+   * Partitions `nodes` from the rest: new messages across the partition are dropped, and in-flight messages wait. An
+   * empty list heals the network.
    */
   | { readonly kind: 'cut'; readonly nodes: readonly NodeIndex[] };
 
-/** Answers to what the node chooses on the way, in order; 0 where there are none left. */
-interface Chosen {
+/** The node's nondeterministic choices during the step, in order. Missing choices default to 0. */
+interface WithChoices {
   readonly choices?: readonly number[];
 }

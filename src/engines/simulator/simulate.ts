@@ -1,21 +1,19 @@
 /**
- * Many runs of one request. Run i has seed + i and knows nothing of the others, so any of them is repeated alone, and
- * any number of threads come to the same result.
+ * Executes many runs of one request. Run i uses seed + i and is independent of the others, so each run can be
+ * reproduced alone, and the result does not depend on the number of threads.
  */
 import type { Budget, Progress } from '../../kernel/budget.ts';
 import type { Milliseconds } from '../../kernel/units.ts';
 import { type Prepared, prepare } from './prepare.ts';
 import type { SimulationRequest } from './request.ts';
 import { run } from './run/run.ts';
-import { tellingTime } from './run-progress.ts';
+import { withTimeProgress } from './run-progress.ts';
 import { type RunSummary, summarizeRun } from './summary.ts';
 
-/** A shorter run is over before anybody wonders. */
+/** Shorter runs finish too quickly to need progress reports. */
 const LONG_RUN_MS = 60_000;
 
-/**
- * Runs `count` of the request's runs, from the `first` (from 0). Ends early, with what there is, when the budget ends.
- */
+/** Executes `count` runs, starting at the zero-based index `first`. Returns the runs so far if the budget runs out. */
 export function simulate(
   prepared: Prepared,
   budget: Budget,
@@ -23,14 +21,15 @@ export function simulate(
 ): RunSummary[] {
   const summaries: RunSummary[] = [];
   const { seed: firstSeed, durationMs, settleMs } = prepared.request;
-  const wholeMs = durationMs + settleMs;
+  const totalMs = durationMs + settleMs;
   for (let index = first; index < first + count; index++) {
     if (budget.exhausted !== undefined) break;
     const seed = firstSeed + index;
-    const plain = prepared.optionsOf(seed, budget);
-    const tell = (atMs: Milliseconds): void =>
-      progress?.(summaries.length + atMs / wholeMs, count, `seed ${seed}: ${Math.floor(atMs)} of ${wholeMs} ms`);
-    const options = progress === undefined || wholeMs < LONG_RUN_MS ? plain : tellingTime(plain, tell);
+    const baseOptions = prepared.optionsOf(seed, budget);
+    const reportTime = (atMs: Milliseconds): void =>
+      progress?.(summaries.length + atMs / totalMs, count, `seed ${seed}: ${Math.floor(atMs)} of ${totalMs} ms`);
+    const options =
+      progress === undefined || totalMs < LONG_RUN_MS ? baseOptions : withTimeProgress(baseOptions, reportTime);
     const summary = summarizeRun(options, run(options));
     summaries.push(summary);
     progress?.(summaries.length, count, describeProgress(summary));
@@ -41,11 +40,11 @@ export function simulate(
 export interface SimulateOptions {
   readonly first?: number;
   readonly count?: number;
-  /** Told of every run that is finished, and within long runs in parts of a run. */
+  /** Called after every run, and with fractional values during long runs. */
   readonly progress?: Progress;
 }
 
-/** The same for those who hold only the request: a worker thread. */
+/** `simulate` for callers that have only the request, such as worker threads. */
 export function simulateRequest(
   request: SimulationRequest,
   budget: Budget,
@@ -55,6 +54,6 @@ export function simulateRequest(
 }
 
 function describeProgress({ seed, broken, events }: RunSummary): string {
-  const outcome = broken[0] === undefined ? 'all properties hold' : `broke ${broken[0].property}`;
+  const outcome = broken[0] === undefined ? 'all properties hold' : `violated ${broken[0].property}`;
   return `seed ${seed}: ${events} events, ${outcome}`;
 }

@@ -1,10 +1,10 @@
 /**
- * Counts the reads of one register that are stale: they return a value that had certainly been replaced before they
- * were invoked. A write certainly replaced the value when it was invoked after every write of that value had completed,
- * and was over (it had completed, or, if its value is written once, somebody had read it) before the read was invoked.
- * O(n log n).
+ * Counts the stale reads of one register in O(n log n). A read is stale if its value was definitely overwritten before
+ * the read was invoked. That requires a write that was invoked after every write of the value completed, and that took
+ * effect before the read was invoked. A write has taken effect once it completes or, if its value is unique, once some
+ * read has returned that value.
  *
- * A violation of linearizability need not be a stale read: two reads may also disagree about the order of two writes.
+ * Not every linearizability violation is a stale read: two reads can also disagree about the order of two writes.
  */
 import type { Operation } from './run/operation.ts';
 
@@ -12,11 +12,11 @@ export function countStaleReads(operations: readonly Operation[]): number {
   const reads = operations.filter(({ command, outcome }) => command.kind === 'read' && outcome === 'ok');
   const writes = operations.filter(({ command, outcome }) => command.kind !== 'read' && outcome !== 'failed');
   const lastUs = lastCompletions(writes);
-  const overs = inOrderOfEffect(writes, reads);
+  const effects = inOrderOfEffect(writes, reads);
   return reads.filter((read) => {
     const value = valueRead(read);
     const writtenUs = value === undefined ? -Infinity : lastUs.get(value);
-    return writtenUs !== undefined && writtenUs < newestBefore(overs, read.invokedUs);
+    return writtenUs !== undefined && writtenUs < newestBefore(effects, read.invokedUs);
   }).length;
 }
 
@@ -25,7 +25,7 @@ function valueRead({ value }: Operation): number | undefined {
   return typeof value === 'number' ? value : undefined;
 }
 
-/** By value, when the last of its writes completed. */
+/** For each value, the completion time of its last write. */
 function lastCompletions(writes: readonly Operation[]): ReadonlyMap<number, number> {
   const lastUs = new Map<number, number>();
   for (const { command, completedUs = Infinity } of writes) {
@@ -35,13 +35,13 @@ function lastCompletions(writes: readonly Operation[]): ReadonlyMap<number, numb
   return lastUs;
 }
 
-interface Over {
+interface WriteEffect {
   readonly atUs: number;
-  /** Of the writes over by then, when the one invoked last was invoked. */
+  /** The latest invocation time among the writes that took effect by `atUs`. */
   readonly newestUs: number;
 }
 
-function inOrderOfEffect(writes: readonly Operation[], reads: readonly Operation[]): readonly Over[] {
+function inOrderOfEffect(writes: readonly Operation[], reads: readonly Operation[]): readonly WriteEffect[] {
   const timesWritten = new Map<number, number>();
   for (const { command } of writes)
     timesWritten.set(command.value ?? 0, (timesWritten.get(command.value ?? 0) ?? 0) + 1);
@@ -64,13 +64,13 @@ function inOrderOfEffect(writes: readonly Operation[], reads: readonly Operation
     });
 }
 
-function newestBefore(overs: readonly Over[], timeUs: number): number {
+function newestBefore(effects: readonly WriteEffect[], timeUs: number): number {
   let low = 0;
-  let high = overs.length;
+  let high = effects.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
-    if ((overs[middle]?.atUs ?? Infinity) < timeUs) low = middle + 1;
+    if ((effects[middle]?.atUs ?? Infinity) < timeUs) low = middle + 1;
     else high = middle;
   }
-  return overs[low - 1]?.newestUs ?? -Infinity;
+  return effects[low - 1]?.newestUs ?? -Infinity;
 }

@@ -7,7 +7,7 @@ import { LINEARIZABILITY, LIVENESS, summarizeRun } from './summary.ts';
 
 const MS = 1000;
 
-/** A run of one second with faults and another to settle in. */
+/** A run with a one-second fault phase and a one-second settling phase. */
 const RESULT: RunResult = {
   violations: [],
   reached: [],
@@ -23,7 +23,7 @@ const RESULT: RunResult = {
   elections: 0,
   failovers: [],
   effectiveFaults: [],
-  downForGood: 0,
+  permanentlyDown: 0,
   hash: '0000000000000000',
   exhausted: undefined,
   trace: undefined,
@@ -44,8 +44,8 @@ function summarize(result: Partial<RunResult>, history: 'none' | 'linearizable' 
 
 let sequence = 0;
 
-/** From and to in milliseconds; one that never ended is open. */
-function operation(fromMs: number, toMs?: number, shape: Partial<Operation> = {}): Operation {
+/** Times are in milliseconds. An operation without an end time is open. */
+function operation(fromMs: number, toMs?: number, overrides: Partial<Operation> = {}): Operation {
   sequence += 1;
   return {
     sequence,
@@ -61,46 +61,46 @@ function operation(fromMs: number, toMs?: number, shape: Partial<Operation> = {}
     value: undefined,
     attempts: 1,
     node: 0,
-    ...shape,
+    ...overrides,
   };
 }
 
-const broken = (summary: ReturnType<typeof summarize>): string[] =>
+const violationsOf = (summary: ReturnType<typeof summarize>): string[] =>
   summary.broken.map(({ property, text }) => `${property}: ${text}`);
 
 describe('availability', () => {
-  test('is the part of the slots with a write open in which one succeeded', () => {
+  test('is the fraction of slots with a pending write in which a write succeeded', () => {
     // Latencies 20, 20, 350 ms: the median of 20 ms gives slots of 100 ms, ten of them.
     const operations = [
       operation(10, 30), // slot 0 served
       operation(240, 260), // slot 2 served
-      operation(310, 660), // slots 3, 4, 5 asked, slot 6 served
-      operation(720, 740, { isWrite: false }), // a read counts nowhere
-      operation(850, 870, { outcome: 'failed', command: { kind: 'cas', key: 0, value: 1 } }), // nor a condition that fails
-      operation(910, 920, { outcome: 'failed' }), // slot 9 asked and refused
+      operation(310, 660), // slots 3, 4, 5 requested, slot 6 served
+      operation(720, 740, { isWrite: false }), // reads are ignored
+      operation(850, 870, { outcome: 'failed', command: { kind: 'cas', key: 0, value: 1 } }), // so is a failed compare-and-set
+      operation(910, 920, { outcome: 'failed' }), // slot 9 requested and rejected
     ];
-    // Asked: 0, 2, 3, 4, 5, 6, 9. Served: 0, 2, 6.
+    // Requested: 0, 2, 3, 4, 5, 6, 9. Served: 0, 2, 6.
     expect(summarize({ operations }).availability).toBeCloseTo(3 / 7, 12);
   });
 
-  test('counts what is still open to the end of the time with faults', () => {
-    // Asked: 0, then 5 to 9.
+  test('counts an open write until the end of the fault phase', () => {
+    // Requested: 0, then 5 to 9.
     expect(summarize({ operations: [operation(10, 20), operation(550)] }).availability).toBeCloseTo(1 / 6, 12);
   });
 
-  test('knows nothing of what comes after the faults', () => {
+  test('ignores the settling phase', () => {
     const operations = [operation(10, 20), operation(30, 45), operation(1200), operation(950, 1300)];
-    // Asked: slots 0 and 9; the last was served only later.
+    // Requested: slots 0 and 9. The write in slot 9 completed after the fault phase.
     expect(summarize({ operations }).availability).toBeCloseTo(1 / 2, 12);
   });
 
-  test('has longer slots where a healthy write takes longer', () => {
-    // A median of 120 ms: slots of 480 ms, two whole ones.
+  test('uses longer slots if the median write latency is higher', () => {
+    // A median of 120 ms gives two full slots of 480 ms.
     const operations = [operation(0, 120), operation(500, 620), operation(970, 999)];
     expect(summarize({ operations }).availability).toBe(1);
   });
 
-  test('is unknown without writes, and 0 where none succeeds', () => {
+  test('is undefined without writes, and 0 if no write succeeds', () => {
     expect(summarize({ operations: [operation(0, 10, { isWrite: false })] }).availability).toBeUndefined();
     expect(summarize({ operations: [operation(0)] }).availability).toBe(0);
   });
@@ -109,32 +109,32 @@ describe('availability', () => {
 describe('progress after the faults', () => {
   const stuck = [operation(1100), operation(1500)];
 
-  test('is broken where every write of that time stays open', () => {
-    expect(broken(summarize({ operations: stuck }))).toEqual([
+  test('is violated if every write in the settling phase stays open', () => {
+    expect(violationsOf(summarize({ operations: stuck }))).toEqual([
       `${LIVENESS}: none of 2 writes after the faults succeeded within 1000 ms`,
     ]);
   });
 
   test.each<[string, Partial<RunResult>, number]>([
-    ['when one of them succeeds', { operations: [...stuck, operation(1200, 1300)] }, 1],
-    ['when one is refused', { operations: [...stuck, operation(1200, 1300, { outcome: 'failed' })] }, 1],
-    ['when a node is down for good', { operations: stuck, downForGood: 1 }, 1],
-    ['when the run was not brought to its end', { operations: stuck, pending: undefined }, 1],
-    ['when fewer wrote than there are clients', { operations: stuck }, 3],
-    ['when nobody wrote', { operations: [operation(900)] }, 1],
+    ['when a write succeeds', { operations: [...stuck, operation(1200, 1300)] }, 1],
+    ['when a write is rejected', { operations: [...stuck, operation(1200, 1300, { outcome: 'failed' })] }, 1],
+    ['when a node is permanently down', { operations: stuck, permanentlyDown: 1 }, 1],
+    ['when the run ended early', { operations: stuck, pending: undefined }, 1],
+    ['when there are fewer writes than clients', { operations: stuck }, 3],
+    ['when there are no writes', { operations: [operation(900)] }, 1],
     ['when there are no clients', {}, 0],
-  ])('is not %s', (_when, result, clients) => {
-    expect(broken(summarize(result, 'none', clients))).toEqual([]);
+  ])('is not violated %s', (_when, result, clients) => {
+    expect(violationsOf(summarize(result, 'none', clients))).toEqual([]);
   });
 
-  test('includes what must come true in the end, under its own name', () => {
+  test("reports the protocol's liveness properties under their own names", () => {
     const pending = [{ property: 'replicas agree', text: 'n1 and n2 differ' }];
-    expect(broken(summarize({ pending }))).toEqual(['replicas agree: n1 and n2 differ']);
-    expect(broken(summarize({ pending, downForGood: 1 }))).toEqual([]);
+    expect(violationsOf(summarize({ pending }))).toEqual(['replicas agree: n1 and n2 differ']);
+    expect(violationsOf(summarize({ pending, permanentlyDown: 1 }))).toEqual([]);
   });
 });
 
-test('a history that must be linearizable is judged, and only then', () => {
+test('checks linearizability only if the protocol guarantees it', () => {
   const write = operation(0, 10, { command: { kind: 'write', key: 0, value: 1 } });
   const stale = operation(20, 30, { command: { kind: 'read', key: 0 }, isWrite: false, value: null });
   const operations = [write, stale];
@@ -144,7 +144,7 @@ test('a history that must be linearizable is judged, and only then', () => {
   expect(summarize({ operations }).broken).toEqual([]);
 });
 
-test('times become milliseconds, and counts what they say', () => {
+test('converts times to milliseconds and counts operations by outcome', () => {
   const summary = summarize({
     operations: [
       operation(0, 10),
@@ -167,8 +167,8 @@ test('times become milliseconds, and counts what they say', () => {
     throughputPerSecond: 1,
     failoverMs: [250],
     leaderlessMs: 1.5,
-    broken: [{ property: 'one leader', text: 'n1 and n2 lead', atMs: 1.5 }],
   });
+  expect(summary.broken).toMatchObject([{ property: 'one leader', text: 'n1 and n2 lead', atMs: 1.5 }]);
   expect(summary.latencyMs).toEqual({ values: [10, 30], counts: [1, 1], sum: 40, min: 10, max: 30 });
   expect(summary.writeLatencyMs).toMatchObject({ values: [10], sum: 10 });
 });

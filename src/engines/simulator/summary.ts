@@ -1,6 +1,4 @@
-/**
- * What one run comes to, as plain data that travels between threads and is put together over many runs.
- */
+/** The summary of one run, as plain data that can be sent between threads and aggregated. */
 import type { Milliseconds, Seed } from '../../kernel/units.ts';
 import { checkHistory, type HistoryFindings } from './client-history.ts';
 import { type Histogram, histogramOf } from './histogram.ts';
@@ -11,9 +9,9 @@ import { US_PER_MS } from './run/schedule.ts';
 
 export interface BrokenProperty {
   readonly property: string;
-  /** The values that broke it. */
+  /** The violation message. */
   readonly text: string;
-  /** Virtual time; absent for what is judged over the whole run. */
+  /** Virtual time. Absent for properties that are checked over the whole run. */
   readonly atMs?: Milliseconds;
 }
 
@@ -24,16 +22,16 @@ export interface RunSummary {
   readonly acknowledgedWrites: number;
   readonly effectiveFaults: RunResult['effectiveFaults'];
   readonly staleReads: number;
-  /** Acknowledged writes that were lost at the end; undefined where no property is about them. */
+  /** The number of acknowledged writes missing at the end. Undefined if no property tracks them. */
   readonly lostWrites: number | undefined;
-  /** Whether the linearizability of the history stayed open, and why. */
+  /** The reason why the linearizability check was inconclusive, if it was. */
   readonly undecided: string | undefined;
   readonly latencyMs: Histogram;
   readonly writeLatencyMs: Histogram;
   readonly operations: { readonly ok: number; readonly failed: number; readonly open: number; readonly shed: number };
   readonly durationMs: Milliseconds;
   readonly throughputPerSecond: number;
-  /** Part of the time with faults during which writes succeeded; undefined without writes. */
+  /** The fraction of the fault phase in which writes succeeded. Undefined without writes. */
   readonly availability: number | undefined;
   readonly failoverMs: readonly Milliseconds[];
   readonly leaderlessMs: Milliseconds;
@@ -42,11 +40,11 @@ export interface RunSummary {
   readonly events: number;
   readonly hash: string;
   readonly exhausted: string | undefined;
-  /** Whether every node was up again at the end, so that writes had to succeed. */
+  /** Whether all nodes were up at the end, so that writes were required to succeed. */
   readonly mustRecover: boolean;
 }
 
-/** Liveness is a property of every protocol here, so it has one name. */
+/** The name of the liveness property that applies to every protocol. */
 export const LIVENESS = 'progress after the faults';
 export const LINEARIZABILITY = 'linearizability';
 
@@ -83,7 +81,7 @@ export function summarizeRun(options: RunOptions, result: RunResult): RunSummary
     events: result.events,
     hash: result.hash,
     exhausted: result.exhausted,
-    mustRecover: result.downForGood === 0,
+    mustRecover: result.permanentlyDown === 0,
   };
 }
 
@@ -94,11 +92,11 @@ function latencyMs({ invokedUs, completedUs }: Operation): Milliseconds {
 }
 
 /**
- * Once the faults are over: what must come true has, and a write that began afterwards succeeded. Demanded only where
- * every node is up again; how many may stay down is for the availability figures.
+ * Liveness after the fault phase: the `eventually` properties hold, and some write invoked afterward completes. Checked
+ * only if all nodes are up again; the availability metric covers permanent failures.
  */
 function livenessOf(options: RunOptions, result: RunResult): BrokenProperty[] {
-  if (result.pending === undefined || result.downForGood > 0) return [];
+  if (result.pending === undefined || result.permanentlyDown > 0) return [];
   const pending = result.pending.map(({ property, text }) => ({ property, text }));
   const after = result.operations.filter(({ isWrite, invokedUs }) => isWrite && invokedUs >= result.healUs);
   const isStuck =
@@ -112,13 +110,13 @@ function livenessOf(options: RunOptions, result: RunResult): BrokenProperty[] {
     : pending;
 }
 
-/** Slots are long enough that a healthy cluster completes a write in each that it was asked in. */
+/** Slots are long enough for a healthy cluster to complete a write in each. */
 const SLOT_MS_MIN = 100;
 const SLOT_PER_LATENCY = 4;
 
 /**
- * Time is cut into slots; those in which a write was open or refused count, and are available when one completed in
- * them. The slots span the time with faults. A compare-and-set that finds another value was answered, not refused.
+ * Divides the fault phase into slots. A slot counts if a write was pending or rejected in it, and is available if a
+ * write succeeded in it. A failed compare-and-set is a valid response, not a rejection.
  */
 function availabilityOf({ operations, healUs, endUs }: RunResult): number | undefined {
   const writes = operations.filter(
@@ -129,15 +127,15 @@ function availabilityOf({ operations, healUs, endUs }: RunResult): number | unde
   const sorted = done.map(latencyMs).sort((a, b) => a - b);
   const slotUs = Math.max(SLOT_MS_MIN, SLOT_PER_LATENCY * (sorted[Math.floor(sorted.length / 2)] ?? 0)) * US_PER_MS;
   const slots = Math.max(1, Math.floor(Math.min(healUs, endUs) / slotUs));
-  const asked = new Uint8Array(slots);
+  const requested = new Uint8Array(slots);
   const served = new Uint8Array(slots);
   for (const { invokedUs, completedUs, outcome } of writes) {
     const last = Math.min(slots - 1, Math.floor((completedUs ?? endUs) / slotUs));
-    for (let slot = Math.floor(invokedUs / slotUs); slot <= last; slot++) asked[slot] = 1;
+    for (let slot = Math.floor(invokedUs / slotUs); slot <= last; slot++) requested[slot] = 1;
     if (outcome === 'failed') continue;
     const slot = completedUs === undefined ? slots : Math.floor(completedUs / slotUs);
     if (slot < slots) served[slot] = 1;
   }
-  const askedCount = asked.reduce((sum, each) => sum + each, 0);
-  return askedCount === 0 ? undefined : served.reduce((sum, each) => sum + each, 0) / askedCount;
+  const requestedCount = requested.reduce((sum, each) => sum + each, 0);
+  return requestedCount === 0 ? undefined : served.reduce((sum, each) => sum + each, 0) / requestedCount;
 }

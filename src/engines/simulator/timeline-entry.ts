@@ -2,7 +2,7 @@ import type { NodeIndex } from '../../kernel/units.ts';
 
 export interface TimelineEntry {
   readonly atUs: number;
-  /** For what lasts or repeats. */
+  /** The end time of an entry that spans an interval or repeats. */
   readonly untilUs?: number;
   readonly kind: 'violation' | 'leader' | 'fault' | 'fault-end' | 'restart' | 'gap' | 'role' | 'progress' | 'loss';
   readonly node?: NodeIndex;

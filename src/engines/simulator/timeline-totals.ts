@@ -1,9 +1,9 @@
 /**
- * Totals of a run for its timeline: the first and the last answer, the longest times in which no client was answered,
- * requests that failed, and messages that were lost, by cause.
+ * Aggregate timeline entries: the first and last successful request, the longest gaps without a success, failed
+ * requests, and lost messages by cause.
  */
 import { timeText } from '../../kernel/time-text.ts';
-import { counted, shortened } from './event-words.ts';
+import { counted, shortened } from './format-event.ts';
 import type { TimelineEntry } from './timeline-entry.ts';
 import type { Trace, TraceEvent } from './trace.ts';
 
@@ -17,28 +17,28 @@ const REASONS_MAX = 3;
 
 const LOSSES = {
   loss: 'on the network',
-  partition: 'on cut links',
+  partition: 'because of a partition',
   down: 'because the receiver is down',
 } as const;
 
 export function progressEntries(trace: Trace): TimelineEntry[] {
   const completions = trace.events.filter((event) => event.kind === 'complete');
-  const answers = completions.filter(({ response }) => response.status === 'ok');
-  const first = answers[0];
-  const last = answers.at(-1);
+  const successes = completions.filter(({ response }) => response.status === 'ok');
+  const first = successes[0];
+  const last = successes.at(-1);
   if (first === undefined || last === undefined) return failures(completions);
   const ends =
     first === last
-      ? [{ atUs: first.atUs, kind: 'progress' as const, text: 'the only request that succeeds' }]
+      ? [{ atUs: first.atUs, kind: 'progress' as const, text: 'the only successful request' }]
       : [
           { atUs: first.atUs, kind: 'progress' as const, text: 'the first request succeeds' },
           {
             atUs: last.atUs,
             kind: 'progress' as const,
-            text: `the last of ${counted(answers.length, 'request')} that succeed`,
+            text: `the last of ${counted(successes.length, 'successful request')}`,
           },
         ];
-  return [...ends, ...gaps(answers, trace), ...failures(completions)];
+  return [...ends, ...gaps(successes, trace), ...failures(completions)];
 }
 
 /** Messages in flight when the run ended are not lost. */
@@ -55,14 +55,14 @@ export function lossEntries({ events }: Trace): TimelineEntry[] {
   });
 }
 
-/** Between two answers, and from the last to the end. */
-function gaps(answers: readonly Completion[], { endUs }: Trace): TimelineEntry[] {
-  const times = [...answers.map(({ atUs }) => atUs), endUs];
+/** The longest gaps between two successes, or between the last success and the end of the run. */
+function gaps(successes: readonly Completion[], { endUs }: Trace): TimelineEntry[] {
+  const times = [...successes.map(({ atUs }) => atUs), endUs];
   const all = times.slice(1).map((untilUs, index) => ({ atUs: times[index] ?? 0, untilUs }));
   const lengths = all.map(({ atUs, untilUs }) => untilUs - atUs).sort((a, b) => a - b);
-  const least = Math.max(GAP_MIN_US, (lengths[Math.floor(lengths.length / 2)] ?? 0) * GAP_FACTOR);
+  const thresholdUs = Math.max(GAP_MIN_US, (lengths[Math.floor(lengths.length / 2)] ?? 0) * GAP_FACTOR);
   return all
-    .filter(({ atUs, untilUs }) => untilUs - atUs >= least)
+    .filter(({ atUs, untilUs }) => untilUs - atUs >= thresholdUs)
     .sort((a, b) => b.untilUs - b.atUs - (a.untilUs - a.atUs))
     .slice(0, GAPS_MAX)
     .map(({ atUs, untilUs }) => {
@@ -78,8 +78,8 @@ function failures(completions: readonly Completion[]): TimelineEntry[] {
     if (each.response.status !== 'failed') continue;
     byReason.set(each.response.reason, [...(byReason.get(each.response.reason) ?? []), each]);
   }
-  const most = [...byReason].sort(([, some], [, more]) => more.length - some.length).slice(0, REASONS_MAX);
-  return most.map(([reason, failed]) => {
+  const mostFrequent = [...byReason].sort(([, a], [, b]) => b.length - a.length).slice(0, REASONS_MAX);
+  return mostFrequent.map(([reason, failed]) => {
     const atUs = failed[0]?.atUs ?? 0;
     const untilUs = failed.at(-1)?.atUs ?? 0;
     const text = `${counted(failed.length, 'request')} fail: ${shortened(reason, 80)}`;

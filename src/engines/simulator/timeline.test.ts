@@ -23,7 +23,7 @@ function state(atUs: number, node: number, role: string, term: number, before = 
   };
 }
 
-function answer(atUs: number): TraceEvent {
+function success(atUs: number): TraceEvent {
   return { kind: 'complete', atUs, client: 1, number: 1, node: 0, response: { status: 'ok' } };
 }
 
@@ -31,22 +31,22 @@ function texts(trace: Trace, entriesMax?: number): string[] {
   return timelineOf(trace, entriesMax).entries.map(({ text }) => text);
 }
 
-test('the timeline of a run is the one in testdata', async () => {
+test('the timeline matches the snapshot', async () => {
   await expect(`${timelineText(timelineOf(VOTE_AMNESIA))}\n`).toMatchFileSnapshot('testdata/vote-amnesia.timeline.txt');
 });
 
-test('elections in vain are told once, with their number and terms', () => {
-  const vain = Array.from({ length: 5 }, (_, index) => [
+test('folds failed elections into one entry with their count and terms', () => {
+  const failedElections = Array.from({ length: 5 }, (_, index) => [
     state(10_000 * index + 1000, 1, 'candidate', index + 2),
     state(10_000 * index + 5000, 1, 'follower', index + 2),
   ]).flat();
-  expect(texts(traceOf([state(0, 1, 'follower', 0), ...vain], 99_000))).toEqual([
+  expect(texts(traceOf([state(0, 1, 'follower', 0), ...failedElections], 99_000))).toEqual([
     'n2 becomes candidate 5 times, terms 2 to 6, until 41 ms',
     'n2 becomes follower 5 times, terms 2 to 6, until 45 ms',
   ]);
 });
 
-test('where many nodes change their role again and again, they are told together', () => {
+test('folds repeated role changes across nodes', () => {
   const starts = [0, 1, 2].map((node) => state(0, node, 'idle', 0));
   const changes = [1, 2, 3, 4, 5].map((at) => state(at * 10_000, at % 3, at > 3 ? 'idle' : 'prepared', 0));
   const more = [6, 7].map((at) => state(at * 10_000, at % 3, 'prepared', 0));
@@ -57,7 +57,7 @@ test('where many nodes change their role again and again, they are told together
   ]);
 });
 
-test('a leader that gives way is told, and what happens between is folded no further than that', () => {
+test('reports a leader stepping down, and does not fold across it', () => {
   const events = [
     state(0, 0, 'follower', 0),
     state(1000, 0, 'leader', 1),
@@ -66,20 +66,20 @@ test('a leader that gives way is told, and what happens between is folded no fur
     state(4000, 1, 'candidate', 3),
   ];
   expect(texts(traceOf([state(0, 1, 'follower', 0), ...events], 9000))).toEqual([
-    'n1 leads: leader in term 1 (election timer)',
+    'n1 becomes leader in term 1 (election timer)',
     'n2 becomes candidate in term 2 (election timer)',
-    'n1 no longer leads: follower in term 2 (election timer)',
+    'n1 steps down to follower in term 2 (election timer)',
   ]);
 });
 
-test('a time without answers is told when it is long for this run', () => {
-  const steady = [1, 2, 3, 4, 5, 6].map((at) => answer(at * 10_000));
-  expect(texts(traceOf([...steady, answer(400_000), answer(410_000)], 420_000))).toEqual([
+test('reports a gap without successes only if it is long for this run', () => {
+  const steady = [1, 2, 3, 4, 5, 6].map((at) => success(at * 10_000));
+  expect(texts(traceOf([...steady, success(400_000), success(410_000)], 420_000))).toEqual([
     'the first request succeeds',
     'no request succeeds for 340 ms, until 400 ms',
-    'the last of 8 requests that succeed',
+    'the last of 8 successful requests',
   ]);
-  const slow = [1, 2, 3, 4, 5].map((at) => answer(at * 300_000));
+  const slow = [1, 2, 3, 4, 5].map((at) => success(at * 300_000));
   expect(texts(traceOf(slow, 1_600_000))).toHaveLength(2);
 });
 
@@ -97,8 +97,8 @@ describe('above the limit', () => {
   const violation: TraceEvent = { kind: 'violation', atUs: 20_000, property: 'agreement', text: '1 and 2' };
   const trace = traceOf([...faults.slice(0, 21), violation, ...faults.slice(21)], 30_000);
 
-  test('violations stay, then what is nearest to them, and the rest is counted', () => {
-    const { entries, leftOut } = timelineOf(trace, 4);
+  test('keeps violations and the nearest entries, and counts the rest', () => {
+    const { entries, omitted: leftOut } = timelineOf(trace, 4);
     expect(entries.map(({ text }) => text)).toEqual([
       'pause 19',
       'pause 20',
@@ -106,13 +106,13 @@ describe('above the limit', () => {
       'pause 21',
     ]);
     expect(leftOut).toBe(27);
-    expect(timelineText(timelineOf(trace, 4)).endsWith('\n27 lesser moments left out')).toBe(true);
+    expect(timelineText(timelineOf(trace, 4)).endsWith('\n27 minor events omitted')).toBe(true);
   });
 
-  test('whatever the limit, entries are in order and none is told twice', () => {
+  test('entries are ordered and unique for any limit', () => {
     fc.assert(
       fc.property(fc.nat(40), (limit) => {
-        const { entries, leftOut } = timelineOf(trace, limit);
+        const { entries, omitted: leftOut } = timelineOf(trace, limit);
         expect(entries.length).toBe(Math.min(limit, 31));
         expect(entries.length + leftOut).toBe(31);
         expect(entries.map(({ atUs }) => atUs)).toEqual(entries.map(({ atUs }) => atUs).sort((a, b) => a - b));
@@ -123,7 +123,7 @@ describe('above the limit', () => {
   });
 });
 
-test('whatever the trace, the timeline is bounded, in order, and says what there is', () => {
+test('the timeline of any trace is bounded, ordered and includes its violations', () => {
   fc.assert(
     fc.property(randomTrace(), (trace) => {
       const timeline = timelineOf(trace, 10);

@@ -1,11 +1,10 @@
 /**
- * The decisive moments of a run, in words and few enough to read: who came to lead and who ceased to, when faults began
- * and ended, how long no client was answered, what was lost, and what was violated.
+ * A short, readable timeline of a run: leadership changes, fault starts and ends, unavailability, losses and
+ * violations.
  *
- * What repeats is folded: changes to one role between two decisive moments are counted in one line. Where more
- * is left than the limit, violations go before leaders and faults, those before restarts, gaps and roles, and these
- * before totals; among equals the nearest to the first violation stay, or the earliest. One pass, then a sort. It does
- * not say why: see the explanation.
+ * Repeated changes to one role between two key events are folded into one line. Over the limit, entries are kept in
+ * `RANKS` order, and ties go to the entry nearest the first violation, or to the earliest. See `explanation.ts` for the
+ * causes of a violation.
  */
 import { listed } from '../../kernel/format.ts';
 import { invariant } from '../../kernel/invariant.ts';
@@ -13,31 +12,32 @@ import { timeText } from '../../kernel/time-text.ts';
 import type { NodeIndex } from '../../kernel/units.ts';
 import {
   counted,
+  describeLeadershipChange,
   type FaultEvent,
   faultWords,
   nodeName,
   roleWords,
   type StateEvent,
   shortened,
-} from './event-words.ts';
+} from './format-event.ts';
 import type { TimelineEntry } from './timeline-entry.ts';
 import { lossEntries, progressEntries } from './timeline-totals.ts';
 import type { Trace, TraceEvent } from './trace.ts';
 
 export interface Timeline {
-  /** In order of time. */
+  /** In chronological order. */
   readonly entries: readonly TimelineEntry[];
-  /** Entries above the limit. */
-  readonly leftOut: number;
-  /** Events that the trace itself does not hold. */
+  /** The number of entries dropped because of the limit. */
+  readonly omitted: number;
+  /** The number of events missing from the trace itself. */
   readonly notRecorded: number;
 }
 
 const ENTRIES_MAX = 40;
-/** Up to this many changes to one role between two moments are listed node by node. */
-const APART_MAX = 3;
+/** Up to this many changes to one role between two key events are listed per node. */
+const PER_NODE_CHANGES_MAX = 3;
 
-/** Smaller matters more. */
+/** Lower ranks are kept first. */
 const RANKS: Readonly<Record<TimelineEntry['kind'], number>> = {
   violation: 0,
   leader: 1,
@@ -51,7 +51,7 @@ const RANKS: Readonly<Record<TimelineEntry['kind'], number>> = {
 };
 
 export function timelineOf(trace: Trace, entriesMax = ENTRIES_MAX): Timeline {
-  const all = [...momentsOf(trace), ...progressEntries(trace), ...lossEntries(trace)];
+  const all = [...keyEventsOf(trace), ...progressEntries(trace), ...lossEntries(trace)];
   const violationUs = all.find(({ kind }) => kind === 'violation')?.atUs ?? 0;
   const byWeight = all
     .map((entry, index) => ({ entry, index }))
@@ -64,42 +64,42 @@ export function timelineOf(trace: Trace, entriesMax = ENTRIES_MAX): Timeline {
   const kept = byWeight.slice(0, entriesMax).sort((a, b) => a.entry.atUs - b.entry.atUs || a.index - b.index);
   return {
     entries: kept.map(({ entry }) => entry),
-    leftOut: all.length - kept.length,
+    omitted: all.length - kept.length,
     notRecorded: trace.omitted,
   };
 }
 
-/** One line an entry, the time in front. */
-export function timelineText({ entries, leftOut, notRecorded }: Timeline): string {
+/** One line per entry, prefixed with its time. */
+export function timelineText({ entries, omitted: leftOut, notRecorded }: Timeline): string {
   const times = entries.map(({ atUs }) => timeText(atUs));
   const width = Math.max(0, ...times.map((time) => time.length));
   const lines = entries.map(({ text }, index) => `${(times[index] ?? '').padStart(width)}  ${text}`);
   return [
     ...lines,
-    ...(leftOut > 0 ? [`${counted(leftOut, 'lesser moment')} left out`] : []),
+    ...(leftOut > 0 ? [`${counted(leftOut, 'minor event')} omitted`] : []),
     ...(notRecorded > 0 ? [`${counted(notRecorded, 'event')} not recorded`] : []),
   ].join('\n');
 }
 
-/** Everything but totals, in order; changes of role are folded between the others. */
-function momentsOf(trace: Trace): TimelineEntry[] {
+/** All entries except the aggregates, in order, with role changes folded between key events. */
+function keyEventsOf(trace: Trace): TimelineEntry[] {
   const entries: TimelineEntry[] = [];
   const states = new Map<NodeIndex, StateEvent>();
   let changes: StateEvent[] = [];
   const closeFolds = (): void => {
-    entries.push(...foldedRoles(changes).map((alike) => roleEntry(alike, trace.names)));
+    entries.push(...foldedRoles(changes).map((group) => roleEntry(group, trace.names)));
     changes = [];
   };
   const crashes = new Set(trace.events.flatMap((event) => (event.kind === 'fault' ? crashKeys(event) : [])));
   for (const event of withFaultEnds(trace)) {
-    const known = 'node' in event && event.node !== undefined ? states.get(event.node) : undefined;
-    // The fault told it already, but not that it was the leader whom it met.
-    if (event.kind === 'down' && crashes.has(`${event.atUs}/${event.node}`) && known?.leads !== true) continue;
-    const moment = momentOf(event, known, trace.names);
-    if (moment !== undefined) {
+    const previous = 'node' in event && event.node !== undefined ? states.get(event.node) : undefined;
+    // The crash fault already has an entry. Add another only if the node was the leader.
+    if (event.kind === 'down' && crashes.has(`${event.atUs}/${event.node}`) && previous?.leads !== true) continue;
+    const entry = keyEventOf(event, previous, trace.names);
+    if (entry !== undefined) {
       closeFolds();
-      entries.push(moment);
-    } else if (event.kind === 'state' && known !== undefined && known.role !== event.role) {
+      entries.push(entry);
+    } else if (event.kind === 'state' && previous !== undefined && previous.role !== event.role) {
       changes.push(event);
     }
     if (event.kind === 'state') states.set(event.node, event);
@@ -114,20 +114,20 @@ function crashKeys({ fault, atUs, nodes }: FaultEvent): string[] {
 
 type FaultEnd = { readonly kind: 'fault-end'; readonly atUs: number; readonly text: string };
 
-/** The events with the ends of faults among them; a crash ends with the restart, which is an event itself. */
+/** Merges fault ends into the events. Crashes are excluded, because their restart is already an event. */
 function withFaultEnds({ events, names, endUs }: Trace): (TraceEvent | FaultEnd)[] {
   const ends = events.flatMap((event): FaultEnd[] => {
     if (event.kind !== 'fault' || event.fault === 'crash' || event.untilUs === undefined) return [];
     return event.untilUs > endUs
       ? []
-      : [{ kind: 'fault-end', atUs: event.untilUs, text: `over: ${faultWords(event, names)}` }];
+      : [{ kind: 'fault-end', atUs: event.untilUs, text: `fault ends: ${faultWords(event, names)}` }];
   });
   return ends.length === 0 ? [...events] : [...ends, ...events].sort((a, b) => a.atUs - b.atUs);
 }
 
-function momentOf(
+function keyEventOf(
   event: TraceEvent | FaultEnd,
-  known: StateEvent | undefined,
+  previous: StateEvent | undefined,
   names: readonly string[],
 ): TimelineEntry | undefined {
   const { atUs } = event;
@@ -141,46 +141,44 @@ function momentOf(
     case 'fault-end':
       return { atUs, kind: 'fault-end', text: event.text };
     case 'down': {
-      const role = known?.leads === true ? `, ${roleWords(known)},` : '';
+      const role = previous?.leads === true ? `, ${roleWords(previous)},` : '';
       return { atUs, kind: 'fault', node: event.node, text: `${nodeName(event.node, names)}${role} goes down` };
     }
     case 'state':
-      return stateMoment(event, known, names);
+      return stateEntry(event, previous, names);
     default:
       return undefined;
   }
 }
 
-function stateMoment(
+function stateEntry(
   event: StateEvent,
-  known: StateEvent | undefined,
+  previous: StateEvent | undefined,
   names: readonly string[],
 ): TimelineEntry | undefined {
   const { atUs, node } = event;
   const name = nodeName(node, names);
-  if (event.before === undefined && known !== undefined) {
-    return { atUs, kind: 'restart', node, text: `${name} starts again as ${roleWords(event)}` };
+  if (event.before === undefined && previous !== undefined) {
+    return { atUs, kind: 'restart', node, text: `${name} restarts as ${roleWords(event)}` };
   }
-  if (event.leads === (known?.leads ?? false)) return undefined;
-  const cause = shortened(event.cause, 80);
-  const text = event.leads
-    ? `${name} leads: ${roleWords(event)} (${cause})`
-    : `${name} no longer leads: ${roleWords(event)} (${cause})`;
-  return { atUs, kind: 'leader', node, text };
+  if (event.leads === (previous?.leads ?? false)) return undefined;
+  return { atUs, kind: 'leader', node, text: describeLeadershipChange(name, event) };
 }
 
-/** Changes to one role together: by node while there are few, of all nodes at once where nodes keep changing. */
+/** Groups changes by role: per node if there are few, otherwise across all nodes. */
 function foldedRoles(changes: readonly StateEvent[]): (readonly StateEvent[])[] {
   const byRole = groupedBy(changes, ({ role }) => role);
-  return byRole.flatMap((alike) => (alike.length > APART_MAX ? [alike] : groupedBy(alike, ({ node }) => String(node))));
+  return byRole.flatMap((group) =>
+    group.length > PER_NODE_CHANGES_MAX ? [group] : groupedBy(group, ({ node }) => String(node)),
+  );
 }
 
 function groupedBy(changes: readonly StateEvent[], keyOf: (change: StateEvent) => string): (readonly StateEvent[])[] {
   const groups = new Map<string, StateEvent[]>();
   for (const change of changes) {
-    const known = groups.get(keyOf(change));
-    if (known === undefined) groups.set(keyOf(change), [change]);
-    else known.push(change);
+    const previous = groups.get(keyOf(change));
+    if (previous === undefined) groups.set(keyOf(change), [change]);
+    else previous.push(change);
   }
   return [...groups.values()];
 }
@@ -188,17 +186,17 @@ function groupedBy(changes: readonly StateEvent[], keyOf: (change: StateEvent) =
 function roleEntry(changes: readonly StateEvent[], names: readonly string[]): TimelineEntry {
   const first = changes[0];
   const last = changes.at(-1);
-  invariant(first !== undefined && last !== undefined, 'a group holds a change');
+  invariant(first !== undefined && last !== undefined, 'a group must not be empty');
   const nodes = [...new Set(changes.map(({ node }) => node))].sort((a, b) => a - b);
   const become = nodes.length === 1 ? 'becomes' : 'become';
-  const who = `${listed(nodes.map((node) => nodeName(node, names)))} ${become}`;
+  const prefix = `${listed(nodes.map((node) => nodeName(node, names)))} ${become}`;
   const at = { atUs: first.atUs, kind: 'role' as const, ...(nodes.length === 1 ? { node: first.node } : {}) };
-  if (changes.length === 1) return { ...at, text: `${who} ${roleWords(first)} (${shortened(first.cause, 80)})` };
+  if (changes.length === 1) return { ...at, text: `${prefix} ${roleWords(first)} (${shortened(first.cause, 80)})` };
   const terms = first.term === undefined || first.term === last.term ? '' : `, terms ${first.term} to ${last.term}`;
   const times = counted(changes.length, 'time');
   return {
     ...at,
     untilUs: last.atUs,
-    text: `${who} ${shortened(first.role)} ${times}${terms}, until ${timeText(last.atUs)}`,
+    text: `${prefix} ${shortened(first.role)} ${times}${terms}, until ${timeText(last.atUs)}`,
   };
 }

@@ -1,11 +1,13 @@
 /**
- * What happened in one run, in order: the material of timelines, diagrams and explanations. Only runs that somebody
- * wants to see are recorded; the same seed records the same trace.
+ * The ordered events of one run, from which timelines, diagrams and explanations are built. Only displayed runs are
+ * recorded, and the same seed gives the same trace.
  */
 import type { NodeIndex } from '../../kernel/units.ts';
 import type { Request, Response } from '../protocols/protocol.ts';
 
-/** Times are whole microseconds of virtual time. Roles, terms and texts come from the protocol's descriptions. */
+/**
+ * Times are integer microseconds of virtual time. Roles, terms and descriptions come from the protocol's `describe`.
+ */
 export type TraceEvent =
   | {
       readonly kind: 'state';
@@ -14,15 +16,15 @@ export type TraceEvent =
       readonly role: string;
       readonly term?: number;
       readonly leads: boolean;
-      /** One line about the whole state, and about the state before; absent before the first start. */
+      /** One-line descriptions of the new and the previous state. `before` is absent on a start or restart. */
       readonly state: string;
       readonly before?: string;
-      /** What caused it: `receives RequestVote term 2 from n1`, `election timer`. */
+      /** The triggering input: `receives RequestVote term 2 from n1`, `election timer`. */
       readonly cause: string;
     }
   /**
-   * A message, told when it left. `deliveredUs` is absent when it was lost; a duplicate is told twice with the same
-   * `id`.
+   * A message, recorded when it is sent. `deliveredUs` is absent if it was lost. A duplicate is a second event with the
+   * same `id`.
    */
   | {
       readonly kind: 'message';
@@ -45,7 +47,7 @@ export type TraceEvent =
       readonly response: Response;
     }
   | { readonly kind: 'up' | 'down'; readonly atUs: number; readonly node: NodeIndex }
-  /** A fault begins; `nodes` are those it met. */
+  /** The start of a fault. `nodes` are the affected nodes. */
   | {
       readonly kind: 'fault';
       readonly atUs: number;
@@ -66,6 +68,6 @@ export interface Trace {
   readonly names: readonly string[];
   readonly events: readonly TraceEvent[];
   readonly endUs: number;
-  /** Events left out because the trace reached its limit. */
+  /** The number of events dropped because the trace reached its limit. */
   readonly omitted: number;
 }

@@ -1,8 +1,8 @@
 /**
- * Messages per committed operation, counted in failure-free runs, against the formulas of the literature and those that
- * the protocols declare. Counted at the margin: what a run with operations sends beyond the same run without any, so
- * that heartbeats and first elections fall out. Nothing waits long enough to be sent again: timers of that kind are
- * longer than the run, for some of them run freely and would meet an operation under way.
+ * Compares the messages per committed operation in failure-free runs with the formulas from the literature and with the
+ * counts that the protocols declare. An idle run is subtracted as a baseline, which removes heartbeats and the initial
+ * election. Retransmission timers are set longer than the run, because some are free-running and would fire during an
+ * operation.
  */
 
 import { expect, test } from 'vitest';
@@ -20,7 +20,7 @@ import { run } from '../run/run.ts';
 const DEFINITIONS: readonly AnyDefinition[] = [...new Set([...PROTOCOLS, isrLogDefinition])];
 
 const OPERATIONS = 20;
-/** One at a time: 20 operations with 50 to 150 ms in between are over after 5 s. */
+/** Sequential operations: 20 operations with 50 to 150 ms of think time finish within 5 s. */
 const ONE_CLIENT: WorkloadRequest = { ...STANDARD_WORKLOAD, clients: 1, thinkMs: 100, keys: 1, readFraction: 0 };
 
 interface Case {
@@ -49,7 +49,7 @@ function optionsOf({ protocol, nodes, settings = {} }: Case, workload: WorkloadR
   };
 }
 
-/** Messages beyond those of an idle run; every operation must have succeeded. */
+/** The messages sent in addition to those of an idle run. Asserts that every operation succeeded. */
 function messagesAdded(each: Case, workload: WorkloadRequest): number {
   const sent = (load: WorkloadRequest, operations: number): number => {
     const result = run(optionsOf(each, load));
@@ -70,43 +70,45 @@ const declared = (each: Case): number | undefined => {
 const NEVER = '60000';
 
 test.each<[protocol: string, settings: Record<string, string>, sizes: number[], formula: (n: number) => number]>([
-  // Ongaro, Ousterhout 2014, section 5.3: AppendEntries to each follower and its reply; the commit index goes with the
-  // next.
+  // Ongaro, Ousterhout 2014, section 5.3: AppendEntries to each follower and its reply; the commit index is piggybacked
+  // on the next one.
   ['raft', {}, [3, 5, 7], (n) => 2 * (n - 1)],
   // Lamport, Paxos Made Simple 2001, section 3: phase 2 alone under a stable leader.
   ['multi-paxos', {}, [3, 5, 7], (n) => 2 * (n - 1)],
-  // Liskov, Cowling 2012, section 4.1: Prepare to each backup and its PrepareOk; the commit-number goes with the next.
+  // Liskov, Cowling 2012, section 4.1: Prepare to each backup and its PrepareOk; the commit-number is piggybacked on
+  // the next one.
   ['viewstamped-replication', {}, [3, 5, 7], (n) => 2 * (n - 1)],
-  // Junqueira, Reed, Serafini 2011, section IV: proposal, acknowledgement and commit for each follower.
+  // Junqueira, Reed, Serafini 2011, section IV: proposal, acknowledgment and commit for each follower.
   ['zab', {}, [3, 5, 7], (n) => 3 * (n - 1)],
   // Castro, Liskov 1999, section 4.2: n - 1 pre-prepares, (n - 1)² prepares, n (n - 1) commits. Replies to clients are
   // not counted.
   ['pbft', { checkpoint_interval: '0' }, [4, 7, 10], (n) => 2 * n * (n - 1)],
-  // Alsberg, Day 1976: the update to each backup, and its acknowledgement; how many are waited for does not matter.
+  // Alsberg, Day 1976: the update to each backup and its acknowledgment, regardless of how many acknowledgments are
+  // required.
   ['primary-backup', { mode: 'synchronous', retry_ms: NEVER }, [2, 3, 5], (n) => 2 * (n - 1)],
   ['primary-backup', { mode: 'semi_synchronous', retry_ms: NEVER }, [2, 3, 5], (n) => 2 * (n - 1)],
-  // Van Renesse, Schneider 2004, section 3: down the chain, and acknowledgements up.
+  // Van Renesse, Schneider 2004, section 3: updates go down the chain, and acknowledgments come back up.
   ['chain-replication', { retry_ms: NEVER }, [2, 3, 5], (n) => 2 * (n - 1)],
-  // Kafka: the answer to a fetch that waits, and the next fetch, which acknowledges; nobody stops waiting within the
-  // run.
+  // Kafka: the response to a long-polling fetch, and the next fetch, which acts as the acknowledgment. No fetch times
+  // out during the run.
   ['isr-log', { retry_ms: NEVER, lag_ms: '120000' }, [2, 3, 5], (n) => 2 * (n - 1)],
-  // Attiya, Bar-Noy, Dolev 1995; with many writers, Lynch, Shvartsman 1997: two phases, each a question to all and an
-  // answer.
+  // Attiya, Bar-Noy, Dolev 1995; multi-writer version by Lynch, Shvartsman 1997: two phases, each with a request to
+  // every replica and a reply.
   ['abd-register', { retry_ms: NEVER }, [3, 5], (n) => 4 * n],
-  // Gray 1978: prepare, vote, decision, acknowledgement.
+  // Gray 1978: prepare, vote, decision, acknowledgment.
   ['two-phase-commit', { retry_ms: NEVER }, [2, 3, 5], (n) => 4 * n],
   ['two-phase-commit', { retry_ms: NEVER, acks: 'false' }, [2, 3, 5], (n) => 3 * n],
-  // Skeen 1981: one more round, pre-commit and its acknowledgement.
+  // Skeen 1981: one extra round for pre-commit and its acknowledgment.
   ['two-phase-commit', { retry_ms: NEVER, protocol: 'three_phase' }, [2, 3, 5], (n) => 6 * n],
-  // Babaoglu, Toueg 1993: each participant passes the decision on to the others before it delivers it.
+  // Babaoglu, Toueg 1993: each participant forwards the decision to the others before delivering it.
   ['two-phase-commit', { retry_ms: NEVER, protocol: 'non_blocking' }, [2, 3, 5], (n) => 4 * n + n * (n - 1)],
-  // Garcia-Molina, Salem 1987: a command to each service, and its answer. Semantic locks (Richardson, Microservices
-  // Patterns, section 4.3) are released by as many again.
+  // Garcia-Molina, Salem 1987: a command to each service and its reply. Releasing semantic locks (Richardson,
+  // Microservices Patterns, section 4.3) doubles the count.
   ['saga', { retry_ms: NEVER }, [2, 3, 5], (n) => 2 * n],
   ['saga', { retry_ms: NEVER, isolation: 'semantic_lock' }, [2, 3, 5], (n) => 4 * n],
-  // Pardon, Pautasso 2014: try and confirm, each with its answer.
+  // Pardon, Pautasso 2014: try and confirm, each with a reply.
   ['try-confirm-cancel', { retry_ms: NEVER }, [2, 3, 5], (n) => 4 * n],
-])('%s %j sends as many messages for a write as the formula says', (protocol, settings, sizes, formula) => {
+])('%s %j matches the formula for messages per write', (protocol, settings, sizes, formula) => {
   for (const nodes of sizes) {
     const each = { protocol, nodes, settings };
     expect([perOperation(each), declared(each)], `${nodes} nodes`).toEqual([formula(nodes), formula(nodes)]);
@@ -114,7 +116,7 @@ test.each<[protocol: string, settings: Record<string, string>, sizes: number[], 
 });
 
 test.each<[protocol: string, nodes: number, expected: number]>([
-  // Through the log, as writes.
+  // Reads go through the log, like writes.
   ['raft', 5, 8],
   ['multi-paxos', 5, 8],
   ['viewstamped-replication', 5, 8],
@@ -122,7 +124,7 @@ test.each<[protocol: string, nodes: number, expected: number]>([
   ['pbft', 4, 24],
   // The second phase of ABD writes back what was read.
   ['abd-register', 5, 20],
-  // The primary under its lease, the tail and the leader of a partition answer alone.
+  // Local reads: by the primary under its lease, the chain's tail, and the partition leader.
   ['primary-backup', 3, 0],
   ['chain-replication', 3, 0],
   ['isr-log', 3, 0],
@@ -131,22 +133,22 @@ test.each<[protocol: string, nodes: number, expected: number]>([
   expect(perOperation({ protocol, nodes, settings }, 1)).toBe(expected);
 });
 
-test('asynchronous primary-backup ships many writes at once: less than an append and an ack for each', () => {
+test('asynchronous primary-backup batches writes, so it needs less than one append and ack per write', () => {
   const each = { protocol: 'primary-backup', nodes: 3, settings: { mode: 'asynchronous', ship_interval_ms: '1000' } };
   const added = messagesAdded(each, { ...ONE_CLIENT, operationsMax: OPERATIONS });
-  // Twenty writes within three seconds leave in at most four shipments, of four messages each.
+  // Twenty writes within three seconds need at most four batches of four messages.
   expect(added).toBeGreaterThan(0);
   expect(added).toBeLessThanOrEqual(4 * 4);
 });
 
 /**
- * DeCandia et al. 2007, section 4.5; the coordinator's own replica costs nothing. Repair and anti-entropy would come on
- * top.
+ * DeCandia et al. 2007, section 4.5; the coordinator's own replica needs no messages. Read repair and anti-entropy are
+ * disabled.
  */
-test('Dynamo sends 2N messages from a coordinator without the key, 2(N - 1) from one with it', () => {
+test('Dynamo sends 2N messages if the coordinator is not a replica of the key, and 2(N - 1) if it is', () => {
   const settings = { n_replicas: '3', read_repair: 'none', anti_entropy_interval_ms: '0', retry_ms: NEVER };
   const each = { protocol: 'dynamo', nodes: 5, settings };
-  const askedOf = (contacts: readonly number[]): number =>
+  const messagesVia = (contacts: readonly number[]): number =>
     messagesAdded(each, {
       ...ONE_CLIENT,
       script: contacts.map((contact, index) => ({
@@ -156,13 +158,13 @@ test('Dynamo sends 2N messages from a coordinator without the key, 2(N - 1) from
         command: { kind: 'write', key: 0, value: index + 1 },
       })),
     });
-  const counts = [0, 1, 2, 3, 4].map((contact) => askedOf([contact]));
+  const counts = [0, 1, 2, 3, 4].map((contact) => messagesVia([contact]));
   expect(counts.toSorted((a, b) => a - b)).toEqual([4, 4, 4, 6, 6]);
-  // Every node is asked once: the mean over coordinators, which is what the definition declares.
-  expect(askedOf([0, 1, 2, 3, 4]) / 5).toBeCloseTo(declared(each) ?? Number.NaN, 12);
+  // One write per coordinator gives the mean over coordinators, which the definition declares.
+  expect(messagesVia([0, 1, 2, 3, 4]) / 5).toBeCloseTo(declared(each) ?? Number.NaN, 12);
 });
 
-/** Measured above, some with settings of their own. */
+/** The protocols covered above, some with custom settings. */
 const MEASURED = new Set([
   'abd-register',
   'chain-replication',
@@ -180,7 +182,7 @@ const MEASURED = new Set([
 ]);
 
 test.each(DEFINITIONS.filter((each) => each.messagesPerOperation !== undefined && !MEASURED.has(each.name)))(
-  '$name sends as many messages for a write as it declares',
+  '$name sends the declared number of messages per write',
   ({ name }) => {
     for (const nodes of [3, 5, 7]) {
       const each = { protocol: name, nodes };

@@ -1,11 +1,11 @@
 /**
- * The simulated Raft against the elections that its authors measured: D. Ongaro, J. Ousterhout, USENIX ATC 2014, Figure
- * 16, digitised from the figures of Ongaro's dissertation. Five servers, logs of different lengths so that two of the
- * four that are left cannot win, heartbeats of half the least timeout; the leader crashes at a random moment after a
- * heartbeat that all received.
+ * Compares the simulated Raft with the election times measured in D. Ongaro, J. Ousterhout, USENIX ATC 2014, Figure 16
+ * (digitized from Ongaro's dissertation). Five servers have logs of different lengths, so that two of the four
+ * survivors cannot win. The heartbeat interval is half the minimum election timeout, and the leader crashes at a random
+ * time after a heartbeat.
  *
- * What the paper does not say was chosen to fit a broadcast time of about 15 ms: one way 1 to 3 ms, and 4 to 12 ms
- * until a vote is on a voter's disk. The end is the first heartbeat of the new leader that anybody receives.
+ * Parameters that the paper omits are fitted to a broadcast time of about 15 ms: 1 to 3 ms one way, and 4 to 12 ms to
+ * persist a vote. An election ends when any node receives the new leader's first heartbeat.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -14,14 +14,14 @@ import { constantDelay, uniformDelay } from '../latency/delay-model.ts';
 import { streamOf } from '../run/streams.ts';
 import { configOf, electionMs } from './testdata/raft-elections.ts';
 
-interface Digitised {
+interface Digitized {
   readonly median: number;
   readonly mean: number;
 }
 
 const FIGURE_16 = JSON.parse(
   readFileSync(new URL('testdata/raft-fig16-digitised.json', import.meta.url), 'utf8'),
-) as Readonly<Record<string, Digitised>>;
+) as Readonly<Record<string, Digitized>>;
 
 const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;
 const median = (values: readonly number[]): number =>
@@ -38,7 +38,7 @@ describe('Figure 16', () => {
     ['benchmarks-scale:25-50', 25, 50],
     ['benchmarks-scale:50-100', 50, 100],
     ['benchmarks-scale:100-200', 100, 200],
-  ])('%s: median and mean within a tenth', (name, minMs, maxMs) => {
+  ])('%s: median and mean are within 10 percent', (name, minMs, maxMs) => {
     const config = configOf(minMs, maxMs);
     const times = Array.from({ length: 1000 }, (_, seed) => electionMs({ ...LAN, config, limitMs: 10_000 }, seed));
     const measured = FIGURE_16[name];
@@ -46,7 +46,7 @@ describe('Figure 16', () => {
     expect(Math.abs(mean(times) / (measured?.mean ?? 0) - 1)).toBeLessThan(0.1);
   });
 
-  test('150-155: a few milliseconds of randomness are not enough, though elections end', () => {
+  test('150-155: elections are slow with only 5 ms of randomness, but they finish', () => {
     const times = Array.from({ length: 400 }, (_, seed) =>
       electionMs({ ...LAN, config: configOf(150, 155), limitMs: 60_000 }, seed),
     );
@@ -63,9 +63,8 @@ describe('Figure 16', () => {
 });
 
 /**
- * The rate of split votes against the closed form of Ongaro's dissertation (leader election, equation for the split
- * rate): timeouts uniform in [base, 2 base], l the one-way latency in units of the base, s servers that live and may
- * all win, of n.
+ * The split-vote rate from Ongaro's dissertation (leader election chapter). Timeouts are uniform in [base, 2 base], l
+ * is the one-way latency as a fraction of the base, and s of the n servers are alive and electable.
  */
 function splitRate(n: number, s: number, l: number): number {
   const c = s - Math.floor(n / 2) + 1;
@@ -78,11 +77,11 @@ function binomial(n: number, k: number): number {
   return Array.from({ length: k }, (_, index) => (n - index) / (index + 1)).reduce((a, b) => a * b, 1);
 }
 
-test('the closed form gives the figures of the dissertation', () => {
+test('the closed form reproduces the values in the dissertation', () => {
   expect([0.01, 0.1, 0.2].map((l) => Number(splitRate(5, 4, l).toFixed(4)))).toEqual([0.0006, 0.0523, 0.1808]);
 });
 
-test.each([0.1, 0.2])('votes split as often as the closed form says, latency %s of the timeout', (l) => {
+test.each([0.1, 0.2])('the split-vote rate matches the closed form at a latency of %s times the timeout', (l) => {
   const trials = 3000;
   const config = configOf(100, 200);
   const election = {
@@ -94,8 +93,8 @@ test.each([0.1, 0.2])('votes split as often as the closed form says, latency %s 
   };
   let split = 0;
   for (let seed = 0; seed < trials; seed++) {
-    // The first timeout is at most 200 ms, and its winner is known two messages later: whoever leads later than that
-    // split before.
+    // Without a split vote, the first candidate wins two message delays after its timeout. A later win implies a split
+    // vote.
     const sinceHeartbeatMs = streamOf(seed, 'faults').nextFloat() * config.heartbeatMs;
     const tookMs = electionMs(election, seed) + sinceHeartbeatMs;
     if (isSplit(config, seed, tookMs, 100 * l)) split += 1;
@@ -105,8 +104,8 @@ test.each([0.1, 0.2])('votes split as often as the closed form says, latency %s 
 });
 
 /**
- * The first timers of the four are the first draws of their nodes' streams: the winner's heartbeat comes three messages
- * after the least.
+ * Each survivor's first timeout is the first sample from its random stream. Without a split vote, the winner's
+ * heartbeat arrives three message delays after the earliest timeout.
  */
 function isSplit(config: RaftConfig, seed: number, tookMs: number, oneWayMs: number): boolean {
   const { electionTimeoutMinMs: min, electionTimeoutMaxMs: max } = config;

@@ -1,8 +1,7 @@
 /**
- * Latencies of writes across regions, in whole runs, against published figures: Raft by the leader's region and
- * fantoch's tests on the round-trip times that fantoch published, and BFT-SMaRt as it was measured on AWS. Computing
- * takes no time here and nothing else is under way, so a latency is a sum of delays; what an analysis by hand leaves
- * out would show.
+ * Compares simulated cross-region write latencies with published values: Raft by leader region and fantoch's tests,
+ * both on fantoch's round-trip times, and BFT-SMaRt as measured on AWS. Computation takes no time and operations do not
+ * overlap, so each latency is a sum of network delays, and any step missing from a manual analysis would show up.
  */
 
 import { describe, expect, test } from 'vitest';
@@ -30,11 +29,11 @@ interface Case {
   readonly dataset: RttDataset;
   readonly regions: readonly string[];
   readonly client: string;
-  /** Index of the node that the client asks. */
+  /** Index of the node that the client contacts. */
   readonly contact: number;
 }
 
-/** One client, three writes, five seconds apart: each alone. A client is no way from a node of its own region. */
+/** One client performs three writes, five seconds apart. It has zero delay to nodes in its own region. */
 function requestOf({ protocol, settings, dataset, regions, client, contact }: Case): SimulationRequest {
   const script = [1, 2, 3].map((value) => ({
     atMs: 5000 * value,
@@ -55,7 +54,7 @@ function requestOf({ protocol, settings, dataset, regions, client, contact }: Ca
   };
 }
 
-/** All three take the same time: anything else would be a retransmission. */
+/** The write latency. All three writes must take the same time; a difference would indicate a retransmission. */
 function writeMs(options: RunOptions): number {
   const { operations } = run(options);
   const tookMs = operations.map(({ invokedUs, completedUs }) => ((completedUs ?? Number.NaN) - invokedUs) / 1000);
@@ -65,7 +64,7 @@ function writeMs(options: RunOptions): number {
 
 const optionsOf = (each: Case): RunOptions => prepare(requestOf(each)).optionsOf(1, stepBudget(1e7));
 
-/** Raft that begins with a leader, at that node. */
+/** Raft that starts with the contact node as leader. */
 function raftOptions(each: Omit<Case, 'protocol' | 'settings'>): RunOptions {
   const settings = { heartbeat_ms: '1000', election_timeout_min_ms: '3000', election_timeout_max_ms: '6000' };
   const request = requestOf({ ...each, protocol: 'raft', settings });
@@ -78,11 +77,11 @@ function raftOptions(each: Omit<Case, 'protocol' | 'settings'>): RunOptions {
 
 const errorOf = (simulated: number, expected: number): number => Math.abs(simulated / expected - 1);
 
-/** Leases and retries that round trips around the world do not run into. */
-const PATIENT = { lease_ms: '10000', heartbeat_ms: '1000', retry_ms: '60000' };
+/** Lease and retry timeouts that exceed any intercontinental round trip. */
+const LONG_TIMEOUTS = { lease_ms: '10000', heartbeat_ms: '1000', retry_ms: '60000' };
 
 describe('a leader waits for its quorum: round trips in AWS, June 2020', () => {
-  test.each(LEADER_WAITS_MS)('%j led from %s', (regions, leader, majority, threeQuarters, all) => {
+  test.each(LEADER_WAITS_MS)('%j with the leader in %s', (regions, leader, majority, threeQuarters, all) => {
     const raft = raftOptions({ dataset: 'aws-2020', regions, client: leader, contact: regions.indexOf(leader) });
     expect(errorOf(writeMs(raft), majority)).toBeLessThan(0.01);
 
@@ -90,19 +89,19 @@ describe('a leader waits for its quorum: round trips in AWS, June 2020', () => {
     const primaryFirst = [leader, ...regions.filter((each) => each !== leader)];
     const primary = { protocol: 'primary-backup', dataset: 'aws-2020', regions: primaryFirst, client: leader } as const;
     const acks = String(Math.ceil((3 * regions.length) / 4) - 1);
-    const semi = optionsOf({ ...primary, contact: 0, settings: { ...PATIENT, mode: 'semi_synchronous', acks } });
+    const semi = optionsOf({ ...primary, contact: 0, settings: { ...LONG_TIMEOUTS, mode: 'semi_synchronous', acks } });
     expect(errorOf(writeMs(semi), threeQuarters)).toBeLessThan(0.01);
-    const synchronous = optionsOf({ ...primary, contact: 0, settings: { ...PATIENT, mode: 'synchronous' } });
+    const synchronous = optionsOf({ ...primary, contact: 0, settings: { ...LONG_TIMEOUTS, mode: 'synchronous' } });
     expect(errorOf(writeMs(synchronous), all)).toBeLessThan(0.01);
   });
 });
 
-describe('fantoch: the values that its tests demand, on its table of GCP in 2020', () => {
+describe("fantoch's test expectations, on its GCP 2020 dataset", () => {
   /**
-   * Dynamo without its extras is fantoch's Basic: any node coordinates a write and waits for that many, itself among
-   * them.
+   * Dynamo without its optional features is fantoch's Basic protocol: any node coordinates a write and waits for
+   * `quorum` replicas, including itself.
    */
-  function stored(regions: readonly string[], client: string, contact: string, quorum: number): Case {
+  function basicCase(regions: readonly string[], client: string, contact: string, quorum: number): Case {
     const settings = {
       n_replicas: String(regions.length),
       write_quorum: String(quorum),
@@ -115,7 +114,7 @@ describe('fantoch: the values that its tests demand, on its table of GCP in 2020
     return { protocol: 'dynamo', settings, dataset: 'gcp-2020', regions, client, contact: regions.indexOf(contact) };
   }
 
-  /** Replaces the delays: fantoch counts whole milliseconds, and none within a region. */
+  /** Overrides the delays, because fantoch uses integer milliseconds and zero delay within a region. */
   function withDelays(options: RunOptions, { regions, client }: Case, oneWayMs: (rttMs: number) => number): RunOptions {
     const between = (from: string, to: string): number =>
       from === to ? 0 : oneWayMs(Math.floor(regionRttMs('gcp-2020', from, to)));
@@ -130,19 +129,19 @@ describe('fantoch: the values that its tests demand, on its table of GCP in 2020
   const floored = (rttMs: number): number => Math.floor(rttMs / 2);
   test.each(FANTOCH_CLIENTS_MS)('a client in %s: %s ms without failures, %s ms with one', (client, ...expected) => {
     const waits = [0, 1].map((failures) => {
-      const each = stored(FANTOCH_NODES, client, 'us-west1', failures + 1);
+      const each = basicCase(FANTOCH_NODES, client, 'us-west1', failures + 1);
       return writeMs(withDelays(optionsOf(each), each, floored));
     });
     expect(waits).toEqual(expected);
-    // A majority of three, led from us-west1, is the same quorum.
-    const led = stored(FANTOCH_NODES, client, 'us-west1', 2);
-    expect(writeMs(withDelays(raftOptions(led), led, floored))).toBe(expected[1]);
+    // Raft with three nodes and its leader in us-west1 uses the same quorum.
+    const raftCase = basicCase(FANTOCH_NODES, client, 'us-west1', 2);
+    expect(writeMs(withDelays(raftOptions(raftCase), raftCase, floored))).toBe(expected[1]);
   });
 
   // Floored round trips, not halved.
   test.each(FANTOCH_QUORUMS_MS)('quorums of two and three around %s: %s and %s ms', (region, two, three) => {
     const waits = [2, 3].map((quorum) => {
-      const each = stored(FANTOCH_EUROPE, region, region, quorum);
+      const each = basicCase(FANTOCH_EUROPE, region, region, quorum);
       return writeMs(withDelays(optionsOf(each), each, (rttMs) => rttMs / 2));
     });
     expect(waits).toEqual([two, three]);
@@ -150,10 +149,10 @@ describe('fantoch: the values that its tests demand, on its table of GCP in 2020
 });
 
 /**
- * BFT-SMaRt with four replicas on AWS, clients beside them that wait for 2f + 1 replies: measured values from
- * Delphi-BFT, github.com/Delphi-BFT/tool, datasets/data. They were measured, and its authors simulated them, on delays
- * of 2021 from cloudping.co; here the delays are those of June 2020. The figures name the leader's region Oregon
- * (us-west-2), the experiment's file names us-west-1, N. California.
+ * BFT-SMaRt with four replicas on AWS and co-located clients that wait for 2f + 1 replies. The measurements come from
+ * Delphi-BFT (github.com/Delphi-BFT/tool, datasets/data), whose authors simulated them with 2021 delays from
+ * cloudping.co; this test uses delays from June 2020. Their figures place the leader in Oregon (us-west-2), but their
+ * experiment file says us-west-1 (N. California).
  */
 describe('PBFT against BFT-SMaRt as measured on AWS', () => {
   const MEASURED_MS = [353.938, 415.892, 414.534, 437.612];
@@ -168,7 +167,7 @@ describe('PBFT against BFT-SMaRt as measured on AWS', () => {
   const simulatedMs = (regions: readonly string[]): number[] =>
     regions.map((client) => writeMs(pbftOptions(regions, client)));
 
-  test('with the leader in Oregon, every region is within 4 % of what was measured', () => {
+  test('with the leader in Oregon, every region is within 4% of the measurement', () => {
     const errors = simulatedMs(OREGON).map((ms, index) => ms / (MEASURED_MS[index] ?? Number.NaN) - 1);
     expect(errors.map((error) => Number((100 * error).toFixed(1)))).toEqual([2.8, 3.2, 3.5, 1.3]);
   });
@@ -194,33 +193,37 @@ describe('PBFT against BFT-SMaRt as measured on AWS', () => {
     expect(errorOf(tookMs[0] ?? Number.NaN, MEASURED_CONSENSUS_MS)).toBeLessThan(0.04);
   });
 
-  test('with the leader in N. California, whose ways are longer in the table, the distances are 3 to 8 %', () => {
+  test('with the leader in N. California, which has longer delays in the dataset, the errors are 3 to 8%', () => {
     const errors = simulatedMs(CALIFORNIA).map((ms, index) => ms / (MEASURED_MS[index] ?? Number.NaN) - 1);
     expect(errors.map((error) => Number((100 * error).toFixed(1)))).toEqual([5.6, 6.1, 8, 2.7]);
   });
 
-  test.each([[OREGON], [CALIFORNIA]])('%j: the run takes as long as the three phases by hand', (regions) => {
-    for (const [index, ms] of simulatedMs(regions).entries())
-      expect(errorOf(ms, byHandMs(regions, regions[index] ?? ''))).toBeLessThan(0.001);
-  });
+  test.each([[OREGON], [CALIFORNIA]])(
+    '%j: the simulated latency matches the analytical three-phase latency',
+    (regions) => {
+      for (const [index, ms] of simulatedMs(regions).entries())
+        expect(errorOf(ms, analyticalMs(regions, regions[index] ?? ''))).toBeLessThan(0.001);
+    },
+  );
 });
 
 /**
- * Request to the leader, the first; pre-prepare; 2f = 2 prepares of backups; 2f + 1 = 3 commits; 2f + 1 = 3 replies.
+ * The analytical latency: request to the leader (the first region), pre-prepare, 2f = 2 prepares from backups, 2f + 1 =
+ * 3 commits, 2f + 1 = 3 replies.
  */
-function byHandMs(regions: readonly string[], client: string): number {
-  const way = (from: string, to: string): number => (from === to ? 0 : regionRttMs('aws-2020', from, to) / 2);
+function analyticalMs(regions: readonly string[], client: string): number {
+  const oneWayMs = (from: string, to: string): number => (from === to ? 0 : regionRttMs('aws-2020', from, to) / 2);
   const kth = (times: readonly number[], k: number): number => times.toSorted((a, b) => a - b)[k - 1] ?? Number.NaN;
   const [leader = '', ...backups] = regions;
-  const prePrepared = (at: string): number => way(client, leader) + way(leader, at);
+  const prePrepared = (at: string): number => oneWayMs(client, leader) + oneWayMs(leader, at);
   const prepared = (at: string): number => {
-    const prepares = backups.map((from) => prePrepared(from) + way(from, at));
+    const prepares = backups.map((from) => prePrepared(from) + oneWayMs(from, at));
     return Math.max(prePrepared(at), kth(prepares, 2));
   };
   const committed = (at: string): number => {
-    const commits = regions.map((from) => prepared(from) + way(from, at));
+    const commits = regions.map((from) => prepared(from) + oneWayMs(from, at));
     return kth(commits, 3);
   };
-  const replies = regions.map((from) => committed(from) + way(from, client));
+  const replies = regions.map((from) => committed(from) + oneWayMs(from, client));
   return kth(replies, 3);
 }

@@ -1,39 +1,37 @@
-/**
- * Faults in words.
- */
+/** Formats faults for users. */
 import type { DescribeFault, Fault, NodeSelector } from '../../protocols/kit/fault.ts';
 
-export const describeFault: DescribeFault = (fault, names) => `${what(fault, names)} ${span(fault)}`;
+export const describeFault: DescribeFault = (fault, names) => `${describeEffect(fault, names)} ${describeSpan(fault)}`;
 
-function what(fault: Fault, names: readonly string[]): string {
+function describeEffect(fault: Fault, names: readonly string[]): string {
   switch (fault.kind) {
     case 'partition':
-      return `${who(fault.nodes, names)} cut off${towards(fault, names)}`;
+      return `${describeNodes(fault.nodes, names)} partitioned${describePartition(fault, names)}`;
     case 'crash': {
-      const disk = fault.losesDisk ? ', its disk lost' : fault.tornWrite ? ', its write torn' : '';
-      return `${who(fault.nodes, names)} down${disk}`;
+      const disk = fault.losesDisk ? ' with disk loss' : fault.tornWrite ? ' with a torn write' : '';
+      return `${describeNodes(fault.nodes, names)} down${disk}`;
     }
     case 'pause':
-      return `${who(fault.nodes, names)} paused`;
+      return `${describeNodes(fault.nodes, names)} paused`;
     case 'slow':
-      return `${who(fault.nodes, names)} slower by ${fault.delayMs} ms a message`;
+      return `${describeNodes(fault.nodes, names)} slowed by ${fault.delayMs} ms per message`;
     case 'slow-disk':
-      return `the disk of ${who(fault.nodes, names)} slower by ${fault.delayMs} ms a write`;
+      return `the disk of ${describeNodes(fault.nodes, names)} slowed by ${fault.delayMs} ms per write`;
     case 'clock': {
       const jump = fault.jumpMs === 0 ? '' : `, after a jump of ${fault.jumpMs} ms`;
-      return `the clock of ${who(fault.nodes, names)} at ${Number(fault.rate.toPrecision(4))} times its rate${jump}`;
+      return `the clock of ${describeNodes(fault.nodes, names)} at ${Number(fault.rate.toPrecision(4))} times normal speed${jump}`;
     }
     case 'link':
-      return `links ${linkWords(fault)}`;
+      return `links ${describeLinkFault(fault)}`;
     case 'command': {
       const nodes = fault.command.nodes?.map((node) => names[node] ?? `node ${node}`) ?? [];
-      return `${who(fault.nodes, names)} told to ${[fault.command.kind, ...nodes].join(' ')}`;
+      return `${describeNodes(fault.nodes, names)} given the command ${[fault.command.kind, ...nodes].join(' ')}`;
     }
   }
 }
 
-function linkWords(fault: Fault & { readonly kind: 'link' }): string {
-  const percent = (part: number): string => `${Number((100 * part).toPrecision(3))}%`;
+function describeLinkFault(fault: Fault & { readonly kind: 'link' }): string {
+  const percent = (fraction: number): string => `${Number((100 * fraction).toPrecision(3))}%`;
   const effects = [
     ...(fault.lossProbability > 0 ? [`losing ${percent(fault.lossProbability)}`] : []),
     ...(fault.duplicationProbability > 0 ? [`duplicating ${percent(fault.duplicationProbability)}`] : []),
@@ -41,25 +39,25 @@ function linkWords(fault: Fault & { readonly kind: 'link' }): string {
       ? [`delaying ${percent(fault.reorderingProbability)} by up to ${fault.delayMs} ms`]
       : []),
   ];
-  return effects.length === 0 ? 'as always' : effects.join(', ');
+  return effects.length === 0 ? 'unchanged' : effects.join(', ');
 }
 
-function towards(
+function describePartition(
   { direction, from, flapPeriodMs }: Fault & { readonly kind: 'partition' },
   names: readonly string[],
 ): string {
-  const whom = from === undefined ? '' : ` from ${who(from, names)}`;
-  const way = direction === 'both' ? '' : direction === 'inbound' ? ', hearing nothing' : ', heard by nobody';
-  const flaps = flapPeriodMs === undefined ? '' : `, on and off every ${flapPeriodMs} ms`;
-  return `${whom}${way}${flaps}`;
+  const otherSide = from === undefined ? '' : ` from ${describeNodes(from, names)}`;
+  const blocked = direction === 'both' ? '' : ` (${direction} only)`;
+  const flaps = flapPeriodMs === undefined ? '' : ` (flapping every ${flapPeriodMs} ms)`;
+  return `${otherSide}${blocked}${flaps}`;
 }
 
-function who(nodes: readonly NodeSelector[], names: readonly string[]): string {
-  const words = nodes.map((node) => (typeof node === 'number' ? (names[node] ?? `node ${node}`) : `the ${node}`));
-  return words.join(', ');
+function describeNodes(nodes: readonly NodeSelector[], names: readonly string[]): string {
+  const labels = nodes.map((node) => (typeof node === 'number' ? (names[node] ?? `node ${node}`) : `the ${node}`));
+  return labels.join(', ');
 }
 
-function span({ atMs, untilMs }: Fault): string {
+function describeSpan({ atMs, untilMs }: Fault): string {
   const at = rounded(atMs);
   return untilMs === undefined ? `from ${at} ms on` : `from ${at} to ${rounded(untilMs)} ms`;
 }

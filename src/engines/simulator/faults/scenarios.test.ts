@@ -6,7 +6,8 @@ import { SCENARIOS, type ScenarioSetting, scenarioFaults } from './scenarios.ts'
 
 const setting: ScenarioSetting = { nodeCount: 5, durationMs: 10_000, timeScaleMs: 300 };
 const names = ['n1', 'n2', 'n3', 'n4', 'n5'];
-const told = (name: string): string[] => scenarioFaults(name, setting).map((fault) => describeFault(fault, names));
+const describeScenario = (name: string): string[] =>
+  scenarioFaults(name, setting).map((fault) => describeFault(fault, names));
 
 test('names are unique', () => {
   expect(new Set(SCENARIOS.map(({ name }) => name)).size).toBe(SCENARIOS.length);
@@ -27,13 +28,13 @@ test.each(SCENARIOS.map((each) => [each.name, each] as const))(
   },
 );
 
-test('every scenario that a design is asked about is there', () => {
-  const asked =
+test('includes every scenario that the design checks use', () => {
+  const required =
     'none one-node-down f-nodes-down f-plus-one-nodes-down minority-partition majority-partition asymmetric-partition ' +
     'partial-partition flapping-link split-brain leader-flapping slow-leader disk-stall clock-skew clock-jump pause ' +
     'message-reordering message-duplication message-loss crash-during-recovery amnesia torn-write rolling-restart ' +
     'replication-lag coordinator-crash stale-reads';
-  expect(SCENARIOS.map(({ name }) => name)).toEqual(expect.arrayContaining(asked.split(' ')));
+  expect(SCENARIOS.map(({ name }) => name)).toEqual(expect.arrayContaining(required.split(' ')));
 });
 
 test.each([
@@ -42,27 +43,27 @@ test.each([
   ['leader-lost', ['the leader down from 2000 ms on']],
   ['f-nodes-down', ['the minority down from 2000 to 5000 ms']],
   ['f-plus-one-nodes-down', ['n1, n2, n3 down from 2000 to 5000 ms']],
-  ['minority-partition', ['the other-minority cut off from 2000 to 5000 ms']],
-  ['majority-partition', ['the minority cut off from 2000 to 5000 ms']],
-  ['asymmetric-partition', ['the leader cut off, heard by nobody from 2000 to 5000 ms']],
-  ['partial-partition', ['the leader cut off from the follower from 2000 to 5000 ms']],
-  ['flapping-link', ['the follower cut off, on and off every 450 ms from 2000 to 5000 ms']],
-  ['slow-leader', ['the leader slower by 150 ms a message from 2000 to 5000 ms']],
-  ['disk-stall', ['the disk of the leader slower by 600 ms a write from 2000 to 5000 ms']],
-  ['clock-skew', ['the clock of the leader at 0.5 times its rate from 2000 to 5000 ms']],
-  ['clock-jump', ['the clock of n1 at 1 times its rate, after a jump of 6000 ms from 2000 to 5000 ms']],
+  ['minority-partition', ['the other-minority partitioned from 2000 to 5000 ms']],
+  ['majority-partition', ['the minority partitioned from 2000 to 5000 ms']],
+  ['asymmetric-partition', ['the leader partitioned (outbound only) from 2000 to 5000 ms']],
+  ['partial-partition', ['the leader partitioned from the follower from 2000 to 5000 ms']],
+  ['flapping-link', ['the follower partitioned (flapping every 450 ms) from 2000 to 5000 ms']],
+  ['slow-leader', ['the leader slowed by 150 ms per message from 2000 to 5000 ms']],
+  ['disk-stall', ['the disk of the leader slowed by 600 ms per write from 2000 to 5000 ms']],
+  ['clock-skew', ['the clock of the leader at 0.5 times normal speed from 2000 to 5000 ms']],
+  ['clock-jump', ['the clock of n1 at 1 times normal speed, after a jump of 6000 ms from 2000 to 5000 ms']],
   ['pause', ['the leader paused from 2000 to 5000 ms']],
   ['message-loss', ['links losing 20% from 2000 to 5000 ms']],
   ['message-duplication', ['links duplicating 33% from 2000 to 5000 ms']],
   ['message-reordering', ['links delaying 50% by up to 300 ms from 2000 to 5000 ms']],
-  ['amnesia', ['the follower down, its disk lost from 2000 to 5000 ms']],
-  ['torn-write', ['the leader down, its write torn from 2000 to 5000 ms']],
+  ['amnesia', ['the follower down with disk loss from 2000 to 5000 ms']],
+  ['torn-write', ['the leader down with a torn write from 2000 to 5000 ms']],
   ['crash-during-recovery', ['n1 down from 2000 to 3500 ms', 'n1 down from 3515 to 4115 ms']],
-] as const)('%s, in words', (name, words) => {
-  expect(told(name)).toEqual(words);
+] as const)('describes the faults of %s', (name, expected) => {
+  expect(describeScenario(name)).toEqual(expected);
 });
 
-test('a rolling restart meets every node once, and one at a time', () => {
+test('a rolling restart restarts every node once, one at a time', () => {
   const faults = scenarioFaults('rolling-restart', setting);
   expect(faults.map((fault) => ('nodes' in fault ? fault.nodes : []))).toEqual([[0], [1], [2], [3], [4]]);
   for (const [index, { atMs }] of faults.entries()) {
@@ -70,15 +71,18 @@ test('a rolling restart meets every node once, and one at a time', () => {
   }
 });
 
-test.each(['leader-flapping', 'coordinator-crash'])('%s leaves time for the next before it strikes again', (name) => {
-  const faults = scenarioFaults(name, setting);
-  expect(faults.length).toBe(5);
-  for (const [index, { atMs }] of faults.entries()) {
-    if (index > 0) expect(atMs - (faults[index - 1]?.untilMs ?? 0)).toBeGreaterThan(setting.timeScaleMs);
-  }
-});
+test.each(['%s leaves time for a new leader between faults', 'coordinator-crash'])(
+  '%s leaves time for the next before it strikes again',
+  (name) => {
+    const faults = scenarioFaults(name, setting);
+    expect(faults.length).toBe(5);
+    for (const [index, { atMs }] of faults.entries()) {
+      if (index > 0) expect(atMs - (faults[index - 1]?.untilMs ?? 0)).toBeGreaterThan(setting.timeScaleMs);
+    }
+  },
+);
 
-test('an unknown name is refused with all names', () => {
+test('rejects an unknown name and lists the valid names', () => {
   const result = attempt(() => scenarioFaults('split-brian', setting));
   expect(result).toMatchObject({
     ok: false,

@@ -1,6 +1,6 @@
 /**
- * Faults by name: every failure mode and scenario that a design is asked about, as a list of faults for a cluster of
- * any size. Times are parts of the run; lengths follow from how long the protocol takes to notice a failure.
+ * Named fault scenarios, each of which yields a fault list for a cluster of any size. Start times are fractions of the
+ * run, and durations scale with the protocol's failure detection time.
  */
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import type { Milliseconds } from '../../../kernel/units.ts';
@@ -20,146 +20,156 @@ export interface Scenario {
 }
 
 export const SCENARIOS: readonly Scenario[] = [
-  { name: 'none', description: 'nothing goes wrong', faults: () => [] },
+  { name: 'none', description: 'no faults', faults: () => [] },
   {
     name: 'one-node-down',
-    description: 'a node other than the leader crashes and comes back',
-    faults: (at) => [crash(at, ['follower'])],
+    description: 'a follower crashes and restarts',
+    faults: (setting) => [crash(setting, ['follower'])],
   },
-  { name: 'leader-down', description: 'the leader crashes and comes back', faults: (at) => [crash(at, ['leader'])] },
+  {
+    name: 'leader-down',
+    description: 'the leader crashes and restarts',
+    faults: (setting) => [crash(setting, ['leader'])],
+  },
   {
     name: 'leader-lost',
     description: 'the leader crashes permanently',
-    faults: (at) => [crash(at, ['leader'], { forGood: true })],
+    faults: (setting) => [crash(setting, ['leader'], { isPermanent: true })],
   },
   {
     name: 'f-nodes-down',
-    description: 'as many nodes crash as a majority can spare, the leader among them',
-    faults: (at) => [crash(at, ['minority'])],
+    description: 'f nodes, including the leader, crash; a majority survives',
+    faults: (setting) => [crash(setting, ['minority'])],
   },
   {
     name: 'f-plus-one-nodes-down',
-    description: 'one node more than a majority can spare crashes, and all come back',
-    faults: (at) => [crash(at, firstNodes(Math.floor((at.nodeCount - 1) / 2) + 1))],
+    description: 'f + 1 nodes crash, so the quorum is lost, and all restart',
+    faults: (setting) => [crash(setting, firstNodes(Math.floor((setting.nodeCount - 1) / 2) + 1))],
   },
   {
     name: 'minority-partition',
-    description: 'a minority without the leader is cut off',
-    faults: (at) => [cut(at, ['other-minority'])],
+    description: 'a minority without the leader is partitioned from the rest',
+    faults: (setting) => [partition(setting, ['other-minority'])],
   },
   {
     name: 'majority-partition',
-    description: 'the leader is cut off with a minority, so that the majority must elect another',
-    faults: (at) => [cut(at, ['minority'])],
+    description: 'the leader is partitioned with a minority, so the majority must elect a new leader',
+    faults: (setting) => [partition(setting, ['minority'])],
   },
   {
     name: 'split-brain',
-    description: 'the leader alone is cut off from all nodes, while clients still reach it',
-    faults: (at) => [cut(at, ['leader'])],
+    description: 'the leader is isolated from all nodes, but clients can still reach it',
+    faults: (setting) => [partition(setting, ['leader'])],
   },
   {
     name: 'asymmetric-partition',
-    description: 'nobody hears the leader, but it hears all',
-    faults: (at) => [cut(at, ['leader'], { direction: 'outbound' })],
+    description: 'the leader can receive messages but cannot send them',
+    faults: (setting) => [partition(setting, ['leader'], { direction: 'outbound' })],
   },
   {
     name: 'deaf-leader',
-    description: 'the leader hears nobody but is heard by all',
-    faults: (at) => [cut(at, ['leader'], { direction: 'inbound' })],
+    description: 'the leader can send messages but cannot receive them',
+    faults: (setting) => [partition(setting, ['leader'], { direction: 'inbound' })],
   },
   {
     name: 'partial-partition',
     description: 'the leader and one follower cannot reach each other, while all others reach both',
-    faults: (at) => [cut(at, ['leader'], { from: ['follower'] })],
+    faults: (setting) => [partition(setting, ['leader'], { from: ['follower'] })],
   },
   {
     name: 'flapping-link',
-    description: 'a node comes and goes',
-    faults: (at) => [cut(at, ['follower'], { flapPeriodMs: Math.max(1, at.timeScaleMs * 1.5) })],
+    description: "a follower's connectivity flaps",
+    faults: (setting) => [partition(setting, ['follower'], { flapPeriodMs: Math.max(1, setting.timeScaleMs * 1.5) })],
   },
-  { name: 'leader-flapping', description: 'every new leader is cut off soon after', faults: leaderFlapping },
+  {
+    name: 'leader-flapping',
+    description: 'each new leader is isolated soon after its election',
+    faults: leaderFlapping,
+  },
   {
     name: 'slow-leader',
     description: 'everything the leader sends is delayed',
-    faults: (at) => [{ kind: 'slow', ...middle(at), nodes: ['leader'], delayMs: at.timeScaleMs / 2 }],
+    faults: (setting) => [{ kind: 'slow', ...middle(setting), nodes: ['leader'], delayMs: setting.timeScaleMs / 2 }],
   },
   {
     name: 'slow-follower',
     description: 'everything one follower sends is delayed',
-    faults: (at) => [{ kind: 'slow', ...middle(at), nodes: ['follower'], delayMs: at.timeScaleMs / 2 }],
+    faults: (setting) => [{ kind: 'slow', ...middle(setting), nodes: ['follower'], delayMs: setting.timeScaleMs / 2 }],
   },
   {
     name: 'disk-stall',
     description: 'the disk of the leader stalls',
-    faults: (at) => [{ kind: 'slow-disk', ...middle(at), nodes: ['leader'], delayMs: at.timeScaleMs * 2 }],
+    faults: (setting) => [
+      { kind: 'slow-disk', ...middle(setting), nodes: ['leader'], delayMs: setting.timeScaleMs * 2 },
+    ],
   },
   {
     name: 'clock-skew',
-    description: 'the clock of the leader runs at half its rate',
-    faults: (at) => [{ kind: 'clock', ...middle(at), nodes: ['leader'], rate: 0.5, jumpMs: 0 }],
+    description: "the leader's clock runs at half speed",
+    faults: (setting) => [{ kind: 'clock', ...middle(setting), nodes: ['leader'], rate: 0.5, jumpMs: 0 }],
   },
   {
     name: 'clock-jump',
     description: 'the clock of one node jumps ahead',
-    faults: (at) => [{ kind: 'clock', ...middle(at), nodes: [0], rate: 1, jumpMs: at.timeScaleMs * 20 }],
+    faults: (setting) => [{ kind: 'clock', ...middle(setting), nodes: [0], rate: 1, jumpMs: setting.timeScaleMs * 20 }],
   },
   {
     name: 'pause',
-    description: 'the leader pauses, as in a long garbage collection, and continues as if nothing had happened',
-    faults: (at) => [{ kind: 'pause', ...middle(at), nodes: ['leader'] }],
+    description: 'the leader pauses, as in a long garbage collection, and then resumes',
+    faults: (setting) => [{ kind: 'pause', ...middle(setting), nodes: ['leader'] }],
   },
   {
     name: 'message-loss',
-    description: 'a fifth of all messages is lost',
-    faults: (at) => [link(at, { lossProbability: 0.2 })],
+    description: '20% of messages are lost',
+    faults: (setting) => [link(setting, { lossProbability: 0.2 })],
   },
   {
     name: 'message-duplication',
-    description: 'every third message arrives twice',
-    faults: (at) => [link(at, { duplicationProbability: 0.33, delayMs: at.timeScaleMs })],
+    description: '33% of messages are duplicated',
+    faults: (setting) => [link(setting, { duplicationProbability: 0.33, delayMs: setting.timeScaleMs })],
   },
   {
     name: 'message-reordering',
-    description: 'every second message is overtaken',
-    faults: (at) => [link(at, { reorderingProbability: 0.5, delayMs: at.timeScaleMs })],
+    description: '50% of messages are delayed and reordered',
+    faults: (setting) => [link(setting, { reorderingProbability: 0.5, delayMs: setting.timeScaleMs })],
   },
   {
     name: 'replication-lag',
     description: 'one follower falls behind and catches up',
-    faults: (at) => [{ kind: 'slow', ...middle(at), nodes: ['follower'], delayMs: at.timeScaleMs * 5 }],
+    faults: (setting) => [{ kind: 'slow', ...middle(setting), nodes: ['follower'], delayMs: setting.timeScaleMs * 5 }],
   },
   {
     name: 'stale-reads',
-    description: 'the leader pauses for a long time, another is elected, and clients of the old one read',
-    faults: (at) => [
-      { kind: 'pause', ...middle(at), nodes: ['leader'] },
-      { ...cut(at, ['leader']), atMs: at.durationMs * 0.6, untilMs: at.durationMs * 0.85 },
+    description: 'the leader pauses for a long time, a new leader is elected, and clients read from the old leader',
+    faults: (setting) => [
+      { kind: 'pause', ...middle(setting), nodes: ['leader'] },
+      { ...partition(setting, ['leader']), atMs: setting.durationMs * 0.6, untilMs: setting.durationMs * 0.85 },
     ],
   },
   {
     name: 'crash-during-recovery',
-    description: 'a node crashes, and again while it catches up',
+    description: 'a node crashes, and crashes again while it recovers',
     faults: crashDuringRecovery,
   },
   {
     name: 'amnesia',
-    description: 'a follower comes back with an empty disk',
-    faults: (at) => [crash(at, ['follower'], { losesDisk: true })],
+    description: 'a follower restarts with an empty disk',
+    faults: (setting) => [crash(setting, ['follower'], { losesDisk: true })],
   },
   {
     name: 'torn-write',
     description: 'the leader crashes in the middle of a write',
-    faults: (at) => [crash(at, ['leader'], { tornWrite: true })],
+    faults: (setting) => [crash(setting, ['leader'], { tornWrite: true })],
   },
-  { name: 'rolling-restart', description: 'every node is restarted, one after the other', faults: rollingRestart },
+  { name: 'rolling-restart', description: 'every node restarts, one at a time', faults: rollingRestart },
   {
     name: 'coordinator-crash',
-    description: 'the node that leads, or coordinates, crashes again and again',
+    description: 'the leader or coordinator crashes repeatedly',
     faults: coordinatorCrashes,
   },
 ];
 
-/** The faults of a scenario; fails on an unknown name with the list. */
+/** The faults of a scenario. An unknown name fails with the list of valid names. */
 export function scenarioFaults(name: string, setting: ScenarioSetting): readonly Fault[] {
   const scenario = SCENARIOS.find((each) => each.name === name);
   if (scenario !== undefined) return scenario.faults(setting);
@@ -168,73 +178,85 @@ export function scenarioFaults(name: string, setting: ScenarioSetting): readonly
     path: 'scenario',
     received: renderReceived(name),
     expected: `swarm or one of ${SCENARIOS.map((each) => each.name).join(', ')}`,
-    nextStep: 'Give e.g. "scenario":"majority-partition", or list the faults themselves.',
+    nextStep: 'Pass e.g. "scenario":"majority-partition", or list the faults explicitly.',
   });
 }
 
-/** From a fifth to half of the run. */
+/** From 20% to 50% of the run. */
 function middle({ durationMs }: ScenarioSetting) {
   return { atMs: durationMs * 0.2, untilMs: durationMs * 0.5 };
 }
 
-interface CrashShape {
+interface CrashOptions {
   readonly losesDisk?: boolean;
   readonly tornWrite?: boolean;
-  readonly forGood?: boolean;
+  readonly isPermanent?: boolean;
 }
 
-function crash(at: ScenarioSetting, nodes: readonly NodeSelector[], shape: CrashShape = {}): Fault {
-  const { losesDisk = false, tornWrite = false, forGood = false } = shape;
-  const { atMs, untilMs } = middle(at);
-  return { kind: 'crash', atMs, ...(forGood ? {} : { untilMs }), nodes, losesDisk, tornWrite };
+function crash(setting: ScenarioSetting, nodes: readonly NodeSelector[], options: CrashOptions = {}): Fault {
+  const { losesDisk = false, tornWrite = false, isPermanent = false } = options;
+  const { atMs, untilMs } = middle(setting);
+  return { kind: 'crash', atMs, ...(isPermanent ? {} : { untilMs }), nodes, losesDisk, tornWrite };
 }
 
 type Partition = Fault & { readonly kind: 'partition' };
 
-function cut(at: ScenarioSetting, nodes: readonly NodeSelector[], shape: Partial<Partition> = {}): Partition {
-  return { kind: 'partition', ...middle(at), nodes, direction: 'both', ...shape };
+function partition(
+  setting: ScenarioSetting,
+  nodes: readonly NodeSelector[],
+  options: Partial<Partition> = {},
+): Partition {
+  return { kind: 'partition', ...middle(setting), nodes, direction: 'both', ...options };
 }
 
 type Link = Fault & { readonly kind: 'link' };
 
-function link(at: ScenarioSetting, shape: Partial<Link>): Link {
-  const calm = { lossProbability: 0, duplicationProbability: 0, reorderingProbability: 0, delayMs: 0 };
-  return { kind: 'link', ...middle(at), ...calm, ...shape };
+function link(setting: ScenarioSetting, options: Partial<Link>): Link {
+  const noEffects = { lossProbability: 0, duplicationProbability: 0, reorderingProbability: 0, delayMs: 0 };
+  return { kind: 'link', ...middle(setting), ...noEffects, ...options };
 }
 
 function firstNodes(count: number): number[] {
   return Array.from({ length: count }, (_, node) => node);
 }
 
-/** As many times as fit, each long enough that another is elected. */
+/** Repeats a fault as often as fits, with enough time in between for a new election. */
 function repeated({ durationMs, timeScaleMs }: ScenarioSetting, each: (atMs: number, index: number) => Fault): Fault[] {
   const gapMs = timeScaleMs * 4;
   const count = Math.max(1, Math.min(40, Math.floor((durationMs * 0.6) / gapMs)));
   return Array.from({ length: count }, (_, index) => each(durationMs * 0.2 + index * gapMs, index));
 }
 
-function leaderFlapping(at: ScenarioSetting): Fault[] {
-  return repeated(at, (atMs) => ({ ...cut(at, ['leader']), atMs, untilMs: atMs + at.timeScaleMs * 2 }));
+function leaderFlapping(setting: ScenarioSetting): Fault[] {
+  return repeated(setting, (atMs) => ({
+    ...partition(setting, ['leader']),
+    atMs,
+    untilMs: atMs + setting.timeScaleMs * 2,
+  }));
 }
 
-function coordinatorCrashes(at: ScenarioSetting): Fault[] {
-  return repeated(at, (atMs) => ({ ...crash(at, ['leader']), atMs, untilMs: atMs + at.timeScaleMs * 2 }));
+function coordinatorCrashes(setting: ScenarioSetting): Fault[] {
+  return repeated(setting, (atMs) => ({
+    ...crash(setting, ['leader']),
+    atMs,
+    untilMs: atMs + setting.timeScaleMs * 2,
+  }));
 }
 
-function rollingRestart(at: ScenarioSetting): Fault[] {
-  const spanMs = (at.durationMs * 0.6) / at.nodeCount;
-  return firstNodes(at.nodeCount).map((node) => {
-    const atMs = at.durationMs * 0.2 + node * spanMs;
-    return { ...crash(at, [node]), atMs, untilMs: atMs + spanMs * 0.6 };
+function rollingRestart(setting: ScenarioSetting): Fault[] {
+  const spanMs = (setting.durationMs * 0.6) / setting.nodeCount;
+  return firstNodes(setting.nodeCount).map((node) => {
+    const atMs = setting.durationMs * 0.2 + node * spanMs;
+    return { ...crash(setting, [node]), atMs, untilMs: atMs + spanMs * 0.6 };
   });
 }
 
-function crashDuringRecovery(at: ScenarioSetting): Fault[] {
-  const { durationMs, timeScaleMs } = at;
-  const backMs = durationMs * 0.35;
-  const againMs = backMs + Math.min(durationMs * 0.05, Math.max(1, timeScaleMs * 0.05));
+function crashDuringRecovery(setting: ScenarioSetting): Fault[] {
+  const { durationMs, timeScaleMs } = setting;
+  const restartMs = durationMs * 0.35;
+  const secondCrashMs = restartMs + Math.min(durationMs * 0.05, Math.max(1, timeScaleMs * 0.05));
   return [
-    { ...crash(at, [0]), untilMs: backMs },
-    { ...crash(at, [0]), atMs: againMs, untilMs: againMs + timeScaleMs * 2 },
+    { ...crash(setting, [0]), untilMs: restartMs },
+    { ...crash(setting, [0]), atMs: secondCrashMs, untilMs: secondCrashMs + timeScaleMs * 2 },
   ];
 }

@@ -1,110 +1,110 @@
 /**
- * Faults drawn from a seed: first which kinds this run has, how often and for how long, then the list. Runs in which a
- * kind is absent find what runs with everything hide: A. Groce et al., "Swarm Testing", ISSTA 2012; TigerBeetle's VOPR
- * does the same.
+ * Generates random faults from a seed. Each run first picks which kinds are enabled and their frequency and duration,
+ * then samples the list. Disabling kinds exposes bugs that a mix of all faults would mask (A. Groce et al., "Swarm
+ * Testing", ISSTA 2012; also used by TigerBeetle's VOPR).
  */
 import type { Prng } from '../../../kernel/prng.ts';
 import type { Milliseconds } from '../../../kernel/units.ts';
 import type { Fault, NodeSelector } from '../../protocols/kit/fault.ts';
 
 export interface SwarmOptions {
-  /** Replicas; the faults meet only them. */
+  /** The number of replicas. Faults target only replicas. */
   readonly nodeCount: number;
   readonly durationMs: Milliseconds;
-  /** How long the protocol takes to notice a failure: faults last from a tenth to some eight times as long. */
+  /** The protocol's failure detection time. Faults last from about a tenth of it to about eight times as long. */
   readonly timeScaleMs: Milliseconds;
-  /** Kinds that may happen; all but `command` unless given. */
+  /** The kinds that may occur. Defaults to all except `disk-loss`. */
   readonly kinds?: readonly SwarmKind[];
 }
 
 export type SwarmKind = 'partition' | 'crash' | 'pause' | 'slow' | 'slow-disk' | 'clock' | 'link' | 'disk-loss';
 
-/** A disk that is lost may lose what was promised, which no protocol here claims to survive unless it says so. */
+/** Excludes disk loss, which can erase promises that most protocols require to be durable. */
 const KINDS: readonly SwarmKind[] = ['partition', 'crash', 'pause', 'slow', 'slow-disk', 'link', 'clock'];
 const FAULTS_MAX = 60;
-/** Clocks of one machine differ from true time by no more than a part in ten: leases are granted under that. */
+/** Clock drift is at most 10%, which is the bound that leases assume. */
 const CLOCK_DRIFT_MAX = 0.1;
 
-export function swarmFaults(draw: Prng, options: SwarmOptions): Fault[] {
+export function swarmFaults(rng: Prng, options: SwarmOptions): Fault[] {
   const { durationMs, timeScaleMs, kinds = KINDS } = options;
-  const chosen = kinds.filter(() => draw.nextInt(2) === 0);
-  if (chosen.length === 0) return [];
-  // Between two faults: from a third of the time scale, so that they overlap, to four of it.
-  const meanGapMs = timeScaleMs * (0.33 + 3.7 * draw.nextFloat() ** 2);
-  const lengthMs = timeScaleMs * (0.1 + 3 * draw.nextFloat() ** 2);
-  const leaderBias = draw.nextFloat();
+  const enabled = kinds.filter(() => rng.nextInt(2) === 0);
+  if (enabled.length === 0) return [];
+  // The mean gap ranges from a third of the time scale (faults overlap) to four times the time scale.
+  const meanGapMs = timeScaleMs * (0.33 + 3.7 * rng.nextFloat() ** 2);
+  const lengthMs = timeScaleMs * (0.1 + 3 * rng.nextFloat() ** 2);
+  const leaderBias = rng.nextFloat();
   const faults: Fault[] = [];
   for (
-    let nextMs = gap(draw, meanGapMs);
+    let nextMs = gap(rng, meanGapMs);
     nextMs < durationMs && faults.length < FAULTS_MAX;
-    nextMs += gap(draw, meanGapMs)
+    nextMs += gap(rng, meanGapMs)
   ) {
-    const kind = chosen[draw.nextInt(chosen.length)] ?? 'crash';
+    const kind = enabled[rng.nextInt(enabled.length)] ?? 'crash';
     const atMs = round(nextMs);
-    const untilMs = Math.min(durationMs, round(nextMs + lengthMs * (0.1 + 2.5 * draw.nextFloat())));
-    // Rounding leaves nothing of the shortest.
-    if (untilMs > atMs) faults.push(drawFault(kind, atMs, untilMs, draw, leaderBias, options));
+    const untilMs = Math.min(durationMs, round(nextMs + lengthMs * (0.1 + 2.5 * rng.nextFloat())));
+    // Rounding can reduce the shortest faults to zero length.
+    if (untilMs > atMs) faults.push(sampleFault(kind, atMs, untilMs, rng, leaderBias, options));
   }
   return faults;
 }
 
-function drawFault(
+function sampleFault(
   kind: SwarmKind,
   atMs: number,
   untilMs: number,
-  draw: Prng,
+  rng: Prng,
   leaderBias: number,
   options: SwarmOptions,
 ): Fault {
   const span = { atMs, untilMs };
-  const node = draw.nextFloat() < leaderBias ? 'leader' : draw.nextInt(options.nodeCount);
+  const node = rng.nextFloat() < leaderBias ? 'leader' : rng.nextInt(options.nodeCount);
   switch (kind) {
     case 'partition':
-      return { kind, ...span, ...drawPartition(node, draw, options) };
+      return { kind, ...span, ...samplePartition(node, rng, options) };
     case 'crash':
-      return { kind, ...span, nodes: [node], losesDisk: false, tornWrite: draw.nextInt(4) === 0 };
+      return { kind, ...span, nodes: [node], losesDisk: false, tornWrite: rng.nextInt(4) === 0 };
     case 'disk-loss':
       return { kind: 'crash', ...span, nodes: [node], losesDisk: true, tornWrite: false };
     case 'pause':
       return { kind, ...span, nodes: [node] };
     case 'slow':
     case 'slow-disk':
-      return { kind, ...span, nodes: [node], delayMs: round(options.timeScaleMs * draw.nextFloat()) };
+      return { kind, ...span, nodes: [node], delayMs: round(options.timeScaleMs * rng.nextFloat()) };
     case 'clock':
-      return { kind, ...span, nodes: [node], rate: 1 + CLOCK_DRIFT_MAX * (2 * draw.nextFloat() - 1), jumpMs: 0 };
+      return { kind, ...span, nodes: [node], rate: 1 + CLOCK_DRIFT_MAX * (2 * rng.nextFloat() - 1), jumpMs: 0 };
     case 'link':
       return {
         kind,
         ...span,
-        lossProbability: 0.5 * draw.nextFloat() ** 2,
-        duplicationProbability: 0.3 * draw.nextFloat() ** 2,
-        reorderingProbability: 0.5 * draw.nextFloat(),
-        delayMs: round(options.timeScaleMs * 1.5 * draw.nextFloat() ** 2),
+        lossProbability: 0.5 * rng.nextFloat() ** 2,
+        duplicationProbability: 0.3 * rng.nextFloat() ** 2,
+        reorderingProbability: 0.5 * rng.nextFloat(),
+        delayMs: round(options.timeScaleMs * 1.5 * rng.nextFloat() ** 2),
       };
   }
 }
 
-type Cut = Pick<Fault & { readonly kind: 'partition' }, 'nodes' | 'direction' | 'from' | 'flapPeriodMs'>;
+type PartitionShape = Pick<Fault & { readonly kind: 'partition' }, 'nodes' | 'direction' | 'from' | 'flapPeriodMs'>;
 
-function drawPartition(node: NodeSelector, draw: Prng, { nodeCount, timeScaleMs }: SwarmOptions): Cut {
-  const shape = draw.nextInt(8);
+function samplePartition(node: NodeSelector, rng: Prng, { nodeCount, timeScaleMs }: SwarmOptions): PartitionShape {
+  const shape = rng.nextInt(8);
   if (shape === 0) return { nodes: [node], direction: 'inbound' };
   if (shape === 1) return { nodes: [node], direction: 'outbound' };
-  if (shape === 2) return { nodes: [node], direction: 'both', from: [draw.nextInt(nodeCount)] };
+  if (shape === 2) return { nodes: [node], direction: 'both', from: [rng.nextInt(nodeCount)] };
   if (shape === 3)
     return {
       nodes: [node],
       direction: 'both',
-      flapPeriodMs: Math.max(1, round(timeScaleMs * (0.1 + draw.nextFloat()))),
+      flapPeriodMs: Math.max(1, round(timeScaleMs * (0.1 + rng.nextFloat()))),
     };
   if (shape === 4) return { nodes: ['minority'], direction: 'both' };
   if (shape === 5) return { nodes: ['other-minority'], direction: 'both' };
   return { nodes: [node], direction: 'both' };
 }
 
-/** Exponential, at least a millisecond. */
-function gap(draw: Prng, meanMs: number): number {
-  return Math.max(1, -Math.log(1 - draw.nextFloat()) * meanMs);
+/** An exponentially distributed gap of at least 1 ms. */
+function gap(rng: Prng, meanMs: number): number {
+  return Math.max(1, -Math.log(1 - rng.nextFloat()) * meanMs);
 }
 
 function round(ms: number): number {

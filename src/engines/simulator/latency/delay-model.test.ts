@@ -13,14 +13,14 @@ import {
 const SAMPLES = 40_000;
 
 function samplesMs(model: DelayModel): number[] {
-  const draw = streamOf(7, 'link');
-  return Array.from({ length: SAMPLES }, () => model.sampleUs(0, 1, draw) / 1000).sort((a, b) => a - b);
+  const rng = streamOf(7, 'link');
+  return Array.from({ length: SAMPLES }, () => model.sampleUs(0, 1, rng) / 1000).sort((a, b) => a - b);
 }
 
 const mean = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0) / values.length;
 const deviation = (values: readonly number[]): number => {
-  const centre = mean(values);
-  return Math.sqrt(mean(values.map((value) => (value - centre) ** 2)));
+  const center = mean(values);
+  return Math.sqrt(mean(values.map((value) => (value - center) ** 2)));
 };
 
 test.each([
@@ -48,12 +48,12 @@ test.each([
   },
 );
 
-test('a normal delay keeps its floor, and a matrix gives each pair its own', () => {
+test('a normal delay respects its floor, and a matrix gives each pair its own delay', () => {
   expect(samplesMs(normalDelay(1, 5, 0.5))[0]).toBe(0.5);
-  const draw = streamOf(1, 'link');
+  const rng = streamOf(1, 'link');
   const model = matrixDelay([
     [0, 12.3456],
     [7, 0],
   ]);
-  expect([model.sampleUs(0, 1, draw), model.sampleUs(1, 0, draw)]).toEqual([12_346, 7000]);
+  expect([model.sampleUs(0, 1, rng), model.sampleUs(1, 0, rng)]).toEqual([12_346, 7000]);
 });

@@ -1,7 +1,7 @@
 /**
- * Round-trip times measured between the regions of cloud providers: AWS in June 2020 and February 2021, GCP in 2020, by
- * the authors of fantoch (V. Enes et al., "State-Machine Replication for Planet-Scale Systems", EuroSys 2020). Their
- * data comes under the licence beside it.
+ * Round-trip times between cloud regions (AWS in June 2020 and February 2021, GCP in 2020), measured by the authors of
+ * fantoch (V. Enes et al., "State-Machine Replication for Planet-Scale Systems", EuroSys 2020). See `LICENSE` in this
+ * folder.
  */
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import type { Milliseconds } from '../../../kernel/units.ts';
@@ -13,7 +13,7 @@ export const RTT_DATASETS = { 'aws-2020': aws2020, 'aws-2021': aws2021, 'gcp-202
 
 export type RttDataset = keyof typeof RTT_DATASETS;
 
-/** Mean round-trip time between two regions; `path` is where the names stand in the input. */
+/** The mean round-trip time between two regions. `path` locates the region names in the tool input, for errors. */
 export function regionRttMs(dataset: RttDataset, from: string, to: string, path = 'network.regions'): Milliseconds {
   const { regions, meanMs } = RTT_DATASETS[dataset];
   const rtt = meanMs[indexOf(dataset, regions, from, path)]?.[indexOf(dataset, regions, to, path)];
@@ -28,6 +28,6 @@ function indexOf(dataset: RttDataset, regions: readonly string[], name: string, 
     path,
     received: renderReceived(name),
     expected: `one of ${regions.join(', ')}`,
-    nextStep: `Give e.g. "regions":${JSON.stringify(regions.slice(0, 3))}, or another dataset: ${Object.keys(RTT_DATASETS).join(', ')}.`,
+    nextStep: `Pass e.g. "regions":${JSON.stringify(regions.slice(0, 3))}, or another dataset: ${Object.keys(RTT_DATASETS).join(', ')}.`,
   });
 }

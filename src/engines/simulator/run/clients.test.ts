@@ -17,101 +17,101 @@ const OPTIONS: ClientOptions = {
   retry: { timeoutMs: 100, attempts: 3, initialDelayMs: 10, maxDelayMs: 15, multiplier: 2, jitter: 0 },
 };
 
-interface Asked {
+interface ReceivedRequest {
   readonly atMs: number;
   readonly node: number;
   readonly request: Request;
 }
 
-type Server = (asked: Asked) => Response | undefined;
+type Server = (received: ReceivedRequest) => Response | undefined;
 
 const OK: Response = { status: 'ok' };
 
-/** Runs clients against a server that answers, or not, the moment it is asked. */
+/** Runs clients against a server that responds immediately or not at all. */
 function serve(
   server: Server,
   { untilMs = 1000, ...options }: Partial<ClientOptions> & { readonly untilMs?: number } = {},
   rules: Partial<ClientRules<unknown>> = {},
-): { readonly clients: Clients; readonly asked: Asked[] } {
+): { readonly clients: Clients; readonly received: ReceivedRequest[] } {
   const schedule = new Schedule();
   const definition = {
     ...bellDefinition,
     clients: { contacts: () => [0, 1, 2], choice: 'own', ...rules },
   } as AnyDefinition;
   const clients = new Clients({ ...OPTIONS, ...options }, definition, {}, schedule, 1);
-  const asked: Asked[] = [];
+  const received: ReceivedRequest[] = [];
   const { queue } = schedule;
   clients.start();
   while (queue.nextTimeUs() <= untilMs * US_PER_MS && queue.pop()) {
     schedule.nowUs = queue.timeUs;
     if (queue.kind === EVENT.arrival) clients.arrive(queue.a);
-    if (queue.kind === EVENT.client) clients.due(queue.a, queue.b);
+    if (queue.kind === EVENT.client) clients.onTimer(queue.a, queue.b);
     if (queue.kind === EVENT.response) clients.receive(queue.a, queue.b, queue.payload);
     if (queue.kind !== EVENT.request) continue;
     const request = queue.payload as Request;
     const each = { atMs: schedule.nowUs / US_PER_MS, node: queue.a, request };
-    asked.push(each);
+    received.push(each);
     const response = server(each);
-    if (response !== undefined) clients.answer(each.node, request.client, request.number, response);
+    if (response !== undefined) clients.sendResponse(each.node, request.client, request.number, response);
   }
-  return { clients, asked };
+  return { clients, received };
 }
 
 /** One write at 100 ms, by the first client, to the first node. */
-const ONE = { script: [{ atMs: 100, client: 0, contact: 0, command: { kind: 'write', key: 0, value: 7 } }] };
+const ONE_WRITE = { script: [{ atMs: 100, client: 0, contact: 0, command: { kind: 'write', key: 0, value: 7 } }] };
 
-const timesAsked = (asked: readonly Asked[]): number[] => asked.map(({ atMs }) => atMs);
+const arrivalTimes = (received: readonly ReceivedRequest[]): number[] => received.map(({ atMs }) => atMs);
 
-test('an operation lasts from its invocation to the arrival of the answer', () => {
-  const { clients, asked } = serve(() => ({ status: 'ok', value: 3 }), ONE);
-  expect(timesAsked(asked)).toEqual([105]);
+test('an operation lasts from its invocation until the response arrives', () => {
+  const { clients, received } = serve(() => ({ status: 'ok', value: 3 }), ONE_WRITE);
+  expect(arrivalTimes(received)).toEqual([105]);
   expect(clients.operations).toMatchObject([
     { sequence: 1, number: 1, invokedUs: 100_000, completedUs: 110_000, outcome: 'ok', value: 3, attempts: 1, node: 0 },
   ]);
   expect(clients.areBusy).toBe(false);
 });
 
-test('a refusal is an end, too', () => {
-  const { clients, asked } = serve(() => ({ status: 'failed', reason: 'full' }), ONE);
-  expect([asked.length, clients.operations[0]?.outcome]).toEqual([1, 'failed']);
+test('a failed response also completes the operation', () => {
+  const { clients, received } = serve(() => ({ status: 'failed', reason: 'full' }), ONE_WRITE);
+  expect([received.length, clients.operations[0]?.outcome]).toEqual([1, 'failed']);
 });
 
 describe('retries', () => {
-  test('come after the timeout and a pause that grows to its cap, under the same number', () => {
-    const { asked } = serve(() => undefined, { ...ONE, retry: { ...OPTIONS.retry, attempts: 4 } });
-    // A patience of 100 ms each, then 10, 15 (20 is above the cap) and 15 ms.
-    expect(timesAsked(asked)).toEqual([105, 215, 330, 445]);
-    expect(new Set(asked.map(({ request }) => `${request.client}/${request.number}`))).toEqual(new Set(['0/1']));
+  test('follow the timeout and a capped exponential backoff, and reuse the request number', () => {
+    const { received } = serve(() => undefined, { ...ONE_WRITE, retry: { ...OPTIONS.retry, attempts: 4 } });
+    // Each attempt times out after 100 ms; the backoffs are 10, 15 (20 exceeds the cap) and 15 ms.
+    expect(arrivalTimes(received)).toEqual([105, 215, 330, 445]);
+    expect(new Set(received.map(({ request }) => `${request.client}/${request.number}`))).toEqual(new Set(['0/1']));
   });
 
-  test('draw their pauses within the jitter', () => {
-    const { asked } = serve(() => undefined, { ...ONE, retry: { ...OPTIONS.retry, jitter: 0.5 } });
-    const pauseMs = (asked[1]?.atMs ?? 0) - (asked[0]?.atMs ?? 0) - 100;
+  test('apply jitter to the backoff', () => {
+    const { received } = serve(() => undefined, { ...ONE_WRITE, retry: { ...OPTIONS.retry, jitter: 0.5 } });
+    const pauseMs = (received[1]?.atMs ?? 0) - (received[0]?.atMs ?? 0) - 100;
     expect(pauseMs).toBeGreaterThanOrEqual(5);
     expect(pauseMs).toBeLessThanOrEqual(15);
     expect(pauseMs).not.toBe(10);
   });
 
-  test('take an answer to an earlier attempt', () => {
-    const { clients } = serve(({ atMs }) => (atMs === 105 ? undefined : OK), ONE);
+  test('complete the operation when a later attempt gets a response', () => {
+    const { clients } = serve(({ atMs }) => (atMs === 105 ? undefined : OK), ONE_WRITE);
     expect(clients.operations).toMatchObject([{ outcome: 'ok', attempts: 2, completedUs: 220_000 }]);
   });
 
-  test('go to another node where clients may choose, and to all where the protocol says so', () => {
+  test('go to another node if clients may choose, and to all nodes if the protocol requires it', () => {
     const chosen = serve(
       () => undefined,
-      { ...ONE, retry: { ...OPTIONS.retry, attempts: 10 }, untilMs: 2000 },
+      { ...ONE_WRITE, retry: { ...OPTIONS.retry, attempts: 10 }, untilMs: 2000 },
       { choice: 'leader' },
     );
-    expect(new Set(chosen.asked.map(({ node }) => node))).toEqual(new Set([0, 1, 2]));
-    const repeated = serve(() => undefined, ONE, { repeatsToAll: true });
-    expect(repeated.asked.map(({ node }) => node)).toEqual([0, 0, 1, 2, 0, 1, 2]);
-    const all = serve(() => OK, ONE, { asksAll: true });
-    expect(all.asked.map(({ node }) => node)).toEqual([0, 1, 2]);
+    expect(new Set(chosen.received.map(({ node }) => node))).toEqual(new Set([0, 1, 2]));
+    const repeated = serve(() => undefined, ONE_WRITE, { repeatsToAll: true });
+    expect(repeated.received.map(({ node }) => node)).toEqual([0, 0, 1, 2, 0, 1, 2]);
+    const all = serve(() => OK, ONE_WRITE, { asksAll: true });
+    expect(all.received.map(({ node }) => node)).toEqual([0, 1, 2]);
   });
 });
 
-test('an operation that is given up stays open, and its client goes on as another process', () => {
+test('an abandoned operation stays open, and its client continues as a new process', () => {
   const script = [100, 800].map((atMs, index) => ({
     atMs,
     client: 0,
@@ -125,50 +125,50 @@ test('an operation that is given up stays open, and its client goes on as anothe
   ]);
 });
 
-test('an answer to an operation that was given up changes nothing', () => {
-  const { clients } = serve(() => OK, { ...ONE, delay: { sampleUs: () => 400_000 }, untilMs: 3000 });
+test('ignores a response to an abandoned operation', () => {
+  const { clients } = serve(() => OK, { ...ONE_WRITE, delay: { sampleUs: () => 400_000 }, untilMs: 3000 });
   expect(clients.operations).toMatchObject([{ outcome: 'open', completedUs: undefined }]);
 });
 
 describe('redirects', () => {
-  test('are followed at once, and the client stays with whoever answered', () => {
-    const { clients, asked } = serve(
+  test('are followed immediately, and the client sticks to the node that responded', () => {
+    const { clients, received } = serve(
       ({ node }) => (node === 2 ? OK : { status: 'redirect', to: 2 }),
       { untilMs: 400 },
       { choice: 'leader' },
     );
-    expect(asked.slice(0, 3).map(({ node }) => node)).toEqual([0, 2, 2]);
+    expect(received.slice(0, 3).map(({ node }) => node)).toEqual([0, 2, 2]);
     expect(clients.operations[0]).toMatchObject({ outcome: 'ok', attempts: 1, contact: 0, node: 2 });
   });
 
-  test('that lead in a circle end in a pause', () => {
-    const { asked } = serve(({ node }) => ({ status: 'redirect', to: (node + 1) % 3 }), ONE);
-    expect(timesAsked(asked).slice(0, 5)).toEqual([105, 115, 125, 135, 155]);
+  test('that form a cycle end in a backoff', () => {
+    const { received } = serve(({ node }) => ({ status: 'redirect', to: (node + 1) % 3 }), ONE_WRITE);
+    expect(arrivalTimes(received).slice(0, 5)).toEqual([105, 115, 125, 135, 155]);
   });
 
-  test('to nobody are as good as silence, without the wait', () => {
-    const { clients, asked } = serve(() => ({ status: 'redirect' }), ONE);
-    expect(timesAsked(asked)).toEqual([105, 125, 150]);
+  test('without a target count as an immediate timeout', () => {
+    const { clients, received } = serve(() => ({ status: 'redirect' }), ONE_WRITE);
+    expect(arrivalTimes(received)).toEqual([105, 125, 150]);
     expect(clients.operations[0]?.outcome).toBe('open');
   });
 });
 
-describe('where several equal answers are needed', () => {
+describe('when several matching responses are required', () => {
   const rules: Partial<ClientRules<unknown>> = { asksAll: true, answersNeeded: () => 2 };
 
-  test('one liar is not believed', () => {
-    const { clients } = serve(({ node }) => ({ status: 'ok', value: node === 0 ? 666 : 7 }), ONE, rules);
+  test('ignores a single Byzantine response', () => {
+    const { clients } = serve(({ node }) => ({ status: 'ok', value: node === 0 ? 666 : 7 }), ONE_WRITE, rules);
     expect(clients.operations).toMatchObject([{ outcome: 'ok', value: 7 }]);
   });
 
-  test('a node that answers twice counts once', () => {
-    const { clients } = serve(({ node }) => (node === 0 ? OK : undefined), ONE, rules);
+  test('a node that responds twice counts once', () => {
+    const { clients } = serve(({ node }) => (node === 0 ? OK : undefined), ONE_WRITE, rules);
     expect(clients.operations).toMatchObject([{ outcome: 'open', attempts: 3 }]);
   });
 });
 
 describe('a closed loop', () => {
-  test('asks again after a pause of half to one and a half of the mean', () => {
+  test('waits between 0.5 and 1.5 times the mean think time', () => {
     const { clients } = serve(() => OK, { untilMs: 50_000 });
     const pauses = clients.operations.flatMap(({ completedUs }, index) => {
       const next = clients.operations[index + 1];
@@ -182,7 +182,7 @@ describe('a closed loop', () => {
     expect(Math.abs(mean - 100)).toBeLessThan((4 * 100) / Math.sqrt(12 * pauses.length));
   });
 
-  test('ends at the most operations that were asked for', () => {
+  test('stops at the operation limit', () => {
     expect(serve(() => OK, { operationsMax: 4, untilMs: 5000 }).clients.operations).toHaveLength(4);
   });
 });
@@ -190,14 +190,14 @@ describe('a closed loop', () => {
 describe('an open loop', () => {
   const open = { ratePerSecond: 50, untilMs: 20_000 };
 
-  test('has the rate that was asked for', () => {
+  test('matches the requested rate', () => {
     const { clients } = serve(() => OK, { ...open, count: 50 });
     // Poisson: a standard deviation of the square root of 1,000.
     expect(Math.abs(clients.operations.length - 1000)).toBeLessThan(4 * Math.sqrt(1000));
     expect(clients.shed).toBe(0);
   });
 
-  test('sheds what finds no free client, and nothing else', () => {
+  test('sheds exactly the operations that find no idle client', () => {
     const few = serve(() => undefined, { ...open, count: 2 });
     const many = serve(() => OK, { ...open, count: 50 });
     expect(few.clients.shed).toBeGreaterThan(500);
@@ -206,15 +206,15 @@ describe('an open loop', () => {
 });
 
 describe('a script', () => {
-  test('keeps its times, contacts and commands, and waits where its client is busy', () => {
+  test('keeps its times, contacts and commands, and queues operations while a client is busy', () => {
     const write = (value: number) => ({ kind: 'write', key: 0, value });
     const script = [
       { atMs: 10.5, client: 1, contact: 2, command: write(1) },
       { atMs: 20, client: 0, contact: 1, command: write(2) },
       { atMs: 22, client: 0, contact: 0, command: write(3) },
     ];
-    const { clients, asked } = serve(() => OK, { script, count: 2 });
-    expect(asked.map(({ atMs, node, request }) => [atMs, node, request.client, request.command.value])).toEqual([
+    const { clients, received } = serve(() => OK, { script, count: 2 });
+    expect(received.map(({ atMs, node, request }) => [atMs, node, request.client, request.command.value])).toEqual([
       [15.5, 2, 1, 1],
       [25, 1, 0, 2],
       [35, 0, 0, 3],
@@ -222,18 +222,18 @@ describe('a script', () => {
     expect(clients.operations.map(({ invokedUs }) => invokedUs)).toEqual([10_500, 20_000, 30_000]);
   });
 
-  test('whose client does not exist is passed over', () => {
-    expect(serve(() => OK, { script: [{ ...(ONE.script[0] as never as object), client: 5 }] as never }).asked).toEqual(
-      [],
-    );
+  test('skips an operation whose client does not exist', () => {
+    expect(
+      serve(() => OK, { script: [{ ...(ONE_WRITE.script[0] as never as object), client: 5 }] as never }).received,
+    ).toEqual([]);
   });
 });
 
-test('quiet clients ask nothing more', () => {
+test('stopped clients send no more requests', () => {
   let stop = (): void => undefined;
   const schedule = new Schedule();
   const clients = new Clients({ ...OPTIONS, ratePerSecond: 100 }, bellDefinition, {}, schedule, 1);
-  stop = () => clients.quiet();
+  stop = () => clients.stop();
   clients.start();
   stop();
   while (schedule.queue.pop()) {

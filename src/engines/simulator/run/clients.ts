@@ -1,6 +1,6 @@
 /**
- * The clients of a run: whom they ask, when they ask again, when they give up. A client has one operation open at a
- * time; one that it gives up on stays open in the history, for it may still have its effect.
+ * The clients of a run: node selection, retries and timeouts. A client has one open operation at a time. An abandoned
+ * operation stays open in the history, because it may still take effect.
  */
 
 import type { Prng } from '../../../kernel/prng.ts';
@@ -15,41 +15,44 @@ import type { ClientOptions } from './options.ts';
 import { EVENT, type Schedule, US_PER_MS } from './schedule.ts';
 import { streamOf } from './streams.ts';
 
-/** Redirects that a client follows at once; then it waits as after a timeout, lest two nodes send it to and fro. */
+/**
+ * The number of redirects followed immediately. After that the client backs off, so that two nodes cannot bounce it
+ * forever.
+ */
 const REDIRECTS_MAX = 3;
 
 interface Client {
-  readonly draw: Prng;
+  readonly rng: Prng;
   number: number;
   process: number;
   contact: NodeIndex;
   operation: Operation | undefined;
-  /** Of the operation that is open, or was last. */
+  /** The request of the current or most recent operation. */
   request: Request | undefined;
   redirects: number;
-  /** Between two attempts. */
-  backsOff: boolean;
-  /** What the client waits for now; an event with another token is out of date. */
+  /** Whether the client is waiting between two attempts. */
+  isBackingOff: boolean;
+  /** Identifies the client's current wait. An event with a different token is stale. */
   token: number;
-  /** When it gives up waiting for an answer, with its place in the queue; the token that waits for it. */
-  patienceUs: number;
-  patienceOrder: number;
-  patienceToken: number;
-  /** Token of the event that looks whether patience is over; 0 while none is queued. */
-  lookToken: number;
-  answers: { readonly node: NodeIndex; readonly text: string }[];
-  /** Scripted operations that were due while another was open. */
+  /** The response deadline, its reserved tie-break order in the queue, and the token of its wait. */
+  deadlineUs: number;
+  deadlineOrder: number;
+  deadlineToken: number;
+  /** The token of the queued deadline check, or 0 if none is queued. */
+  checkToken: number;
+  responses: { readonly node: NodeIndex; readonly text: string }[];
+  /** Scripted operations that became due while another was open. */
   readonly backlog: ScriptedOperation[];
 }
 
-interface Answer {
+interface ResponsePayload {
   readonly number: number;
   readonly response: Response;
 }
 
 export class Clients {
   readonly operations: Operation[] = [];
-  /** Operations that found no free client. */
+  /** The number of operations dropped because no client was idle. */
   shed = 0;
 
   private readonly options: ClientOptions;
@@ -58,13 +61,13 @@ export class Clients {
   private readonly config: unknown;
   private readonly schedule: Schedule;
   private readonly contacts: readonly NodeIndex[];
-  private readonly answersNeeded: number;
+  private readonly responsesNeeded: number;
   private readonly clients: Client[];
-  private readonly workloadDraw: Draw;
+  private readonly workloadRng: Draw;
   private readonly arrivals: Prng;
   private readonly links: readonly Prng[];
   private sequence = 0;
-  private isQuiet = false;
+  private isStopped = false;
 
   constructor(options: ClientOptions, definition: AnyDefinition, config: unknown, schedule: Schedule, seed: Seed) {
     this.options = options;
@@ -74,13 +77,13 @@ export class Clients {
     this.schedule = schedule;
     this.links = Array.from({ length: options.count }, (_, client) => streamOf(seed, 'clientLink', client));
     this.contacts = definition.clients.contacts(config);
-    this.answersNeeded = definition.clients.answersNeeded?.(config) ?? 1;
-    const draw = streamOf(seed, 'workload');
+    this.responsesNeeded = definition.clients.answersNeeded?.(config) ?? 1;
+    const rng = streamOf(seed, 'workload');
     const key = keySampler(options.keys, options.zipf);
-    this.workloadDraw = {
-      nextInt: (bound) => draw.nextInt(bound),
-      nextFloat: () => draw.nextFloat(),
-      key: () => key(draw),
+    this.workloadRng = {
+      nextInt: (bound) => rng.nextInt(bound),
+      nextFloat: () => rng.nextFloat(),
+      key: () => key(rng),
     };
     this.arrivals = streamOf(seed, 'client', -1);
     this.clients = Array.from({ length: options.count }, (_, client) => ({
@@ -104,31 +107,31 @@ export class Clients {
 
   start(): void {
     const { script, ratePerSecond } = this.options;
-    if (script !== undefined) this.awaitScript(script);
-    else if (ratePerSecond !== undefined) this.awaitArrival();
-    else for (const [index, client] of this.clients.entries()) this.rest(index, client);
+    if (script !== undefined) this.scheduleScript(script);
+    else if (ratePerSecond !== undefined) this.scheduleArrival();
+    else for (const [index, client] of this.clients.entries()) this.think(index, client);
   }
 
-  /** No more operations; those under way go on. */
-  quiet(): void {
-    this.isQuiet = true;
+  /** Stops new operations. Open operations continue. */
+  stop(): void {
+    this.isStopped = true;
   }
 
   get areBusy(): boolean {
     return this.clients.some(({ operation }) => operation !== undefined);
   }
 
-  /** The request that is open under these numbers, for those who see nothing else of it. */
+  /** The open request with this client id and request number. */
   requestOf(client: number, number: number): Request | undefined {
-    const known = this.clients[client];
-    return known?.operation?.number === number ? known.request : undefined;
+    const state = this.clients[client];
+    return state?.operation?.number === number ? state.request : undefined;
   }
 
   /** Open loop, or a script: the next operation arrives. */
   arrive(index: number): void {
-    if (this.isQuiet) return;
+    if (this.isStopped) return;
     const scripted = this.options.script?.[index];
-    if (scripted === undefined) this.arriveFreely();
+    if (scripted === undefined) this.arriveOpenLoop();
     else this.arriveByScript(scripted);
   }
 
@@ -139,46 +142,49 @@ export class Clients {
     else client.backlog.push(scripted);
   }
 
-  private arriveFreely(): void {
+  private arriveOpenLoop(): void {
     const index = this.clients.findIndex(({ operation }) => operation === undefined);
     const client = this.clients[index];
     if (client === undefined) this.shed += 1;
     else this.invoke(index, client);
-    this.awaitArrival();
+    this.scheduleArrival();
   }
 
-  /** What a client waited for is due: its next operation, the end of its patience, or the next attempt. */
-  due(index: number, token: number): boolean {
+  /**
+   * Handles a client timer: the next operation, a response timeout or the next attempt. Returns false if the event is
+   * stale.
+   */
+  onTimer(index: number, token: number): boolean {
     const client = this.clients[index];
     if (client === undefined) return false;
-    if (client.lookToken === token) this.lookAgain(index, client);
+    if (client.checkToken === token) this.rescheduleDeadlineCheck(index, client);
     if (client.token !== token) return false;
     if (client.operation === undefined) this.invoke(index, client);
-    else if (client.backsOff) this.attempt(index, client, client.operation);
+    else if (client.isBackingOff) this.attempt(index, client, client.operation);
     else this.timeOut(index, client, client.operation);
     return true;
   }
 
-  /** A node's answer leaves for its client. */
-  answer(node: NodeIndex, client: number, number: number, response: Response): void {
+  /** Sends a node's response to its client. */
+  sendResponse(node: NodeIndex, client: number, number: number, response: Response): void {
     if (client >= this.clients.length) return;
     this.schedule.after(this.delayUs(client, node), EVENT.response, client, node, {
       number,
       response,
-    } satisfies Answer);
+    } satisfies ResponsePayload);
   }
 
-  /** An answer arrives. */
+  /** Handles an arriving response. Returns the operation if the response completes it. */
   receive(index: number, node: NodeIndex, payload: unknown): Operation | undefined {
     const client = this.clients[index];
-    const { number, response } = payload as Answer;
+    const { number, response } = payload as ResponsePayload;
     const operation = client?.operation;
     if (client === undefined || operation === undefined || operation.number !== number) return undefined;
     if (response.status === 'redirect') {
       this.redirect(index, client, operation, response.to);
       return undefined;
     }
-    if (!this.isEnough(client, node, response)) return undefined;
+    if (!this.hasEnoughResponses(client, node, response)) return undefined;
     operation.completedUs = this.schedule.nowUs;
     operation.outcome = response.status;
     operation.value = response.status === 'ok' ? response.value : undefined;
@@ -189,10 +195,10 @@ export class Clients {
   }
 
   private invoke(index: number, client: Client): void {
-    if (this.isQuiet || this.sequence >= (this.options.operationsMax ?? Number.POSITIVE_INFINITY)) return;
+    if (this.isStopped || this.sequence >= (this.options.operationsMax ?? Number.POSITIVE_INFINITY)) return;
     const { workload, clients } = this.definition;
-    const command = workload.command(this.workloadDraw, this.sequence + 1, this.options, this.config);
-    this.open(index, client, command, clients.choice === 'any' ? this.drawContact(client) : client.contact);
+    const command = workload.command(this.workloadRng, this.sequence + 1, this.options, this.config);
+    this.open(index, client, command, clients.choice === 'any' ? this.randomContact(client) : client.contact);
   }
 
   private open(index: number, client: Client, command: Command, contact: NodeIndex): void {
@@ -217,71 +223,71 @@ export class Clients {
     this.operations.push(operation);
     client.operation = operation;
     client.request = { client: index, number: client.number, command };
-    if (client.answers.length > 0) client.answers = [];
+    if (client.responses.length > 0) client.responses = [];
     this.attempt(index, client, operation);
   }
 
   private attempt(index: number, client: Client, operation: Operation): void {
     operation.attempts += 1;
     client.redirects = 0;
-    client.backsOff = false;
-    this.ask(index, client, operation.attempts);
-    this.waitForAnswer(index, client);
+    client.isBackingOff = false;
+    this.sendRequest(index, client, operation.attempts);
+    this.waitForResponse(index, client);
   }
 
-  private ask(index: number, client: Client, attempts: number): void {
+  private sendRequest(index: number, client: Client, attempts: number): void {
     const { asksAll, repeatsToAll } = this.definition.clients;
-    if (asksAll !== true && (repeatsToAll !== true || attempts === 1)) this.askNode(index, client, client.contact);
-    else for (const node of this.contacts) this.askNode(index, client, node);
+    if (asksAll !== true && (repeatsToAll !== true || attempts === 1)) this.sendToNode(index, client, client.contact);
+    else for (const node of this.contacts) this.sendToNode(index, client, node);
   }
 
-  private askNode(index: number, client: Client, node: NodeIndex): void {
+  private sendToNode(index: number, client: Client, node: NodeIndex): void {
     this.schedule.after(this.delayUs(index, node), EVENT.request, node, index, client.request);
   }
 
   private timeOut(index: number, client: Client, operation: Operation): void {
     const { retry } = this.options;
-    if (this.definition.clients.choice !== 'own') client.contact = this.drawContact(client);
+    if (this.definition.clients.choice !== 'own') client.contact = this.randomContact(client);
     if (operation.attempts >= retry.attempts) {
       client.process += this.options.count;
       this.finish(index, client);
       return;
     }
     const cappedMs = Math.min(retry.maxDelayMs, retry.initialDelayMs * retry.multiplier ** (operation.attempts - 1));
-    const factor = 1 + retry.jitter * (2 * client.draw.nextFloat() - 1);
-    client.backsOff = true;
-    client.answers = [];
+    const factor = 1 + retry.jitter * (2 * client.rng.nextFloat() - 1);
+    client.isBackingOff = true;
+    client.responses = [];
     this.wait(index, client, Math.round(cappedMs * factor * US_PER_MS));
   }
 
   private redirect(index: number, client: Client, operation: Operation, to: NodeIndex | undefined): void {
-    if (client.backsOff) return;
+    if (client.isBackingOff) return;
     client.redirects += 1;
     if (to === undefined || client.redirects > REDIRECTS_MAX) {
       this.timeOut(index, client, operation);
       return;
     }
     client.contact = to;
-    this.ask(index, client, operation.attempts);
+    this.sendRequest(index, client, operation.attempts);
   }
 
-  private isEnough(client: Client, node: NodeIndex, response: Response): boolean {
-    if (this.answersNeeded === 1) return true;
+  private hasEnoughResponses(client: Client, node: NodeIndex, response: Response): boolean {
+    if (this.responsesNeeded === 1) return true;
     const text = JSON.stringify(response);
-    if (!client.answers.some((each) => each.node === node)) client.answers.push({ node, text });
-    return client.answers.filter((each) => each.text === text).length >= this.answersNeeded;
+    if (!client.responses.some((each) => each.node === node)) client.responses.push({ node, text });
+    return client.responses.filter((each) => each.text === text).length >= this.responsesNeeded;
   }
 
   private finish(index: number, client: Client): void {
     client.operation = undefined;
     client.token += 1;
-    const next = this.isQuiet ? undefined : client.backlog.shift();
+    const next = this.isStopped ? undefined : client.backlog.shift();
     if (next !== undefined) this.open(index, client, next.command, next.contact);
-    else if (this.options.ratePerSecond === undefined && this.options.script === undefined) this.rest(index, client);
+    else if (this.options.ratePerSecond === undefined && this.options.script === undefined) this.think(index, client);
   }
 
-  private rest(index: number, client: Client): void {
-    this.wait(index, client, Math.round(this.options.thinkMs * (0.5 + client.draw.nextFloat()) * US_PER_MS));
+  private think(index: number, client: Client): void {
+    this.wait(index, client, Math.round(this.options.thinkMs * (0.5 + client.rng.nextFloat()) * US_PER_MS));
   }
 
   private wait(index: number, client: Client, delayUs: number): void {
@@ -290,49 +296,49 @@ export class Clients {
   }
 
   /**
-   * Patience seldom ends, so that one event in the queue does for many waits: it looks when the first would end, then
-   * when the latest would.
+   * Timeouts rarely expire, so one queued check serves many waits: it fires at the earliest deadline and reschedules
+   * itself for the current one.
    */
-  private waitForAnswer(index: number, client: Client): void {
+  private waitForResponse(index: number, client: Client): void {
     client.token += 1;
-    client.patienceUs = this.schedule.nowUs + this.options.retry.timeoutMs * US_PER_MS;
-    client.patienceOrder = this.schedule.queue.reserve();
-    client.patienceToken = client.token;
-    if (client.lookToken === 0) this.look(index, client);
+    client.deadlineUs = this.schedule.nowUs + this.options.retry.timeoutMs * US_PER_MS;
+    client.deadlineOrder = this.schedule.queue.reserve();
+    client.deadlineToken = client.token;
+    if (client.checkToken === 0) this.scheduleDeadlineCheck(index, client);
   }
 
-  private lookAgain(index: number, client: Client): void {
-    const isWaiting = client.patienceToken === client.token && client.token !== client.lookToken;
-    client.lookToken = 0;
-    if (isWaiting) this.look(index, client);
+  private rescheduleDeadlineCheck(index: number, client: Client): void {
+    const isWaiting = client.deadlineToken === client.token && client.token !== client.checkToken;
+    client.checkToken = 0;
+    if (isWaiting) this.scheduleDeadlineCheck(index, client);
   }
 
-  private look(index: number, client: Client): void {
-    client.lookToken = client.patienceToken;
+  private scheduleDeadlineCheck(index: number, client: Client): void {
+    client.checkToken = client.deadlineToken;
     this.schedule.queue.pushAt(
-      client.patienceOrder,
-      client.patienceUs,
+      client.deadlineOrder,
+      client.deadlineUs,
       EVENT.client,
       index,
-      client.patienceToken,
+      client.deadlineToken,
       undefined,
     );
   }
 
-  private awaitScript(script: readonly ScriptedOperation[]): void {
+  private scheduleScript(script: readonly ScriptedOperation[]): void {
     for (const [index, { atMs }] of script.entries()) {
       this.schedule.queue.push(Math.round(atMs * US_PER_MS), EVENT.arrival, index, 0, undefined);
     }
   }
 
-  private awaitArrival(): void {
+  private scheduleArrival(): void {
     const meanUs = (1000 * US_PER_MS) / (this.options.ratePerSecond ?? 1);
     const gapUs = Math.round(-Math.log(1 - this.arrivals.nextFloat()) * meanUs);
     this.schedule.after(gapUs, EVENT.arrival, 0, 0, undefined);
   }
 
-  private drawContact(client: Client): NodeIndex {
-    return this.contacts[client.draw.nextInt(this.contacts.length)] ?? 0;
+  private randomContact(client: Client): NodeIndex {
+    return this.contacts[client.rng.nextInt(this.contacts.length)] ?? 0;
   }
 
   private delayUs(client: number, node: NodeIndex): number {

@@ -1,6 +1,6 @@
 /**
- * The nodes of a run: their states, timers, clocks, disks, and whether they run. It carries out the outputs of a step
- * in the order and under the promises of `protocols/protocol.ts`.
+ * The nodes of a run: their states, timers, clocks, disks and up/down status. Executes the outputs of each step with
+ * the ordering and durability guarantees specified in `protocols/protocol.ts`.
  */
 import type { Prng } from '../../../kernel/prng.ts';
 import type { NodeIndex, Seed } from '../../../kernel/units.ts';
@@ -14,9 +14,9 @@ type State = NodeState<unknown>;
 type AnyOutput = Output<unknown, unknown>;
 type AnyInput = Input<unknown>;
 
-/** Who looks on: monitors, measurements, the recorder. */
+/** Receives cluster events, for monitors, metrics and the trace recorder. */
 export interface ClusterObserver {
-  /** `before` is undefined when the node has just (re)started; `input` is undefined then. */
+  /** `before` and `input` are undefined when the node has just started or restarted. */
   changed(node: NodeIndex, before: State | undefined, after: State, input: AnyInput | undefined): void;
   responded(node: NodeIndex, client: number, number: number, response: Response): void;
   stopped(node: NodeIndex): void;
@@ -37,7 +37,7 @@ export class Cluster {
   slowedWrites = 0;
   readonly states: State[] = [];
   readonly up: boolean[] = [];
-  /** Steps that a node took, messages and requests to nodes that are down not counted. */
+  /** The number of protocol steps. Inputs to crashed nodes do not count. */
   steps = 0;
 
   private readonly protocol: AnyProtocol;
@@ -47,19 +47,19 @@ export class Cluster {
   private readonly observer: ClusterObserver;
   private readonly timers: readonly string[];
   private readonly deadlinesUs: Float64Array;
-  /** When the queue will look at a timer next; an event of another time is out of date. */
-  private readonly looksUs: Float64Array;
+  /** The time of each timer's next queued check. An event at any other time is stale. */
+  private readonly checksUs: Float64Array;
   private readonly isWall: Uint8Array;
-  private readonly draws: Prng[];
-  private readonly diskDraws: Prng[];
+  private readonly rngs: Prng[];
+  private readonly diskRngs: Prng[];
   private readonly disks: unknown[] = [];
   private readonly diskDelayUs: Float64Array;
   private readonly held: AnyOutput[][];
-  /** When the last write that was begun will be durable. */
+  /** The time at which each node's latest write becomes durable. */
   private readonly durableUs: Float64Array;
   private readonly incarnations: Int32Array;
   private readonly deferred: (AnyInput[] | undefined)[] = [];
-  private readonly own: AnyInput[] = [];
+  private readonly selfInputs: AnyInput[] = [];
   private readonly rates: Float64Array;
   private readonly clockUs: Float64Array;
   private readonly clockSetUs: Float64Array;
@@ -73,11 +73,11 @@ export class Cluster {
     this.observer = observer;
     this.timers = protocol.timers;
     this.deadlinesUs = new Float64Array(nodeCount * this.timers.length).fill(NEVER);
-    this.looksUs = new Float64Array(nodeCount * this.timers.length).fill(NEVER);
+    this.checksUs = new Float64Array(nodeCount * this.timers.length).fill(NEVER);
     this.isWall = new Uint8Array(nodeCount * this.timers.length);
     const nodes = Array.from({ length: nodeCount }, (_, node) => node);
-    this.draws = nodes.map((node) => streamOf(seed, 'node', node));
-    this.diskDraws = nodes.map((node) => streamOf(seed, 'disk', node));
+    this.rngs = nodes.map((node) => streamOf(seed, 'node', node));
+    this.diskRngs = nodes.map((node) => streamOf(seed, 'disk', node));
     this.diskDelayUs = new Float64Array(nodeCount);
     this.held = nodes.map(() => []);
     this.durableUs = new Float64Array(nodeCount);
@@ -99,8 +99,8 @@ export class Cluster {
     this.states[node] = step.state;
     this.up[node] = true;
     this.observer.changed(node, undefined, step.state, undefined);
-    this.carryOut(node, step.outputs);
-    this.giveOwn(node);
+    this.applyOutputs(node, step.outputs);
+    this.drainSelfInputs(node);
   }
 
   crash(node: NodeIndex, { losesDisk, tornWrite }: { readonly losesDisk: boolean; readonly tornWrite: boolean }): void {
@@ -123,37 +123,37 @@ export class Cluster {
     const inputs = this.deferred[node];
     this.deferred[node] = undefined;
     for (const input of inputs ?? []) {
-      if (input.kind !== 'timer' || this.isStillDue(node, input.timer)) this.give(node, input);
+      if (input.kind !== 'timer' || this.isStillDue(node, input.timer)) this.handleInput(node, input);
     }
   }
 
-  /** A message arrives; false when nobody is there to take it. */
+  /** Delivers a message. Returns false if the receiver is down. */
   deliver(from: NodeIndex, to: NodeIndex, message: unknown): boolean {
-    return this.give(to, { kind: 'message', from, message });
+    return this.handleInput(to, { kind: 'message', from, message });
   }
 
   request(node: NodeIndex, request: Request): boolean {
-    return this.give(node, { kind: 'request', request, clockMs: this.clockMs(node) });
+    return this.handleInput(node, { kind: 'request', request, clockMs: this.clockMs(node) });
   }
 
-  /** The queue looks at a timer. False when it was out of date. */
-  lookAtTimer(node: NodeIndex, timer: number): boolean {
+  /** Handles a queued timer check. Returns false if the event is stale. */
+  checkTimer(node: NodeIndex, timer: number): boolean {
     const index = node * this.timers.length + timer;
     const { nowUs } = this.schedule;
-    if (this.looksUs[index] !== nowUs) return false;
-    this.looksUs[index] = NEVER;
+    if (this.checksUs[index] !== nowUs) return false;
+    this.checksUs[index] = NEVER;
     const deadlineUs = this.deadlinesUs[index] as number;
     if (deadlineUs > nowUs) {
-      if (deadlineUs !== NEVER) this.lookAt(node, timer, index, deadlineUs);
+      if (deadlineUs !== NEVER) this.scheduleCheck(node, timer, index, deadlineUs);
       return false;
     }
     const input: AnyInput = { kind: 'timer', timer: this.timers[timer] as string };
-    // Of a node that is paused the timer stays armed: what the node does first when it goes on may cancel it.
+    // A paused node's timer stays armed, because an earlier deferred input may cancel it on resume.
     if (this.deferred[node] === undefined) this.deadlinesUs[index] = NEVER;
-    return this.give(node, input);
+    return this.handleInput(node, input);
   }
 
-  /** Whether a timer that came due during a pause is armed as it was then; it is taken. */
+  /** Whether a timer that expired during a pause was neither canceled nor reset. If so, disarms it. */
   private isStillDue(node: NodeIndex, timer: string): boolean {
     const index = node * this.timers.length + this.timerOf(timer);
     if ((this.deadlinesUs[index] as number) > this.schedule.nowUs) return false;
@@ -161,15 +161,15 @@ export class Cluster {
     return true;
   }
 
-  /** The oldest write under way is durable: what waited for it leaves. */
+  /** Completes the oldest pending write and releases the outputs that waited for it. */
   diskDone(node: NodeIndex, incarnation: number): boolean {
     if (this.incarnations[node] !== incarnation || this.up[node] !== true) return false;
     const held = this.held[node] as AnyOutput[];
     let released = 1;
     while (released < held.length && held[released]?.kind !== 'persist') released += 1;
-    const leaving = held.splice(0, released);
-    for (const output of leaving) this.perform(node, output);
-    this.giveOwn(node);
+    const releasedOutputs = held.splice(0, released);
+    for (const output of releasedOutputs) this.perform(node, output);
+    this.drainSelfInputs(node);
     return true;
   }
 
@@ -177,10 +177,7 @@ export class Cluster {
     this.diskDelayUs[node] = (this.diskDelayUs[node] as number) + byMs * US_PER_MS;
   }
 
-  /**
-   * The node's clock jumps and from now on runs at `rate`. Timers under way keep the part of their duration that is
-   * left.
-   */
+  /** Steps the node's clock by `jumpMs` and sets its rate. Armed timers keep their remaining local duration. */
   setClock(node: NodeIndex, rate: number, jumpMs: number): void {
     const { nowUs } = this.schedule;
     const before = this.rates[node] as number;
@@ -206,7 +203,7 @@ export class Cluster {
     return (this.clockUs[node] as number) + since * (this.rates[node] as number);
   }
 
-  private give(node: NodeIndex, input: AnyInput): boolean {
+  private handleInput(node: NodeIndex, input: AnyInput): boolean {
     if (this.up[node] !== true) return false;
     const deferred = this.deferred[node];
     if (deferred !== undefined) {
@@ -214,14 +211,14 @@ export class Cluster {
       return true;
     }
     this.step(node, input);
-    if (this.own.length > 0) this.giveOwn(node);
+    if (this.selfInputs.length > 0) this.drainSelfInputs(node);
     return true;
   }
 
-  /** Inputs that a node gives itself come before anything else that may reach it. */
-  private giveOwn(node: NodeIndex): void {
-    const { own } = this;
-    while (own.length > 0) this.step(node, own.shift() as AnyInput);
+  /** A node handles its inputs to itself before any other input. */
+  private drainSelfInputs(node: NodeIndex): void {
+    const { selfInputs } = this;
+    while (selfInputs.length > 0) this.step(node, selfInputs.shift() as AnyInput);
   }
 
   private step(node: NodeIndex, input: AnyInput): void {
@@ -232,16 +229,16 @@ export class Cluster {
       this.states[node] = state;
       this.observer.changed(node, before, state, input);
     }
-    if (outputs.length > 0) this.carryOut(node, outputs);
+    if (outputs.length > 0) this.applyOutputs(node, outputs);
   }
 
-  private carryOut(node: NodeIndex, outputs: readonly AnyOutput[]): void {
+  private applyOutputs(node: NodeIndex, outputs: readonly AnyOutput[]): void {
     const held = this.held[node] as AnyOutput[];
     for (let index = 0; index < outputs.length; index++) {
       const output = outputs[index] as AnyOutput;
       switch (output.kind) {
         case 'send':
-          // By far the most of all outputs.
+          // Fast path for the most common output.
           if (held.length > 0) held.push(output);
           else this.send(node, output.to, output.message);
           break;
@@ -252,21 +249,22 @@ export class Cluster {
           this.deadlinesUs[node * this.timers.length + this.timerOf(output.timer)] = NEVER;
           break;
         case 'choose':
-          this.own.push({
+          this.selfInputs.push({
             kind: 'choice',
             name: output.name,
-            chosen: (this.draws[node] as Prng).nextInt(output.options),
+            chosen: (this.rngs[node] as Prng).nextInt(output.options),
           });
           break;
         default:
-          // Leaves, or is held behind the disk.
-          if (held.length > 0 || (output.kind === 'persist' && this.takesTime(node))) this.hold(node, held, output);
+          // Execute the output, or hold it until the pending writes are durable.
+          if (held.length > 0 || (output.kind === 'persist' && this.hasDiskLatency(node)))
+            this.hold(node, held, output);
           else this.perform(node, output);
       }
     }
   }
 
-  private takesTime(node: NodeIndex): boolean {
+  private hasDiskLatency(node: NodeIndex): boolean {
     return this.options.disk.writeMaxMs + (this.diskDelayUs[node] as number) > 0;
   }
 
@@ -275,20 +273,20 @@ export class Cluster {
     if (output.kind === 'persist') this.write(node);
   }
 
-  /** Writes overlap, as on a disk with a queue, but none is durable before those that were begun earlier. */
+  /** Writes overlap, as on a disk with a queue, but become durable in order. */
   private write(node: NodeIndex): void {
     const { writeMinMs, writeMaxMs } = this.options.disk;
-    const drawnMs = writeMinMs + (this.diskDraws[node] as Prng).nextFloat() * (writeMaxMs - writeMinMs);
+    const sampledMs = writeMinMs + (this.diskRngs[node] as Prng).nextFloat() * (writeMaxMs - writeMinMs);
     const delayUs = this.diskDelayUs[node] as number;
     if (delayUs > 0) this.slowedWrites += 1;
-    const doneUs = this.schedule.nowUs + Math.round(drawnMs * US_PER_MS + delayUs);
+    const doneUs = this.schedule.nowUs + Math.round(sampledMs * US_PER_MS + delayUs);
     const atUs = Math.max(doneUs, this.durableUs[node] as number);
     this.durableUs[node] = atUs;
     this.schedule.queue.push(atUs, EVENT.disk, node, this.incarnations[node] as number, undefined);
   }
 
   private send(node: NodeIndex, to: NodeIndex, message: unknown): void {
-    if (to === node) this.own.push({ kind: 'message', from: node, message });
+    if (to === node) this.selfInputs.push({ kind: 'message', from: node, message });
     else this.network.send(node, to, message);
   }
 
@@ -305,35 +303,35 @@ export class Cluster {
   private setTimer(node: NodeIndex, output: AnyOutput & { readonly kind: 'set_timer' }): void {
     const timer = this.timerOf(output.timer);
     const { minMs, maxMs } = output;
-    const drawnMs = maxMs > minMs ? minMs + (this.draws[node] as Prng).nextFloat() * (maxMs - minMs) : minMs;
+    const sampledMs = maxMs > minMs ? minMs + (this.rngs[node] as Prng).nextFloat() * (maxMs - minMs) : minMs;
     this.isWall[node * this.timers.length + timer] = output.wall === true ? 1 : 0;
-    this.arm(node, timer, this.schedule.nowUs + Math.round((drawnMs * US_PER_MS) / (this.rates[node] as number)));
+    this.arm(node, timer, this.schedule.nowUs + Math.round((sampledMs * US_PER_MS) / (this.rates[node] as number)));
   }
 
-  /** Names are few and always the same strings, which a loop compares faster than a search of any kind. */
+  /** There are few timer names, and they are interned strings, so a linear scan is fastest. */
   private timerOf(name: string): number {
     const { timers } = this;
     for (let timer = 0; timer < timers.length; timer++) if (timers[timer] === name) return timer;
     return -1;
   }
 
-  /** A later deadline costs nothing: the look that is queued already finds it. */
+  /** A later deadline needs no new event, because the queued check reschedules itself. */
   private arm(node: NodeIndex, timer: number, deadlineUs: number): void {
     const index = node * this.timers.length + timer;
     this.deadlinesUs[index] = deadlineUs;
-    if ((this.looksUs[index] as number) > deadlineUs) this.lookAt(node, timer, index, deadlineUs);
+    if ((this.checksUs[index] as number) > deadlineUs) this.scheduleCheck(node, timer, index, deadlineUs);
   }
 
-  private lookAt(node: NodeIndex, timer: number, index: number, atUs: number): void {
-    this.looksUs[index] = atUs;
+  private scheduleCheck(node: NodeIndex, timer: number, index: number, atUs: number): void {
+    this.checksUs[index] = atUs;
     this.schedule.queue.push(atUs, EVENT.timer, node, timer, undefined);
   }
 
-  /** The oldest write that is not durable reaches the disk in part; later ones do not. */
+  /** A torn write: the oldest pending write partially reaches the disk, and later writes are lost. */
   private tear(node: NodeIndex): void {
     const write = (this.held[node] as AnyOutput[])[0];
     if (write?.kind !== 'persist') return;
-    const kept = (this.diskDraws[node] as Prng).nextFloat();
+    const kept = (this.diskRngs[node] as Prng).nextFloat();
     this.disks[node] = this.protocol.tear?.(this.disks[node], write.durable, kept) ?? this.disks[node];
   }
 }

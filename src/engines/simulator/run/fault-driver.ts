@@ -1,8 +1,8 @@
 /**
- * Carries out a list of faults. Who is meant by `leader` is decided when the fault begins; what it did is undone when
- * it ends, or when all faults end. Faults of one kind may overlap on a node: delays and cuts add up, a node is paused
- * until the last pause ends, and its clock has the rate of the fault that began last; a crash meets only nodes that
- * run.
+ * Injects a list of faults. Role selectors such as `leader` are resolved when a fault starts, and its effects are
+ * undone when it ends or the fault phase ends. Faults of one kind may overlap on a node: delays and partitions
+ * accumulate, a node stays paused until the last pause ends, and its clock uses the rate of the latest clock fault. A
+ * crash affects only running nodes.
  */
 import type { Prng } from '../../../kernel/prng.ts';
 import type { NodeIndex, Seed } from '../../../kernel/units.ts';
@@ -12,30 +12,30 @@ import type { Network } from './network.ts';
 import { EVENT, type Schedule, US_PER_MS } from './schedule.ts';
 import { streamOf } from './streams.ts';
 
-export interface FaultWorld {
+export interface FaultContext {
   readonly schedule: Schedule;
   readonly network: Network;
   readonly cluster: Cluster;
-  /** All nodes, and how many of them, the first ones, are replicas: selectors by role mean replicas. */
+  /** The replicas are the first `replicaCount` nodes. Role selectors refer only to replicas. */
   readonly nodeCount: number;
   readonly replicaCount: number;
-  /** The node that leads now, if any. */
+  /** The current leader, if any. */
   leader(): NodeIndex | undefined;
-  /** Gives an administrative command to a node. */
+  /** Sends an administrative command to a node. */
   command(node: NodeIndex, fault: Fault & { readonly kind: 'command' }): void;
-  began(fault: Fault, nodes: readonly NodeIndex[]): void;
+  onFaultStart(fault: Fault, nodes: readonly NodeIndex[]): void;
 }
 
-interface Active {
+interface ActiveFault {
   readonly fault: Fault;
   readonly nodes: readonly NodeIndex[];
-  /** For a partition: the links that it cuts while it is on. */
+  /** For a partition: the links that it blocks while it is on. */
   readonly links: readonly (readonly [NodeIndex, NodeIndex])[];
   isOn: boolean;
 }
 
-/** A fault with its place in the queue. */
-interface Coming {
+/** A fault with its reserved order in the event queue. */
+interface PendingFault {
   readonly index: number;
   readonly atUs: number;
   readonly order: number;
@@ -43,46 +43,46 @@ interface Coming {
 
 export class FaultDriver {
   private readonly faults: readonly Fault[];
-  private readonly world: FaultWorld;
+  private readonly context: FaultContext;
   private readonly seed: Seed;
-  private readonly active = new Map<number, Active>();
-  private readonly draws = new Map<number, Prng>();
-  /** Those that have not begun, the earliest last. */
-  private readonly coming: Coming[] = [];
+  private readonly active = new Map<number, ActiveFault>();
+  private readonly rngs = new Map<number, Prng>();
+  /** Faults that have not started, with the earliest last. */
+  private readonly pending: PendingFault[] = [];
 
-  constructor(faults: readonly Fault[], world: FaultWorld, seed: Seed) {
+  constructor(faults: readonly Fault[], context: FaultContext, seed: Seed) {
     this.faults = faults;
-    this.world = world;
+    this.context = context;
     this.seed = seed;
   }
 
-  /** Only the next fault is queued: long runs have thousands, and every event would have to pass them. */
+  /** Queues only the next fault: long runs have thousands, which would slow down every queue operation. */
   start(): void {
-    const { nowUs, queue } = this.world.schedule;
+    const { nowUs, queue } = this.context.schedule;
     for (const [index, { atMs }] of this.faults.entries())
-      this.coming.push({ index, atUs: nowUs + Math.round(atMs * US_PER_MS), order: queue.reserve() });
-    this.coming.sort((a, b) => b.atUs - a.atUs || b.order - a.order);
-    this.awaitNext();
+      this.pending.push({ index, atUs: nowUs + Math.round(atMs * US_PER_MS), order: queue.reserve() });
+    this.pending.sort((a, b) => b.atUs - a.atUs || b.order - a.order);
+    this.scheduleNext();
   }
 
-  private awaitNext(): void {
-    const next = this.coming.pop();
+  private scheduleNext(): void {
+    const next = this.pending.pop();
     if (next === undefined) return;
-    this.world.schedule.queue.pushAt(next.order, next.atUs, EVENT.faultBegin, next.index, 0, undefined);
+    this.context.schedule.queue.pushAt(next.order, next.atUs, EVENT.faultBegin, next.index, 0, undefined);
   }
 
   begin(index: number): void {
-    this.awaitNext();
+    this.scheduleNext();
     const fault = this.faults[index];
     if (fault === undefined) return;
     const nodes = this.resolve(index, fault);
     const links = fault.kind === 'partition' ? this.linksOf(index, fault, nodes) : [];
-    const active: Active = { fault, nodes, links, isOn: false };
+    const active: ActiveFault = { fault, nodes, links, isOn: false };
     this.active.set(index, active);
-    // Cut off from itself alone a node is not cut off.
-    this.world.began(fault, fault.kind === 'partition' && links.length === 0 ? [] : nodes);
+    // A partition that blocks no link affects no node.
+    this.context.onFaultStart(fault, fault.kind === 'partition' && links.length === 0 ? [] : nodes);
     this.switchOn(active);
-    const { schedule } = this.world;
+    const { schedule } = this.context;
     if (fault.untilMs !== undefined) {
       schedule.after(
         Math.max(0, Math.round(fault.untilMs * US_PER_MS) - schedule.nowUs),
@@ -92,7 +92,7 @@ export class FaultDriver {
         undefined,
       );
     }
-    if (fault.kind === 'partition' && fault.flapPeriodMs !== undefined) this.awaitFlap(index, fault.flapPeriodMs);
+    if (fault.kind === 'partition' && fault.flapPeriodMs !== undefined) this.scheduleFlap(index, fault.flapPeriodMs);
   }
 
   end(index: number): void {
@@ -107,18 +107,18 @@ export class FaultDriver {
     if (active?.fault.kind !== 'partition' || active.fault.flapPeriodMs === undefined) return;
     if (active.isOn) this.switchOff(active);
     else this.switchOn(active);
-    this.awaitFlap(index, active.fault.flapPeriodMs);
+    this.scheduleFlap(index, active.fault.flapPeriodMs);
   }
 
-  /** Ends every fault but crashes for good. */
+  /** Ends every fault except permanent crashes. */
   endAll(): void {
     for (const [index, { fault }] of [...this.active]) {
       if (fault.kind !== 'crash' || fault.untilMs !== undefined) this.end(index);
     }
   }
 
-  private awaitFlap(index: number, periodMs: number): void {
-    this.world.schedule.after(
+  private scheduleFlap(index: number, periodMs: number): void {
+    this.context.schedule.after(
       Math.max(1, Math.round((periodMs / 2) * US_PER_MS)),
       EVENT.faultFlap,
       index,
@@ -127,13 +127,13 @@ export class FaultDriver {
     );
   }
 
-  private switchOn(active: Active): void {
+  private switchOn(active: ActiveFault): void {
     active.isOn = true;
     const { fault, nodes, links } = active;
-    const { cluster, network } = this.world;
+    const { cluster, network } = this.context;
     switch (fault.kind) {
       case 'partition':
-        for (const [from, to] of links) network.cut(from, to, 1);
+        for (const [from, to] of links) network.block(from, to, 1);
         break;
       case 'crash':
         for (const node of nodes) cluster.crash(node, fault);
@@ -154,17 +154,17 @@ export class FaultDriver {
         network.addLinkFault(fault);
         break;
       case 'command':
-        for (const node of nodes) this.world.command(node, fault);
+        for (const node of nodes) this.context.command(node, fault);
     }
   }
 
-  private switchOff(active: Active): void {
+  private switchOff(active: ActiveFault): void {
     active.isOn = false;
     const { fault, nodes, links } = active;
-    const { cluster, network } = this.world;
+    const { cluster, network } = this.context;
     switch (fault.kind) {
       case 'partition':
-        for (const [from, to] of links) network.cut(from, to, -1);
+        for (const [from, to] of links) network.block(from, to, -1);
         break;
       case 'crash':
         for (const node of nodes) if (cluster.up[node] !== true) cluster.start(node);
@@ -190,54 +190,56 @@ export class FaultDriver {
   }
 
   /**
-   * The rate becomes right again, or that of the fault that began last of those that are left; what the clock is off by
-   * stays, as it does until somebody steps it.
+   * Restores the normal rate, or the rate of the latest remaining clock fault. The accumulated offset remains, as it
+   * does on a real clock until it is stepped.
    */
   private repairClock(node: NodeIndex): void {
-    this.world.cluster.setClock(node, this.last('clock', node)?.rate ?? 1, 0);
+    this.context.cluster.setClock(node, this.last('clock', node)?.rate ?? 1, 0);
   }
 
-  /** Of the faults of a kind that are on at the node, the one that began last. */
+  /** The most recently started active fault of this kind on the node. */
   private last<Kind extends Fault['kind']>(kind: Kind, node: NodeIndex): (Fault & { readonly kind: Kind }) | undefined {
-    const isMeant = (fault: Fault): fault is Fault & { readonly kind: Kind } => fault.kind === kind;
+    const hasKind = (fault: Fault): fault is Fault & { readonly kind: Kind } => fault.kind === kind;
     const on = [...this.active.values()].flatMap(({ fault, nodes, isOn }) =>
-      isOn && isMeant(fault) && nodes.includes(node) ? [fault] : [],
+      isOn && hasKind(fault) && nodes.includes(node) ? [fault] : [],
     );
     return on.at(-1);
   }
 
-  /** The nodes that a fault meets. A crash meets only nodes that run. */
+  /** The nodes that a fault affects. A crash affects only running nodes. */
   private resolve(index: number, fault: Fault): NodeIndex[] {
     if (fault.kind === 'link') return [];
     const nodes = [...new Set(fault.nodes.flatMap((selector) => this.select(index, selector)))];
-    return fault.kind === 'crash' ? nodes.filter((node) => this.world.cluster.up[node] === true) : nodes;
+    return fault.kind === 'crash' ? nodes.filter((node) => this.context.cluster.up[node] === true) : nodes;
   }
 
   private select(index: number, selector: NodeSelector): NodeIndex[] {
     if (typeof selector === 'number') return [selector];
-    const { replicaCount } = this.world;
-    const leader = this.world.leader() ?? this.drawOf(index).nextInt(replicaCount);
+    const { replicaCount } = this.context;
+    const leader = this.context.leader() ?? this.rngOf(index).nextInt(replicaCount);
     const others = this.shuffled(index, leader);
-    const fewer = Math.floor((replicaCount - 1) / 2);
+    const minoritySize = Math.floor((replicaCount - 1) / 2);
     if (selector === 'leader') return [leader];
     if (selector === 'follower') return others.slice(0, 1);
     return selector === 'minority'
-      ? [leader, ...others.slice(0, Math.max(0, fewer - 1))]
-      : others.slice(0, Math.max(1, fewer));
+      ? [leader, ...others.slice(0, Math.max(0, minoritySize - 1))]
+      : others.slice(0, Math.max(1, minoritySize));
   }
 
   private shuffled(index: number, without: NodeIndex): NodeIndex[] {
-    const nodes = Array.from({ length: this.world.replicaCount }, (_, node) => node).filter((node) => node !== without);
-    const draw = this.drawOf(index);
+    const nodes = Array.from({ length: this.context.replicaCount }, (_, node) => node).filter(
+      (node) => node !== without,
+    );
+    const rng = this.rngOf(index);
     for (let last = nodes.length - 1; last > 0; last--) {
-      const other = draw.nextInt(last + 1);
+      const other = rng.nextInt(last + 1);
       [nodes[last], nodes[other]] = [nodes[other] as NodeIndex, nodes[last] as NodeIndex];
     }
     return nodes;
   }
 
   private linksOf(index: number, fault: PartitionFault, nodes: readonly NodeIndex[]): [NodeIndex, NodeIndex][] {
-    const all = Array.from({ length: this.world.nodeCount }, (_, node) => node);
+    const all = Array.from({ length: this.context.nodeCount }, (_, node) => node);
     const named = fault.from?.flatMap((selector) => this.select(index, selector));
     const others = (named ?? all).filter((node) => !nodes.includes(node));
     return nodes.flatMap((node) =>
@@ -249,14 +251,14 @@ export class FaultDriver {
   }
 
   /**
-   * By place in the list of the run's faults; leaving one out must not change the others, so faults carry their own
-   * time into it.
+   * The random stream of a fault. It is keyed by start time rather than by index, so removing one fault does not change
+   * the others.
    */
-  private drawOf(index: number): Prng {
-    const known = this.draws.get(index);
-    if (known !== undefined) return known;
-    const draw = streamOf(this.seed, 'faults', Math.round((this.faults[index]?.atMs ?? 0) * US_PER_MS));
-    this.draws.set(index, draw);
-    return draw;
+  private rngOf(index: number): Prng {
+    const existing = this.rngs.get(index);
+    if (existing !== undefined) return existing;
+    const rng = streamOf(this.seed, 'faults', Math.round((this.faults[index]?.atMs ?? 0) * US_PER_MS));
+    this.rngs.set(index, rng);
+    return rng;
   }
 }

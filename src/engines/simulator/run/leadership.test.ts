@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Leadership } from './leadership.ts';
 
-test('time counts as leaderless from the start, between leaders and to the end', () => {
+test('counts leaderless time at the start, between leaders and at the end', () => {
   const leadership = new Leadership(3);
   leadership.set(100, 0, true);
   leadership.set(250, 0, false);
@@ -11,7 +11,7 @@ test('time counts as leaderless from the start, between leaders and to the end',
   expect([leadership.leaderlessUs, leadership.elections]).toEqual([100 + 50 + 300, 2]);
 });
 
-test('two leaders at once are no time without one, and a leader that says so again is not elected again', () => {
+test('overlapping leaders add no leaderless time, and a repeated report is not a new election', () => {
   const leadership = new Leadership(3);
   leadership.set(0, 0, true);
   leadership.set(10, 1, true);
@@ -21,7 +21,7 @@ test('two leaders at once are no time without one, and a leader that says so aga
   expect([leadership.leaderlessUs, leadership.elections]).toEqual([0, 2]);
 });
 
-test('the leader is who began last, or whoever of the others still leads', () => {
+test('the leader is the most recently elected node, or else any remaining leader', () => {
   const leadership = new Leadership(3);
   expect(leadership.leader).toBeUndefined();
   leadership.set(0, 2, true);
@@ -33,20 +33,20 @@ test('the leader is who began last, or whoever of the others still leads', () =>
   expect(leadership.leader).toBeUndefined();
 });
 
-test('a failover lasts from the loss of the leader until another leads, though the old one may not know yet', () => {
+test("a failover lasts from the leader's failure until a new election, even if the old leader has not stepped down", () => {
   const leadership = new Leadership(3);
   leadership.set(0, 0, true);
-  leadership.lost(100, 0);
+  leadership.onNodeFault(100, 0);
   leadership.set(340, 1, true);
   leadership.set(500, 0, false);
   expect(leadership.failovers).toEqual([{ lostUs: 100, tookUs: 240 }]);
 });
 
-test('the loss of a node that does not lead is none, and one that nobody follows has no end', () => {
+test('a follower failure is not a failover, and a failover without a successor has no duration', () => {
   const leadership = new Leadership(3);
   leadership.set(0, 0, true);
-  leadership.lost(50, 1);
-  leadership.lost(100, 0);
+  leadership.onNodeFault(50, 1);
+  leadership.onNodeFault(100, 0);
   leadership.set(100, 0, false);
   leadership.end(900);
   expect(leadership.failovers).toEqual([{ lostUs: 100, tookUs: undefined }]);

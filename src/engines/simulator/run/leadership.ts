@@ -1,14 +1,12 @@
-/**
- * Who leads, for how long nobody does, and how long it takes until another leads after a leader was lost.
- */
+/** Tracks the current leader, the leaderless time and failover durations. */
 import type { NodeIndex } from '../../../kernel/units.ts';
 
 export class Leadership {
   /** Time without any leader. */
   leaderlessUs = 0;
-  /** For each time that a leader was lost to a fault: when, and how long until another node led. */
+  /** For each leader hit by a fault: the time of the fault, and the time until the next election. */
   readonly failovers: { readonly lostUs: number; tookUs: number | undefined }[] = [];
-  /** Times at which a node began to lead. */
+  /** The number of times a node became leader. */
   elections = 0;
 
   private readonly leading: boolean[];
@@ -21,7 +19,7 @@ export class Leadership {
     this.leading = Array.from({ length: nodeCount }, () => false);
   }
 
-  /** The node that began to lead last, if it still does. */
+  /** The most recently elected node if it is still leader, otherwise any current leader. */
   get leader(): NodeIndex | undefined {
     if (this.latest !== undefined && this.leading[this.latest] === true) return this.latest;
     const index = this.leading.indexOf(true);
@@ -31,12 +29,12 @@ export class Leadership {
   set(nowUs: number, node: NodeIndex, leads: boolean): void {
     if (this.leading[node] === leads) return;
     this.leading[node] = leads;
-    if (leads) this.began(nowUs, node);
+    if (leads) this.onElected(nowUs, node);
     else if (--this.count === 0) this.leaderlessSinceUs = nowUs;
   }
 
-  /** A fault takes the leader away from the others. */
-  lost(nowUs: number, node: NodeIndex): void {
+  /** Starts a failover if the node hit by a fault is a leader. */
+  onNodeFault(nowUs: number, node: NodeIndex): void {
     if (this.leading[node] !== true) return;
     this.failovers.push({ lostUs: nowUs, tookUs: undefined });
     this.waiting.push({ lost: node, index: this.failovers.length - 1 });
@@ -46,7 +44,7 @@ export class Leadership {
     if (this.count === 0) this.leaderlessUs += nowUs - this.leaderlessSinceUs;
   }
 
-  private began(nowUs: number, node: NodeIndex): void {
+  private onElected(nowUs: number, node: NodeIndex): void {
     if (this.count++ === 0) this.leaderlessUs += nowUs - this.leaderlessSinceUs;
     this.elections += 1;
     this.latest = node;

@@ -42,7 +42,7 @@ const small: Property<Counter> = {
   name: 'small',
   holds: ({ states }) => (states.some(({ count }) => count > 5) ? 'a count is above 5' : undefined),
 };
-/** The same by what changes. */
+/** The same property as an incremental monitor. */
 const smallMonitored: Property<Counter> = {
   ...text,
   kind: 'always',
@@ -51,9 +51,9 @@ const smallMonitored: Property<Counter> = {
 };
 
 test.each([
-  ['looked at', small],
-  ['monitored', smallMonitored],
-])('a property that is %s is told once, at the change that breaks it', (_how, property) => {
+  ['evaluated on the full state', small],
+  ['monitored incrementally', smallMonitored],
+])('a property that is %s is reported once, at the violating change', (_name, property) => {
   const { monitors, set } = cluster([property]);
   set(10, 0, 5);
   set(20, 1, 6);
@@ -62,14 +62,14 @@ test.each([
 });
 
 describe('a monitor', () => {
-  test('goes before the look at the whole cluster', () => {
+  test('takes precedence over the full-state predicate', () => {
     const { monitors, set } = cluster([{ ...small, monitor: () => ({}) }]);
     set(10, 0, 9);
     expect(monitors.violations).toEqual([]);
   });
 
-  test('is a fresh one for each run', () => {
-    const remembering: Property<Counter> = {
+  test('is created anew for each run', () => {
+    const stateful: Property<Counter> = {
       ...text,
       kind: 'always',
       name: 'changes once',
@@ -78,8 +78,8 @@ describe('a monitor', () => {
         return { changed: () => (++changes > 1 ? 'changed twice' : undefined) };
       },
     };
-    const first = cluster([remembering]);
-    const second = cluster([remembering]);
+    const first = cluster([stateful]);
+    const second = cluster([stateful]);
     first.set(10, 0, 1);
     second.set(20, 0, 1);
     expect([first.monitors.violations, second.monitors.violations]).toEqual([[], []]);
@@ -88,7 +88,7 @@ describe('a monitor', () => {
   });
 });
 
-test('answers are judged, and the node that gave them is named', () => {
+test('checks responses and reports the responding node', () => {
   const property: Property<Counter> = {
     ...text,
     kind: 'always',
@@ -96,15 +96,15 @@ test('answers are judged, and the node that gave them is named', () => {
     holds: ({ answered, states }) =>
       answered.length > 0 && states[1]?.count !== 9 ? 'n2 answered 9, and holds 0' : undefined,
   };
-  const { monitors, set, answer: tell } = cluster([property]);
+  const { monitors, set, answer: respond } = cluster([property]);
   set(10, 0, 1);
-  tell(20);
+  respond(20);
   expect(monitors.violations).toEqual([
     { property: 'true answers', text: 'n2 answered 9, and holds 0', atUs: 20, node: 1 },
   ]);
 });
 
-test('an example is remembered when it has passed; what must come true is judged when asked', () => {
+test('records reached sometimes properties, and evaluates liveness on demand', () => {
   const { monitors, set } = cluster([
     { ...text, kind: 'sometimes', name: 'three', reached: ({ states }) => states[0]?.count === 3 },
     { ...text, kind: 'sometimes', name: 'four', reached: ({ states }) => states[0]?.count === 4 },
@@ -123,7 +123,7 @@ test('an example is remembered when it has passed; what must come true is judged
   expect(monitors.violations).toEqual([]);
 });
 
-test('nothing need come true while more has failed than the protocol is made for', () => {
+test("skips liveness while the failures exceed the protocol's tolerance", () => {
   const { monitors, set } = cluster([
     { ...text, kind: 'eventually', name: 'equal', holds: () => 'n1 and n2 differ' },
     {

@@ -1,6 +1,6 @@
 /**
- * The properties of a run, judged on every change: `always` by its monitor or, where it has none, by looking at the
- * whole cluster; `sometimes` until it was reached; `eventually` when somebody asks.
+ * Checks the properties of a run. `always` properties are checked on every change, by an incremental monitor or else on
+ * the full cluster state; `sometimes` properties until they are reached; `eventually` properties on demand.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import type { Answered, ClusterView, Monitor, Property } from '../../protocols/property.ts';
@@ -10,24 +10,24 @@ type State = NodeState<unknown>;
 
 export interface Violation {
   readonly property: string;
-  /** The values that broke it. */
+  /** The violation message. */
   readonly text: string;
   readonly atUs: number;
   readonly node?: NodeIndex;
 }
 
-interface Watched {
+interface MonitoredProperty {
   readonly property: string;
   readonly monitor: Monitor<State>;
 }
 
-type Concerns = (before: State, after: State) => boolean;
+type ChangeFilter = (before: State, after: State) => boolean;
 
-/** Monitors that look at the same changes: most changes concern few of them, and many none. */
+/** Monitors that share a change filter. Most changes are relevant to few monitors, or to none. */
 interface Group {
-  /** Which of the filters they share, by a bit; 0 for none. */
+  /** The bit of the shared filter, or 0 if there is no filter. */
   readonly filter: number;
-  readonly watched: readonly Watched[];
+  readonly monitored: readonly MonitoredProperty[];
 }
 
 export class Monitors {
@@ -36,11 +36,11 @@ export class Monitors {
   readonly reached: string[] = [];
 
   private readonly view: ClusterView<State>;
-  private watched: readonly Watched[];
-  private answering: readonly Watched[] = [];
+  private monitored: readonly MonitoredProperty[];
+  private responseMonitors: readonly MonitoredProperty[] = [];
   private groups: readonly Group[] = [];
-  /** Each asked once about a change, however many groups share it. */
-  private filters: readonly Concerns[] = [];
+  /** Each filter is evaluated once per change, even if several groups share it. */
+  private filters: readonly ChangeFilter[] = [];
   private hasUnfiltered = false;
   private sometimes: readonly (Property<State> & { readonly kind: 'sometimes' })[];
   private readonly eventually: readonly (Property<State> & { readonly kind: 'eventually' })[];
@@ -49,7 +49,7 @@ export class Monitors {
 
   constructor(properties: readonly Property<State>[], view: ClusterView<State>) {
     this.view = view;
-    this.watched = properties.flatMap((property) =>
+    this.monitored = properties.flatMap((property) =>
       property.kind === 'always' ? [{ property: property.name, monitor: monitorOf(property) }] : [],
     );
     this.sometimes = properties.filter((each) => each.kind === 'sometimes');
@@ -61,50 +61,52 @@ export class Monitors {
   }
 
   changed(atUs: number, node: NodeIndex, before: State | undefined, after: State): void {
-    const concerned = before === undefined ? -1 : this.concernedBy(before, after);
-    if (concerned !== 0 || this.hasUnfiltered) this.lookGroups(concerned, atUs, node, before, after);
-    if (this.sometimes.length > 0) this.lookForExamples();
+    const matches = before === undefined ? -1 : this.matchingFilters(before, after);
+    if (matches !== 0 || this.hasUnfiltered) this.checkGroups(matches, atUs, node, before, after);
+    if (this.sometimes.length > 0) this.checkSometimes();
   }
 
-  /** The filters that let the change through, a bit for each. */
-  private concernedBy(before: State, after: State): number {
+  /** A bit mask of the filters that match the change. */
+  private matchingFilters(before: State, after: State): number {
     const { filters } = this;
-    let concerned = 0;
+    let matches = 0;
     for (let index = 0; index < filters.length; index++)
-      if ((filters[index] as Concerns)(before, after)) concerned |= 1 << index;
-    return concerned;
+      if ((filters[index] as ChangeFilter)(before, after)) matches |= 1 << index;
+    return matches;
   }
 
-  private lookGroups(concerned: number, atUs: number, node: NodeIndex, before: State | undefined, after: State): void {
+  private checkGroups(matches: number, atUs: number, node: NodeIndex, before: State | undefined, after: State): void {
     const { groups } = this;
     for (let index = 0; index < groups.length; index++) {
-      const { filter, watched } = groups[index] as Group;
-      if (filter === 0 || (concerned & filter) !== 0) this.look(watched, atUs, node, before, after);
+      const { filter, monitored } = groups[index] as Group;
+      if (filter === 0 || (matches & filter) !== 0) this.checkChange(monitored, atUs, node, before, after);
     }
   }
 
-  private look(
-    watched: readonly Watched[],
+  private checkChange(
+    monitored: readonly MonitoredProperty[],
     atUs: number,
     node: NodeIndex,
     before: State | undefined,
     after: State,
   ): void {
-    for (let index = 0; index < watched.length; index++) {
-      const { property, monitor } = watched[index] as Watched;
+    for (let index = 0; index < monitored.length; index++) {
+      const { property, monitor } = monitored[index] as MonitoredProperty;
       const text = monitor.changed?.(node, before, after, this.view);
-      if (text !== undefined) this.broken({ property, text, atUs, node });
+      if (text !== undefined) this.addViolation({ property, text, atUs, node });
     }
   }
 
   answered(atUs: number, answer: Answered): void {
-    for (const { property, monitor } of this.answering) {
+    for (const { property, monitor } of this.responseMonitors) {
       const text = monitor.answered?.(answer, this.view);
-      if (text !== undefined) this.broken({ property, text, atUs, node: answer.node });
+      if (text !== undefined) this.addViolation({ property, text, atUs, node: answer.node });
     }
   }
 
-  /** Which `eventually` properties are not true now; undefined where more has failed than the protocol is made for. */
+  /**
+   * The `eventually` properties that are currently false. Undefined if the failures exceed the protocol's tolerance.
+   */
   pending(): { readonly property: string; readonly text: string }[] | undefined {
     if (this.eventually.some((property) => property.excuses?.(this.view) === true)) return undefined;
     return this.eventually.flatMap((property) => {
@@ -113,24 +115,24 @@ export class Monitors {
     });
   }
 
-  /** Acknowledged writes that are lost now; undefined where no property is about them. */
+  /** The number of acknowledged writes that are currently lost. Undefined if no property tracks them. */
   countLost(): number | undefined {
     const counts = this.losses.map((property) => property.countLost?.(this.view) ?? 0);
     return counts.length === 0 ? undefined : Math.max(...counts);
   }
 
-  broken(violation: Violation): void {
+  addViolation(violation: Violation): void {
     this.violations.push(violation);
-    // A violated property is reported once: what follows from the breach is no news.
-    this.watched = this.watched.filter(({ property }) => property !== violation.property);
+    // Report each property once: later violations usually follow from the first.
+    this.monitored = this.monitored.filter(({ property }) => property !== violation.property);
     this.group();
   }
 
-  /** Neighbours that share a filter, so that properties are still judged in their order. */
+  /** Groups only adjacent monitors with the same filter, so that properties are still checked in order. */
   private group(): void {
-    const filters: Concerns[] = [];
-    const groups: { readonly filter: number; readonly watched: Watched[] }[] = [];
-    for (const each of this.watched) {
+    const filters: ChangeFilter[] = [];
+    const groups: { readonly filter: number; readonly watched: MonitoredProperty[] }[] = [];
+    for (const each of this.monitored) {
       const filter = bitOf(each.monitor.concerns, filters);
       const last = groups.at(-1);
       if (last !== undefined && last.filter === filter) last.watched.push(each);
@@ -139,30 +141,30 @@ export class Monitors {
     this.filters = filters;
     this.groups = groups;
     this.hasUnfiltered = groups.some(({ filter }) => filter === 0);
-    this.answering = this.watched.filter(({ monitor }) => monitor.answered !== undefined);
+    this.responseMonitors = this.monitored.filter(({ monitor }) => monitor.answered !== undefined);
   }
 
-  private lookForExamples(): void {
-    const found = this.sometimes.filter((property) => property.reached(this.view));
-    if (found.length === 0) return;
-    this.reached.push(...found.map(({ name }) => name));
-    this.sometimes = this.sometimes.filter((each) => !found.includes(each));
+  private checkSometimes(): void {
+    const newlyReached = this.sometimes.filter((property) => property.reached(this.view));
+    if (newlyReached.length === 0) return;
+    this.reached.push(...newlyReached.map(({ name }) => name));
+    this.sometimes = this.sometimes.filter((each) => !newlyReached.includes(each));
   }
 }
 
-/** Beyond 31 filters, which no protocol comes near, changes are simply looked at. */
-function bitOf(concerns: Concerns | undefined, filters: Concerns[]): number {
+/** Monitors beyond 31 distinct filters run unfiltered. No protocol comes close to that limit. */
+function bitOf(concerns: ChangeFilter | undefined, filters: ChangeFilter[]): number {
   if (concerns === undefined) return 0;
-  const known = filters.indexOf(concerns);
-  if (known !== -1) return 1 << known;
+  const index = filters.indexOf(concerns);
+  if (index !== -1) return 1 << index;
   return filters.length < 31 ? 1 << (filters.push(concerns) - 1) : 0;
 }
 
 function monitorOf(property: Property<State> & { readonly kind: 'always' }): Monitor<State> {
   if (property.monitor !== undefined) return property.monitor();
-  const look = (view: ClusterView<State>): string | undefined => property.holds?.(view);
+  const check = (view: ClusterView<State>): string | undefined => property.holds?.(view);
   return {
-    changed: (_node, _before, _after, view) => look(view),
-    answered: (_answer, view) => look(view),
+    changed: (_node, _before, _after, view) => check(view),
+    answered: (_answer, view) => check(view),
   };
 }

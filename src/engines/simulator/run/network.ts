@@ -1,6 +1,6 @@
 /**
- * The network between nodes: delays, loss, duplication, reordering, bandwidth, order per link, cuts. Every link has its
- * own streams, one for delays and one for mishaps, so that switching loss off leaves every delay as it was.
+ * The simulated network: delay, loss, duplication, reordering, bandwidth, FIFO links and partitions. Each link has one
+ * random stream for delays and another for message faults, so disabling loss leaves every delay unchanged.
  */
 import type { Prng } from '../../../kernel/prng.ts';
 import type { NodeIndex, Seed } from '../../../kernel/units.ts';
@@ -13,8 +13,8 @@ import { streamOf } from './streams.ts';
 const TWO_TO_32 = 0x100000000;
 
 /**
- * Told of each message that leaves, when somebody records: `deliveredUs` undefined for a lost one. A duplicate comes
- * right after its original.
+ * Called for each sent message while a trace is recorded. `deliveredUs` is undefined for a lost message. A duplicate
+ * immediately follows its original.
  */
 export type OnSend = (
   from: NodeIndex,
@@ -32,29 +32,29 @@ export class Network {
   /** Messages that a fault of each kind dropped, duplicated or delayed. */
   readonly affected = { partition: 0, link: 0, slow: 0 };
   onSend: OnSend | undefined;
-  /** Size of a message; undefined while nobody asks. */
+  /** Returns the size of a message. Unset unless sizes are needed. */
   bytesOf: ((message: unknown) => number) | undefined;
 
   private readonly schedule: Schedule;
   private readonly options: NetworkOptions;
-  // What every message asks for, apart from the options: those are made in several places, each with its own layout.
+  // Copied from the options for the hot path, because options objects come in several V8 shapes.
   private readonly delay: DelayModel;
   private readonly isFifo: boolean;
   private readonly bytesPerMs: number | undefined;
   private readonly nodeCount: number;
   private readonly seed: Seed;
-  private readonly cuts: Int32Array;
+  private readonly partitionCounts: Int32Array;
   private readonly slowUs: Float64Array;
   private readonly lastArrivalUs: Float64Array;
   private readonly busyUntilUs: Float64Array;
-  private readonly delays: (Prng | undefined)[];
-  private readonly mishaps: (Prng | undefined)[];
+  private readonly delayRngs: (Prng | undefined)[];
+  private readonly faultRngs: (Prng | undefined)[];
   private readonly linkFaults: LinkFault[] = [];
   private lossThreshold = 0;
   private duplicationThreshold = 0;
   private reorderingThreshold = 0;
   private reorderingUs = 0;
-  private hasMishaps = false;
+  private isUnreliable = false;
 
   constructor(schedule: Schedule, options: NetworkOptions, nodeCount: number, seed: Seed) {
     this.schedule = schedule;
@@ -64,51 +64,51 @@ export class Network {
     this.bytesPerMs = options.bandwidthBytesPerMs;
     this.nodeCount = nodeCount;
     this.seed = seed;
-    this.cuts = new Int32Array(nodeCount * nodeCount);
+    this.partitionCounts = new Int32Array(nodeCount * nodeCount);
     this.slowUs = new Float64Array(nodeCount);
     this.lastArrivalUs = new Float64Array(nodeCount * nodeCount);
     this.busyUntilUs = new Float64Array(nodeCount * nodeCount);
-    this.delays = Array.from({ length: nodeCount * nodeCount }, () => undefined);
-    this.mishaps = Array.from({ length: nodeCount * nodeCount }, () => undefined);
-    this.weighMishaps(true);
+    this.delayRngs = Array.from({ length: nodeCount * nodeCount }, () => undefined);
+    this.faultRngs = Array.from({ length: nodeCount * nodeCount }, () => undefined);
+    this.updateThresholds(true);
   }
 
   send(from: NodeIndex, to: NodeIndex, message: unknown): void {
     const link = from * this.nodeCount + to;
     this.sent += 1;
     if (this.bytesOf !== undefined) this.bytes += this.bytesOf(message);
-    if ((this.cuts[link] as number) > 0) this.lose(from, to, message, 'partition');
-    else if (this.hasMishaps) this.risk(link, from, to, message);
-    else this.carry(link, from, to, message, this.delay.sampleUs(from, to, this.delaysOf(link)));
+    if ((this.partitionCounts[link] as number) > 0) this.lose(from, to, message, 'partition');
+    else if (this.isUnreliable) this.sendUnreliably(link, from, to, message);
+    else this.transmit(link, from, to, message, this.delay.sampleUs(from, to, this.delayRngOf(link)));
   }
 
-  /** The delay is drawn even for a message that is lost, so that those after it keep theirs. */
-  private risk(link: number, from: NodeIndex, to: NodeIndex, message: unknown): void {
-    const mishaps = this.mishapsOf(link);
-    const delayUs = this.delay.sampleUs(from, to, this.delaysOf(link));
-    if (mishaps.nextUint32() < this.lossThreshold) {
+  /** Samples the delay even for a lost message, so that later messages keep their delays. */
+  private sendUnreliably(link: number, from: NodeIndex, to: NodeIndex, message: unknown): void {
+    const rng = this.faultRngOf(link);
+    const delayUs = this.delay.sampleUs(from, to, this.delayRngOf(link));
+    if (rng.nextUint32() < this.lossThreshold) {
       this.lose(from, to, message, 'loss');
-      this.countMishap();
+      this.countLinkFault();
       return;
     }
-    const lateUs = mishaps.nextUint32() < this.reorderingThreshold ? mishaps.nextFloat() * this.reorderingUs : 0;
-    if (lateUs > 0) this.countMishap();
-    this.carry(link, from, to, message, delayUs + Math.round(lateUs));
-    if (mishaps.nextUint32() < this.duplicationThreshold) {
-      const laterUs = delayUs + Math.round(mishaps.nextFloat() * (delayUs + this.reorderingUs));
-      this.carry(link, from, to, message, laterUs, true);
-      this.countMishap();
+    const lateUs = rng.nextUint32() < this.reorderingThreshold ? rng.nextFloat() * this.reorderingUs : 0;
+    if (lateUs > 0) this.countLinkFault();
+    this.transmit(link, from, to, message, delayUs + Math.round(lateUs));
+    if (rng.nextUint32() < this.duplicationThreshold) {
+      const laterUs = delayUs + Math.round(rng.nextFloat() * (delayUs + this.reorderingUs));
+      this.transmit(link, from, to, message, laterUs, true);
+      this.countLinkFault();
     }
   }
 
-  private countMishap(): void {
+  private countLinkFault(): void {
     if (this.linkFaults.length > 0) this.affected.link += 1;
   }
 
-  /** Cuts the link, once more when it is cut already; `by` -1 undoes one cut. */
-  cut(from: NodeIndex, to: NodeIndex, by: 1 | -1): void {
+  /** Blocks (`by` = 1) or unblocks (`by` = -1) a link. Overlapping partitions are reference-counted. */
+  block(from: NodeIndex, to: NodeIndex, by: 1 | -1): void {
     const link = from * this.nodeCount + to;
-    this.cuts[link] = (this.cuts[link] as number) + by;
+    this.partitionCounts[link] = (this.partitionCounts[link] as number) + by;
   }
 
   slow(node: NodeIndex, byMs: number): void {
@@ -117,22 +117,22 @@ export class Network {
 
   addLinkFault(fault: LinkFault): void {
     this.linkFaults.push(fault);
-    this.weighMishaps(true);
+    this.updateThresholds(true);
   }
 
   removeLinkFault(fault: LinkFault): void {
     const index = this.linkFaults.indexOf(fault);
     if (index !== -1) this.linkFaults.splice(index, 1);
-    this.weighMishaps(true);
+    this.updateThresholds(true);
   }
 
-  /** From now on nothing is lost, duplicated or reordered. */
+  /** Disables loss, duplication and reordering. */
   heal(): void {
     this.linkFaults.length = 0;
-    this.weighMishaps(false);
+    this.updateThresholds(false);
   }
 
-  private carry(
+  private transmit(
     link: number,
     from: NodeIndex,
     to: NodeIndex,
@@ -153,7 +153,7 @@ export class Network {
     schedule.queue.push(arrivalUs, EVENT.deliver, to, from, message);
   }
 
-  /** Waiting for what the link still transmits, and its own transmission. */
+  /** The queuing delay on the link plus the message's own transmission time. */
   private transmissionUs(link: number, message: unknown, bytesPerMs: number): number {
     const bytes = this.bytesOf?.(message) ?? this.options.payloadBytes;
     const startUs = Math.max(this.schedule.nowUs, this.busyUntilUs[link] as number);
@@ -162,39 +162,39 @@ export class Network {
     return endUs - this.schedule.nowUs;
   }
 
-  private lose(from: NodeIndex, to: NodeIndex, message: unknown, because: 'loss' | 'partition'): void {
+  private lose(from: NodeIndex, to: NodeIndex, message: unknown, reason: 'loss' | 'partition'): void {
     this.lost += 1;
-    if (because === 'partition') this.affected.partition += 1;
-    this.onSend?.(from, to, message, undefined, because, false);
+    if (reason === 'partition') this.affected.partition += 1;
+    this.onSend?.(from, to, message, undefined, reason, false);
   }
 
-  private weighMishaps(withOptions: boolean): void {
+  private updateThresholds(withOptions: boolean): void {
     const { options, linkFaults } = this;
-    const standing = withOptions
+    const baseline = withOptions
       ? [options.lossProbability, options.duplicationProbability, options.reorderingProbability]
       : [0, 0, 0];
-    const either = (own: number, of: (fault: LinkFault) => number): number =>
-      1 - linkFaults.reduce((none, fault) => none * (1 - of(fault)), 1 - own);
-    this.lossThreshold = either(standing[0] ?? 0, (fault) => fault.lossProbability) * TWO_TO_32;
-    this.duplicationThreshold = either(standing[1] ?? 0, (fault) => fault.duplicationProbability) * TWO_TO_32;
-    this.reorderingThreshold = either(standing[2] ?? 0, (fault) => fault.reorderingProbability) * TWO_TO_32;
+    const combine = (base: number, probabilityOf: (fault: LinkFault) => number): number =>
+      1 - linkFaults.reduce((none, fault) => none * (1 - probabilityOf(fault)), 1 - base);
+    this.lossThreshold = combine(baseline[0] ?? 0, (fault) => fault.lossProbability) * TWO_TO_32;
+    this.duplicationThreshold = combine(baseline[1] ?? 0, (fault) => fault.duplicationProbability) * TWO_TO_32;
+    this.reorderingThreshold = combine(baseline[2] ?? 0, (fault) => fault.reorderingProbability) * TWO_TO_32;
     this.reorderingUs = Math.max(options.reorderingMs, ...linkFaults.map((fault) => fault.delayMs)) * US_PER_MS;
-    this.hasMishaps = this.lossThreshold + this.duplicationThreshold + this.reorderingThreshold > 0;
+    this.isUnreliable = this.lossThreshold + this.duplicationThreshold + this.reorderingThreshold > 0;
   }
 
-  private delaysOf(link: number): Prng {
-    const known = this.delays[link];
-    if (known !== undefined) return known;
+  private delayRngOf(link: number): Prng {
+    const existing = this.delayRngs[link];
+    if (existing !== undefined) return existing;
     const stream = streamOf(this.seed, 'link', link);
-    this.delays[link] = stream;
+    this.delayRngs[link] = stream;
     return stream;
   }
 
-  private mishapsOf(link: number): Prng {
-    const known = this.mishaps[link];
-    if (known !== undefined) return known;
+  private faultRngOf(link: number): Prng {
+    const existing = this.faultRngs[link];
+    if (existing !== undefined) return existing;
     const stream = streamOf(this.seed, 'loss', link);
-    this.mishaps[link] = stream;
+    this.faultRngs[link] = stream;
     return stream;
   }
 }

@@ -1,6 +1,4 @@
-/**
- * One operation of a client, from its invocation to its end.
- */
+/** One client operation, from invocation to completion. */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import type { Command, ResponseValue } from '../../protocols/protocol.ts';
 
@@ -8,20 +6,20 @@ export interface Operation {
   /** From 1, in order of invocation. */
   readonly sequence: number;
   readonly client: number;
-  /** The client's number of the request. */
+  /** The request number, counted per client. */
   readonly number: number;
-  /** A client whose operation ended open goes on as a new process, as in Jepsen's histories. */
+  /** After abandoning an operation, a client continues as a new process, as in Jepsen histories. */
   readonly process: number;
   readonly command: Command;
-  /** The node that the client asked first. */
+  /** The first node that the client contacted. */
   readonly contact: NodeIndex;
   readonly isWrite: boolean;
   readonly invokedUs: number;
   completedUs: number | undefined;
-  /** `open`: nobody knows whether it has, or will have, an effect. */
+  /** `open` means indeterminate: the operation may or may not take effect. */
   outcome: 'ok' | 'failed' | 'open';
   value: ResponseValue | undefined;
   attempts: number;
-  /** The node that answered. */
+  /** The node that responded. */
   node: NodeIndex | undefined;
 }

@@ -1,6 +1,4 @@
-/**
- * Everything that decides one run: same options, same run.
- */
+/** The inputs of one run. The same options always produce the same run. */
 import type { Budget } from '../../../kernel/budget.ts';
 import type { Milliseconds, NodeIndex, Probability, Seed } from '../../../kernel/units.ts';
 import type { AnyDefinition } from '../../protocols/definition.ts';
@@ -14,68 +12,70 @@ export interface NetworkOptions {
   readonly delay: DelayModel;
   readonly lossProbability: Probability;
   readonly duplicationProbability: Probability;
-  /** A reordered message takes up to `reorderingMs` longer than it would. */
+  /** A reordered message is delayed by up to `reorderingMs`. */
   readonly reorderingProbability: Probability;
   readonly reorderingMs: Milliseconds;
   /** Messages of one link arrive in the order they were sent. */
   readonly fifo: boolean;
-  /** Bytes per millisecond that a link carries; undefined: any number. */
+  /** Link bandwidth. Unlimited by default. */
   readonly bandwidthBytesPerMs?: number;
   readonly payloadBytes: number;
 }
 
 export interface DiskOptions {
-  /** How long a write takes until it is durable, uniform. Both 0: at once. */
+  /** The time until a write is durable is uniform in this range. Writes are instant if both are 0. */
   readonly writeMinMs: Milliseconds;
   readonly writeMaxMs: Milliseconds;
 }
 
 export interface ClientOptions {
   readonly count: number;
-  /** Between the nodes and their clients, by client and node. */
+  /** Delays between clients and nodes, indexed by client and node. */
   readonly delay: DelayModel;
-  /** Closed loop: pause between an answer and the next operation, uniform from half to one and a half of it. */
+  /**
+   * Closed loop: the mean think time between operations. The actual time is uniform from 0.5 to 1.5 times this value.
+   */
   readonly thinkMs: Milliseconds;
-  /** Open loop: operations arrive at this rate, as a Poisson process, and find a free client or are shed. */
+  /** Open loop: the Poisson arrival rate. An operation is shed if no client is idle. */
   readonly ratePerSecond?: number;
   readonly readFraction: number;
   readonly keys: number;
   readonly zipf: number;
   readonly retry: RetryOptions;
-  /** Most operations of the run; undefined: no limit. */
+  /** Maximum number of operations per run. Unlimited by default. */
   readonly operationsMax?: number;
-  /** Instead of the workload: these operations, each at its time or as soon as its client is free. */
+  /** Replaces the random workload. Each operation starts at its time, or as soon as its client is idle. */
   readonly script?: readonly ScriptedOperation[];
 }
 
 export interface RunOptions {
   readonly definition: AnyDefinition;
   readonly config: unknown;
-  /** How many of the nodes, the first ones, are replicas. */
+  /** The replicas are the first `replicaCount` nodes. */
   readonly replicaCount: number;
   readonly seed: Seed;
   readonly durationMs: Milliseconds;
   /**
-   * After the faults: how long the cluster is given to settle. Clients go on for half of it. 0: nothing is demanded.
+   * The length of the fault-free settling phase. Clients stay active for its first half. 0 disables liveness checks.
    */
   readonly settleMs: Milliseconds;
   readonly network: NetworkOptions;
   readonly disk: DiskOptions;
   readonly clients: ClientOptions;
   readonly faults: readonly Fault[];
-  /** States to begin with instead of first starts. */
+  /** Initial node states that replace a fresh start. */
   readonly given?: readonly Step<NodeState<unknown>, unknown, unknown>[];
-  /** Instead of all that time and seed would bring: these steps. */
+  /** An explicit list of steps that replaces the timed, random execution. */
   readonly schedule?: readonly ScheduledStep[];
-  /** Ends the run at the first broken property. */
+  /** Ends the run at the first violation. */
   readonly stopAtViolation: boolean;
   /**
-   * Records at most this many trace events, besides violations: the last where the run ends at a violation, else the
-   * first. 0 records none.
+   * Maximum number of trace events, excluding violations. Keeps the last events with `stopAtViolation`, otherwise the
+   * first. 0 disables tracing.
    */
   readonly traceEventsMax: number;
   readonly budget: Budget;
-  /** Told of every change of a node's state: for measurements of one's own. */
+  /** Called on every node state change, for custom measurements. */
   readonly watch?: Watch;
 }
 

@@ -8,7 +8,7 @@ import { bellDefinition } from './testdata/bell-protocol.ts';
 
 const CONSTANT = { sampleUs: () => 10_000 };
 
-function traceOf(options: Partial<RunOptions>, mishaps: Partial<RunOptions['network']> = {}): Trace {
+function traceOf(options: Partial<RunOptions>, networkOverrides: Partial<RunOptions['network']> = {}): Trace {
   const { trace } = run({
     definition: bellDefinition,
     config: { nodes: 3, intervalMs: 100 },
@@ -24,7 +24,7 @@ function traceOf(options: Partial<RunOptions>, mishaps: Partial<RunOptions['netw
       reorderingMs: 0,
       fifo: false,
       payloadBytes: 100,
-      ...mishaps,
+      ...networkOverrides,
     },
     disk: { writeMinMs: 0, writeMaxMs: 0 },
     clients: {
@@ -50,14 +50,14 @@ function eventsOf<Kind extends TraceEvent['kind']>(trace: Trace, kind: Kind): (T
   return trace.events.filter((event): event is TraceEvent & { readonly kind: Kind } => event.kind === kind);
 }
 
-/** Node 2 forgets what it confirmed: the first violation at 545 ms, or none where it is not hasty. */
-const HASTY: Partial<RunOptions> = {
+/** n2 forgets a ring that it confirmed, which violates the invariant at 545 ms. */
+const EARLY_ACK: Partial<RunOptions> = {
   config: { nodes: 3, intervalMs: 100, hasty: true },
   disk: { writeMinMs: 50, writeMaxMs: 50 },
   faults: [{ kind: 'crash', nodes: [1], atMs: 540, untilMs: 545, losesDisk: false, tornWrite: false }],
 };
 
-test('a duplicate carries the id of its original, and no two messages do otherwise', () => {
+test('a duplicate has the id of its original, and all other ids are unique', () => {
   const messages = eventsOf(traceOf({ durationMs: 20_000 }, { duplicationProbability: 0.3 }), 'message');
   const copies = new Map<number, typeof messages>();
   for (const message of messages) copies.set(message.id, [...(copies.get(message.id) ?? []), message]);
@@ -71,39 +71,39 @@ test('a duplicate carries the id of its original, and no two messages do otherwi
   }
 });
 
-test('above the limit the first events stay, and every violation', () => {
-  const whole = traceOf(HASTY);
-  const short = traceOf({ ...HASTY, traceEventsMax: 10 });
-  const [violation] = eventsOf(whole, 'violation');
+test('over the limit, keeps the first events and every violation', () => {
+  const full = traceOf(EARLY_ACK);
+  const short = traceOf({ ...EARLY_ACK, traceEventsMax: 10 });
+  const [violation] = eventsOf(full, 'violation');
   expect(violation).toBeDefined();
-  expect(short.events).toEqual([...whole.events.slice(0, 10), violation]);
-  expect(short.omitted).toBe(whole.events.length - 11);
+  expect(short.events).toEqual([...full.events.slice(0, 10), violation]);
+  expect(short.omitted).toBe(full.events.length - 11);
 });
 
-test('in a run up to a violation the last events stay, as of the whole run', () => {
-  const whole = traceOf({ ...HASTY, stopAtViolation: true });
-  const short = traceOf({ ...HASTY, stopAtViolation: true, traceEventsMax: 10 });
-  expect(whole.events.length).toBeGreaterThan(50);
+test('with stopAtViolation, keeps the last events', () => {
+  const full = traceOf({ ...EARLY_ACK, stopAtViolation: true });
+  const short = traceOf({ ...EARLY_ACK, stopAtViolation: true, traceEventsMax: 10 });
+  expect(full.events.length).toBeGreaterThan(50);
   expect(short.events).toHaveLength(11);
-  expect(short.events).toEqual(whole.events.slice(-11));
-  expect(short.omitted).toBe(whole.events.length - 11);
+  expect(short.events).toEqual(full.events.slice(-11));
+  expect(short.omitted).toBe(full.events.length - 11);
   expect(short.events.at(-1)?.kind).toBe('violation');
 });
 
-test('faults are told with the nodes they met, in words, and end when the network heals', () => {
+test('records faults with their affected nodes and a description, ending no later than the fault phase', () => {
   const faults: Fault[] = [
     { kind: 'partition', nodes: ['leader'], direction: 'both', atMs: 100, untilMs: 5000 },
     { kind: 'pause', nodes: [2], atMs: 300 },
     { kind: 'pause', nodes: [1], atMs: 400, untilMs: 500 },
   ];
-  const told = eventsOf(traceOf({ faults, settleMs: 1000, durationMs: 1000 }), 'fault');
-  expect(told.map(({ untilUs }) => untilUs)).toEqual([1_000_000, 1_000_000, 500_000]);
-  const [met] = told[0]?.nodes ?? [];
-  expect(told[0]?.text).toBe(`n${(met ?? 9) + 1} cut off from 100 to 1000 ms`);
-  expect(told[1]?.text).toBe('n3 paused from 300 to 1000 ms');
+  const recorded = eventsOf(traceOf({ faults, settleMs: 1000, durationMs: 1000 }), 'fault');
+  expect(recorded.map(({ untilUs }) => untilUs)).toEqual([1_000_000, 1_000_000, 500_000]);
+  const [affected] = recorded[0]?.nodes ?? [];
+  expect(recorded[0]?.text).toBe(`n${(affected ?? 9) + 1} partitioned from 100 to 1000 ms`);
+  expect(recorded[1]?.text).toBe('n3 paused from 300 to 1000 ms');
 });
 
-test('a crash for good has no end, and one of a node that is down already is none', () => {
+test('a permanent crash has no end time, and a crash of a crashed node is not recorded', () => {
   const crash = { kind: 'crash', nodes: [1], losesDisk: false, tornWrite: false } as const;
   const faults: Fault[] = [
     { ...crash, atMs: 200 },
@@ -116,18 +116,18 @@ test('a crash for good has no end, and one of a node that is down already is non
   expect(eventsOf(trace, 'up')).toEqual([]);
 });
 
-test('a node that restarts is told as up, before its first state; the first starts are not', () => {
-  const trace = traceOf(HASTY);
+test('records an up event before the first state after a restart, but not for initial starts', () => {
+  const trace = traceOf(EARLY_ACK);
   expect(eventsOf(trace, 'down')).toEqual([{ kind: 'down', atUs: 540_000, node: 1 }]);
   expect(eventsOf(trace, 'up')).toEqual([{ kind: 'up', atUs: 545_000, node: 1 }]);
   const up = trace.events.findIndex(({ kind }) => kind === 'up');
   expect(trace.events[up + 1]).toMatchObject({ kind: 'state', node: 1, atUs: 545_000, cause: 'starts' });
 });
 
-test('messages end as what became of them', () => {
+test('records the fate of each message', () => {
   const crash = { kind: 'crash', nodes: [1], losesDisk: false, tornWrite: false } as const;
-  const cut = { kind: 'partition', nodes: [2], direction: 'both', atMs: 150 } as const;
-  const trace = traceOf({ faults: [{ ...crash, atMs: 205, untilMs: 215 }, cut], durationMs: 305 });
+  const partition = { kind: 'partition', nodes: [2], direction: 'both', atMs: 150 } as const;
+  const trace = traceOf({ faults: [{ ...crash, atMs: 205, untilMs: 215 }, partition], durationMs: 305 });
   const ends = eventsOf(trace, 'message').map(({ atUs, from, to, deliveredUs, lostBecause }) => [
     atUs / 1000,
     `${from}-${to}`,

@@ -1,6 +1,6 @@
 /**
- * Records a trace of a run. Only runs that somebody wants to see pay for it. Above the limit the first or the last
- * events stay, and every violation in any case.
+ * Records the trace of a run. Only displayed runs pay this cost. Over the limit, it keeps the first or the last events,
+ * plus all violations.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import type { AnyProtocol, Input, NodeState, Request, Response } from '../../protocols/protocol.ts';
@@ -10,26 +10,26 @@ import type { Schedule } from './schedule.ts';
 type State = NodeState<unknown>;
 type Message = TraceEvent & { readonly kind: 'message' };
 
-interface Placed {
-  readonly place: number;
+interface IndexedMessage {
+  readonly index: number;
   readonly event: Message;
 }
 
 export interface TraceLimit {
-  /** Most events that are kept, besides violations. */
+  /** Maximum number of events kept, excluding violations. */
   readonly events: number;
   readonly keeps: 'first' | 'last';
 }
 
 export class Recorder {
-  /** By place in the run; violations apart, as they do not count against the limit. */
+  /** Events by their index in the run. Violations are stored separately, because they do not count toward the limit. */
   private readonly kept = new Map<number, TraceEvent>();
   private readonly violations = new Map<number, TraceEvent>();
   private added = 0;
   private oldest = 0;
   private lastMessage = 0;
-  /** Messages that are on their way, by link and time of arrival. */
-  private readonly onTheirWay = new Map<string, Placed[]>();
+  /** In-flight messages, by link and arrival time. */
+  private readonly inFlight = new Map<string, IndexedMessage[]>();
   private readonly schedule: Schedule;
   private readonly protocol: AnyProtocol;
   private readonly names: readonly string[];
@@ -43,7 +43,7 @@ export class Recorder {
   }
 
   changed(node: NodeIndex, before: State | undefined, after: State, input: Input<unknown> | undefined): void {
-    if (this.passesOver()) return;
+    if (this.skipIfFull()) return;
     const { describe } = this.protocol;
     const state = describe.state(after);
     const term = describe.term?.(after);
@@ -69,7 +69,7 @@ export class Recorder {
     isDuplicate: boolean,
   ): void {
     if (!isDuplicate) this.lastMessage += 1;
-    if (this.passesOver()) return;
+    if (this.skipIfFull()) return;
     const event: Message = {
       kind: 'message',
       atUs: this.schedule.nowUs,
@@ -80,19 +80,19 @@ export class Recorder {
       ...(deliveredUs === undefined ? {} : { deliveredUs }),
       ...(lostBecause === undefined ? {} : { lostBecause }),
     };
-    const place = this.add(event);
+    const index = this.add(event);
     if (deliveredUs === undefined) return;
     const key = `${from}/${to}/${deliveredUs}`;
-    this.onTheirWay.set(key, [...(this.onTheirWay.get(key) ?? []), { place, event }]);
+    this.inFlight.set(key, [...(this.inFlight.get(key) ?? []), { index, event }]);
   }
 
-  /** A message arrived, or found nobody. */
-  arrived(from: NodeIndex, to: NodeIndex, isTaken: boolean): void {
+  /** Records the arrival of a message. `isReceived` is false if the receiver was down. */
+  arrived(from: NodeIndex, to: NodeIndex, isReceived: boolean): void {
     const key = `${from}/${to}/${this.schedule.nowUs}`;
-    const waiting = this.onTheirWay.get(key);
+    const waiting = this.inFlight.get(key);
     const first = waiting?.shift();
-    if (waiting?.length === 0) this.onTheirWay.delete(key);
-    if (first !== undefined && !isTaken) this.lose(first, 'down');
+    if (waiting?.length === 0) this.inFlight.delete(key);
+    if (first !== undefined && !isReceived) this.lose(first, 'down');
   }
 
   invoked(node: NodeIndex, request: Request): void {
@@ -103,21 +103,21 @@ export class Recorder {
     this.add({ kind: 'complete', atUs: this.schedule.nowUs, client, number, node, response });
   }
 
-  happened(event: TraceEvent): void {
+  record(event: TraceEvent): void {
     this.add(event);
   }
 
   trace(): Trace {
-    for (const waiting of this.onTheirWay.values()) for (const each of waiting) this.lose(each, 'unfinished');
-    const placed = [...this.violations, ...this.kept].sort(([a], [b]) => a - b);
-    const events = placed.map(([, event]) => event);
+    for (const waiting of this.inFlight.values()) for (const each of waiting) this.lose(each, 'unfinished');
+    const indexed = [...this.violations, ...this.kept].sort(([a], [b]) => a - b);
+    const events = indexed.map(([, event]) => event);
     return { names: this.names, events, endUs: this.schedule.nowUs, omitted: this.added - events.length };
   }
 
-  private lose({ place, event }: Placed, because: 'down' | 'unfinished'): void {
-    if (!this.kept.has(place)) return;
+  private lose({ index, event }: IndexedMessage, reason: 'down' | 'unfinished'): void {
+    if (!this.kept.has(index)) return;
     const { deliveredUs: _, ...rest } = event;
-    this.kept.set(place, { ...rest, lostBecause: because });
+    this.kept.set(index, { ...rest, lostBecause: reason });
   }
 
   private causeOf(node: NodeIndex, input: Input<unknown> | undefined): string {
@@ -130,25 +130,25 @@ export class Recorder {
       case 'timer':
         return `${input.timer.replaceAll('_', ' ')} timer`;
       case 'request':
-        return `client ${input.request.client} asks ${input.request.command.kind}`;
+        return `client ${input.request.client} requests ${input.request.command.kind}`;
       case 'choice':
         return `chooses ${input.name}`;
     }
   }
 
-  /** Whether nothing more than violations is kept: then the words for it need not be found. */
-  private passesOver(): boolean {
+  /** Counts the event as omitted and returns true if the trace is full, so that the caller can skip formatting it. */
+  private skipIfFull(): boolean {
     const isFull = this.limit.keeps === 'first' && this.kept.size >= this.limit.events;
     if (isFull) this.added += 1;
     return isFull;
   }
 
   private add(event: TraceEvent): number {
-    const place = this.added++;
+    const index = this.added++;
     const { events, keeps } = this.limit;
-    if (event.kind === 'violation') this.violations.set(place, event);
-    else if (keeps === 'last' || this.kept.size < events) this.kept.set(place, event);
+    if (event.kind === 'violation') this.violations.set(index, event);
+    else if (keeps === 'last' || this.kept.size < events) this.kept.set(index, event);
     while (this.kept.size > events) this.kept.delete(this.oldest++);
-    return place;
+    return index;
   }
 }

@@ -8,18 +8,18 @@ export interface RunResult {
   /** `sometimes` properties that were reached. */
   readonly reached: readonly string[];
   /**
-   * `eventually` properties that had not come true at the end; undefined when the run was not brought to its end, or
-   * nothing need come true after what failed.
+   * The `eventually` properties that were false at the end. Undefined if the run ended early or the failures exceeded
+   * the protocol's tolerance.
    */
   readonly pending: readonly { readonly property: string; readonly text: string }[] | undefined;
   readonly endUs: number;
-  /** End of the time with faults. */
+  /** The end of the fault phase. */
   readonly healUs: number;
-  /** Messages, timers, requests, answers, disk writes and faults that took effect. */
+  /** The number of messages, timers, requests, responses, disk writes and faults that took effect. */
   readonly events: number;
   readonly messages: { readonly sent: number; readonly lost: number; readonly bytes: number };
   readonly operations: readonly Operation[];
-  /** Acknowledged writes that were lost at the end; undefined where no property is about them. */
+  /** The number of acknowledged writes missing at the end. Undefined if no property tracks them. */
   readonly lostWrites: number | undefined;
   readonly shed: number;
   readonly leaderlessUs: number;
@@ -27,10 +27,10 @@ export interface RunResult {
   readonly failovers: readonly { readonly lostUs: number; readonly tookUs: number | undefined }[];
   /** Kinds of faults that affected a node, a message or a disk write. */
   readonly effectiveFaults: readonly Fault['kind'][];
-  /** Nodes that crashed for good. */
-  readonly downForGood: number;
+  /** The number of permanently crashed nodes. */
+  readonly permanentlyDown: number;
   readonly hash: string;
-  /** Why the run ended early, in words. */
+  /** The reason why the run ended early. */
   readonly exhausted: string | undefined;
   readonly trace: Trace | undefined;
 }

@@ -9,8 +9,8 @@ import type { RunResult } from './run-result.ts';
 import { type BellConfig, type BellState, bellDefinition } from './testdata/bell-protocol.ts';
 
 const CONSTANT = { sampleUs: () => 10_000 };
-const DRAWN = {
-  sampleUs: (_from: number, _to: number, draw: { nextInt(bound: number): number }) => 5000 + draw.nextInt(10_000),
+const RANDOM = {
+  sampleUs: (_from: number, _to: number, rng: { nextInt(bound: number): number }) => 5000 + rng.nextInt(10_000),
 };
 
 const NETWORK: NetworkOptions = {
@@ -47,16 +47,16 @@ const BASE: RunOptions = {
   budget: stepBudget(1e9),
 };
 
-interface Watched {
+interface ObservedRun {
   readonly result: RunResult;
-  /** Rings that each node has heard, and that node 0 has from each as confirmed. */
+  /** The rings that each node has heard, and the rings that each node has confirmed to node 0. */
   readonly heard: readonly number[];
   readonly confirmed: readonly number[];
-  /** When each node heard something new, in ms. */
+  /** The times, in ms, at which each node heard a new ring. */
   readonly times: readonly (readonly number[])[];
 }
 
-function watch(options: Partial<RunOptions>): Watched {
+function watch(options: Partial<RunOptions>): ObservedRun {
   const last: BellState[] = [];
   const times: number[][] = [[], [], []];
   const result = run({
@@ -81,39 +81,39 @@ const crash = (fault: Partial<Fault & { readonly kind: 'crash' }>): Fault => ({
   ...fault,
 });
 
-test('without faults every ring takes one delay there and one back', () => {
+test('without faults, every ring takes one delay in each direction', () => {
   const { result, heard, times } = watch({});
   expect(heard).toEqual([10, 10, 10]);
   expect(times[0]).toEqual([100, 200, 300, 400, 500, 600, 700, 800, 900, 1000]);
   expect(times[1]).toEqual([110, 210, 310, 410, 510, 610, 710, 810, 910, 1010]);
-  // Ten rings to two nodes and their answers; each a message, and ten timers. The end of the faults is an event too.
+  // Ten rings to two nodes plus their replies are 40 messages. Add ten timers and the end of the fault phase.
   expect(result.messages).toEqual({ sent: 40, lost: 0, bytes: 0 });
   expect(result.events).toBe(40 + 10 + 1);
   expect(result.reached).toEqual(['a ring is heard']);
 });
 
 describe('nodes', () => {
-  test('a crash loses what the disk does not have, and nothing else', () => {
+  test('a crash loses only the state that is not on disk', () => {
     expect(watch({ faults: [crash({})], durationMs: 709 }).heard).toEqual([7, 4, 6]);
     expect(watch({ faults: [crash({ losesDisk: true })], durationMs: 709 }).heard).toEqual([7, 0, 6]);
   });
 
-  test('messages to a node that is down are gone', () => {
+  test('messages to a crashed node are dropped', () => {
     const { result } = watch({ faults: [crash({ untilMs: undefined } as never)] });
-    expect(result.downForGood).toBe(1);
+    expect(result.permanentlyDown).toBe(1);
     expect(result.messages.sent).toBe(10 * 2 + 4 + 10);
   });
 
-  test('a paused node does everything when it comes back', () => {
+  test('a paused node handles its deferred inputs on resume', () => {
     const { times } = watch({ faults: [{ kind: 'pause', nodes: [1], atMs: 205, untilMs: 405 }] });
     expect(times[1]?.slice(0, 5)).toEqual([110, 405, 405, 410, 510]);
   });
 
   test.each([
-    ['one after the other', 205, 305, 255, 405],
-    ['one within the other', 205, 405, 255, 305],
-    ['the same twice', 205, 405, 205, 405],
-  ])('a node is paused until the last pause over it ends: %s', (_how, at, until, secondAt, secondUntil) => {
+    ['overlapping', 205, 305, 255, 405],
+    ['nested', 205, 405, 255, 305],
+    ['identical', 205, 405, 205, 405],
+  ])('a node stays paused until its last pause ends: %s', (_name, at, until, secondAt, secondUntil) => {
     const pauses: Fault[] = [
       { kind: 'pause', nodes: [1], atMs: at, untilMs: until },
       { kind: 'pause', nodes: [1, 2], atMs: secondAt, untilMs: secondUntil },
@@ -121,7 +121,7 @@ describe('nodes', () => {
     expect(watch({ faults: pauses }).times[1]?.slice(0, 5)).toEqual([110, 405, 405, 410, 510]);
   });
 
-  test('a timer that came due during the pause does not fire where what came meanwhile armed it anew', () => {
+  test('a timer that expired during a pause does not fire if a deferred message resets it', () => {
     const pause: Fault = { kind: 'pause', nodes: ['follower'], atMs: 1000, untilMs: 1900 };
     const request: SimulationRequest = {
       ...STANDARD_REQUEST,
@@ -135,13 +135,13 @@ describe('nodes', () => {
     expect(elections).toBe(1);
   });
 
-  test('and no longer than the time with faults, however many pauses are over it', () => {
+  test('pauses end with the fault phase, however many overlap', () => {
     const pause: Fault = { kind: 'pause', nodes: [1], atMs: 205 };
     const { times } = watch({ faults: [pause, pause], durationMs: 405, settleMs: 1000 });
     expect(times[1]?.slice(0, 4)).toEqual([110, 405, 405, 410]);
   });
 
-  test('a slow node sends late', () => {
+  test("a slow node's messages are delayed", () => {
     const { times } = watch({ faults: [{ kind: 'slow', nodes: [0], atMs: 150, untilMs: 350, delayMs: 30 }] });
     expect(times[1]?.slice(0, 4)).toEqual([110, 240, 340, 410]);
   });
@@ -150,36 +150,40 @@ describe('nodes', () => {
 describe('disks', () => {
   const disk = { writeMinMs: 50, writeMaxMs: 50 };
 
-  test('what stands behind a write waits for it', () => {
+  test('outputs after a write wait until it is durable', () => {
     const trace = watch({ disk, traceEventsMax: 1000, durationMs: 190 }).result.trace;
-    const answers = trace?.events.filter((event) => event.kind === 'message' && event.from === 1);
-    expect(answers?.map(({ atUs }) => atUs)).toEqual([160_000]);
+    const replies = trace?.events.filter((event) => event.kind === 'message' && event.from === 1);
+    expect(replies?.map(({ atUs }) => atUs)).toEqual([160_000]);
   });
 
-  test('answers that wait for the disk are never a promise that a crash breaks; hasty ones are', () => {
+  test('a crash cannot invalidate replies that wait for the disk, but can invalidate early replies', () => {
     const faults = [crash({ atMs: 540, untilMs: 545 })];
     expect(watch({ disk, faults }).result.violations).toEqual([]);
     const { result } = watch({ disk, faults, config: { nodes: 3, intervalMs: 100, hasty: true } });
     expect(result.violations.map(({ property, text }) => `${property}: ${text}`)).toEqual([
-      'what is confirmed was heard: n2 forgot a ring',
+      'confirmed rings are durable: n2 forgot a ring',
     ]);
   });
 
-  test('a torn write keeps a part, between what was there and what came', () => {
+  test('a torn write leaves a value between the old and the new value', () => {
     const torn = Array.from({ length: 20 }, (_, seed) => {
-      // Rings 1 to 5 are heard in one write, as the node was cut off before.
-      const cut: Fault = { kind: 'partition', nodes: [1], direction: 'both', atMs: 0, untilMs: 450 };
-      return watch({ seed, disk, faults: [cut, crash({ atMs: 540, untilMs: 545, tornWrite: true })], durationMs: 590 })
-        .heard[1];
+      // The node was partitioned earlier, so one write covers rings 1 to 5.
+      const partition: Fault = { kind: 'partition', nodes: [1], direction: 'both', atMs: 0, untilMs: 450 };
+      return watch({
+        seed,
+        disk,
+        faults: [partition, crash({ atMs: 540, untilMs: 545, tornWrite: true })],
+        durationMs: 590,
+      }).heard[1];
     });
     expect(new Set(torn)).toEqual(new Set([0, 1, 2, 3, 4]));
   });
 
-  test('a stalled disk delays what follows, and only while it stalls', () => {
+  test('a stalled disk delays later outputs only during the stall', () => {
     const stall: Fault = { kind: 'slow-disk', nodes: [1], atMs: 0, untilMs: 150, delayMs: 40 };
     const trace = watch({ faults: [stall], traceEventsMax: 1000, durationMs: 290 }).result.trace;
-    const answers = trace?.events.filter((event) => event.kind === 'message' && event.from === 1);
-    expect(answers?.map(({ atUs }) => atUs)).toEqual([150_000, 210_000]);
+    const replies = trace?.events.filter((event) => event.kind === 'message' && event.from === 1);
+    expect(replies?.map(({ atUs }) => atUs)).toEqual([150_000, 210_000]);
   });
 });
 
@@ -189,25 +193,25 @@ describe('clocks', () => {
     expect(times[0]).toEqual([200, 400, 600, 800, 1000]);
   });
 
-  test('a clock that is slowed in the middle of a timer keeps the part that has passed', () => {
+  test('slowing a clock during a timer preserves the elapsed part', () => {
     const { times } = watch({ faults: [{ kind: 'clock', nodes: [0], atMs: 50, untilMs: 200, rate: 0.5, jumpMs: 0 }] });
     expect(times[0]?.slice(0, 2)).toEqual([150, 275]);
   });
 
-  test('of two faults over one clock the later decides, and its end leaves the other', () => {
+  test('the later of two clock faults wins, and the earlier one applies again when it ends', () => {
     const half: Fault = { kind: 'clock', nodes: [0], atMs: 0, untilMs: 600, rate: 0.5, jumpMs: 0 };
     const twice: Fault = { kind: 'clock', nodes: [0], atMs: 200, untilMs: 400, rate: 2, jumpMs: 0 };
-    // Half as fast to 200, twice as fast to 400, half as fast again to 600, then right.
+    // Half speed until 200, double speed until 400, half speed until 600, then normal.
     expect(watch({ faults: [half, twice] }).times[0]).toEqual([200, 250, 300, 350, 400, 600, 700, 800, 900, 1000]);
   });
 
-  test('the end of the earlier one leaves the later', () => {
+  test('the later clock fault stays active when the earlier one ends', () => {
     const half: Fault = { kind: 'clock', nodes: [0], atMs: 0, untilMs: 300, rate: 0.5, jumpMs: 0 };
     const twice: Fault = { kind: 'clock', nodes: [0, 1], atMs: 200, untilMs: 400, rate: 2, jumpMs: 0 };
     expect(watch({ faults: [half, twice] }).times[0]?.slice(0, 7)).toEqual([200, 250, 300, 350, 400, 500, 600]);
   });
 
-  test('a jump moves wall timers alone', () => {
+  test('a jump affects only wall-clock timers', () => {
     const jump: Fault = { kind: 'clock', nodes: [0], atMs: 250, rate: 1, jumpMs: 40 };
     expect(watch({ faults: [jump] }).times[0]?.slice(0, 4)).toEqual([100, 200, 300, 400]);
     const wall = { nodes: 3, intervalMs: 100, wall: true };
@@ -229,7 +233,7 @@ describe('clocks', () => {
 describe('the network', () => {
   const many = { durationMs: 200_050 };
 
-  test('loses and duplicates as often as it should', () => {
+  test('loses and duplicates messages at the configured rates', () => {
     const network = { ...NETWORK, lossProbability: 0.2, duplicationProbability: 0.1 };
     const { result } = watch({ ...many, network, traceEventsMax: 100_000 });
     const { sent, lost } = result.messages;
@@ -242,9 +246,9 @@ describe('the network', () => {
     expect(Math.abs((arrivals - kept) / kept - 0.1)).toBeLessThan(4 * Math.sqrt((0.1 * 0.9) / kept));
   });
 
-  test('keeps the order of a link only when asked to', () => {
+  test('preserves the order on a link only with fifo', () => {
     const isOrdered = (fifo: boolean): boolean => {
-      const network = { ...NETWORK, delay: DRAWN, reorderingProbability: 0.5, reorderingMs: 300, fifo };
+      const network = { ...NETWORK, delay: RANDOM, reorderingProbability: 0.5, reorderingMs: 300, fifo };
       const arrivals = watch({ network, traceEventsMax: 10_000 }).result.trace?.events.flatMap((event) =>
         event.kind === 'message' && event.from === 0 && event.to === 1
           ? [event.deliveredUs ?? Number.POSITIVE_INFINITY]
@@ -255,7 +259,7 @@ describe('the network', () => {
     expect([isOrdered(true), isOrdered(false)]).toEqual([true, false]);
   });
 
-  test('a narrow link carries one message after the other', () => {
+  test('a bandwidth-limited link transmits one message at a time', () => {
     const network = { ...NETWORK, bandwidthBytesPerMs: 0.5 };
     // 100 bytes take 200 ms, and a ring leaves every 100 ms.
     expect(watch({ network }).times[1]).toEqual([310, 510, 710, 910]);
@@ -265,13 +269,13 @@ describe('the network', () => {
     ['both', [4, 4]],
     ['inbound', [4, 4]],
     ['outbound', [10, 4]],
-  ] as const)('a partition %s', (direction, [heard, confirmed]) => {
+  ] as const)('a partition with direction %s', (direction, [heard, confirmed]) => {
     const faults: Fault[] = [{ kind: 'partition', nodes: [1], direction, atMs: 450 }];
     const watched = watch({ faults });
     expect([watched.heard[1], watched.confirmed[1]]).toEqual([heard, confirmed]);
   });
 
-  test('a node is not cut off from itself, and nobody is told that it was', () => {
+  test('partitioning a node from itself has no effect and is not recorded', () => {
     const faults: Fault[] = [{ kind: 'partition', nodes: [1], direction: 'both', from: [1], atMs: 450 }];
     const { result, heard } = watch({ faults, traceEventsMax: 1000 });
     expect([heard[1], result.trace?.events.filter(({ kind }) => kind === 'fault')]).toEqual([10, []]);
@@ -284,7 +288,7 @@ describe('the network', () => {
     expect(watch({ faults }).times[1]).toEqual([110, 410, 510, 810, 910, 1010]);
   });
 
-  test('heals when the time with faults is over', () => {
+  test('heals when the fault phase ends', () => {
     const faults: Fault[] = [{ kind: 'partition', nodes: [1, 2], direction: 'both', atMs: 150 }];
     const { result, heard } = watch({ faults, settleMs: 1000 });
     expect(result.pending).toEqual([]);
@@ -292,16 +296,16 @@ describe('the network', () => {
   });
 });
 
-describe('one seed decides everything', () => {
+describe('determinism', () => {
   const busy: Partial<RunOptions> = {
-    network: { ...NETWORK, delay: DRAWN, lossProbability: 0.1, duplicationProbability: 0.1 },
+    network: { ...NETWORK, delay: RANDOM, lossProbability: 0.1, duplicationProbability: 0.1 },
     disk: { writeMinMs: 1, writeMaxMs: 20 },
     clients: { ...BASE.clients, count: 2 },
     faults: [crash({})],
     durationMs: 5000,
   };
 
-  test('the same seed gives the same run, another seed another', () => {
+  test('runs are identical for a seed and differ between seeds', () => {
     const hashes = [1, 1, 2].map((seed) => watch({ ...busy, seed }).result.hash);
     expect(hashes[0]).toBe(hashes[1]);
     expect(hashes[0]).not.toBe(hashes[2]);
@@ -315,9 +319,9 @@ describe('one seed decides everything', () => {
     expect(watch(busy).result.hash).toMatchInlineSnapshot(`"3a52ad3244ce1049"`);
   });
 
-  test('leaving out loss leaves every delay as it was', () => {
+  test('disabling loss leaves every delay unchanged', () => {
     const sent = (lossProbability: number) => {
-      const network = { ...NETWORK, delay: DRAWN, lossProbability };
+      const network = { ...NETWORK, delay: RANDOM, lossProbability };
       const events = watch({ network, traceEventsMax: 10_000, durationMs: 5000 }).result.trace?.events ?? [];
       return events.flatMap((event) => (event.kind === 'message' && event.from === 0 && event.to === 1 ? [event] : []));
     };
@@ -332,7 +336,7 @@ describe('one seed decides everything', () => {
   });
 });
 
-test('a budget that ends stops the run and says so', () => {
+test('an exhausted budget stops the run and is reported', () => {
   const { result } = watch({ durationMs: 1e9, budget: stepBudget(20_000) });
   expect(result.exhausted).toBe('step limit of 20000 reached');
   expect(result.events).toBeLessThan(21_000);

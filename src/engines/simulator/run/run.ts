@@ -1,11 +1,11 @@
 /**
- * One run: a cluster, its clients and its faults under virtual time, decided by the options alone.
+ * One deterministic simulation run: a cluster, its clients and its faults in virtual time.
  *
- * First the time with faults; then the network is whole, nodes are up again except those that crashed for good, and the
- * cluster is given time to settle: clients go on for half of it and then stop, and what must come true is asked. That
- * order (safety under faults, then liveness without) is TigerBeetle's VOPR's.
+ * The run starts with a fault phase. Then the network heals, all nodes except the permanently crashed ones restart, and
+ * the cluster settles: clients stop halfway through that phase, and liveness is checked. TigerBeetle's VOPR uses the
+ * same order: safety under faults, then liveness without faults.
  *
- * Cost: linear in the events. Memory: the events that are due, the operations, and the trace if one is recorded.
+ * Time is linear in the number of events. Memory holds the pending events, the operations and the optional trace.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import type { Fault } from '../../protocols/kit/fault.ts';
@@ -25,13 +25,13 @@ import { EVENT, Schedule, US_PER_MS } from './schedule.ts';
 import { runScheduled } from './scheduled-run.ts';
 import { TraceHash } from './trace-hash.ts';
 
-const EVENTS_PER_BUDGET_LOOK = 1024;
-/** Between looks whether the cluster has settled. */
-const SETTLE_LOOK_US = 100 * US_PER_MS;
+const EVENTS_PER_BUDGET_CHECK = 1024;
+/** The interval between checks of whether the cluster has settled. */
+const SETTLE_CHECK_US = 100 * US_PER_MS;
 
 export function run(options: RunOptions): RunResult {
   const { schedule } = options;
-  return schedule === undefined ? new Run(options).toTheEnd() : runScheduled(options, schedule);
+  return schedule === undefined ? new Run(options).execute() : runScheduled(options, schedule);
 }
 
 class Run {
@@ -53,7 +53,7 @@ class Run {
   /** Kinds of faults that took effect on a node; the network and the disks count the others. */
   private readonly nodeFaults = new Set<Fault['kind']>();
   private events = 0;
-  private isQuiet = false;
+  private hasSettled = false;
   private hasStarted = false;
   private pending: RunResult['pending'];
 
@@ -85,15 +85,15 @@ class Run {
           })
         : undefined;
     this.measureMessages();
-    this.faults = new FaultDriver(options.faults, this.faultWorld(names.length), seed);
+    this.faults = new FaultDriver(options.faults, this.faultContext(names.length), seed);
   }
 
-  toTheEnd(): RunResult {
+  execute(): RunResult {
     this.start();
     const { schedule, options } = this;
     const { queue } = schedule;
     const endUs = Math.round((options.durationMs + options.settleMs) * US_PER_MS);
-    let untilBudgetLook = EVENTS_PER_BUDGET_LOOK;
+    let untilBudgetCheck = EVENTS_PER_BUDGET_CHECK;
     let isSpent = false;
     while (!this.isOver() && queue.nextTimeUs() <= endUs && queue.pop()) {
       schedule.nowUs = queue.timeUs;
@@ -101,9 +101,9 @@ class Run {
         this.events += 1;
         this.hash.add(queue.timeUs, queue.kind, queue.a, queue.b);
       }
-      if (--untilBudgetLook === 0) {
-        untilBudgetLook = EVENTS_PER_BUDGET_LOOK;
-        isSpent = !options.budget.spend(EVENTS_PER_BUDGET_LOOK);
+      if (--untilBudgetCheck === 0) {
+        untilBudgetCheck = EVENTS_PER_BUDGET_CHECK;
+        isSpent = !options.budget.spend(EVENTS_PER_BUDGET_CHECK);
         if (isSpent) break;
       }
     }
@@ -124,33 +124,33 @@ class Run {
   ): void {
     const { nowUs } = this.schedule;
     if (this.leads !== undefined) this.leadership.set(nowUs, node, this.leads(after));
-    if (before === undefined && this.hasStarted) this.recorder?.happened({ kind: 'up', atUs: nowUs, node });
+    if (before === undefined && this.hasStarted) this.recorder?.record({ kind: 'up', atUs: nowUs, node });
     this.recorder?.changed(node, before, after, input);
     this.watch?.(nowUs, node, after);
-    // The first starts are one moment: properties look at a cluster in which every node has a state.
+    // Skip checks during startup, so that properties see only clusters in which every node has a state.
     if (!this.hasStarted) return;
-    const known = this.monitors.violations.length;
+    const previousCount = this.monitors.violations.length;
     this.monitors.changed(nowUs, node, before, after);
-    if (this.monitors.violations.length > known) this.recordViolations(known);
+    if (this.monitors.violations.length > previousCount) this.recordViolations(previousCount);
   }
 
   responded(node: NodeIndex, client: number, number: number, response: Response): void {
     this.recorder?.completed(node, client, number, response);
-    this.clients.answer(node, client, number, response);
+    this.clients.sendResponse(node, client, number, response);
     if (response.status === 'redirect') return;
     const request = this.clients.requestOf(client, number) ?? this.adminRequestOf(client);
     if (request === undefined) return;
     if (response.status === 'ok' && client >= this.options.clients.count) this.nodeFaults.add('command');
     const answer: Answered = { request, response, node };
     this.answered.push(answer);
-    const known = this.monitors.violations.length;
+    const previousCount = this.monitors.violations.length;
     this.monitors.answered(this.schedule.nowUs, answer);
-    if (this.monitors.violations.length > known) this.recordViolations(known);
+    if (this.monitors.violations.length > previousCount) this.recordViolations(previousCount);
   }
 
   stopped(node: NodeIndex): void {
     this.leadership.set(this.schedule.nowUs, node, false);
-    this.recorder?.happened({ kind: 'down', atUs: this.schedule.nowUs, node });
+    this.recorder?.record({ kind: 'down', atUs: this.schedule.nowUs, node });
   }
 
   private adminRequestOf(client: number): Request | undefined {
@@ -171,16 +171,16 @@ class Run {
     }
   }
 
-  /** False when the event was out of date or found nobody. */
+  /** Returns false if the event was stale or its target was down. */
   private handle(kind: number, a: number, b: number, payload: unknown): boolean {
     switch (kind) {
       case EVENT.deliver: {
-        const isTaken = this.cluster.deliver(b, a, payload);
-        this.recorder?.arrived(b, a, isTaken);
-        return isTaken;
+        const isReceived = this.cluster.deliver(b, a, payload);
+        this.recorder?.arrived(b, a, isReceived);
+        return isReceived;
       }
       case EVENT.timer:
-        return this.cluster.lookAtTimer(a, b);
+        return this.cluster.checkTimer(a, b);
       case EVENT.disk:
         return this.cluster.diskDone(a, b);
       case EVENT.request:
@@ -189,7 +189,7 @@ class Run {
       case EVENT.response:
         return this.clients.receive(a, b, payload) !== undefined;
       case EVENT.client:
-        return this.clients.due(a, b);
+        return this.clients.onTimer(a, b);
       default:
         return this.handleRare(kind, a);
     }
@@ -214,32 +214,32 @@ class Run {
         this.network.heal();
         return true;
       case EVENT.quiet:
-        this.clients.quiet();
-        this.lookWhetherSettled();
+        this.clients.stop();
+        this.checkSettled();
         return false;
       default:
         return false;
     }
   }
 
-  /** Ends the run as soon as everything that must come true has, so that a run does not wait for nothing. */
-  private lookWhetherSettled(): void {
+  /** Ends the run as soon as all liveness properties hold, to avoid simulating idle time. */
+  private checkSettled(): void {
     if (!this.clients.areBusy) {
       const pending = this.monitors.pending();
       if (pending?.length === 0) {
         this.pending = pending;
-        this.isQuiet = true;
+        this.hasSettled = true;
         return;
       }
     }
-    this.schedule.after(SETTLE_LOOK_US, EVENT.quiet, 0, 0, undefined);
+    this.schedule.after(SETTLE_CHECK_US, EVENT.quiet, 0, 0, undefined);
   }
 
   private isOver(): boolean {
-    return this.isQuiet || (this.stopsAtViolation && this.monitors.violations.length > 0);
+    return this.hasSettled || (this.stopsAtViolation && this.monitors.violations.length > 0);
   }
 
-  private faultWorld(nodeCount: number): ConstructorParameters<typeof FaultDriver>[1] {
+  private faultContext(nodeCount: number): ConstructorParameters<typeof FaultDriver>[1] {
     const { schedule, network, cluster, options } = this;
     return {
       schedule,
@@ -253,43 +253,43 @@ class Run {
         this.adminRequests.push(request);
         cluster.request(node, request);
       },
-      began: (fault, nodes) => this.faultBegan(fault, nodes),
+      onFaultStart: (fault, nodes) => this.onFaultStart(fault, nodes),
     };
   }
 
-  private faultBegan(fault: Fault, nodes: readonly NodeIndex[]): void {
+  private onFaultStart(fault: Fault, nodes: readonly NodeIndex[]): void {
     const { nowUs } = this.schedule;
     if (fault.kind === 'crash' || fault.kind === 'pause' || fault.kind === 'partition') {
-      for (const node of nodes) this.leadership.lost(nowUs, node);
+      for (const node of nodes) this.leadership.onNodeFault(nowUs, node);
     }
     if (nodes.length > 0 && actsOnNodes(fault)) this.nodeFaults.add(fault.kind);
-    // A crash of nodes that are down already is none.
+    // Do not record a fault that affected no node, such as a crash of a crashed node.
     if (nodes.length > 0 || fault.kind === 'link') this.recordFault(fault, nodes);
   }
 
-  /** As it happened: to the nodes that it met, and until the network healed at the latest. */
+  /** Records the fault as it happened: with its resolved nodes, and ending no later than the fault phase. */
   private recordFault(fault: Fault, nodes: readonly NodeIndex[]): void {
     const { definition, config, durationMs } = this.options;
-    const isForGood = fault.untilMs === undefined && (fault.kind === 'crash' || fault.kind === 'command');
-    const span = isForGood ? {} : { untilMs: Math.min(fault.untilMs ?? durationMs, durationMs) };
-    const met: Fault = fault.kind === 'link' ? { ...fault, ...span } : { ...fault, ...span, nodes };
-    this.recorder?.happened({
+    const isPermanent = fault.untilMs === undefined && (fault.kind === 'crash' || fault.kind === 'command');
+    const span = isPermanent ? {} : { untilMs: Math.min(fault.untilMs ?? durationMs, durationMs) };
+    const resolved: Fault = fault.kind === 'link' ? { ...fault, ...span } : { ...fault, ...span, nodes };
+    this.recorder?.record({
       kind: 'fault',
       atUs: this.schedule.nowUs,
-      ...(met.untilMs === undefined ? {} : { untilUs: Math.round(met.untilMs * US_PER_MS) }),
+      ...(resolved.untilMs === undefined ? {} : { untilUs: Math.round(resolved.untilMs * US_PER_MS) }),
       fault: fault.kind,
       nodes,
-      text: describeFault(met, definition.nodeNames(config)),
+      text: describeFault(resolved, definition.nodeNames(config)),
     });
   }
 
   private recordViolations(from: number): void {
     for (const { property, text, atUs, node } of this.monitors.violations.slice(from)) {
-      this.recorder?.happened({ kind: 'violation', atUs, ...(node === undefined ? {} : { node }), property, text });
+      this.recorder?.record({ kind: 'violation', atUs, ...(node === undefined ? {} : { node }), property, text });
     }
   }
 
-  /** Sizes and the trace cost time: they are taken only in runs that somebody wants to see. */
+  /** Message sizes and tracing are expensive, so they are enabled only for a trace or a bandwidth limit. */
   private measureMessages(): void {
     const { recorder, network } = this;
     const { describe } = this.options.definition.protocol;
@@ -324,7 +324,7 @@ class Run {
       elections: leadership.elections,
       failovers: leadership.failovers,
       effectiveFaults: this.effectiveFaults(),
-      downForGood: this.cluster.up.filter((isUp) => !isUp).length,
+      permanentlyDown: this.cluster.up.filter((isUp) => !isUp).length,
       hash: this.hash.digest(),
       exhausted: isSpent ? options.budget.exhausted : undefined,
       trace: this.recorder?.trace(),

@@ -1,6 +1,4 @@
-/**
- * Virtual time and what is due: every part of a run puts its events here.
- */
+/** The virtual clock and the event queue, shared by all parts of a run. */
 import { EventQueue } from '../../../kernel/event-queue.ts';
 
 /** Kinds of events, with the meaning of `a`, `b` and the payload. */
@@ -13,15 +11,15 @@ export const EVENT = {
   disk: 2,
   /** a: node, b: client, payload: request. */
   request: 3,
-  /** a: client, b: node, payload: answer. */
+  /** a: client, b: node, payload: response. */
   response: 4,
-  /** a: client, b: token of what the client waits for. */
+  /** a: client, b: token of the client's wait. */
   client: 5,
   /** a: index of the fault. */
   faultBegin: 6,
   faultEnd: 7,
   faultFlap: 8,
-  /** The faults are over. */
+  /** The fault phase ends. */
   heal: 9,
   /** Clients stop. */
   quiet: 10,
@@ -33,7 +31,7 @@ export class Schedule {
   nowUs = 0;
   readonly queue = new EventQueue();
 
-  /** Puts an event `delayUs` from now, a whole number of microseconds. */
+  /** Schedules an event `delayUs` from now. The delay must be an integer. */
   after(delayUs: number, kind: number, a: number, b: number, payload: unknown): void {
     this.queue.push(this.nowUs + delayUs, kind, a, b, payload);
   }

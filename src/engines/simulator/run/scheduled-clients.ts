@@ -1,7 +1,6 @@
 /**
- * The clients of a scheduled run: what they asked, and what they were told. Requests and answers take no time. A client
- * that is sent elsewhere by the only node that it asked has asked nothing: that operation failed, and its next one may
- * have the same number.
+ * Tracks client operations in a scheduled run. Requests and responses take no time. If the only node that a client
+ * contacted redirects it, the operation fails and the next operation may reuse its number.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import type { AnyDefinition } from '../../protocols/definition.ts';
@@ -13,27 +12,27 @@ export class ScheduledClients {
   readonly operations: Operation[] = [];
   private readonly definition: AnyDefinition;
   private readonly count: number;
-  private readonly answersNeeded: number;
-  /** By client: its last operation, and what it was told about it. */
+  private readonly responsesNeeded: number;
+  /** Each client's latest operation, and the responses to it. */
   private readonly last = new Map<number, Operation>();
-  private readonly heard = new Map<number, readonly Heard[]>();
-  /** Operations that came to nothing because the client was sent elsewhere. */
+  private readonly responses = new Map<number, readonly Reply[]>();
+  /** Operations that failed because of a redirect. */
   private readonly redirected = new Set<Operation>();
 
   constructor(definition: AnyDefinition, config: unknown, count: number) {
     this.definition = definition;
     this.count = count;
-    this.answersNeeded = definition.clients.answersNeeded?.(config) ?? 1;
+    this.responsesNeeded = definition.clients.answersNeeded?.(config) ?? 1;
   }
 
-  /** A request comes to a node, for the first time or again. */
-  ask({ node, client, number, command }: ScheduledStep & { readonly kind: 'ask' }, nowUs: number): void {
+  /** Records a request or a retry reaching a node. */
+  onRequest({ node, client, number, command }: ScheduledStep & { readonly kind: 'ask' }, nowUs: number): void {
     const last = this.last.get(client);
     if (last !== undefined && number <= last.number && !this.redirected.has(last)) {
       if (number === last.number) last.attempts += 1;
       return;
     }
-    // One that was given up stays open: what comes after it is another process, as in Jepsen's histories.
+    // An abandoned operation stays open, and the client continues as a new process, as in Jepsen histories.
     const process = last === undefined ? client : last.process + (last.outcome === 'open' ? this.count : 0);
     const operation: Operation = {
       sequence: this.operations.length + 1,
@@ -52,18 +51,21 @@ export class ScheduledClients {
     };
     this.operations.push(operation);
     this.last.set(client, operation);
-    this.heard.set(client, []);
+    this.responses.set(client, []);
   }
 
-  /** Whether the client still waited for this; the first that is enough ends the operation. */
-  answer({ client, number }: Request, response: Response, node: NodeIndex, nowUs: number): boolean {
+  /**
+   * Records a response, and completes the operation once enough responses match. Returns false for a redirect or if the
+   * client was no longer waiting.
+   */
+  onResponse({ client, number }: Request, response: Response, node: NodeIndex, nowUs: number): boolean {
     const operation = this.last.get(client);
     if (operation?.number !== number || operation.outcome !== 'open') return false;
     if (response.status === 'redirect') {
       this.redirect(operation, nowUs);
       return false;
     }
-    if (!this.isEnough(client, { node, text: JSON.stringify(response) })) return true;
+    if (!this.hasEnoughResponses(client, { node, text: JSON.stringify(response) })) return true;
     operation.completedUs = nowUs;
     operation.outcome = response.status;
     operation.value = response.status === 'ok' ? response.value : undefined;
@@ -79,16 +81,16 @@ export class ScheduledClients {
     this.redirected.add(operation);
   }
 
-  /** Equal answers from as many distinct nodes as the client waits for. */
-  private isEnough(client: number, answer: Heard): boolean {
-    const heard = [...(this.heard.get(client) ?? []), answer];
-    this.heard.set(client, heard);
-    const equal = heard.filter(({ text }) => text === answer.text);
-    return new Set(equal.map(({ node }) => node)).size >= this.answersNeeded;
+  /** Whether enough distinct nodes have returned matching responses. */
+  private hasEnoughResponses(client: number, reply: Reply): boolean {
+    const responses = [...(this.responses.get(client) ?? []), reply];
+    this.responses.set(client, responses);
+    const equal = responses.filter(({ text }) => text === reply.text);
+    return new Set(equal.map(({ node }) => node)).size >= this.responsesNeeded;
   }
 }
 
-interface Heard {
+interface Reply {
   readonly node: NodeIndex;
   readonly text: string;
 }

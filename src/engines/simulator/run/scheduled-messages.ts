@@ -1,13 +1,11 @@
-/**
- * Where the messages of a scheduled run are: the schedule knows from the beginning which arrive, and when.
- */
+/** Tracks the messages of a scheduled run. The schedule determines in advance which messages arrive, and when. */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import type { ScheduledStep } from '../scheduled-step.ts';
 import type { Recorder } from './recorder.ts';
 import { US_PER_MS } from './schedule.ts';
 
-/** One message: the `nth` from a node to another. */
-interface Label {
+/** Identifies the `nth` message from one node to another. */
+interface MessageId {
   readonly from: NodeIndex;
   readonly to: NodeIndex;
   readonly nth: number;
@@ -19,7 +17,7 @@ export class ScheduledMessages {
 
   /** By link, in order of sending. */
   private readonly messages = new Map<string, unknown[]>();
-  private readonly gone = new Set<string>();
+  private readonly dropped = new Set<string>();
   private readonly arrivalsUs = new Map<string, number[]>();
   private readonly losses = new Set<string>();
   private readonly afterEndUs: number;
@@ -31,38 +29,38 @@ export class ScheduledMessages {
     for (const [index, step] of steps.entries()) {
       if (step.kind === 'lose') this.losses.add(keyOf(step));
       if (step.kind !== 'deliver') continue;
-      const known = this.arrivalsUs.get(keyOf(step)) ?? [];
-      this.arrivalsUs.set(keyOf(step), [...known, (index + 1) * US_PER_MS]);
+      const arrivals = this.arrivalsUs.get(keyOf(step)) ?? [];
+      this.arrivalsUs.set(keyOf(step), [...arrivals, (index + 1) * US_PER_MS]);
     }
   }
 
-  leave(from: NodeIndex, to: NodeIndex, message: unknown): void {
+  send(from: NodeIndex, to: NodeIndex, message: unknown): void {
     const key = keyOf({ from, to, nth: this.count(from, to, message) });
     const arrivals = this.arrivalsUs.get(key) ?? (this.losses.has(key) ? [undefined] : [this.afterEndUs]);
     for (const [index, atUs] of arrivals.entries())
       this.recorder?.sent(from, to, message, atUs, atUs === undefined ? 'loss' : undefined, index > 0);
   }
 
-  /** The link is cut: the message gets nowhere. */
-  leaveInVain(from: NodeIndex, to: NodeIndex, message: unknown): void {
+  /** Records a message that is dropped by a partition. */
+  sendIntoPartition(from: NodeIndex, to: NodeIndex, message: unknown): void {
     this.lose({ from, to, nth: this.count(from, to, message) });
     this.recorder?.sent(from, to, message, undefined, 'partition', false);
   }
 
-  /** It was sent, and is not lost; it may have arrived already, and then arrives once more. */
-  isUnderWay(label: Label): boolean {
-    const sent = this.messages.get(linkOf(label))?.length ?? 0;
-    return label.nth < sent && !this.gone.has(keyOf(label));
+  /** Whether the message was sent and not lost. A delivered message can be delivered again. */
+  isInFlight(id: MessageId): boolean {
+    const sent = this.messages.get(linkOf(id))?.length ?? 0;
+    return id.nth < sent && !this.dropped.has(keyOf(id));
   }
 
-  lose(label: Label): void {
+  lose(id: MessageId): void {
     this.lost += 1;
-    this.gone.add(keyOf(label));
+    this.dropped.add(keyOf(id));
   }
 
-  arrive(label: Label, isTaken: boolean): unknown {
-    this.recorder?.arrived(label.from, label.to, isTaken);
-    return this.messages.get(linkOf(label))?.[label.nth];
+  arrive(id: MessageId, isReceived: boolean): unknown {
+    this.recorder?.arrived(id.from, id.to, isReceived);
+    return this.messages.get(linkOf(id))?.[id.nth];
   }
 
   private count(from: NodeIndex, to: NodeIndex, message: unknown): number {
@@ -74,10 +72,10 @@ export class ScheduledMessages {
   }
 }
 
-function linkOf({ from, to }: Pick<Label, 'from' | 'to'>): string {
+function linkOf({ from, to }: Pick<MessageId, 'from' | 'to'>): string {
   return `${from}/${to}`;
 }
 
-function keyOf({ from, to, nth }: Label): string {
+function keyOf({ from, to, nth }: MessageId): string {
   return `${from}/${to}/${nth}`;
 }

@@ -19,7 +19,7 @@ const write = (node: number, number: number, value: number): ScheduledStep => ({
   command: { kind: 'write', key: 0, value },
 });
 
-/** n1 asks for votes and n2 gives its own: n1 leads term 1. */
+/** n1 requests votes and n2 grants its vote, so n1 becomes leader of term 1. */
 const ELECTION = [fire(0, 'election'), deliver(0, 1, 0), deliver(1, 0, 0)];
 
 const requestOf = (
@@ -48,7 +48,7 @@ function replay(schedule: readonly ScheduledStep[], changes: Partial<SimulationR
 }
 
 describe('a schedule', () => {
-  test('happens step by step, one each millisecond, and nothing else does', () => {
+  test('executes exactly its steps, one per millisecond', () => {
     const { result, of } = replay(ELECTION);
     expect(of('state').map(({ atUs, node, role }) => [atUs / 1000, node, role])).toEqual([
       [0, 0, 'follower'],
@@ -63,7 +63,7 @@ describe('a schedule', () => {
     expect(result).toMatchObject({ events: 3, endUs: 4000, elections: 1, violations: [], pending: undefined });
   });
 
-  test('says when each message arrives, and which never do', () => {
+  test('records when each message arrives, and which never do', () => {
     const { of } = replay(ELECTION);
     expect(
       of('message').map(({ atUs, from, to, deliveredUs, lostBecause }) => [atUs, from, to, deliveredUs ?? lostBecause]),
@@ -78,13 +78,13 @@ describe('a schedule', () => {
 
   test('loses a message, and delivers one twice', () => {
     const { of, result } = replay([...ELECTION, { kind: 'lose', from: 0, to: 2, nth: 0 }, deliver(0, 1, 0)]);
-    const [first, again, lost] = of('message');
-    expect(again).toEqual({ ...first, deliveredUs: 5000 });
+    const [first, stateAfterRestart, lost] = of('message');
+    expect(stateAfterRestart).toEqual({ ...first, deliveredUs: 5000 });
     expect(lost).toMatchObject({ from: 0, to: 2, lostBecause: 'loss' });
     expect(result.messages.lost).toBe(1);
   });
 
-  test('cuts nodes off until the network is whole', () => {
+  test('partitions nodes until the network heals', () => {
     const { of } = replay([
       { kind: 'cut', nodes: [1] },
       fire(0, 'election'),
@@ -97,31 +97,31 @@ describe('a schedule', () => {
       [4000, 1, 'unfinished'],
       [4000, 2, 'unfinished'],
     ]);
-    expect(of('fault').map(({ text }) => text)).toEqual(['n2 cut off from 1 to 3 ms']);
+    expect(of('fault').map(({ text }) => text)).toEqual(['n2 partitioned from 1 to 3 ms']);
   });
 
   test('crashes nodes with and without their disk, and restarts them', () => {
-    const again = (losesDisk: boolean) =>
+    const stateAfterRestart = (losesDisk: boolean) =>
       replay([...ELECTION, { kind: 'crash', node: 1, losesDisk }, { kind: 'restart', node: 1 }])
         .of('state')
         .at(-1);
-    expect(again(false)).toMatchObject({
+    expect(stateAfterRestart(false)).toMatchObject({
       atUs: 5000,
       node: 1,
       term: 1,
       state: expect.stringContaining('voted for n1'),
     });
-    expect(again(true)).toMatchObject({ atUs: 5000, node: 1, term: 0 });
+    expect(stateAfterRestart(true)).toMatchObject({ atUs: 5000, node: 1, term: 0 });
   });
 
-  test('has a history of its clients', () => {
+  test('records the client history', () => {
     const { result } = replay([...ELECTION, write(0, 1, 7), deliver(0, 1, 1), deliver(0, 1, 2), deliver(1, 0, 2)]);
     expect(result.operations).toMatchObject([
       { client: 0, number: 1, attempts: 1, invokedUs: 4000, completedUs: 7000, outcome: 'ok', node: 0 },
     ]);
   });
 
-  test('answers what nodes choose', () => {
+  test('resolves nondeterministic choices', () => {
     const sentTo = (chosen: number) =>
       replay([{ kind: 'fire', node: 0, timer: 'gossip', choices: [chosen] }], { protocol: 'crdt-gossip' }).of(
         'message',
@@ -129,13 +129,13 @@ describe('a schedule', () => {
     expect([sentTo(0), sentTo(1)]).toEqual([1, 2]);
   });
 
-  test('gives the same run every time, and a hash of its own', () => {
+  test('is deterministic, and different schedules have different hashes', () => {
     expect(replay(ELECTION).result.hash).toBe(replay(ELECTION).result.hash);
     expect(replay(ELECTION).result.hash).not.toBe(replay(ELECTION.slice(0, 2)).result.hash);
   });
 });
 
-describe('a step that cannot happen is named:', () => {
+describe('reports an impossible step:', () => {
   const crash: ScheduledStep = { kind: 'crash', node: 0, losesDisk: false };
   test.each<[string, ScheduledStep[], string]>([
     [
@@ -148,33 +148,37 @@ describe('a step that cannot happen is named:', () => {
       [fire(0, 'election'), { kind: 'lose', from: 0, to: 1, nth: 0 }, deliver(0, 1, 0)],
       'step 3',
     ],
-    ['a message that met a cut', [{ kind: 'cut', nodes: [1] }, fire(0, 'election'), deliver(0, 1, 0)], 'step 3'],
+    [
+      'a message dropped by a partition',
+      [{ kind: 'cut', nodes: [1] }, fire(0, 'election'), deliver(0, 1, 0)],
+      'step 3',
+    ],
     [
       'a timer that is not armed',
       [fire(0, 'heartbeat')],
       'step 1 of the schedule cannot happen: the timer is not armed',
     ],
-    ['a timer of nobody', [fire(9, 'election')], 'the timer is not armed'],
+    ['a timer on an unknown node', [fire(9, 'election')], 'the timer is not armed'],
     [
       'a request to a node that is down',
       [crash, write(0, 1, 1)],
       'step 2 of the schedule cannot happen: the node is not up',
     ],
     ['a crash of a node that is down', [crash, crash], 'step 2'],
-    ['a restart of a node that runs', [{ kind: 'restart', node: 0 }], 'the node is not down'],
-  ])('%s', (_, schedule, words) => {
+    ['a restart of a running node', [{ kind: 'restart', node: 0 }], 'the node is not down'],
+  ])('%s', (_, schedule, message) => {
     const outcome = attempt(() => replay(schedule));
     expect(outcome).toMatchObject({
       ok: false,
       failure: {
         code: 'simulation/foreign_token',
         path: `schedule[${schedule.length - 1}]`,
-        message: expect.stringContaining(words),
+        message: expect.stringContaining(message),
       },
     });
   });
 
-  test('a token whose schedule has another shape is foreign', () => {
+  test('rejects a token with a malformed schedule', () => {
     const odd = [{ kind: 'explode', node: 0 }] as unknown as ScheduledStep[];
     expect(attempt(() => replay(odd))).toMatchObject({
       failure: { message: expect.stringContaining('request.schedule[0].kind') },

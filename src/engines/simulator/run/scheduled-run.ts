@@ -1,8 +1,7 @@
 /**
- * One run by a schedule: exactly its steps happen, step k at k ms, and nothing by itself. Messages arrive, timers fire
- * and requests come when the schedule says so; disks are instant, and local clocks stand at 0. It is how a path of the
- * model checker is looked at like any other run: with the same monitors, history and trace. What must come true is not
- * asked: the run ends one tick after its last step.
+ * Executes an explicit schedule: step k happens at k ms, and nothing else happens. Disks are instant, and local clocks
+ * stay at 0. This lets a model checker path use the same monitors, history check and trace as any other run. Liveness
+ * is not checked; the run ends one tick after the last step.
  */
 import { fail } from '../../../kernel/failure.ts';
 import type { NodeIndex } from '../../../kernel/units.ts';
@@ -26,9 +25,9 @@ type State = NodeState<unknown>;
 
 const KINDS: readonly ScheduledStep['kind'][] = ['deliver', 'lose', 'fire', 'ask', 'crash', 'restart', 'cut'];
 
-/** Fails where a step cannot happen when it is due. */
+/** Fails if a step is not enabled. */
 export function runScheduled(options: RunOptions, steps: readonly ScheduledStep[]): RunResult {
-  return new ScheduledRun(options, steps).toTheEnd();
+  return new ScheduledRun(options, steps).execute();
 }
 
 class ScheduledRun {
@@ -73,18 +72,18 @@ class ScheduledRun {
       config,
       nodeCount: this.names.length,
       ...(options.given === undefined ? {} : { given: options.given }),
-      onEvent: (event) => this.tell(event),
+      onEvent: (event) => this.onEvent(event),
       choose: () => this.choose(),
     });
     const { states, up } = this.cluster;
     this.monitors = new Monitors(protocol.properties(config), { states, up, answered: this.answered });
   }
 
-  toTheEnd(): RunResult {
+  execute(): RunResult {
     const { steps, schedule, options, monitors } = this;
     this.hasStarted = true;
     for (const [node, state] of this.cluster.states.entries())
-      this.judged(() => monitors.changed(0, node, undefined, state));
+      this.recordViolations(() => monitors.changed(0, node, undefined, state));
     let isSpent = false;
     while (this.at < steps.length && !this.isOver() && !isSpent) {
       const step = steps[this.at] as ScheduledStep;
@@ -104,14 +103,14 @@ class ScheduledRun {
   private take(step: ScheduledStep): void {
     const { cluster } = this;
     this.choices = 'choices' in step && step.choices !== undefined ? step.choices : [];
-    this.hash.add(this.schedule.nowUs, KINDS.indexOf(step.kind), ...placeOf(step));
+    this.hash.add(this.schedule.nowUs, KINDS.indexOf(step.kind), ...hashOperands(step));
     switch (step.kind) {
       case 'deliver':
-        this.checkUnderWay(step);
+        this.requireInFlight(step);
         cluster.hand(step.from, step.to, this.messages.arrive(step, cluster.up[step.to] === true));
         break;
       case 'lose':
-        this.checkUnderWay(step);
+        this.requireInFlight(step);
         this.messages.lose(step);
         break;
       case 'fire':
@@ -119,7 +118,7 @@ class ScheduledRun {
         cluster.fire(step.node, step.timer);
         break;
       case 'ask':
-        this.ask(step);
+        this.request(step);
         break;
       case 'crash':
         this.crash(step);
@@ -129,18 +128,18 @@ class ScheduledRun {
         cluster.restart(step.node, { loseDisk: this.losesDisk.delete(step.node) });
         break;
       case 'cut':
-        this.cut(step);
+        this.partition(step);
     }
   }
 
-  private checkUnderWay(step: ScheduledStep & { readonly kind: 'deliver' | 'lose' }): void {
-    if (!this.messages.isUnderWay(step)) this.failStep(step, 'no such message is in flight');
+  private requireInFlight(step: ScheduledStep & { readonly kind: 'deliver' | 'lose' }): void {
+    if (!this.messages.isInFlight(step)) this.failStep(step, 'no such message is in flight');
   }
 
-  private ask(step: ScheduledStep & { readonly kind: 'ask' }): void {
+  private request(step: ScheduledStep & { readonly kind: 'ask' }): void {
     const { node, client, number, command } = step;
     if (this.cluster.up[node] !== true) this.failStep(step, 'the node is not up');
-    this.clients.ask(step, this.schedule.nowUs);
+    this.clients.onRequest(step, this.schedule.nowUs);
     this.recorder?.invoked(node, { client, number, command });
     this.cluster.request(node, client, number, command);
   }
@@ -150,15 +149,15 @@ class ScheduledRun {
     const atUs = this.schedule.nowUs;
     if (this.cluster.up[node] !== true) this.failStep(step, 'the node is not up');
     if (losesDisk) this.losesDisk.add(node);
-    this.leadership.lost(atUs, node);
+    this.leadership.onNodeFault(atUs, node);
     const isRestart = (each: ScheduledStep): boolean => each.kind === 'restart' && each.node === node;
     this.recordFault({ kind: 'crash', atMs: this.at, nodes: [node], losesDisk, tornWrite: false }, isRestart);
     this.cluster.crash(node);
     this.leadership.set(atUs, node, false);
-    this.recorder?.happened({ kind: 'down', atUs, node });
+    this.recorder?.record({ kind: 'down', atUs, node });
   }
 
-  private cut({ nodes }: ScheduledStep & { readonly kind: 'cut' }): void {
+  private partition({ nodes }: ScheduledStep & { readonly kind: 'cut' }): void {
     const others = this.names.map((_, node) => node).filter((node) => !nodes.includes(node));
     this.cluster.partition(...(nodes.length === 0 ? [] : [nodes, others]));
     if (nodes.length === 0) return;
@@ -171,7 +170,7 @@ class ScheduledRun {
   ): void {
     const later = this.steps.slice(this.at).findIndex(ends);
     const untilMs = later === -1 ? undefined : this.at + later + 1;
-    this.recorder?.happened({
+    this.recorder?.record({
       kind: 'fault',
       atUs: this.schedule.nowUs,
       ...(untilMs === undefined ? {} : { untilUs: untilMs * US_PER_MS }),
@@ -181,9 +180,9 @@ class ScheduledRun {
     });
   }
 
-  // What the cluster tells.
+  // Cluster events.
 
-  private tell(event: ScriptedEvent<State, unknown>): void {
+  private onEvent(event: ScriptedEvent<State, unknown>): void {
     switch (event.kind) {
       case 'started':
         this.started(event.node, event.state);
@@ -195,18 +194,18 @@ class ScheduledRun {
         this.changed(event.node, event.before, event.after, this.lastInput);
         break;
       case 'sent':
-        this.messages.leave(event.from, event.to, event.message);
+        this.messages.send(event.from, event.to, event.message);
         break;
       case 'dropped':
-        this.messages.leaveInVain(event.from, event.to, event.message);
+        this.messages.sendIntoPartition(event.from, event.to, event.message);
         break;
       case 'answered':
-        this.answer(event);
+        this.onResponse(event);
     }
   }
 
   private started(node: NodeIndex, state: State): void {
-    if (this.hasStarted) this.recorder?.happened({ kind: 'up', atUs: this.schedule.nowUs, node });
+    if (this.hasStarted) this.recorder?.record({ kind: 'up', atUs: this.schedule.nowUs, node });
     this.changed(node, undefined, state, undefined);
   }
 
@@ -215,17 +214,17 @@ class ScheduledRun {
     if (this.leads !== undefined) this.leadership.set(nowUs, node, this.leads(after));
     this.recorder?.changed(node, before, after, input);
     this.options.watch?.(nowUs, node, after);
-    // The first starts are one moment: properties look at a cluster in which every node has a state.
-    if (this.hasStarted) this.judged(() => this.monitors.changed(nowUs, node, before, after));
+    // Skip checks during startup, so that properties see only clusters in which every node has a state.
+    if (this.hasStarted) this.recordViolations(() => this.monitors.changed(nowUs, node, before, after));
   }
 
-  private answer({ request, response, node }: Answered): void {
+  private onResponse({ request, response, node }: Answered): void {
     this.recorder?.completed(node, request.client, request.number, response);
     const { nowUs } = this.schedule;
-    if (!this.clients.answer(request, response, node, nowUs)) return;
+    if (!this.clients.onResponse(request, response, node, nowUs)) return;
     const answer: Answered = { request, response, node };
     this.answered.push(answer);
-    this.judged(() => this.monitors.answered(nowUs, answer));
+    this.recordViolations(() => this.monitors.answered(nowUs, answer));
   }
 
   private choose(): number {
@@ -234,19 +233,19 @@ class ScheduledRun {
     return first ?? 0;
   }
 
-  private judged(look: () => void): void {
-    const known = this.monitors.violations.length;
-    look();
-    for (const { property, text, atUs, node } of this.monitors.violations.slice(known))
-      this.recorder?.happened({ kind: 'violation', atUs, ...(node === undefined ? {} : { node }), property, text });
+  private recordViolations(check: () => void): void {
+    const previousCount = this.monitors.violations.length;
+    check();
+    for (const { property, text, atUs, node } of this.monitors.violations.slice(previousCount))
+      this.recorder?.record({ kind: 'violation', atUs, ...(node === undefined ? {} : { node }), property, text });
   }
 
-  private failStep(step: ScheduledStep, why: string): never {
+  private failStep(step: ScheduledStep, reason: string): never {
     return fail('simulation/foreign_token', {
-      message: `step ${this.at} of the schedule cannot happen: ${why}`,
+      message: `step ${this.at} of the schedule cannot happen: ${reason}`,
       path: `schedule[${this.at - 1}]`,
       received: JSON.stringify(step),
-      expected: 'a schedule that was found with this very version of the protocol',
+      expected: 'a schedule that was found with this version of the protocol',
       nextStep: 'Run check_model again and replay its new token.',
     });
   }
@@ -269,7 +268,7 @@ class ScheduledRun {
       elections: leadership.elections,
       failovers: leadership.failovers,
       effectiveFaults: [],
-      downForGood: cluster.up.filter((isUp) => !isUp).length,
+      permanentlyDown: cluster.up.filter((isUp) => !isUp).length,
       hash: this.hash.digest(),
       exhausted: isSpent ? options.budget.exhausted : undefined,
       trace: this.recorder?.trace(),
@@ -277,7 +276,7 @@ class ScheduledRun {
   }
 }
 
-function placeOf(step: ScheduledStep): [number, number] {
+function hashOperands(step: ScheduledStep): [number, number] {
   if ('from' in step) return [step.from, step.to];
   return 'node' in step ? [step.node, 0] : [step.nodes.length, 0];
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { PURPOSES, type Purpose, streamOf } from './streams.ts';
 
-test('every purpose and index has a stream of its own', () => {
+test('every purpose and index has its own stream', () => {
   const purposes = Object.keys(PURPOSES) as Purpose[];
   const starts = [0, 1, 2 ** 40].flatMap((seed) =>
     purposes.flatMap((purpose) =>
@@ -14,7 +14,7 @@ test('every purpose and index has a stream of its own', () => {
   expect(new Set(starts).size).toBe(starts.length);
 });
 
-test('the draws of a stream are pinned: a replay token of today means the same tomorrow', () => {
+test('stream values are pinned, so that replay tokens stay valid', () => {
   const stream = streamOf(42, 'link', 7);
   expect([stream.nextUint32(), stream.nextUint32(), stream.nextUint32()]).toMatchInlineSnapshot(`
     [
@@ -25,11 +25,11 @@ test('the draws of a stream are pinned: a replay token of today means the same t
   `);
 });
 
-test('neighbouring seeds and links draw evenly', () => {
-  const draws = Array.from({ length: 4000 }, (_, index) =>
+test('adjacent seeds and links give uniform values', () => {
+  const samples = Array.from({ length: 4000 }, (_, index) =>
     streamOf(index % 40, 'link', Math.floor(index / 40)).nextFloat(),
   );
-  const mean = draws.reduce((sum, draw) => sum + draw, 0) / draws.length;
-  // The mean of 4,000 uniform draws has a standard deviation of 0.0046.
+  const mean = samples.reduce((sum, sample) => sum + sample, 0) / samples.length;
+  // The mean of 4,000 uniform samples has a standard deviation of 0.0046.
   expect(Math.abs(mean - 0.5)).toBeLessThan(0.02);
 });

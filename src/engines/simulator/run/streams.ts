@@ -1,9 +1,9 @@
 /**
- * One random stream per purpose: a node's timers, its disk, a link, a client, the faults. A draw more for one purpose
- * never shifts the draws of another, so that leaving out one fault or operation leaves the rest of a run as it was.
+ * One independent random stream per purpose: a node's timers, its disk, a link, a client, the faults. An extra sample
+ * for one purpose never shifts another stream, so removing one fault or operation leaves the rest of a run unchanged.
  *
- * Streams are made by the dozen for runs that last a millisecond, so they are derived by integer mixing (the finaliser
- * of MurmurHash3, A. Appleby) and not by name.
+ * A run can take only a millisecond and needs dozens of streams, so seeds are derived by integer mixing (the
+ * MurmurHash3 finalizer, A. Appleby) instead of by hashing names.
  */
 import { type Prng, prngFromState } from '../../../kernel/prng.ts';
 import type { Seed } from '../../../kernel/units.ts';
@@ -21,7 +21,7 @@ export const PURPOSES = {
 
 export type Purpose = keyof typeof PURPOSES;
 
-/** The stream of one purpose; `index` tells nodes, links and clients apart. */
+/** The stream for one purpose. `index` distinguishes nodes, links and clients. */
 export function streamOf(seed: Seed, purpose: Purpose, index = 0): Prng {
   const low = seed >>> 0;
   const high = Math.floor(seed / 0x100000000) >>> 0;

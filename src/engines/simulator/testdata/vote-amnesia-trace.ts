@@ -1,6 +1,6 @@
 /**
- * A trace written by hand: three nodes of Raft whose vote is not durable. n2 votes for n1 in term 1, loses its disk in
- * a crash and votes again, for n3, in the same term. It holds every kind of event at least once.
+ * A handwritten trace of three Raft nodes whose votes are not durable. n2 votes for n1 in term 1, loses its disk in a
+ * crash, and votes for n3 in the same term. The trace contains every kind of event.
  */
 import type { Trace, TraceEvent } from '../trace.ts';
 
@@ -42,7 +42,7 @@ export const VOTE_AMNESIA: Trace = {
     message(68, 0, 1, 'AppendEntries term 1, empty', 76),
     lost(68, 0, 2, 'AppendEntries term 1, empty', 'partition'),
     { kind: 'invoke', atUs: 84_000, node: 0, request: { client: 1, number: 1, command: { kind: 'write', key: 0, value: 1 } } },
-    state(84, 0, 'leader', 1, 'voted for n1, log 1:1, committed 0', 'term 1, voted for n1, log empty, committed 0', 'client 1 asks write'),
+    state(84, 0, 'leader', 1, 'voted for n1, log 1:1, committed 0', 'term 1, voted for n1, log empty, committed 0', 'client 1 requests write'),
     message(84, 0, 1, 'AppendEntries term 1, 1:1', 93),
     { ...(message(84, 0, 1, 'AppendEntries term 1, 1:1', 104) as TraceEvent & { kind: 'message' }), id: nextId - 2 },
     lost(84, 0, 2, 'AppendEntries term 1, 1:1', 'partition'),

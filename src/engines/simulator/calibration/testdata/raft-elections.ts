@@ -1,6 +1,6 @@
 /**
- * Elections of the simulated Raft after a crash of its leader: what the calibration measures, and what the small model
- * of elections in `src/engines/elections` is compared with.
+ * Simulated Raft elections after a leader crash. Used for calibration, and as the reference for the election model in
+ * `src/engines/elections`.
  */
 import type { NodeState, Step } from '../../../protocols/protocol.ts';
 import { initial } from '../../../protocols/raft/raft.ts';
@@ -16,7 +16,7 @@ export interface Election {
   readonly config: RaftConfig;
   readonly delay: DelayModel;
   readonly diskMs: readonly [number, number];
-  /** Entries in the log of each server. */
+  /** The log length of each server. */
   readonly logs: readonly number[];
   readonly limitMs: number;
 }
@@ -32,9 +32,9 @@ export function configOf(minMs: number, maxMs: number, nodes = 5): RaftConfig {
 }
 
 /**
- * Raft with a disk that takes its time for granted votes alone. Writes of a mere new term, and a candidate's own vote,
- * cost as much in any real server, but a fit of the measured elections of 12 to 24 ms is had only without them: with
- * them, their median is 37 and not 30 ms. Longer timeouts fit either way.
+ * Raft in which only granted votes incur disk latency. A real server also persists new terms and a candidate's own
+ * vote, but including those writes raises the median for 12 to 24 ms timeouts from the measured 30 ms to 37 ms. Longer
+ * timeouts fit either way.
  */
 const onlyVotesTakeTime: typeof raftDefinition.protocol = {
   ...raftDefinition.protocol,
@@ -59,10 +59,10 @@ function afterHeartbeat(config: RaftConfig, logs: readonly number[]): Step<NodeS
   });
 }
 
-/** Milliseconds from the crash of n1 to the first heartbeat of its successor; `limitMs` when there is none by then. */
+/** Milliseconds from the crash of n1 to the first heartbeat of its successor, or `limitMs` if there is none by then. */
 export function electionMs({ config, delay, diskMs, logs, limitMs }: Election, seed: number): number {
-  // Crashing the leader right away leaves the followers' timers as the heartbeat set them; where in the interval it
-  // crashed is subtracted.
+  // The leader crashes right after the heartbeat that set the followers' timers. The random crash offset is subtracted
+  // from the result instead.
   const sinceHeartbeatMs = streamOf(seed, 'faults').nextFloat() * config.heartbeatMs;
   let endUs: number | undefined;
   run({
@@ -95,7 +95,7 @@ export function electionMs({ config, delay, diskMs, logs, limitMs }: Election, s
     given: afterHeartbeat(config, logs),
     stopAtViolation: true,
     traceEventsMax: 0,
-    // Ends soon after the election: a run that goes on costs time and says nothing.
+    // Stop soon after the election, because the rest of the run is irrelevant.
     budget: { spend: () => endUs === undefined, exhausted: undefined, stepsSpent: 0 },
     watch: (timeUs, node, state) => {
       const { term, role, leader } = state as RaftState;

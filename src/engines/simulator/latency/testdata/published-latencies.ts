@@ -1,14 +1,13 @@
 /**
- * Latencies that others computed from the round-trip times here: by hand they test the data, in whole runs the
- * simulator.
+ * Latencies computed independently from the same round-trip times. They test both the datasets and full simulator runs.
  */
 
 const FIVE = ['us-east-1', 'us-west-2', 'eu-west-1', 'ap-northeast-1', 'sa-east-1'];
 const THREE = ['us-east-1', 'us-west-2', 'eu-west-1'];
 
 /**
- * How long a leader waits in AWS, June 2020: the round trip to the last member of a majority, of three quarters of the
- * nodes, and of all. From the table that fantoch published (rtt-aws-2020.json), computed by a program of its own.
+ * A leader's quorum latency in AWS, June 2020: the round trip to the slowest member of a majority, of three quarters of
+ * the nodes, and of all nodes. Computed by a separate program from fantoch's table (rtt-aws-2020.json).
  */
 export const LEADER_WAITS_MS = [
   [FIVE, 'us-east-1', 72.5, 113.02, 152.43],
@@ -38,8 +37,8 @@ export const FANTOCH_QUORUMS_MS = [
 export const FANTOCH_NODES = ['asia-east1', 'us-central1', 'us-west1'];
 
 /**
- * A client asks the nearest of `FANTOCH_NODES`, us-west1, which waits for none or for one other
- * (fantoch/src/sim/runner.rs, tests, at the same commit). A message takes half the floored time, floored again.
+ * A client contacts the nearest of `FANTOCH_NODES`, us-west1, which waits for zero or one other node
+ * (fantoch/src/sim/runner.rs, tests, at the same commit). A message takes half the floored round trip, floored again.
  */
 export const FANTOCH_CLIENTS_MS = [
   ['us-west1', 0, 34],

@@ -1,6 +1,6 @@
 /**
- * A protocol for tests of the simulator alone: node 0 rings a bell every so often and tells all others, who write down
- * each ring on their disk before they answer.
+ * A minimal protocol for testing the simulator: node 0 periodically rings a bell and notifies the other nodes, which
+ * persist each ring before they acknowledge it.
  */
 import type { ProtocolDefinition } from '../../../protocols/definition.ts';
 import type { NodeState, Output, Protocol } from '../../../protocols/protocol.ts';
@@ -9,14 +9,14 @@ export interface BellConfig {
   readonly nodes: number;
   readonly intervalMs: number;
   readonly wall?: boolean;
-  /** Answers leave before the disk has the ring: a mistake. */
+  /** Seeded bug: acknowledge a ring before it is durable. */
   readonly hasty?: boolean;
 }
 
 export interface BellState extends NodeState<BellConfig> {
   /** Rings made or heard. */
   readonly heard: number;
-  /** Node 0: the most that each node has confirmed. */
+  /** On node 0: the highest ring that each node has confirmed. */
   readonly confirmed: readonly number[];
 }
 
@@ -44,38 +44,38 @@ const bell: Protocol<BellConfig, BellState, Message, number> = {
     if (input.kind !== 'message') return { state, outputs: [] };
     const { kind, count } = input.message;
     if (kind === 'heard') {
-      const confirmed = state.confirmed.map((known, node) => (node === input.from ? Math.max(known, count) : known));
+      const confirmed = state.confirmed.map((previous, node) => (node === input.from ? Math.max(previous, count) : previous));
       return { state: { ...state, confirmed }, outputs: [] };
     }
-    const answer = { kind: 'send' as const, to: input.from, message: { kind: 'heard' as const, count } };
-    if (count <= state.heard) return { state, outputs: [answer] };
+    const ack = { kind: 'send' as const, to: input.from, message: { kind: 'heard' as const, count } };
+    if (count <= state.heard) return { state, outputs: [ack] };
     const persist = { kind: 'persist' as const, durable: count };
-    return { state: { ...state, self, heard: count }, outputs: config.hasty === true ? [answer, persist] : [persist, answer] };
+    return { state: { ...state, self, heard: count }, outputs: config.hasty === true ? [ack, persist] : [persist, ack] };
   },
   tear: (before, after, kept) => Math.floor((before ?? 0) + kept * (after - (before ?? 0))),
   properties: ({ nodes }) => [
     {
       kind: 'always',
-      name: 'what is confirmed was heard',
+      name: 'confirmed rings are durable',
       statement: 'No node has forgotten a ring that it confirmed.',
       holds: ({ states }) => {
         const forgetful = states.findIndex(({ heard }, node) => node > 0 && heard < (states[0]?.confirmed[node] ?? 0));
         return forgetful === -1 ? undefined : `n${forgetful + 1} forgot a ring`;
       },
     },
-    { kind: 'sometimes', name: 'a ring is heard', statement: 'Somebody hears one.', reached: ({ states }) => (states[1]?.heard ?? 0) > 0 },
+    { kind: 'sometimes', name: 'a ring is heard', statement: 'n2 hears a ring.', reached: ({ states }) => (states[1]?.heard ?? 0) > 0 },
     {
       kind: 'eventually',
-      name: 'everybody hears',
-      statement: 'In the end all have heard about as many rings.',
+      name: 'all nodes catch up',
+      statement: 'Eventually all nodes have heard about the same number of rings.',
       holds: ({ states }) => {
         const least = Math.min(...states.map(({ heard }) => heard));
-        return (states[0]?.heard ?? 0) - least <= nodes ? undefined : 'somebody lags';
+        return (states[0]?.heard ?? 0) - least <= nodes ? undefined : 'a node lags behind';
       },
     },
   ],
   describe: {
-    role: ({ self }) => (self === 0 ? 'ringer' : 'hearer'),
+    role: ({ self }) => (self === 0 ? 'ringer' : 'listener'),
     leads: ({ self }) => self === 0,
     state: ({ heard }) => `heard ${heard}`,
     message: ({ kind, count }) => `${kind} ${count}`,
@@ -98,7 +98,7 @@ export const bellDefinition: ProtocolDefinition<BellConfig, BellState, Message, 
   nodeNames: ({ nodes }) => Array.from({ length: nodes }, (_, node) => `n${node + 1}`),
   clients: { contacts: () => [0], choice: 'leader' },
   workload: {
-    command: (_draw, sequence) => ({ kind: sequence % 2 === 0 ? 'clock' : 'count' }),
+    command: (_rng, sequence) => ({ kind: sequence % 2 === 0 ? 'clock' : 'count' }),
     isWrite: () => false,
   },
   history: () => 'none',

@@ -1,6 +1,7 @@
 /**
- * A counterexample as a picture of lanes: one for each process of the state, one for each other member. Only what changes
- * on the way is told. The nodes of a protocol are told in the words of the simulator, since their whole states are long.
+ * A counterexample as a swimlane diagram, with one lane per process and one per remaining state variable. Only values
+ * that change along the path are shown. Protocol nodes use the simulator's one-line descriptions, because their full
+ * states are long.
  */
 
 import type { Check } from '../../src/engines/model-checker/check.ts';
@@ -12,13 +13,13 @@ import { US_PER_MS } from '../../src/engines/simulator/run/schedule.ts';
 import type { Trace } from '../../src/engines/simulator/trace.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import type { DrawnLane, DrawnSteps } from '../../src/render/diagrams/step-lanes.ts';
-import { replayedPath } from './replayed.ts';
+import { replayedPath } from './replayed-path.ts';
 
 const VALUE_LENGTH_MAX = 200;
-/** What the explorer itself counts: clients and faults that are left. */
-const NOT_TOLD = new Set(['environment']);
+/** The checker's own bookkeeping: client progress and fault budgets. */
+const HIDDEN_FIELDS = new Set(['environment']);
 
-export function drawnSteps(check: Check, finding: Finding): DrawnSteps {
+export function counterexampleLanes(check: Check, finding: Finding): DrawnSteps {
   const { system, title } = check.subject;
   const path = pathOf(system, [...finding.actions, ...(finding.loop ?? [])], false);
   const trace = replayedPath(check, finding)?.trace;
@@ -33,7 +34,7 @@ export function drawnSteps(check: Check, finding: Finding): DrawnSteps {
     ...defined({ by: laneOf(process), from: laneOf(from) }),
   }));
   return {
-    title: `${title}: ${steps.length} steps to a breach`,
+    title: `${title}: ${steps.length} steps to a violation`,
     breach: `${finding.property} is violated: ${finding.message}`,
     property: finding.property,
     lanes,
@@ -45,7 +46,7 @@ export function drawnSteps(check: Check, finding: Finding): DrawnSteps {
 /** Step 3 happens at 3 ms. */
 function nodeLanes({ names, events }: Trace, states: number): readonly DrawnLane[] {
   return names.map((name, node) => {
-    const told: (readonly string[])[] = [];
+    const descriptions: (readonly string[])[] = [];
     let now: readonly string[] = [];
     for (let step = 0; step < states; step++) {
       for (const event of events) {
@@ -53,9 +54,9 @@ function nodeLanes({ names, events }: Trace, states: number): readonly DrawnLane
         if (event.kind === 'state') now = [event.role, ...event.state.split(', ')];
         else if (event.kind === 'down') now = ['down'];
       }
-      told.push(now);
+      descriptions.push(now);
     }
-    return { name, states: told };
+    return { name, states: descriptions };
   });
 }
 
@@ -81,13 +82,13 @@ function lanesOf(states: readonly StateDescription[]): readonly DrawnLane[] {
   });
 }
 
-/** By process, or by member where it belongs to none. */
+/** Splits a state by process, and by variable for the parts that belong to no process. */
 function partsOf(state: StateDescription): ReadonlyMap<string, unknown> {
-  const parts = Object.entries(state).flatMap(([member, value]): [string, unknown][] => {
-    if (NOT_TOLD.has(member)) return [];
+  const parts = Object.entries(state).flatMap(([field, value]): [string, unknown][] => {
+    if (HIDDEN_FIELDS.has(field)) return [];
     if (Array.isArray(value) && value.length > 0 && value.every(isNamed))
       return value.map(({ name, ...rest }) => [name, rest]);
-    return [member === 'messages' ? [IN_FLIGHT, messagesOf(value)] : [member, value]];
+    return [field === 'messages' ? [IN_FLIGHT, messagesOf(value)] : [field, value]];
   });
   return new Map(parts);
 }
@@ -109,7 +110,7 @@ function messagesOf(value: unknown): unknown {
 
 function leavesOf(path: string, value: unknown): readonly Leaf[] {
   if (isRecord(value))
-    return Object.entries(value).flatMap(([name, member]) => leavesOf(path === '' ? name : `${path}.${name}`, member));
+    return Object.entries(value).flatMap(([name, field]) => leavesOf(path === '' ? name : `${path}.${name}`, field));
   const text = typeof value === 'string' ? value : (JSON.stringify(value) ?? 'absent');
   return [[path, text.slice(0, VALUE_LENGTH_MAX)]];
 }

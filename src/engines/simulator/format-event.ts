@@ -1,6 +1,4 @@
-/**
- * Nodes, faults and state changes of a trace in words.
- */
+/** Formats the nodes, faults and state changes of a trace. */
 import { listed } from '../../kernel/format.ts';
 import { grouped } from '../../kernel/time-text.ts';
 import type { NodeIndex } from '../../kernel/units.ts';
@@ -18,8 +16,8 @@ export function nodeName(node: NodeIndex, names: readonly string[]): string {
 
 export function faultWords({ fault, nodes, text }: FaultEvent, names: readonly string[]): string {
   if (text !== '') return shortened(text);
-  const met = nodes.map((node) => nodeName(node, names));
-  return shortened(met.length === 0 ? `${fault} fault` : `${fault} fault at ${listed(met)}`);
+  const affected = nodes.map((node) => nodeName(node, names));
+  return shortened(affected.length === 0 ? `${fault} fault` : `${fault} fault at ${listed(affected)}`);
 }
 
 /** `leader in term 3`, `prepared`. */
@@ -28,21 +26,21 @@ export function roleWords({ role, term }: StateEvent): string {
 }
 
 /**
- * Only what changed: `term 1, voted for n3 (was term 0, voted for nobody)`. Undefined when no part of the description
- * did.
+ * Only the changed parts: `term 1, voted for n3 (was term 0, voted for nobody)`. Undefined if the description did not
+ * change.
  */
 export function differenceWords({ before, state }: StateEvent): string | undefined {
   if (before === undefined) return shortened(state);
-  const olds = before.split(', ');
-  const news = state.split(', ');
-  const gone = olds.filter((part) => !news.includes(part));
-  const come = news.filter((part) => !olds.includes(part));
-  if (gone.length === 0 && come.length === 0) return undefined;
-  const was = gone.length === 0 ? '' : ` (was ${shortened(gone.join(', '), 80)})`;
-  return `${shortened(come.length === 0 ? state : come.join(', '), 100)}${was}`;
+  const oldParts = before.split(', ');
+  const newParts = state.split(', ');
+  const removed = oldParts.filter((part) => !newParts.includes(part));
+  const added = newParts.filter((part) => !oldParts.includes(part));
+  if (removed.length === 0 && added.length === 0) return undefined;
+  const was = removed.length === 0 ? '' : ` (was ${shortened(removed.join(', '), 80)})`;
+  return `${shortened(added.length === 0 ? state : added.join(', '), 100)}${was}`;
 }
 
-/** On one line and not too long; never cut inside a surrogate pair. */
+/** Collapses whitespace and truncates, without splitting a surrogate pair. */
 export function shortened(text: string, lengthMax = TEXT_LENGTH_MAX): string {
   const line = text.replaceAll(/\s+/g, ' ').trim();
   return line.length <= lengthMax ? line : `${line.slice(0, lengthMax - 1).replace(/[\ud800-\udbff]$/, '')}…`;
@@ -50,4 +48,9 @@ export function shortened(text: string, lengthMax = TEXT_LENGTH_MAX): string {
 
 export function counted(count: number, noun: string): string {
   return `${grouped(count)} ${noun}${count === 1 ? '' : 's'}`;
+}
+
+/** `n1 becomes leader in term 3 (election timer)`, for a state change in which a node gains or loses leadership. */
+export function describeLeadershipChange(name: string, event: StateEvent): string {
+  return `${name} ${event.leads ? 'becomes' : 'steps down to'} ${roleWords(event)} (${shortened(event.cause, 80)})`;
 }

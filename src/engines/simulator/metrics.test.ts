@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { histogramOf } from './histogram.ts';
-import { measure } from './measures.ts';
+import { aggregateMetrics } from './metrics.ts';
 import type { RunSummary } from './summary.ts';
 
-function run(latencies: readonly number[], shape: Partial<RunSummary> = {}): RunSummary {
+function run(latencies: readonly number[], overrides: Partial<RunSummary> = {}): RunSummary {
   return {
     seed: 1,
     broken: [],
@@ -27,18 +27,18 @@ function run(latencies: readonly number[], shape: Partial<RunSummary> = {}): Run
     hash: '',
     exhausted: undefined,
     mustRecover: true,
-    ...shape,
+    ...overrides,
   };
 }
 
 test('percentiles are over all operations of all runs, not means of percentiles', () => {
-  const { latencyMs, writeLatencyMs } = measure([run([1, 2, 3, 4, 5, 6, 7, 8, 9]), run([1000])]);
+  const { latencyMs, writeLatencyMs } = aggregateMetrics([run([1, 2, 3, 4, 5, 6, 7, 8, 9]), run([1000])]);
   expect(latencyMs).toEqual({ count: 10, mean: 104.5, min: 1, p50: 5, p90: 9, p99: 1000, max: 1000 });
   expect(writeLatencyMs).toMatchObject({ count: 2, mean: 500.5 });
 });
 
-test('rates weigh runs by their length, and messages are counted per operation that succeeded', () => {
-  const measures = measure([run([1, 1, 1]), run([1], { durationMs: 3000, leaderlessMs: 900, elections: 1 })]);
+test('rates are weighted by run length, and messages are counted per successful operation', () => {
+  const measures = aggregateMetrics([run([1, 1, 1]), run([1], { durationMs: 3000, leaderlessMs: 900, elections: 1 })]);
   expect(measures).toMatchObject({
     throughputPerSecond: 1,
     leaderlessFraction: 0.25,
@@ -51,31 +51,31 @@ test('rates weigh runs by their length, and messages are counted per operation t
   });
 });
 
-test('availability is the mean over the runs that know it, and the worst of them', () => {
+test('availability is the mean and the minimum over the runs that have a value', () => {
   const runs = [run([], { availability: 1 }), run([], { availability: 0.5 }), run([])];
-  expect(measure(runs).availability).toEqual({ mean: 0.75, min: 0.5 });
-  expect(measure([run([])]).availability).toBeUndefined();
+  expect(aggregateMetrics(runs).availability).toEqual({ mean: 0.75, min: 0.5 });
+  expect(aggregateMetrics([run([])]).availability).toBeUndefined();
 });
 
-test('failovers of all runs are one distribution', () => {
+test('failover times of all runs form one distribution', () => {
   const runs = [run([], { failoverMs: [100, 300] }), run([], { failoverMs: [200] }), run([])];
-  expect(measure(runs).failoverMs).toMatchObject({ count: 3, min: 100, p50: 200, max: 300 });
+  expect(aggregateMetrics(runs).failoverMs).toMatchObject({ count: 3, min: 100, p50: 200, max: 300 });
 });
 
-test('without runs, and without operations, nothing is made up', () => {
-  expect(measure([])).toMatchObject({
+test('reports zero or undefined without runs or operations', () => {
+  expect(aggregateMetrics([])).toMatchObject({
     latencyMs: undefined,
     throughputPerSecond: 0,
     leaderlessFraction: 0,
     electionsPerRun: 0,
     messagesPerOperation: undefined,
   });
-  expect(measure([run([])]).messagesPerOperation).toBeUndefined();
+  expect(aggregateMetrics([run([])]).messagesPerOperation).toBeUndefined();
 });
 
-test('lost writes are added up over the runs that were judged for them, and none is said too', () => {
+test('sums lost writes over the runs that track them, and reports a zero count', () => {
   const runs = [run([], { lostWrites: 3 }), run([], { lostWrites: 0 }), run([], { lostWrites: 4 }), run([])];
-  expect(measure(runs).lostWrites).toEqual({ count: 7, runs: 2 });
-  expect(measure([run([], { lostWrites: 0 })]).lostWrites).toEqual({ count: 0, runs: 0 });
-  expect(measure([run([])]).lostWrites).toBeUndefined();
+  expect(aggregateMetrics(runs).lostWrites).toEqual({ count: 7, runs: 2 });
+  expect(aggregateMetrics([run([], { lostWrites: 0 })]).lostWrites).toEqual({ count: 0, runs: 0 });
+  expect(aggregateMetrics([run([])]).lostWrites).toBeUndefined();
 });

@@ -1,25 +1,24 @@
 /**
- * Delta debugging: the smallest part of a list that still fails, in the sense that leaving out any one item more would
- * make it pass.
+ * Delta debugging: finds a 1-minimal failing sublist, which passes if any single item is removed.
  *
- * `ddmin` of A. Zeller, R. Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", IEEE TSE 28(2), 2002,
- * 10.1109/32.988498: at worst O(n²) trials, O(log n) when one item alone is to blame. Deterministic; ends early, with
- * the smallest so far, when the budget does.
+ * `ddmin` from A. Zeller, R. Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", IEEE TSE 28(2), 2002,
+ * 10.1109/32.988498. Takes O(n²) tests in the worst case, and O(log n) for a single culprit. Deterministic. If the
+ * budget runs out, returns the smallest failing list so far.
  */
 import type { Budget } from '../../kernel/budget.ts';
 import type { Fault } from '../protocols/kit/fault.ts';
 
-export interface Minimised<Item> {
+export interface MinimizeResult<Item> {
   readonly items: readonly Item[];
-  /** Whether it came to its end. */
+  /** Whether minimization finished within the budget. */
   readonly isComplete: boolean;
 }
 
-export function minimise<Item>(
+export function minimize<Item>(
   all: readonly Item[],
   stillFails: (items: readonly Item[]) => boolean,
   budget: Budget,
-): Minimised<Item> {
+): MinimizeResult<Item> {
   if (all.length === 0) return { items: all, isComplete: true };
   if (stillFails([])) return { items: [], isComplete: true };
   let items = all;
@@ -44,7 +43,7 @@ interface Candidate<Item> {
   readonly isComplement: boolean;
 }
 
-/** Each of the parts alone, then all but each. With two parts the complements are the parts again. */
+/** Yields each chunk, then each complement. With two chunks, the complements equal the chunks. */
 function* candidates<Item>(items: readonly Item[], parts: number): Generator<Candidate<Item>> {
   const bounds = Array.from({ length: parts + 1 }, (_, part) => Math.floor((part * items.length) / parts));
   for (let part = 0; part < parts; part++) {
@@ -69,7 +68,7 @@ function firstFailing<Item>(
 
 const ROUNDINGS_MS = [1000, 100, 10, 1];
 
-/** Rounds the times of faults, to the coarsest figure with which the run still fails. */
+/** Rounds each fault's times to the coarsest granularity at which the run still fails. */
 export function roundFaultTimes(
   faults: readonly Fault[],
   stillFails: (faults: readonly Fault[]) => boolean,
@@ -88,7 +87,7 @@ export function roundFaultTimes(
   return rounded;
 }
 
-/** Its beginning is rounded down: later it could lie beyond the end of the run. */
+/** Rounds the start down, because rounding up could move it past the end of the run. */
 function roundSpan(fault: Fault, toMs: number): Fault {
   const atMs = Math.floor(fault.atMs / toMs) * toMs;
   if (fault.untilMs === undefined) return { ...fault, atMs };

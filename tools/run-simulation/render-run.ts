@@ -1,6 +1,4 @@
-/**
- * The shown run as timeline, diagrams and logs.
- */
+/** Renders the displayed run as a timeline, diagrams and logs. */
 
 import { single } from '../../src/engines/simulator/counterexample.ts';
 import { explainViolation } from '../../src/engines/simulator/explanation.ts';
@@ -15,43 +13,45 @@ import { renderRunSequence } from '../../src/render/diagrams/run-sequence.ts';
 import { renderShiviz } from '../../src/render/diagrams/shiviz.ts';
 import { renderSpaceTime } from '../../src/render/diagrams/space-time.ts';
 import { renderSpaceTimePage } from '../../src/render/diagrams/space-time-page.ts';
+import type { DisplayedRun } from './displayed-run.ts';
 import type { SimulationReport, SimulationToolRequest } from './schema.ts';
-import type { ShownRun } from './shown-run.ts';
 
-export type Drawing = Pick<
+export type RenderedRun = Pick<
   SimulationReport,
   'faults' | 'timeline' | 'diagram' | 'space_time_svg' | 'page_html' | 'shiviz' | 'events'
 >;
 
-/** How much of the run is described: messages of the diagram, moments of the timeline, faults. */
-const TOLD = {
-  concise: { messages: 12, moments: 16, faults: 10 },
-  detailed: { messages: 60, moments: 40, faults: Number.POSITIVE_INFINITY },
+/** Output limits per format: diagram messages, timeline entries and faults. */
+const LIMITS = {
+  concise: { messages: 12, entries: 16, faults: 10 },
+  detailed: { messages: 60, entries: 40, faults: Number.POSITIVE_INFINITY },
 };
 
-export function drawRun(
-  shown: ShownRun,
+export function renderRun(
+  displayed: DisplayedRun,
   prepared: Prepared,
   verdict: Verdict,
   { include, response_format: format }: Pick<SimulationToolRequest, 'include' | 'response_format'>,
-): Drawing {
-  const told = TOLD[format];
-  const { trace, seed } = shown;
+): RenderedRun {
+  const limits = LIMITS[format];
+  const { trace, seed } = displayed;
   const { definition, names, request } = prepared;
   const title = `${definition.title}, ${request.nodes} nodes, seed ${seed}`;
-  const only = <Value>(name: SimulationToolRequest['include'][number], make: () => Value): Value | undefined =>
+  const ifIncluded = <Value>(name: SimulationToolRequest['include'][number], make: () => Value): Value | undefined =>
     include.includes(name) ? make() : undefined;
   return {
-    faults: shortened(
-      shown.faults.map((fault) => describeFault(fault, names)),
-      told.faults,
+    faults: truncateList(
+      displayed.faults.map((fault) => describeFault(fault, names)),
+      limits.faults,
     ),
-    timeline: timelineOf(trace, told.moments).entries.map(({ atUs, text }) => `${millisecondsText(atUs)} ms: ${text}`),
-    diagram: renderRunSequence(trace, told.messages),
+    timeline: timelineOf(trace, limits.entries).entries.map(
+      ({ atUs, text }) => `${millisecondsText(atUs)} ms: ${text}`,
+    ),
+    diagram: renderRunSequence(trace, limits.messages),
     ...defined({
-      space_time_svg: only('space_time_svg', () => renderSpaceTime(trace, { title })),
-      page_html: only('page_html', () => {
-        const { entries, leftOut } = timelineOf(trace);
+      space_time_svg: ifIncluded('space_time_svg', () => renderSpaceTime(trace, { title })),
+      page_html: ifIncluded('page_html', () => {
+        const { entries, omitted: leftOut } = timelineOf(trace);
         return renderSpaceTimePage({
           title,
           verdict,
@@ -62,13 +62,13 @@ export function drawRun(
           reproduce: replayCommand(prepared, seed),
         });
       }),
-      shiviz: only('shiviz', () => renderShiviz(trace).log),
-      events: only('events', () => trace.events.map((event) => JSON.stringify(event))),
+      shiviz: ifIncluded('shiviz', () => renderShiviz(trace).log),
+      events: ifIncluded('events', () => trace.events.map((event) => JSON.stringify(event))),
     }),
   };
 }
 
-function shortened(lines: readonly string[], linesMax: number): string[] {
+function truncateList(lines: readonly string[], linesMax: number): string[] {
   if (lines.length <= linesMax) return [...lines];
   const rest = `and ${lines.length - linesMax} more; "response_format":"detailed" lists them`;
   return [...lines.slice(0, linesMax), rest];

@@ -1,6 +1,4 @@
-/**
- * A counterexample of the model checker, run again in the simulator: what its trace gives to read.
- */
+/** Replays a model checker counterexample in the simulator and extracts its trace, explanation and diagram. */
 
 import type { Check } from '../../src/engines/model-checker/check.ts';
 import type { Finding } from '../../src/engines/model-checker/explore/explorer.ts';
@@ -19,50 +17,53 @@ export interface ReplayedPath {
   readonly trace: Trace;
   /** For `run_simulation {"replay": …}`. */
   readonly token: string;
-  /** The values that break the property. */
+  /** The violation message. */
   readonly values: string;
-  /** The steps that explain the breach; undefined where no monitor of the simulator watches for it. */
+  /** The steps that explain the violation. Undefined if the simulator has no monitor for the property. */
   readonly decisive: readonly string[] | undefined;
   /** Mermaid. */
   readonly diagram: string;
 }
 
 const TRACE_EVENTS_MAX = 20_000;
-/** No path is as long. */
+/** Far above the length of any replayed path. */
 const STEPS_MAX = 1_000_000;
 
-/** undefined where the subject is no protocol. */
+/** Returns undefined if the subject is not a protocol. */
 export function replayedPath(check: Check, finding: Finding): ReplayedPath | undefined {
   const request = replayOf(check, finding);
   if (request === undefined) return undefined;
   const prepared = prepare(request);
   const { trace: recorded } = run(prepared.optionsOf(request.seed, stepBudget(STEPS_MAX), TRACE_EVENTS_MAX));
   if (recorded === undefined) return undefined;
-  const told = recorded.events.find((event) => isBreach(event) && event.property === finding.property);
-  const breach = told !== undefined && isBreach(told) ? told : breachAtEnd(recorded, finding);
-  const trace = told === undefined ? { ...recorded, events: [...recorded.events, breach] } : recorded;
+  const recordedViolation = recorded.events.find((event) => isViolation(event) && event.property === finding.property);
+  const violation =
+    recordedViolation !== undefined && isViolation(recordedViolation)
+      ? recordedViolation
+      : violationAtEnd(recorded, finding);
+  const trace = recordedViolation === undefined ? { ...recorded, events: [...recorded.events, violation] } : recorded;
   return {
     prepared,
     trace,
     token: replayToken(request),
-    values: breach.text,
-    decisive: told === undefined ? undefined : decisiveSteps(trace, breach),
+    values: violation.text,
+    decisive: recordedViolation === undefined ? undefined : decisiveSteps(trace, violation),
     diagram: renderRunSequence(trace),
   };
 }
 
-type Breach = TraceEvent & { readonly kind: 'violation' };
+type ViolationEvent = TraceEvent & { readonly kind: 'violation' };
 
-function isBreach(event: TraceEvent): event is Breach {
+function isViolation(event: TraceEvent): event is ViolationEvent {
   return event.kind === 'violation';
 }
 
-/** A property that no monitor watches is broken by the last step, one tick before the end. */
-function breachAtEnd({ endUs }: Trace, { property, message: complaint }: Finding): Breach {
+/** For a property without a monitor, places the violation at the last step, one tick before the end. */
+function violationAtEnd({ endUs }: Trace, { property, message: complaint }: Finding): ViolationEvent {
   return { kind: 'violation', atUs: endUs - US_PER_MS, property, text: complaint };
 }
 
-function decisiveSteps(trace: Trace, breach: Breach): readonly string[] {
-  const steps = explainViolation(trace, breach)?.steps ?? [];
+function decisiveSteps(trace: Trace, violation: ViolationEvent): readonly string[] {
+  const steps = explainViolation(trace, violation)?.steps ?? [];
   return steps.map(({ atUs, text }) => `${atUs / US_PER_MS}. ${text}`);
 }

@@ -1,6 +1,6 @@
 /**
- * The run that an answer shows: the reduced breach, else the run with the most elections, since it has most to tell;
- * recorded.
+ * Selects and records the run to display: the shrunk counterexample, or else the run with the most elections, which is
+ * the most informative.
  */
 
 import type { Fault } from '../../src/engines/protocols/kit/fault.ts';
@@ -11,30 +11,30 @@ import type { RunSummary } from '../../src/engines/simulator/summary.ts';
 import type { Trace } from '../../src/engines/simulator/trace.ts';
 import { stepBudget } from '../../src/kernel/budget.ts';
 
-export interface ShownRun {
+export interface DisplayedRun {
   readonly seed: number;
   readonly trace: Trace;
   readonly faults: readonly Fault[];
-  /** Bytes between nodes per operation that succeeded. */
+  /** Bytes sent between nodes per successful operation. */
   readonly bytesPerOperation: number | undefined;
 }
 
 const TRACE_EVENTS_MAX = 100_000;
 
-export function shownRun(
+export function displayedRun(
   prepared: Prepared,
   runs: readonly RunSummary[],
   example: Counterexample | undefined,
-): ShownRun {
+): DisplayedRun {
   if (example !== undefined) {
     const { request, trace } = example;
     return { seed: request.seed, trace, faults: request.faults, bytesPerOperation: undefined };
   }
-  const telling = runs.reduce<RunSummary | undefined>(
+  const mostEventful = runs.reduce<RunSummary | undefined>(
     (best, each) => (best === undefined || each.elections > best.elections ? each : best),
     undefined,
   );
-  const seed = telling?.seed ?? prepared.request.seed;
+  const seed = mostEventful?.seed ?? prepared.request.seed;
   const options = prepared.optionsOf(seed, stepBudget(SHOWN_EVENTS_MAX), TRACE_EVENTS_MAX);
   const { trace, messages, operations } = run(options);
   const done = operations.filter(({ outcome }) => outcome === 'ok').length;

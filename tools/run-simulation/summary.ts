@@ -1,6 +1,4 @@
-/**
- * The sentences around a simulation.
- */
+/** The prose parts of a simulation report: summary, assumptions, references and next steps. */
 
 import { bibliography } from '../../src/catalog/knowledge/bibliography.ts';
 import { protocolCards } from '../../src/catalog/knowledge/protocol-cards.ts';
@@ -10,76 +8,79 @@ import { roundFigure } from '../../src/kernel/figures.ts';
 import { formatPercent, plural } from '../../src/kernel/format.ts';
 import type { Reference } from '../../src/runtime/schemas/answer.ts';
 import type { Findings } from './findings.ts';
-import { summariseGivenStates } from './given-states.ts';
+import { summarizeGivenStates } from './given-states.ts';
 import { countFinished } from './invariants.ts';
-import { settingsOfProducts } from './product.ts';
+import { productSettingsHint } from './product.ts';
 
 const PERCENT_DIGITS = 3;
 
 export function simulationSummary({ prepared, runs, measures, invariants, example, product }: Findings): string {
   const { definition, request } = prepared;
-  const variant = request.variant === undefined ? '' : ` with the mistake ${request.variant}`;
+  const variant = request.variant === undefined ? '' : ` with the bug ${request.variant}`;
   const title = product === undefined ? definition.title : `${product.title}, run as ${definition.title}`;
-  const ran = `${title}${variant}, ${plural(request.nodes, 'node')}, ${plural(countFinished(runs), 'run')} (${measures.events} events)`;
+  const header = `${title}${variant}, ${plural(request.nodes, 'node')}, ${plural(countFinished(runs), 'run')} (${measures.events} events)`;
   return [
-    summariseGivenStates(prepared) ?? '',
-    example === undefined ? refusals(measures) : '',
-    `${ran}: ${outcome(invariants)}${cutShort(request, runs)}.`,
-    lossesOf(measures, runs.length),
-    example === undefined ? measured(measures) : shortest(example),
-    product === undefined ? settingsOfProducts(request) : '',
+    summarizeGivenStates(prepared) ?? '',
+    example === undefined ? describeLowAvailability(measures) : '',
+    `${header}: ${describeOutcome(invariants)}${describeIncompleteRuns(request, runs)}.`,
+    describeLostWrites(measures, runs.length),
+    example === undefined ? describeMetrics(measures) : describeCounterexample(example),
+    product === undefined ? productSettingsHint(request) : '',
   ]
     .filter((sentence) => sentence !== '')
     .join(' ');
 }
 
-/** Below this, that writes fail is the news, and not that nothing else broke. */
+/** Below this availability, the summary leads with the unavailability instead of the property verdicts. */
 const AVAILABILITY_EXPECTED = 0.5;
 
-function refusals({ availability }: Findings['measures']): string {
+function describeLowAvailability({ availability }: Findings['measures']): string {
   if (availability === undefined || availability.mean >= AVAILABILITY_EXPECTED) return '';
-  return `Writes failed most of the time: they succeeded in ${formatPercent(roundFigure(availability.mean))} of it.`;
+  return `Writes were available only ${formatPercent(roundFigure(availability.mean))} of the time.`;
 }
 
-function outcome(invariants: Findings['invariants']): string {
-  const broken = invariants.filter(({ verdict }) => verdict === 'violated');
-  if (broken.length === 0) return 'no property was broken';
-  const names = broken.map(({ name, broken_in: brokenIn }) => `${name} (in ${plural(brokenIn, 'run')})`);
-  return `broken: ${names.join(', ')}`;
+function describeOutcome(invariants: Findings['invariants']): string {
+  const violated = invariants.filter(({ verdict }) => verdict === 'violated');
+  if (violated.length === 0) return 'no property was violated';
+  const names = violated.map(({ name, broken_in: violatedIn }) => `${name} (in ${plural(violatedIn, 'run')})`);
+  return `violated: ${names.join(', ')}`;
 }
 
-/** How many is said where it is none, too. */
-function lossesOf({ lostWrites }: Findings['measures'], runs: number): string {
+/** Also reports a count of zero. */
+function describeLostWrites({ lostWrites }: Findings['measures'], runs: number): string {
   if (lostWrites === undefined) return '';
-  const { count, runs: losing } = lostWrites;
+  const { count, runs: affectedRuns } = lostWrites;
   return count === 0
     ? '0 acknowledged writes were lost.'
-    : `${plural(count, 'acknowledged write')} ${count === 1 ? 'was' : 'were'} lost, in ${losing} of ${plural(runs, 'run')}.`;
+    : `${plural(count, 'acknowledged write')} ${count === 1 ? 'was' : 'were'} lost, in ${affectedRuns} of ${plural(runs, 'run')}.`;
 }
 
-/** How far it got, where the budget ended it. */
-function cutShort({ runs: wanted, durationMs, settleMs }: SimulationRequest, runs: Findings['runs']): string {
-  const cut = runs.filter(({ exhausted }) => exhausted !== undefined);
+/** Reports the progress if the budget ran out. */
+function describeIncompleteRuns(
+  { runs: requested, durationMs, settleMs }: SimulationRequest,
+  runs: Findings['runs'],
+): string {
+  const interrupted = runs.filter(({ exhausted }) => exhausted !== undefined);
   const done = countFinished(runs);
-  if (done >= wanted) return '';
-  const [first] = cut;
+  if (done >= requested) return '';
+  const [first] = interrupted;
   const at =
     first === undefined ? '' : `, and ${Math.floor(first.durationMs)} of ${durationMs + settleMs} ms of another`;
-  return `; ${first?.exhausted ?? 'the time limit was reached'} after ${done} of ${wanted} runs${at}`;
+  return `; ${first?.exhausted ?? 'the time limit was reached'} after ${done} of ${requested} runs${at}`;
 }
 
-function shortest({ request, broken, after }: NonNullable<Findings['example']>): string {
-  if (request.schedule !== undefined) return `The schedule leads there: ${broken.text}.`;
-  return `Reduced to ${plural(after.faults, 'fault')} and ${plural(after.operations, 'operation')}: ${broken.text}.`;
+function describeCounterexample({ request, broken: violated, after }: NonNullable<Findings['example']>): string {
+  if (request.schedule !== undefined) return `The schedule reproduces the violation: ${violated.text}.`;
+  return `Shrunk to ${plural(after.faults, 'fault')} and ${plural(after.operations, 'operation')}: ${violated.text}.`;
 }
 
-function measured({ writeLatencyMs, availability, failoverMs }: Findings['measures']): string {
+function describeMetrics({ writeLatencyMs, availability, failoverMs }: Findings['measures']): string {
   const digits = (value: number): string => String(Number(value.toPrecision(PERCENT_DIGITS)));
   const parts = [
     ...(writeLatencyMs === undefined
       ? []
       : [`writes took ${digits(writeLatencyMs.p50)} ms (median), ${digits(writeLatencyMs.p99)} ms (99th percentile)`]),
-    ...(availability === undefined ? [] : [`they succeeded in ${digits(100 * availability.mean)}% of the time`]),
+    ...(availability === undefined ? [] : [`write availability was ${digits(100 * availability.mean)}%`]),
     ...(failoverMs === undefined ? [] : [`failover took ${digits(failoverMs.p50)} ms (median)`]),
   ];
   return parts.length === 0 ? '' : `${parts.join('; ').replace(/^./, (first) => first.toUpperCase())}.`;
@@ -87,11 +88,11 @@ function measured({ writeLatencyMs, availability, failoverMs }: Findings['measur
 
 export function simulationAssumptions({ prepared, product }: Findings): string[] {
   const { request, definition } = prepared;
-  const { network, workload, scenario, given, schedule } = request;
+  const { network, workload, scenario, given: assignments, schedule } = request;
   if (schedule !== undefined)
     return [
       `The run is a schedule of ${plural(schedule.length, 'step')}, one per millisecond; nothing else happens, and times are meaningless.`,
-      `${definition.title} is run as its paper describes it, not as any product implements it; computing takes no time.`,
+      `${definition.title} follows its paper, not any product's implementation; computation takes no time.`,
       'One schedule without a violation proves nothing.',
     ];
   const delays =
@@ -104,21 +105,21 @@ export function simulationAssumptions({ prepared, product }: Findings): string[]
       : `${workload.ratePerSecond} operations per second over ${plural(workload.clients, 'client')}`;
   return [
     `${delays}.`,
-    `${load}; ${Math.round(100 * workload.readFraction)}% read.`,
+    `${load}; ${Math.round(100 * workload.readFraction)}% reads.`,
     scenario === 'swarm'
-      ? 'Faults, their number and their length are drawn at random from the seed of each run.'
-      : `Faults: ${scenario === 'none' ? 'those given, if any' : `the scenario ${scenario}`}.`,
-    ...(given === undefined ? [] : ['The cluster starts in the given states, with no message in flight.']),
+      ? "The kind, number and duration of faults are random, derived from each run's seed."
+      : `Faults: ${scenario === 'none' ? 'only those listed, if any' : `the scenario ${scenario}`}.`,
+    ...(assignments === undefined ? [] : ['The cluster starts in the given states, with no message in flight.']),
     product === undefined
-      ? `${definition.title} is run as its paper describes it, not as any product implements it; computing takes no time.`
-      : `${product.title} is run as ${definition.title} with ${describeSettings(request.settings)}: its protocol, not its code.`,
+      ? `${definition.title} follows its paper, not any product's implementation; computation takes no time.`
+      : `${product.title} is simulated as ${definition.title} with ${describeSettings(request.settings)}: its protocol, not its code.`,
     'Runs are samples of all schedules: finding no violation is evidence, not proof.',
   ];
 }
 
 function describeSettings(settings: SimulationRequest['settings']): string {
-  const given = Object.entries(settings).map(([name, value]) => `${name}=${value}`);
-  return given.length === 0 ? 'the standard settings' : given.join(', ');
+  const assignments = Object.entries(settings).map(([name, value]) => `${name}=${value}`);
+  return assignments.length === 0 ? 'the default settings' : assignments.join(', ');
 }
 
 export function simulationReferences({ definition, config }: Prepared): Reference[] {
@@ -137,11 +138,12 @@ export function simulationNextSteps({ prepared, example, runs }: Findings): stri
   const vacuous = runs.length > 0 && request.scenario === 'none' && request.faults.length === 0;
   if (request.schedule !== undefined)
     return [
-      '"include":["space_time_svg"] draws the schedule, "page_html" makes a page of it, "shiviz" a log for ShiViz.',
+      '"include":["space_time_svg"] renders the schedule; "page_html" adds an HTML page, and "shiviz" a ShiViz log.',
     ];
   const replay =
-    example === undefined ? [] : ['Replay the counterexample with "include":["space_time_svg"] to see it drawn.'];
-  // A call that repeated the given states would be longer than the answer; one without them would be another cluster.
+    example === undefined ? [] : ['Replay the counterexample with "include":["space_time_svg"] to get a diagram.'];
+  // Suggest no full call here: repeating the given states would be too long, and omitting them would simulate another
+  // cluster.
   if (request.given !== undefined)
     return [...replay, ...(vacuous ? ['Add faults to the same call: "scenario":"swarm","runs":100.'] : [])];
   return [
@@ -149,7 +151,7 @@ export function simulationNextSteps({ prepared, example, runs }: Findings): stri
     ...(vacuous ? [`Add faults: ${call({ scenario: 'swarm', runs: 100 })}.`] : []),
     ...(request.variant === undefined && definition.variants[0] !== undefined && example === undefined
       ? [
-          `See the checks catch a known mistake: ${`run_simulation ${JSON.stringify({ protocol: request.protocol, variant: definition.variants[0].name })}`}.`,
+          `Confirm that the checks catch a seeded bug: ${`run_simulation ${JSON.stringify({ protocol: request.protocol, variant: definition.variants[0].name })}`}.`,
         ]
       : []),
     ...(request.runs < 1000 && example === undefined

@@ -1,6 +1,4 @@
-/**
- * The sentences around a check.
- */
+/** The prose parts of a check report: summary, bounds, evidence, assumptions and next steps. */
 
 import { bibliography } from '../../src/catalog/knowledge/bibliography.ts';
 import { protocolCards } from '../../src/catalog/knowledge/protocol-cards.ts';
@@ -13,40 +11,40 @@ export function checkSummary(check: Check, stoppedBy: string | undefined): strin
   const explored = `${plural(measures.unique, 'state')} (${measures.generated} generated, depth ${measures.depth})`;
   if (finding !== undefined) {
     const length = finding.actions.length - 1;
-    const path = `${finding.isShortest ? 'a shortest path has' : 'a path of'} ${plural(length, 'step')}`;
-    return `${subject.title}: ${finding.property} is broken: ${finding.message}; ${path}. Explored ${explored}.`;
+    const path = `${finding.isShortest ? 'the shortest' : 'the'} counterexample has ${plural(length, 'step')}`;
+    return `${subject.title}: ${finding.property} is violated: ${finding.message}; ${path}. Explored ${explored}.`;
   }
   if (!isExhaustive) {
     const reason = stoppedBy === undefined ? '' : `: ${stoppedBy}`;
-    return `${subject.title}: no violation in ${explored}, but not everything was explored${reason}; ${measures.frontier} states were left.`;
+    return `${subject.title}: no violation in ${explored}, but the search is incomplete${reason}; ${measures.frontier} states remain.`;
   }
   const undecided = properties.find(({ status }) => status === 'unknown');
   const lead = undecided === undefined ? '' : `${undecided.name} is undecided: ${undecided.text}. `;
   const faults = request.subject.kind === 'protocol' ? request.subject.cluster.faults : undefined;
   const isFaultFree = faults !== undefined && Object.values(faults).every((count) => count === 0);
   const bounds = isFaultFree ? 'the bounds, which allow no crash or partition' : 'the bounds';
-  return `${lead}${subject.title}: explored everything within ${bounds}, ${explored}. ${verdictsInWords(properties)}`;
+  return `${lead}${subject.title}: explored all states within ${bounds}, ${explored}. ${describeVerdicts(properties)}`;
 }
 
-function verdictsInWords(properties: readonly PropertyResult[]): string {
+function describeVerdicts(properties: readonly PropertyResult[]): string {
   const named = (status: PropertyResult['status']): string[] =>
     properties.filter((each) => each.status === status).map(({ name }) => name);
   const holding = named('holds');
   const reached = named('reached');
   const vacuous = named('never_reached');
-  const open = named('not_judged');
+  const unchecked = named('not_judged');
   return [
     ...(holding.length === 0 ? [] : [`Holds within these bounds: ${holding.join(', ')}.`]),
     ...(holding.length === 0 && reached.length > 0 ? [`Reachable: ${reached.join(', ')}.`] : []),
     ...(vacuous.length === 0 ? [] : [`Never reached, so the bounds may be too small: ${vacuous.join(', ')}.`]),
-    ...(open.length === 0 ? [] : [`Not judged: ${open.join(', ')}.`]),
+    ...(unchecked.length === 0 ? [] : [`Not checked: ${unchecked.join(', ')}.`]),
   ].join(' ');
 }
 
-export function boundsInWords({ request, subject }: Check): readonly string[] {
+export function describeBounds({ request, subject }: Check): readonly string[] {
   const { search, firstSteps = [] } = request;
   const general = [
-    ...(firstSteps.length === 0 ? [] : [`only what follows these steps: ${firstSteps.join('; ')}`]),
+    ...(firstSteps.length === 0 ? [] : [`only paths that start with: ${firstSteps.join('; ')}`]),
     ...(search.depthMax < 1_000_000 ? [`paths of at most ${plural(search.depthMax, 'state')}`] : []),
     `at most ${search.statesMax} states`,
   ];
@@ -56,35 +54,35 @@ export function boundsInWords({ request, subject }: Check): readonly string[] {
   }
   const { nodes, bounds, faults, operations, network } = request.subject.cluster;
   const hasTerms = subject.definition?.protocol.describe.term !== undefined;
-  const asked = operations.reduce((sum, each) => sum + each.length, 0);
+  const operationCount = operations.reduce((sum, each) => sum + each.length, 0);
   return [
     plural(nodes, 'node'),
     ...(!hasTerms || bounds.termMax === undefined ? [] : [`terms (views, ballots) up to ${bounds.termMax}`]),
-    `${plural(operations.length, 'client')}, ${plural(asked, 'operation')}, each sent at most ${plural(bounds.attemptsMax, 'time')}`,
+    `${plural(operations.length, 'client')}, ${plural(operationCount, 'operation')}, each sent at most ${plural(bounds.attemptsMax, 'time')}`,
     bounds.messagesPerLinkMax === undefined
       ? 'any number of messages in flight'
-      : `at most ${plural(bounds.messagesPerLinkMax, 'message')} in flight from one node to another; any more are lost`,
+      : `at most ${plural(bounds.messagesPerLinkMax, 'message')} in flight from one node to another; further messages are dropped`,
     `network ${network.replaceAll('_', ' ')}`,
     bounds.timeoutsMax === undefined ? 'any number of timeouts' : `at most ${plural(bounds.timeoutsMax, 'timeout')}`,
     ...(bounds.lateStepsMax === undefined
       ? []
       : [
-          `at most ${plural(bounds.lateStepsMax, 'step')} whose messages are late or lost; those of other steps arrive immediately, in order`,
+          `at most ${plural(bounds.lateStepsMax, 'step')} with delayed or lost messages; all other messages arrive immediately, in order`,
         ]),
-    `faults: crashes ${faults.crashes}, crashes with the disk lost ${faults.diskLosses}, lost messages ${faults.losses}, partitions ${faults.partitions}`,
+    `faults: crashes ${faults.crashes}, crashes with disk loss ${faults.diskLosses}, lost messages ${faults.losses}, partitions ${faults.partitions}`,
     ...general,
   ];
 }
 
-export function reductionsInWords({ request, subject }: Check): readonly string[] {
+export function describeReductions({ request, subject }: Check): readonly string[] {
   const { search } = request;
   const isSymmetric = search.usesSymmetry && subject.system.canonicalise !== undefined;
   return [
     ...(isSymmetric
-      ? ['Of states that differ only by symmetry, one is explored; the reported path can really happen.']
+      ? ['Symmetry reduction: one state per orbit is explored; the reported path is a real execution.']
       : []),
     ...(search.usesSleepSets
-      ? ['Sleep sets: not every order of independent steps is explored, but every state is still reached and judged.']
+      ? ['Sleep sets: equivalent interleavings are skipped, but every state is still reached and checked.']
       : []),
     ...subject.abstractions,
   ];
@@ -92,10 +90,10 @@ export function reductionsInWords({ request, subject }: Check): readonly string[
 
 export function checkEvidence(check: Check): readonly Evidence[] {
   const { measures, subject, isExhaustive } = check;
-  const method = `${isExhaustive ? 'exploration of everything within the bounds' : 'partial exploration'}: ${measures.unique} distinct states, ${measures.generated} generated, depth ${measures.depth}, ${measures.expectedCollisions.toExponential(1)} expected collisions`;
+  const method = `${isExhaustive ? 'exhaustive exploration within the bounds' : 'partial exploration'}: ${measures.unique} distinct states, ${measures.generated} generated, depth ${measures.depth}, ${measures.expectedCollisions.toExponential(1)} expected collisions`;
   return check.properties.flatMap(({ name, status, text }): Evidence[] => {
     if (status === 'not_judged') return [];
-    const claim = status === 'violated' ? `not so: ${name}` : status === 'unknown' ? `undecided: ${name}` : name;
+    const claim = status === 'violated' ? `violated: ${name}` : status === 'unknown' ? `undecided: ${name}` : name;
     return [
       { kind: 'exploration', claim: `${subject.title}: ${claim}`, method, result: text ?? status.replace('_', ' ') },
     ];
@@ -106,8 +104,8 @@ export function checkAssumptions({ subject, request }: Check): readonly string[]
   return [
     ...subject.abstractions,
     request.subject.kind === 'protocol'
-      ? `${subject.title} is run by the simulator’s code, as its paper describes it, not as any product implements it.`
-      : 'The model is what its description says, not a product.',
+      ? `${subject.title} is checked as implemented in the simulator, which follows its paper and not any product.`
+      : 'The reference model is an abstraction, not a product implementation.',
     'Nothing is claimed beyond the bounds.',
   ];
 }
@@ -125,19 +123,21 @@ export function checkNextSteps(check: Check, stoppedBy: string | undefined): rea
   const { finding, isExhaustive, request } = check;
   if (finding !== undefined)
     return [
-      'Read the decisive steps, then the changes of each step.',
+      'Read the decisive steps first, then the state changes of each step.',
       ...(request.subject.kind === 'protocol'
-        ? ['See it drawn: run_simulation {"replay": counterexample.replay, "include": ["space_time_svg"]}.']
+        ? [
+            'Render the counterexample: run_simulation {"replay": counterexample.replay, "include": ["space_time_svg"]}.',
+          ]
         : []),
-      'Fix the rule and check again with the same bounds.',
+      'Fix the bug and check again with the same bounds.',
     ];
   if (!isExhaustive)
     return [
-      `The search ended early${stoppedBy === undefined ? '' : ` (${stoppedBy})`}: give smaller bounds (fewer nodes, operations, terms, faults), or more time or states.`,
+      `The search ended early${stoppedBy === undefined ? '' : ` (${stoppedBy})`}: reduce the bounds (nodes, operations, terms, faults), or raise time_limit_ms or max_states.`,
       ...(request.subject.kind === 'protocol'
-        ? ['bounds.late_steps 0, then 1, 2, … explores deep paths on which few messages are late.']
+        ? ['Set bounds.late_steps to 0, then 1, 2, … to explore deep paths with few delayed messages.']
         : []),
-      'search random_walk looks deeper, but proves nothing.',
+      'search=random_walk reaches deeper states, but proves nothing.',
     ];
   return [
     request.subject.kind === 'protocol'
@@ -145,7 +145,7 @@ export function checkNextSteps(check: Check, stoppedBy: string | undefined): rea
       : 'Try a larger configuration.',
     ...(request.subject.kind === 'protocol' && request.subject.cluster.variant === undefined
       ? [
-          'Check a known bug (variant) under the same bounds and faults, to see whether they are wide enough to find it.',
+          'Check a seeded bug (variant) with the same bounds and faults, to confirm that they are wide enough to find it.',
         ]
       : []),
   ];

@@ -1,22 +1,20 @@
-/**
- * The measures of many runs put together: percentiles over all operations, fractions with their spread over runs.
- */
+/** Aggregates the metrics of many runs. Percentiles are computed over all operations, not per run. */
 import { addHistograms, type Distribution, distributionOf, histogramOf } from './histogram.ts';
 import type { RunSummary } from './summary.ts';
 
-export interface Measures {
+export interface Metrics {
   readonly latencyMs: Distribution | undefined;
   readonly writeLatencyMs: Distribution | undefined;
   readonly throughputPerSecond: number;
   readonly availability: { readonly mean: number; readonly min: number } | undefined;
   readonly failoverMs: Distribution | undefined;
-  /** Part of the time in which no node led. */
+  /** The fraction of time without a leader. */
   readonly leaderlessFraction: number;
   readonly electionsPerRun: number;
   readonly operations: { readonly ok: number; readonly failed: number; readonly open: number; readonly shed: number };
   /**
-   * Acknowledged writes that were lost at the end of the runs, and in how many runs; undefined where no property is
-   * about them.
+   * The acknowledged writes missing at the end of the runs, and the number of affected runs. Undefined if no property
+   * tracks them.
    */
   readonly lostWrites: { readonly count: number; readonly runs: number } | undefined;
   readonly messagesSent: number;
@@ -25,8 +23,8 @@ export interface Measures {
   readonly events: number;
 }
 
-export function measure(runs: readonly RunSummary[]): Measures {
-  const sum = (of: (run: RunSummary) => number): number => runs.reduce((total, run) => total + of(run), 0);
+export function aggregateMetrics(runs: readonly RunSummary[]): Metrics {
+  const sum = (select: (run: RunSummary) => number): number => runs.reduce((total, run) => total + select(run), 0);
   const durationMs = sum((run) => run.durationMs);
   const ok = sum((run) => run.operations.ok);
   const available = runs.flatMap(({ availability }) => (availability === undefined ? [] : [availability]));
